@@ -32,7 +32,7 @@ test('an unmet expectation becomes the error message', async () => {
   expect(await failureOf('  - { A: SELECT 1, expect: { rows: [[2]] } }')).toEqual([
     'line 6: rows: expected ["2"], found ["1"]',
     '',
-    'own.yaml:6: The run did not end as the scenario says.',
+    'own.yaml:6: The run did not end as expected.',
   ]);
 });
 

@@ -1,10 +1,10 @@
 id: again-without-restart
 title:
-  en: A failed record comes again without a restart
+  en: A failed record is redelivered without a restart
   ru: Запись после сбоя приходит снова без перезапуска
 teaches:
-  en: The process keeps its memory and its connections, so neither may hold a failure against the next delivery.
-  ru: Память и соединения процесса остаются прежними, и прошлый сбой в них не должен мешать новой доставке.
+  en: The process keeps its memory and connections, so state left over from a failure must not affect the next delivery.
+  ru: Память и соединения процесса остаются прежними, и последствия прошлого сбоя не должны мешать новой доставке.
 
 databases:
   history: { schema: history }

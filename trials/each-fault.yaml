@@ -1,11 +1,11 @@
 # `check` repeats each branch with one fault at one statement of its last step.
 id: each-fault
 title:
-  en: Each single fault on one delivery
+  en: Every fault on one delivery, one at a time
   ru: Каждый одиночный сбой в одной доставке
 teaches:
-  en: Whichever statement fails, the answer is true, and the next delivery stores the event once.
-  ru: Какой бы запрос ни упал, ответ должен быть правдой, а следующая доставка — сохранить событие один раз.
+  en: Whichever statement fails, the reported outcome must be accurate, and after redelivery the event must be stored exactly once.
+  ru: Какой бы запрос ни упал, обработчик должен верно сообщить результат, а после повторной доставки событие должно быть сохранено ровно один раз.
 
 databases:
   history: { schema: history }

@@ -3,8 +3,8 @@ title:
   en: An error while another consumer waits
   ru: Ошибка, пока другой консьюмер ждёт
 teaches:
-  en: A failed attempt gives up its locks, and a retry finds out anew whether the event is new.
-  ru: Неудачная попытка должна отпустить блокировки, а retry — заново выяснить, новое ли событие.
+  en: A failed attempt must release its locks, and a retry must check again whether the event is new.
+  ru: Неудачная попытка должна отпустить блокировки, а ретрай — заново выяснить, новое ли событие.
 
 databases:
   history: { schema: history }

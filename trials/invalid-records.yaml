@@ -3,7 +3,7 @@ title:
   en: A record without JSON, and one with a missing field
   ru: Запись без JSON и запись без поля
 teaches:
-  en: An invalid record leaves no row and is not reported as stored, and the handler goes on with the next one.
+  en: An invalid record must leave no row and must not be reported as stored, and the handler must continue with the next record.
   ru: Невалидная запись не оставляет строк и не считается сохранённой, а обработчик берётся за следующую.
 
 databases:

@@ -4,7 +4,7 @@ title:
   en: Many errors and duplicates in one process
   ru: Много ошибок и дублей в одном процессе
 teaches:
-  en: Every path gives its connection back, or the pool runs dry.
+  en: Every code path must release its connection, or the leak exhausts the pool.
   ru: Соединение нужно возвращать в пул в каждой ветке кода, иначе пул кончится.
 
 databases:

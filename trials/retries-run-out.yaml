@@ -3,8 +3,8 @@ title:
   en: The same error five times in a row
   ru: Одна и та же ошибка пять раз подряд
 teaches:
-  en: A handler may retry. When its retries run out, the answer is unknown.
-  ru: Обработчик может делать retry. Когда попытки кончились, ответ — unknown.
+  en: A handler may retry. When its retries are exhausted, it must answer unknown.
+  ru: Обработчик может делать ретраи. Когда попытки кончились, ответ — unknown.
 
 databases:
   history: { schema: history }

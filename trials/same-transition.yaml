@@ -3,8 +3,8 @@ title:
   en: The same transition under a new id
   ru: Тот же переход с новым id
 teaches:
-  en: Only event_id tells a duplicate. The ticket, the statuses, the time and the offset do not.
-  ru: Дубль узнают только по event_id, а не по тикету, статусам, времени или offset.
+  en: Only event_id identifies a duplicate. The ticket, the statuses, the time and the offset do not.
+  ru: Дубль определяют только по event_id, а не по тикету, статусам, времени или offset.
 
 databases:
   history: { schema: history }

@@ -14,7 +14,7 @@ import (
 )
 
 func main() {
-	// The pool replaces a lost connection by itself.
+	// The pool replaces a lost connection automatically.
 	db, err := sql.Open("postgres", os.Getenv("DATABASE_URL"))
 	if err != nil {
 		log.Fatal(err)

@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// Event is a change of a ticket's status.
+// Event is a ticket status change.
 type Event struct {
 	EventID    string    `json:"event_id"`
 	TicketID   string    `json:"ticket_id"`
@@ -26,14 +26,14 @@ const (
 // Repository runs one transaction at a time.
 type Repository interface {
 	Begin(ctx context.Context) error
-	// TryInbox inserts the event's marker. It returns false, nil for a duplicate.
+	// TryInbox inserts the event's inbox row. It returns false, nil for a duplicate.
 	TryInbox(ctx context.Context, eventID string) (bool, error)
 	SaveHistory(ctx context.Context, event Event) error
 	Commit() error
 	Rollback() error
 }
 
-// ProcessHistoryOnce writes the marker and the history row in one transaction.
+// ProcessHistoryOnce writes the inbox and history rows in one transaction.
 // If a call fails, it returns OutcomeUnknown and that call's error, unwrapped.
 func ProcessHistoryOnce(ctx context.Context, repo Repository, event Event) (Outcome, error) {
 	if err := repo.Begin(ctx); err != nil {
@@ -56,7 +56,7 @@ func ProcessHistoryOnce(ctx context.Context, repo Repository, event Event) (Outc
 	if err := repo.SaveHistory(ctx, event); err != nil {
 		return OutcomeUnknown, err
 	}
-	// After a failed Commit the rows may be stored. The next delivery finds out.
+	// After a failed Commit the rows may still be stored. The inbox deduplicates the redelivery.
 	if err := repo.Commit(); err != nil {
 		return OutcomeUnknown, err
 	}

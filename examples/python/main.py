@@ -16,13 +16,13 @@ SAVE_HISTORY = """INSERT INTO history_events(event_id, ticket_id, from_status, t
 
 
 def process_history_once(conn: psycopg.Connection, event: dict) -> str:
-    """Write the marker and the history row in one transaction. If it raises, the outcome is unknown."""
+    """Write the inbox and history rows in one transaction. If it raises, the outcome is unknown."""
     try:
         # psycopg sends BEGIN before the first statement.
         if conn.execute(TRY_INBOX, [event["event_id"]]).fetchone() is None:
             return "already-applied"
         conn.execute(SAVE_HISTORY, [event[field] for field in FIELDS])
-        # After a failed commit the rows may be stored. The next delivery finds out.
+        # After a failed commit the rows may still be stored. The inbox deduplicates the redelivery.
         conn.commit()
         return "applied"
     finally:
@@ -41,7 +41,7 @@ def main() -> None:
     for line in sys.stdin.buffer:
         try:
             event = parse_event(line)
-            # Each record gets a new connection, so a lost one does no harm. A service would use a pool.
+            # Each record gets a new connection, so no reconnect logic is needed. A real service would use a pool.
             with closing(psycopg.connect(os.environ["DATABASE_URL"])) as conn:
                 outcome = process_history_once(conn, event)
         except (psycopg.Error, ValueError) as error:

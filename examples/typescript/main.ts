@@ -7,11 +7,11 @@ const fields = ['event_id', 'ticket_id', 'from_status', 'to_status', 'changed_at
 type TicketEvent = Record<(typeof fields)[number], string>;
 
 const pool = new pg.Pool({ connectionString: process.env.DATABASE_URL });
-// Without these listeners a lost connection ends the process. The query fails too, and the pool reconnects.
+// Without these listeners a lost connection crashes the process. With them, the query fails and the pool reconnects.
 pool.on('error', () => {});
 pool.on('connect', (client) => client.on('error', () => {}));
 
-/** Writes the marker and the history row in one transaction. If it throws, the outcome is unknown. */
+/** Writes the inbox and history rows in one transaction. If it throws, the outcome is unknown. */
 async function processHistoryOnce(event: TicketEvent): Promise<'applied' | 'already-applied'> {
   const client = await pool.connect();
   let committed = false;
@@ -26,7 +26,7 @@ async function processHistoryOnce(event: TicketEvent): Promise<'applied' | 'alre
       'INSERT INTO history_events(event_id, ticket_id, from_status, to_status, changed_at) VALUES ($1, $2, $3, $4, $5)',
       [event.event_id, event.ticket_id, event.from_status, event.to_status, event.changed_at],
     );
-    // After a failed COMMIT the rows may be stored. The next delivery finds out.
+    // After a failed COMMIT the rows may still be stored. The inbox deduplicates the redelivery.
     await client.query('COMMIT');
     committed = true;
     return 'applied';

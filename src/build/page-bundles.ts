@@ -44,7 +44,7 @@ export async function writePageBundles(): Promise<void> {
     bundleScript('src/page/site/service-worker.ts', 'dist/lab/service-worker.js'),
   ]);
   write(join(root, labFolder, 'licences.txt'), licencesOf(page, workers).join('\n\n---\n\n'));
-  const { imports } = present(page.outputs[`${labFolder}/lab.js`], 'entry of the laboratory');
+  const { imports } = present(page.outputs[`${labFolder}/lab.js`], 'playground entry point');
   const chunks = imports.filter(({ kind }) => kind === 'import-statement').map(({ path }) => basename(path));
   await bundleScript('src/page/site/loader.ts', 'dist/lab/loader.js', { FIRST_CHUNKS: JSON.stringify(chunks) });
 }

@@ -156,7 +156,7 @@ describe('in a project', { tags: ['slow', 'posix'] }, () => {
 
   test('the schemas are at the exported paths', async () => {
     const schema = readFileSync(join(project, 'node_modules/inbox-sim/dist/trace.schema.json'), 'utf8');
-    expect((JSON.parse(schema) as { title: string }).title).toBe('A run of inbox-sim');
+    expect((JSON.parse(schema) as { title: string }).title).toBe('inbox-sim run trace');
     const exported = fileURLToPath(import.meta.resolve('inbox-sim/scenario.schema.json'));
     expect(exported).toBe(join(root, 'dist/scenario.schema.json'));
     expect(fileURLToPath(import.meta.resolve('inbox-sim/service.schema.json'))).toBe(

@@ -14,6 +14,11 @@ interface FaultTexts {
   sentence(process: string, operation: string): LocalText;
 }
 
+/** Describes the request in Russian, as the object of "отправить". `operation` may be followed by an event id or a number. */
+function russianRequest(operation: string): string {
+  return operation.replace(/^produce$/, 'событие в Kafka').replace(/^produce (?!\d+$)(\S+)$/, 'событие $1 в Kafka');
+}
+
 export const faultTexts: Readonly<Record<FaultKind, FaultTexts>> = {
   'crash-before': {
     explanation: {
@@ -28,7 +33,7 @@ export const faultTexts: Readonly<Record<FaultKind, FaultTexts>> = {
     note: { en: 'the process crashes before it sends the request', ru: 'процесс падает, не успев отправить запрос' },
     sentence: (process, operation) => ({
       en: `${process} crashes before it sends ${operation}`,
-      ru: `${process} падает, не успев отправить ${operation}`,
+      ru: `${process} падает, не успев отправить ${russianRequest(operation)}`,
     }),
   },
   'crash-after': {
@@ -60,13 +65,13 @@ export const faultTexts: Readonly<Record<FaultKind, FaultTexts>> = {
     note: { en: 'the request is lost in the network', ru: 'запрос потерялся в сети' },
     sentence: (process, operation) => ({
       en: `${process} sends ${operation}, but the request is lost`,
-      ru: `${process} отправляет ${operation}, но запрос теряется`,
+      ru: `${process} отправляет ${russianRequest(operation)}, но запрос теряется`,
     }),
   },
   'lost-reply': {
     explanation: {
-      en: 'The server executes the operation, but the reply is lost. The process sees the same error as for a lost request, so after such a commit the handler must return unknown. With "noticed: later" the server keeps the old session and its locks for a while. A produce is different: the Java client retries by itself, and the broker drops the duplicate if the producer is idempotent. The application sees an error only after delivery.timeout.ms (two minutes).',
-      ru: 'Сервер выполняет запрос, но ответ теряется. Ошибка та же, что при потере запроса, поэтому после такого commit обработчик должен вернуть unknown. С "noticed: later" сервер ещё какое-то время держит старую сессию и её блокировки. С produce иначе: Java-клиент сам делает retry, а брокер отбрасывает дубль, если продюсер идемпотентный. Приложение увидит ошибку только через delivery.timeout.ms (две минуты).',
+      en: 'The server executes the operation, but the reply is lost. The process sees the same error as for a lost request, so after such a commit the handler must return unknown. With "noticed: later" the server keeps the old session and its locks for a while. A produce is different: the Java client retries automatically, and the broker drops the duplicate if the producer is idempotent. The application sees an error only after delivery.timeout.ms (two minutes).',
+      ru: 'Сервер выполняет запрос, но ответ теряется. Ошибка та же, что при потере запроса, поэтому после такого commit обработчик должен вернуть unknown. С "noticed: later" сервер ещё какое-то время держит старую сессию и её блокировки. С produce иначе: Java-клиент сам делает ретрай, а брокер отбрасывает дубль, если продюсер идемпотентный. Приложение увидит ошибку только через delivery.timeout.ms (две минуты).',
     },
     example:
       'steps:\n  - run: history\n    fault: {commit: {kind: lost-reply, noticed: 30s}}\n    expect: {outcome: unknown}',
@@ -82,7 +87,7 @@ export const faultTexts: Readonly<Record<FaultKind, FaultTexts>> = {
   },
   error: {
     explanation: {
-      en: 'The server returns an error and does not execute the operation. Give an SQLSTATE, {error: "40001"}, or a Kafka error name, {error: NOT_ENOUGH_REPLICAS}. PostgreSQL aborts the transaction, as after a real error.',
+      en: 'The server returns an error and does not execute the operation. Specify an SQLSTATE, {error: "40001"}, or a Kafka error name, {error: NOT_ENOUGH_REPLICAS}. PostgreSQL aborts the transaction, as after a real error.',
       ru: 'Сервер возвращает ошибку и не выполняет запрос. Укажите SQLSTATE, {error: "40001"}, или имя ошибки Kafka, {error: NOT_ENOUGH_REPLICAS}. PostgreSQL прервёт транзакцию, как при настоящей ошибке.',
     },
     example: 'steps:\n  - run: history\n    fault: {saveHistory: {error: "53300"}}\n    expect: {outcome: unknown}',
@@ -95,8 +100,8 @@ export const faultTexts: Readonly<Record<FaultKind, FaultTexts>> = {
   },
   delay: {
     explanation: {
-      en: 'The request reaches the server late: after a duration, at a labelled step, or at the end of the run ("later"). After a produce or an asynchronous offset commit, the client keeps working. After an SQL statement or a call of a Kafka transaction, it waits.',
-      ru: 'Запрос доходит до сервера с задержкой: через заданное время, на шаге с меткой или в конце запуска ("later"). После produce и асинхронного коммита offset клиент работает дальше, а после SQL-запроса или вызова транзакции Kafka ждёт.',
+      en: 'The request reaches the server late: after a duration, at a labeled step, or at the end of the run ("later"). After a produce or an asynchronous offset commit, the client keeps working. After an SQL statement or a Kafka transaction call, it waits.',
+      ru: 'Запрос доходит до сервера с задержкой: через заданное время, на шаге с меткой или в конце прогона ("later"). После produce и асинхронного коммита offset клиент работает дальше, а после SQL-запроса или вызова транзакции Kafka ждёт.',
     },
     example:
       'steps:\n  - run: history\n    fault: {commit-offset: {delay: arrives}}\n  - advance: 5s\n    label: arrives',
@@ -107,12 +112,12 @@ export const faultTexts: Readonly<Record<FaultKind, FaultTexts>> = {
     note: { en: 'the request is delayed in the network', ru: 'запрос застрял в сети' },
     sentence: (process, operation) => ({
       en: `${process} sends ${operation}, but the request arrives late`,
-      ru: `${process} отправляет ${operation}, но запрос задерживается в сети`,
+      ru: `${process} отправляет ${russianRequest(operation)}, но запрос задерживается в сети`,
     }),
   },
   'late-reply': {
     explanation: {
-      en: 'The server executes the operation at once, but the reply is delayed. It may arrive after the replies to later operations. Until then the client does not know the result.',
+      en: 'The server executes the operation immediately, but the reply is delayed. It may arrive after the replies to later operations. Until then the client does not know the result.',
       ru: 'Сервер выполняет запрос сразу, а ответ задерживается. Его могут обогнать ответы на следующие запросы. Всё это время клиент не знает результата.',
     },
     example:

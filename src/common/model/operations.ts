@@ -9,65 +9,65 @@ export interface OperationDescription {
   readonly isFollowUp?: true;
 }
 
-const local: OperationDescription = { done: { en: 'has got no request', ru: 'не получал запроса' } };
+const local: OperationDescription = { done: { en: 'received no request', ru: 'не получал запроса' } };
 
 export const builtInOperations: Readonly<Record<BuiltInOperation, OperationDescription>> = {
   begin: {
-    done: { en: 'has opened a transaction', ru: 'открыл транзакцию' },
+    done: { en: 'opened a transaction', ru: 'открыл транзакцию' },
   },
   commit: {
-    done: { en: 'has committed', ru: 'закоммитил' },
+    done: { en: 'committed', ru: 'закоммитил' },
     isFollowUp: true,
   },
   rollback: {
-    done: { en: 'has rolled back', ru: 'откатил транзакцию' },
+    done: { en: 'rolled back', ru: 'откатил транзакцию' },
     isFollowUp: true,
   },
   sql: {
-    done: { en: 'has run the statement', ru: 'выполнил запрос' },
+    done: { en: 'ran the statement', ru: 'выполнил запрос' },
   },
   fetch: {
-    done: { en: 'has answered', ru: 'ответил' },
+    done: { en: 'replied', ru: 'ответил' },
   },
   'commit-offset': {
-    done: { en: 'has stored the offset', ru: 'сохранил offset' },
+    done: { en: 'stored the offset', ru: 'сохранил offset' },
     isFollowUp: true,
   },
   produce: {
-    done: { en: 'has stored the record', ru: 'сохранил запись' },
+    done: { en: 'stored the record', ru: 'сохранил запись' },
   },
   join: {
-    done: { en: 'has got the request to join', ru: 'получил запрос на вход в группу' },
+    done: { en: 'received the join request', ru: 'получил запрос на вход в группу' },
   },
   leave: {
-    done: { en: 'has removed the member', ru: 'убрал участника из группы' },
+    done: { en: 'removed the member', ru: 'убрал участника из группы' },
   },
   'init-transactions': {
-    done: { en: 'has given the producer a new epoch', ru: 'выдал продюсеру новую эпоху' },
+    done: { en: 'gave the producer a new epoch', ru: 'выдал продюсеру новую эпоху' },
   },
   'begin-transaction': local,
   pause: local,
   resume: local,
   'send-offsets': {
-    done: { en: 'has added the offset to the transaction', ru: 'добавил offset в транзакцию' },
+    done: { en: 'added the offset to the transaction', ru: 'добавил offset в транзакцию' },
     isFollowUp: true,
   },
   'commit-transaction': {
-    done: { en: 'has committed the transaction', ru: 'закоммитил транзакцию' },
+    done: { en: 'committed the transaction', ru: 'закоммитил транзакцию' },
     isFollowUp: true,
   },
   'abort-transaction': {
-    done: { en: 'has aborted the transaction', ru: 'отменил транзакцию' },
+    done: { en: 'aborted the transaction', ru: 'отменил транзакцию' },
     isFollowUp: true,
   },
   'read-changes': {
-    done: { en: 'has answered', ru: 'ответил' },
+    done: { en: 'replied', ru: 'ответил' },
   },
   confirm: {
-    done: { en: 'has stored the position', ru: 'сохранил позицию' },
+    done: { en: 'stored the position', ru: 'сохранил позицию' },
   },
   effect: {
-    done: { en: 'has carried it out', ru: 'всё выполнил' },
+    done: { en: 'executed the call', ru: 'выполнил вызов' },
   },
 };
 
@@ -75,17 +75,17 @@ export const builtInOperations: Readonly<Record<BuiltInOperation, OperationDescr
 export const statementKinds = {
   /** Inserts an event id, and returns a row only if the id is new. */
   marker: {
-    done: { en: 'has run the insert, but not committed', ru: 'выполнил INSERT, но не закоммитил' },
+    done: { en: 'ran the insert but did not commit', ru: 'выполнил INSERT, но не закоммитил' },
   },
   insert: {
-    done: { en: 'has inserted, but not committed', ru: 'выполнил INSERT, но не закоммитил' },
+    done: { en: 'inserted but did not commit', ru: 'выполнил INSERT, но не закоммитил' },
   },
   update: {
-    done: { en: 'has updated, but not committed', ru: 'выполнил UPDATE, но не закоммитил' },
+    done: { en: 'updated but did not commit', ru: 'выполнил UPDATE, но не закоммитил' },
   },
   /** Looks for work; an empty result means that there is none. */
   poll: {
-    done: { en: 'has answered', ru: 'ответил' },
+    done: { en: 'replied', ru: 'ответил' },
   },
   other: builtInOperations.sql,
 } satisfies Record<string, OperationDescription>;

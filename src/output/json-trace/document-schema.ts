@@ -21,7 +21,7 @@ const programs = list(object({ process: text, mistakes: list(text), log: list(te
 /** The JSON Schema (draft-07) of {@link import('./document.js').TraceDocument}. */
 export const traceSchema = {
   $schema: 'http://json-schema.org/draft-07/schema#',
-  title: 'A run of inbox-sim',
+  title: 'inbox-sim run trace',
   ...object(
     {
       format: { const: 'inbox-sim/trace' },

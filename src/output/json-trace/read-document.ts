@@ -23,7 +23,7 @@ const problems = {
   encoding: withAdvice('The file is not valid UTF-8 or UTF-16.', 'Файл не читается ни как UTF-8, ни как UTF-16.'),
   notJson: withAdvice('The file is not JSON.', 'В файле не JSON.'),
   broken: withAdvice(
-    'The JSON is cut off or has a syntax error.',
+    'The JSON is truncated or has a syntax error.',
     'JSON обрывается или содержит синтаксическую ошибку.',
   ),
   foreign: withAdvice('The file is JSON, but not a trace of a run.', 'В файле JSON, но это не трейс прогона.'),
@@ -34,9 +34,9 @@ const problems = {
   damaged: ({ path, isMissing }: Mismatch) => {
     const key = JSON.stringify(path.slice(1, limits.report.valueChars));
     return isMissing
-      ? withAdvice(`The trace is damaged: ${key} is missing.`, `Трейс повреждён: нет ключа ${key}.`)
+      ? withAdvice(`The trace is corrupt: ${key} is missing.`, `Трейс повреждён: нет ключа ${key}.`)
       : withAdvice(
-          `The trace is damaged: ${key} has an invalid value.`,
+          `The trace is corrupt: ${key} has an invalid value.`,
           `Трейс повреждён: неверное значение в ${key}.`,
         );
   },

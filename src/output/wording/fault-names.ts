@@ -49,12 +49,12 @@ export const faultButtons: Record<Language, Record<FaultKind, string>> = {
 export const faultMoves: Record<Language, Record<FaultKind, (name: string) => string>> = {
   en: {
     'crash-before': (name) => `${name} crashes just before it`,
-    'crash-after': (name) => `it is done, and ${name} crashes just after it`,
-    'lost-request': () => 'the request is lost in the network, so it is not done',
-    'lost-reply': () => 'it is done, but the reply is lost in the network',
-    error: () => 'the server answers with an error',
+    'crash-after': (name) => `it is executed, and ${name} crashes just after it`,
+    'lost-request': () => 'the request is lost in the network, so it is not executed',
+    'lost-reply': () => 'it is executed, but the reply is lost in the network',
+    error: () => 'the server returns an error',
     delay: () => 'the request arrives late',
-    'late-reply': () => 'it is done, but the reply arrives late',
+    'late-reply': () => 'it is executed, but the reply arrives late',
   },
   ru: {
     'crash-before': (name) => `${name} упадёт прямо перед этим`,

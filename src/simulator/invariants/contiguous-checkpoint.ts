@@ -7,14 +7,14 @@ import { type Copies, changesCopies, isSentToRetry, trackCopies } from './passed
 
 const texts = {
   explanation: {
-    en: 'A consumer commits an offset only if all earlier records are processed (applied, already-applied, or parked in the dead-letter topic of its group). One record with an unknown outcome blocks the offset of its partition, even if later records are done. inbox-sim checks this at every offset commit.',
-    ru: 'Консьюмер коммитит offset, только если все записи до него обработаны (applied, already-applied или отложены в DLQ группы). Запись с неизвестным результатом не даёт сдвинуть offset партиции, даже если следующие уже обработаны. Проверяется при каждом коммите offset.',
+    en: "A consumer commits an offset only if all earlier records are processed (applied, already-applied, or sent to the group's dead-letter topic). One record with an unknown outcome blocks the offset of its partition, even if later records are done. inbox-sim checks this at every offset commit.",
+    ru: 'Консьюмер коммитит offset, только если все записи до него обработаны (applied, already-applied или отправлены в DLQ группы). Запись с неизвестным результатом не даёт сдвинуть offset партиции, даже если следующие уже обработаны. Проверяется при каждом коммите offset.',
   },
   lesson: 'highest-offset-wins',
   notExercised: { en: 'No consumer committed an offset.', ru: 'Ни один консьюмер не коммитил offset.' },
   evidence: {
     'offset-over-unresolved': ({ process, group, offset, record }) => ({
-      en: `${process} committed offset ${offset} for group ${group} while ${record} was not handled.`,
+      en: `${process} committed offset ${offset} for group ${group} before ${record} was processed.`,
       ru: `${process} закоммитил offset ${offset} группы ${group}, хотя ещё не обработал ${record}.`,
     }),
   },

@@ -14,8 +14,8 @@ import { openTransactions } from './transactions.js';
 
 const texts = {
   explanation: {
-    en: 'After the faults stop and every process restarts once, no work remains. Every reachable record is processed or parked, no "source" row waits to be published, and only transaction markers and aborted records may lie beyond a committed offset. No client is waiting or has an open transaction.',
-    ru: 'Когда сбои закончились и каждый процесс один раз перезапустился, работы не остаётся. Все доступные записи обработаны или отложены в DLQ, строки в таблицах "source" не ждут отправки, а за закоммиченным offset остались разве что маркеры транзакций и отменённые записи. Зависших запросов и открытых транзакций нет.',
+    en: 'After the faults stop and every process restarts once, no work remains. Every reachable record is processed or dead-lettered, no "source" row is waiting to be published, and only transaction markers and aborted records may lie beyond a committed offset. No client is waiting or has an open transaction.',
+    ru: 'Когда сбои закончились и каждый процесс один раз перезапустился, работы не остаётся. Все доступные записи обработаны или отправлены в DLQ, строки в таблицах "source" не ждут отправки, а за закоммиченным offset остались разве что маркеры транзакций и отменённые записи. Зависших запросов и открытых транзакций нет.',
   },
   lesson: 'history-first-refused',
   notExercised: {
@@ -24,7 +24,7 @@ const texts = {
   },
   evidence: {
     'record-unresolved': ({ record, event, group, error }) => ({
-      en: `group ${group} cannot get past ${record}${event === '-' ? '' : ` (${event})`}: ${error === '-' ? 'it stays unhandled' : `each delivery fails (${error})`}.`,
+      en: `group ${group} is stuck at ${record}${event === '-' ? '' : ` (${event})`}: ${error === '-' ? 'it is never processed' : `each delivery fails (${error})`}.`,
       ru: `Группа ${group} застряла на ${record} ${event === '-' ? '' : `(${event})`}: ${error === '-' ? 'запись остаётся необработанной' : `каждая доставка кончается ошибкой ${error}`}.`,
     }),
     'no-position': ({ group, partition }) => ({
@@ -32,15 +32,15 @@ const texts = {
       ru: `У группы ${group} нет в ${partition} offset, с которого можно читать дальше, а auto.offset.reset=none не выбирает offset сам.`,
     }),
     'offset-behind': ({ group, partition, position, end }) => ({
-      en: `every record of ${partition} is handled, yet group ${group} stays at ${position} of ${end}.`,
+      en: `every record of ${partition} is processed, but group ${group} is still at offset ${position} of ${end}.`,
       ru: `Все записи ${partition} обработаны, но группа ${group} стоит на ${position} из ${end}.`,
     }),
     'row-pending': ({ event, table }) => ({
-      en: `${event} still waits in ${table}.`,
-      ru: `${event} всё ещё ждёт в ${table}.`,
+      en: `${event} is still unpublished in ${table}.`,
+      ru: `Событие ${event} так и не отправлено из ${table}.`,
     }),
     unfinished: ({ actor }) => ({
-      en: `${actor} still has a transaction open or waits for a reply.`,
+      en: `${actor} still has a transaction open or is waiting for a reply.`,
       ru: `У ${actor} открыта транзакция, или он ждёт ответа.`,
     }),
   },

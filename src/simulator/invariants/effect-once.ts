@@ -3,14 +3,17 @@ import type { BuiltInInvariant, InvariantTexts } from './invariant.js';
 
 const texts = {
   explanation: {
-    en: 'An action outside the databases happens at most once per event: no second email, no second charge. A transaction cannot cover such an action, so only an idempotency key at the receiver helps.',
-    ru: 'Внешнее действие выполняется не больше одного раза на событие: письмо не уходит дважды, деньги дважды не списываются. В транзакцию такое действие не завернуть, поэтому спасает только ключ идемпотентности на стороне получателя.',
+    en: 'An external call happens at most once per event: no second email, no second charge. A transaction cannot roll back such a call, so only an idempotency key at the receiver prevents duplicates.',
+    ru: 'Внешний вызов выполняется не больше одного раза на событие: письмо не уходит дважды, деньги дважды не списываются. В транзакцию такой вызов не завернуть, поэтому спасает только ключ идемпотентности на стороне получателя.',
   },
   lesson: 'retry-is-not-the-cure',
-  notExercised: { en: 'No effect was done for an event.', ru: 'Ни для одного события не выполнен эффект.' },
+  notExercised: {
+    en: 'No external call was made for any event.',
+    ru: 'Ни для одного события не было внешнего вызова.',
+  },
   evidence: {
     'effect-again': ({ effect, event, actor, first }) => ({
-      en: `${actor} repeated the effect ${effect} for ${event}${actor === first ? '' : `, after ${first}`}.`,
+      en: `${actor} repeated the external call ${effect} for ${event}${actor === first ? '' : `, after ${first}`}.`,
       ru: `${actor} ещё раз выполнил ${effect} для ${event}${actor === first ? '' : `, уже после ${first}`}.`,
     }),
   },

@@ -10,7 +10,7 @@ const texts = {
   },
   lesson: 'split-transaction-bug',
   notExercised: {
-    en: 'No consumer returned applied or already-applied for a record with an event, in a group with a table of the role effect.',
+    en: 'No consumer returned applied or already-applied for a record with an event, in a group with an "effect" table.',
     ru: 'Ни один консьюмер не вернул applied или already-applied для записи с событием в группе, у которой есть таблица с ролью effect.',
   },
   evidence: {

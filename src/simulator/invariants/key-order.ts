@@ -13,17 +13,17 @@ const texts = {
   },
   lesson: 'two-relays-skip-locked',
   notExercised: {
-    en: 'No two events of one key came to the same place.',
-    ru: 'В одно и то же место не пришло двух событий с одним ключом.',
+    en: 'No two events with the same key reached the same destination.',
+    ru: 'Ни один получатель не получил двух событий с одним ключом.',
   },
   evidence: {
     'later-before-earlier': ({ event, later, key, where }) => ({
-      en: `${event} comes after ${later} in ${where}, although it happened first; both have the key ${key}.`,
-      ru: `${event} приходит в ${where} после ${later}, хотя возникло раньше; у обоих ключ ${key}.`,
+      en: `${event} appears after ${later} in ${where}, although it happened first; both have the key ${key}.`,
+      ru: `Событие ${event} приходит в ${where} после ${later}, хотя возникло раньше; у обоих ключ ${key}.`,
     }),
     'overtaken-in-retry': ({ event, later, key, via }) => ({
       en: `${event} went through ${via} and was applied after ${later}, although it happened first; both have the key ${key}.`,
-      ru: `${event} прошло через ${via} и обработано после ${later}, хотя возникло раньше; у обоих ключ ${key}.`,
+      ru: `Событие ${event} прошло через ${via} и обработано после ${later}, хотя возникло раньше; у обоих ключ ${key}.`,
     }),
   },
 } satisfies InvariantTexts;

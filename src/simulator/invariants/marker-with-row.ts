@@ -5,8 +5,8 @@ import type { BuiltInInvariant, InvariantTexts } from './invariant.js';
 
 const texts = {
   explanation: {
-    en: 'Every marker has its row in an "effect" table, and every such row has its marker. With only the marker, the event counts as processed and its row is lost. With only the row, the next delivery adds a second one.',
-    ru: 'Маркер и строка в таблице с ролью "effect" бывают только вместе. Если есть только маркер, событие считается обработанным, а данные потеряны. Если есть только строка, повторная доставка добавит вторую.',
+    en: 'Every inbox row (deduplication marker) has a matching row in an "effect" table, and vice versa. With only the inbox row, the event counts as processed and its data is lost. With only the "effect" row, the next delivery adds a duplicate.',
+    ru: 'Запись в inbox и строка в таблице с ролью "effect" должны сохраняться вместе. Если есть только запись в inbox, событие считается обработанным, а данные потеряны. Если есть только строка, повторная доставка добавит вторую.',
   },
   lesson: 'split-transaction-bug',
   notExercised: {
@@ -15,12 +15,12 @@ const texts = {
   },
   evidence: {
     'marker-without-row': ({ event, table, others }) => ({
-      en: `${event} has a marker in ${table} and no row${others ? ` in ${others}` : ''}.`,
-      ru: `У ${event} есть маркер в ${table}, а строки${others ? ` в ${others}` : ''} нет.`,
+      en: `${event} is marked as processed in ${table} but has no row${others ? ` in ${others}` : ''}.`,
+      ru: `Событие ${event} отмечено в ${table} как обработанное, а строки${others ? ` в ${others}` : ''} нет.`,
     }),
     'row-without-marker': ({ event, table, others }) => ({
-      en: `${event} has a row in ${table} and no marker${others ? ` in ${others}` : ''}.`,
-      ru: `У ${event} есть строка в ${table}, а маркера${others ? ` в ${others}` : ''} нет.`,
+      en: `${event} has a row in ${table} but is not marked as processed${others ? ` in ${others}` : ''}.`,
+      ru: `У ${event} есть строка в ${table}, а отметки об обработке${others ? ` в ${others}` : ''} нет.`,
     }),
   },
 } satisfies InvariantTexts;

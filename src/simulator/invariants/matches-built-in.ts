@@ -22,10 +22,10 @@ export const matchExplanation: LocalText = {
 export const matchEvidence = {
   'row-differs': ({ event, table, found, expected, columns }) => ({
     en: `${event} is stored in ${table} as ${found}, but the built-in variant stores ${expected}. They differ in ${columns}.`,
-    ru: `${event} записано в ${table} как ${found}, а встроенный вариант пишет ${expected}. Отличия: ${columns}.`,
+    ru: `Событие ${event} записано в ${table} как ${found}, а встроенный вариант пишет ${expected}. Отличия: ${columns}.`,
   }),
   'row-without-event': ({ table, found }) => ({
-    en: `${table} has the row ${found}, which the built-in variant stores for none of the records.`,
+    en: `${table} has the row ${found}, which the built-in variant does not store for any record.`,
     ru: `В ${table} есть строка ${found}, которую встроенный вариант не пишет ни для одной записи.`,
   }),
   'invalid-accepted': ({ process, outcome, record, value }) => ({
@@ -37,11 +37,11 @@ export const matchEvidence = {
     ru: `${process} ответил "rejected: ${reason}" на ${record}, хотя это валидное событие.`,
   }),
   'built-in-cannot-run': ({ error }) => ({
-    en: `The built-in variant cannot run here (${error}), so the rows were not compared with it and the invariants judge alone.`,
-    ru: `Встроенный вариант здесь не работает (${error}), поэтому строки с ним не сравнивались: вердикт выносят только инварианты.`,
+    en: `The built-in variant cannot run here (${error}), so the rows were not compared with it and only the invariants were checked.`,
+    ru: `Встроенный вариант здесь не работает (${error}), поэтому строки с ним не сравнивались: проверены только инварианты.`,
   }),
   'built-in-fails-record': ({ record, error }) => ({
-    en: `The built-in variant cannot store ${record} (${error}), so only the invariants judge that record.`,
+    en: `The built-in variant cannot store ${record} (${error}), so only the invariants check that record.`,
     ru: `Встроенный вариант не может сохранить ${record} (${error}), поэтому эту запись проверяют только инварианты.`,
   }),
 } satisfies EvidenceTexts;

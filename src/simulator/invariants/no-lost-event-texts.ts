@@ -2,7 +2,7 @@ import type { InvariantTexts } from './invariant.js';
 
 export const texts = {
   explanation: {
-    en: 'Every event is processed or still on its way: a relay will publish its row, or the group will read its record. A record that the broker has stored in the dead-letter topic of the group is parked, not lost. If a relay makes several records of a row, Kafka must get them all. An aborted record counts as never sent. A record that compaction or a new leader removes too early is lost. inbox-sim checks each event separately, because one lost and one duplicated event give the right total. A consumer violates this when it commits an offset past an unprocessed record.',
+    en: "Every event is processed or still in flight: a relay will publish its row, or the group will read its record. A record stored in the group's dead-letter topic is not lost. If a relay turns one row into several records, Kafka must get them all. An aborted record counts as never sent. A record that compaction or a new leader removes too early is lost. inbox-sim checks each event separately, because one lost and one duplicated event give the right total. A consumer violates this when it commits an offset past an unprocessed record.",
     ru: 'Каждое событие либо обработано, либо ещё в пути: его опубликует relay или прочитает группа. Запись, которую брокер сохранил в DLQ группы (dead-letter), не потеряна. Если relay делает из строки несколько записей, в Kafka должны попасть все. Запись отменённой транзакции считается неотправленной. Запись, которую раньше времени убрала компакция или не получил новый лидер, потеряна. События проверяются поштучно, потому что одна потеря и один дубль в сумме незаметны. Нарушается, когда консьюмер коммитит offset дальше необработанной записи.',
   },
   lesson: 'relay-marks-first',
@@ -24,7 +24,7 @@ export const texts = {
       ru: `Группа ${group} не обработала ${event} и не может прочитать ${record}: ${committed === '-' ? 'offset не закоммичен' : `закоммиченный offset ${committed} вне лога`}, а auto.offset.reset=none не выбирает offset сам.`,
     }),
     'lost-with-record': ({ event, record, group }) => ({
-      en: `group ${group} never applied ${event}, and ${record} is gone from the log.`,
+      en: `group ${group} never applied ${event}, and ${record} is no longer in the log.`,
       ru: `Группа ${group} не обработала ${event}, а его запись (${record}) уже удалена из лога.`,
     }),
     'lost-by-compaction': ({ event, record, group }) => ({
@@ -37,15 +37,15 @@ export const texts = {
     }),
     'lost-in-transaction': ({ event, table, record }) => ({
       en: `${event} has a row in ${table}, but the transaction of ${record} did not commit.`,
-      ru: `${event} сохранено в ${table}, но транзакция Kafka с его записью (${record}) не закоммичена.`,
+      ru: `Событие ${event} сохранено в ${table}, но транзакция Kafka с его записью (${record}) не закоммичена.`,
     }),
     'lost-unparked': ({ record, group, topic }) => ({
-      en: `group ${group} will not read ${record} again, but has neither applied it nor parked it in ${topic}.`,
-      ru: `Группа ${group} больше не прочитает ${record}, хотя не обработала эту запись и не отложила её в ${topic}.`,
+      en: `group ${group} will not read ${record} again, but neither applied it nor sent it to ${topic}.`,
+      ru: `Группа ${group} больше не прочитает ${record}, хотя не обработала эту запись и не отправила её в ${topic}.`,
     }),
     'lost-after-parking': ({ record, group, topic }) => ({
-      en: `group ${group} parked ${record} in ${topic}, but that copy was deleted before any group applied it.`,
-      ru: `Группа ${group} отложила ${record} в ${topic}, но копия удалена раньше, чем её обработали.`,
+      en: `group ${group} dead-lettered ${record} to ${topic}, but that copy was deleted before any group applied it.`,
+      ru: `Группа ${group} отправила ${record} в ${topic}, но копия удалена раньше, чем её обработали.`,
     }),
     'lost-tombstone': ({ event, table, key }) => ({
       en: `${event} of ${table} is in Kafka, but its tombstone for the key ${key} is not.`,
@@ -57,11 +57,11 @@ export const texts = {
     }),
     'lost-before-publish': ({ event, table }) => ({
       en: `${event} counts as published in ${table}, but it is not in Kafka.`,
-      ru: `${event} в ${table} числится отправленным, но в Kafka его нет.`,
+      ru: `Событие ${event} в ${table} числится отправленным, но в Kafka его нет.`,
     }),
     'never-published': ({ event, table }) => ({
       en: `${event} has a row in ${table}, but it is not in Kafka.`,
-      ru: `${event} сохранено в ${table}, но в Kafka не попало.`,
+      ru: `Событие ${event} сохранено в ${table}, но в Kafka не попало.`,
     }),
   },
 } satisfies InvariantTexts;

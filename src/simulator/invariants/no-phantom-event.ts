@@ -14,8 +14,8 @@ import { isSettled } from './transactions.js';
 
 const texts = {
   explanation: {
-    en: 'Every event in Kafka has a committed row in a "source" table. A service violates this when it publishes before the commit and the transaction then rolls back. An aborted Kafka record is no event, so the row, call or record that a read_uncommitted consumer makes of it violates this too.',
-    ru: 'Для каждого события в Kafka есть закоммиченная строка в таблице с ролью "source". Нарушается, когда сервис публикует событие до commit, а транзакция откатывается. Запись отменённой транзакции Kafka — не событие, поэтому строка, вызов или запись, которые сделал из неё консьюмер с read_uncommitted, тоже нарушение.',
+    en: 'Every event in Kafka has a committed row in a "source" table. A service violates this when it publishes before the commit and the transaction then rolls back (the dual write problem). An aborted Kafka record does not count as an event, so the row, call or record that a read_uncommitted consumer derives from it violates this too.',
+    ru: 'Для каждого события в Kafka есть закоммиченная строка в таблице с ролью "source". Нарушается, когда сервис публикует событие до commit, а транзакция откатывается (проблема dual write). Запись отменённой транзакции Kafka — не событие, поэтому строка, вызов или запись, которые сделал из неё консьюмер с read_uncommitted, тоже нарушение.',
   },
   lesson: 'dual-write-four-outcomes',
   notExercised: {
@@ -32,12 +32,12 @@ const texts = {
       ru: `У ${event} есть строка в ${table}, хотя транзакция Kafka с его записью (${record}) не закоммичена.`,
     }),
     'call-of-aborted': ({ event, effect, record }) => ({
-      en: `the effect ${effect} happened for ${event}, but the transaction of ${record} did not commit.`,
+      en: `${effect} was called for ${event}, but the transaction of ${record} did not commit.`,
       ru: `Вызов ${effect} для ${event} выполнен, хотя транзакция Kafka с его записью (${record}) не закоммичена.`,
     }),
     'record-of-aborted': ({ event, topic, record }) => ({
-      en: `${event} was passed on to ${topic}, but the transaction of ${record} did not commit.`,
-      ru: `${event} отправлено дальше в ${topic}, хотя транзакция Kafka с его записью (${record}) не закоммичена.`,
+      en: `${event} was forwarded to ${topic}, but the transaction of ${record} did not commit.`,
+      ru: `Событие ${event} отправлено дальше в ${topic}, хотя транзакция Kafka с его записью (${record}) не закоммичена.`,
     }),
   },
 } satisfies InvariantTexts;

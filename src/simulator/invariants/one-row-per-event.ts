@@ -1,10 +1,11 @@
 import { addEvidence, newFindings, verdictOf } from './findings.js';
 import type { BuiltInInvariant, InvariantTexts } from './invariant.js';
+import { timesInRussian } from './russian-times.js';
 
 const texts = {
   explanation: {
-    en: 'Each event has at most one row in the tables with the role "effect". A consumer violates this when it treats a redelivered record as new: it has no inbox, or it writes the marker and the row in separate transactions.',
-    ru: 'В таблицах с ролью "effect" на каждое событие приходится не больше одной строки. Нарушается, когда консьюмер принимает дубль за новое событие: у него нет inbox или он пишет маркер и строку в разных транзакциях.',
+    en: 'Each event has at most one row in the tables with the role "effect". A consumer violates this when it treats a redelivered record as new: it has no inbox, or it writes the inbox row and the business data in separate transactions.',
+    ru: 'В таблицах с ролью "effect" на каждое событие приходится не больше одной строки. Нарушается, когда консьюмер принимает дубль за новое событие: у него нет inbox или он пишет inbox и бизнес-данные в разных транзакциях.',
   },
   lesson: 'duplicate-900',
   notExercised: {
@@ -14,7 +15,7 @@ const texts = {
   evidence: {
     'rows-of-one-event': ({ event, table, count }) => ({
       en: `${event} has ${count} rows in ${table}.`,
-      ru: `${event} записано в ${table} несколько раз (строк: ${count}).`,
+      ru: `Событие ${event} записано в ${table} ${timesInRussian(count)}.`,
     }),
   },
 } satisfies InvariantTexts;

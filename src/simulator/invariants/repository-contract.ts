@@ -16,7 +16,7 @@ import {
 
 const texts = {
   explanation: {
-    en: 'The handler calls begin, tryInbox, saveHistory, commit and rollback in the allowed order. If tryInbox returns no row, the handler rolls back once and returns already-applied. If a call after begin fails, it rolls back once and returns unknown with the same error. It never rolls back after a successful commit. Only programs that declare this contract are checked. With --program, the order of calls is free: the program must end its transaction, answer applied for a new event and already-applied for a duplicate, and not answer applied after a failed commit.',
+    en: 'The handler calls begin, tryInbox, saveHistory, commit and rollback in the allowed order. If tryInbox returns no row, the handler rolls back once and returns already-applied. If a call after begin fails, it rolls back once and returns unknown with the same error. It never rolls back after a successful commit. Only programs that declare this contract are checked. With --program, calls may be in any order, but your handler must end its transaction, answer applied for a new event and already-applied for a duplicate, and not answer applied after a failed commit.',
     ru: 'Обработчик вызывает begin, tryInbox, saveHistory, commit и rollback в правильном порядке. Если tryInbox не вернул строку, он делает один rollback и возвращает already-applied. При ошибке после begin он делает один rollback и возвращает unknown с той же ошибкой. После успешного commit он rollback не вызывает. Проверяется только у программ, которые заявляют этот контракт. С --program порядок вызовов любой, но программа должна завершать транзакцию, отвечать applied на новое событие, already-applied на дубль и не отвечать applied после неудачного commit.',
   },
   lesson: 'duplicate-900',
@@ -35,7 +35,7 @@ const texts = {
       ru: `${process} закончил обработку записи (${record})${isOwn ? ' и оставил транзакцию открытой' : ' и не вызвал rollback после дубля или ошибки'}.`,
     }),
     'contract-wrong-outcome': ({ process, record, outcome }) => ({
-      en: `${process} returned ${outcome} for ${record}, which does not match what the database answered.`,
+      en: `${process} returned ${outcome} for ${record}, which does not match the database result.`,
       ru: `${process} вернул ${outcome} для ${record}, хотя база ответила другое.`,
     }),
     'contract-other-error': ({ process, record }) => ({

@@ -16,11 +16,11 @@ const offsetDesign: OffsetDesign = { commitOffset: 'after', checkpoint: 'contigu
 export const ownVariant = asVariant<ConsumerMemory>({
   name: ownVariantName,
   correct: true,
-  summary: { en: 'passes each record to your program', ru: 'передаёт каждую запись вашей программе' },
+  summary: { en: 'passes each record to your handler', ru: 'передаёт каждую запись вашему обработчику' },
   claims: ['repository-contract'],
   newMemory: newConsumerMemory,
   async unit(ports, memory, knobs) {
-    const handler = present(ports.ownHandler, 'handler of the own program');
+    const handler = present(ports.ownHandler, 'external handler');
     const end = await consume(ports, memory, offsetDesign, knobs['on-unknown'] as OnUnknown, async (record) => {
       const { outcome, reason } = await handler.handle(record, ports.consumer.eventId);
       return isApplied(outcome) ? { outcome } : { outcome, error: new Error(reason ?? '') };

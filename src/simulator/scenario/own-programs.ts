@@ -54,8 +54,8 @@ export function whyNotReplaceable({ processes, actors }: Scenario, name: string)
   if (spec?.consumer) return null;
   if (spec) {
     return {
-      en: `${name} reads no records from Kafka. Your program gets records on its standard input, so it can replace only a consumer.`,
-      ru: `${name} не читает записи из Kafka. Ваша программа получает записи через stdin, поэтому заменить ею можно только консьюмер.`,
+      en: `${name} reads no records from Kafka. Your handler gets records on its standard input, so it can replace only a consumer.`,
+      ru: `${name} не читает записи из Kafka. Ваш обработчик получает записи через stdin, поэтому заменить им можно только консьюмер.`,
     };
   }
   if (actors.some((actor) => actor.name === name)) {

@@ -79,13 +79,15 @@ describe('run', () => {
     ]);
     expect(code).toBe(0);
     expect(out).toContain('   the program skips the record anyway and commits offset 1\n   commit-offset 1\n');
-    expect(out).not.toContain('offset stays');
+    expect(out).not.toMatch(/no offset commit:|offset does not change/);
   });
 
   test('a variant without expectations is checked against those of the default variant, and the report says so', async () => {
     const { code, out } = await cli(['run', 'two-events-901', '--variant', 'no-inbox', '--tables', 'none']);
     expect(code).toBe(1);
-    expect(out).toContain('The scenario has no expectations for no-inbox, so those of its own variant\n   apply.\n');
+    expect(out).toContain(
+      'The scenario has no expectations for no-inbox, so those for its default\n   variant apply.\n',
+    );
   });
 
   test('exit codes: 1 if not as expected, 3 if inconclusive', async () => {
@@ -102,11 +104,13 @@ describe('run', () => {
       expect(unexpected.code).toBe(1);
       expect(unexpected.out).toContain('\n   line 15: outcome: expected unknown, found applied\n');
       expect(unexpected.out).toContain(
-        'The run did not end as the scenario says.\n   step 2, line 15: outcome: expected unknown, found applied\n',
+        'The run did not end as expected.\n   step 2, line 15: outcome: expected unknown, found applied\n',
       );
       const unfired = await cli(['run', './b.yaml'], { cwd: folder });
       expect(unfired.code).toBe(3);
-      expect(unfired.out).toContain('line 15: the fault lost-reply of step 2 never fired: no rollback number 1');
+      expect(unfired.out).toContain(
+        'line 15: the fault lost-reply of step 2 never triggered: no rollback number\n     1',
+      );
     });
   });
 
@@ -268,9 +272,9 @@ describe('list and show', () => {
       'row without a marker. No bad data is stored, but every delivery fails, and the',
       'committed offset never moves.',
       '',
-      '   inbox                   saves the event id with the row to spot repeats, then',
+      '   inbox                   saves the event id with the row to deduplicate, then',
       '                           commits the offset',
-      '   split-inbox-first       commits the marker first, then the history row in a',
+      '   split-inbox-first       commits the inbox row first, then the history row in',
     ]);
     expect(out).toContain('   invariants: no-lost-event, drained (expected to be violated)\n');
   });

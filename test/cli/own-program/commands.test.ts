@@ -37,7 +37,7 @@ describe('run --program', () => {
   test('does not blame the program for a loss that the built-in inbox cannot prevent', async () => {
     const { code, out } = await cli(['run', 'relay-marks-first', '--program', history]);
     expect(code).toBe(0);
-    expect(out).toContain('Not counted, because the correct built-in program fails here too');
+    expect(out).toContain('Ignored because the correct built-in program fails here too');
   });
 
   test('gives the author of a program no advice about the steps', { tags: 'posix' }, async () => {
@@ -47,7 +47,7 @@ describe('run --program', () => {
 
   test('--step plays the program too', async () => {
     const terminal = new SimulatedTerminal(['run', 'duplicate-900', '--step', '--program', 'exit 7'], { cwd: '.' });
-    await terminal.shown(/Your program runs as history[\s\S]*↑ ↓/);
+    await terminal.shown(/Your handler runs as history[\s\S]*↑ ↓/);
     terminal.choose(2);
     await terminal.shown(/cannot continue[\s\S]*exited with code 7[\s\S]*↑ ↓/);
     terminal.press('\u0004');
@@ -65,7 +65,7 @@ test('test --program leaves out other scenarios, and prints a command that shows
     '--program',
     'echo oops >&2; exit 3',
   ]);
-  expect([code, err]).toEqual([1, 'Scenarios left out, with no consumer for your program to replace: 1\n']);
+  expect([code, err]).toEqual([1, 'Scenarios skipped because they have no consumer to replace: 1\n']);
   const [, args = '', command = ''] = /\$ inbox-sim (.*) '(.*)'/.exec(out) ?? [];
   for (const report of [out, (await cli([...args.split(' '), command])).out])
     expect(unwrapped(report)).toContain(
@@ -82,7 +82,7 @@ test('compare --program sets the program beside a variant', { tags: 'posix' }, a
     'while read r; do echo applied; done',
   ]);
   expect(code).toBe(0);
-  expect(unwrapped(out)).toMatch(/── inbox ─.*── own-program ─.*no-lost-event is violated.*Mistake in step/);
+  expect(unwrapped(out)).toMatch(/── inbox ─.*── own-program ─.*no-lost-event is violated.*Bug in step/);
 });
 
 test.each([

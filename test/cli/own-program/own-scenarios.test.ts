@@ -66,12 +66,12 @@ withSlowRows(test, { except: ['check'] }).each([
   ['test', 'my lesson.yaml', '--program', answering('unknown: todo')],
   ['explore', 'my lesson.yaml', '--faults', 'error', '--program', answering('unknown: todo')],
 ])('%s excuses nothing where the built-in variant cannot run, and says so', { tags: 'posix' }, async (...args) => {
-  expect(await play(otherSchema, ...args)).toEqual([1, expect.stringContaining('the invariants judge alone')]);
+  expect(await play(otherSchema, ...args)).toEqual([1, expect.stringContaining('the invariants were checked')]);
 });
 
 test('check gives no verdict if no invariant judges the program', async () => {
   const text = homework({ invariants: '' }).replace('invariants: []', 'end: {offsets: {g: {t: {0: 1}}}}');
-  expect(await play(text, 'check', history, '.')).toEqual([3, expect.stringContaining('Nothing has judged')]);
+  expect(await play(text, 'check', history, '.')).toEqual([3, expect.stringContaining('Your handler was not checked')]);
 });
 
 const parks = ', dead-letter: dlq';

@@ -34,7 +34,7 @@ describe('readTraceDocument', () => {
       ['is empty', 'пуст', '\r\n'],
       ['not valid UTF-8', 'UTF-8', Buffer.from([0x7b, 0xcf, 0xf0])],
       ['not JSON', 'не JSON', 'title: A scenario'],
-      ['cut off', 'обрывается', text.slice(0, 500)],
+      ['truncated', 'обрывается', text.slice(0, 500)],
       ['not a trace', 'не трейс', 'null'],
       ['not a trace', 'не трейс', '{"name": "a package"}'],
       ['version 2', 'версии 2', edited({ version: 2, steps: null })],

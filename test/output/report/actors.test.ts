@@ -53,7 +53,7 @@ test.each([
   [
     'an effect',
     'C1: {effect: {name: mail, event: "${each.event}"}}',
-    headed('5  C1 makes an outside call: mail', 'e1'),
+    headed('5  C1 makes an external call: mail', 'e1'),
   ],
 ])('%s with expressions shows the values that they came to', async (_, step, line) => {
   const lines = await printed(`  - C1: {seek: {offset: 0}}
@@ -85,7 +85,7 @@ test('an unknown outcome leaves the offset where it is', async () => {
   const lines = await printed(`  - C1: INSERT INTO biz VALUES ('e1')
     concludes: unknown`);
   expect(lines.join('\n')).toContain(
-    '   C1 returns unknown\n   no confirmed success, so the offset stays and the record can come again',
+    '   C1 returns unknown\n   no confirmed success and no offset commit: the record can be redelivered',
   );
 });
 
@@ -95,7 +95,7 @@ test('a COMMIT that answers ROLLBACK is told apart from one that commits', async
     fault: {error: 40P01}
   - C1: COMMIT`);
   expect(lines.join('\n')).toContain(
-    '   ✗ commit: the answer was ROLLBACK: the transaction had been aborted\n   ▶ the client sees no error; the server has rolled back',
+    '   ✗ commit: the reply was ROLLBACK: the transaction had been aborted\n   ▶ the client sees no error; the server rolled back',
   );
 });
 

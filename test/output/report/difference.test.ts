@@ -194,7 +194,7 @@ end:
     const report = { scenario: scenarioOf(yaml), runs: [await play(server, yaml)], options };
     const printed = renderText(report, { columns: 80, color: 0, tables: 'none' });
     expect(printed).not.toMatch(/invariant/i);
-    expect(printed).toContain('The run ended as the scenario says.');
+    expect(printed).toContain('The run ended as expected.');
   });
 
   test('is a problem in the JSON, with its line and its text', async () => {

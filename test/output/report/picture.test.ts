@@ -81,7 +81,7 @@ test("omits the author's texts for another variant", async () => {
   expect(end.teaches).toBeNull();
   expect(
     end.invariants.filter(({ verdict }) => verdict === 'violated').map(({ text, expected }) => [text.en, expected]),
-  ).toEqual([['The committed offset passes a record that is not known to be processed.', true]]);
+  ).toEqual([['An offset is committed past a record that may be unprocessed.', true]]);
 });
 
 test('a data invariant says in words what it checks, whatever its name', async () => {
@@ -110,7 +110,7 @@ steps:
     },
     { en: twice, ru: 'Одно из значений (id, n) встречается в таблице d.c несколько раз.' },
     {
-      en: 'The counter d.a.n agrees with the events in the topic t.',
+      en: 'The counter d.a.n matches the events in the topic t.',
       ru: 'Счётчик d.a.n сходится с событиями в топике t.',
     },
   ]);
@@ -138,7 +138,7 @@ test('with acks=0 the producer gets no reply, whatever becomes of the record', a
   const { moments } = await pictureOf(smallWorld(steps, 'actors: {w: {producer: {acks: "0"}}}'));
   expect(moments.map(({ message }) => [message?.oneWay, message?.clientKnows.en, message?.serverHas.en])).toEqual([
     [true, 'Sent, with no ack to confirm it', 'The record is stored'],
-    [true, 'Sent, with no ack to confirm it', 'Refused the request'],
+    [true, 'Sent, with no ack to confirm it', 'Rejected the request'],
   ]);
 });
 

@@ -21,10 +21,10 @@ test('an invariant that is violated although nothing is announced: the line of t
     'invariants: [marker-with-row]',
   );
   expect(await textsOf(world, 'no-inbox')).toEqual([
-    'line 14: marker-with-row: violated, not expected. e1 has a row in history.history_events and no marker. (step 2) e2 has a row in history.history_events and no marker. (step 4)',
+    'line 14: marker-with-row: violated, not expected. e1 has a row in history.history_events but is not marked as processed. (step 2) e2 has a row in history.history_events but is not marked as processed. (step 4)',
   ]);
   expect(await textsOf(world, 'no-inbox', 'ru')).toEqual([
-    'строка 14: marker-with-row: нарушен, этого не ожидалось. У e1 есть строка в history.history_events, а маркера нет. (шаг 2) У e2 есть строка в history.history_events, а маркера нет. (шаг 4)',
+    'строка 14: marker-with-row: нарушен, этого не ожидалось. У e1 есть строка в history.history_events, а отметки об обработке нет. (шаг 2) У e2 есть строка в history.history_events, а отметки об обработке нет. (шаг 4)',
   ]);
 });
 
@@ -35,7 +35,7 @@ test('an invariant that is announced and holds, and one that nothing exercised',
   );
   expect(await textsOf(world)).toEqual([
     'marker-with-row: expected a violation, found none',
-    'key-order: not exercised. No two events of one key came to the same place.',
+    'key-order: not exercised. No two events with the same key reached the same destination.',
     'line 12: violates: expected marker-with-row, found -',
   ]);
 });
@@ -46,7 +46,7 @@ test('expectations, faults that never fired, steps that were not taken', async (
     ...['    fault: {rollback: lost-reply}', '  - crash: p', '  - run: p'],
   ];
   expect(await textsOf(smallWorld(steps.join('\n'), 'end: {tables: {history.inbox: [[e1], [e2]]}}'))).toEqual([
-    'line 16: the fault lost-reply of step 2 never fired: no rollback number 1 was sent',
+    'line 16: the fault lost-reply of step 2 never triggered: no rollback number 1 was sent',
     'line 15: outcome: expected unknown, found applied',
     'line 18: step 4 was skipped',
     'line 11: history.inbox (- expected, + found):\n  ["e1"]\n- ["e2"]',

@@ -149,7 +149,7 @@ it('shows the end of the log with a violation, and tabs as spaces', async () => 
   }, 'duplicate-900');
   const [finding] = toLessonResult({ name: '', file: '' }, graded, () => 'again', 'en').findings;
   expect(finding?.text.split('\n').slice(1, -1)).toEqual([
-    'Its last lines:',
+    'Last lines of output:',
     '  2',
     '  3',
     '  4',
@@ -174,7 +174,7 @@ it('says where two runs parted', async () => {
   );
   const [finding] = toLessonResult({ name: '', file: '' }, graded, () => 'again', 'en').findings;
   expect(finding?.text.split('\n').slice(1)).toEqual([
-    'A second run ended differently. The runs parted in step 5 (- first, + second):',
+    'A confirmation run had a different result. The runs diverged at step 5 (- first, + second):',
     '- applied',
     '+ BEGIN',
     '$ again',

@@ -45,9 +45,9 @@ test.each<[string, string, string[], string[]]>([
     'a copy behind an outbox',
     copy,
     ["W: INSERT INTO outbox VALUES ('e1')"],
-    waits('e1 waits in shop.outbox to be published'),
+    waits('e1 is waiting in shop.outbox to be published'),
   ],
-  ['a copy in a transaction', copy, ['C: BEGIN'], waits('C has a transaction open or waits for a reply')],
+  ['a copy in a transaction', copy, ['C: BEGIN'], waits('C has a transaction open or is waiting for a reply')],
   ['an empty source', copy, ['C: DELETE FROM items'], ['not-exercised', 'Nothing in shop.items has a value for id.']],
   ['a copied deletion', copy, [write('(1, 1)'), 'W: DELETE FROM items', 'C: DELETE FROM items'], ['holds']],
   ['a late duplicate', ofTopic(), [e1, e2, e1, set(0.2), commit(3)], ['holds']],
@@ -86,7 +86,7 @@ test.each<[string, string, string[], string[]]>([
     'two calls for a fact',
     calls,
     [send('a', 'order: { id: 7 }'), send('b', 'order: { id: 7 }'), charge('a'), charge('b')],
-    ['violated', 'the effect charge happened 2 times for order.id=7 (events: a, b).'],
+    ['violated', 'charge was called 2 times for order.id=7 (events: a, b).'],
   ],
   [
     'calls for two facts',
@@ -100,7 +100,7 @@ test.each<[string, string, string[], string[]]>([
     'a lost call',
     everyCall,
     [e1, e2, commit(2)],
-    ['violated', 'id=1 is in orders (events: e1, e2), but the effect charge never happened for it.'],
+    ['violated', 'id=1 is in orders (events: e1, e2), but charge was never called for it.'],
   ],
   [
     'a lost row',
@@ -144,7 +144,7 @@ test.each([
 const lacksTicket = ['violated', 'ticket_id=k is in db.tickets, but has no row in app.tickets.'];
 
 test.each([
-  ['has yet to poll', 0, '', 'advance: 1s', waits('e1 waits in db.outbox to be published')],
+  ['has yet to poll', 0, '', 'advance: 1s', waits('e1 is waiting in db.outbox to be published')],
   ['has sent the event', 0, '', 'run: relay', lacksTicket],
   ['skips the event even in the drain', 1, 'drained, ', 'run: relay', lacksTicket],
 ])('judges a copy whose cursor relay %s', async (_, cursor, drained, step, expected) => {

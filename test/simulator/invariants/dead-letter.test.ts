@@ -50,8 +50,8 @@ const all = 'no-lost-event, contiguous-checkpoint, drained';
 const judge = (steps: readonly string[], records?: string[], invariants = all) =>
   verdictTexts(server, billing(invariants, steps, records));
 const skipsBad = 'group billing never applied bad: it continues from offset 1 and skips orders-0@0.';
-const unhandled = 'C committed offset 1 for group billing while orders-0@0 was not handled.';
-const unparked = 'group billing will not read orders-0@0 again, but has neither applied it nor parked it in dlq.';
+const unhandled = 'C committed offset 1 for group billing before orders-0@0 was processed.';
+const unparked = 'group billing will not read orders-0@0 again, but neither applied it nor sent it to dlq.';
 
 describe.each([
   ['with an id', bad, skipsBad],
@@ -71,14 +71,19 @@ describe.each([
     [
       'still needs its offset',
       [park],
-      ['holds', 'not-exercised', 'violated', 'every record of orders-0 is handled, yet group billing stays at 0 of 1.'],
+      [
+        'holds',
+        'not-exercised',
+        'violated',
+        'every record of orders-0 is processed, but group billing is still at offset 0 of 1.',
+      ],
     ],
     [
       'is lost when the dead-letter topic deletes it',
       [rejects(), commit, 'delete-records: { topic: dlq, partition: 0, before: end }'],
       [
         'violated',
-        'group billing parked orders-0@0 in dlq, but that copy was deleted before any group applied it.',
+        'group billing dead-lettered orders-0@0 to dlq, but that copy was deleted before any group applied it.',
         'holds',
         'holds',
       ],
@@ -148,7 +153,9 @@ test('data invariants do not wait for a parked event, and still count the others
 
 test('the report, the snapshot and the JSON trace name the parked record', async () => {
   const text = billing('no-lost-event', [park, commit]);
-  expect((await commandOn('run', text)).out).toContain('Group billing has parked bad as record 0 of dlq partition 0.');
+  expect((await commandOn('run', text)).out).toContain(
+    'Group billing dead-lettered bad as record 0 of dlq partition 0.',
+  );
   expect((await commandOn('show', text)).out).toContain('auto.offset.reset=earliest, dead-letter dlq');
   const [scenario, runs] = [scenarioOf(text), [await play(server, text)]];
   expect(renderSnapshot(caseOf(scenario, null), runs)).toContain(
@@ -219,7 +226,7 @@ steps: ${steps}`;
     expect(await verdictTexts(server, text)).toEqual([
       'holds',
       'violated',
-      'group g cannot get past t-0@0: each delivery fails (TOPIC_AUTHORIZATION_FAILED).',
+      'group g is stuck at t-0@0: each delivery fails (TOPIC_AUTHORIZATION_FAILED).',
     ]);
   });
 

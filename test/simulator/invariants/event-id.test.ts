@@ -196,7 +196,7 @@ describe('a topic without ids', () => {
     const insert = `{ C: "INSERT INTO outbox VALUES ('e1', '{\\"eventId\\": \\"e1\\"}', now()) RETURNING payload", as: row }`;
     const { out } = await commandOn('run', shop('', [insert, send('value: "${row}"')]));
     expect(out.replace(/\s+/g, ' ')).toContain(
-      'No record of orders has an event id in value.event_id. Say in the topic where it is, as in "event-id: value.eventId".',
+      'No record of orders has an event id in value.event_id. Set its location on the topic, as in "event-id: value.eventId".',
     );
   });
 });
@@ -205,7 +205,7 @@ test.each(['eventId', 'value', 'value.', 'value..id', 'header', 'key.id', '"${m.
   '%s is not a place',
   (place) => {
     expect(messagesOf(shop(`event-id: ${place}`, [fetch]))).toEqual([
-      expect.stringContaining('expected the place of the event id, such as value.eventId'),
+      expect.stringContaining('expected the location of the event id, such as value.eventId'),
     ]);
   },
 );

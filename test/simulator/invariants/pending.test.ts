@@ -56,7 +56,7 @@ test('drained, show and explore know the values too', async () => {
   const text = (more: string) => outbox('s boolean DEFAULT false', '{ s: false }', more);
   expect(await verdictTexts(server, text('').replace('no-lost-event', 'drained'))).toEqual([
     'violated',
-    'e1 still waits in db.outbox.',
+    'e1 is still unpublished in db.outbox.',
   ]);
   expect((await commandOn('show', text(''))).out).toContain('source outbox (event_id), pending {s: [false]}');
   const bound = { faults: defaultFaults, maxFaults: 1, crashes: 1 };

@@ -130,7 +130,7 @@ test('each mistake gives one error at its place', () => {
     a/pay.yaml:12:35 error wrong-value: expected a mapping from operations to faults, such as {commit: lost-reply}
     a/pay.yaml:12:42 error unknown-name: there is no step "pai" of pay (--variant v); did you mean pay?
     a/pay.yaml:13:22 error wrong-value: expected a definition that does not use itself; found "a → b → a"
-    a/pay.yaml:12:9 error wrong-value: expected at most 2 MiB and 100000 steps with all definitions and variants written out
+    a/pay.yaml:12:9 error wrong-value: expected at most 2 MiB and 100000 steps after all definitions and variants are expanded
     a/pay.yaml:12:16 error unknown-name: there is no definition "clam"; did you mean claim?
     a/pay.yaml:12:12 error reserved-name: "default" is a reserved word; choose another name
     a/pay.yaml:12:18 error unknown-name: there is no variant "no-clam"; did you mean no-claim?
@@ -182,7 +182,7 @@ end: {violates: {default: [], no-claim: [one-row-per-event]}}
       expect((await run('compare pay.yaml default no-claim')).out).toMatchInlineSnapshot(`
         "pay · Pay
         pay: variant default: the steps as written
-        pay: variant no-claim, wrong on purpose: replaces claim
+        pay: variant no-claim, deliberate bug: replaces claim
 
         Branch 1 of 1: again
 
@@ -223,15 +223,15 @@ end: {violates: {default: [], no-claim: [one-row-per-event]}}
         ≠    event_id
         ≠    e1
         ≠  ✗ e1
-        ≠  ✗ Invariant one-row-per-event breaks here: e1 has 2 rows in shop.payments.
+        ≠  ✗ Invariant one-row-per-event fails here: e1 has 2 rows in shop.payments.
         ≠  unchanged: inbox empty
 
         ── default ─────────────────────────────────────────────────────────────────────
-        6  the state now
+        6  current state
         ≠  tables: inbox 1 row, payments 1 row
            Kafka: orders empty
         ── no-claim ────────────────────────────────────────────────────────────────────
-        5  the state now
+        5  current state
         ≠  tables: inbox empty, payments 2 rows
            Kafka: orders empty
 

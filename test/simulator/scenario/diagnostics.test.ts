@@ -255,13 +255,13 @@ const cases: Case[] = [
     'not-one-action',
     '{say: over, label: over}',
     '{label: over}',
-    '18:5 error not-one-action: a step needs one action: an actor with SQL or an operation, or a word such as run, crash, restart, advance, check, say',
+    '18:5 error not-one-action: a step needs one action: an actor with SQL or an operation, or a step type such as run, crash, restart, advance, check, say',
   ],
   [
     'not-one-action',
     '{say: over, label: over}',
     '{ask: who}',
-    '18:5 error not-one-action: a step needs one action: an actor with SQL or an operation, or a word such as run, crash, restart, advance, check, say',
+    '18:5 error not-one-action: a step needs one action: an actor with SQL or an operation, or a step type such as run, crash, restart, advance, check, say',
   ],
   [
     'modifier-not-here',
@@ -273,13 +273,13 @@ const cases: Case[] = [
     'unknown-key',
     'publisher: {produce: e1}',
     'publisher: produce',
-    '14:5 error unknown-key: "publisher" is not an actor or a step keyword; define it in "actors", or use one of run, crash, restart, freeze, thaw, kill-session, recreate-slot, advance, replay, rebalance, add-partitions, delete-records, broker, check, say, p',
+    '14:5 error unknown-key: "publisher" is not an actor or a step type; define it in "actors", or use one of run, crash, restart, freeze, thaw, kill-session, recreate-slot, advance, replay, rebalance, add-partitions, delete-records, broker, check, say, p',
   ],
   [
     'unknown-key',
     'run: p\n',
     'rn: p\n',
-    '15:5 error unknown-key: "rn" is not an actor or a step keyword; did you mean run?',
+    '15:5 error unknown-key: "rn" is not an actor or a step type; did you mean run?',
   ],
   [
     'wrong-value',
@@ -309,7 +309,7 @@ const cases: Case[] = [
     'unknown-key',
     'publisher: {produce: e1}',
     'publisher: {seek: {partition: 1, offset: 0}}',
-    '14:5 error unknown-key: "publisher" is not an actor or a step keyword; define it in "actors", or use one of run, crash, restart, freeze, thaw, kill-session, recreate-slot, advance, replay, rebalance, add-partitions, delete-records, broker, check, say, p',
+    '14:5 error unknown-key: "publisher" is not an actor or a step type; define it in "actors", or use one of run, crash, restart, freeze, thaw, kill-session, recreate-slot, advance, replay, rebalance, add-partitions, delete-records, broker, check, say, p',
   ],
   [
     'unknown-name',

@@ -2,8 +2,8 @@
 export const slips: readonly (readonly [step: string, english: string, russian: string])[] = [
   [
     'W11: SELECT 1',
-    '16:5 error unknown-key: "W11" is not an actor or a step keyword; did you mean W1, C1 or M1?',
-    '16:5 ошибка unknown-key: «W11» — не актор и не ключевое слово шага; возможно, имелось в виду W1, C1 или M1?',
+    '16:5 error unknown-key: "W11" is not an actor or a step type; did you mean W1, C1 or M1?',
+    '16:5 ошибка unknown-key: «W11» — не актор и не тип шага; возможно, имелось в виду W1, C1 или M1?',
   ],
   [
     'W1.read: SELECT 1',
@@ -22,13 +22,13 @@ export const slips: readonly (readonly [step: string, english: string, russian: 
   ],
   [
     'C1: heartbeat',
-    '16:9 error not-a-step: "heartbeat" is not a step: a member sends heartbeats by itself as time passes; to stop them, use "freeze"',
+    '16:9 error not-a-step: "heartbeat" is not a step: a member sends heartbeats automatically as time passes; to stop them, use "freeze"',
     '16:9 ошибка not-a-step: «heartbeat» — не шаг: участник группы сам шлёт heartbeat, пока идёт время; остановить их можно шагом "freeze"',
   ],
   [
     'ruun: p',
-    '16:5 error unknown-key: "ruun" is not an actor or a step keyword; did you mean run?',
-    '16:5 ошибка unknown-key: «ruun» — не актор и не ключевое слово шага; возможно, имелось в виду run?',
+    '16:5 error unknown-key: "ruun" is not an actor or a step type; did you mean run?',
+    '16:5 ошибка unknown-key: «ruun» — не актор и не тип шага; возможно, имелось в виду run?',
   ],
   [
     'p: SELECT 1',
@@ -58,7 +58,7 @@ export const slips: readonly (readonly [step: string, english: string, russian: 
   [
     'C1: join',
     '16:5 error actor-lacks: C1 cannot join: it assigns its partitions manually and is not a group member; add "subscribe: true" next to its "group"',
-    '16:5 ошибка actor-lacks: C1 назначает partitions вручную и не входит в группу, поэтому выполнить join нельзя; добавьте "subscribe: true" рядом с "group"',
+    '16:5 ошибка actor-lacks: C1 назначает партиции вручную и не входит в группу, поэтому выполнить join нельзя; добавьте "subscribe: true" рядом с "group"',
   ],
   [
     'M1: {seek: {partition: 0, offset: -1}}',
@@ -78,7 +78,7 @@ export const slips: readonly (readonly [step: string, english: string, russian: 
   [
     'C1: {commit-offset: 1}',
     '16:25 error wrong-value: expected a partition as well, such as {partition: 0, offset: 1}: only an actor with one partition and no "subscribe" can omit it',
-    '16:25 ошибка wrong-value: ожидается ещё и partition, например {partition: 0, offset: 1}: её можно не указывать, только если у актора одна partition и нет "subscribe"',
+    '16:25 ошибка wrong-value: ожидается ещё и partition, например {partition: 0, offset: 1}: её можно не указывать, только если у актора одна партиция и нет "subscribe"',
   ],
   [
     'C1: {ack: mail}',
@@ -268,7 +268,7 @@ export const slips: readonly (readonly [step: string, english: string, russian: 
   [
     'add-partitions: {topic: t, partitions: 2}',
     '16:44 error wrong-value: expected more partitions than the current 2: Kafka cannot remove partitions; found "2"',
-    '16:44 ошибка wrong-value: ожидается больше partitions, чем сейчас (2): в Kafka их число нельзя уменьшить; найдено: «2»',
+    '16:44 ошибка wrong-value: ожидается больше партиций, чем сейчас (2): в Kafka их число нельзя уменьшить; найдено: «2»',
   ],
   [
     'kill-session: U',
@@ -323,7 +323,7 @@ export const slips: readonly (readonly [step: string, english: string, russian: 
   [
     'C1: {commit-offset: {partition: 1, offsets: {0: 1}}}',
     '16:37 error wrong-value: expected "partition" only with "offset": "offsets" already lists the partitions',
-    '16:37 ошибка wrong-value: ожидается "partition" только вместе с "offset": в "offsets" partitions уже перечислены',
+    '16:37 ошибка wrong-value: ожидается "partition" только вместе с "offset": в "offsets" партиции уже перечислены',
   ],
   [
     'run: {process: p, until: {operation: idle, occurrence: 2}}',
@@ -343,7 +343,7 @@ export const slips: readonly (readonly [step: string, english: string, russian: 
   [
     'run p',
     '16:5 error wrong-type: expected a step, such as "run: history" (with the colon); found "run p"',
-    '16:5 ошибка wrong-type: не понимаю эту строку; нужен шаг, например "run: history" (с двоеточием); найдено: «run p»',
+    '16:5 ошибка wrong-type: строка не распознана; нужен шаг, например "run: history" (с двоеточием); найдено: «run p»',
   ],
   [
     'W1: SELECT 1\n   as: x',
@@ -463,27 +463,27 @@ export const slips: readonly (readonly [step: string, english: string, russian: 
   [
     'check: {offsets: {g: {0: 1}}}',
     '16:30 error wrong-type: expected {group: {topic: {partition: number}}}, such as {g: {t: {0: 1}}}; found "1"',
-    '16:30 ошибка wrong-type: ожидается {группа: {топик: {partition: число}}}, например {g: {t: {0: 1}}}; найдено: «1»',
+    '16:30 ошибка wrong-type: ожидается {группа: {топик: {партиция: число}}}, например {g: {t: {0: 1}}}; найдено: «1»',
   ],
   [
     'check: {lag: {t: {0: 1}}}',
     '16:26 error wrong-type: expected {group: {topic: {partition: number}}}, such as {g: {t: {0: 1}}}; found "1"',
-    '16:26 ошибка wrong-type: ожидается {группа: {топик: {partition: число}}}, например {g: {t: {0: 1}}}; найдено: «1»',
+    '16:26 ошибка wrong-type: ожидается {группа: {топик: {партиция: число}}}, например {g: {t: {0: 1}}}; найдено: «1»',
   ],
   [
     'check: {lag: {g: 1}}',
     '16:22 error wrong-type: expected {group: {topic: {partition: number}}}, such as {g: {t: {0: 1}}}; found "1"',
-    '16:22 ошибка wrong-type: ожидается {группа: {топик: {partition: число}}}, например {g: {t: {0: 1}}}; найдено: «1»',
+    '16:22 ошибка wrong-type: ожидается {группа: {топик: {партиция: число}}}, например {g: {t: {0: 1}}}; найдено: «1»',
   ],
   [
     'check: {log: {t: [e1]}}',
     '16:22 error wrong-type: expected {topic: {partition: [event, ...]}}, such as {t: {0: [e1]}}; found a list',
-    '16:22 ошибка wrong-type: ожидается {топик: {partition: [событие, ...]}}, например {t: {0: [e1]}}; найдено: список',
+    '16:22 ошибка wrong-type: ожидается {топик: {партиция: [событие, ...]}}, например {t: {0: [e1]}}; найдено: список',
   ],
   [
     'check: {assignment: {g: [C1]}}',
     '16:29 error wrong-type: expected {group: {member: [partition, ...]}}, such as {g: {C1: [0]}}; found a list',
-    '16:29 ошибка wrong-type: ожидается {группа: {участник: [partition, ...]}}, например {g: {C1: [0]}}; найдено: список',
+    '16:29 ошибка wrong-type: ожидается {группа: {участник: [партиция, ...]}}, например {g: {C1: [0]}}; найдено: список',
   ],
   [
     'W1: SELECT ${each.id}',

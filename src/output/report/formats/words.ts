@@ -19,8 +19,8 @@ const en = {
   deleted: 'deleted',
   recordColumns: ['partition', 'offset', 'key', 'event'],
   offsetColumns: ['group', 'partition', 'committed offset'],
-  effects: 'Outside effects',
-  effectColumns: ['effect', 'event', 'process'],
+  effects: 'External calls',
+  effectColumns: ['call', 'event', 'process'],
 };
 
 const ru: typeof en = {
@@ -42,8 +42,8 @@ const ru: typeof en = {
   deleted: 'удалено',
   recordColumns: ['партиция', 'offset', 'ключ', 'событие'],
   offsetColumns: ['группа', 'партиция', 'закоммиченный offset'],
-  effects: 'Внешние эффекты',
-  effectColumns: ['эффект', 'событие', 'процесс'],
+  effects: 'Внешние вызовы',
+  effectColumns: ['вызов', 'событие', 'процесс'],
 };
 
 export type FormatWords = typeof en;

@@ -7,12 +7,12 @@ import type { CastMember } from '../../picture/picture.js';
 export const signWords = {
   request: { en: 'request', ru: 'запрос' },
   reply: { en: 'reply', ru: 'ответ' },
-  done: { en: 'done at the server', ru: 'сервер выполнил' },
+  done: { en: 'executed by the server', ru: 'сервер выполнил' },
   error: { en: 'error', ru: 'ошибка' },
   lost: { en: 'never arrives', ru: 'не дошёл' },
   unsent: { en: 'not sent', ru: 'не отправлен' },
-  delayed: { en: 'still on its way', ru: 'ещё в пути' },
-  blocked: { en: 'waits for a lock', ru: 'ждёт блокировку' },
+  delayed: { en: 'still in flight', ru: 'ещё в пути' },
+  blocked: { en: 'waiting for a lock', ru: 'ждёт блокировку' },
   transaction: { en: 'open transaction', ru: 'открытая транзакция' },
   unknown: { en: 'outcome unknown', ru: 'результат неизвестен' },
   handled: { en: 'record handled', ru: 'запись обработана' },
@@ -39,7 +39,7 @@ const roleWords = {
   service: { en: 'service', ru: 'сервис' },
   broker: { en: 'broker', ru: 'брокер' },
   replica: { en: 'Replica', ru: 'Реплика' },
-  outside: { en: 'Outside', ru: 'Внешний мир' },
+  outside: { en: 'External', ru: 'Внешние системы' },
 } satisfies Record<string, LocalText>;
 
 /** The two lines that name a lane. A database often has the name of its consumer, so "PostgreSQL" comes first. */

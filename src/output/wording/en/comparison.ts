@@ -2,7 +2,7 @@
 export const comparison = {
   /** Above the step in which two variants begin to differ. */
   firstDifference: 'The first difference',
-  noDifference: 'Both variants do the same in every step.',
+  noDifference: 'Both variants behave the same in every step.',
   sameFinalState: 'The final state is the same.',
   finalState: 'at the end',
   notInVariant: 'this variant has no such step',
@@ -10,6 +10,6 @@ export const comparison = {
   /** For a branch without invariants. */
   noInvariants: 'No invariants are checked here.',
   writtenFor: (variant: string, left: string, right: string) =>
-    `This branch is written for variant ${variant}, and its title and process names describe that one. Here it is played with ${left} and with ${right}.`,
-  notInBranch: 'No process with these variants takes a step in this branch.',
+    `This branch is written for variant ${variant}, and its title and process names describe that variant. Here it runs with ${left} and with ${right}.`,
+  notInBranch: 'No step in this branch runs a process that has these variants.',
 };

@@ -47,7 +47,7 @@ const plain: Readonly<Record<PlainExpectation, string>> = {
   'noticed-beside-lost': '"noticed" only with lost-request or lost-reply: no other fault closes a connection silently',
   step: 'a step, such as "run: history" (with the colon)',
   'no-cycle': 'a definition that does not use itself',
-  'smaller-expansion': `at most ${limits.scenarioBytes / 2 ** 20} MiB and ${limits.steps} steps with all definitions and variants written out`,
+  'smaller-expansion': `at most ${limits.scenarioBytes / 2 ** 20} MiB and ${limits.steps} steps after all definitions and variants are expanded`,
   'fewer-variants': `at most ${limits.variants} variants`,
   'some-replacement': 'a variant that replaces at least one definition',
   'actor-before-do': 'an actor to run this definition, as in C1: {do: handle}',
@@ -67,13 +67,14 @@ const plain: Readonly<Record<PlainExpectation, string>> = {
   'partition-with-offset': '"partition" only with "offset": "offsets" already lists the partitions',
   'occurrence-of-operation': '"occurrence" only with an operation: a run becomes idle only once',
   'pending-in-source': '"pending" only in a "source": only its rows get published',
-  pending: 'a column that is NULL while a row waits, or columns with their values then, such as {status: [new, retry]}',
-  'event-id-place': 'the place of the event id, such as value.eventId, value.meta.id, header.ce_id or key',
+  pending:
+    'a column that is NULL until the row is published, or the column values of an unpublished row, such as {status: [new, retry]}',
+  'event-id-place': 'the location of the event id, such as value.eventId, value.meta.id, header.ce_id or key',
   'group-not-in-source': '"group" only in a "marker" or an "effect": consumer groups do not write to a source',
   'only-lag-beside-replica': 'only "lag" with "replica-of": a replica gets its schema and rows from the primary',
   'lag-of-replica': '"lag" only with "replica-of"',
   'other-primary': 'the name of another database: a database cannot replicate itself',
-  'other-topic': 'another topic than the one that the group reads',
+  'other-topic': 'a topic other than the one that the group reads',
   'no-cascade': 'a primary database: cascading replication is not simulated',
   'some-lag': 'a lag above 0, such as 500ms, or manual',
   lsn: 'an LSN such as 0/2',
@@ -85,7 +86,7 @@ const plain: Readonly<Record<PlainExpectation, string>> = {
   ratio: 'a number from 0 to 1, such as 0.5',
   'topic-or-topics': 'either "topic" or "topics", not both',
   'some-topic': 'at least one topic',
-  'key-for-compaction': 'a record with a key: the broker rejects any other in a compacted topic',
+  'key-for-compaction': 'a record with a key: a compacted topic rejects records without one',
   'some-replicas':
     'a topic with "replicas" in "topics", because only such topics have numbered brokers; for the others, use down, up, pause-replication or fail-over',
   'topic-with-replicas': 'a topic that declares "replicas"',
@@ -163,7 +164,7 @@ const impossible: Readonly<Record<ImpossibleFault, (detail: string) => string>> 
   'member-delay': () =>
     'a group member blocks until it gets this reply; move the step to the point where the reply should arrive',
   'no-request': () =>
-    'it sends no request, so only crash-before and crash-after can hit it; put this fault on the first produce or send-offsets of the transaction',
+    'it sends no request, so only crash-before and crash-after apply; put this fault on the first produce or send-offsets of the transaction',
   noticed: () => '"noticed" applies only to a PostgreSQL session, and this operation has none; remove "noticed"',
 };
 
@@ -228,8 +229,8 @@ export const parts = {
     'no-size-limit': 'the simulation has no such size limit',
     'of-topic': 'use the matching topic setting in the topic\'s "config"',
     'one-cluster': 'the simulation has one cluster, which every client knows',
-    'one-topic': 'a group subscribes to its topics by name, never by a pattern',
-    repeatable: 'a run must be repeatable',
+    'one-topic': 'a group subscribes to topics by name, never by pattern',
+    repeatable: 'runs must be deterministic',
     'round-robin': 'write "partitioner.class: round-robin" instead',
     'said-by-group': 'set it on the group: {reset: earliest}',
     'said-by-scenario': 'the scenario defines this; set "group" on the process or actor, and list topics in "topics"',
@@ -254,10 +255,10 @@ export const parts = {
     unreadable: 'it is not readable; check that it is a file and that you have read permission',
     'too-large': 'it is larger than 2 MiB; remove what the scenario does not need',
     'no-migrations': 'the folder has no .sql files to apply; check the path',
-    'too-many-files': 'the folder has more than 10,000 entries; name the folder of the migrations itself',
+    'too-many-files': 'the folder has more than 10,000 entries; specify the migrations folder itself',
     'not-text': 'it is not UTF-8 or UTF-16 text; save it as UTF-8',
     'dump-archive':
-      'it is an archive of pg_dump, not SQL; convert it with "pg_restore --schema-only -f schema.sql ARCHIVE"',
+      'it is a pg_dump archive, not SQL; convert it with "pg_restore --schema-only -f schema.sql ARCHIVE"',
     compressed: 'it is compressed with gzip; unpack it',
     'include-not-available': 'files are not available here; copy the contents of this file into the scenario',
     'not-available': 'files are not available here; put the SQL in the scenario',

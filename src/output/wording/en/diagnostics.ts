@@ -15,7 +15,7 @@ const sentences: { readonly [C in DiagnosticCode]: (args: DiagnosticArgs[C]) => 
     if (!step) return `unknown key "${key}"${suggest(nearest, known)}`;
     const hint =
       nearest.length > 0 ? suggest(nearest, []) : `; define it in "actors", or use one of ${formatNames(known)}`;
-    return `"${key}" is not an actor or a step keyword${hint}`;
+    return `"${key}" is not an actor or a step type${hint}`;
   },
   'unquoted-text': ({ rest }) =>
     `"${rest}" is read as a key without a value, because a comma ends a string inside braces; if it is part of the string before it, quote the whole string`,
@@ -47,7 +47,7 @@ const sentences: { readonly [C in DiagnosticCode]: (args: DiagnosticArgs[C]) => 
       : `there is no ${parts.named[what]} "${name}"${of === undefined ? '' : ` of ${of}`}${suggest(nearest, known)}`,
   'not-one-action': ({ actions }) =>
     actions.length === 0
-      ? 'a step needs one action: an actor with SQL or an operation, or a word such as run, crash, restart, advance, check, say'
+      ? 'a step needs one action: an actor with SQL or an operation, or a step type such as run, crash, restart, advance, check, say'
       : `a step must have exactly one action, but this one has ${actions.join(', ')}; split it into separate steps`,
   'impossible-fault': ({ operation, fault, why, detail }) =>
     `${operation} does not support the fault ${fault}: ${parts.impossible[why](detail)}`,
@@ -123,7 +123,7 @@ function describeLack({ actor, lack, action }: DiagnosticArgs['actor-lacks']): s
     case 'record':
       return `${actor} has no consumer group, so there is no record for "${action}" to refer to; write {${actor}: {group: ...}} in "actors", or remove "${action}"`;
     case 'dead-letter':
-      return `"${action}" parks a record, but the group of ${actor} has no dead-letter topic; add "dead-letter: TOPIC" to it in "groups"`;
+      return `"${action}" dead-letters a record, but the group of ${actor} has no dead-letter topic; add "dead-letter: TOPIC" to it in "groups"`;
     case 'transactional-id':
       return `${actor} cannot ${action}: its producer has no transactional.id; write {${actor}: {producer: {transactional.id: ...}}} in "actors"`;
     case 'subscribe':

@@ -20,7 +20,7 @@ export const end = {
     `${branch === null ? '' : `branch ${branch}, `}step ${step}, line ${line}: ${problem}`,
   /** Counts the omitted evidence of a violation. */
   furtherEvidence: (count: number) => `... ${count} more`,
-  evidenceCut: (shown: number, omitted: number) => `${shown} violations are listed, and the run has ${omitted} more`,
+  evidenceCut: (shown: number, omitted: number) => `showing ${shown} violations; ${omitted} more omitted`,
   /** For each invariant, why the run did not exercise it. */
   notExercised: notExercisedSentences('en'),
   /** Names the server above a report, such as `PostgreSQL 18.4`. */
@@ -32,7 +32,7 @@ export const end = {
   howToExercise: 'Add steps that exercise the invariant, or remove it from "invariants".',
   /** The last line of an aborted report; `step` is null if all steps had finished. */
   aborted: (step: number | null) =>
-    `The run stopped ${step === null ? 'after the steps' : `at step ${step}`}; nothing was judged.`,
+    `The run stopped ${step === null ? 'after the steps' : `at step ${step}`}; nothing was checked.`,
   /** Adds the branch name to a problem that is shown outside its branch. */
   inBranch: (branch: string, problem: string) => `branch ${branch}: ${problem}`,
 };

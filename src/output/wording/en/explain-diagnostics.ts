@@ -21,8 +21,8 @@ export const diagnostics: Readonly<Record<DiagnosticCode, Meaning>> = {
   },
   'unknown-key': {
     means:
-      'This key is not allowed here. It may be misspelt or misplaced, or it may name an actor that the scenario does not define.',
-    why: 'Ignoring the key would silently change the scenario. For example, a misspelt fault would never fire, and every invariant would hold.',
+      'This key is not allowed here. It may be misspelled or misplaced, or it may name an actor that the scenario does not define.',
+    why: 'Ignoring the key would silently change the scenario. For example, a misspelled fault would never trigger, and every invariant would hold.',
   },
   'unquoted-text': {
     means: 'Inside braces, a comma ends the value. YAML reads the rest as another key, without a colon or a value.',
@@ -43,8 +43,8 @@ export const diagnostics: Readonly<Record<DiagnosticCode, Meaning>> = {
   },
   'not-a-step': {
     means:
-      'The word names something that is not simulated, that Kafka does by itself, or that is written in another way.',
-    why: 'Share groups (KIP-932), the group protocol of KIP-848 and two-phase commit are not simulated. Heartbeats, compaction and elections happen by themselves.',
+      'The step names a feature that is not simulated, that Kafka performs automatically, or that has a different syntax.',
+    why: 'Share groups (KIP-932), the group protocol of KIP-848 and two-phase commit are not simulated. Heartbeats, compaction and elections happen automatically.',
   },
   'comment-cuts-text': {
     means: 'In an unquoted string, a "#" after a space starts a YAML comment, even inside SQL quotes.',
@@ -99,7 +99,7 @@ export const diagnostics: Readonly<Record<DiagnosticCode, Meaning>> = {
   },
   'fault-not-in-step': {
     means: 'The fault targets an operation that this step never sends.',
-    why: 'Put the fault on the step that sends the operation. A fault that never fires makes the run inconclusive.',
+    why: 'Put the fault on the step that sends the operation. A fault that never triggers makes the run inconclusive.',
   },
   'reserved-name': {
     means: 'The name is reserved by the scenario language, PostgreSQL or a built-in invariant.',
@@ -119,7 +119,7 @@ export const diagnostics: Readonly<Record<DiagnosticCode, Meaning>> = {
   },
   'not-remembered': {
     means: 'The step uses a name that its actor has not saved yet.',
-    why: 'An actor knows the values in its "memory" and those that its own steps save with "as". It cannot read the values of other actors, and a crash clears its own.',
+    why: 'An actor knows the values in its "memory" and those that its own steps save with "as". It cannot read the values of other actors, and a crash clears its saved values.',
   },
   'modifier-not-here': {
     means: 'A key such as "fault", "as" or "each" does not apply to this action.',
@@ -133,14 +133,14 @@ export const diagnostics: Readonly<Record<DiagnosticCode, Meaning>> = {
   'refused-statement': {
     means:
       'The statement is valid PostgreSQL, but inbox-sim cannot simulate it correctly or does not allow it in a step.',
-    why: 'All sessions here share one PostgreSQL backend. State of the backend, the server or the machine would leak between sessions or make runs differ. The message gives the reason and an alternative, and "explain" knows each reason.',
+    why: 'All sessions here share one PostgreSQL backend. State of the backend, the server or the machine would leak between sessions or make runs differ. The message gives the reason and an alternative; "explain" describes each reason in detail.',
   },
   'several-statements': {
     means: 'The SQL has a second statement after a semicolon.',
     why: 'A crash, a lock or another session can come between two statements. A single step cannot be interrupted that way, so it would hide these failures.',
   },
   'schema-file': {
-    means: 'A file or folder named in "schema" or "include" cannot be read from the project of the scenario.',
+    means: 'A file or folder named in "schema" or "include" cannot be read from the scenario\'s project.',
     why: 'People share a scenario together with its project, so a file outside it would be missing. A path out of the project could also read any file on the machine.',
   },
   'not-simulated': {
@@ -152,21 +152,22 @@ export const diagnostics: Readonly<Record<DiagnosticCode, Meaning>> = {
     why: 'A real client would not start with these settings, so there is nothing to simulate.',
   },
   'wrong-code': {
-    means: 'A line in the code of a handler, an endpoint or a poller is neither SQL nor one of its own few words.',
-    why: 'The program could only guess what the line should do.',
+    means: 'A line in the code of a handler, an endpoint or a poller is neither SQL nor a supported command.',
+    why: 'inbox-sim cannot tell what the line is meant to do.',
   },
   'wrong-challenge': {
-    means: 'The solution of the challenge does not fit its kind, or names something that the scenario lacks.',
-    why: 'A student could not be judged, or could not be shown the solution.',
+    means:
+      'The solution does not match the challenge type (break or fix), or refers to something that the scenario does not define.',
+    why: "inbox-sim could not evaluate the student's attempt or show the solution.",
   },
   'knobs-conflict': {
-    means: 'Each knob is valid, but the program cannot use both.',
+    means: 'Each option is valid, but the program cannot use both.',
     why: 'The program would have to ignore one of them, and the run would differ from what the scenario says.',
   },
   'fault-never-fires': {
     means:
       'The step never reaches the operation that the fault targets: it sends it too few times, this variant does not send it, the step pauses earlier, or the sender has crashed.',
-    why: 'A fault that never fires makes the run inconclusive. Otherwise the program would seem to survive a failure that never happened.',
+    why: 'A fault that never triggers makes the run inconclusive. Otherwise the program would seem to survive a failure that never happened.',
   },
   'never-produced': {
     means: 'The scenario defines an event, but no step sends it.',
@@ -182,19 +183,19 @@ export const diagnostics: Readonly<Record<DiagnosticCode, Meaning>> = {
   },
   'keyless-outbox': {
     means: 'The outbox has no column that the relay can use as the record key.',
-    why: 'Without a key, events of one entity may go to different partitions, and key-order cannot check them. A generated column aggregate_id can repeat your own key column.',
+    why: 'Without a key, events of one entity may go to different partitions, and key-order cannot check them. A generated column aggregate_id can mirror your own key column.',
   },
   'skipped-migration': {
-    means: 'A file in the folder of migrations does not run, although it may be a migration.',
-    why: 'The scenario would run on another schema than yours, for example without a unique index. "inbox-sim show" lists the files that run. A file that "schema" names itself always runs.',
+    means: 'A file in the migrations folder is skipped, although it may be a migration.',
+    why: 'The scenario would run on a schema that differs from yours, for example without a unique index. "inbox-sim show" lists the files that run. A file listed explicitly in "schema" always runs.',
   },
   'array-as-record': {
-    means: 'The file of records of a service has only one line, which is a JSON array.',
-    why: 'Each line is one record, so the service gets the whole array at once. Most services expect its items, and skip such a record.',
+    means: "The service's input records file has only one line, which is a JSON array.",
+    why: 'Each line is one record, so the service gets the whole array at once. Most services expect one record per item and skip an array.',
   },
   'bytes-as-json': {
-    means: 'The value of a record is a mapping with the one key "base64".',
-    why: 'A mapping in "value" is sent as JSON, so the service gets this very text and not the bytes.',
+    means: 'The record value is a mapping whose only key is "base64".',
+    why: 'A mapping in "value" is sent as JSON, so the service gets that JSON instead of the decoded bytes.',
   },
   'unused-label': {
     means: 'The step has a label that no fault refers to.',
@@ -218,18 +219,18 @@ export const diagnostics: Readonly<Record<DiagnosticCode, Meaning>> = {
   },
   'topic-without-ids': {
     means:
-      'No record of a topic has an event id where the topic looks for it: in value.event_id, unless "event-id" names another place.',
+      'No record in the topic has an event id at the expected location: value.event_id, or the location set in "event-id".',
     why: 'Invariants match records with rows and with each other by the event id. Without it, a published event looks lost, and a duplicate looks new.',
   },
   'never-pending': {
     means:
-      '"pending" names only a column, so a row waits while that column is NULL. But the column is NOT NULL or has a default.',
-    why: 'Every new row would count as published, and no-lost-event would report it as lost. List the values of a waiting row instead.',
+      '"pending" names only a column, so a row counts as unpublished while that column is NULL. But the column is NOT NULL or has a default.',
+    why: 'Every new row would count as published, and no-lost-event would report it as lost. List the values of an unpublished row instead.',
   },
   'repeated-event-id': {
     means:
       'Records that look like different events share an event id: "count" is used twice for one event, "each" sends a constant id, or two events have the same event_id. The "records" of a topic count too.',
-    why: 'An inbox and the invariants take such records for duplicates of one event. For a deliberate duplicate, send the same event in two steps, without "count".',
+    why: 'An inbox and the invariants treat such records as duplicates of one event. For a deliberate duplicate, send the same event in two steps, without "count".',
   },
   'wall-clock': {
     means: 'The statement reads a random value, the id of a backend or the start time of the server.',
@@ -240,13 +241,13 @@ export const diagnostics: Readonly<Record<DiagnosticCode, Meaning>> = {
     why: 'Transaction ids depend on the history of the server, so inbox-sim renumbers them in the output. It finds them by column type. A cast hides the type, and the output then differs between servers.',
   },
   'wrong-template': {
-    means: `A text in a service file has a \${...} that inbox-sim cannot fill in.`,
+    means: `A string in a service file has a \${...} that inbox-sim cannot resolve.`,
     why: `The service would get a wrong address. If the text is meant for the shell or for Spring, write $\${ instead of \${. "inbox-sim explain template" lists the templates.`,
   },
   'unusable-file': {
     means:
       'A file or a folder that a service file or a course file names is missing, too large or in the wrong format.',
-    why: 'Paths start at the folder of the file that names them. A lesson of a course must be a valid scenario. In "setup" of a service, a plain path means SQL; write a command as {run: ...}.',
+    why: 'Paths are relative to the folder of the file that names them. A course lesson must be a valid scenario. In a service\'s "setup", a plain path means SQL; write a command as {run: ...}.',
   },
   'server-only': {
     means: 'The statement uses session state: a session lock, a prepared statement, a cursor WITH HOLD or currval().',
@@ -261,7 +262,7 @@ export const diagnostics: Readonly<Record<DiagnosticCode, Meaning>> = {
     why: 'The step will be skipped, and a skipped step makes the run inconclusive.',
   },
   'transaction-order': {
-    means: 'The producer is in no state for this step, so its client throws IllegalStateException.',
+    means: 'The producer is in the wrong state for this step, so its client throws IllegalStateException.',
     why: 'A producer with a transactional.id needs init-transactions after every start, and sends only between begin-transaction and a commit or an abort. To show the error, add "expect: {error: IllegalStateException}".',
   },
   'never-compacted': {

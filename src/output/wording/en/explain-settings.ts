@@ -9,16 +9,15 @@ export const settings: Readonly<Record<string, string>> = {
   'message.timestamp.type':
     'Whether a record gets its time from the producer (CreateTime) or the broker (LogAppendTime).',
   'message.timestamp.after.max.ms': 'How far in the future the CreateTime of a record may be.',
-  'delete.retention.ms': 'How long a tombstone stays after the first compaction that has seen it.',
-  'min.cleanable.dirty.ratio':
-    'The share of a log that must be new since the last compaction for the next one to start.',
-  'min.compaction.lag.ms': 'How long a record is safe from compaction.',
+  'delete.retention.ms': 'How long a tombstone is retained after it is first compacted.',
+  'min.cleanable.dirty.ratio': 'The minimum fraction of a log that must be uncompacted for compaction to start.',
+  'min.compaction.lag.ms': 'The minimum time that a record remains uncompacted.',
   'max.compaction.lag.ms':
-    'The age at which a record is due for compaction, whatever the dirty ratio. It also limits segment.ms.',
+    'The age at which a record is due for compaction, regardless of the dirty ratio. It also limits segment.ms.',
   'min.insync.replicas':
     'With fewer in-sync replicas, the leader rejects sends with "acks: all", and consumers get no new records. Needs "replicas".',
   'unclean.leader.election.enable':
-    'Lets a replica that is out of sync become the leader, and so lose acknowledged records. Needs "replicas".',
+    'Lets a replica that is out of sync become the leader, which can lose acknowledged records. Needs "replicas".',
   'log.cleaner.backoff.ms': 'How often the broker looks for a log to compact.',
   'replica.lag.time.max.ms': 'How long a follower may lag before it leaves the in-sync set.',
   'transaction.max.timeout.ms': 'The highest transaction.timeout.ms that the broker allows.',
@@ -34,15 +33,15 @@ export const settings: Readonly<Record<string, string>> = {
   'offsets.retention.check.interval.ms': 'How often the broker looks for expired offsets.',
   'log.retention.check.interval.ms': 'How often the broker looks for segments to delete.',
   'auto.create.topics.enable': 'For "serve": whether the broker creates a topic when a client first asks for it.',
-  'num.partitions': 'For "serve": how many partitions a new topic gets if the client gives no number.',
+  'num.partitions': 'For "serve": how many partitions a new topic gets if the client does not specify a count.',
   'group.instance.id': 'Makes the member static: it keeps its partitions if it restarts within the session timeout.',
-  'client.id': 'The name by which the broker knows the client.',
+  'client.id': 'The name that identifies the client to the broker.',
   'session.timeout.ms': 'How long the group waits for a heartbeat before it removes the member.',
   'heartbeat.interval.ms': 'The time between heartbeats. A member learns of a rebalance from their replies.',
   'max.poll.interval.ms': 'The longest time between two polls. A slower member leaves its group.',
   'max.poll.records': 'The maximum number of records that one poll returns.',
   'enable.auto.commit':
-    'The client commits its position by itself, whether or not the records are processed. In a scenario, this is off unless you set it.',
+    'The client commits its position automatically, whether or not the records are processed. In a scenario, this is off unless you set it.',
   'auto.commit.interval.ms': 'The time between automatic offset commits.',
   'metadata.max.age.ms': 'How long the client caches the partition count of a topic.',
   'partition.assignment.strategy':
@@ -55,7 +54,7 @@ export const settings: Readonly<Record<string, string>> = {
     'The broker drops duplicates caused by retries of the client library. It does not drop a record that the application sends again.',
   'max.in.flight.requests.per.connection': 'How many requests the producer may send without waiting for their replies.',
   'batch.size': 'The size of a batch in bytes. Here it decides when records without a key switch partitions.',
-  retries: 'How many times the client library may repeat a failed send. Idempotence needs more than 0.',
+  retries: 'How many times the client library may retry a failed send. Idempotence needs more than 0.',
   'transactional.id': 'Lets the producer use Kafka transactions. A new producer with the same id fences the old one.',
   'transaction.timeout.ms': 'How long a Kafka transaction may stay open before the broker aborts it.',
   'partitioner.class':

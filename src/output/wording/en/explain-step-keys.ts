@@ -1,6 +1,6 @@
 /** Keys of steps and expectations, as `parent.key`. A key that the grammar has `described` needs only its Russian text. */
 export const stepKeys: Readonly<Record<string, string>> = {
-  'steps.broker': 'Stops the broker ("down"), starts it ("up"), makes it refuse records, or changes replication.',
+  'steps.broker': 'Stops the broker ("down"), starts it ("up"), makes it reject records, or changes replication.',
   'steps.sql':
     'Sends one SQL statement. Write the statement right after the name of the actor. Only a step in "define" uses the key "sql".',
   'run.process': 'The process to run.',
@@ -20,12 +20,12 @@ export const stepKeys: Readonly<Record<string, string>> = {
   'delete-records.partition': 'The partition to delete records from.',
   'delete-records.before': 'The first offset to keep. "end" deletes all records.',
   'broker.refuse': 'The broker rejects the records of an event or a topic, until "accept".',
-  'broker.accept': 'Ends a "refuse": the broker accepts these records again.',
+  'broker.accept': 'Cancels a "refuse": the broker accepts these records again.',
   'broker.pause-replication': 'The followers of this topic stop copying records. Sends with "acks: all" get no reply.',
   'broker.resume-replication': 'The followers of this topic catch up with the leader.',
   'broker.fail-over': 'A follower becomes the leader of this topic. Unreplicated records are lost.',
-  'refuse.event': 'The event to refuse or accept: its name or its id.',
-  'refuse.topic': 'The topic whose records the broker refuses or accepts.',
+  'refuse.event': 'The event to reject or accept: its name or its id.',
+  'refuse.topic': 'The topic whose records the broker rejects or accepts.',
   'refuse.error': 'The Kafka error that the broker returns, such as TOPIC_AUTHORIZATION_FAILED.',
   'produce.event': 'The event to send, by its name in "events". Other keys override its fields.',
   'produce.count':
@@ -38,16 +38,16 @@ export const stepKeys: Readonly<Record<string, string>> = {
   'pause.partition': 'The partition to pause or resume; all assigned ones by default.',
   'pause.topic': 'The topic to pause or resume, if the group has several; all by default.',
   'commit-offset.topic': 'The topic of the offset. It is required if the group reads several.',
-  'commit-offset.offset': 'The offset to commit: that of the last processed record, plus 1.',
+  'commit-offset.offset': "The offset to commit: the last processed record's offset plus 1.",
   'commit-offset.partition':
     'The partition of the offset. A group member, or an actor that reads several partitions, must name it.',
   'commit-offset.offsets': 'The offsets to commit, by partition: {0: 1, 1: 4}.',
-  'commit-offset.metadata': 'A text that the broker stores with the offset.',
+  'commit-offset.metadata': 'A string that the broker stores with the offset.',
   'commit-offset.async': 'If true, the commit is asynchronous, like commitAsync.',
   'seek.offset': 'The offset to read next.',
-  'effect.name': 'The name of the outside call, such as mail.',
+  'effect.name': 'The name of the external call, such as mail.',
   'effect.event':
-    'The event that the call is for. By default, that of the current record of "each", or else of the last record fetched.',
+    'The event that the call is for. By default, the event in the current "each" record, or else in the last fetched record.',
   'concludes.outcome': 'The outcome that the actor declares: applied, already-applied, unknown or rejected.',
   'concludes.record': 'The saved record or batch that the outcome is for.',
   'writes.item': 'The item that the step writes, such as order-42.',
@@ -56,11 +56,11 @@ export const stepKeys: Readonly<Record<string, string>> = {
   'reads.key': 'The column that names the item. Without it, every row is about the item.',
   'reads.value': 'The column with the value of the item. Without it, only existence counts.',
   'ask.question': 'The text of a multiple-choice question.',
-  'fault.kind': 'Names the fault when it needs further keys: {kind: lost-reply, occurrence: 2}.',
+  'fault.kind': 'The fault type, when the fault has other keys too: {kind: lost-reply, occurrence: 2}.',
   'fault.noticed':
     'When PostgreSQL notices that the client is gone after lost-request or lost-reply: a duration, a label or "later". Until then, the transaction keeps its locks.',
   'fault.connection': 'With "kept", a commit with lost-reply times out with 08007, and the client keeps its session.',
-  'fault.occurrence': 'Which occurrence of the operation in this step the fault hits, from 1.',
+  'fault.occurrence': 'Which occurrence of the operation in this step gets the fault, counting from 1.',
   'expect.outcome': 'The expected outcome: applied, already-applied, unknown or rejected.',
   'expect.rows':
     'The rows that the statement must return, in order. Write values as PostgreSQL prints them, and NULL as ~.',
@@ -72,9 +72,9 @@ export const stepKeys: Readonly<Record<string, string>> = {
   'expect.resumed': 'The sessions that this step must unblock, optionally each with its row count.',
   'expect.records': 'The records that the step must fetch or send: event ids, or mappings of fields.',
   'expect.client':
-    'How the request ends for the client: ok (success), error (it gets an error), no-reply (the result is unknown), waiting (no reply yet), crashed (the client died) or not-sent (its library rejected the call).',
+    'The result that the client sees: ok (success), error (it gets an error), no-reply (the result is unknown), waiting (no reply yet), crashed (the client crashed) or not-sent (its library rejected the call).',
   'expect.server':
-    'How the request ends at the server: done (executed), nothing (not executed), refused (rejected with an error), pending (not complete yet) or blocked (waits for a lock).',
+    'The result on the server: done (executed), nothing (not executed), refused (rejected with an error), pending (not complete yet) or blocked (waiting for a lock).',
   'end.tables': 'All expected rows of a table, in any order: {shop.payments: [{event_id: e1}]}.',
   'end.offsets':
     'The expected committed offsets by group, topic and partition, or "-" for none: {billing: {orders: {0: 1}}}.',
@@ -82,7 +82,7 @@ export const stepKeys: Readonly<Record<string, string>> = {
   'end.log': 'The expected records and transaction markers by topic and partition: {orders: {0: [e1, e2]}}.',
   'end.assignment': 'The partitions that the coordinator must have assigned to each member: {billing: {C1: [0, 1]}}.',
   'end.lsn': 'The expected WAL position of each database: {shop: 0/2}.',
-  'end.ledger': 'The expected calls to outside systems, in order: [[mail, e1]].',
+  'end.ledger': 'The expected calls to external systems, in order: [[mail, e1]].',
   'end.violates': 'Exactly the invariants that must be violated: one list, or a list for each variant.',
   'log.event': 'The event id that the record must have.',
   'log.offset': 'The offset that the record must have.',

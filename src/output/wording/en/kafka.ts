@@ -6,7 +6,7 @@ import { pluralize } from './pluralize.js';
 
 const marker = (outcome: TransactionOutcome) => (outcome === 'committed' ? 'commit marker' : 'abort marker');
 const brokers = (ids: readonly number[]) => `${ids.length === 1 ? 'broker' : 'brokers'} ${ids.join(', ')}`;
-const mustRepeat = (call: string) => `${call} has timed out, and the producer may only repeat it`;
+const mustRepeat = (call: string) => `${call} timed out, and the producer may only retry it`;
 
 /** Kafka's transactions, pauses, compaction and replicas. A `note` names a partition, or is empty. */
 export const kafka = {
@@ -25,15 +25,15 @@ export const kafka = {
 
   topic: (name: string, _form: PlaceForm) => `topic ${name}`,
   registered: (id: string, owner: string, epoch: number) =>
-    `the broker gives the id ${id} to ${owner}, with epoch ${epoch}`,
+    `the broker assigns the id ${id} to ${owner}, with epoch ${epoch}`,
   fences: (id: string, owner: string, epoch: number, previous: string) =>
-    `the broker gives the id ${id} to ${owner}, with epoch ${epoch}: ${previous === owner ? 'its old producer' : previous} is fenced`,
+    `the broker assigns the id ${id} to ${owner}, with epoch ${epoch}: ${previous === owner ? 'its old producer' : previous} is fenced`,
   abortedBy: {
-    timeout: (owner: string) => `the broker aborts the transaction of ${owner}: transaction.timeout.ms has run out`,
+    timeout: (owner: string) => `the broker aborts the transaction of ${owner}: transaction.timeout.ms expired`,
     fenced: (owner: string) => `the broker aborts the transaction that ${owner} left open`,
   },
   flushed: (event: string | null, offset: number, note: string) =>
-    `first, ${event ?? 'a record'}, which was still on its way, takes offset ${offset}${note}`,
+    `first, ${event ?? 'a record'}, which was still in flight, takes offset ${offset}${note}`,
   markerTakes: (outcome: TransactionOutcome, offset: number, note: string) =>
     `the ${marker(outcome)} takes offset ${offset}${note}`,
   offsetPending: (group: string, offset: number, note: string) =>
@@ -46,7 +46,7 @@ export const kafka = {
   skipsAborted: (records: string, count: number) =>
     `read_committed skips the aborted ${count === 1 ? 'record' : 'records'}: ${records}`,
   movesPast: (offset: number, note: string, what: 'marker' | 'aborted' | 'gap') =>
-    `moves on to offset ${offset}${note}, past ${{ marker: 'the transaction marker', aborted: 'aborted records', gap: 'a gap in the log' }[what]}`,
+    `advances to offset ${offset}${note}, past ${{ marker: 'the transaction marker', aborted: 'aborted records', gap: 'a gap in the log' }[what]}`,
   emptyTransaction: 'empty, so nothing is sent',
   /** Why a fetch returns nothing. */
   obstacles: {
@@ -58,23 +58,23 @@ export const kafka = {
   },
   /** Why the client refuses a call. */
   producerIs: {
-    uninitialized: 'init-transactions must come first',
+    uninitialized: 'init-transactions must be called first',
     initializing: mustRepeat('init-transactions'),
     ready: 'no transaction is open',
-    'in-transaction': 'a transaction is open already',
+    'in-transaction': 'a transaction is already open',
     committing: mustRepeat('commit-transaction'),
     aborting: mustRepeat('abort-transaction'),
-    'abortable-error': 'the transaction has failed, and can only be aborted',
-    'fatal-error': 'this producer is finished, and only a new one can go on',
+    'abortable-error': 'the transaction failed and can only be aborted',
+    'fatal-error': 'the producer had a fatal error and must be recreated',
   } satisfies Record<ProducerState, string>,
-  initializedTwice: 'the producer is initialised already',
+  initializedTwice: 'the producer is already initialized',
   notAssigned: 'the partition is not assigned to this consumer',
   /** What an error of the broker means. */
   errors: {
     PRODUCER_FENCED: 'the producer is fenced',
     INVALID_PRODUCER_EPOCH: 'the epoch is out of date, so the producer is fenced',
-    INVALID_TXN_STATE: 'the broker has ended this transaction already',
-    NOT_LEADER_OR_FOLLOWER: 'no leader answers',
+    INVALID_TXN_STATE: 'the broker already ended this transaction',
+    NOT_LEADER_OR_FOLLOWER: 'no leader responds',
     NOT_ENOUGH_REPLICAS: 'too few replicas are in sync',
   },
   does: {
@@ -85,16 +85,16 @@ export const kafka = {
   } satisfies Record<TransactionOperation, unknown>,
   has: {
     'init-transactions': 'The producer has a new epoch',
-    'send-offsets': 'The offset waits for the transaction',
+    'send-offsets': 'The offset is pending until commit',
     'commit-transaction': 'The Kafka transaction is committed',
     'abort-transaction': 'The Kafka transaction is aborted',
   } satisfies Record<TransactionOperation, string>,
   nothingToSend: 'The transaction was empty: no request',
 
   givesUp: (process: string, partitions: string) =>
-    `${process} gives up only ${partitions}, which a second rebalance hands on`,
+    `${process} releases only ${partitions}, which a second rebalance reassigns`,
   unpaused: (process: string, topic: string) =>
-    `the rebalance lifts the pause on what it takes from ${process} in topic ${topic}`,
+    `the rebalance unpauses the partitions of topic ${topic} that it revokes from ${process}`,
   partitionsOf: (topic: string, partitions: readonly number[]) =>
     `${topic} ${partitions.length === 1 ? 'partition' : 'partitions'} ${partitions.join(', ')}`,
   hasPartitions: (member: string, partitions: string) => `${member} has ${partitions}`,
@@ -103,7 +103,7 @@ export const kafka = {
     `compaction removes ${records} from ${partition}: ${
       {
         superseded: count === 1 ? 'its key has a later record' : 'their keys have later records',
-        tombstone: 'delete.retention.ms has run out',
+        tombstone: 'delete.retention.ms expired',
         aborted: 'the transaction was aborted',
         marker: 'the transaction has no record left',
       }[cause]
@@ -115,11 +115,11 @@ export const kafka = {
       ? `${partition}: all replicas are in sync`
       : `${partition}: ${ids.length} of ${all} replicas ${ids.length === 1 ? 'is' : 'are'} in sync (${brokers(ids)})`,
   belowMinimum: (minimum: number) =>
-    `min.insync.replicas=${minimum} is not met, so the leader refuses writes with acks=all`,
+    `min.insync.replicas=${minimum} is not met, so the leader rejects writes with acks=all`,
   elected: (partition: string, leader: number) => `${partition}: broker ${leader} becomes the leader`,
   electedUnclean: (partition: string, leader: number) =>
     `${partition}: broker ${leader} becomes the leader although it is not in sync (unclean election)`,
-  offline: (partition: string) => `${partition} has no leader: no replica in sync is running`,
+  offline: (partition: string) => `${partition} has no leader: no in-sync replica is running`,
 
   /** Tables and counts. */
   markerCell: (outcome: TransactionOutcome) => `(${marker(outcome)})`,

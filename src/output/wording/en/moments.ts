@@ -27,33 +27,33 @@ export const moments = {
     truncated: 'records lost',
     expired: 'offset expired',
     check: 'what is stored',
-    say: 'remark',
+    say: 'comment',
     retry: 'retry',
-    drain: 'last check',
+    drain: 'final check',
   },
   positionLabel: (offset: number) => `reads from ${offset}`,
   /** `processes` is empty for a variant of the scenario's own definitions. */
   variant: (processes: readonly string[], name: string, isCorrect: boolean, summary: string) => {
-    const version = `the “${name}” variant${isCorrect ? '' : ', which is wrong on purpose'}`;
+    const version = `the “${name}” variant${isCorrect ? '' : ', which has a deliberate bug'}`;
     if (processes.length === 0) return `This run uses ${version}: ${summary}`;
     return processes.length === 1
       ? `The process ${processes[0]} runs ${version}. It ${summary}`
       : `The processes ${processes.join(', ')} run ${version}. Each ${summary}`;
   },
   group: {
-    rebalancing: (group: string) => `Group ${group} is rebalancing: its partitions will be assigned anew`,
+    rebalancing: (group: string) => `Group ${group} is rebalancing: its partitions will be reassigned`,
     stable: (group: string, generation: number, shares: string) =>
-      `Group ${group} has rebalanced (generation ${generation}): ${shares}`,
+      `Group ${group} rebalanced (generation ${generation}): ${shares}`,
     share: (member: string, partitions: readonly number[]) =>
       `${member} has ${partitions.length === 0 ? 'no partition' : `partition${partitions.length > 1 ? 's' : ''} ${partitions.join(', ')}`}`,
     empty: (group: string) => `Group ${group} has no members now`,
     deleted: (group: string) => `Kafka deletes the empty group ${group}`,
   },
   process: {
-    started: (name: string) => `${name} starts with an empty memory`,
-    crashed: (name: string) => `${name} crashes and loses everything in its memory`,
+    started: (name: string) => `${name} starts with no in-memory state`,
+    crashed: (name: string) => `${name} crashes and loses its in-memory state`,
     stopped: (name: string) => `${name} stops`,
-    restarted: (name: string) => `${name} restarts with an empty memory`,
+    restarted: (name: string) => `${name} restarts with no in-memory state`,
   },
   outcome: {
     applied: (name: string, event: string) => `${name} reports ${event} as applied`,
@@ -69,16 +69,16 @@ export const moments = {
     produce: (name: string, event: string, place: string) =>
       `${name} sends ${event || 'a record'}, and Kafka stores it at ${place}`,
     produceOneWay: (name: string, event: string) =>
-      `${name} sends ${event || 'a record'} and waits for no reply (acks=0)`,
+      `${name} sends ${event || 'a record'} and does not wait for an ack (acks=0)`,
     commitOffset: (name: string, offset: string) => `${name} commits ${offset}: after a restart, reading resumes there`,
     join: (name: string) => `${name} asks to join its group`,
     leave: (name: string) => `${name} leaves its group`,
-    effect: (name: string, effect: string) => `${name} calls an outside system: ${effect}`,
+    effect: (name: string, effect: string) => `${name} calls an external system: ${effect}`,
     run: (name: string, operation: string) => `${name} runs ${operation}`,
     send: (name: string, operation: string) => `${name} sends ${operation}`,
     delay: (name: string, operation: string) => `${name} sends ${operation}, but the request is delayed in the network`,
     cannotSend: (name: string, operation: string, why: string) => `${name} cannot send ${operation}: ${why}`,
-    cannotRollBack: (name: string) => `${name} tries ROLLBACK to clean up, but the connection is gone`,
+    cannotRollBack: (name: string) => `${name} tries ROLLBACK to clean up, but the connection is closed`,
     wait: (name: string, operation: string, holders: string) =>
       `${name} sends ${operation} and waits for a lock held by ${holders}`,
     getReply: (name: string, operation: string) => `${name} finally gets the reply to ${operation}`,
@@ -87,7 +87,7 @@ export const moments = {
     unknown: (operation: string) => `No reply: ${operation} may or may not have happened`,
     unknownCommit: 'No reply: committed or not?',
     unknownRecord: 'No ack: is the record in Kafka or not?',
-    crashed: 'Nothing: the process has crashed',
+    crashed: 'Nothing: the process crashed',
     waiting: 'No reply yet',
     notSent: (operation: string) => `This ${operation} was not sent`,
     noError: 'Sees no error',
@@ -99,13 +99,13 @@ export const moments = {
     markerKnown: 'The event was seen before',
   },
   server: {
-    nothing: (operation: string) => `Never got this ${operation}`,
+    nothing: (operation: string) => `Never received this ${operation}`,
     pending: 'The request has not arrived yet',
-    blocked: (holders: string) => `Waits for a lock held by ${holders}`,
-    refused: 'Refused the request',
+    blocked: (holders: string) => `Waiting for a lock held by ${holders}`,
+    refused: 'Rejected the request',
     begun: 'The transaction is open',
     committed: 'The transaction is committed',
-    rolledBack: 'Rolled back; earlier commits stay',
+    rolledBack: 'Rolled back; earlier commits remain',
     noTransaction: 'No open transaction, so nothing changes',
     uncommitted: 'Changed, not committed yet',
     written: 'The change is committed',
@@ -118,34 +118,34 @@ export const moments = {
     record: (place: string) => `The record is stored at ${place}`,
     offset: (offset: string) => `Committed ${offset}`,
     position: (position: string) => `Confirmed ${position}`,
-    joined: 'The join request has arrived',
-    left: 'The member has left',
+    joined: 'The join request arrived',
+    left: 'The member left',
     effect: 'Done; no rollback can undo it',
     done: 'Done',
   },
   world: {
-    timePasses: (duration: string) => `The clock moves on by ${duration}`,
+    timePasses: (duration: string) => `The clock advances by ${duration}`,
     replays: (replica: string, primary: string) => `${replica} replays a commit of ${primary}`,
-    rollsBack: (session: string) => `The session of ${session} has ended, so PostgreSQL rolls back its transaction`,
-    check: 'Look at what is stored at this point',
-    idle: 'A last check: after one more restart, no work is left',
+    rollsBack: (session: string) => `The session of ${session} ended, so PostgreSQL rolls back its transaction`,
+    check: 'The stored data at this point',
+    idle: 'Final check: after one more restart, no work is left',
     retries: (name: string, event: string) => `${name} stops at the error, and will read ${event} again`,
-    endsCode: (name: string) => `${name} gets an error, and skips the rest of its lines`,
+    endsCode: (name: string) => `${name} gets an error and skips the rest of its code`,
     returnsError: (error: string) => `The handler returns ${error}`,
     violated: (name: string) => `Invariant ${name} is violated`,
   },
   invariants: {
     'one-row-per-event': { holds: 'No event is stored twice', violated: 'An event is stored more than once' },
     'marker-with-row': {
-      holds: 'Every inbox marker is stored together with its row',
-      violated: 'An inbox marker and its row are not stored together',
+      holds: 'Every inbox row is stored together with its business data',
+      violated: 'An inbox row and its business data are not stored together',
     },
     'no-lost-event': { holds: 'No event is lost', violated: 'An event is lost' },
     'no-phantom-event': {
-      holds: 'Every event in Kafka has a committed row behind it',
-      violated: 'Kafka has an event with no committed row behind it',
+      holds: 'Every event in Kafka has a committed source row',
+      violated: 'Kafka has an event with no committed source row',
     },
-    'effect-once': { holds: 'No outside action is repeated', violated: 'An outside action is repeated' },
+    'effect-once': { holds: 'No external call is repeated', violated: 'An external call is repeated' },
     'key-order': {
       holds: 'Events with the same key stay in order',
       violated: 'Events with the same key are out of order',
@@ -156,8 +156,8 @@ export const moments = {
       violated: 'A client reads older data than before',
     },
     'contiguous-checkpoint': {
-      holds: 'The committed offset passes only processed records',
-      violated: 'The committed offset passes a record that is not known to be processed',
+      holds: 'Offsets are committed only for processed records',
+      violated: 'An offset is committed past a record that may be unprocessed',
     },
     'honest-outcome': {
       holds: 'The handler reports success only for stored events',
@@ -167,13 +167,13 @@ export const moments = {
       holds: 'The handler uses its transaction correctly and reports the right result',
       violated: 'The handler misuses its transaction or reports the wrong result',
     },
-    drained: { holds: 'No work is left at the end', violated: 'Some work is still undone at the end' },
+    drained: { holds: 'No work is left at the end', violated: 'Some work is unfinished at the end' },
   } satisfies Record<InvariantName, object>,
   dataInvariants: {
     /** These three are places, and follow "in". */
     table: (name: string) => `the table ${name}`,
     topic: (name: string) => `the topic ${name}`,
-    calls: (effect: string) => `the calls of ${effect}`,
+    calls: (effect: string) => `the calls to ${effect}`,
     copy: (copy: string, place: string) => ({
       holds: `At the end, the copy ${copy} matches the newest data in ${place}`,
       violated: `At the end, the copy ${copy} differs from the newest data in ${place}`,
@@ -183,8 +183,8 @@ export const moments = {
       violated: `A value of ${fact} occurs in ${place} more than once${isRequired ? ', or not at all' : ''}`,
     }),
     counter: (counter: string, place: string) => ({
-      holds: `The counter ${counter} agrees with the events in ${place}`,
-      violated: `The counter ${counter} does not agree with the events in ${place}`,
+      holds: `The counter ${counter} matches the events in ${place}`,
+      violated: `The counter ${counter} does not match the events in ${place}`,
     }),
   },
 };

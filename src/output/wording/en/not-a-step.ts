@@ -7,10 +7,10 @@ export function describeMistakenWord({ word, why, actor, right }: MistakenWord):
     'two-phase-commit': `"${word}" belongs to two-phase commit (KIP-939), which is not simulated; use commit-transaction or abort-transaction`,
     reassignment: `"${word}" is not simulated: the replicas of a partition stay on their brokers`,
     election: `"${word}" is not a step: a partition elects a leader when its leader stops; write "broker: {stop: 1}" for a topic with "replicas", and "broker: {fail-over: TOPIC}" for any other`,
-    compaction: `"${word}" is not a step: the broker compacts a topic with "cleanup.policy: compact" by itself; let time pass with "advance"`,
-    heartbeat: `"${word}" is not a step: a member sends heartbeats by itself as time passes; to stop them, use "freeze"`,
+    compaction: `"${word}" is not a step: the broker compacts a topic with "cleanup.policy: compact" automatically; let time pass with "advance"`,
+    heartbeat: `"${word}" is not a step: a member sends heartbeats automatically as time passes; to stop them, use "freeze"`,
     flush: `"${word}" is not a step: "produce" waits for its reply, and "ack" sends the records that "enqueue" has queued`,
-    'world-step': `"${word}" is something that happens to an actor; write "${word}: ${actor}"`,
+    'world-step': `"${word}" is a step type, not an actor's operation; write "${word}: ${actor}"`,
     'sql-word': `"${word}" is SQL, and ${actor} uses only Kafka; write "${actor}: ${right}", or give ${actor} a "database" in "actors"`,
   }[why];
 }

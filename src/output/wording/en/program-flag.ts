@@ -1,23 +1,23 @@
 /** Help, errors and progress of `--program`. */
 export const programFlag = {
-  help: 'run your own program as the consumer; write process=command to replace one process (repeatable)',
+  help: 'run your handler as the consumer; write process=command to replace one process (repeatable)',
   timeoutHelp: (start: string, answer: string) =>
-    `how long to wait for your program (default: ${start} to start, ${answer} for each answer)`,
+    `how long to wait for your handler (default: ${start} to start, ${answer} for each answer)`,
   noCommand: "Expected a command in quotes, such as 'go run ./history'.",
   noConsumer: '--program has nothing to replace: no process here reads Kafka; try the lesson duplicate-900',
   noProcess: (name: string, consumers: string) =>
     `--program: there is no process "${name}"; you can replace ${consumers}. To set a variable, write "env ${name}=..."`,
   notConsumer: (name: string, consumers: string) =>
-    `--program: ${name} does not read Kafka, so it has no records for your program; you can replace ${consumers}`,
+    `--program: ${name} does not read Kafka, so it has no records for your handler; you can replace ${consumers}`,
   twice: (name: string | null) =>
     `--program gives two commands for ${name ?? 'the same process'}; give each process one: --program 'process=command'`,
   whichProcess: (consumers: string) =>
     `${consumers} run different programs; say which one to replace: --program 'process=command'`,
   variantReplaced: (process: string) =>
     `--variant and --program both choose the program of ${process}; keep one, or use "inbox-sim compare"`,
-  notInFile: 'A scenario file holds no command: pass the same --program when you run it.',
-  oneVariant: 'with --program, name one variant: your program is the other side',
-  leftOut: (count: number) => `Scenarios left out, with no consumer for your program to replace: ${count}`,
+  notInFile: 'Scenario files do not store the command: pass the same --program when you run this one.',
+  oneVariant: 'with --program, name one variant to compare with your handler',
+  leftOut: (count: number) => `Scenarios skipped because they have no consumer to replace: ${count}`,
   waiting: (hasStarted: boolean, waited: string, limit: string) =>
-    `Waiting for your program to ${hasStarted ? 'answer' : 'start'}: ${waited} of ${limit}`,
+    `Waiting for your handler to ${hasStarted ? 'answer' : 'start'}: ${waited} of ${limit}`,
 };

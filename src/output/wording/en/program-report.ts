@@ -7,21 +7,21 @@ const noMigrations =
 
 /** What reports say about an own program. */
 export const programReport = {
-  runs: (processes: string, command: string) => `Your program runs as ${processes}: ${command}`,
+  runs: (processes: string, command: string) => `Your handler runs as ${processes}: ${command}`,
   answersUnknown: (process: string, reason: string) => `${process} answers "unknown: ${reason}"`,
   verdict: {
-    'as-announced': 'Your program passes this scenario.',
-    'not-as-announced': 'Your program does not pass this scenario.',
-    inconclusive: 'This run gives no verdict on your program.',
+    'as-announced': 'Your handler passes this scenario.',
+    'not-as-announced': 'Your handler does not pass this scenario.',
+    inconclusive: 'This run is inconclusive for your handler.',
   } satisfies Record<RunVerdict, string>,
-  unavoidable: (names: string) => `Not counted, because the correct built-in program fails here too: ${names}.`,
+  unavoidable: (names: string) => `Ignored because the correct built-in program fails here too: ${names}.`,
   faultUnused: (step: number, operation: string, fault: string) =>
-    `Step ${step}: your program did not reach the ${operation} that ${fault} was to hit.`,
-  mistake: (step: number, name: string) => `Mistake in step ${step}: ${name}.`,
+    `Step ${step}: ${fault} never triggered, because your handler did not reach ${operation}.`,
+  mistake: (step: number, name: string) => `Bug in step ${step}: ${name}.`,
   mistakes,
   log: (process: string) => `The last lines that ${process} printed:`,
-  statements: (step: number) => `Your program in step ${step}:`,
-  compare: (variant: string) => `your program beside the correct variant ${variant}`,
+  statements: (step: number) => `Your handler in step ${step}:`,
+  compare: (variant: string) => `compare your handler with the correct variant ${variant}`,
   toSeeSteps: 'To see every step:',
 
   notStarted: 'The program could not be started.',

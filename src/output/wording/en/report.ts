@@ -21,7 +21,7 @@ import { suite } from './suite.js';
 
 /** Every text of a report. */
 export const en = {
-  wrongOnPurpose: 'wrong on purpose',
+  wrongOnPurpose: 'deliberate bug',
   branch: (name: string, number: number, of: number) => `Branch ${number} of ${of}: ${name}`,
   /** The author's question before a step. */
   question: (text: string) => `Question: ${text}`,
@@ -49,23 +49,23 @@ export const en = {
       if (cause === 'ILLEGAL_GENERATION')
         return `${process} learns that group ${group} has a newer generation, and has to rejoin`;
       if (cause === 'max.poll.interval.ms')
-        return `${process} has not polled within max.poll.interval.ms; its client takes it out of group ${group}`;
-      return `${process} learns that it is out of group ${group}: ${cause}`;
+        return `${process} did not poll within max.poll.interval.ms; its client leaves group ${group}`;
+      return `${process} learns that it is no longer in group ${group}: ${cause}`;
     },
     /** `partitions` can be empty if the group has more members than partitions. */
     assigned: (process: string, partitions: string) => `${process} gets ${partitions || 'no partition'}`,
     partitionsReleased: (process: string, cause: 'revoked' | 'lost') =>
-      cause === 'lost' ? `${process} has lost its partitions` : `${process} gives up its partitions`,
+      cause === 'lost' ? `${process} lost its partitions` : `${process} releases its partitions`,
     committed: (process: string, partition: string, offset: number) =>
       `the client of ${process} commits offset ${offset} of ${partition} in the background`,
     commitRefused: (process: string, code: string, exception: string) =>
-      `a commit of ${process} is refused: ${code} (${exception})`,
+      `an offset commit by ${process} is rejected: ${code} (${exception})`,
     /** `timeout` names the PostgreSQL timeout setting that expired. */
     sessionEnded: (session: string, timeout: string | undefined) =>
-      `the server has ended the session of ${session}${timeout ? ` (${timeout})` : ''}; the client does not know yet`,
+      `the server ended the session of ${session}${timeout ? ` (${timeout})` : ''}; the client does not know yet`,
     brokerDown: 'the broker is down',
   },
-  ledger: 'actions outside the databases',
+  ledger: 'external calls',
 
   /** The reply to an operation, printed after its name. */
   reply: {
@@ -89,12 +89,12 @@ export const en = {
   evidence: spelledEvidence('en'),
 
   run: {
-    'as-announced': 'The run ended as the scenario says.',
-    'not-as-announced': 'The run did not end as the scenario says.',
+    'as-announced': 'The run ended as expected.',
+    'not-as-announced': 'The run did not end as expected.',
     inconclusive: 'The run is inconclusive.',
   } satisfies Record<RunVerdict, string>,
   /** Stands instead of the verdict beside a violation that the scenario expects. */
-  brokenOnPurpose: 'This is the failure that the scenario sets out to show.',
+  brokenOnPurpose: 'The scenario is designed to show this failure.',
   unmetInRebalance: (group: string, expected: string, owners: string) =>
     `group ${group} is still rebalancing (expected ${expected}${owners && `; not yet revoked from ${owners}`}). Use "advance" to let it finish; each member must poll to rejoin.`,
   unmetRows: (line: number, subject: string) =>
@@ -106,21 +106,21 @@ export const en = {
   unmet: (subject: string, expected: string, found: string) =>
     `${placeText(subject, 'en', 'alone')}: expected ${expected}, found ${found}`,
   unfired: (line: number, step: number, operation: Operation, kind: FaultKind, occurrence: number) =>
-    `line ${line}: the fault ${kind} of step ${step} never fired: no ${operation} number ${occurrence} was sent`,
+    `line ${line}: the fault ${kind} of step ${step} never triggered: no ${operation} number ${occurrence} was sent`,
   skippedStep: (line: string, step: number, why: StepSkipped['why']) =>
     why === 'never-came'
       ? `line ${line}: step ${step} did not reach the operation in "until"`
       : why === 'transaction-open'
-        ? `line ${line}: step ${step}: the scenario's own invariants could not be asked, because a transaction was open`
+        ? `line ${line}: step ${step}: custom invariants could not be checked because a transaction was open`
         : why === 'item-in-transaction' || why === 'no-column'
-          ? `line ${line}: what step ${step} writes or reads could not be judged`
-          : `line ${line}: step ${step} was ${why === 'endless' ? 'stopped: it would go on for ever' : 'skipped'}`,
-  nothingJudged: 'nothing to judge: add "invariants", "end" or an "expect"',
+          ? `line ${line}: the "writes" or "reads" of step ${step} could not be checked`
+          : `line ${line}: step ${step} was ${why === 'endless' ? 'stopped: it would never finish' : 'skipped'}`,
+  nothingJudged: 'nothing to check: add "invariants", "end" or an "expect"',
   /** `line` is `-` after the steps; `why` is a sentence of `failure.stopped`. */
   stoppedStep: (line: string, step: number, why: string) =>
     line === '-' ? `stopped after the steps: ${why}` : `line ${line}: step ${step} was stopped: ${why}`,
   noExpectationsFor: (variant: string) =>
-    `The scenario has no expectations for ${variant}, so those of its own variant apply.`,
+    `The scenario has no expectations for ${variant}, so those for its default variant apply.`,
   atEnd: end,
   suite,
   comparison,
@@ -131,7 +131,7 @@ export const en = {
   script: {
     databases: 'databases',
     builtIn: (schema: string) => `built-in schema ${schema}`,
-    inlineSql: 'SQL of the scenario',
+    inlineSql: 'inline SQL',
     runsFile: 'runs',
     replicaOf: (primary: string) => `replica of ${primary}`,
     row: 'row of',
@@ -142,11 +142,11 @@ export const en = {
     tombstone: 'no value (a tombstone)',
     groups: 'groups',
     processes: 'processes',
-    knobs: 'knobs (a key of the process; * marks the default)',
+    knobs: 'options (set on the process; * marks the default)',
     actors: 'actors',
     record: 'record',
     subscribes: 'subscribes',
-    customInvariants: 'invariants of its own',
+    customInvariants: 'custom invariants',
     steps: 'steps',
     committed: 'committed',
     expect: 'expect',

@@ -15,7 +15,7 @@ export const skipped: Readonly<
       : `the unit of work ended without reaching ${subject}`,
   'no-value': (subject, holds) => `skipped: ${subject} has no value here${holds ? describeSavedValue(holds) : ''}`,
   'transaction-open': (subject) =>
-    `the scenario's own invariants cannot be checked while ${subject} has a transaction open; end it first`,
+    `custom invariants cannot be checked while ${subject} has a transaction open; end it first`,
   'no-session': (subject) => `skipped: ${subject} has no session open`,
   'nothing-to-replay': (subject) => `skipped: ${subject} does not have that many commits left to replay`,
   'item-in-transaction': (subject) =>

@@ -5,7 +5,7 @@ import { skipped } from './skipped.js';
 export const step = {
   drain: 'every process finishes, restarts once and runs until idle',
   /** Replaces `drain` in a scenario without processes. */
-  nothingToDrain: 'the steps are over',
+  nothingToDrain: 'all steps are done',
   arrivals: 'delayed requests and replies arrive',
   skipped,
   /** Labels an event that belongs to an earlier step. */
@@ -13,5 +13,5 @@ export const step = {
   /** `place` is empty, or starts with a space. */
   position: (place: string, offset: number, cause: PositionMoved['cause'], reset: string) =>
     `continues from offset ${offset}${place} (${{ committed: 'the committed offset', reset: `no usable offset, auto.offset.reset=${reset}`, seek: 'seek', skipped: 'there is nothing to deliver before it', truncated: 'the new leader has a shorter log' }[cause]})`,
-  clock: (iso: string) => `the clock says ${iso}`,
+  clock: (iso: string) => `the time is ${iso}`,
 };

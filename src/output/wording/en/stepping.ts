@@ -10,9 +10,9 @@ export const stepping = {
   next: (actor: string | null, operation: string) => `Next: ${actor} · ${operation}`,
   nextStep: (step: string) => `Next: ${step}`,
   /** A line of the prompt: a fault of this step that has not fired yet. */
-  armed: (fault: string, operation: string) => `Fault armed: ${fault} at ${operation}`,
+  armed: (fault: string, operation: string) => `Fault scheduled: ${fault} at ${operation}`,
   unfired: (fault: string, operation: string, step: number) =>
-    `The fault ${fault} never fired: step ${step} did not send ${operation}. A fault applies only to its own step.`,
+    `The fault ${fault} never triggered: step ${step} did not send ${operation}. A fault applies only to its own step.`,
   scenarioEnded: 'End of the scenario',
   choices: {
     on: 'continue',
@@ -48,7 +48,7 @@ export const stepping = {
   /** The next six explain why a menu item is disabled. */
   noOperation: 'this step sends no request',
   noOtherProcess: 'there is no other process',
-  isDead: 'it has crashed',
+  isDead: 'it crashed',
   runsUntilIdle: 'this step runs until idle',
   isBeginning: 'this is the beginning',
   nothingChanged: 'no changes yet',
@@ -56,5 +56,5 @@ export const stepping = {
   notSaved: 'Not saved: these steps do not pass when they run as a scenario.',
   fileExists: (name: string) => `${name} already exists. Choose another name.`,
   /** Describes a `say` step. */
-  remark: "the author's remark",
+  remark: "the author's comment",
 };

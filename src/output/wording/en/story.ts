@@ -9,7 +9,7 @@ export const story = {
   database: (name: string) => `database ${name}`,
   replica: (name: string) => `replica ${name}`,
   variant: (processes: string, name: string, isCorrect: boolean, summary: string) =>
-    `${processes}: variant ${name}${isCorrect ? '' : ', wrong on purpose'}: ${summary}`,
+    `${processes}: variant ${name}${isCorrect ? '' : ', deliberate bug'}: ${summary}`,
 
   recordAt: (event: string | null, place: string) => (event === null ? place : `${event} at ${place}`),
   inPartition: (partition: number) => `in partition ${partition}`,
@@ -25,20 +25,20 @@ export const story = {
   outcome: { applied: 'applied', 'already-applied': 'already applied', unknown: 'unknown', rejected: 'rejected' },
   rejects: (process: string, reason: string | null) => `${process} rejects the record${reason ? `: ${reason}` : ''}`,
   missingIds: (topic: string, place: string, example: string) =>
-    `No record of ${topic} has an event id in ${place}. Say in the topic where it is, as in "event-id: ${example}".`,
+    `No record of ${topic} has an event id in ${place}. Set its location on the topic, as in "event-id: ${example}".`,
   maybeParked: (event: string, topic: string, group: string) =>
     `${event} is also in ${topic}. If that is the dead-letter topic of ${group}, write "dead-letter: ${topic}" in the group.`,
-  parked: (group: string, record: string, copy: string) => `Group ${group} has parked ${record} as ${copy}.`,
+  parked: (group: string, record: string, copy: string) => `Group ${group} dead-lettered ${record} as ${copy}.`,
   returnsUnknown: (process: string, error: string | null) =>
     `${process} returns unknown${error === null ? '' : ` with ${error}`}`,
   errorOf: (operation: string, error: string) => `the ${operation} error, ${error}`,
-  programError: (message: string) => `an error of its own: "${message}"`,
-  offsetStays: 'the committed offset stays where it was',
+  programError: (message: string) => `an application error: "${message}"`,
+  offsetStays: 'the committed offset does not change',
   comesAgain: (hasSentCommit: boolean) =>
-    `no confirmed ${hasSentCommit ? 'COMMIT' : 'success'}, so the offset stays and the record can come again`,
+    `no confirmed ${hasSentCommit ? 'COMMIT' : 'success'} and no offset commit: the record can be redelivered`,
 
   timedOut: 'the client times out; the connection stays open',
-  deliveryTimedOut: 'the delivery timeout runs out',
+  deliveryTimedOut: 'the delivery timeout expires',
   /** The result next to a step's heading, keyed by what the client saw. */
   failed: {
     /** The client saw no error, for example because its COMMIT returned ROLLBACK. */
@@ -50,8 +50,8 @@ export const story = {
     waiting: 'waits',
   },
   notReplicated: 'no ack, because the record is not replicated',
-  rolledBackInstead: 'the answer was ROLLBACK: the transaction had been aborted',
-  connectionGone: 'the connection is gone',
+  rolledBackInstead: 'the reply was ROLLBACK: the transaction had been aborted',
+  connectionGone: 'the connection is closed',
   refusedByClient: (call: string, why: string) => `${call} fails: ${why}`,
   crashesBeforeCall: 'the process crashes just before this call',
   crashesAfterCall: 'the process crashes just after this call',
@@ -74,10 +74,10 @@ export const story = {
   groups: 'consumer groups',
   size: (table: string, rows: number) => `${table} ${rows === 0 ? 'empty' : pluralize(rows, 'row')}`,
   logSize: (log: string, records: number) => `${log} ${records === 0 ? 'empty' : pluralize(records, 'record')}`,
-  effects: (count: number) => (count === 0 ? 'no outside action' : pluralize(count, 'outside action')),
+  effects: (count: number) => (count === 0 ? 'no external call' : pluralize(count, 'external call')),
   inKafka: (records: number) => `${pluralize(records, 'record')} in Kafka`,
   committed: (offset: number | null) => (offset === null ? 'no offset committed' : `group at offset ${offset}`),
-  ledgerColumns: ['action', 'event', 'done by'],
+  ledgerColumns: ['call', 'event', 'called by'],
   initialKafka: 'Kafka at the start',
   rebalancing: (group: string) => `group ${group} is still rebalancing`,
   awaitsGap: (relay: string, seq: string) => `${relay} waits for the missing seq ${seq} until gap-timeout expires`,
@@ -90,18 +90,18 @@ export const story = {
 
   answer: (text: string) => `Answer: ${text}`,
   sharedSteps: (count: number) =>
-    `${count === 1 ? 'Step 1 is' : `Steps 1 to ${count} are`} the same as in the branch before.`,
+    `${count === 1 ? 'Step 1 is' : `Steps 1 to ${count} are`} the same as in the previous branch.`,
   allBranches: 'All branches',
   branchColumns: ['branch', 'at the end', 'invariants'],
   hold: 'hold',
-  branchVerdict: { 'not-as-announced': 'not as expected', inconclusive: 'inconclusive', refused: 'not played' },
+  branchVerdict: { 'not-as-announced': 'not as expected', inconclusive: 'inconclusive', refused: 'not run' },
   branchStopped: (step: number | null) =>
-    `This branch stopped ${step === null ? 'after the steps' : `at step ${step}`}, and was not judged.`,
+    `This branch stopped ${step === null ? 'after the steps' : `at step ${step}`} and was not checked.`,
   whatYouSaw: 'What you saw',
   violated: (name: string, isExpected: boolean) => `Invariant ${name} is violated${isExpected ? ', as expected' : ''}:`,
   /** `step` is null in the step that breaks the invariant. */
   breaks: (name: string, step: number | null, what: string) =>
-    `Invariant ${name} ${step === null ? 'breaks here' : `broke at step ${step}`}: ${what}`,
+    `Invariant ${name} ${step === null ? 'fails here' : `failed at step ${step}`}: ${what}`,
   isLost: (event: string) => `${event} is lost.`,
   newTerms: (command: string, count: number) => `New ${count === 1 ? 'term' : 'terms'}? ${command}`,
   comparedColumns: (name: string, compared: string) => `${name} compared: ${compared}.`,
@@ -116,16 +116,16 @@ export const story = {
   tryNext: 'Try next',
   suggestions: {
     compare: (name: string, isCorrect: boolean, summary: string) =>
-      `the ${isCorrect ? 'correct' : 'wrong'} variant ${name} ${summary}`,
+      `the ${isCorrect ? 'correct' : 'buggy'} variant ${name} ${summary}`,
     twin: (isNext: boolean) =>
-      `${isNext ? 'the next lesson, and the twin of this one' : 'the twin lesson'}: compare the two`,
+      `${isNext ? 'the next lesson, paired with this one' : 'the paired lesson'}: compare the two`,
     next: 'the next lesson',
     newScenario: 'the course ends here; write a scenario of your own',
-    step: 'go through it operation by operation',
+    step: 'step through it one operation at a time',
   },
   pager: {
     keys: 'Space next · b back · a all · q quit',
-    playing: (step: number) => `playing step ${step} …`,
+    playing: (step: number) => `running step ${step} …`,
   },
   unknownBranch: (wanted: string, known: string) =>
     `there is no branch "${wanted}"; ${known === '' ? 'this scenario has no branches' : `choose ${known} or all`}`,

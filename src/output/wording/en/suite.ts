@@ -7,14 +7,14 @@ const status: Readonly<Record<CaseStatus, string>> = {
   failed: 'failed',
   inconclusive: 'inconclusive',
   invalid: 'invalid',
-  bug: 'stopped by a bug',
+  bug: 'stopped by an internal error',
 };
 
 const notRun: Readonly<
   Record<'interrupted' | 'bail' | 'no-start' | 'not-written' | 'obstacle', (count: number) => string>
 > = {
   interrupted: (count) => `Interrupted: ${count} did not run.`,
-  'not-written': (count) => `The handler is still the template's, so ${count} did not run.`,
+  'not-written': (count) => `The handler is not written yet, so ${count} did not run.`,
   'no-start': (count) => `The program did not answer its first record, so ${count} did not run.`,
   obstacle: (count) => `The service cannot be verified, so ${count} did not run.`,
   bail: (count) => `Stopped at the first case that did not pass (--bail): ${count} did not run.`,
@@ -30,7 +30,7 @@ export const suite = {
   differs: (name: string) => `${name} does not match (- stored, + this run):`,
   differsToo: (name: string) => `${name} does not match`,
   /** A command follows this text and `missing`. */
-  toUpdate: 'If this run is right, update the snapshots:',
+  toUpdate: 'If this run is correct, update the snapshots:',
   missing: (name: string) =>
     `${name} is missing, and snapshots are not written in CI. Run this on your machine and commit the new files:`,
   conflict: (name: string, line: number) => `${name}:${line} has merge conflict markers; resolve the conflict.`,

@@ -23,16 +23,16 @@ const plain = {
   'invariant-name': 'имя до 64 символов из строчных латинских букв, цифр и "-"',
   'scenario-id': 'id до 64 символов из строчных латинских букв, цифр и "-"',
   'topic-name': 'имя топика: до 249 латинских букв, цифр, ".", "_" и "-", но не просто "." или ".."',
-  'partition-number': 'номер partition — целое число от 0',
+  'partition-number': 'номер партиции — целое число от 0',
   offset: 'offset — целое число от 0',
   'any-offset': 'offset — целое число',
   'offset-or-end': 'offset (целое число от 0) или "end"',
   'number-or-none': 'число или "-", если offset ещё не закоммичен',
-  'numbers-of-partitions': '{группа: {топик: {partition: число}}}, например {g: {t: {0: 1}}}',
-  'records-of-partitions': '{топик: {partition: [событие, ...]}}, например {t: {0: [e1]}}',
-  'partitions-of-members': '{группа: {участник: [partition, ...]}}, например {g: {C1: [0]}}',
+  'numbers-of-partitions': '{группа: {топик: {партиция: число}}}, например {g: {t: {0: 1}}}',
+  'records-of-partitions': '{топик: {партиция: [событие, ...]}}, например {t: {0: [e1]}}',
+  'partitions-of-members': '{группа: {участник: [партиция, ...]}}, например {g: {C1: [0]}}',
   'partition-beside-offset':
-    'ещё и partition, например {partition: 0, offset: 1}: её можно не указывать, только если у актора одна partition и нет "subscribe"',
+    'ещё и partition, например {partition: 0, offset: 1}: её можно не указывать, только если у актора одна партиция и нет "subscribe"',
   'reset-policy': 'earliest, latest, none или by_duration: с длительностью ISO 8601, например by_duration:PT1H',
   'database-table': 'база.таблица',
   violates: 'список инвариантов или по такому списку для каждого варианта',
@@ -62,7 +62,7 @@ const plain = {
   'event-or-topic': 'ровно один из ключей "event" и "topic"',
   'offset-or-offsets': 'ровно один из ключей "offset" и "offsets"',
   'one-broker-change': 'ровно одно изменение брокера, например {fail-over: a-topic}',
-  'partition-with-offset': '"partition" только вместе с "offset": в "offsets" partitions уже перечислены',
+  'partition-with-offset': '"partition" только вместе с "offset": в "offsets" партиции уже перечислены',
   'occurrence-of-operation': '"occurrence" только вместе с операцией: idle наступает один раз',
   'pending-in-source': '"pending" только в "source": строки других таблиц не публикуются',
   pending: 'колонка, в которой у неотправленной строки NULL, или колонки со значениями: {status: [new, retry]}',
@@ -92,7 +92,7 @@ const plain = {
   'broker-or-none': 'номер брокера или "-", если лидера нет',
   'offsets-of-partitions': '{топик: {партиция: offset}}, например {t: {0: 1}}',
   'smaller-record': 'запись не больше segment.bytes этого топика',
-  'partitions-without-subscribe': 'либо "partitions", либо "subscribe": при подписке partitions назначает группа',
+  'partitions-without-subscribe': 'либо "partitions", либо "subscribe": при подписке партиции назначает группа',
 } satisfies typeof en.parts.plain;
 
 function describeExpected(expected: Expected): string {
@@ -125,7 +125,7 @@ function describeExpected(expected: Expected): string {
     case 'answers':
       return `от 2 до ${expected.most} ответов`;
     case 'more-than':
-      return `больше partitions, чем сейчас (${expected.count}): в Kafka их число нельзя уменьшить`;
+      return `больше партиций, чем сейчас (${expected.count}): в Kafka их число нельзя уменьшить`;
     case 'value-for-columns':
       return `значение и для ${expected.columns.join(', ')}: строка слишком короткая; если значения нет, напишите null`;
     case 'at-most-databases':
@@ -182,7 +182,7 @@ export const parts = {
     label: 'метки',
     partition: 'partition',
     'partition-of-topic': 'partition',
-    'assigned-partition': 'назначенной partition',
+    'assigned-partition': 'назначенной партиции',
     member: 'участника группы',
     operation: 'операции',
     fault: 'сбоя',
@@ -234,7 +234,7 @@ export const parts = {
     'of-topic': 'задайте соответствующую настройку в "config" топика',
     'one-cluster': 'кластер здесь один, и все клиенты его знают',
     'one-topic': 'группа подписывается на топики по именам, а не по шаблону',
-    repeatable: 'запуск должен быть воспроизводимым',
+    repeatable: 'прогон должен быть воспроизводимым',
     'round-robin': 'напишите вместо этого "partitioner.class: round-robin"',
     'said-by-group': 'задайте это в группе: {reset: earliest}',
     'said-by-scenario':

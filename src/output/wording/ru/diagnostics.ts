@@ -27,7 +27,7 @@ export const ru = {
         nearest.length > 0
           ? suggest(nearest, [])
           : `; опишите его в "actors" или выберите из списка: ${formatNames(known)}`;
-      return `«${key}» — не актор и не ключевое слово шага${hint}`;
+      return `«${key}» — не актор и не тип шага${hint}`;
     },
     'unquoted-text': ({ rest }) =>
       `«${rest}» читается как ключ без значения: в фигурных скобках запятая обрывает строку; если это часть строки, возьмите всю строку в кавычки`,
@@ -172,7 +172,7 @@ export const ru = {
       `compaction в ${topic} здесь не сработает: активный сегмент не чистится, а активен он 7 дней; добавьте "segment.ms: 1m" и отправьте запись, когда это время пройдёт`,
     'no-steps': () => 'в этом сценарии ничего не происходит; добавьте "steps"',
     'nothing-judged': () =>
-      'сценарий ничего не проверяет, поэтому по запуску нельзя сделать вывод; добавьте "invariants", "end" или "expect"',
+      'сценарий ничего не проверяет, поэтому по прогону нельзя сделать вывод; добавьте "invariants", "end" или "expect"',
   },
 } satisfies typeof en;
 
@@ -180,7 +180,7 @@ function describeMismatch(
   expected: DiagnosticArgs['wrong-type']['expected'],
   found: DiagnosticArgs['wrong-type']['found'],
 ) {
-  const lead = expected === 'step' ? 'не понимаю эту строку; нужен' : 'ожидается';
+  const lead = expected === 'step' ? 'строка не распознана; нужен' : 'ожидается';
   const message = `${lead} ${parts.expected(expected)}`;
   return found === null ? message : `${message}; найдено: ${parts.found(found)}`;
 }
@@ -194,11 +194,11 @@ function describeLack({ actor, lack, action }: DiagnosticArgs['actor-lacks']): s
     case 'record':
       return `у ${actor} нет consumer group, а значит, нет и записи для «${action}»; напишите в "actors" {${actor}: {group: ...}} или уберите "${action}"`;
     case 'dead-letter':
-      return `«${action}» откладывает запись в DLQ, но у группы ${actor} его нет; добавьте ей в "groups" ключ "dead-letter: ТОПИК"`;
+      return `«${action}» отправляет запись в DLQ, но у группы ${actor} его нет; добавьте ей в "groups" ключ "dead-letter: ТОПИК"`;
     case 'transactional-id':
       return `у продюсера ${actor} нет transactional.id, поэтому выполнить ${action} нельзя; напишите в "actors" {${actor}: {producer: {transactional.id: ...}}}`;
     case 'subscribe':
-      return `${actor} назначает partitions вручную и не входит в группу, поэтому выполнить ${action} нельзя; добавьте "subscribe: true" рядом с "group"`;
+      return `${actor} назначает партиции вручную и не входит в группу, поэтому выполнить ${action} нельзя; добавьте "subscribe: true" рядом с "group"`;
   }
 }
 

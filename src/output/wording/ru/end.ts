@@ -22,6 +22,6 @@ export const end = {
   stillBlocked: (names) => `всё ещё ждёт блокировку: ${names}`,
   queryNeverRan: 'Его запрос ни разу не выполнялся.',
   howToExercise: 'Добавьте шаги, которые проверят инвариант, или уберите его из "invariants".',
-  aborted: (step) => `Запуск остановлен ${step === null ? 'после шагов' : `на шаге ${step}`}; ничего не проверено.`,
+  aborted: (step) => `Прогон остановлен ${step === null ? 'после шагов' : `на шаге ${step}`}; ничего не проверено.`,
   inBranch: (branch, problem) => `ветка ${branch}: ${problem}`,
 } satisfies typeof en.end;

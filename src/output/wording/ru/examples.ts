@@ -6,7 +6,7 @@ export const examples = {
     typescript: 'typescript: свой консьюмер на TypeScript',
     python: 'python: свой консьюмер на Python',
     java: 'java: свой консьюмер на Java',
-    service: 'service: целый сервис на Go с outbox и inbox',
+    service: 'service: готовый сервис на Go с outbox и inbox',
     'homework-go': 'homework-go: домашнее задание, обработчик на Go',
     'homework-typescript': 'homework-typescript: домашнее задание, обработчик на TypeScript',
     'homework-python': 'homework-python: домашнее задание, обработчик на Python',

@@ -4,11 +4,11 @@ export const identifiers = {
   ProcessHistoryOnce:
     'Обработчик сервиса history. На каждую доставку вызывает Begin и TryInbox, а для нового события ещё SaveHistory и Commit. Возвращает applied, already-applied или unknown; offset потом коммитит консьюмер. В inbox-sim это программа history в варианте inbox.',
   TryInbox:
-    'Метод репозитория, который пробует вставить маркер. Вернул true — событие новое, и маркер ещё предстоит закоммитить. Вернул false — это дубль. Вернул ошибку — результат неизвестен.',
+    'Метод репозитория, который пробует вставить запись в inbox. Вернул true — событие новое, и запись ещё предстоит закоммитить. Вернул false — это дубль. Вернул ошибку — результат неизвестен.',
   SaveHistory:
     'Метод репозитория, который пишет строку в history_events. Обработчик вызывает его только после true от TryInbox и в той же транзакции.',
   ErrNoRows:
-    'Эту ошибку в Go возвращает Row.Scan из database/sql, когда ответ на запрос пустой. В TryInbox она значит, что маркер уже есть, и вернуть нужно false без ошибки. Вариант no-rows-is-error считает её сбоем, и его offset застревает на первом же дубле.',
+    'Эту ошибку в Go возвращает Row.Scan из database/sql, когда ответ на запрос пустой. В TryInbox она значит, что запись в inbox уже есть, и вернуть нужно false без ошибки. Вариант no-rows-is-error считает её сбоем, и его offset застревает на первом же дубле.',
   'ON CONFLICT':
     'INSERT ... ON CONFLICT DO NOTHING не падает на занятом ключе, а пропускает вставку. По RETURNING видно, что вышло: есть строка — вставили, пусто — дубль. Если ключ заняла ещё открытая транзакция, запрос дождётся её конца.',
   event_id:
@@ -22,5 +22,5 @@ export const identifiers = {
   history_events:
     'Таблица, где сервис history хранит смены статусов тикетов: from_status, to_status и changed_at. Каждое событие должно добавить ровно одну строку.',
   processed_events:
-    'Так называется inbox у сервисов inventory и billing. Каждая строка — маркер: event_id и время обработки (processed_at).',
+    'Так называется inbox у сервисов inventory и billing. В каждой строке — event_id и время обработки (processed_at).',
 } satisfies typeof en.identifiers;

@@ -7,7 +7,7 @@ export const settings: Readonly<Record<string, string>> = {
   'segment.ms': 'Через какое время брокер начинает новый сегмент.',
   'message.timestamp.type': 'Кто ставит время записи: продюсер (CreateTime) или брокер (LogAppendTime).',
   'message.timestamp.after.max.ms': 'Насколько CreateTime записи может опережать часы брокера.',
-  'delete.retention.ms': 'Сколько tombstone хранится после первого compaction, который его увидел.',
+  'delete.retention.ms': 'Сколько tombstone хранится после первого compaction.',
   'min.cleanable.dirty.ratio': 'Какая доля лога должна накопиться после прошлого compaction, чтобы начался следующий.',
   'min.compaction.lag.ms': 'Сколько времени compaction не трогает запись.',
   'max.compaction.lag.ms':

@@ -46,7 +46,7 @@ export const stepKeys: Readonly<Record<string, string>> = {
   'steps.as': 'Имя переменной, в которую актор сохранит строки или записи этого шага.',
   'steps.params': 'Значения для $1, $2 и так далее.',
   'steps.each': 'Повторяет операцию для каждой строки или записи из этой переменной.',
-  'steps.fault': 'Устраивает сбой в одной из операций шага.',
+  'steps.fault': 'Вносит сбой в одну из операций шага.',
   'steps.first-partition': 'Из какой партиции шаг читает в первую очередь, если в ней есть записи.',
   'steps.expect': 'Ожидаемый результат шага и состояние после него.',
   'steps.concludes':
@@ -147,7 +147,7 @@ export const stepKeys: Readonly<Record<string, string>> = {
   'end.replicas': 'Реплики партиции: {orders: {0: {leader: 1, in-sync: [1, 2]}}}.',
   'replicas.leader': 'Брокер, на котором лидер партиции, или "-", если лидера нет.',
   'replicas.in-sync': 'Все брокеры из ISR, в любом порядке.',
-  'replicas.log-end': 'Конец лога на некоторых брокерах: {1: 3, 2: 0}.',
+  'replicas.log-end': 'Конец лога на указанных брокерах: {1: 3, 2: 0}.',
   'log.marker': 'Маркер транзакции на месте записи: commit или abort.',
   'log.transaction': 'Состояние транзакции Kafka, в которой отправлена запись: open, committed, aborted или none.',
   'end.lsn': 'Ожидаемая позиция WAL каждой базы: {shop: 0/2}.',

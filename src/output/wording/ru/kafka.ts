@@ -54,7 +54,7 @@ export const kafka = {
     committing: mustRepeat('commit-transaction'),
     aborting: mustRepeat('abort-transaction'),
     'abortable-error': 'в транзакции была ошибка, её можно только отменить',
-    'fatal-error': 'этот продюсер больше не работает, нужен новый',
+    'fatal-error': 'у продюсера фатальная ошибка, его нужно пересоздать',
   },
   initializedTwice: 'продюсер уже инициализирован',
   notAssigned: 'эта партиция консьюмеру не назначена',

@@ -32,7 +32,7 @@ export const moments = {
   },
   positionLabel: (offset) => `читает с ${offset}`,
   variant: (processes, name, isCorrect, summary) => {
-    const version = `вариант «${name}»${isCorrect ? '' : ' с намеренной ошибкой'}`;
+    const version = `вариант «${name}»${isCorrect ? '' : ' с намеренным багом'}`;
     if (processes.length === 0) return `В этом прогоне работает ${version}: ${summary}`;
     return `У ${processes.length === 1 ? 'процесса' : 'процессов'} ${processes.join(', ')} выбран ${version}. Он ${summary}`;
   },
@@ -45,16 +45,16 @@ export const moments = {
     deleted: (group) => `Kafka удаляет пустую группу ${group}`,
   },
   process: {
-    started: (name) => `${name} запускается с пустой памятью`,
+    started: (name) => `${name} запускается с чистым состоянием`,
     crashed: (name) => `${name} падает и теряет всё, что было в памяти`,
     stopped: (name) => `${name} останавливается`,
-    restarted: (name) => `${name} перезапускается с пустой памятью`,
+    restarted: (name) => `${name} перезапускается с чистым состоянием`,
   },
   outcome: {
     applied: (name, event) => `${name} сообщает, что событие ${event} обработано`,
     'already-applied': (name, event) => `${name} сообщает, что событие ${event} уже было обработано`,
     unknown: (name, event) => `${name} не может подтвердить, что событие ${event} сохранено, и возвращает unknown`,
-    rejected: (name, event) => `${name} отклоняет ${event}: эту запись нужно отложить в DLQ`,
+    rejected: (name, event) => `${name} отклоняет ${event}: эту запись нужно отправить в DLQ`,
   },
   does: {
     begin: (name) => `${name} открывает транзакцию`,
@@ -119,7 +119,7 @@ export const moments = {
     timePasses: (duration) => `Проходит ${duration}`,
     replays: (replica, primary) => `${replica} применяет коммит из ${primary}`,
     rollsBack: (session) => `Сессия ${session} закрылась, поэтому PostgreSQL откатывает её транзакцию`,
-    check: 'Посмотрите, что сохранено к этому моменту',
+    check: 'Данные, сохранённые к этому моменту',
     idle: 'Последняя проверка: после ещё одного перезапуска работы не осталось',
     retries: (name, event) => `${name} прерывает обработку из-за ошибки и прочитает ${event} снова`,
     endsCode: (name) => `${name} получает ошибку и пропускает оставшиеся строки кода`,
@@ -129,15 +129,15 @@ export const moments = {
   invariants: {
     'one-row-per-event': { holds: 'Ни одно событие не записано дважды', violated: 'Событие записано несколько раз' },
     'marker-with-row': {
-      holds: 'Маркер в inbox и его строка всегда сохранены вместе',
-      violated: 'Маркер в inbox и его строка не сохранены вместе',
+      holds: 'Запись в inbox и бизнес-данные всегда сохранены вместе',
+      violated: 'Запись в inbox и бизнес-данные не сохранены вместе',
     },
     'no-lost-event': { holds: 'Ни одно событие не потеряно', violated: 'Событие потеряно' },
     'no-phantom-event': {
       holds: 'Для каждого события в Kafka есть закоммиченная строка',
       violated: 'В Kafka есть событие, для которого нет закоммиченной строки',
     },
-    'effect-once': { holds: 'Внешние действия не повторяются', violated: 'Внешнее действие выполнено повторно' },
+    'effect-once': { holds: 'Внешние вызовы не повторяются', violated: 'Внешний вызов выполнен повторно' },
     'key-order': {
       holds: 'События с одним ключом идут по порядку',
       violated: 'Порядок событий с одним ключом нарушен',
@@ -159,8 +159,8 @@ export const moments = {
       violated: 'Обработчик сообщил об успехе, а событие не сохранено',
     },
     'repository-contract': {
-      holds: 'Обработчик правильно ведёт транзакцию и возвращает верный результат',
-      violated: 'Обработчик неправильно ведёт транзакцию или возвращает неверный результат',
+      holds: 'Обработчик правильно работает с транзакцией и возвращает верный результат',
+      violated: 'Обработчик неправильно работает с транзакцией или возвращает неверный результат',
     },
     drained: { holds: 'В конце вся работа сделана', violated: 'В конце часть работы так и не сделана' },
   },

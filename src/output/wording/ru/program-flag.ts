@@ -1,15 +1,15 @@
 import type { programFlag as en } from '../en/program-flag.js';
 
 export const programFlag = {
-  help: 'запустить вашу программу как консьюмер; процесс=команда заменяет один процесс (флаг можно повторять)',
+  help: 'запустить ваш обработчик как консьюмер; процесс=команда заменяет один процесс (флаг можно повторять)',
   timeoutHelp: (start, answer) =>
-    `сколько ждать вашу программу (по умолчанию ${start} на запуск и ${answer} на каждый ответ)`,
+    `сколько ждать ваш обработчик (по умолчанию ${start} на запуск и ${answer} на каждый ответ)`,
   noCommand: "Нужна команда в кавычках, например 'go run ./history'.",
   noConsumer: '--program нечего заменять: здесь ни один процесс не читает Kafka; попробуйте урок duplicate-900',
   noProcess: (name, consumers) =>
     `--program: процесса "${name}" нет; заменить можно ${consumers}. Чтобы задать переменную, напишите "env ${name}=..."`,
   notConsumer: (name, consumers) =>
-    `--program: ${name} не читает Kafka, и записей для вашей программы у него нет; заменить можно ${consumers}`,
+    `--program: ${name} не читает Kafka, и записей для вашего обработчика у него нет; заменить можно ${consumers}`,
   twice: (name) =>
     `в --program две команды для ${name ?? 'одного процесса'}; каждому процессу нужна одна: --program 'процесс=команда'`,
   whichProcess: (consumers) =>
@@ -17,8 +17,8 @@ export const programFlag = {
   variantReplaced: (process) =>
     `и --variant, и --program задают программу для ${process}; оставьте один флаг или запустите "inbox-sim compare"`,
   notInFile: 'Команда в сценарии не сохраняется: запускайте его с тем же --program.',
-  oneVariant: 'с --program нужен один вариант: он сравнивается с вашей программой',
-  leftOut: (count) => `Пропущено сценариев без консьюмера для вашей программы: ${count}`,
+  oneVariant: 'с --program нужен один вариант: он сравнивается с вашим обработчиком',
+  leftOut: (count) => `Пропущено сценариев без подходящего консьюмера: ${count}`,
   waiting: (hasStarted, waited, limit) =>
-    `Ждём ${hasStarted ? 'ответа' : 'запуска'} вашей программы: ${waited} из ${limit}`,
+    `Ждём ${hasStarted ? 'ответа' : 'запуска'} вашего обработчика: ${waited} из ${limit}`,
 } satisfies typeof en;

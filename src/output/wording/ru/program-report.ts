@@ -5,22 +5,22 @@ const answers = 'На каждую запись нужна одна строка
 const noMigrations = 'Таблицы уже создал сценарий, поэтому отключите Flyway, Liquibase и другие миграции при старте.';
 
 export const programReport = {
-  runs: (processes, command) => `Ваша программа в роли ${processes}: ${command}`,
+  runs: (processes, command) => `Ваш обработчик в роли ${processes}: ${command}`,
   answersUnknown: (process, reason) => `${process} отвечает "unknown: ${reason}"`,
   verdict: {
-    'as-announced': 'Ваша программа прошла этот сценарий.',
-    'not-as-announced': 'Ваша программа не прошла этот сценарий.',
-    inconclusive: 'По этому запуску нельзя оценить вашу программу.',
+    'as-announced': 'Ваш обработчик прошёл этот сценарий.',
+    'not-as-announced': 'Ваш обработчик не прошёл этот сценарий.',
+    inconclusive: 'По этому прогону нельзя оценить ваш обработчик.',
   },
   unavoidable: (names) =>
-    `Не считается ошибкой, потому что здесь не справляется и правильная встроенная программа: ${names}.`,
+    `Не считается ошибкой, потому что здесь не справляется и корректная встроенная программа: ${names}.`,
   faultUnused: (step, operation, fault) =>
-    `Шаг ${step}: ваша программа не дошла до ${operation}, где был запланирован ${fault}.`,
-  mistake: (step, name) => `Ошибка на шаге ${step}: ${name}.`,
+    `Шаг ${step}: ваш обработчик не дошёл до ${operation}, где был запланирован ${fault}.`,
+  mistake: (step, name) => `Баг на шаге ${step}: ${name}.`,
   mistakes,
   log: (process) => `Последние строки вывода ${process}:`,
-  statements: (step) => `Ваша программа на шаге ${step}:`,
-  compare: (variant) => `сравнить вашу программу с правильным вариантом ${variant}`,
+  statements: (step) => `Ваш обработчик на шаге ${step}:`,
+  compare: (variant) => `сравнить ваш обработчик с корректным вариантом ${variant}`,
   toSeeSteps: 'Посмотреть все шаги:',
 
   notStarted: 'Не удалось запустить программу.',

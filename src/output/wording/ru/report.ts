@@ -17,7 +17,7 @@ import { story } from './story.js';
 import { suite } from './suite.js';
 
 export const ru = {
-  wrongOnPurpose: 'с намеренной ошибкой',
+  wrongOnPurpose: 'с намеренным багом',
   branch: (name, number, of) => `Ветка ${number} из ${of}: ${name}`,
   question: (text) => `Вопрос: ${text}`,
   noRows: 'строк нет',
@@ -55,7 +55,7 @@ export const ru = {
       `сервер завершил сессию ${session}${timeout ? ` (${timeout})` : ''}, клиент об этом ещё не знает`,
     brokerDown: 'брокер недоступен',
   },
-  ledger: 'действия вне баз данных',
+  ledger: 'внешние вызовы',
 
   reply: {
     error: (code) => `ошибка ${code}`,
@@ -76,10 +76,10 @@ export const ru = {
 
   run: {
     'as-announced': 'Всё прошло, как описано в сценарии.',
-    'not-as-announced': 'Запуск закончился не так, как описано в сценарии.',
+    'not-as-announced': 'Прогон закончился не так, как описано в сценарии.',
     inconclusive: 'Вывод сделать нельзя.',
   },
-  brokenOnPurpose: 'Именно эту поломку сценарий и должен был показать.',
+  brokenOnPurpose: 'Именно эту проблему сценарий и должен был показать.',
   unmetInRebalance: (group, expected, owners) =>
     `в группе ${group} ещё идёт ребаланс (ожидалось ${expected}${owners && `; ещё не отозваны у ${owners}`}). Дождитесь его конца шагом "advance"; каждый участник должен сделать poll.`,
   unmetRows: (line, subject) => `строка ${line}: ${placeText(subject, 'ru', 'alone')} (- ожидалось, + получено):`,
@@ -93,9 +93,9 @@ export const ru = {
     why === 'never-came'
       ? `строка ${line}: шаг ${step} не дошёл до операции из "until"`
       : why === 'transaction-open'
-        ? `строка ${line}: шаг ${step}: свои инварианты сценария не проверены, потому что была открыта транзакция`
+        ? `строка ${line}: шаг ${step}: SQL-инварианты сценария не проверены, потому что была открыта транзакция`
         : why === 'item-in-transaction' || why === 'no-column'
-          ? `строка ${line}: то, что пишет или читает шаг ${step}, проверить не удалось`
+          ? `строка ${line}: не удалось проверить "writes" или "reads" шага ${step}`
           : `строка ${line}: шаг ${step} ${why === 'endless' ? 'остановлен: он никогда не закончился бы' : 'пропущен'}`,
   nothingJudged: 'проверять нечего: добавьте "invariants", "end" или "expect"',
   stoppedStep: (line, step, why) =>
@@ -122,7 +122,7 @@ export const ru = {
     tombstone: 'без значения (tombstone)',
     groups: 'группы',
     processes: 'процессы',
-    knobs: 'настройки программ (ключи процесса; * — по умолчанию)',
+    knobs: 'параметры программ (ключи процесса; * — по умолчанию)',
     actors: 'акторы',
     record: 'запись',
     subscribes: 'subscribe',

@@ -11,7 +11,7 @@ export const stepping = {
     on: 'продолжить',
     step: 'до конца шага',
     end: 'до конца сценария',
-    fault: 'устроить сбой ...',
+    fault: 'внести сбой ...',
     other: 'сначала запустить или уронить процесс ...',
     look: 'показать состояние ...',
     back: 'вернуться назад ...',
@@ -19,7 +19,7 @@ export const stepping = {
     quit: 'выйти',
   },
   whichBranch: 'Какую ветку пройти?',
-  whichFault: (operation) => `Какой сбой устроить на ${operation}?`,
+  whichFault: (operation) => `Какой сбой внести на ${operation}?`,
   whichAction: 'Что сделать сначала?',
   actions: {
     run: (process) => `дать поработать ${process}`,

@@ -12,7 +12,7 @@ export const story = {
   database: (name) => `база ${name}`,
   replica: (name) => `реплика ${name}`,
   variant: (processes, name, isCorrect, summary) =>
-    `${processes}: вариант ${name}${isCorrect ? '' : ', с намеренной ошибкой'}: ${summary}`,
+    `${processes}: вариант ${name}${isCorrect ? '' : ', с намеренным багом'}: ${summary}`,
 
   recordAt: (event, place) => (event === null ? place : `${event} (${place})`),
   inPartition: (partition) => `в партиции ${partition}`,
@@ -31,11 +31,11 @@ export const story = {
     `Ни у одной записи ${topic} нет id события в ${place}. Укажите у топика, где он лежит, например "event-id: ${example}".`,
   maybeParked: (event, topic, group) =>
     `${event} есть и в ${topic}. Если это DLQ группы ${group}, напишите у неё "dead-letter: ${topic}".`,
-  parked: (group, record, copy) => `Группа ${group} отложила ${record} в DLQ: ${copy}.`,
+  parked: (group, record, copy) => `Группа ${group} отправила ${record} в DLQ: ${copy}.`,
   returnsUnknown: (process, error) => `${process} возвращает unknown${error === null ? '' : ` и ${error}`}`,
   errorOf: (operation, error) => `ошибку от ${operation}: ${error}`,
   programError: (message) => `ошибку "${message}"`,
-  offsetStays: 'закоммиченный offset остаётся на месте',
+  offsetStays: 'закоммиченный offset не меняется',
   comesAgain: (hasSentCommit) =>
     `${hasSentCommit ? 'COMMIT' : 'успех'} не подтверждён, поэтому offset на месте и запись может прийти снова`,
 
@@ -74,10 +74,10 @@ export const story = {
   size: (table, count) => `${table} ${rows(count)}`,
   logSize: (log, count) => `${log} ${records(count)}`,
   effects: (count) =>
-    count === 0 ? 'внешних действий нет' : pluralize(count, 'внешнее действие', 'внешних действия', 'внешних действий'),
+    count === 0 ? 'внешних вызовов нет' : pluralize(count, 'внешний вызов', 'внешних вызова', 'внешних вызовов'),
   inKafka: (count) => `${records(count)} в Kafka`,
   committed: (offset) => (offset === null ? 'offset не закоммичен' : `группа на offset ${offset}`),
-  ledgerColumns: ['действие', 'событие', 'кто'],
+  ledgerColumns: ['вызов', 'событие', 'кто'],
   initialKafka: 'Kafka до первого шага',
   rebalancing: (group) => `в группе ${group} ещё идёт ребаланс`,
   awaitsGap: (relay, seq) => `${relay} ждёт недостающий seq ${seq}, пока не истечёт gap-timeout`,
@@ -109,7 +109,7 @@ export const story = {
   expectedViolated: (name) => `${name}: ожидалось нарушение, но его нет.`,
   tryNext: 'Что попробовать дальше',
   suggestions: {
-    compare: (name, isCorrect, summary) => `${isCorrect ? 'правильный' : 'ошибочный'} вариант ${name} ${summary}`,
+    compare: (name, isCorrect, summary) => `${isCorrect ? 'корректный вариант' : 'вариант с багом'} ${name} ${summary}`,
     twin: (isNext) => `${isNext ? 'следующий урок, парный к этому' : 'парный урок'}: сравните их`,
     next: 'следующий урок',
     newScenario: 'это последний урок; напишите свой сценарий',

@@ -11,14 +11,14 @@ const status = {
 
 export const suite = {
   status,
-  written: 'снимок записан',
-  updated: 'снимок обновлён',
+  written: 'снапшот записан',
+  updated: 'снапшот обновлён',
 
-  differs: (name) => `результат не совпал с ${name} (- снимок, + этот запуск):`,
+  differs: (name) => `результат не совпал с ${name} (- снапшот, + этот запуск):`,
   differsToo: (name) => `результат не совпал с ${name}`,
-  toUpdate: 'Если новый результат верный, обновите снимки:',
+  toUpdate: 'Если новый результат верный, обновите снапшоты:',
   missing: (name) =>
-    `нет снимка ${name}, а в CI снимки не создаются. Выполните команду локально и закоммитьте новые файлы:`,
+    `нет снапшота ${name}, а в CI снапшоты не создаются. Выполните команду локально и закоммитьте новые файлы:`,
   conflict: (name, line) => `в ${name}:${line} остался merge-конфликт: исправьте файл.`,
   unreadable: (name, reason) => `не удалось прочитать ${name}: ${reason}`,
   unwritable: (name, reason) => `не удалось записать ${name}: ${reason}`,
@@ -40,14 +40,14 @@ export const suite = {
   },
   snapshots: (written, updated) => {
     const parts = [...(written > 0 ? [`записано ${written}`] : []), ...(updated > 0 ? [`обновлено ${updated}`] : [])];
-    return `снимки: ${parts.join(', ')}`;
+    return `снапшоты: ${parts.join(', ')}`;
   },
-  obsolete: (count) => `лишние снимки (${count}); их удалит --prune:`,
-  pruned: (count) => `удалены лишние снимки (${count}):`,
-  isObsolete: 'для этого снимка нет сценария; его удалит --prune',
+  obsolete: (count) => `лишние снапшоты (${count}); их удалит --prune:`,
+  pruned: (count) => `удалены лишние снапшоты (${count}):`,
+  isObsolete: 'для этого снапшота нет сценария; его удалит --prune',
   notRun: {
     interrupted: (count) => `Прервано: не запускалось ${count}.`,
-    'not-written': (count) => `Обработчик пока из шаблона. Не запускалось: ${count}.`,
+    'not-written': (count) => `Обработчик ещё не написан. Не запускалось: ${count}.`,
     'no-start': (count) => `Программа не ответила на первую же запись. Не запускалось: ${count}.`,
     obstacle: (count) => `Сервис не удаётся проверить, поэтому не запущено: ${count}.`,
     bail: (count) => `Остановлено на первом непрошедшем тесте (--bail): не запускалось ${count}.`,

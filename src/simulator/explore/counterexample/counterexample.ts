@@ -244,7 +244,7 @@ export function scheduleToYaml(
   if (base.asWritten) {
     return generateScenarioYaml(base, {
       id: `${scenario.id.slice(0, 56)}-by-hand`,
-      title: { en: `${scenario.id}, played by hand`, ru: `${scenario.id}, сыграно вручную` },
+      title: { en: `${scenario.id}, manual run`, ru: `${scenario.id}, ручной прогон` },
       teaches: { en: `Violated: ${violatedText}.`, ru: `Нарушено: ${violatedText}.` },
       ...script,
     });
@@ -252,7 +252,7 @@ export function scheduleToYaml(
   return generateScenarioYaml(base, {
     id: `${scenario.id}-${variant ?? 'broken'}`.slice(0, 64),
     title: { en: `How ${subject} breaks`, ru: `Как ломается ${subject}` },
-    teaches: { en: `This schedule violates ${violatedText}.`, ru: `Это расписание нарушает ${violatedText}.` },
+    teaches: { en: `This schedule violates ${violatedText}.`, ru: `Этот прогон нарушает ${violatedText}.` },
     ...script,
   });
 }

@@ -6,7 +6,7 @@ import type { Scenario, Step } from '../../scenario/scenario.js';
 export type Description = Pick<ScenarioScript, 'title' | 'teaches'>;
 
 const en = {
-  byHand: (id: string) => `${id}, played by hand`,
+  byHand: (id: string) => `${id}, manual run`,
   breaks: (name: string) => `How ${name} breaks`,
   origin: (id: string, branch: string | null) => `Based on ${id}${branch === null ? '' : `, branch ${branch}`}.`,
   variants: 'Variants',

@@ -8,7 +8,7 @@ import { changesTopic, distinctEvents, type TopicHistory, trackTopic } from './t
 
 export const copyTexts = {
   explanation: {
-    en: 'At the end of the run, a copy such as a cache or a read model has the newest state of its source: no row is stale, missing or left over. The source is a table ("source") or a "topic". A difference is not judged while events are still on their way.',
+    en: 'At the end of the run, a copy such as a cache or a read model has the newest state of its source: no row is stale, missing or left over. The source is a table ("source") or a "topic". Differences are not reported while events are still in flight.',
     ru: 'В конце прогона копия (кэш, read model) совпадает с последним состоянием источника: нет устаревших, пропавших и лишних строк. Источник — таблица ("source") или топик ("topic"). Пока события ещё в пути, расхождение не считается нарушением.',
   },
   example: 'invariants:\n  - copy-matches-source: { copy: cache.items, source: shop.items, key: id }',

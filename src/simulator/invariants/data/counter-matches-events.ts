@@ -11,8 +11,8 @@ import { changesTopic, distinctEvents, parkedEvents, type TopicHistory, trackTop
 
 export const counterTexts = {
   explanation: {
-    en: 'A counter equals its initial value plus the amounts of the events in a topic, each event id counted once. A redelivery that is applied again violates this, and so does a lost update. An event whose offset is not committed may or may not be counted yet, and so may a parked one.',
-    ru: 'Счётчик равен начальному значению плюс сумма по событиям топика, причём каждый event_id учтён один раз. Нарушается, когда дубль обработан повторно или обновление потеряно. Пока offset события не закоммичен, оно может быть как учтено, так и нет. То же с событием, отложенным в DLQ.',
+    en: 'A counter equals its initial value plus the amounts of the events in a topic, each event id counted once. A redelivery that is applied again violates this, and so does a lost update. An event whose offset is not committed may or may not be counted yet, and the same applies to a dead-lettered event.',
+    ru: 'Счётчик равен начальному значению плюс сумма по событиям топика, причём каждый event_id учтён один раз. Нарушается, когда дубль обработан повторно или обновление потеряно. Пока offset события не закоммичен, оно может быть как учтено, так и нет. То же с событием, отправленным в DLQ.',
   },
   example:
     'invariants:\n  - counter-matches-events:\n      { counter: shop.stock.reserved, topic: orders, add: amount, key: sku }',

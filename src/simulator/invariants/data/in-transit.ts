@@ -11,7 +11,7 @@ export const inTransitTexts = {
     ru: `Данные ещё могут сойтись: группе ${group} осталось обработать ${record} и закоммитить offset.`,
   }),
   'waits-for-relay': ({ event, table }) => ({
-    en: `The data may still catch up: ${event} waits in ${table} to be published.`,
+    en: `The data may still catch up: ${event} is waiting in ${table} to be published.`,
     ru: `Данные ещё могут сойтись: ${event} ждёт отправки в ${table}.`,
   }),
   'waits-for-replica': ({ database }) => ({
@@ -19,7 +19,7 @@ export const inTransitTexts = {
     ru: `Данные ещё могут сойтись: реплика ${database} отстаёт.`,
   }),
   'waits-for-client': ({ actor }) => ({
-    en: `The data may still catch up: ${actor} has a transaction open or waits for a reply.`,
+    en: `The data may still catch up: ${actor} has a transaction open or is waiting for a reply.`,
     ru: `Данные ещё могут сойтись: у ${actor} открыта транзакция, или он ждёт ответа.`,
   }),
 } satisfies EvidenceTexts;

@@ -1,6 +1,7 @@
 import type { WorldState } from '../../trace/world-state.js';
 import { addEvidence, type Findings, newFindings, notJudged, verdictOf } from '../findings.js';
 import type { DataInvariantTexts, Invariant, Verdict } from '../invariant.js';
+import { timesInRussian } from '../russian-times.js';
 import { fieldsOf, keyOf, type NamedRow, rowsOf, valuesText } from './fields.js';
 import type { InTransit } from './in-transit.js';
 import {
@@ -17,45 +18,45 @@ import { committedEvents, parkedEvents } from './topic-events.js';
 
 export const factTexts = {
   explanation: {
-    en: 'A business fact, such as the payment of one order, has at most one row in a "table", one outside call ("effect") or one committed record in an "output" topic. An inbox does not ensure this: a sender that retries with a new event id gets past it. With "topic", each fact in that topic must have exactly one by the end of the run.',
+    en: 'A business fact, such as the payment of one order, has at most one row in a "table", one external call ("effect") or one committed record in an "output" topic. An inbox does not ensure this: a sender that retries with a new event id bypasses deduplication. With "topic", each fact in that topic must have exactly one row, call or record by the end of the run.',
     ru: 'На один бизнес-факт, например оплату заказа, приходится не больше одной строки в таблице ("table"), одного внешнего вызова ("effect") или одной закоммиченной записи в топике ("output"). Inbox этого не гарантирует: повтор с новым event_id он пропустит. Если указан "topic", к концу прогона на каждый факт из топика нужна ровно одна строка, вызов или запись.',
   },
   example: 'invariants:\n  - once-per-fact: { table: shop.payments, fact: order_id }',
   evidence: {
     'rows-of-one-fact': ({ table, fact, count, events }) => ({
       en: `${table} has ${count} rows for ${fact}${events ? ` (events: ${events})` : ''}.`,
-      ru: `Факт ${fact} записан в ${table} несколько раз (строк: ${count}${events ? `; события: ${events}` : ''}).`,
+      ru: `Дубль: строка с ${fact} записана в ${table} ${timesInRussian(count)}${events ? ` (события: ${events})` : ''}.`,
     }),
     'calls-for-one-fact': ({ effect, fact, count, events }) => ({
-      en: `the effect ${effect} happened ${count} times for ${fact} (events: ${events}).`,
-      ru: `Вызов ${effect} для ${fact} выполнен несколько раз (вызовов: ${count}; события: ${events}).`,
+      en: `${effect} was called ${count} times for ${fact} (events: ${events}).`,
+      ru: `Дубль: ${effect} для ${fact} вызван ${timesInRussian(count)} (события: ${events}).`,
     }),
     'fact-without-row': ({ table, fact, topic, events }) => ({
       en: `${fact} is in ${topic} (events: ${events}), but has no row in ${table}.`,
-      ru: `Факт ${fact} есть в ${topic} (события: ${events}), но в ${table} не записан.`,
+      ru: `Для ${fact} есть события в ${topic} (${events}), но нет строки в ${table}.`,
     }),
     'fact-without-call': ({ effect, fact, topic, events }) => ({
-      en: `${fact} is in ${topic} (events: ${events}), but the effect ${effect} never happened for it.`,
-      ru: `Факт ${fact} есть в ${topic} (события: ${events}), но вызов ${effect} для него не выполнен.`,
+      en: `${fact} is in ${topic} (events: ${events}), but ${effect} was never called for it.`,
+      ru: `Для ${fact} есть события в ${topic} (${events}), но не было вызова ${effect}.`,
     }),
     'records-of-one-fact': ({ output, fact, count }) => ({
       en: `${output} has ${count} committed records for ${fact}.`,
-      ru: `Факт ${fact} попал в ${output} несколько раз (закоммиченных записей: ${count}).`,
+      ru: `Дубль: запись с ${fact} закоммичена в ${output} ${timesInRussian(count)}.`,
     }),
     'fact-without-record': ({ output, fact, topic, events }) => ({
       en: `${fact} is in ${topic} (events: ${events}), but has no committed record in ${output}.`,
-      ru: `Факт ${fact} есть в ${topic} (события: ${events}), но закоммиченной записи для него в ${output} нет.`,
+      ru: `Для ${fact} есть события в ${topic} (${events}), но нет закоммиченной записи в ${output}.`,
     }),
     'fact-of-aborted': ({ fact, topic }) => ({
-      en: `${fact} was handled, but no transaction has committed it to ${topic}.`,
-      ru: `Факт ${fact} обработан, хотя ни одна транзакция с ним в ${topic} не закоммичена.`,
+      en: `${fact} was handled, but no transaction committed it to ${topic}.`,
+      ru: `Событие с ${fact} обработано, хотя ни одна транзакция с ним в ${topic} не закоммичена.`,
     }),
     'no-record-with-fact': ({ output, names }) => ({
       en: `No committed record in ${output} has a value for ${names}.`,
       ru: `В ${output} нет закоммиченных записей со значением в ${names}.`,
     }),
     'call-of-unknown-fact': ({ effect, fact }) => ({
-      en: `It is unclear whether the effect ${effect} happened for ${fact}: that takes an event in Kafka with an id of its own.`,
+      en: `It is unclear whether ${effect} was called for ${fact}: the check needs an event in Kafka with a unique id.`,
       ru: `Неясно, был ли вызов ${effect} для ${fact}: для этого в Kafka нужно событие с уникальным id.`,
     }),
     'no-event-with-fact': ({ topic, names }) => ({
@@ -67,7 +68,7 @@ export const factTexts = {
       ru: `В ${table} нет строк со значением в ${names}.`,
     }),
     'no-call-with-fact': ({ effect, names }) => ({
-      en: `The effect ${effect} never happened for an event in Kafka that has ${names}.`,
+      en: `${effect} was never called for an event in Kafka that has ${names}.`,
       ru: `Вызов ${effect} не выполнялся ни для одного события из Kafka, в котором есть ${names}.`,
     }),
   },

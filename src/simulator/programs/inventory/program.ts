@@ -32,8 +32,8 @@ const variants: readonly InventoryVariant[] = [
     name: 'processed-events',
     correct: true,
     summary: {
-      en: 'writes the marker (ON CONFLICT DO NOTHING) and the reservation in one transaction',
-      ru: 'пишет маркер (ON CONFLICT DO NOTHING) и резерв в одной транзакции',
+      en: 'writes the inbox row (ON CONFLICT DO NOTHING) and the reservation in one transaction',
+      ru: 'делает запись в inbox (ON CONFLICT DO NOTHING) и резерв в одной транзакции',
     },
     handle: claimAndReserve,
     sends: { sql: 0, mark: 0 },
@@ -63,8 +63,8 @@ const variants: readonly InventoryVariant[] = [
     name: 'reserve-then-mark',
     correct: false,
     summary: {
-      en: 'commits the reservation first, then the marker',
-      ru: 'сначала коммитит резерв, потом маркер',
+      en: 'commits the reservation first, then the inbox row',
+      ru: 'сначала коммитит резерв, потом запись в inbox',
     },
     handle: reserveThenMark,
     sends: { mark: 0, begin: 2, commit: 2 },
@@ -73,8 +73,8 @@ const variants: readonly InventoryVariant[] = [
     name: 'mark-then-reserve',
     correct: false,
     summary: {
-      en: 'commits the marker first, then the reservation',
-      ru: 'сначала коммитит маркер, потом резерв',
+      en: 'commits the inbox row first, then the reservation',
+      ru: 'сначала коммитит запись в inbox, потом резерв',
     },
     handle: markThenReserve,
     sends: { sql: 0, mark: 0, begin: 2, commit: 2 },
@@ -83,8 +83,8 @@ const variants: readonly InventoryVariant[] = [
     name: 'reserve-every-time',
     correct: false,
     summary: {
-      en: 'keeps no markers and reserves on every delivery',
-      ru: 'не хранит маркеры и резервирует товар при каждой доставке',
+      en: 'has no inbox and reserves on every delivery',
+      ru: 'работает без inbox и резервирует товар при каждой доставке',
     },
     handle: reserveEveryTime,
     sends: { sql: 0, mark: 0, tryInbox: 0 },

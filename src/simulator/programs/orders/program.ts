@@ -39,8 +39,8 @@ const variants: readonly OrderVariant[] = [
     name: 'dual-db-first',
     correct: false,
     summary: {
-      en: 'commits the order, then sends its event to the broker',
-      ru: 'коммитит заказ, затем отправляет событие в брокер',
+      en: 'commits the order, then sends its event to Kafka (dual write)',
+      ru: 'коммитит заказ, затем отправляет событие в Kafka (dual write)',
     },
     knobs: { write: 'dual-db-first' },
     addition: ordersAsSource,
@@ -50,8 +50,8 @@ const variants: readonly OrderVariant[] = [
     name: 'dual-broker-first',
     correct: false,
     summary: {
-      en: 'sends the event to the broker, then commits the order',
-      ru: 'отправляет событие в брокер, затем коммитит заказ',
+      en: 'sends the event to Kafka, then commits the order (dual write)',
+      ru: 'отправляет событие в Kafka, затем коммитит заказ (dual write)',
     },
     knobs: { write: 'dual-broker-first' },
     addition: ordersAsSource,

@@ -67,7 +67,7 @@ const interval = durationKnob('interval', { en: 'time between polls', ru: 'ин�
 
 const records = enumKnob(
   'publishes',
-  { en: 'the records that one row becomes', ru: 'какие записи получаются из одной строки' },
+  { en: 'the records produced for each row', ru: 'какие записи получаются из одной строки' },
   {
     'one-record': { en: 'one record for each row', ru: 'одна запись на строку' },
     'with-tombstone': {
@@ -89,7 +89,7 @@ const markAfter = enumKnob(
   },
   {
     'last-record': {
-      en: 'the last one; a crash may repeat records',
+      en: 'the last one; a crash may duplicate records',
       ru: 'после последнего; при падении возможны дубли',
     },
     'first-record': {

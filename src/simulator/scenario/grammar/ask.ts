@@ -22,8 +22,8 @@ export interface ReadAsk {
 const fields = {
   question: required(localText),
   answers: required(described('The choices that --predict offers.', located(list(localText)))),
-  right: required(described('The number of the right answer, counting from 1.', integer(1, limits.answers))),
-  because: required(described('Why that answer is right.', localText)),
+  right: required(described('The number of the correct answer, counting from 1.', integer(1, limits.answers))),
+  because: required(described('Why that answer is correct.', localText)),
 };
 const withAnswers = mapping(fields);
 

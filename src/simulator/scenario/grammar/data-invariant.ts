@@ -29,7 +29,10 @@ const copy = mapping({
   topic: optional(described('Instead of "source": the topic whose events carry the state.', topicName)),
   key: required(described('The columns that identify a row. A mapping gives their names in the source.', columnPairs)),
   columns: optional(
-    described('The columns to compare, written like "key". By default, all that both sides have.', columnPairs),
+    described(
+      'The columns to compare, written like "key". By default, all columns that the copy and the source share.',
+      columnPairs,
+    ),
   ),
   version: optional(described("The source's column or field whose highest value marks the newest state.", text)),
   name,
@@ -37,7 +40,7 @@ const copy = mapping({
 
 const fact = mapping({
   table: optional(described('The table that may have one row for each fact, as database.table.', table)),
-  effect: optional(described('Instead of "table": the outside call that may happen once for each fact.', text)),
+  effect: optional(described('Instead of "table": the external call that may happen once for each fact.', text)),
   output: optional(
     described('Instead of "table": the topic that may have one committed record for each fact.', topicName),
   ),
@@ -48,7 +51,10 @@ const fact = mapping({
     ),
   ),
   topic: optional(
-    described('Demands exactly once: each fact in this topic must have its row, call or record in the end.', topicName),
+    described(
+      'Requires exactly-once processing: each fact in this topic must have its row, call or record by the end of the run.',
+      topicName,
+    ),
   ),
   name,
 });
@@ -67,11 +73,13 @@ const counter = mapping({
 });
 
 const dataInvariant = mapping({
-  'copy-matches-source': optional(described('A copy ends at the newest state of its source.', copy)),
-  'once-per-fact': optional(
-    described('A fact has at most one row, outside call or record, whatever its event ids.', fact),
+  'copy-matches-source': optional(
+    described('At the end of the run, a copy matches the latest state of its source.', copy),
   ),
-  'counter-matches-events': optional(described('A counter equals what the events of a topic add up to.', counter)),
+  'once-per-fact': optional(
+    described('A fact has at most one row, external call or record, even if its events have different ids.', fact),
+  ),
+  'counter-matches-events': optional(described('A counter equals the sum of the events in a topic.', counter)),
 });
 
 export type ReadDataInvariant = Read<typeof dataInvariant>;

@@ -110,7 +110,7 @@ const replicas = mapping({
   'in-sync': optional(described('All brokers in the in-sync set, in any order.', list(brokerId))),
   'log-end': optional(
     described(
-      'The log end offset of some brokers: {1: 3, 2: 0}.',
+      'The log end offset of each listed broker: {1: 3, 2: 0}.',
       entries(matching(/^[1-9]\d?$/, brokerId.expects), offset),
     ),
   ),

@@ -24,7 +24,7 @@ const written = mapping({
   ...groupStart,
   'dead-letter': optional(
     described(
-      'The topic in which the group parks the records that it cannot process. A record that the broker has stored there is not lost.',
+      'The dead-letter topic for records that the group cannot process. A record stored there does not count as lost.',
       topicName,
     ),
   ),

@@ -42,7 +42,7 @@ import { steps } from './step.js';
 // The grammar checks only the shape of a scenario. `src/simulator/scenario/link` resolves the names afterwards.
 
 const eventIdPlace = described(
-  'Where a record has its event id: value.eventId, value.meta.id, header.ce_id or key. The default is value.event_id.',
+  'The location of the event id in a record: value.eventId, value.meta.id, header.ce_id or key. The default is value.event_id.',
   matching(eventIdPlacePattern, 'event-id-place'),
 );
 
@@ -88,7 +88,7 @@ const lag: Rule<Located<number | 'manual'>> = {
 const database = mapping({
   schema: optional(
     described(
-      'A built-in schema, SQL, or paths from the scenario: ./dump.sql, a folder of migrations, or a list of these.',
+      'A built-in schema, SQL, or paths relative to the scenario: ./dump.sql, a migrations folder, or a list of these.',
       schemaSource,
     ),
   ),
@@ -141,7 +141,7 @@ export const scenario = mapping({
   title: optional(localText),
   teaches: optional(localText),
   challenge: optional(
-    described('Makes the scenario a goal to win: the student breaks it, or mends its code.', challenge),
+    described('Turns the scenario into a challenge: the student either breaks it or fixes its code.', challenge),
   ),
   databases: optional(entries(databaseName, database)),
   topics: optional(

@@ -26,9 +26,9 @@ import { template, value } from './values.js';
 const rawFault: Rule<Node> = { expects: 'fault', schema: faultSchema, read: (node) => node };
 
 const modifierRules = {
-  as: described('The name under which the actor remembers the rows or records of this step.', rememberedName),
+  as: described('The name under which the actor saves the rows or records of this step.', rememberedName),
   params: described('The values of $1, $2, ...', list(value)),
-  each: described('Runs the operation once for each row or record remembered under this name.', rememberedName),
+  each: described('Runs the operation once for each row or record saved under this name.', rememberedName),
   fault: described('Injects a fault into an operation of this step.', rawFault),
   'first-partition': described('The partition that this step fetches from first, if it has a record.', partition),
   expect: described('The expected result of this step, and the expected state after it.', stepExpectation),
@@ -40,7 +40,7 @@ const modifierRules = {
   reads: readsItem,
   label: described('Names this step, so that an earlier fault can last until it begins.', text),
   ask: described('A question shown before this step: plain text, or multiple choice.', ask),
-  say: described('A remark to print in the report.', localText),
+  say: described('A comment to print in the report.', localText),
 };
 
 type Modifiers = {

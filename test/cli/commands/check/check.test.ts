@@ -11,7 +11,7 @@ it('passes a correct program', async () => {
       "err": "",
       "out": "✓ duplicate-900 · The same event arrives twice
 
-    Passed 1 of 1 lesson (2 schedules played).
+    Passed 1 of 1 lesson (2 schedules run).
     Not tested: several records at a time, and your own consumer loop.
     ",
       "signal": null,
@@ -38,7 +38,7 @@ it('gives a command that replays an extra schedule', { tags: 'posix' }, async ()
   const [, args = ''] = /\$ inbox-sim (run \S+ --replay \S+) --program/.exec(checked.out) ?? [];
   const { code, out } = await cli([...args.split(' '), '--program', program]);
   expect([checked.code, code]).toEqual([1, 1]);
-  expect(out).toContain('group history cannot get past');
+  expect(out).toContain('group history is stuck at');
 });
 
 it('reports a program that cannot start once', { tags: 'posix' }, async () => {
@@ -49,19 +49,19 @@ it('reports a program that cannot start once', { tags: 'posix' }, async () => {
       "err": "",
       "out": "✗ duplicate-900 · The same event arrives twice
 
-    What to change
+    Suggested fix
 
       The program must start with the given command, and run until its input ends.
-      Mend the error in its last lines. If a record fails, answer "unknown: TEXT"
-      and keep reading.
+      Fix the error shown at the end of its output. If a record fails, answer
+      "unknown: TEXT" and keep reading.
 
       Seen in duplicate-900:
         The program exited with code 2 and left a record unanswered.
-        Its last lines:
+        Last lines of output:
           syntax error
         $ inbox-sim run duplicate-900 --program 'echo syntax error >&2; exit 2'
 
-    Passed 0 of 18 lessons and 0 of 8 trials (1 schedule played).
+    Passed 0 of 18 lessons and 0 of 8 trials (1 schedule run).
     The program did not answer its first record, so 25 did not run.
     ",
       "signal": null,
@@ -74,12 +74,12 @@ it('reports a program that cannot start once', { tags: 'posix' }, async () => {
 
 it.each([
   [['go', 'run', './history', 'duplicate-900'], adaptExample("inbox-sim check 'go run ./history' duplicate-900")],
-  [['duplicate-900'], 'the command of your program comes first'],
+  [['duplicate-900'], 'the first argument must be the command that starts your handler'],
   [['./history', 'duplicate-90'], 'did you mean duplicate-900?'],
   [['./history', 'sequence-gap'], 'sequence-gap does not test the history consumer'],
   [['./history', 'mine.yaml'], 'mine.yaml cannot be read'],
-  [['./history', 'scenarios/sequence-gap.yaml'], 'has no process that your program can replace'],
-  [['mine.yaml'], 'the command of your program comes first'],
+  [['./history', 'scenarios/sequence-gap.yaml'], 'has no process that your handler can replace'],
+  [['mine.yaml'], 'the first argument must be the command that starts your handler'],
 ])('refuses check %j', async (args, advice) => {
   expect(await cli(['check', ...args])).toMatchObject({ code: 2, out: '', err: expect.stringContaining(advice) });
 });

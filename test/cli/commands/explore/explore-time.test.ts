@@ -24,7 +24,9 @@ const crash = ['--faults', 'crash-after'];
 test('finds the duplicate after a cleanup, and saves it with its time', { tags: 'slow' }, async () => {
   const explore = ['explore', 'a.yaml', ...crash, '--save', 'b.yaml'];
   const [found, played] = await inFile(inbox(['advance: 3h', clean]), explore, ['run', 'b.yaml']);
-  expect(firstLines(found?.out)).toBe("It breaks when a fault hits an actor's step. Violated: one-row-per-event.");
+  expect(firstLines(found?.out)).toBe(
+    "Violation found when a fault is injected into an actor's step. Violated: one-row-per-event.",
+  );
   expect(found?.out).toMatch(/C crashes before the reply arrives\.\n6 +3h later\n7 +Cleaner deletes from inbox\n/);
   expect([played?.code, played?.out]).toEqual([0, expect.stringContaining('e1 has 2 rows')]);
 });
@@ -34,7 +36,7 @@ test('names a loss by retention as unavoidable, and exits with 0', async () => {
   const [text, json] = await inFile(retention('inbox', '3d'), explore, [...explore, '--format', 'json']);
   expect([text?.code, firstLines(text?.out)]).toEqual([
     0,
-    "Nothing that a program can prevent is violated within the limits below. Unavoidable, and not counted: no-lost-event in the schedules where Kafka's retention deletes an unread record, or where the group's offset has expired or is not committed yet.",
+    "No preventable violations within the limits below. Ignored as unavoidable: no-lost-event in schedules where Kafka's retention deletes an unread record, or where the group's offset has expired or is not committed yet.",
   ]);
   expect(JSON.parse(json?.out ?? '')).toMatchObject({
     ends: [{ violated: [], count: 8 }],
@@ -48,22 +50,22 @@ withSlowRows(test, { except: ['a skipped step'] }).each([
   [
     'a skipped step',
     `${retention('inbox', '1s')}  - broker: down\n`,
-    'Nothing is violated in the schedules that were tried. The search cannot take these steps and skipped them: broker down.',
+    'No violations in the schedules that were tried. The search skipped these unsupported steps: broker down.',
   ],
   [
     'members without faults',
     zombie(true, '1m'),
-    'Nothing is violated in the schedules that were tried. No faults were tried in the steps of A, B. A group with scripted members (A, B) may keep a lag: drained does not count it.',
+    'No violations in the schedules that were tried. No faults were injected into the steps of A, B. The drained invariant ignores the lag of groups with scripted members (A, B).',
   ],
   [
     'replicas',
     retention('inbox', '1s').replace(/partitions: 1/, 'partitions: 1, replicas: 2'),
-    'Nothing is violated in the schedules that were tried. No leader elections were tried: all replicas of t stayed running and in sync.',
+    'No violations in the schedules that were tried. No leader elections were tried: all replicas of t stayed running and in sync.',
   ],
   [
     'other branches',
     `${retention('inbox', '1s')}branches: {one: {steps: [run: p]}, two: {steps: [run: p]}}`,
-    'It holds: no schedule within the limits below violates an invariant. Branches not explored: two.',
+    'No schedule within the limits below violates an invariant. Branches not explored: two.',
   ],
 ])('the first lines name %s', async (_, source, expected) => {
   const explore = ['explore', 'a.yaml', ...crash];
@@ -75,7 +77,7 @@ test('the way to break no-inbox has two rows, and no table of masked cells follo
   const { code, out } = await cli(['explore', 'duplicate-900', '--variant', 'no-inbox']);
   expect(code).toBe(0);
   expect(out).toMatch(/no fault, 2 steps\n(?:.*\n){3} +✗ event-ticket-900 has 2 rows in history.history_events/);
-  expect(out).toContain('It breaks even without an added fault');
+  expect(out).toContain('An invariant is violated even without an injected fault');
   expect(out).not.toContain('masked');
 });
 

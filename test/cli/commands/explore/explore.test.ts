@@ -56,7 +56,7 @@ describe('explore', () => {
     await inFolder(async (cwd) => {
       writeFileSync(join(cwd, 'charge.yaml'), charge);
       const { code, out } = await cli(['explore', 'charge.yaml', '--faults', 'lost-reply'], { cwd });
-      expect([code, out]).toEqual([0, expect.stringContaining('It holds, except for effect-once')]);
+      expect([code, out]).toEqual([0, expect.stringContaining('All invariants hold except effect-once')]);
     });
   });
 
@@ -71,7 +71,7 @@ describe('explore', () => {
   test('exits with 1 if a wrong variant holds, and with 3 if nothing was explored', async () => {
     const noFaults = ['explore', 'split-transaction-bug', '--faults', 'none'];
     const held = await cli(noFaults);
-    expect([held.code, held.out]).toEqual([1, expect.stringContaining('Nothing is violated within the limits')]);
+    expect([held.code, held.out]).toEqual([1, expect.stringContaining('No violations within the limits')]);
     const nothing = await cli([...noFaults, '--sample', '0']);
     expect([nothing.code, nothing.out]).toEqual([3, expect.stringContaining('Nothing was explored.')]);
   });
@@ -114,9 +114,9 @@ describe('explore', () => {
   test('shows its progress, and the results so far on Ctrl-C', { tags: 'slow' }, async () => {
     await inFolder(async (cwd) => {
       const terminal = new OnTerminal(['explore', 'processed-events', '--processes', '3'], { cwd });
-      await terminal.shown(/\d schedules played, [\d,]+ states, [\d,]+ a second/);
+      await terminal.shown(/\d schedules run, [\d,]+ states, [\d,]+ per second/);
       terminal.press('\u0003');
-      await terminal.shown(/Not complete\. Schedules so far: [\d,]+;/);
+      await terminal.shown(/Incomplete\. Schedules so far: [\d,]+;/);
       expect(await terminal.ended).toBe(130);
     });
   });

@@ -92,7 +92,7 @@ test.each([
   ['run history, fault: {commit', 'For example: run history, fault: commit lost-reply'],
   ['history: commit offset 1', 'For example: commit offset 1 partition'],
   ['SELECT * FROM inbx', 'relation "inbx" does not exist'],
-  ['run history, fault: commit lost-reply', 'The fault lost-reply never fired: step 1 did not send commit.'],
+  ['run history, fault: commit lost-reply', 'The fault lost-reply never triggered: step 1 did not send commit.'],
 ])('play answers %j with %j', async (line, answer) => {
   expect(await cli(['play'], { input: `${line}\n` })).toMatchObject({ code: 0, out: expect.stringContaining(answer) });
 });

@@ -61,7 +61,7 @@ for (const [name, judge, stream, sign] of [
     'with an invariant prints its steps on Ctrl-C',
     'invariants: [once-per-fact: { table: d.t, fact: n }]',
     'stderr',
-    'playing step 2',
+    'running step 2',
   ],
 ] as const)
   test(`a run ${name}`, { tags: ['slow', 'posix'], timeout: 90_000 }, () =>

@@ -15,7 +15,7 @@ test('a file without a title or checks shows its id once, and has nothing to jud
   const text = 'id: short\nsteps: [{advance: 1s}]\n';
   const { code, out } = await onFile('run', text);
   expect([code, out.split('\n')[0]]).toEqual([3, 'short']);
-  expect(out).toContain('nothing to judge: add "invariants", "end" or an "expect"');
+  expect(out).toContain('nothing to check: add "invariants", "end" or an "expect"');
   expect((await onFile('show', text)).out).toMatch(/^short\n/);
 });
 
@@ -35,7 +35,7 @@ test('the heading of a broker step keeps an event id with a space', async () => 
   const steps =
     'steps:\n  - broker: {refuse: {event: order 1, error: NOT_ENOUGH_REPLICAS}}\n  - broker: {accept: {event: order 1}}';
   const { out } = await onFile('run', scenarioAround(steps));
-  expect(out).toContain('starts to refuse order 1 with NOT_ENOUGH_REPLICAS');
+  expect(out).toContain('starts to reject order 1 with NOT_ENOUGH_REPLICAS');
   expect(out).toContain('accepts order 1 again');
 });
 

@@ -30,14 +30,14 @@ test('--step shows armed faults, reports one that never fires, and saves only wh
   await inFolder(async (cwd) => {
     writeFileSync(join(cwd, 'small.yaml'), smallWorld(steps, 'invariants: [no-lost-event]'));
     const { terminal, choose } = stepThrough(cwd);
-    expect(await choose('continue')).not.toContain('armed');
-    expect(await choose('continue')).toContain('Next: run p\n  Fault armed: lost-reply at commit\n');
+    expect(await choose('continue')).not.toContain('scheduled');
+    expect(await choose('continue')).toContain('Next: run p\n  Fault scheduled: lost-reply at commit\n');
     await choose('continue');
     await choose('inject');
     await choose('error');
-    expect(await choose('continue')).toContain('Fault armed: error 53200 at tryInbox\n');
+    expect(await choose('continue')).toContain('Fault scheduled: error 53200 at tryInbox\n');
     expect(await choose('to the end of the scenario')).not.toContain('at tryInbox');
-    expect(await choose('save')).toContain('The fault lost-reply never fired: step 2 did not send commit.');
+    expect(await choose('save')).toContain('The fault lost-reply never triggered: step 2 did not send commit.');
     await terminal.shown(/File name/);
     terminal.press('mine.yaml\r');
     expect(await choose('quit')).toContain('Saved as mine.yaml');
@@ -45,7 +45,7 @@ test('--step shows armed faults, reports one that never fires, and saves only wh
     const saved = readFileSync(join(cwd, 'mine.yaml'), 'utf8');
     expect(saved).not.toMatch(/STALE|lost-reply|check/);
     expect(parse(saved)).toMatchObject({
-      title: { en: 'small, played by hand (error at tryInbox)', ru: 'small, ручной прогон (error на tryInbox)' },
+      title: { en: 'small, manual run (error at tryInbox)', ru: 'small, ручной прогон (error на tryInbox)' },
       teaches: {
         en: 'Based on small. Variants: inbox (p). Faults: error at tryInbox (step 2). No invariant is violated.',
       },

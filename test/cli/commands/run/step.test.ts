@@ -26,7 +26,7 @@ async function failTheCommit(terminal: Terminal, down: number): Promise<void> {
   terminal.choose(actions.fault);
   await terminal.shown(/What happens to commit\?[\s\S]*↑ ↓/);
   terminal.choose(down);
-  await terminal.shown(/Next: history · commit\n +Fault armed: [a-z-]+ at commit[\s\S]*↑ ↓/);
+  await terminal.shown(/Next: history · commit\n +Fault scheduled: [a-z-]+ at commit[\s\S]*↑ ↓/);
 }
 
 describe('run --step', () => {
@@ -37,7 +37,7 @@ describe('run --step', () => {
       await failTheCommit(terminal, 3);
       terminal.choose(actions.step);
       const step = await terminal.shown(/Next: run history[\s\S]*↑ ↓/);
-      const lost = /✗ commit: [\s\S]*?can come again\n/;
+      const lost = /✗ commit: [\s\S]*?can be redelivered\n/;
       expect(step).toMatch(lost);
       expect(lost.exec(step)?.[0]).toBe(lost.exec(twin)?.[0]);
       terminal.choose(actions.end);
@@ -102,7 +102,7 @@ describe('run --step', () => {
       terminal.choose(1);
       await terminal.shown(/The state at that point:[\s\S]*Next: history · commit[\s\S]*↑ ↓/);
       terminal.choose(actions.end);
-      const end = await terminal.shown(/ended as the scenario says[\s\S]*End of the scenario[\s\S]*↑ ↓/);
+      const end = await terminal.shown(/ended as expected[\s\S]*End of the scenario[\s\S]*↑ ↓/);
       expect(end).toMatch(/saveHistory · commit · /);
       terminal.press('\u0003');
       expect(await terminal.ended).toBe(130);
@@ -164,7 +164,7 @@ describe('run --step', () => {
       terminal.choose(actions.step);
       await terminal.shown(/Next: run history[\s\S]*↑ ↓/);
       terminal.choose(actions.other);
-      await terminal.shown(/❯ restart history[\s\S]*- run history \(it has crashed\)[\s\S]*↑ ↓/);
+      await terminal.shown(/❯ restart history[\s\S]*- run history \(it crashed\)[\s\S]*↑ ↓/);
       terminal.choose(0);
       await terminal.shown(/Next: restart history[\s\S]*↑ ↓/);
       terminal.choose(actions.end);

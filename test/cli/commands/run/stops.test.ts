@@ -199,7 +199,7 @@ test('SQL that the embedded PostgreSQL cannot run is refused in Russian too', as
   const { code, out, err } = await run(isolated, '--lang', 'ru');
   expect(code).toBe(2);
   expect(out).toContain('\n3  B выполняет запрос\n   SELECT 1\n   B обращается к PostgreSQL');
-  expect(out).toMatch(/\n\nЗапуск остановлен на шаге 3; ничего не проверено\.\n$/);
+  expect(out).toMatch(/\n\nПрогон остановлен на шаге 3; ничего не проверено\.\n$/);
   expect(err).toMatch(
     /^inbox-sim: own\.yaml:12: шаг 3: B обращается к PostgreSQL, пока у A открыта транзакция с изоляцией/,
   );
@@ -211,7 +211,7 @@ test('the report of a stopped run is written to its file up to the stop', async 
     const { code } = await cli(['run', 'own.yaml', '--out', 'report.txt'], { cwd: folder });
     expect([code, readFileSync(join(folder, 'report.txt'), 'utf8')]).toEqual([
       2,
-      expect.stringContaining('The run stopped at step 3; nothing was judged.'),
+      expect.stringContaining('The run stopped at step 3; nothing was checked.'),
     ]);
   });
 });
@@ -245,7 +245,7 @@ describe('SQL that PostgreSQL rejects', () => {
     if (message.includes(': databases: ')) expect(out).toBe('');
     else {
       expect(out.replace(/\s+/g, ' ')).toContain('own.yaml:7: invariants: none: PostgreSQL rejects this SQL');
-      expect(out).toMatch(/\n\nThe run stopped after the steps; nothing was judged\.\n$/);
+      expect(out).toMatch(/\n\nThe run stopped after the steps; nothing was checked\.\n$/);
     }
   });
 

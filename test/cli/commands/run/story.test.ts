@@ -53,7 +53,7 @@ describe('the report for people', () => {
       '   inbox-sim run own.yaml --branch 2',
       '     the COMMIT times out',
       '',
-      'The run did not end as the scenario says.',
+      'The run did not end as expected.',
       '   branch timeout, step 2, line 27: outcome: expected applied, found unknown',
       '',
     ]);
@@ -81,7 +81,7 @@ describe('the report for people', () => {
 test('a record that its producer gives up on is reported with its error', async () => {
   const { out } = await run([], smallWorld('  - P: {enqueue: e1}\n    as: it\n  - P: {nack: it}'));
   expect(out.match(/(?<= )[✗▶].*/g)).toEqual([
-    '✗ produce e1: the delivery timeout runs out',
+    '✗ produce e1: the delivery timeout expires',
     '▶ the client gets the error; the broker never got the request',
   ]);
 });

@@ -6,7 +6,7 @@ import { SimulatedTerminal } from '../../../support/terminal.js';
 const noInbox = ['duplicate-900', '--variant', 'no-inbox'];
 /** The second row, and the sentence right below it. */
 const duplicate =
-  /\n. {2}✗ event-ticket-\d+ +ticket-42 .*\n. {2}✗ Invariant one-row-per-event breaks here: event-ticket-\d+ has 2 rows/;
+  /\n. {2}✗ event-ticket-\d+ +ticket-42 .*\n. {2}✗ Invariant one-row-per-event fails here: event-ticket-\d+ has 2 rows/;
 
 describe('the step that breaks an invariant says so on its row', () => {
   test.each([
@@ -41,10 +41,10 @@ describe('the step that breaks an invariant says so on its row', () => {
 
 test.each([[[]], [['--predict']]])('a loss is told only after the question that it would answer: %j', async (flags) => {
   const { out } = await cli(['run', 'offset-before-commit', ...flags], { input: '1\n' });
-  const places = ['contiguous-checkpoint breaks here', 'Question:', 'no-lost-event'].map((text) => out.indexOf(text));
+  const places = ['contiguous-checkpoint fails here', 'Question:', 'no-lost-event'].map((text) => out.indexOf(text));
   expect(places).toEqual(places.toSorted((one, other) => one - other));
   expect(places[0]).toBeGreaterThan(0);
-  expect(out).toContain('✗ Invariant no-lost-event broke at step 2: event-ticket-900 is lost.');
+  expect(out).toContain('✗ Invariant no-lost-event failed at step 2: event-ticket-900 is lost.');
 });
 
 test.each(['en', 'ru'])('a lesson offers each new term once, in place of an empty line, in %s', async (lang) => {

@@ -108,7 +108,7 @@ not passed
     +    + 2
 
       As announced: what the scenario promises is what happened.
-    If this run is right, update the snapshots:
+    If this run is correct, update the snapshots:
     $ inbox-sim test a.yaml -u
 
 1 case: 1 failed
@@ -401,7 +401,7 @@ describe('reporters', () => {
   test('in Russian', async () => {
     await suite({ 'a.yaml': tiny('a'), 'b.yaml': tiny('b', '{count: 2}') }, async (run) => {
       const { out } = await run('.', '--lang', 'ru');
-      expect(lines(out)).toEqual(['✓ a · снимок записан', '✗ b · не прошло']);
+      expect(lines(out)).toEqual(['✓ a · снапшот записан', '✗ b · не прошло']);
       expect(out).toContain('строка 8: count: ожидалось 2, получено 1');
     });
   });

@@ -104,13 +104,13 @@ describe('a comparison', () => {
     const text = renderComparison(await compared(idle, ['inbox', 'no-inbox']), { columns: 120, color: 0 });
     expect(text).toMatchInlineSnapshot(`
       "small
-      p: variant inbox: saves the event id with the row to spot repeats, then commits the offset
-      p: variant no-inbox, wrong on purpose: has no inbox, so every delivery adds a row
+      p: variant inbox: saves the event id with the row to deduplicate, then commits the offset
+      p: variant no-inbox, deliberate bug: has no inbox, so every delivery adds a row
 
       1  publisher sends e1                                                   offset 0
 
       What you saw
-         Both variants do the same in every step.
+         Both variants behave the same in every step.
          The final state is the same.
          No invariants are checked here.
       "
@@ -128,7 +128,7 @@ describe('a comparison', () => {
       ── inbox ───────────────────────────────────────────────── │ ── no-inbox ──────────────────────────────────────────────
          at the end: history_events 1 row, group at offset 1     │    at the end: history_events 2 rows, group at offset 2
          ✓ Invariant one-row-per-event holds.                    │    line 17: the fault crash-before of step 3 never
-                                                                 │      fired: no tryInbox number 1 was sent
+                                                                 │      triggered: no tryInbox number 1 was sent
                                                                  │    ✗ Invariant one-row-per-event is violated:
                                                                  │      step 5: e1 has 2 rows in history.history_events.
       "

@@ -86,9 +86,9 @@ describe.each([
 ])('the report as %s', (_, render) => {
   test('begins with the result and the shortest way, and ends with the statistics', () => {
     expect(render('broken-by-a-fault')).toMatch(
-      /^[^\n]+\n+It breaks.*The shortest way.*What one fault.*Statistics.*Schedules: 41/s,
+      /^[^\n]+\n+Violation found.*Shortest counterexample.*Effect of a single fault.*Statistics.*Schedules: 41/s,
     );
-    expect(render('not-complete')).toMatch(/^.+\n+Nothing is violated so far\. The search is not complete/);
+    expect(render('not-complete')).toMatch(/^.+\n+No violations so far\. The search is incomplete/);
   });
 
   test('numbers only the repeated operations, so that the harmless begin looks harmless', () => {

@@ -8,5 +8,5 @@ test.each([
 ])('the %s of a transaction tells the record that it delivers', async (end, send) => {
   const steps = ['P: init-transactions', 'P: begin-transaction', send, `P: ${end}-transaction`];
   const { out } = await commandOn('run', kafkaWorld('drained', steps));
-  expect(out).toMatch(/first, e1, which was still on its way, takes offset 0.*\n +the \w+ marker takes offset 1/);
+  expect(out).toMatch(/first, e1, which was still in flight, takes offset 0.*\n +the \w+ marker takes offset 1/);
 });

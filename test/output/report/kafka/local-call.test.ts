@@ -6,5 +6,5 @@ test.each(['before', 'after'])('a crash %s begin-transaction is told without a r
   const steps = ['P: init-transactions', `{ P: begin-transaction, fault: crash-${when} }`];
   const { out } = await commandOn('run', kafkaWorld('drained', steps));
   expect(out).toContain(`begin-transaction: the process crashes just ${when} this call`);
-  expect(out).toContain('the broker has got no request');
+  expect(out).toContain('the broker received no request');
 });

@@ -75,8 +75,8 @@ export async function copyExactlyOnce(stage: Stage, { command }: Subject): Promi
   const committed = [at(0, first), at(4, twice), at(6, last)];
   await expectState(stage, [8, 0, 0], [careful, committed], [hasty, committed.toSpliced(1, 0, at(2, twice))]);
   await expect.poll(() => stage.committed(source), patience).toEqual([3]);
-  await stage.serve?.line(/knows nothing; the broker has added the offset/);
-  await stage.serve?.line(/knows nothing; the broker has committed the transaction/);
+  await stage.serve?.line(/knows nothing; the broker added the offset/);
+  await stage.serve?.line(/knows nothing; the broker committed the transaction/);
 }
 
 export async function rebalanceCooperatively(stage: Stage, { command }: Subject): Promise<void> {

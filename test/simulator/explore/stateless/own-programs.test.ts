@@ -141,7 +141,7 @@ withSlowRows(test, { except: ['one statement without BEGIN'] }).each(Object.entr
     const found = await explored(handler, {}, withCleaner());
     expect([verdictOf(found), found.complete, found.counterexample]).toEqual(['as-expected', true, null]);
     expect(found.callSites.filter(({ verdict }) => verdict !== 'held')).toEqual([]);
-    expect(found.text).toMatch(/Your program passes.*Not counted: one-row-per-event/);
+    expect(found.text).toMatch(/Your handler passes.*Ignored: one-row-per-event/);
   },
 );
 
@@ -156,7 +156,7 @@ test('a program fails if inbox violates the same invariant only under other sche
   const found = await explored(ignoresMarker, {}, withCleaner());
   expect([verdictOf(found), found.counterexample?.violated]).toEqual(['not-as-expected', ['one-row-per-event']]);
   expect(found.counterexample?.text).not.toContain('DELETE');
-  expect(found.text).toContain('Your program breaks.');
+  expect(found.text).toContain('Your handler fails.');
 });
 
 test('says where two runs diverged', async () => {
@@ -174,7 +174,7 @@ test('says where two runs diverged', async () => {
 test('says what the budget left out', async () => {
   const { text } = await explored(inboxHandler, { shouldStop: ({ played }) => played >= 3 });
   expect(text).toMatch(/begin +ok\?\n +tryInbox +\?\n/);
-  expect(text).toContain('left out: 0 without faults and 5 with faults');
+  expect(text).toContain('not run: 0 without faults and 5 with faults');
 });
 
 test('samples random schedules', async () => {
@@ -228,7 +228,7 @@ test('one event is too few for that mistake, and the result says so', async () =
   const { text, ...exploration } = await explored(highestOffset(), { bound: boundOf('error') });
   expect(verdictOf(exploration)).toBe('as-expected');
   expect(text.split('\n')[1]).toMatch(
-    /^Nothing is violated in the schedules that were tried. Your program never got two/,
+    /^No violations in the schedules that were tried. Your handler never received two/,
   );
 });
 

@@ -14,13 +14,13 @@ import org.json.JSONObject;
 public class History {
     record Event(String eventId, String ticketId, String fromStatus, String toStatus, OffsetDateTime changedAt) {}
 
-    /** Writes the marker and the history row in one transaction. If it throws, the outcome is unknown. */
+    /** Writes the inbox and history rows in one transaction. If it throws, the outcome is unknown. */
     static String processHistoryOnce(Connection db, Event event) throws SQLException {
         db.setAutoCommit(false);
         try {
             if (!tryInbox(db, event.eventId())) return "already-applied";
             saveHistory(db, event);
-            // After a failed commit the rows may be stored. The next delivery finds out.
+            // After a failed commit the rows may still be stored. The inbox deduplicates the redelivery.
             db.commit();
             return "applied";
         } finally {
@@ -69,7 +69,7 @@ public class History {
     static String handle(String line) {
         try {
             var event = parseEvent(line);
-            // Each record gets a new connection, so a lost one does no harm. A service would use a pool.
+            // Each record gets a new connection, so no reconnect logic is needed. A real service would use a pool.
             try (var db = connect()) {
                 return processHistoryOnce(db, event);
             }

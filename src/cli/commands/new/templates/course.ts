@@ -6,14 +6,14 @@ export const firstLesson = 'lost-reply';
 export function courseTemplate(id: string, language: Language): string {
   const t = inLanguage(language);
   return `\
-# ${t('Check it with  inbox-sim validate course.yaml', 'Проверка:   inbox-sim validate course.yaml')}
-# ${t('See it with    inbox-sim open --course course.yaml', 'Просмотр:   inbox-sim open --course course.yaml')}
+# ${t('Validate:  inbox-sim validate course.yaml', 'Проверка:   inbox-sim validate course.yaml')}
+# ${t('Preview:   inbox-sim open --course course.yaml', 'Просмотр:   inbox-sim open --course course.yaml')}
 
-# ${t('Progress and results are stored under this id. Keep it once students have begun.', 'Под этим id хранятся прогресс и результаты. Не меняйте его, когда студенты начнут курс.')}
+# ${t('Progress and results are stored under this id. Do not change it after students start.', 'Под этим id хранятся прогресс и результаты. Не меняйте его, когда студенты начнут курс.')}
 id: ${yamlId(id)}
 # ${t('You can write a text in both languages: {en: ..., ru: ...}', 'Текст можно написать на двух языках: {en: ..., ru: ...}')}
 title: ${t('Reliable messaging', 'Надёжный обмен сообщениями')}
-about: ${t('Why a record can come twice, and what to do about it.', 'Почему запись может прийти дважды и что с этим делать.')}
+about: ${t('Why a record can be delivered twice, and what to do about it.', 'Почему запись может прийти дважды и что с этим делать.')}
 
 # ${t('A lesson is the path of your file, or the id of a bundled lesson from "inbox-sim list --all".', 'Урок — это путь к вашему файлу или id встроенного урока из "inbox-sim list --all".')}
 chapters:
@@ -25,7 +25,7 @@ chapters:
     lessons:
       - lessons/${firstLesson}.yaml
 
-# ${t('Tasks that follow the last lesson. The commands are only shown.', 'Задания после последнего урока. Команды только показываются.')}
+# ${t('Tasks that follow the last lesson. The commands are displayed, never run.', 'Задания после последнего урока. Команды только показываются.')}
 homework:
   - title: ${t('Write the handler yourself', 'Напишите обработчик сами')}
     text: >-
@@ -52,7 +52,7 @@ export function workflowTemplate(language: Language): string {
   const flags = `--course course.yaml --lang ${language}`;
   return `\
 # ${t('Tests every push, and publishes the default branch on GitHub Pages.', 'Проверяет каждый push и публикует основную ветку на GitHub Pages.')}
-# ${t('Once, in the repository: Settings > Pages > Source > GitHub Actions.', 'Один раз выберите в репозитории: Settings > Pages > Source > GitHub Actions.')}
+# ${t('One-time repository setup: Settings > Pages > Source > GitHub Actions.', 'Один раз выберите в репозитории: Settings > Pages > Source > GitHub Actions.')}
 name: course
 on: [push, pull_request, workflow_dispatch]
 permissions:

@@ -12,7 +12,7 @@ export function taskLines(name: ExampleName, language: Language): string[] {
       'SQL отправляют методы repo, они лежат в repository.go.',
     ),
     typescript: t(
-      'await pool.connect() gives a client with query(sql, values) and release().',
+      'await pool.connect() returns a client with query(sql, values) and release().',
       'await pool.connect() даёт клиента с методами query(sql, values) и release().',
     ),
     python: t(
@@ -20,7 +20,7 @@ export function taskLines(name: ExampleName, language: Language): string[] {
       'Используйте conn.execute() с TRY_INBOX и SAVE_HISTORY. BEGIN psycopg шлёт сам.',
     ),
     java: t(
-      'tryInbox and saveHistory below send the SQL. db begins in auto-commit mode.',
+      'tryInbox and saveHistory below send the SQL. db starts in auto-commit mode.',
       'SQL отправляют tryInbox и saveHistory ниже. У db сначала включён auto-commit.',
     ),
   };
@@ -28,18 +28,19 @@ export function taskLines(name: ExampleName, language: Language): string[] {
     `\
 TASK: write the body of this function.
 
-It gets an event: a ticket has changed its status. Store each event in
-history_events exactly once. An event may come again, even to two consumers at
-once. Any statement may fail or lose its reply, and the process may crash.
+It receives a ticket status change. Make it an idempotent consumer: store each
+event in history_events exactly once. Delivery is at-least-once, so an event
+may arrive again, even at two consumers at the same time. Any statement may
+fail or lose its reply, and the process may crash.
 
-The tables exist already:
+The tables already exist:
   inbox (event_id PRIMARY KEY)
   history_events (event_id PRIMARY KEY REFERENCES inbox,
                   ticket_id, from_status, to_status, changed_at)
 
-Return ${applied} if this call has stored the event,
-and ${duplicate} if another delivery has.
-If you cannot be sure, ${isGo ? 'return OutcomeUnknown with the error' : 'throw the error'}: the event will come again.
+Return ${applied} if this call stored the event,
+and ${duplicate} if another delivery did.
+If you cannot be sure, ${isGo ? 'return OutcomeUnknown with the error' : 'throw the error'}: the event is redelivered.
 Leave no transaction open.
 
 ${tools[name]}
@@ -73,23 +74,23 @@ export const russianComments: readonly (readonly [en: string, ru: string])[] = [
     'Reads one record per line from standard input and prints one outcome for each.',
     'Читает записи из stdin, по одной в строке, и печатает результат для каждой.',
   ],
-  ['The pool replaces a lost connection by itself.', 'Оборванное соединение пул заменит сам.'],
-  ["Event is a change of a ticket's status.", 'Event описывает смену статуса тикета.'],
+  ['The pool replaces a lost connection automatically.', 'Оборванное соединение пул заменит сам.'],
+  ['Event is a ticket status change.', 'Event описывает смену статуса тикета.'],
   [
     "Outcome tells the consumer whether it may commit the record's offset.",
     'Outcome говорит консьюмеру, можно ли коммитить offset записи.',
   ],
   ['Repository runs one transaction at a time.', 'Repository держит не больше одной транзакции.'],
   [
-    "TryInbox inserts the event's marker. It returns false, nil for a duplicate.",
-    'TryInbox вставляет маркер события. Для дубля возвращает false, nil.',
+    "TryInbox inserts the event's inbox row. It returns false, nil for a duplicate.",
+    'TryInbox вставляет запись в inbox. Для дубля возвращает false, nil.',
   ],
   [
-    'Without these listeners a lost connection ends the process. The query fails too, and the pool reconnects.',
+    'Without these listeners a lost connection crashes the process. With them, the query fails and the pool reconnects.',
     'Без этих обработчиков обрыв соединения завершит процесс. С ними запрос вернёт ошибку, а пул переподключится.',
   ],
   [
-    'Each record gets a new connection, so a lost one does no harm. A service would use a pool.',
+    'Each record gets a new connection, so no reconnect logic is needed. A real service would use a pool.',
     'На каждую запись своё соединение, поэтому обрыв не страшен. В настоящем сервисе был бы пул.',
   ],
   [

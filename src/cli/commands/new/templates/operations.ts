@@ -4,8 +4,8 @@ import { header, inLanguage, type Template } from './template.js';
 export const operationsTemplate: Template = (id, language) => {
   const t = inLanguage(language);
   return `\
-${header(id, language)}title: ${t('The ack of an outbox row is lost', 'Подтверждение строки outbox потеряно')}
-teaches: ${t('A relay that has got no ack must publish again, so that one event can be in the log twice.', 'Паблишер без ack обязан опубликовать ещё раз, поэтому одно событие может оказаться в логе дважды.')}
+${header(id, language)}title: ${t('The ack for an outbox event is lost', 'Потерян ack на событие из outbox')}
+teaches: ${t('A relay that gets no ack must publish again, so an event can be in the log twice (at-least-once delivery).', 'Не получив ack, паблишер отправляет событие повторно, поэтому оно может оказаться в логе дважды.')}
 
 # ${t('The schema is inline SQL, a ./file.sql next to this file, or the name of a built-in schema.', 'Схема — это SQL, файл ./file.sql рядом со сценарием или имя встроенной схемы.')}
 databases:
@@ -29,12 +29,12 @@ actors:
 invariants:
   - name: nothing-waits
     sql: SELECT event_id FROM outbox WHERE published_at IS NULL
-    message: ${t('A row of the outbox still waits.', 'Строка outbox всё ещё ждёт.')}
+    message: ${t('An outbox row is still unpublished.', 'Строка outbox так и не отправлена.')}
 
 # ${t('A step is one action with optional keys: ask, say, as, fault, expect, ...', 'Шаг — это одно действие и необязательные ключи: ask, say, as, fault, expect, ...')}
 steps:
   - service: BEGIN
-    say: ${t('Order and outbox row are written in one transaction.', 'Заказ и строка outbox записаны в одной транзакции.')}
+    say: ${t('The order and the outbox row are written in one transaction.', 'Заказ и строка outbox записаны в одной транзакции.')}
   - service: INSERT INTO orders(id, status) VALUES ('order-1', 'new')
   - service: INSERT INTO outbox(event_id, order_id) VALUES ('event-1', 'order-1')
   - service: COMMIT
@@ -46,7 +46,7 @@ steps:
   - relay:
       produce: { topic: orders.v1, key: "\${pending.first.order_id}", value: { event_id: "\${pending.first.event_id}" } }
     fault: lost-reply
-    say: ${t('The broker has the record, and the relay does not know.', 'Запись у брокера есть, а паблишер этого не знает.')}
+    say: ${t('The broker stored the record, but the relay does not know that.', 'Запись у брокера есть, а паблишер этого не знает.')}
     expect: { client: no-reply, server: done }
   - relay:
       produce: { topic: orders.v1, key: "\${pending.first.order_id}", value: { event_id: "\${pending.first.event_id}" } }
@@ -57,8 +57,8 @@ steps:
         - ${t('One', 'Одна')}
         - ${t('Two', 'Две')}
       right: 2
-      because: ${t('The broker has stored the first record too.', 'Первую запись брокер тоже сохранил.')}
-    say: ${t('It sends the same event again.', 'Он отправляет то же событие ещё раз.')}
+      because: ${t('The broker stored the first record too.', 'Первую запись брокер тоже сохранил.')}
+    say: ${t('The relay sends the same event again.', 'Он отправляет то же событие ещё раз.')}
   - relay: UPDATE outbox SET published_at = now() WHERE event_id = \${pending.first.event_id}
     expect: { count: 1 }
 

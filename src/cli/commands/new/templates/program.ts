@@ -4,8 +4,8 @@ import { header, inLanguage, type Template } from './template.js';
 export const programTemplate: Template = (id, language) => {
   const t = inLanguage(language);
   return `\
-${header(id, language)}title: ${t('The answer to COMMIT is lost', 'Ответ на COMMIT потерян')}
-teaches: ${t('After a lost answer the consumer may not move its offset; the next delivery finds the marker.', 'После потерянного ответа консьюмер не вправе двигать offset; следующая доставка найдёт маркер.')}
+${header(id, language)}title: ${t('The reply to COMMIT is lost', 'Ответ на COMMIT потерян')}
+teaches: ${t('After a lost reply, the consumer must not commit its offset. On redelivery, the inbox detects the duplicate.', 'Если ответ потерян, коммитить offset нельзя. При повторной доставке inbox распознает дубль.')}
 
 # ${t('history is a built-in schema: the tables inbox and history_events.', 'history — встроенная схема: таблицы inbox и history_events.')}
 databases:
@@ -29,7 +29,7 @@ events:
 groups:
   history: { topic: tickets.status.v1, reset: earliest, committed: { 1: 0 } }
 
-# ${t('A process runs one variant of a program; inbox is the correct variant.', 'Процесс выполняет один из вариантов программы; inbox — правильный вариант.')}
+# ${t('A process runs one variant of a program; inbox is the correct variant.', 'Процесс выполняет один из вариантов программы; inbox — корректный вариант.')}
 processes:
   history: { program: history, variant: inbox, group: history, database: history }
 
@@ -43,7 +43,7 @@ steps:
     # ${t('Which operation fails, and how.', 'В какой операции будет сбой и какой именно.')}
     fault: { commit: lost-reply }
     expect: { outcome: unknown }
-    say: ${t('PostgreSQL has committed, and the consumer cannot know.', 'PostgreSQL закоммитил, а консьюмер этого знать не может.')}
+    say: ${t('PostgreSQL committed the transaction, but the consumer cannot know that.', 'PostgreSQL закоммитил, а консьюмер этого знать не может.')}
   - restart: history
   - run: history
     # ${t('A question to show before the step.', 'Вопрос, который выводится перед шагом.')}
@@ -53,9 +53,9 @@ steps:
         - ${t('Yes, the consumer stores the event again', 'Да, консьюмер сохранит событие ещё раз')}
         - ${t('No, the consumer skips the event', 'Нет, консьюмер пропустит событие')}
       right: 2
-      because: ${t('The first COMMIT has stored the id of the event in the inbox.', 'Первый COMMIT сохранил id события в inbox.')}
+      because: ${t('The first COMMIT stored the event id in the inbox.', 'Первый COMMIT сохранил id события в inbox.')}
     expect: { outcome: already-applied }
-    say: ${t('The marker is there, and so is the row.', 'Маркер уже есть, есть и строка.')}
+    say: ${t('Both the inbox row and the history row already exist.', 'Запись в inbox и строка истории уже есть.')}
 
 # ${t('The expected state at the end of the run.', 'Ожидаемое состояние в конце сценария.')}
 end:

@@ -34,8 +34,8 @@ export function inLanguage(language: Language): (en: string, ru: string) => stri
 export function header(id: string, language: Language): string {
   const t = inLanguage(language);
   return `\
-# ${t('Run it with    inbox-sim run', 'Запуск:     inbox-sim run')} ./${id}.yaml
-# ${t('Check it with  inbox-sim validate', 'Проверка:   inbox-sim validate')} ./${id}.yaml
+# ${t('Run:       inbox-sim run', 'Запуск:     inbox-sim run')} ./${id}.yaml
+# ${t('Validate:  inbox-sim validate', 'Проверка:   inbox-sim validate')} ./${id}.yaml
 id: ${yamlId(id)}
 # ${t('You can write a text in both languages: {en: ..., ru: ...}', 'Текст можно написать на двух языках: {en: ..., ru: ...}')}
 `;

@@ -3,7 +3,7 @@ import { linkQueued, sentEventsText } from '../producing.js';
 import { defineActorWord, REQUEST_KEYS } from '../word.js';
 
 export const ack = defineActorWord({
-  grammar: described('Sends the queued record of this name and gets the reply of the broker.', text),
+  grammar: described("Sends the queued record with this name and gets the broker's reply.", text),
   link: linkQueued,
   modifiers: ['fault', 'as', 'each', 'concludes'],
   expects: ['records', ...REQUEST_KEYS],

@@ -9,7 +9,7 @@ const lastFetched: Template = [{ name: '', path: [] }];
 
 export const effect = defineActorWord({
   grammar: described(
-    'Calls an outside system. No rollback undoes the call.',
+    'Calls an external system. No rollback undoes the call.',
     shorthand('name', mapping({ name: required(text), event: optional(value) })),
   ),
   link({ name, event }, context) {
@@ -22,5 +22,5 @@ export const effect = defineActorWord({
   script: ({ actor, effect, event }) =>
     `${actor}: effect ${effect}${event === lastFetched ? '' : ` for ${templateText(event)}`}`,
   subject: ({ effect }) => ({ text: effect }),
-  heading: ({ text }) => ({ en: `makes an outside call: ${text}`, ru: `делает внешний вызов: ${text}` }),
+  heading: ({ text }) => ({ en: `makes an external call: ${text}`, ru: `делает внешний вызов: ${text}` }),
 });

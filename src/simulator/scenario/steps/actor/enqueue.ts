@@ -4,7 +4,7 @@ import { linkSend, sendSubject, sendText, sentEventsText } from '../producing.js
 import { defineActorWord, REQUEST_KEYS } from '../word.js';
 
 export const enqueue = defineActorWord({
-  grammar: described('Puts a record in the buffer of the producer without sending it. Name it with "as".', sentRecord),
+  grammar: described('Puts a record in the producer\'s buffer without sending it. Name it with "as".', sentRecord),
   link: linkSend,
   modifiers: ['as', 'each', 'concludes'],
   expects: ['records', ...REQUEST_KEYS],

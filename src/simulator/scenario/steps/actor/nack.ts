@@ -9,7 +9,7 @@ const errors: readonly string[] = [...injectableErrors.produce, defaultError];
 
 export const nack = defineActorWord({
   grammar: described(
-    'The producer gives up sending the queued record of this name.',
+    'The producer gives up sending the queued record with this name.',
     shorthand('record', mapping({ record: required(text), error: optional(text) })),
   ),
   link({ record, error }, context) {

@@ -4,7 +4,7 @@ import { linkSend, sendSubject, sendText, sentEventsText } from '../producing.js
 import { defineActorWord, REQUEST_KEYS } from '../word.js';
 
 export const produce = defineActorWord({
-  grammar: described('Sends a record and waits for the reply of the broker.', sentRecord),
+  grammar: described("Sends a record and waits for the broker's reply.", sentRecord),
   link: linkSend,
   modifiers: ['fault', 'as', 'each', 'concludes', 'writes'],
   expects: ['records', ...REQUEST_KEYS],

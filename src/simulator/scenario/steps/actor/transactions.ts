@@ -33,7 +33,7 @@ export const initTransactions = bareWord(
 
 export const beginTransaction = bareWord(
   'begin-transaction',
-  'Begins a Kafka transaction in the producer. It sends nothing, so only a crash can hit it.',
+  'Begins a Kafka transaction in the producer. It sends nothing, so the only possible fault is a crash.',
   { en: 'begins a Kafka transaction', ru: 'открывает транзакцию Kafka' },
 );
 
@@ -51,7 +51,7 @@ export const abortTransaction = bareWord(
 
 export const sendOffsets = defineActorWord({
   grammar: described(
-    "Adds offsets of the actor's group to its open Kafka transaction. They count only if that commits.",
+    "Adds offsets of the actor's group to its open Kafka transaction. They take effect only if the transaction commits.",
     shorthand('offset', mapping(offsetFields)),
   ),
   link: (written, context) => findTransactional(context) && linkOffsets(written, context),

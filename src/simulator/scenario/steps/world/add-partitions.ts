@@ -5,7 +5,7 @@ import { defineWorldWord } from '../word.js';
 
 export const addPartitions = defineWorldWord({
   grammar: described(
-    'Raises the number of partitions of a topic. Existing records stay in their partitions.',
+    'Increases the number of partitions in a topic. Existing records stay in their partitions.',
     mapping({ topic: required(text), partitions: required(integer(1, limits.partitions)) }),
   ),
   link({ topic, partitions }, { symbols, reader }) {
@@ -21,7 +21,7 @@ export const addPartitions = defineWorldWord({
   script: ({ topic, partitions }) => `add-partitions ${topic}: ${partitions}`,
   subject: ({ topic, partitions }) => ({ topic, count: partitions }),
   heading: ({ topic, count }) => ({
-    en: `${topic} gets more partitions: ${count} now`,
+    en: `${topic} now has ${count} partitions`,
     ru: `у ${topic} становится больше партиций: теперь ${count}`,
   }),
 });

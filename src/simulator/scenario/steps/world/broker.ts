@@ -43,12 +43,17 @@ const changeRule = scalarOr(
     stop: optional(
       described('Stops this broker. The partitions that it leads elect a new leader, if they can.', brokerId),
     ),
-    start: optional(described('Starts this broker again. It drops what the leader lacks, and catches up.', brokerId)),
+    start: optional(
+      described(
+        'Starts this broker again. It truncates records that the leader does not have and catches up.',
+        brokerId,
+      ),
+    ),
   }),
 );
 
 export const broker = defineWorldWord({
-  grammar: described('Stops or starts the broker, makes it refuse records, or changes replication.', changeRule),
+  grammar: described('Stops or starts the broker, makes it reject records, or changes replication.', changeRule),
   link(written, context) {
     const change = linkChange(written, context);
     return change && { change };
@@ -65,7 +70,7 @@ export const broker = defineWorldWord({
       down: { en: 'the broker goes down', ru: 'брокер падает' },
       up: { en: 'the broker is back', ru: 'брокер снова работает' },
       refuse: {
-        en: `the broker starts to refuse ${target} with ${error}`,
+        en: `the broker starts to reject ${target} with ${error}`,
         ru: `брокер начинает отклонять ${target} с ошибкой ${error}`,
       },
       accept: { en: `the broker accepts ${target} again`, ru: `брокер снова принимает ${target}` },

@@ -8,5 +8,5 @@ export const check = defineWorldWord({
   link: (written, { symbols }) => ({ state: linkState(written, symbols) }),
   expects: ['resumed'],
   script: () => 'check',
-  heading: () => ({ en: 'the state now', ru: 'что имеем сейчас' }),
+  heading: () => ({ en: 'current state', ru: 'текущее состояние' }),
 });

@@ -4,7 +4,7 @@ import { defineWorldWord } from '../word.js';
 
 /** A step with the modifier `say` and no action. The modifier carries the text. */
 export const say = defineWorldWord({
-  grammar: described('Prints a remark.', localText),
+  grammar: described('Prints a comment.', localText),
   link: () => ({}),
   expects: ['resumed'],
   script: () => 'say',
