@@ -5,11 +5,11 @@ title:
   ru: Как ломается обмен сообщениями
 about:
   en: >-
-    A reply is lost, a consumer crashes, an event arrives twice. The path takes one evening, about 90 minutes: watch each
-    failure on real PostgreSQL and a simulated Kafka, then cause it or mend it yourself.
+    A reply is lost, a consumer crashes, an event arrives twice. The learning path takes one evening, about 90 minutes:
+    watch each failure on real PostgreSQL and a simulated Kafka, then cause it or fix it yourself.
   ru: >-
     Теряется ответ, падает консьюмер, событие приходит дважды. Маршрут рассчитан на один вечер, около 90 минут: вы увидите
-    каждый сбой на настоящем PostgreSQL и симуляторе Kafka, а потом сами устроите его или почините код.
+    каждый сбой на настоящем PostgreSQL и симуляторе Kafka, а потом сами устроите его или исправьте код.
 
 path:
   - lesson: kafka-from-zero
@@ -36,8 +36,8 @@ path:
           ru: Свой обработчик и его проверка через check
         text:
           en: >-
-            The template gives you the signature of a handler and a check that fails. Write the handler, so that it
-            stores each event exactly once. check plays the lessons on your code and names each mistake. You are done when
+            The template gives you a handler signature and a failing check. Implement the handler so that it
+            stores each event exactly once. check runs the lessons against your code and reports each bug. You are done when
             everything passes. There are also the templates homework-typescript, homework-python and homework-java; each
             prints its own commands.
           ru: >-
@@ -71,8 +71,8 @@ chapters:
       en: The same event twice
       ru: Событие приходит дважды
     audience:
-      en: For you if you have to choose what makes two events the same.
-      ru: Тем, кому предстоит решать, какие события считать одинаковыми.
+      en: Read this if you have to choose a deduplication key.
+      ru: Тем, кому предстоит выбрать ключ дедупликации.
     lessons:
       - two-events-901
       - crash-before-offset-commit
@@ -85,7 +85,7 @@ chapters:
       en: One transaction or two
       ru: Одна транзакция или две
     audience:
-      en: For you if your handler commits more than once, or writes to two stores.
+      en: Read this if your handler commits more than once, or writes to two stores.
       ru: Тем, у кого обработчик делает несколько коммитов или пишет в два хранилища.
     lessons:
       - split-transaction-bug
@@ -99,7 +99,7 @@ chapters:
       en: Lost replies and the offset
       ru: Потерянные ответы и offset
     audience:
-      en: For you if you write the code that handles errors and commits offsets.
+      en: Read this if you write the code that handles errors and commits offsets.
       ru: Тем, кто сам пишет обработку ошибок и коммит offset.
     lessons:
       - commit-never-arrived
@@ -112,7 +112,7 @@ chapters:
       en: Redelivery and its limits
       ru: Когда возможна повторная доставка
     audience:
-      en: For you if you reset offsets, set retention or clean up an inbox.
+      en: Read this if you reset offsets, set retention or clean up an inbox.
       ru: Тем, кто сбрасывает offset, настраивает retention или чистит inbox.
     lessons:
       - offset-before-commit
@@ -125,10 +125,10 @@ chapters:
 
   - id: poison
     title:
-      en: Records that cannot be handled
+      en: Poison messages and retries
       ru: Записи, которые не удаётся обработать
     audience:
-      en: For you if you need retries or a dead-letter topic.
+      en: Read this if you need retries or a dead-letter topic.
       ru: Тем, кому нужны ретраи или dead-letter-топик.
     lessons:
       - skip-on-error
@@ -140,7 +140,7 @@ chapters:
       en: Concurrent consumers
       ru: Гонки между консьюмерами
     audience:
-      en: For you if several consumers write to one database.
+      en: Read this if several consumers write to one database.
       ru: Тем, у кого несколько консьюмеров пишут в одну базу.
     lessons:
       - select-then-insert-race
@@ -153,7 +153,7 @@ chapters:
       en: Dual writes and the outbox
       ru: Двойная запись и outbox
     audience:
-      en: For you if your team believes that a retry can replace an outbox.
+      en: Read this if your team believes that a retry can replace an outbox.
       ru: Тем, чья команда считает, что вместо outbox хватит ретраев.
     lessons:
       - dual-write-four-outcomes
@@ -165,7 +165,7 @@ chapters:
       en: From the outbox to Kafka
       ru: Из outbox в Kafka
     audience:
-      en: For you if you write a relay, or choose between polling and CDC.
+      en: Read this if you write a relay, or choose between polling and CDC.
       ru: Тем, кто пишет relay или выбирает между опросом таблицы и CDC.
     lessons:
       - relay-crash-after-ack
@@ -183,7 +183,7 @@ chapters:
       en: Idempotent consumers
       ru: Идемпотентные консьюмеры
     audience:
-      en: For you if your handler changes a balance or a stock instead of adding rows.
+      en: Read this if your handler changes a balance or a stock level instead of adding rows.
       ru: Тем, чей обработчик меняет баланс или остатки, а не добавляет строки.
     lessons:
       - processed-events
@@ -191,10 +191,10 @@ chapters:
 
   - id: kafka-answers
     title:
-      en: Kafka's own answers
+      en: Kafka's built-in guarantees
       ru: Что умеет сама Kafka
     audience:
-      en: For you if you rely on Kafka's transactions, compaction or replicas.
+      en: Read this if you rely on Kafka's transactions, compaction or replicas.
       ru: Тем, кто полагается на транзакции, compaction или реплики Kafka.
     lessons:
       - consume-transform-produce
@@ -210,7 +210,7 @@ chapters:
       en: Reading your own writes
       ru: Как увидеть свои изменения
     audience:
-      en: For you if your users do not see what they have just saved.
+      en: Read this if your users do not see what they have just saved.
       ru: Тем, чьи пользователи не видят то, что только что сохранили.
     lessons:
       - stale-dashboard
@@ -234,9 +234,9 @@ homework:
       ru: Свой сервис и его проверка через verify
     text:
       en: >-
-        Start from the example service, which has an outbox and an inbox, and add an event of your own. Or describe a
-        service that you already have in a service.yaml. verify breaks the service at every commit. You are done when
-        nothing is lost or doubled. You need Go and an installed PostgreSQL.
+        Start from the example service, which has an outbox and an inbox, and add your own event. Or describe a
+        service that you already have in a service.yaml. verify injects faults at every commit. You are done when
+        nothing is lost or duplicated. You need Go and an installed PostgreSQL.
       ru: >-
         Возьмите пример сервиса с outbox и inbox и добавьте в него своё событие. Или опишите в service.yaml сервис,
         который у вас уже есть. verify устроит сбой на каждом коммите. Задание выполнено, когда ничего не теряется и не

@@ -4,11 +4,12 @@ title:
   ru: acks=all, когда два брокера лежат
 teaches:
   en: >-
-    acks=all waits for the replicas that are in sync, and that may be the leader alone. If it then fails for good, the
-    acknowledged record is gone. With min.insync.replicas=2 the broker refuses such a write, and the producer knows.
+    acks=all waits for the in-sync replicas (ISR), which may be the leader alone. If the leader then fails permanently,
+    the acknowledged record is gone. With min.insync.replicas=2 the broker rejects such a write, and the producer gets
+    an error.
   ru: >-
-    acks=all ждёт только синхронные реплики, а это может быть один лидер. Если он не вернётся, подтверждённая запись
-    пропадёт. С min.insync.replicas=2 брокер такую запись отклонит, и продюсер об этом узнает.
+    acks=all ждёт только синхронные реплики (ISR), а это может быть один лидер. Если он не вернётся, подтверждённая
+    запись пропадёт. С min.insync.replicas=2 брокер такую запись отклонит, и продюсер об этом узнает.
 
 topics:
   orders: { partitions: 1, replicas: 3, config: { unclean.leader.election.enable: true } }

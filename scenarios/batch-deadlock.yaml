@@ -4,8 +4,8 @@ title:
   ru: "Два батча: события те же, порядок обратный"
 teaches:
   en: >-
-    Two batches took the same markers in opposite order, and PostgreSQL aborted one. That consumer must retry the whole
-    batch before it commits the offset. Inserting markers in event_id order avoids this deadlock.
+    Two batches inserted the same markers in opposite order, and PostgreSQL aborted one. That consumer must retry the
+    whole batch before it commits the offset. Inserting markers in event_id order avoids this deadlock.
   ru: >-
     Две транзакции вставляли одни и те же маркеры в разном порядке, и PostgreSQL прервал одну из них. Её батч нужно
     повторить целиком и лишь потом коммитить offset. Если вставлять маркеры по порядку event_id, такого дедлока не будет.

@@ -4,13 +4,12 @@ title:
   ru: Закладка сдвинулась слишком рано
 teaches:
   en: >-
-    A committed offset tells Kafka "do not give me this record again". If billing commits it before the work, a crash
-    loses the order. If it commits it after the work, a crash only repeats the order, and the inbox skips the repeat.
-    So the work comes first, and the bookmark last.
+    If billing commits the offset before it processes the order, a crash loses the order: this is at-most-once delivery.
+    If it commits the offset afterward, a crash only causes a duplicate, which the inbox skips: this is at-least-once
+    delivery. So process the record first, and commit the offset last.
   ru: >-
-    Коммит offset говорит Kafka: «эту запись мне больше не давай». Если сделать его до работы, при падении заказ
-    потеряется. Если после — заказ лишь придёт повторно, а повтор отсеет inbox. Поэтому сначала работа, потом
-    закладка.
+    Если коммитить offset до обработки, при падении заказ потеряется: это at-most-once. Если после — заказ лишь придёт
+    повторно, а дубль отсеет inbox: это at-least-once. Поэтому сначала обработка, потом коммит offset.
 
 databases:
   billing:
@@ -45,8 +44,8 @@ define:
 steps:
   - say:
       en: >-
-        Back to the shop. At the support desk, a record came again because the bookmark had stayed behind. So why not
-        move the bookmark first, and have no repeats? billing tries that today.
+        Back to the shop. At the support desk, a record was redelivered because the bookmark had not moved. So why not
+        move the bookmark first, and avoid duplicates? billing tries that today.
       ru: >-
         Вернёмся в магазин. В службе поддержки запись пришла повторно, потому что закладка осталась на месте. Так,
         может, двигать закладку сразу, и повторов не будет? Сегодня billing так и сделает.
@@ -91,8 +90,10 @@ steps:
         en: Kafka does not see the database. It knows only the bookmark, which is past the order.
         ru: Базу Kafka не видит. Она знает только закладку, а та стоит уже за заказом.
   - say:
-      en: An inbox can skip a repeat, but it cannot bring back an order that never comes. A repeat is the lesser evil.
-      ru: Отсеять повтор inbox может, а вернуть заказ, который больше не придёт, — нет. Повтор — меньшее из зол.
+      en: >-
+        An inbox can skip a duplicate, but it cannot recover an order that is never redelivered. Duplicates are safer
+        than losses.
+      ru: Отсеять дубль inbox может, а вернуть заказ, который больше не придёт, — нет. Лучше дубль, чем потеря.
 
 end:
   tables:

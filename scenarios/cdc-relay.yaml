@@ -4,11 +4,13 @@ title:
   ru: Relay читает WAL вместо опроса таблицы
 teaches:
   en: >-
-    A replication slot delivers rows in commit order, so a late commit is not skipped. After a crash the unconfirmed
-    events come again. A recreated slot misses the unread events that were committed before it existed.
+    With change data capture (CDC), a replication slot delivers rows in commit order, so a late commit is not skipped.
+    After a crash the unconfirmed events are redelivered. A recreated slot misses the unread events that were committed
+    before it existed.
   ru: >-
-    Слот репликации отдаёт строки в порядке коммитов, поэтому поздний commit не теряется. Если relay упадёт,
-    неподтверждённые события придут снова. А если слот пересоздать, непрочитанные события в него уже не попадут.
+    При CDC (change data capture) слот репликации отдаёт строки в порядке коммитов, поэтому поздний commit не теряется.
+    Если relay упадёт, неподтверждённые события придут снова. А если слот пересоздать, непрочитанные события в него уже
+    не попадут.
 
 databases:
   tickets: { schema: tickets }

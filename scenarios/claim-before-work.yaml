@@ -4,11 +4,12 @@ title:
   ru: Сначала маркер, потом работа
 teaches:
   en: >-
-    If "done" is committed before the work, a crash in between loses the event without an error. A killed process cannot
-    delete its marker. Commit "done" in the same transaction as the work.
+    If "done" is committed before the work, a crash in between loses the event without an error (at-most-once
+    processing). A killed process cannot delete its marker. Commit "done" in the same transaction as the work, as a
+    transactional inbox does.
   ru: >-
-    Если закоммитить done до самой работы, то при падении событие молча потеряется: убитый процесс свой маркер уже не
-    удалит. Отметку done нужно коммитить в одной транзакции с работой.
+    Если закоммитить done до самой работы, то при падении событие молча потеряется (at-most-once): убитый процесс свой
+    маркер уже не удалит. Отметку done нужно коммитить в одной транзакции с работой, как в transactional inbox.
 
 databases:
   billing:
@@ -68,7 +69,7 @@ branches:
             - { en: Fail on the primary key and retry, ru: Упадёт на первичном ключе и пойдёт в retry }
           right: 1
           because:
-            en: The marker has survived the crash, so the INSERT returns no row. C1 never makes the charge.
+            en: The marker survived the crash, so the INSERT returns no row. C1 never makes the charge.
             ru: Маркер пережил падение, и INSERT не вернул строку. Списания так и не будет.
       - C1: { commit-offset: 1 }
     end:
@@ -183,7 +184,7 @@ branches:
       - C1: UPDATE inbox SET status = 'done' WHERE event_id = ${record.event} AND status = 'pending'
         expect: { count: 1 }
         say:
-          en: If this changes no row, another consumer has finished first, and C1 must roll back its own charge.
+          en: If this changes no row, another consumer finished first, and C1 must roll back its own charge.
           ru: Если UPDATE не изменит строку, значит, другой консьюмер успел раньше, и C1 должен откатить своё списание.
       - C1: COMMIT
         expect: { tag: COMMIT }

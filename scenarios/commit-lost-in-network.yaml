@@ -4,11 +4,11 @@ title:
   ru: Ответ на COMMIT потерялся
 teaches:
   en: >-
-    PostgreSQL stored the event, but its reply was lost, so history could not know that and did not commit the offset.
-    When the record came again, history found the event_id in its inbox and wrote no second row.
+    PostgreSQL stored the event, but its reply was lost. This is an ambiguous commit: history could not know the result,
+    so it did not commit the offset. On redelivery, it found the event_id in its inbox and skipped the duplicate.
   ru: >-
-    PostgreSQL сохранил событие, но ответ потерялся: history не знал результата и не стал коммитить offset. Когда запись
-    пришла снова, он нашёл event_id в inbox и вторую строку не записал.
+    PostgreSQL сохранил событие, но ответ потерялся. Результат коммита неизвестен (ambiguous commit), поэтому history не
+    стал коммитить offset. При повторной доставке он нашёл event_id в inbox и пропустил дубль.
 
 databases:
   history: { schema: history }
@@ -57,7 +57,7 @@ steps:
           ru: "Только то, что событие могло сохраниться, а могло и нет"
       right: 3
       because:
-        en: A COMMIT that never reached the server would give the same error.
+        en: A COMMIT that never reached the server would cause the same error.
         ru: Ту же ошибку он получил бы, если бы COMMIT вообще не дошёл до сервера.
   - check:
       tables:
@@ -68,7 +68,7 @@ steps:
     say:
       en: >-
         We see the rows, but history saw only an error, so its result is "unknown". It leaves the offset at 0: if the
-        rows were missing, moving on would lose the event.
+        rows were missing, advancing it would lose the event.
       ru: >-
         Нам видно, что строки на месте, но history получил только ошибку, и его результат — unknown («неизвестно»).
         Offset он не двигает: если бы строк не оказалось, событие бы потерялось.

@@ -4,11 +4,11 @@ title:
   ru: COMMIT не дошёл до сервера
 teaches:
   en: >-
-    COMMIT was lost and nothing was stored, but history saw the same error as after a lost reply. It did not commit the
-    offset, so the record came again, and this time the event was stored.
+    COMMIT was lost and nothing was stored, but history saw the same error as after a lost reply: an ambiguous commit.
+    It did not commit the offset, so the record was redelivered, and this time the event was stored.
   ru: >-
-    COMMIT не дошёл, и ничего не сохранилось, но history получил ту же ошибку, что и при потере ответа. Offset он не
-    закоммитил, поэтому запись пришла снова, и со второй попытки событие сохранилось.
+    COMMIT не дошёл, и ничего не сохранилось, но history получил ту же ошибку, что и при потере ответа (ambiguous
+    commit). Offset он не закоммитил, поэтому запись пришла снова, и со второй попытки событие сохранилось.
 
 databases:
   history: { schema: history }

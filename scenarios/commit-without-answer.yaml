@@ -4,11 +4,13 @@ title:
   ru: "COMMIT без ответа: с inbox и без него"
 teaches:
   en: >-
-    A lost COMMIT and a lost reply give the same error, so C1 leaves the offset alone and retries. With an inbox the
-    customer pays once either way. Without one, a lost reply means a second charge.
+    A lost COMMIT and a lost reply cause the same error (an ambiguous commit), so C1 retries without committing the
+    offset. An inbox makes the retry idempotent: the customer pays once either way. Without one, a lost reply means a
+    second charge.
   ru: >-
-    При потере COMMIT и при потере ответа ошибка одна и та же, поэтому C1 не коммитит offset и повторяет обработку. С
-    inbox списание в обоих случаях одно. Без inbox при потере ответа покупатель платит дважды.
+    При потере COMMIT и при потере ответа ошибка одна и та же (ambiguous commit), поэтому C1 не коммитит offset и
+    повторяет обработку. С inbox ретрай идемпотентен: списание в обоих случаях одно. Без inbox при потере ответа
+    покупатель платит дважды.
 
 databases:
   billing:
@@ -51,7 +53,7 @@ branches:
       - C1: SELECT pg_current_xact_id() AS xid
         as: transaction
         say:
-          en: C1 remembers the transaction id, to ask about it later.
+          en: C1 saves the transaction id to check its status later.
           ru: C1 запоминает id транзакции, чтобы потом узнать её статус.
       - C1: COMMIT
         fault: lost-reply
@@ -79,7 +81,9 @@ branches:
       - C1: SELECT pg_xact_status(${transaction.xid}::xid8)
         expect: { rows: [[committed]] }
         say:
-          en: With the id, C1 can ask on a new connection. But the id is only in memory, and a crash or a restart wipes it.
+          en: >-
+            With the id, C1 can check the status on a new connection. But the id is only in memory, and a crash or a
+            restart wipes it.
           ru: По id статус можно узнать в новом соединении. Но id хранится в памяти и не переживёт ни падения, ни рестарта.
       - restart: C1
       - C1: fetch
@@ -112,7 +116,7 @@ branches:
       - C1: SELECT pg_current_xact_id() AS xid
         as: transaction
         say:
-          en: C1 remembers the transaction id, to ask about it later.
+          en: C1 saves the transaction id to check its status later.
           ru: C1 запоминает id транзакции, чтобы потом узнать её статус.
       - C1: COMMIT
         fault: lost-request

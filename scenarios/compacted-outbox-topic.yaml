@@ -4,11 +4,12 @@ title:
   ru: Топик outbox с компакцией
 teaches:
   en: >-
-    Compaction keeps only the latest record of each key. If the key is the aggregate's id, a consumer that is behind
-    misses events, and gets no error. Compact a topic only if each record holds the whole state and readers need no history.
+    Log compaction keeps only the latest record of each key. If the key is the aggregate's id, a consumer that is behind
+    misses events, and gets no error. Compact a topic only if each record holds the whole state and consumers need no
+    history.
   ru: >-
     Компакция оставляет для каждого ключа только последнюю запись. Если ключ — id агрегата, отставший консьюмер молча
-    пропустит события. Она годится, только когда в каждой записи всё состояние, а история читателям не нужна.
+    пропустит события. Она годится, только когда в каждой записи всё состояние, а история консьюмерам не нужна.
 
 databases:
   reports:
@@ -61,7 +62,7 @@ steps:
 
 branches:
   every-event:
-    title: { en: the reader needs every event, ru: читателю нужно каждое событие }
+    title: { en: the consumer needs every event, ru: консьюмеру нужно каждое событие }
     invariants: [no-lost-event, drained]
     steps:
       - reports: INSERT INTO deposits VALUES (${each.event}, ${each.value.amount})
@@ -88,7 +89,7 @@ branches:
       lag: { reports: { accounts: { 0: 0 } } }
       violates: [no-lost-event]
   latest-state:
-    title: { en: the reader needs the latest state, ru: читателю нужно последнее состояние }
+    title: { en: the consumer needs the latest state, ru: консьюмеру нужно последнее состояние }
     invariants:
       - copy-matches-source: { copy: reports.balances, topic: accounts, key: account, columns: [balance] }
     steps:

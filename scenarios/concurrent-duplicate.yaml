@@ -4,11 +4,12 @@ title:
   ru: Одно событие сразу у двух консьюмеров
 teaches:
   en: >-
-    ON CONFLICT DO NOTHING waited for the transaction that held the marker. If that one commits, the second consumer skips
-    the event; if it rolls back, the second consumer stores it. Either way there is one row.
+    ON CONFLICT DO NOTHING waited for the transaction that held the marker. If that transaction commits, the second
+    consumer skips the event; if it rolls back, the second consumer stores it. Either way there is one row: this
+    deduplication has no check-then-act race.
   ru: >-
     ON CONFLICT DO NOTHING дождался конца транзакции, которая заняла маркер. После её commit второй консьюмер пропускает
-    событие, после rollback сохраняет сам. Строка в любом случае одна.
+    событие, после rollback сохраняет сам. Строка в любом случае одна: в такой дедупликации нет гонки check-then-act.
 
 databases:
   history: { schema: history }
@@ -46,7 +47,7 @@ steps:
     expect: { assignment: { history: { history-1: [0], history-2: [] } } }
   - run: { process: history-1, until: saveHistory }
     say:
-      en: It hangs right after inserting the marker.
+      en: history-1 hangs right after inserting the marker.
       ru: Он вставил маркер и завис.
   - observer: SELECT event_id FROM inbox
     expect: { rows: [] }
@@ -56,7 +57,7 @@ steps:
   - advance: 5m
     expect: { assignment: { history: { history-2: [0] } } }
     say:
-      en: The partition moves to history-2 while history-1 is still on the record.
+      en: The partition moves to history-2 while history-1 is processing the record.
       ru: Партиция переходит к history-2, хотя history-1 ещё обрабатывает запись.
 
 branches:

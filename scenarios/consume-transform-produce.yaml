@@ -4,11 +4,12 @@ title:
   ru: Из топика в топик, с падением
 teaches:
   en: >-
-    One Kafka transaction commits the output together with the offset of the input, so a crash leaves both or neither.
-    This is Kafka's exactly-once. The work may run twice, but a read_committed consumer sees one result.
+    One Kafka transaction commits the output together with the input offset, so a crash leaves both or neither. This is
+    Kafka's exactly-once semantics. The work may run twice, but a read_committed consumer sees one result.
   ru: >-
     Транзакция Kafka коммитит результат вместе с offset исходной записи: после падения остаётся либо всё, либо ничего.
-    Это и есть exactly-once в Kafka. Работа может выполниться дважды, но консьюмер с read_committed увидит один результат.
+    Это и есть семантика exactly-once в Kafka. Работа может выполниться дважды, но консьюмер с read_committed увидит
+    один результат.
 
 topics:
   orders: { partitions: 1 }
@@ -40,8 +41,8 @@ steps:
   - billing: init-transactions
     say:
       en: >-
-        billing makes an invoice of each order. First it registers its transactional.id, which it keeps across restarts.
-        The epoch counts these registrations, and Kafka accepts writes only with the latest one.
+        billing creates an invoice for each order. First it registers its transactional.id, which it keeps across
+        restarts. The epoch counts these registrations, and Kafka accepts writes only with the latest one.
       ru: >-
         billing делает из каждого заказа счёт. Сначала он регистрирует свой transactional.id, который при рестарте не
         меняется. Эпоха — это номер регистрации: Kafka принимает записи только с последней эпохой.
@@ -56,7 +57,7 @@ branches:
     steps:
       - billing: { do: offset }
         say:
-          en: The order's offset joins the transaction. Like the invoice, it counts only after the commit.
+          en: The order's offset joins the transaction. Like the invoice, it takes effect only after the commit.
           ru: Offset заказа тоже входит в транзакцию. Как и счёт, он вступит в силу только после коммита.
       - billing: commit-transaction
         fault: crash-before
@@ -73,11 +74,13 @@ branches:
             - { en: "It stays in the log, marked as aborted", ru: "Он останется в логе как отменённый" }
           right: 3
           because:
-            en: init-transactions aborts the open transaction of its id. An abort only appends a transaction marker.
+            en: >-
+              init-transactions aborts the open transaction with the same transactional.id. An abort only appends a
+              transaction marker.
             ru: init-transactions отменяет открытую транзакцию своего id. Отмена лишь дописывает в лог маркер транзакции.
       - billing: { do: copy }
         say:
-          en: The first offset was aborted too, so billing has done the order again. This time the commit succeeds.
+          en: The first offset was aborted too, so billing processed the order again. This time the commit succeeds.
           ru: Первый offset отменён вместе со счётом, поэтому billing обработал заказ заново. На этот раз коммит проходит.
       - mailer: fetch
         as: batch
@@ -102,7 +105,7 @@ branches:
       offsets: { billing: { orders: { 0: 1 } }, mail: { invoices: { 0: 3 } } }
       violates: []
   default-reader:
-    title: { en: a reader with the default settings, ru: читатель с настройками по умолчанию }
+    title: { en: a consumer with the default settings, ru: консьюмер с настройками по умолчанию }
     steps:
       - billing: { do: offset }
       - billing: commit-transaction
@@ -123,12 +126,14 @@ branches:
             - { en: An error, ru: Ошибку }
           right: 1
           because:
-            en: Java's default is read_uncommitted. Exactly-once also needs read_committed in every reader.
-            ru: В Java по умолчанию стоит read_uncommitted. Для exactly-once нужен ещё и read_committed у каждого читателя.
+            en: Java's default is read_uncommitted. Exactly-once also needs read_committed in every consumer.
+            ru: >-
+              В Java по умолчанию стоит read_uncommitted. Для exactly-once нужен ещё и read_committed у каждого
+              консьюмера.
       - old-mailer: { commit-offset: "${batch.last.next}" }
         say:
-          en: billing has committed one invoice, as the invariant demands. Yet this reader would mail two.
-          ru: billing закоммитил один счёт, как и требует инвариант. Но этот читатель отправит два письма.
+          en: billing committed one invoice, as the invariant requires. Yet this consumer would mail two.
+          ru: billing закоммитил один счёт, как и требует инвариант. Но этот консьюмер отправит два письма.
     end:
       log:
         orders: { 0: [order-7] }
@@ -154,7 +159,7 @@ branches:
             - { en: The same order again, ru: Тот же заказ ещё раз }
           right: 2
           because:
-            en: A transaction covers only the offsets that send-offsets has added to it.
+            en: A transaction covers only the offsets that send-offsets added to it.
             ru: В транзакцию входят только те offset, которые добавил в неё send-offsets.
       - billing: begin-transaction
       - billing: { do: invoice }

@@ -5,10 +5,11 @@ title:
 teaches:
   en: >-
     The group had no committed offset, so auto.offset.reset decided where to restart. With earliest history read the
-    record again. With latest it skips the record, and even a correct inbox cannot save the event.
+    record again. With latest it skips the record, which breaks at-least-once delivery: even a correct inbox cannot save
+    the event.
   ru: >-
     Закоммиченного offset у группы не было, и всё решил auto.offset.reset. С earliest history прочитал запись снова. С
-    latest он её пропустит, и даже правильный inbox событие не спасёт.
+    latest он её пропустит: гарантии at-least-once нет, и даже правильный inbox событие не спасёт.
 
 databases:
   history: { schema: history }

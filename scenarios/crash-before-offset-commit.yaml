@@ -4,11 +4,11 @@ title:
   ru: Падение перед коммитом offset
 teaches:
   en: >-
-    history stored the event and crashed before it committed the offset, so it read the record again. The marker in
-    inbox prevented a second row.
+    history stored the event and crashed before it committed the offset, so Kafka redelivered the record. This is
+    at-least-once delivery. The inbox prevented a second row, which makes history an idempotent consumer.
   ru: >-
-    history сохранил событие, но упал до коммита offset и поэтому прочитал запись снова. Маркер в inbox не дал создать
-    дубль.
+    history сохранил событие, но упал до коммита offset и поэтому прочитал запись снова: это доставка at-least-once.
+    Благодаря inbox консьюмер идемпотентен, и дубля не появилось.
 
 databases:
   history: { schema: history }
@@ -58,7 +58,7 @@ steps:
         - { en: Undo the first attempt and store the row again, ru: Отменит первую попытку и запишет строку заново }
       right: 1
       because:
-        en: The marker, the row with this event_id in inbox, has survived the crash.
+        en: The marker (the inbox row with this event_id) survived the crash.
         ru: Маркер, то есть строка с этим event_id в inbox, пережил падение.
 
 end:

@@ -4,11 +4,13 @@ title:
   ru: Битый заказ уходит в DLQ
 teaches:
   en: >-
-    A dead-letter topic (DLQ) frees the partition and keeps the broken record for a person to look at. Send the copy,
-    wait for the ack, and only then commit the offset. A crash can then make a second copy, but it cannot lose the order.
+    A dead-letter queue (DLQ), in Kafka a separate topic, unblocks the partition and keeps the poison message for a
+    person to inspect. Send the copy, wait for the ack, and only then commit the offset. A crash can then make a second
+    copy, but it cannot lose the order.
   ru: >-
-    DLQ освобождает партицию и сохраняет битую запись, чтобы с ней разобрался человек. Отправьте копию, дождитесь ack и
-    только потом коммитьте offset. Тогда из-за падения может появиться вторая копия, но заказ не пропадёт.
+    DLQ (dead-letter queue) освобождает партицию и сохраняет битую запись (poison message), чтобы с ней разобрался
+    человек. Отправьте копию, дождитесь ack и только потом коммитьте offset. Тогда из-за падения может появиться вторая
+    копия, но заказ не пропадёт.
 
 databases:
   billing:
@@ -33,8 +35,9 @@ define:
 steps:
   - shop: { produce: order-1 }
     say:
-      en: 'This is a poison record: its amount is "500 EUR" instead of a number.'
-      ru: "Это ядовитая запись: вместо числа в сумме строка «500 EUR»."
+      en: >-
+        This is a poison message: its amount is "500 EUR" instead of a number.
+      ru: "Это poison message: вместо числа в сумме строка «500 EUR»."
   - shop: { produce: order-2 }
   - billing: { fetch: 1 }
     as: order
@@ -42,8 +45,8 @@ steps:
   - billing: { do: charge }
     expect: { error: 22P02 }
     say:
-      en: No retry can mend this error. So billing will copy the record to another topic, the dead-letter topic.
-      ru: Такую ошибку повторами не исправить. Поэтому billing скопирует запись в отдельный топик — DLQ.
+      en: No retry can fix this error. So billing will copy the record to another topic, the dead-letter topic.
+      ru: Такую ошибку ретраями не исправить. Поэтому billing скопирует запись в отдельный топик — DLQ.
 
 branches:
   copy-first:
@@ -52,7 +55,7 @@ branches:
       - billing: { do: park }
       - billing: { commit-offset: 1 }
         say:
-          en: Kafka has confirmed the copy, so it is safe to move past the original.
+          en: Kafka acknowledged the copy, so it is safe to move past the original.
           ru: Kafka подтвердила копию, так что offset можно двигать дальше.
       - billing: { fetch: 1 }
         as: order
@@ -116,7 +119,7 @@ branches:
       - billing: { enqueue: { topic: orders.dlq, value: "${order.value}" } }
         as: copy
         say:
-          en: The call to send has returned, but the copy is only in the memory of billing.
+          en: The send call returned, but the copy is still only in billing's memory.
           ru: Вызов send вернул управление, но копия пока только в памяти billing.
       - billing: { commit-offset: 1 }
       - crash: billing
@@ -133,7 +136,7 @@ branches:
             - { en: "In orders, and billing gets it now", ru: "В orders, и billing сейчас его получит" }
           right: 2
           because:
-            en: The copy died with the process, and the committed offset is past the original.
+            en: The copy was lost in the crash, and the committed offset is past the original.
             ru: Копия пропала вместе с процессом, а закоммиченный offset уже за оригиналом.
     end:
       tables:

@@ -4,11 +4,13 @@ title:
   ru: Сервис пишет и в PostgreSQL, и в Kafka
 teaches:
   en: >-
-    No transaction covers both writes. Without a failure both succeed. A crash can leave an order without an event (a lost
-    event), an event without an order (a phantom, which billing still charges for), or nothing at all.
+    This is a dual write: no transaction covers both writes. Without a failure both succeed. A crash can leave an order
+    without an event (a lost event), an event without an order (a phantom, which billing still charges for), or nothing
+    at all.
   ru: >-
-    Общей транзакции у базы и Kafka нет. Без сбоев сохраняются и заказ, и событие. После падения может остаться заказ без
-    события, событие без заказа (фантом, за который биллинг спишет деньги) или ничего.
+    Это двойная запись (dual write): общей транзакции у базы и Kafka нет. Без сбоев сохраняются и заказ, и событие.
+    После падения может остаться заказ без события, событие без заказа (фантом, за который биллинг спишет деньги) или
+    ничего.
 
 databases:
   orders: { schema: orders }

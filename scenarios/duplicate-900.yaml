@@ -4,11 +4,11 @@ title:
   ru: Одно событие приходит дважды
 teaches:
   en: >-
-    Two deliveries, one row. The inbox remembers the id of each handled event, so the consumer skips a repeat, whether
-    it or the sender has crashed.
+    Two deliveries, one row. At-least-once delivery causes duplicates, so an idempotent consumer stores each event id in
+    an inbox and skips known ids.
   ru: >-
-    Доставок две, строка одна. Inbox помнит id обработанных событий, поэтому консьюмер пропускает повтор, кто бы ни
-    упал: отправитель или он сам.
+    Доставок две, строка одна. При at-least-once дубли неизбежны, поэтому идемпотентный консьюмер хранит id событий в
+    inbox и пропускает повторы.
 
 databases:
   history: { schema: history }
@@ -44,18 +44,18 @@ steps:
       ru: Заявка в поддержку (тикет 42) решена. Программа history запишет это в базу.
   - crash: publisher
     say:
-      en: The event is still in the sender's saved to-do list, so it is sent again.
-      ru: Отправитель не успел вычеркнуть событие из своего списка и пошлёт его снова.
+      en: The sender had not marked the event as sent, so it will send it again.
+      ru: Отправитель не успел отметить, что событие ушло, и отправит его снова.
   - restart: publisher
   - publisher: { produce: event-ticket-900 }
     say:
-      en: "To spot repeats, history keeps the ids of handled events in a table: inbox."
-      ru: Чтобы узнать повтор, history хранит id обработанных событий в таблице inbox.
+      en: To detect duplicates, history stores processed event ids in its inbox table.
+      ru: Чтобы отсеять дубль, history хранит id обработанных событий в таблице inbox.
   - run: history
     expect: { outcome: applied }
     say:
-      en: One SQL commit stored the id (a marker) and the data. Then the offset moved.
-      ru: Один SQL-коммит сохранил и id (маркер), и данные. Потом сдвинулся offset.
+      en: history commits the inbox row (marker) with the data, and then the offset.
+      ru: history коммитит строку inbox (маркер) вместе с данными, а затем offset.
   - run: history
     expect: { outcome: already-applied }
     ask:

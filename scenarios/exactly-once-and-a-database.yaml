@@ -4,11 +4,11 @@ title:
   ru: Exactly-once в Kafka и база данных
 teaches:
   en: >-
-    A Kafka transaction covers records and offsets, and nothing else. After an abort the handler runs again, and its
-    row in PostgreSQL is still there. For the database you need an inbox, with or without Kafka's transactions.
+    Kafka's exactly-once semantics cover only records and offsets. After an abort the handler runs again, and its row in
+    PostgreSQL is still there. For the database you need an inbox, with or without Kafka's transactions.
   ru: >-
-    В транзакцию Kafka входят только записи и offset. После отмены обработчик запускается заново, а его строка в
-    PostgreSQL никуда не делась. Для базы нужен inbox — и с транзакциями Kafka, и без них.
+    Exactly-once в Kafka распространяется только на записи и offset. После отмены обработчик запускается заново, а его
+    строка в PostgreSQL никуда не делась. Для базы нужен inbox — и с транзакциями Kafka, и без них.
 
 databases:
   billing:
@@ -72,7 +72,7 @@ branches:
             - { en: Only the receipt, ru: Только чек }
           right: 2
           because:
-            en: PostgreSQL has committed the charge on its own, and knows nothing of Kafka's transaction.
+            en: PostgreSQL committed the charge independently, and knows nothing of Kafka's transaction.
             ru: Списание PostgreSQL закоммитил сам по себе, а про транзакцию Kafka он ничего не знает.
       - billing: { do: read }
         expect: { records: [order-7] }
@@ -80,8 +80,8 @@ branches:
       - billing: { do: charge }
       - billing: commit-transaction
         say:
-          en: "Kafka has kept its promise: there is one committed receipt. The customer has paid twice."
-          ru: "Kafka своё обещание выполнила: закоммиченный чек один. А клиент заплатил дважды."
+          en: "Kafka's guarantee holds: there is one committed receipt. But the customer paid twice."
+          ru: "Гарантия Kafka соблюдена: закоммиченный чек один. А клиент заплатил дважды."
     end:
       tables:
         billing.inbox: []

@@ -4,8 +4,9 @@ title:
   ru: Заменённый инстанс просыпается
 teaches:
   en: >-
-    A new producer with the same transactional.id fences the old one, so the old one can commit nothing to Kafka. The
-    fence ends there. PostgreSQL accepts its row, and the row stays. Only a check in the database, such as an inbox, stops it.
+    A new producer with the same transactional.id fences the old one, which can then no longer commit to Kafka. Fencing
+    protects only Kafka: PostgreSQL still accepts the old instance's write. Only a check in the database, such as an
+    inbox, stops it.
   ru: >-
     Новый продюсер с тем же transactional.id отстраняет старого (fencing), и тот уже ничего не закоммитит в Kafka. Но только
     в Kafka: PostgreSQL его строку примет, и она останется. Остановит её лишь проверка в самой базе, например inbox.
@@ -51,11 +52,15 @@ steps:
   - old: { do: receipt }
   - freeze: old
     say:
-      en: old hangs just before it charges the customer. It seems dead, so another instance, new, takes its place.
+      en: >-
+        The instance "old" hangs just before it charges the customer. It seems dead, so another instance, "new", takes
+        its place.
       ru: old завис прямо перед списанием. Его считают упавшим и запускают вместо него инстанс new.
   - new: init-transactions
     say:
-      en: Both have the same transactional.id. Kafka raises its epoch, a counter, once for the abort and once for new. It now refuses requests with an older epoch.
+      en: >-
+        Both have the same transactional.id. Kafka increments its epoch, a counter, once for the abort and once for new.
+        It now rejects requests with an older epoch.
       ru: transactional.id у них один. Kafka дважды увеличивает его счётчик (эпоху) — при отмене транзакции и для new. Запросы со старой эпохой она больше не принимает.
   - new: { do: read }
     expect: { records: [order-7] }
@@ -63,7 +68,7 @@ steps:
 
 branches:
   fence-only:
-    title: { en: only Kafka's fence, ru: только fencing в Kafka }
+    title: { en: Kafka fencing only, ru: только fencing в Kafka }
     steps:
       - new: { do: charge }
       - new: commit-transaction
@@ -97,7 +102,7 @@ branches:
       offsets: { billing: { orders: { 0: 1 } } }
       violates: [one-row-per-event]
   with-inbox:
-    title: { en: the fence and an inbox, ru: fencing и inbox }
+    title: { en: fencing and an inbox, ru: fencing и inbox }
     steps:
       - new: { do: charge-once }
         say:

@@ -5,10 +5,10 @@ title:
 teaches:
   en: >-
     The relay gave each copy its own event_id, so the inbox missed the duplicate and one status change became two rows.
-    Generate the event_id once, when the outbox row is written.
+    The event_id is the idempotency key, so generate it once, when the outbox row is written.
   ru: >-
-    Relay выдал каждой копии свой event_id, поэтому inbox не заметил дубль: смена статуса одна, а строк две. Генерируйте
-    event_id один раз, когда пишете строку в outbox.
+    Relay выдал каждой копии свой event_id, поэтому inbox не заметил дубль: смена статуса одна, а строк две. event_id —
+    это ключ идемпотентности: генерируйте его один раз, когда пишете строку в outbox.
 
 databases:
   tickets:

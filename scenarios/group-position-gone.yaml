@@ -4,11 +4,11 @@ title:
   ru: Долгий простой и ручной сдвиг offset
 teaches:
   en: >-
-    A committed offset can expire or be overwritten while the records are still in the log. Going back is safe, because
-    the inbox filters out duplicates; jumping ahead loses events.
+    A committed offset can expire or be overwritten while the records are still in the log. Resetting the offset to
+    replay the log is safe, because the inbox filters out duplicates; jumping ahead loses events.
   ru: >-
-    Даже если записи на месте, закоммиченный offset может истечь, а оператор может его сдвинуть. Вернуться назад не
-    страшно: inbox отсеет дубли. А при прыжке вперёд события теряются.
+    Даже если записи на месте, закоммиченный offset может истечь, а оператор может его сдвинуть. Перечитать лог (replay)
+    не страшно: inbox отсеет дубли. А при прыжке вперёд события теряются.
 
 databases:
   history: { schema: history }

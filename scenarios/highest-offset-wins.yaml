@@ -5,10 +5,10 @@ title:
 teaches:
   en: >-
     A committed offset is a boundary, not a list of finished records. If it moves past a record that is still in
-    progress, a crash loses that record. Commit only up to the first unfinished record.
+    progress, a crash loses that record. For at-least-once delivery, commit only up to the first unfinished record.
   ru: >-
     Закоммиченный offset — граница, а не список обработанного. Если коммитить наибольший, при падении пропадут записи,
-    которые ещё были в работе. Двигать offset можно только до первой необработанной записи.
+    которые ещё были в работе. Чтобы сохранить at-least-once, двигайте offset только до первой необработанной записи.
 
 databases:
   history:
@@ -147,7 +147,7 @@ branches:
         expect: { count: 0 }
         concludes: { outcome: already-applied, record: "${batch.1}" }
         say:
-          en: Event 920 comes a second time, and its marker prevents a second row.
+          en: Event 920 is redelivered, and its marker prevents a second row.
           ru: Событие 920 пришло повторно, но маркер не даёт записать его дважды.
       - C1: { commit-offset: 3 }
     end:

@@ -4,11 +4,13 @@ title:
   ru: Сначала строка истории, потом маркер
 teaches:
   en: >-
-    Swapping the two transactions does not help: the foreign key refuses a history row without a marker. No bad data is
-    stored, but every delivery fails, and the committed offset never moves.
+    Swapping the two transactions does not help: the foreign key rejects a history row without a marker. No bad data is
+    stored, but every delivery fails, and the committed offset never moves. A transactional inbox needs both writes in
+    one transaction.
   ru: >-
     Переставить две транзакции местами не выйдет: внешний ключ не пускает строку истории без маркера. Данные целы, но
-    каждая доставка кончается ошибкой, и закоммиченный offset стоит на месте.
+    каждая доставка кончается ошибкой, и закоммиченный offset стоит на месте. Для transactional inbox обе вставки должны
+    быть в одной транзакции.
 
 databases:
   history: { schema: history }
@@ -57,7 +59,7 @@ steps:
     expect: { outcome: unknown }
     say:
       en: "A retry cannot help: the order of the writes is still wrong."
-      ru: "Retry не поможет: порядок вставок всё тот же."
+      ru: "Ретрай не поможет: порядок вставок всё тот же."
 
 end:
   tables:

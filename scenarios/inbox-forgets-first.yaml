@@ -4,11 +4,12 @@ title:
   ru: Старое событие приходит после чистки inbox
 teaches:
   en: >-
-    The cleanup deleted the marker, the event came back, and the customer paid twice. Keep a marker for as long as its
-    event can return: from the log after an offset reset, from a dead-letter topic, or from an outbox replay.
+    The cleanup deleted the marker, the event was redelivered, and the customer paid twice. The deduplication window
+    (the inbox TTL) must cover every possible redelivery: from the log after an offset reset, from a dead-letter topic,
+    or from an outbox replay.
   ru: >-
-    Маркер удалили, событие вернулось, и покупатель заплатил дважды. TTL маркера должен перекрывать любой повтор: из лога
-    после сброса offset, из DLQ или при переотправке из outbox.
+    Маркер удалили, событие вернулось, и покупатель заплатил дважды. Окно дедупликации (TTL маркера) должно перекрывать
+    любой повтор: из лога после сброса offset, из DLQ или при переотправке из outbox.
 
 databases:
   history:
@@ -47,7 +48,7 @@ invariants:
       FROM clocks AS other JOIN clocks AS inbox ON inbox.clock = 'inbox'
       WHERE other.remembers > inbox.remembers
     message:
-      en: An event can come back after its marker is deleted.
+      en: An event can be redelivered after its marker is deleted.
       ru: Событие может вернуться, когда его маркер уже удалён.
 
 steps:
@@ -115,7 +116,7 @@ branches:
             - { en: "Insert only a marker: the charge exists", ru: "Вставит только маркер: списание уже есть" }
           right: 2
           because:
-            en: Only the marker prevented a second charge, and the cleanup has deleted it.
+            en: Only the marker prevented a second charge, and the cleanup deleted it.
             ru: От второго списания защищал только маркер, а его удалили при чистке.
       - C1: { commit-offset: 2 }
     end:
@@ -218,7 +219,7 @@ branches:
             - { en: Insert neither a marker nor a charge, ru: "Не вставит ни маркер, ни списание" }
           right: 3
           because:
-            en: The marker has survived the cleanup, and only a new marker leads to a charge.
+            en: The marker survived the cleanup, and only a new marker leads to a charge.
             ru: Маркер пережил чистку, а списание вставляется только вместе с новым маркером.
       - C1: { commit-offset: 2 }
     end:

@@ -4,13 +4,13 @@ title:
   ru: Inbox спасает Бориса
 teaches:
   en: >-
-    The record came twice, and Boris paid once. billing writes a marker into its inbox, and charges only if that
-    marker is new. Repeats have a second cause: a producer that crashes may send its event again. The next lesson
-    leaves the shop for a moment to show that at a support desk.
+    The record arrived twice, and Boris paid once. billing writes a marker into its inbox, and charges only if that
+    marker is new. This deduplication makes billing an idempotent consumer. A producer that crashes and resends an event
+    also causes duplicates. The next lesson shows that in a support desk service.
   ru: >-
-    Запись пришла дважды, а Борис заплатил один раз. billing пишет маркер в inbox и списывает деньги, только если
-    маркер новый. У повторов есть и вторая причина: упавший продюсер может отправить событие ещё раз. Чтобы это
-    увидеть, в следующем уроке мы ненадолго заглянем из магазина в службу поддержки.
+    Запись пришла дважды, а Борис заплатил один раз. billing пишет маркер в inbox и списывает деньги, только если маркер
+    новый. Это дедупликация, а такой консьюмер называют идемпотентным. Дубли бывают и по другой причине: упавший
+    продюсер может отправить событие ещё раз. Следующий урок покажет это на примере службы поддержки.
 
 databases:
   billing:
@@ -45,7 +45,7 @@ define:
 steps:
   - say:
       en: >-
-        Boris has paid twice, so we turn back time and give billing an inbox. Anna has already paid: her payment is in
+        Boris paid twice, so we turn back time and give billing an inbox. Anna has already paid: her payment is in
         payments, and her marker, order-1, is in inbox.
       ru: >-
         Борис заплатил дважды, поэтому отмотаем время назад и дадим billing таблицу inbox. Анна уже заплатила: её
@@ -65,8 +65,8 @@ steps:
     expect: { rows: [[order-2]] }
     say:
       en: >-
-        First the marker. event_id is the primary key of inbox, so the table takes each id only once. RETURNING gives
-        back the inserted row: this order is new. billing keeps that reply as new_marker.
+        billing inserts the marker first. event_id is the primary key of inbox, so the table accepts each id only once.
+        RETURNING returns the inserted row, so this order is new. billing saves the result as new_marker.
       ru: >-
         Сначала маркер. event_id — первичный ключ inbox, поэтому каждый id попадёт в таблицу только один раз.
         RETURNING возвращает вставленную строку: значит, заказ новый. Этот ответ billing запомнит как new_marker.
@@ -76,9 +76,8 @@ steps:
       ru: Маркер новый, и billing списывает деньги у Бориса.
   - billing: COMMIT
     say:
-      en: This COMMIT goes to the database. The bookmark in Kafka is a separate thing, and it is still at 1.
-      ru: >-
-        Этот COMMIT уходит в базу. Закладка в Kafka — отдельная история: она всё ещё стоит на 1.
+      en: This COMMIT goes to the database. The bookmark in Kafka is committed separately, and it is still at 1.
+      ru: Этот COMMIT уходит в базу. Закладка в Kafka коммитится отдельно и всё ещё стоит на 1.
   - crash: billing
     say:
       en: The power fails at the same moment as last time.
@@ -88,7 +87,7 @@ steps:
     as: order
     expect: { records: [order-2] }
     say:
-      en: Boris's order comes again. An inbox does not prevent that.
+      en: Boris's order is redelivered. An inbox does not prevent that.
       ru: Заказ Бориса приходит снова. От этого inbox не защищает.
   - billing: BEGIN
   - billing: { do: mark }
@@ -107,17 +106,17 @@ steps:
         - { en: It answers with an error, ru: Ответит ошибкой }
       right: 2
       because:
-        en: The primary key allows no second row, and DO NOTHING turns the error into an empty reply.
+        en: The primary key rejects a second row, and DO NOTHING turns the error into an empty result.
         ru: Вторую строку не пускает первичный ключ, а DO NOTHING заменяет ошибку пустым ответом.
   - billing: { do: charge }
     say:
-      en: No row came back, so new_marker is empty and the order is a repeat. billing skips the payment.
-      ru: Строка не вернулась, и в new_marker пусто. Значит, это повтор. Платёж billing пропускает.
+      en: No row was returned, so new_marker is empty and the order is a duplicate. billing skips the payment.
+      ru: Строка не вернулась, и в new_marker пусто. Значит, это дубль. Платёж billing пропускает.
   - billing: COMMIT
   - billing: { do: bookmark }
     say:
-      en: The bookmark moves on after a repeat too. Boris has paid once.
-      ru: После повтора закладку тоже надо передвинуть. Борис заплатил один раз.
+      en: billing commits the offset after a duplicate too. Boris paid only once.
+      ru: После дубля offset тоже нужно закоммитить. Борис заплатил один раз.
   - say:
       en: >-
         Every inbox works like this. In the next lesson, a program called history sends the same two INSERTs under

@@ -4,11 +4,12 @@ title:
   ru: Один inbox на две consumer group
 teaches:
   en: >-
-    Shipping mistook billing's marker for its own and skipped the order. A shared inbox needs the key (consumer group,
-    event_id). An instance name will not do: the next owner of the partition handles a redelivered event again.
+    Shipping mistook billing's marker for its own and skipped the order. A shared inbox needs the deduplication key
+    (consumer group, event_id). An instance name does not work: the next owner of the partition handles a redelivered
+    event again.
   ru: >-
-    Shipping принял маркер биллинга за свой и пропустил заказ. Общему inbox нужен ключ (consumer group, event_id). Имя
-    инстанса не годится: новый владелец партиции не распознает дубль.
+    Shipping принял маркер биллинга за свой и пропустил заказ. Общему inbox нужен ключ дедупликации (consumer group,
+    event_id). Имя инстанса не годится: новый владелец партиции не распознает дубль.
 
 databases:
   shop:
@@ -75,7 +76,7 @@ branches:
             - { en: "An error: the key belongs to billing", ru: "Ошибку: ключ уже занят биллингом" }
           right: 2
           because:
-            en: The marker does not say which group has handled the event.
+            en: The marker does not say which group processed the event.
             ru: В маркере не сказано, какая группа обработала событие.
       - shipping-1: ROLLBACK
         concludes: already-applied

@@ -5,12 +5,13 @@ title:
 teaches:
   en: >-
     An offset is the number of a record in the log. A consumer first does its work and then commits the offset. If it
-    crashes in between, it gets the same record again, and Boris pays twice. The cure is the inbox: a table of handled
-    event ids, with which the consumer skips a repeat. In the next lesson it saves Boris.
+    crashes in between, it gets the same record again, and Boris pays twice. This is at-least-once delivery. The fix is
+    an inbox: a table of processed event ids that lets the consumer skip duplicates. In the next lesson it saves Boris.
   ru: >-
     Offset — это номер записи в логе. Консьюмер сначала делает работу, а потом коммитит offset. Если он упадёт между
-    этими шагами, то получит ту же запись снова, и Борис заплатит дважды. Решение — inbox: таблица с id обработанных
-    событий, по которой консьюмер узнаёт и пропускает повтор. В следующем уроке она спасёт Бориса.
+    этими шагами, то получит ту же запись снова, и Борис заплатит дважды. Такая гарантия доставки называется
+    at-least-once. Решение — inbox: таблица с id обработанных событий, по которой консьюмер узнаёт и пропускает дубли. В
+    следующем уроке она спасёт Бориса.
 
 databases:
   billing:
@@ -87,8 +88,8 @@ steps:
   - billing: { commit-offset: 1 }
     say:
       en: >-
-        Then billing saves a bookmark in Kafka: "continue at offset 1". This is called committing the offset. Kafka keeps
-        it under a name, the group (here billing), and knows nothing else about the progress.
+        Then billing saves a bookmark in Kafka: "continue at offset 1". This is called committing the offset. Kafka
+        keeps it under a name, the group (here billing), and knows nothing else about billing's progress.
       ru: >-
         Затем billing сохраняет в Kafka закладку: «продолжать с offset 1». Это и называется «закоммитить offset». Kafka
         хранит её под именем группы (здесь billing), а больше о его работе ничего не знает.
@@ -101,7 +102,7 @@ steps:
       ru: Борис заплатил. Осталось передвинуть закладку на 2.
   - crash: billing
     say:
-      en: But the power fails first. The table and the bookmark survive; all that billing had in memory is gone.
+      en: But the power fails first. The table and the bookmark survive; everything billing had in memory is gone.
       ru: Но тут отключается питание. Таблица и закладка уцелели, а всё, что было у billing в памяти, пропало.
   - restart: billing
   - billing: { fetch: 1 }
@@ -130,18 +131,18 @@ steps:
   - billing: { commit-offset: 2 }
     say:
       en: >-
-        What would have saved Boris? The repeat cannot be prevented, so billing has to recognize it. It needs a list of
-        the events that it has already handled.
+        What would have saved Boris? Redelivery cannot be prevented, so billing has to recognize the duplicate. It needs
+        a list of the events that it has already handled.
       ru: >-
         Что спасло бы Бориса? Повтора не избежать, значит, billing должен его узнать. Для этого нужен список событий,
         которые он уже обработал.
   - say:
       en: >-
         That list is the inbox: a second table in billing's database. Each row holds the id of one handled event, such
-        as order-2, and is called a marker.
+        as order-2, and is called a deduplication marker, or just a marker.
       ru: >-
         Этот список и есть inbox — вторая таблица в базе billing. В каждой её строке лежит id одного обработанного
-        события, например order-2. Такую строку называют маркером.
+        события, например order-2. Такую строку называют маркером дедупликации или просто маркером.
   - say:
       en: >-
         With an inbox, billing stores a marker along with each payment. In step 13 it would have found order-2 there and

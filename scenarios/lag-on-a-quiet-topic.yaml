@@ -4,8 +4,9 @@ title:
   ru: Алерт на лаг в тихом топике
 teaches:
   en: >-
-    A transaction marker takes an offset, but no application receives it. If a consumer commits "last record + 1", its lag
-    stays at 1 with nothing left to do. Lag counts offsets, not events. To reach 0, commit the consumer's position.
+    A transaction marker occupies an offset, but no application receives it. If a consumer commits "last record + 1",
+    its lag stays at 1 with nothing left to do. Consumer lag counts offsets, not events. To reach 0, commit the
+    consumer's position.
   ru: >-
     Маркер транзакции занимает offset, но до приложения не доходит. Если коммитить «последняя запись + 1», лаг останется
     равным 1, хотя работы нет. Лаг считает offset, а не события. Чтобы он дошёл до 0, коммитьте позицию консьюмера.
@@ -57,13 +58,14 @@ branches:
             - { en: "1, although no order is left", ru: "1, хотя заказов не осталось" }
           right: 2
           because:
-            en: The lag is the end of the log minus the committed offset, and the commit marker has taken offset 1.
+            en: The lag is the end of the log minus the committed offset, and the commit marker occupies offset 1.
             ru: Лаг — это конец лога минус закоммиченный offset, а offset 1 занял маркер коммита.
       - advance: 1h
       - billing: fetch
         expect: { records: [], lag: { billing: { orders: { 0: 1 } } } }
         say:
-          en: No record comes, so billing has no reason to commit. The alert fires all night, and nothing is lost.
+          en: >-
+            No record arrives, so billing has no reason to commit. The alert fires all night, although nothing is lost.
           ru: Записей нет, и коммитить billing нечего. Алерт горит всю ночь, хотя ничего не потеряно.
     end:
       tables: { billing.charges: [[order-7, 100]] }

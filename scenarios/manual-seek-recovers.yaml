@@ -4,11 +4,11 @@ title:
   ru: Ручной seek к пропущенной записи
 teaches:
   en: >-
-    Committing an offset deletes no record, so a manual seek brought the skipped event back. That works only until
-    retention deletes the record.
+    Committing an offset does not delete records, so a manual seek recovered the skipped event. Such a replay works only
+    until retention deletes the record.
   ru: >-
-    Коммит offset ничего не удаляет, поэтому ручной seek вернул пропущенное событие. Это работает, только пока запись не
-    удалена по retention.
+    Коммит offset ничего не удаляет, поэтому ручной seek вернул пропущенное событие. Перечитать лог (replay) можно,
+    только пока запись не удалена по retention.
 
 databases:
   history: { schema: history }

@@ -4,13 +4,13 @@ title:
   ru: Маркер есть, платежа нет
 teaches:
   en: >-
-    A marker says "this order is paid". If it is stored before the payment, a crash makes it a lie, and the inbox then
-    skips the order for ever. If it is stored after the payment, a crash makes Boris pay twice. So one transaction
-    must store both. But what if the reply to its COMMIT is lost? The support desk shows that next.
+    If the marker is committed before the payment, a crash in between leaves the order unpaid forever. If it is
+    committed after the payment, a crash makes Boris pay twice. So one transaction must store both: this is the
+    transactional inbox pattern. The next lesson shows what happens when the reply to COMMIT is lost.
   ru: >-
-    Маркер говорит: «заказ оплачен». Если сохранить его раньше платежа, после падения он окажется неправдой, и заказ
-    так и останется неоплаченным. Если позже платежа — Борис заплатит дважды. Поэтому оба должна сохранять одна
-    транзакция. А если потеряется ответ на её COMMIT? Это мы увидим в службе поддержки.
+    Если закоммитить маркер раньше платежа, после падения заказ так и останется неоплаченным. Если позже — Борис
+    заплатит дважды. Поэтому их сохраняют одной транзакцией: это паттерн transactional inbox. В следующем уроке
+    посмотрим, что будет, если потеряется ответ на COMMIT.
 
 databases:
   billing:
@@ -62,8 +62,8 @@ steps:
     expect: { rows: [[order-2]] }
   - billing: COMMIT
     say:
-      en: The marker is now stored for good. The payment comes next.
-      ru: Маркер сохранён насовсем. На очереди платёж.
+      en: The marker is now committed. The payment comes next.
+      ru: Маркер закоммичен. На очереди платёж.
   - billing: { do: charge }
     fault: crash-before
     say:
@@ -74,8 +74,8 @@ steps:
     as: order
     expect: { records: [order-2] }
     say:
-      en: The bookmark has not moved, so Kafka gives billing a second chance.
-      ru: Закладка не сдвинулась, и Kafka даёт billing второй шанс.
+      en: The bookmark has not moved, so Kafka redelivers the order.
+      ru: Закладка не сдвинулась, и Kafka доставляет заказ повторно.
   - billing: BEGIN
   - billing: { do: mark }
     expect: { rows: [] }
@@ -98,12 +98,12 @@ steps:
       ru: Маркер не новый, поэтому платёж billing пропускает.
   - billing: { do: bookmark }
     say:
-      en: The bookmark moves past the order. Boris will never pay, and no program has seen an error.
+      en: The bookmark moves past the order. Boris will never pay, and no program saw an error.
       ru: Закладка уходит дальше. Борис уже никогда не заплатит, и ни одна программа не увидела ошибки.
   - say:
       en: >-
-        Had the transaction still been open at the crash, the database would have discarded the marker. That is called
-        a rollback. The order would then have looked new.
+        If the transaction had still been open at the crash, the database would have discarded the marker. That is
+        called a rollback. The order would then have looked new.
       ru: >-
         Если бы в момент падения транзакция ещё была открыта, база выбросила бы маркер. Это называется откатом
         (rollback). Тогда заказ выглядел бы новым.

@@ -4,11 +4,11 @@ title:
   ru: Новая consumer group на старом топике
 teaches:
   en: >-
-    A new group has no committed offset, so auto.offset.reset decides. With earliest it reread the log and filled the gap,
-    and the inbox filtered out the duplicate. With latest it reads none of the old records.
+    A new group has no committed offset, so auto.offset.reset decides. With earliest it replayed the log and filled the
+    gap, and the inbox filtered out the duplicate. With latest it reads none of the old records.
   ru: >-
-    У новой группы нет закоммиченного offset, поэтому решает auto.offset.reset. С earliest она перечитала лог и закрыла
-    пропуск, а inbox отсеял дубль. С latest старых записей она не увидит.
+    У новой группы нет закоммиченного offset, поэтому решает auto.offset.reset. С earliest она перечитала лог (replay) и
+    закрыла пропуск, а inbox отсеял дубль. С latest старых записей она не увидит.
 
 databases:
   history: { schema: history }
@@ -75,8 +75,9 @@ branches:
     steps:
       - restart: again
         say:
-          en: The consumer "again" is a copy of history without the bug. It has a new group.id and the same database.
-          ru: again — копия сервиса history, уже без бага. У неё новый group.id, а база та же.
+          en: >-
+            The consumer "again" is an instance of history without the bug. It has a new group.id and the same database.
+          ru: again — инстанс сервиса history, уже без бага. У него новый group.id, а база та же.
       - run: { process: again, until: idle }
         ask:
           question:

@@ -4,11 +4,12 @@ title:
   ru: Два коммита и четыре точки падения
 teaches:
   en: >-
-    PostgreSQL and Kafka share no transaction: a crash can come before, between or after the two commits. history
-    commits the offset last, so the event is not lost, and its inbox prevents a second row.
+    PostgreSQL and Kafka share no transaction: a crash can happen before, between or after the two commits. history
+    commits the offset last, so the event is not lost (at-least-once delivery), and its inbox prevents a second row
+    (deduplication).
   ru: >-
     Общей транзакции у PostgreSQL и Kafka нет: процесс может упасть до обоих коммитов, между ними или после. Событие не
-    теряется, потому что offset коммитится последним, а от дубля защищает inbox.
+    теряется, потому что offset коммитится последним (at-least-once), а от дубля защищает дедупликация через inbox.
 
 databases:
   history: { schema: history }

@@ -4,11 +4,11 @@ title:
   ru: Offset закоммичен раньше транзакции
 teaches:
   en: >-
-    history committed the offset and crashed before COMMIT. The record is still in Kafka, but the group has moved past it,
-    so the event is lost. Commit the transaction first and the offset second.
+    history committed the offset and crashed before COMMIT. The record is still in Kafka, but the group has moved past
+    it, so the event is lost. This is at-most-once delivery. Commit the transaction first and the offset second.
   ru: >-
-    history закоммитил offset и упал до COMMIT. Запись осталась в Kafka, но группа её уже прошла: событие потеряно.
-    Коммитить нужно сначала транзакцию, потом offset.
+    history закоммитил offset и упал до COMMIT. Запись осталась в Kafka, но группа её уже прошла: событие потеряно. Это
+    доставка at-most-once. Коммитить нужно сначала транзакцию, потом offset.
 
 databases:
   history: { schema: history }

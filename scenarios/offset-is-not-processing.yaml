@@ -4,8 +4,8 @@ title:
   ru: Offset как признак обработки
 teaches:
   en: >-
-    An offset is only a number in a partition. The committed offset can be behind or ahead of the database. As a dedup
-    key, an offset lets a resent event through or drops a new one. Deduplicate by event_id.
+    An offset is only a number in a partition. The committed offset can be behind or ahead of the database. As a
+    deduplication key, an offset lets a resent event through or drops a new one. Deduplicate by event_id.
   ru: >-
     Offset — лишь номер записи в партиции. Закоммиченный offset может и отстать от базы, и обогнать её. Дедупликация по
     offset не замечает повторную отправку или теряет новое событие. Ищите дубли по event_id.

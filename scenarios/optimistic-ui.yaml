@@ -31,14 +31,14 @@ databases:
   dashboard:
     schema: CREATE TABLE order_list (order_id text PRIMARY KEY, customer_id text NOT NULL, status text NOT NULL)
 actors:
-  # One client with two devices: read-your-writes judges all sessions of an actor together.
+  # One client with two devices: read-your-writes checks all sessions of an actor together.
   anna: { sessions: { phone: phone, orders: orders, laptop: dashboard } }
 invariants:
   - name: screen-follows-the-answer
     database: phone
     sql: SELECT order_id, answer FROM shown JOIN answers USING (order_id) WHERE answer LIKE '4%'
     message:
-      en: The screen shows an order that the service has rejected.
+      en: The screen shows an order that the service rejected.
       ru: Сервис отклонил заказ, а на экране он остался.
 
 branches:

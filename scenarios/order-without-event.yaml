@@ -4,9 +4,9 @@ title:
   ru: Заказ есть, события нет
 teaches:
   en: >-
-    shop writes to its database and to Kafka, and no transaction covers both. This is a dual write. A crash between
-    the two leaves an order without an event, or an event without an order. The cure is to write to one place only, as
-    the next lesson does.
+    shop writes to its database and to Kafka, and no transaction covers both. This is a dual write. A crash between the
+    two leaves an order without an event, or an event without an order. The fix is to write only to the database, as the
+    next lesson does.
   ru: >-
     shop пишет и в свою базу, и в Kafka, а общей транзакции у них нет. Это двойная запись (dual write). Если упасть
     посередине, останется заказ без события или событие без заказа. Выход — писать только в одно место. Так мы и
@@ -49,8 +49,8 @@ steps:
   - shop: INSERT INTO orders VALUES ('order-1', 'Anna', 500)
     say:
       en: >-
-        billing now survives any crash, so we turn to shop. It has a database of its own, and stores each order there.
-        The day begins again, with Anna.
+        billing now survives any crash, so we turn to shop. It has its own database, and stores each order there. We
+        start over with Anna's order.
       ru: >-
         billing теперь переживёт любое падение, так что займёмся shop. У него своя база, и каждый заказ он сохраняет в
         ней. День начинается заново, с заказа Анны.
@@ -65,10 +65,8 @@ steps:
     as: order
     expect: { records: [order-1] }
     say:
-      en: >-
-        billing does what it has learned: the marker and the payment in one transaction, then the bookmark.
-      ru: >-
-        billing делает всё, чему научился: маркер и платёж в одной транзакции, потом закладка.
+      en: "billing works as before: it commits the marker and the payment in one transaction, then the offset."
+      ru: "billing работает как раньше: маркер и платёж в одной транзакции, потом коммит offset."
   - billing: { do: pay }
   - shop: INSERT INTO orders VALUES ('order-2', 'Boris', 300)
     say:
@@ -94,7 +92,7 @@ steps:
         - { en: When Kafka notices the new row, ru: Когда Kafka заметит новую строку }
       right: 2
       because:
-        en: Only the memory of shop knew that an event was still to be sent. In orders, both rows look the same.
+        en: The unsent event existed only in shop's memory. In orders, both rows look the same.
         ru: >-
           О том, что событие ещё не отправлено, shop помнил только до падения. В orders обе строки выглядят одинаково.
   - say:

@@ -5,10 +5,12 @@ title:
 teaches:
   en: >-
     shop no longer writes to Kafka. One transaction stores the order and its event, so a crash leaves both or neither.
-    The event waits in the outbox until the relay has sent it. But the relay can crash too, as the next lesson shows.
+    The event waits in the outbox until the relay sends it. This is the transactional outbox pattern. But the relay can
+    crash too, as the next lesson shows.
   ru: >-
     shop больше не пишет в Kafka. Заказ и событие сохраняет одна транзакция: после падения останутся либо оба, либо
-    ничего. Событие ждёт в outbox, пока его не отправит relay. Но упасть может и relay — об этом следующий урок.
+    ничего. Событие ждёт в outbox, пока его не отправит relay. Это паттерн transactional outbox. Но упасть может и relay
+    — об этом следующий урок.
 
 databases:
   shop:
@@ -60,8 +62,8 @@ define:
 steps:
   - say:
       en: >-
-        The crash wiped out what shop still had to send. So we turn back time and give shop a to-do list in its
-        database: a table of events to send, called the outbox. Anna's event is already sent.
+        In the crash, shop lost the event that it still had to send. So we turn back time and give shop a to-do list in
+        its database: a table of events to send, called the outbox. Anna's event is already sent.
       ru: >-
         При падении shop забыл, что ему осталось отправить. Отмотаем время назад и заведём ему список дел прямо в базе
         — таблицу событий к отправке. Она называется outbox. Событие Анны уже отправлено.
@@ -79,8 +81,8 @@ steps:
   - crash: shop
     say:
       en: >-
-        The power fails as last time: the order is stored, and Kafka has not heard of it. Sending is now the job of a
-        third program, the relay.
+        The power fails at the same point: the order is stored, but its event is not in Kafka. Sending is now the job of
+        a third program, the relay.
       ru: >-
         Питание отключается, как и в прошлый раз: заказ сохранён, а Kafka о нём не знает. Но отправкой теперь
         занимается третья программа — relay.
@@ -96,16 +98,20 @@ steps:
         - { en: "Yes, even without shop", ru: "Да, даже без shop" }
       right: 3
       because:
-        en: The event is a row in the database. The relay keeps asking for the rows that are not sent.
-        ru: Событие — это строка в базе. А relay постоянно запрашивает неотправленные строки.
+        en: >-
+          The event is a row in the database. The relay polls the outbox for unsent rows, so it is called a polling
+          publisher.
+        ru: >-
+          Событие — это строка в базе. А relay постоянно запрашивает неотправленные строки: такой relay называют polling
+          publisher.
   - relay: { do: send }
     say:
       en: The relay sends the event, and Kafka confirms that it has stored it. That confirmation is called an ack.
       ru: relay отправляет событие, и Kafka подтверждает, что сохранила его. Такое подтверждение называют ack.
   - relay: { do: set-sent }
     say:
-      en: After the ack, the relay crosses the event off the list.
-      ru: Получив ack, relay вычёркивает событие из списка.
+      en: After the ack, the relay marks the event as sent.
+      ru: Получив ack, relay помечает событие как отправленное.
   - billing: { fetch: 1 }
     as: order
     expect: { records: [order-2] }

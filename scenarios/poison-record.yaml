@@ -4,13 +4,13 @@ title:
   ru: Один заказ не удаётся сохранить
 teaches:
   en: >-
-    A poison record fails on every attempt. A group has one offset for a whole partition, so while billing retries that
-    record, every order behind it waits. Only other partitions go on. The way out is to set the record aside where a
-    person will find it, and only then to commit the offset.
+    A poison message fails on every attempt. A group has one offset per partition, so while billing retries that record,
+    all later orders in the partition wait. This is head-of-line blocking. The fix is to save the record in a
+    dead-letter queue for a person to inspect, and only then commit the offset.
   ru: >-
-    На ядовитой записи (poison pill) каждая попытка кончается ошибкой. Offset у группы один на всю партицию, поэтому,
-    пока billing повторяет эту запись, все заказы за ней ждут. Работают только другие партиции. Выход — отложить
-    запись туда, где её найдёт человек, и только потом закоммитить offset.
+    Запись, на которой падает каждая попытка, называют poison message. Offset у группы один на партицию, поэтому, пока
+    billing её ретраит, все следующие заказы партиции ждут: это head-of-line blocking. Выход — отложить запись в DLQ
+    (dead-letter queue) для ручного разбора и только потом закоммитить offset.
 
 databases:
   billing:
@@ -40,10 +40,10 @@ steps:
   - shop: { produce: order-1 }
     say:
       en: >-
-        Until now, trying again (a retry) has always helped billing. But today a bug in shop has written the amount of
-        Anna's order as "500 EUR" instead of a number.
+        Until now, trying again (a retry) has always helped billing. But today a bug in shop wrote the amount of Anna's
+        order as "500 EUR" instead of a number.
       ru: >-
-        До сих пор billing всегда выручала повторная попытка (retry). Но сегодня из-за бага в shop в сумму заказа Анны
+        До сих пор billing всегда выручала повторная попытка (ретрай). Но сегодня из-за бага в shop в сумму заказа Анны
         вместо числа попала строка «500 EUR».
   - shop: { produce: order-2 }
   - shop: { produce: order-3 }
@@ -78,12 +78,12 @@ steps:
   - billing: { do: charge }
     expect: { error: 22P02 }
     say:
-      en: The same bytes give the same error. Such a record is called a poison record.
-      ru: Те же байты — та же ошибка. Такую запись называют ядовитой.
+      en: The same bytes cause the same error. Such a record is called a poison message, or poison record.
+      ru: Те же байты — та же ошибка. Такую запись называют ядовитой (poison message).
   - billing: { seek: { partition: 0, offset: 0 } }
     say:
-      en: This time billing stays up. It goes back to retry the record, and meanwhile reads the other partition.
-      ru: На этот раз billing не падает. Он возвращается к записи для retry, а пока читает другую партицию.
+      en: This time billing stays up. It seeks back to retry the record, and meanwhile reads the other partition.
+      ru: На этот раз billing не падает. Он возвращается к записи для ретрая, а пока читает другую партицию.
   - billing: { fetch: { max: 1, partition: 1 } }
     as: order
     expect: { records: [order-3] }
@@ -103,7 +103,7 @@ steps:
         - { en: Not before billing gets past order-1, ru: "Не раньше, чем billing разберётся с order-1" }
       right: 3
       because:
-        en: Whichever consumer owns the partition starts at order-1. The sign is a lag that grows in one partition.
+        en: Whichever consumer owns the partition starts at order-1. The symptom is growing lag in one partition.
         ru: Любой владелец партиции начнёт с order-1. Заметить это можно по лагу, который растёт в одной партиции.
 
 end:

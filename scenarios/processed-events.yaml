@@ -4,11 +4,11 @@ title:
   ru: Один заказ приходит на склад трижды
 teaches:
   en: >-
-    Order 42 arrived three times and was reserved once. Duplicates are normal with at-least-once delivery. They are
-    harmless because one transaction stores the event_id and updates the stock.
+    Order 42 arrived three times and was reserved once. Duplicates are normal with at-least-once delivery. An idempotent
+    consumer makes them harmless: it stores the event_id and updates the stock in one transaction.
   ru: >-
-    Заказ 42 пришёл трижды, а зарезервирован один раз. При at-least-once дубли — норма. Они безвредны, потому что event_id
-    и резерв пишутся в одной транзакции.
+    Заказ 42 пришёл трижды, а зарезервирован один раз. При at-least-once дубли — норма. Идемпотентному консьюмеру они не
+    страшны: event_id и резерв пишутся в одной транзакции.
 
 databases:
   inventory:
@@ -69,7 +69,7 @@ steps:
         inventory.inventory: [[product-7, "2"]]
       offsets: { inventory: { orders.v1: { 0: 0 } } }
     say:
-      en: The offset has not moved, so the record will come again.
+      en: The offset has not moved, so the record will be redelivered.
       ru: Offset не сдвинулся, значит, запись придёт снова.
   - restart: inventory
   - run: inventory

@@ -4,11 +4,11 @@ title:
   ru: Relay не дожидается ack
 teaches:
   en: >-
-    An asynchronous produce only queues the record in the client's memory. The relay took that for success: the outbox
-    and the metric say "sent", but Kafka is empty. Mark a row only after the ack.
+    An asynchronous produce only queues the record in the client's memory. The relay treated that as success
+    (fire-and-forget): the outbox and the metric say "sent", but Kafka is empty. Mark a row only after the ack.
   ru: >-
-    Асинхронный produce только кладёт запись в очередь клиента. Relay счёл это успехом: по outbox и метрике событие
-    отправлено, а в Kafka пусто. Отмечайте строку только после ack.
+    Асинхронный produce только кладёт запись в очередь клиента. Relay счёл это успехом (fire-and-forget): по outbox и
+    метрике событие отправлено, а в Kafka пусто. Отмечайте строку только после ack.
 
 databases:
   tickets:
@@ -97,7 +97,7 @@ branches:
       log: { tickets.status.v1: { 0: [] } }
       violates: [no-lost-event]
   broker-refuses:
-    title: { en: "early mark, the broker refuses", ru: "отметка до ack, брокер отказывает" }
+    title: { en: "early mark, the broker rejects the send", ru: "отметка до ack, брокер отказывает" }
     steps:
       - broker: { refuse: { topic: tickets.status.v1, error: TOPIC_AUTHORIZATION_FAILED } }
       - R1: SELECT seq, event_id, ticket_id FROM outbox WHERE published_at IS NULL ORDER BY seq

@@ -4,11 +4,11 @@ title:
   ru: Читаем свой заказ там, куда его записали
 teaches:
   en: >-
-    Anna sees her new order at once because the page asks the service that stored it, not a projection. The price: the
-    page must know which service owns the data, and that service must be up.
+    Anna sees her new order at once because the page asks the service that stored it, not a projection. This gives
+    read-your-writes consistency, but the page must know which service owns the data, and that service must be up.
   ru: >-
-    Анна сразу видит новый заказ: страница идёт не в проекцию, а в сервис, который его записал. Но для этого нужно
-    знать, какой сервис владеет данными, и он должен быть доступен.
+    Анна сразу видит новый заказ: страница идёт не в проекцию, а в сервис, который его записал. Это гарантия
+    read-your-writes. Но для неё нужно знать, какой сервис владеет данными, и он должен быть доступен.
 
 databases:
   # The write side: this service owns the orders.

@@ -4,11 +4,12 @@ title:
   ru: Relay падает между ack и отметкой в outbox
 teaches:
   en: >-
-    Kafka stored the event, but the outbox row stayed unmarked, so the relay sent it again. Marking after the ack loses
-    nothing but allows duplicates. Both copies carry the row's event_id, so history skips the second.
+    Kafka stored the event, but the outbox row stayed unmarked, so the relay sent it again. Marking after the ack gives
+    at-least-once delivery: no losses, but possible duplicates. Both copies carry the row's event_id, so history skips
+    the second.
   ru: >-
-    Kafka приняла событие, а строка outbox осталась без отметки, и relay отправил её снова. Отметка после ack исключает
-    потери, но не дубли. У обеих копий один event_id, поэтому вторую history пропускает.
+    Kafka приняла событие, а строка outbox осталась без отметки, и relay отправил её снова. Отметка после ack даёт
+    at-least-once: потерь нет, но возможны дубли. У обеих копий один event_id, поэтому вторую history пропускает.
 
 databases:
   tickets:
@@ -59,7 +60,7 @@ steps:
   - run: relay
     expect: { log: { tickets.status.v1: { 1: [event-ticket-900, event-ticket-900] } } }
     say:
-      en: Both sends take the payload stored in step 3. --payloads prints it in full.
+      en: Both sends use the payload stored in step 3. --payloads prints it in full.
       ru: Оба раза уходит payload из шага 3. Целиком его покажет --payloads.
     ask:
       question:

@@ -5,10 +5,10 @@ title:
 teaches:
   en: >-
     The relay marked event-ticket-900 and then failed to send it. No poll selects a marked row, so the event is lost
-    while the outbox looks healthy. Mark a row only after the ack.
+    while the outbox looks healthy. This is at-most-once delivery. Mark a row only after the ack.
   ru: >-
     Relay отметил event-ticket-900, а отправить не смог. Отмеченную строку он больше не выберет: событие потеряно, хотя
-    по outbox всё в порядке. Отмечайте строку только после ack.
+    по outbox всё в порядке. Это доставка at-most-once. Отмечайте строку только после ack.
 
 databases:
   tickets:
@@ -89,7 +89,7 @@ branches:
         claim: []
         xmin: []
   refused:
-    title: { en: the broker refuses the first event, ru: брокер отклоняет первое событие }
+    title: { en: the broker rejects the first event, ru: брокер отклоняет первое событие }
     steps:
       - broker: { refuse: { event: event-ticket-900, error: TOPIC_AUTHORIZATION_FAILED } }
       - run: relay

@@ -1,14 +1,16 @@
 id: relay-meets-a-gap
 title:
-  en: A relay with a cursor meets a gap in seq
-  ru: Relay с курсором встречает пропуск в seq
+  en: A relay with a cursor hits a gap in seq
+  ru: Relay с курсором и пропуск в seq
 teaches:
   en: >-
-    The cursor moved to 2 before row 1 was committed, so the relay never sent row 1. A cursor over created_at fails too
-    (--variant timestamp-cursor). The variants after-ack, claim, xmin and cdc deliver both events.
+    The cursor moved to 2 before row 1 was committed, so the relay never sent row 1. This is the sequence gap bug of a
+    polling publisher. A cursor over created_at fails too (--variant timestamp-cursor). The variants after-ack, claim,
+    xmin and cdc deliver both events.
   ru: >-
-    Курсор ушёл на 2 раньше, чем закоммитилась строка 1, и relay её пропустил. С курсором по created_at будет то же
-    (--variant timestamp-cursor). Варианты after-ack, claim, xmin и cdc доставляют оба события.
+    Курсор ушёл на 2 раньше, чем закоммитилась строка 1, и relay её пропустил. Это типичный баг polling publisher с
+    курсором. С курсором по created_at будет то же (--variant timestamp-cursor). Варианты after-ack, claim, xmin и cdc
+    доставляют оба события.
 
 databases:
   tickets: { schema: tickets }

@@ -4,13 +4,13 @@ title:
   ru: Relay отправляет событие повторно
 teaches:
   en: >-
-    The relay also writes twice: to Kafka, then to the outbox. A crash in between repeats the event; in the opposite
-    order it would lose it. So the relay sends first, and always with the same event_id. The outbox prevents the loss,
-    and the inbox skips the repeat.
+    The relay also writes twice: to Kafka, then to the outbox. A crash in between duplicates the event; in the opposite
+    order it would lose it. So the relay sends first, and always with the same event_id. The outbox guarantees
+    at-least-once delivery, and the inbox skips the duplicates.
   ru: >-
-    relay тоже пишет в два места: сначала в Kafka, потом в outbox. Если он упадёт посередине, событие повторится, а
-    при обратном порядке оно бы пропало. Поэтому relay сначала отправляет, и всегда с тем же event_id. От потери
-    защищает outbox, от повтора — inbox.
+    relay тоже пишет в два места: сначала в Kafka, потом в outbox. Если он упадёт посередине, событие повторится, а при
+    обратном порядке оно бы пропало. Поэтому relay сначала отправляет, и всегда с тем же event_id. Outbox гарантирует
+    доставку at-least-once, а дубли отсеивает inbox.
 
 databases:
   shop:
@@ -88,15 +88,16 @@ steps:
         - { en: It replaces the first record, ru: Заменит первую запись }
       right: 1
       because:
-        en: Kafka does not look at event_id. The copy gets an offset of its own.
+        en: Kafka does not look at event_id. The duplicate gets a new offset.
         ru: В event_id Kafka не заглядывает. Копия получит свой offset.
   - relay: { do: set-sent }
     say:
       en: >-
-        Why not set sent = true before sending? A crash would then leave a crossed-off event that never reached Kafka.
+        Why not set sent = true before sending? A crash would then leave an event that is marked as sent but never
+        reached Kafka.
       ru: >-
-        Почему бы не ставить sent = true до отправки? Тогда после падения осталось бы вычеркнутое событие, которое так
-        и не попало в Kafka.
+        Почему бы не ставить sent = true до отправки? Тогда после падения событие числилось бы отправленным, хотя в
+        Kafka не попало.
   - billing: { fetch: 1 }
     as: order
     expect: { records: [order-2] }
@@ -106,7 +107,7 @@ steps:
     expect: { records: [order-2] }
     say:
       en: >-
-        Boris has paid, and here is the copy. Its offset is new, but its event_id is the same, so the inbox will
+        Boris has paid, and here is the duplicate. Its offset is new, but its event_id is the same, so the inbox will
         recognize it.
       ru: Борис заплатил, а вот и копия. Offset у неё новый, но event_id прежний, поэтому inbox её узнает.
   - billing: { do: pay }

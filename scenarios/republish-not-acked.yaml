@@ -4,11 +4,13 @@ title:
   ru: На повторную отправку не приходит ack
 teaches:
   en: >-
-    A refused or lost request adds no record; a request whose ack is lost adds a duplicate. The relay cannot tell a lost
-    request from a lost ack, so it leaves the row unmarked and sends it again at the next poll.
+    A rejected or lost request adds no record; a request whose ack is lost adds a duplicate. The relay cannot tell a
+    lost request from a lost ack, so it leaves the row unmarked and sends it again at the next poll. This is
+    at-least-once delivery.
   ru: >-
     Если запрос отклонён или не дошёл, новой записи нет. Если потерялся только ack, в Kafka появится дубль. Что именно
-    потерялось, relay не знает, поэтому строку не отмечает и при следующем опросе отправит её снова.
+    потерялось, relay не знает, поэтому строку не отмечает и при следующем опросе отправит её снова. Это доставка
+    at-least-once.
 
 databases:
   tickets:
@@ -43,7 +45,7 @@ steps:
 
 branches:
   refused:
-    title: { en: the broker refuses the resend, ru: брокер отклоняет повтор }
+    title: { en: the broker rejects the resend, ru: брокер отклоняет повтор }
     steps:
       - run: relay
         fault: { produce: { error: NOT_ENOUGH_REPLICAS } }
@@ -62,7 +64,7 @@ branches:
             - { en: One record and a marked row, ru: Одна запись и строка с отметкой }
           right: 2
           because:
-            en: The broker refuses before it writes, and the relay marks a row only after an ack.
+            en: The broker rejects the request before it writes, and the relay marks a row only after an ack.
             ru: Брокер отказал, ничего не сохранив, а без ack relay строку не отмечает.
         say:
           en: Too few replicas are in sync. The Kafka client retries until it times out.

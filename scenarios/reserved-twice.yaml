@@ -4,11 +4,12 @@ title:
   ru: Резерв товара при падении и при гонке
 teaches:
   en: >-
-    With the reservation and the marker in separate transactions, a crash between them leaves the order reserved twice or
-    not at all. Even in one transaction, SELECT then INSERT is a race: processed_events also needs a primary key.
+    With the reservation and the marker in separate transactions, a crash between them leaves the order reserved twice
+    or not at all. Even in one transaction, SELECT then INSERT is a check-then-act race: processed_events also needs a
+    primary key.
   ru: >-
     Если резерв и маркер коммитить отдельно, падение между коммитами удвоит резерв или оставит заказ без него. Но и в
-    одной транзакции SELECT перед INSERT — это гонка: в processed_events нужен ещё первичный ключ.
+    одной транзакции SELECT перед INSERT — это гонка check-then-act: в processed_events нужен ещё первичный ключ.
 
 databases:
   effect: { schema: inventory, rows: { inventory: [[product-7, 0]] } }
@@ -199,7 +200,7 @@ branches:
       - run: without-key-2
         expect: { blocked: without-key-1, outcome: applied }
         say:
-          en: Its marker meets no conflict, but the first consumer has locked the stock row.
+          en: The marker is inserted, but the first consumer holds the stock row lock.
           ru: Маркер вставлен без конфликта, а вот строку товара держит первый консьюмер.
       - run: without-key-1
         expect: { outcome: applied, resumed: [without-key-2] }
@@ -220,7 +221,7 @@ branches:
               ru: "Четыре штуки: второй UPDATE прибавит к новому значению"
           right: 3
           because:
-            en: The row lock only makes the updates take turns. The SELECT is not repeated.
+            en: The row lock only serializes the updates. The SELECT is not repeated.
             ru: Блокировка строки лишь ставит UPDATE в очередь. SELECT заново не выполняется.
     end:
       tables:
@@ -303,7 +304,7 @@ branches:
         expect: { outcome: already-applied }
         say:
           en: The marker is committed now, so the retry sees it.
-          ru: Маркер уже закоммичен, поэтому при retry SELECT его находит.
+          ru: Маркер уже закоммичен, поэтому при ретрае SELECT его находит.
     end:
       tables:
         effect.processed_events: []

@@ -4,8 +4,9 @@ title:
   ru: Консьюмер не работает несколько дней
 teaches:
   en: >-
-    After one day Kafka delivered the record again. After three it is gone: retention does not wait for the group, and an
-    inbox cannot replay an event. With auto.offset.reset=latest history also skips the records that are still in the log.
+    After one day Kafka delivered the record again. After three days the record is gone: retention does not wait for the
+    group, and an inbox cannot replay an event. With auto.offset.reset=latest history also skips the records that are
+    still in the log.
   ru: >-
     Через день Kafka доставила запись снова. Через три дня её уже нет: retention не ждёт группу, а inbox событие не вернёт. С
     auto.offset.reset=latest history пропустит ещё и уцелевшие записи.

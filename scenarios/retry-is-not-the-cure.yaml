@@ -1,14 +1,14 @@
 id: retry-is-not-the-cure
 title:
   en: A failed dual write is retried
-  ru: Retry после сбоя двойной записи
+  ru: Ретрай после сбоя двойной записи
 teaches:
   en: >-
-    The retry recovered a lost event. But if only the ack is lost, the same retry sends a duplicate, and no retry takes a
-    phantom back. Retries do not make two separate writes atomic.
+    The retry recovered a lost event. But if only the ack is lost, the same retry sends a duplicate, and no retry can
+    undo a phantom event. Retries do not make a dual write atomic.
   ru: >-
-    Retry вернул потерянное событие. Но если пропал только ack, тот же retry создаст дубль, а фантомное событие он не
-    отменит. Сколько ни повторяй, сохранение в базе и отправка в Kafka не станут одной транзакцией.
+    Ретрай вернул потерянное событие. Но если пропал только ack, тот же ретрай создаст дубль, а фантомное событие он не
+    отменит. Ретраи не делают двойную запись (dual write) атомарной.
 
 databases:
   orders: { schema: orders }
@@ -36,7 +36,7 @@ steps:
 
 branches:
   healed:
-    title: { en: retry after a lost event, ru: retry после потери события }
+    title: { en: retry after a lost event, ru: ретрай после потери события }
     invariants: [no-lost-event]
     steps:
       - run: { process: db-first, request: { order_id: order-7, customer_id: anna } }
@@ -73,7 +73,7 @@ branches:
       ledger: [[charge, order-7]]
       violates: { charge-every-time: [], charge-once: [] }
   twice:
-    title: { en: retry after a lost ack, ru: retry после потери ack }
+    title: { en: retry after a lost ack, ru: ретрай после потери ack }
     invariants: [no-lost-event]
     steps:
       - run: { process: db-first, request: { order_id: order-7, customer_id: anna } }
@@ -96,11 +96,11 @@ branches:
           right: 1
           because:
             en: >-
-              The service has no trace of the first send. An idempotent producer deduplicates only its own retries, not a
-              new send.
+              The service does not remember the first send. An idempotent producer deduplicates only its own retries,
+              not a new send.
             ru: >-
               О первой отправке сервис ничего не помнит. Идемпотентный продюсер убирает дубли только своих внутренних
-              retry, а это новая отправка.
+              ретраев, а это новая отправка.
       - run: { process: billing, until: idle }
         expect: { ledger: [[charge, order-7], [charge, order-7]] }
         say:
@@ -116,7 +116,7 @@ branches:
       ledger: [[charge, order-7], [charge, order-7]]
       violates: { charge-every-time: [effect-once], charge-once: [] }
   phantom:
-    title: { en: retry after a phantom event, ru: retry после фантомного события }
+    title: { en: retry after a phantom event, ru: ретрай после фантомного события }
     steps:
       - run: { process: broker-first, request: { order_id: order-7, customer_id: anna } }
         fault: { saveOrder: { error: "53100" } }
@@ -143,7 +143,7 @@ branches:
       - run: { process: billing, until: idle }
         expect: { ledger: [[charge, order-7], [charge, order-7]] }
         say:
-          en: The customer has given up, but pays twice for an order that does not exist.
+          en: The customer gave up, but pays twice for an order that does not exist.
           ru: Покупатель сдался и ушёл, а деньги за несуществующий заказ списаны дважды.
     end:
       tables:

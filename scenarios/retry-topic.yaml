@@ -4,11 +4,13 @@ title:
   ru: Повторить позже, через retry-топик
 teaches:
   en: >-
-    A retry topic keeps the partition moving, but later events of the same key overtake the one that waits. If their
-    order matters, retry in place, or let a version reject the outdated event.
+    A retry topic avoids head-of-line blocking, but later events with the same key overtake the retried event. The stale
+    event can then overwrite newer data: a lost update. If order matters, retry in place, or reject stale events by
+    version.
   ru: >-
-    С retry-топиком партиция не стоит, но следующие события с тем же ключом обгоняют отложенное. Если порядок важен,
-    повторяйте на месте или отсеивайте устаревшие события по версии.
+    Retry-топик не даёт партиции встать (head-of-line blocking), но следующие события с тем же ключом обгоняют
+    отложенное. Потом оно затирает свежие данные: это потерянное обновление (lost update). Если порядок важен, ретрайте
+    на месте или отсеивайте устаревшие события по версии.
 
 databases:
   delivery:
@@ -88,7 +90,7 @@ branches:
       log: { moves: { 0: [to-oslo, to-rome] }, moves.retry: { 0: [to-oslo] } }
       violates: [copy-matches-source]
   retry-in-place:
-    title: { en: retry in place, ru: повтор на месте }
+    title: { en: retry in place, ru: ретрай на месте }
     steps:
       - advance: 1s
       - delivery: { do: save }
@@ -102,7 +104,7 @@ branches:
             - { en: The events can still change places, ru: События всё равно могут поменяться местами }
           right: 1
           because:
-            en: The order is kept because nothing overtakes. That suits errors that pass quickly.
+            en: The order is preserved because later records wait. This works well for brief, transient errors.
             ru: Порядок сохраняется как раз потому, что обгонов нет. Это годится для коротких сбоев.
       - delivery: { do: read }
         expect: { records: [to-rome] }

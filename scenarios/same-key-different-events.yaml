@@ -5,10 +5,10 @@ title:
 teaches:
   en: >-
     Different events can share a record key, a ticket_id or a partition. A consumer that deduplicates by one of these
-    drops new events without an error. Only the event_id identifies an event.
+    drops new events without an error. Only the event_id identifies an event, so use it as the deduplication key.
   ru: >-
     Ключ записи, ticket_id и партиция у разных событий могут совпадать. Если искать дубли по ним, новые события
-    пропадают без единой ошибки. Различать события нужно по event_id.
+    пропадают без единой ошибки. Ключом дедупликации должен быть event_id.
 
 databases:
   history:
@@ -222,7 +222,7 @@ branches:
           tables: { history.history_events: [[event-ticket-900, ticket-42]] }
           offsets: { history: { tickets.status.v1: { 1: 4 } } }
         say:
-          en: C1 has read everything without an error, and stored one event out of three.
+          en: C1 read everything without an error, but stored one event out of three.
           ru: C1 дочитал партицию без ошибок, а сохранил одно событие из трёх.
     end:
       tables:

@@ -4,8 +4,9 @@ title:
   ru: В группу входит второй консьюмер
 teaches:
   en: >-
-    A rebalance takes a partition away, even a cooperative one, but not the records that the application has already
-    fetched. The new owner starts at the committed offset and gets them too. Drop or finish them on revocation, and keep an inbox.
+    A rebalance, even a cooperative one, revokes a partition, but the application keeps the records that it already
+    fetched. The new owner starts at the committed offset and gets them too. Drop or finish them on revocation, and
+    still use an inbox.
   ru: >-
     Ребаланс, даже кооперативный, отбирает партицию, но не записи, которые приложение уже получило. Новый владелец начнёт с
     закоммиченного offset и получит их тоже. При отзыве партиции выбрасывайте или доделывайте их, а inbox всё равно нужен.
@@ -45,18 +46,20 @@ steps:
   - advance: 3s
     expect: { assignment: { billing: { C1: [0, 1] } } }
     say:
-      en: A new group waits a little for more members, and then shares out the partitions. The generation counts these rebalances.
+      en: >-
+        A new group waits a little for more members, and then assigns the partitions. The generation counts these
+        rebalances.
       ru: Новая группа немного ждёт других участников, а потом делит партиции. Generation — порядковый номер ребаланса.
   - C1: fetch
     as: queued
     expect: { records: [order-7] }
     say:
-      en: C1 puts the record into a queue for its worker threads, and goes on polling.
+      en: C1 puts the record into a queue for its worker threads, and keeps polling.
       ru: C1 кладёт запись в очередь для своих воркеров и продолжает вызывать poll.
   - C2: join
   - C1: fetch
     say:
-      en: The group must share its partitions anew. C1 takes part in that rebalance while it waits in poll.
+      en: The group must reassign its partitions. C1 takes part in that rebalance while it waits in poll.
       ru: Группе нужно заново поделить партиции. C1 участвует в этом ребалансе, пока ждёт в poll.
   - advance: 3s
     say:

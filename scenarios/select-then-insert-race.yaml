@@ -4,11 +4,11 @@ title:
   ru: "Два консьюмера: SELECT, потом INSERT"
 teaches:
   en: >-
-    Both consumers looked for the marker, found nothing and stored the event. A SELECT that finds no row does not block
-    another INSERT. A unique key on event_id does: it stops the second consumer.
+    Both consumers looked for the marker, found nothing and stored the event. This is a check-then-act race: a SELECT
+    that finds no row does not block another INSERT. A unique key on event_id does: it stops the second consumer.
   ru: >-
-    Оба консьюмера поискали маркер, не нашли и сохранили событие. SELECT, который ничего не нашёл, не мешает чужому
-    INSERT. Второго консьюмера останавливает уникальный ключ на event_id.
+    Оба консьюмера поискали маркер, не нашли и сохранили событие. Это гонка check-then-act: SELECT, который ничего не
+    нашёл, не мешает чужому INSERT. Второго консьюмера останавливает уникальный ключ на event_id.
 
 databases:
   history: { schema: history }
@@ -86,12 +86,12 @@ branches:
     steps:
       - run: { process: keyless-1, until: tryInbox }
         say:
-          en: It hangs between its SELECT and its INSERT (tryInbox is a plain INSERT here).
+          en: The consumer hangs between SELECT and INSERT (here tryInbox is a plain INSERT).
           ru: Он зависает между SELECT и INSERT (tryInbox здесь — обычный INSERT).
       - advance: 5m
         expect: { assignment: { keyless: { keyless-2: [0] } } }
         say:
-          en: The partition moves to keyless-2 while keyless-1 is still on the record.
+          en: The partition moves to keyless-2 while keyless-1 is processing the record.
           ru: Партиция переходит к keyless-2, хотя keyless-1 ещё обрабатывает запись.
       - run: { process: keyless-2, until: tryInbox }
         say:
@@ -139,7 +139,7 @@ branches:
     steps:
       - run: { process: history-1, until: tryInbox }
         say:
-          en: It hangs between its SELECT and its INSERT (tryInbox is a plain INSERT here).
+          en: The consumer hangs between SELECT and INSERT (here tryInbox is a plain INSERT).
           ru: Он зависает между SELECT и INSERT (tryInbox здесь — обычный INSERT).
       - advance: 5m
         expect: { assignment: { history: { history-2: [0] } } }
@@ -183,7 +183,7 @@ branches:
         expect: { outcome: already-applied }
         say:
           en: The marker is committed now, so the retry sees it.
-          ru: Маркер уже закоммичен, поэтому при retry SELECT его находит.
+          ru: Маркер уже закоммичен, поэтому при ретрае SELECT его находит.
     end:
       tables:
         keyless.inbox: []

@@ -5,10 +5,11 @@ title:
 teaches:
   en: >-
     A row gets its seq at INSERT but becomes visible at COMMIT. Row 1 appeared when the cursor was already at 2, so the
-    relay skipped it for good. A relay that selects by published_at IS NULL finds such a row.
+    relay skipped it permanently. A polling publisher avoids this sequence gap bug by selecting on published_at IS NULL.
   ru: >-
     Строка получает seq при INSERT, а видна становится после COMMIT. Строка 1 появилась, когда курсор уже стоял на 2, и
-    relay пропустил её навсегда. Выборка по published_at IS NULL такую строку находит.
+    relay пропустил её навсегда. Это типичный баг polling publisher с курсором. Выборка по published_at IS NULL такую
+    строку находит.
 
 databases:
   tickets:
@@ -178,7 +179,7 @@ branches:
         as: cursor
         expect: { rows: [[2]] }
         say:
-          en: R1 moves its cursor to 2. In this branch it only reads and sends nothing.
+          en: R1 moves its cursor to 2. In this branch it reads rows but does not send them.
           ru: R1 сдвигает курсор на 2. В этой ветке он только читает, без отправки.
       - W1: COMMIT
         expect: { tag: COMMIT }

@@ -1,15 +1,16 @@
 id: skip-on-error
 title:
-  en: Catch the error and go on
+  en: Catch the error and continue
   ru: Поймать ошибку и читать дальше
 teaches:
   en: >-
-    Skipping frees the partition, but the skipped order is lost, and the lag of 0 hides that. A consumer that skips on
-    every error also loses good orders while its database is down. Retry what can pass; set aside only what never will.
+    Skipping unblocks the partition, but the skipped order is lost, and the lag of 0 hides that. A consumer that skips
+    on every error also loses good orders while its database is down. Retry transient errors, and send only poison
+    messages to a dead-letter queue.
   ru: >-
     Пропуск освобождает партицию, но пропущенный заказ теряется, а по нулевому лагу этого не видно. Если пропускать при
-    любой ошибке, то во время сбоя базы пропадут и нормальные заказы. Временные ошибки нужно повторять, а откладывать —
-    только безнадёжные записи.
+    любой ошибке, то во время сбоя базы пропадут и нормальные заказы. Временные ошибки нужно ретраить, а в DLQ
+    отправлять только битые записи (poison message).
 
 databases:
   billing:
@@ -32,8 +33,9 @@ define:
 steps:
   - shop: { produce: order-1 }
     say:
-      en: 'This is a poison record: its amount is "500 EUR" instead of a number.'
-      ru: "Это ядовитая запись: вместо числа в сумме строка «500 EUR»."
+      en: >-
+        This is a poison message: its amount is "500 EUR" instead of a number.
+      ru: "Это poison message: вместо числа в сумме строка «500 EUR»."
   - shop: { produce: order-2 }
   - billing: { fetch: 1 }
     as: order

@@ -4,11 +4,11 @@ title:
   ru: Маркер коммитится отдельно
 teaches:
   en: >-
-    A crash between two commits left a marker without a history row. On redelivery history trusted the marker and
-    skipped the event for good. Write the marker and the row in one transaction.
+    A crash between two commits left an inbox row (the marker) without a history row. On redelivery, history skipped the
+    event as a duplicate, so it was lost. The transactional inbox pattern writes both rows in one transaction.
   ru: >-
     После падения между двумя коммитами остался маркер без строки истории. При повторной доставке history поверил
-    маркеру, и событие потерялось. Маркер и строку нужно писать в одной транзакции.
+    маркеру, и событие потерялось. В паттерне transactional inbox маркер и данные пишут в одной транзакции.
 
 databases:
   history: { schema: history }
@@ -40,7 +40,7 @@ steps:
   - run: history
     fault: { saveHistory: crash-before }
     say:
-      en: The marker and the row each have a transaction. The crash hits the second.
+      en: The marker and the row use two transactions. history crashes in the second.
       ru: У маркера и у строки истории свои транзакции. Процесс падает на второй.
   - restart: history
   - run: history

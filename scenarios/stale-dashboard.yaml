@@ -5,10 +5,11 @@ title:
 teaches:
   en: >-
     The service answers 201 after its own commit, but the dashboard shows the order only when the event reaches its
-    projection. Nothing is lost, yet the delay has no limit: 300 ms here, an hour or more with the relay down.
+    projection. This is eventual consistency: nothing is lost, but the delay has no limit: 300 ms here, an hour or more
+    with the relay down.
   ru: >-
-    Сервис отвечает 201 после своего commit, а в дашборде заказ виден, лишь когда событие дойдёт до проекции. Потерь
-    нет, но задержка не ограничена: здесь это 300 мс, а пока relay лежит — час и больше.
+    Сервис отвечает 201 после своего commit, а в дашборде заказ виден, лишь когда событие дойдёт до проекции. Это
+    eventual consistency: потерь нет, но задержка не ограничена: здесь это 300 мс, а пока relay лежит — час и больше.
 
 databases:
   orders: { schema: orders }

@@ -4,11 +4,13 @@ title:
   ru: Чтение после записи, когда реплики отстают
 teaches:
   en: >-
-    A lagging replica hid Anna's own order. Keep her reads on the primary until a replica has replayed the WAL position
-    (LSN) of her write. That check works for replicas only, not for a projection filled from Kafka.
+    Replication lag hid Anna's own order. For read-your-writes consistency, keep her reads on the primary until a
+    replica has replayed the WAL position (LSN) of her write. That check works for replicas only, not for a projection
+    filled from Kafka.
   ru: >-
-    На отстающей реплике Анна не нашла свой заказ. После записи читайте с primary, пока реплика не дойдёт до вашей
-    позиции в WAL (LSN). Для проекции, которая наполняется из Kafka, такая проверка не работает.
+    Из-за лага репликации Анна не нашла свой заказ. Чтобы получить read-your-writes, после записи читайте с primary,
+    пока реплика не дойдёт до вашей позиции в WAL (LSN). Для проекции, которая наполняется из Kafka, такая проверка не
+    работает.
 
 databases:
   orders:
@@ -250,7 +252,7 @@ branches:
         as: seen
         expect: { rows: [[0/2]] }
         say:
-          en: The app saves the LSN of the replica that has answered the clerk.
+          en: The app saves the LSN of the replica that answered the clerk.
           ru: Приложение запоминает LSN реплики, которая ответила оператору.
       - clerk.far: SELECT pg_last_wal_replay_lsn() >= ${seen}::pg_lsn AS caught_up
         expect: { rows: [[f]] }
@@ -301,7 +303,7 @@ branches:
             - { en: "Yes, 5 s is more than any consumer lags", ru: "Да, дольше 5 с консьюмер не отстаёт" }
           right: 2
           because:
-            en: A replica's LSN says nothing about how far a Kafka consumer has got.
+            en: A replica's LSN says nothing about a Kafka consumer's progress.
             ru: LSN реплики ничего не говорит о том, что успел обработать консьюмер.
     end:
       tables:

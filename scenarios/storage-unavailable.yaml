@@ -4,12 +4,13 @@ title:
   ru: Запрос к базе завершается ошибкой
 teaches:
   en: >-
-    After any database error history returns unknown and leaves the offset alone. An error before COMMIT stores nothing;
-    after a COMMIT timeout the rows may be there despite the rollback. Either way, redelivery ends with one row.
+    After any database error history returns unknown and does not commit the offset. An error before COMMIT stores
+    nothing; after a COMMIT timeout the rows may be there despite the rollback. Either way, an idempotent consumer has
+    exactly one row after redelivery.
   ru: >-
     При любой ошибке базы history возвращает unknown и не коммитит offset. При ошибке до COMMIT ничего не сохранится, а
-    после таймаута COMMIT строки могут остаться, несмотря на rollback. В обоих случаях после повторной доставки в
-    истории будет одна строка.
+    после таймаута COMMIT строки могут остаться, несмотря на rollback. Консьюмер идемпотентен, так что после повторной
+    доставки в истории будет одна строка.
 
 databases:
   history: { schema: history }
@@ -102,7 +103,7 @@ branches:
             - { en: Store the row without a marker, ru: Запишет строку без маркера }
           right: 1
           because:
-            en: "An error is not the same as false: history has not learned whether the event is new."
+            en: "An error is not the same as false: history does not know whether the event is new."
             ru: "Ошибка и false — разные ответы: history так и не узнал, новое ли это событие."
       - restart: history
       - run: history

@@ -4,11 +4,11 @@ title:
   ru: Консьюмер ищет ответ в базе тикетов
 teaches:
   en: >-
-    Only history's own database knows whether history has handled an event. A check of published_at or of the ticket's
-    status loses the event in one case and duplicates it in another.
+    Only history's own database knows whether history has handled an event. Deduplication by published_at or by the
+    ticket's status loses the event in one case and duplicates it in another.
   ru: >-
-    Обработал ли history событие, знает только его собственная база. Проверка по published_at или по статусу тикета в
-    одном случае теряет событие, а в другом создаёт дубль.
+    Обработал ли history событие, знает только его собственная база. Дедупликация по published_at или по статусу тикета
+    в одном случае теряет событие, а в другом создаёт дубль.
 
 databases:
   tickets:

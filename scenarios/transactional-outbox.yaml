@@ -4,11 +4,12 @@ title:
   ru: Заказ и событие в одной транзакции
 teaches:
   en: >-
-    The order and its event share one transaction, so a crash leaves both rows or neither. The relay publishes each
-    committed event at least once, and billing recognizes a duplicate by its event_id.
+    With a transactional outbox, the order and its event share one transaction, so a crash leaves both rows or neither.
+    The relay, a polling publisher, sends each committed event at least once, and billing recognizes a duplicate by its
+    event_id.
   ru: >-
-    Заказ и событие пишутся одной транзакцией: после падения в базе либо обе строки, либо ни одной. Закоммиченное
-    событие relay отправит хотя бы раз, а дубль биллинг отсеет по event_id.
+    В transactional outbox заказ и событие пишутся одной транзакцией: после падения в базе либо обе строки, либо ни
+    одной. Закоммиченное событие relay (polling publisher) отправит хотя бы раз, а дубль биллинг отсеет по event_id.
 
 databases:
   orders: { schema: orders }

@@ -1,16 +1,16 @@
 id: two-billings-race
 title:
-  en: Two billings race for one order
-  ru: Два billing наперегонки
+  en: Two consumers race for one order
+  ru: Гонка двух консьюмеров за один заказ
 teaches:
   en: >-
-    Both consumers looked first and wrote afterwards, and both looked before either had committed. This is a race, and
-    it needs no crash. A SELECT reserves nothing, even in a transaction. A primary key does: the second INSERT of a
-    marker waits for the first transaction, and then finds the id taken.
+    Both consumers checked the inbox before either had committed, so both charged Boris. This is a check-then-act race,
+    and it needs no crash. A SELECT does not block another INSERT, even in a transaction. A primary key does: the second
+    INSERT waits for the first transaction, and then finds that the id exists.
   ru: >-
-    Оба консьюмера сначала проверяли, а потом писали, и оба успели проверить до чужого COMMIT. Это гонка, и падения
-    для неё не нужны. SELECT ничего не занимает, даже в транзакции. А первичный ключ занимает: второй INSERT маркера
-    дождётся конца первой транзакции и увидит, что id уже есть.
+    Оба консьюмера проверили inbox до чужого COMMIT, и оба списали деньги. Это гонка check-then-act, она возможна и без
+    падений. SELECT не мешает чужому INSERT даже в транзакции. Защищает первичный ключ: второй INSERT дождётся конца
+    первой транзакции и увидит, что id уже есть.
 
 databases:
   billing:
@@ -46,14 +46,14 @@ steps:
   - relay: { produce: { event: order-2, partition: 0 } }
     say:
       en: >-
-        The shop has grown. The topic now has two partitions, each with its own bookmark, and a copy of billing reads
-        each. Consumers that share a topic like this are called a consumer group.
+        The shop has grown. The topic now has two partitions, each with its own bookmark and its own instance of
+        billing. Consumers that share a topic like this are called a consumer group.
       ru: >-
-        Магазин вырос. В топике теперь две партиции, у каждой своя закладка, и каждую читает своя копия billing.
+        Магазин вырос. В топике теперь две партиции, у каждой своя закладка, и каждую читает свой инстанс billing.
         Консьюмеры, которые так делят топик, называются группой (consumer group).
   - relay: { produce: { event: order-2, partition: 1 } }
     say:
-      en: As in the last lesson, the relay sends Boris's order twice. The repeat lands in the other partition.
+      en: As in the last lesson, the relay sends Boris's order twice. The duplicate lands in the other partition.
       ru: Как и в прошлом уроке, relay отправляет заказ Бориса дважды. Повтор попадает в другую партицию.
   - billing-1: { fetch: 1 }
     as: order
@@ -69,7 +69,7 @@ steps:
     expect: { rows: [[new]] }
     say:
       en: >-
-        In this version of billing, inbox has no primary key. A SELECT looks for the marker instead, and answers "new"
+        In this version of billing, inbox has no primary key. A SELECT looks for the marker instead, and returns "new"
         if there is none.
       ru: >-
         В этой версии billing у inbox нет первичного ключа. Вместо него маркер ищет SELECT: если маркера нет, он
@@ -95,7 +95,7 @@ steps:
         ru: До COMMIT строку видит только та транзакция, которая её записала.
   - billing-1: COMMIT
     say:
-      en: Now the marker is visible, but billing-2 has already looked.
+      en: Now the marker is visible, but billing-2 has already run its check.
       ru: Теперь маркер виден, но billing-2 уже всё проверил.
   - billing-2: { do: mark }
     say:
@@ -104,7 +104,7 @@ steps:
   - billing-2: { do: charge }
   - billing-2: COMMIT
     say:
-      en: Boris pays twice. When the result depends on which program is faster, that is called a race.
+      en: Boris pays twice. When the result depends on which program is faster, that is called a race condition.
       ru: Борис платит дважды. Когда результат зависит от того, какая программа успеет раньше, это называют гонкой.
   - billing-1: { do: bookmark }
   - billing-2: { do: bookmark }

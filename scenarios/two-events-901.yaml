@@ -4,9 +4,9 @@ title:
   ru: Два события одного тикета
 teaches:
   en: >-
-    Two events share a ticket, a key and a partition, and history stores both. Only the event_id tells a duplicate from
-    a new event.
-  ru: У двух событий общие тикет, ключ и партиция, но history сохранил оба. Дубли он ищет только по event_id.
+    Two events share a ticket, a key and a partition, and history stores both. The deduplication key is the event_id:
+    nothing else distinguishes a duplicate from a new event.
+  ru: У двух событий общие тикет, ключ и партиция, но history сохранил оба. Ключ дедупликации — только event_id.
 
 databases:
   history: { schema: history }

@@ -4,11 +4,11 @@ title:
   ru: Два relay разбирают один outbox
 teaches:
   en: >-
-    With SKIP LOCKED two relays work in parallel, so events of one ticket can reach Kafka out of order. With plain FOR
-    UPDATE the second relay waits: the order holds, and a crash only causes duplicates.
+    With SKIP LOCKED two relays (polling publishers) work in parallel, so events of one ticket can reach Kafka out of
+    order. With plain FOR UPDATE the second relay waits: the order is preserved, and a crash only causes duplicates.
   ru: >-
-    Со SKIP LOCKED два relay работают параллельно, и события одного тикета могут попасть в Kafka не по порядку. С
-    обычным FOR UPDATE второй relay ждёт: порядок сохраняется, а падение даёт только дубли.
+    Со SKIP LOCKED два relay (polling publisher) работают параллельно, и события одного тикета могут попасть в Kafka не
+    по порядку. С обычным FOR UPDATE второй relay ждёт: порядок сохраняется, а падение даёт только дубли.
 
 databases:
   tickets:
@@ -131,7 +131,8 @@ branches:
       - C1: COMMIT
         concludes: { outcome: applied, record: "${batch}" }
         say:
-          en: 'The ticket is closed, but the board shows "in progress": event-2 came last.'
+          en: >-
+            The ticket is closed, but the board shows "in progress": event-2 was last.
           ru: "Тикет закрыт, а на доске in progress: последним пришло event-2."
       - C1: { commit-offset: 4 }
     end:

@@ -4,11 +4,13 @@ title:
   ru: Сначала unknown, потом успех
 teaches:
   en: >-
-    A committed offset means "everything before me is handled". history does not move it past a record with an unknown
-    outcome, even if a later record is applied or is a duplicate. The offset moves after a successful retry.
+    A committed offset means that all earlier records are processed. To guarantee at-least-once delivery, history does
+    not move it past a record with an unknown outcome, even if a later record is applied or is a duplicate. The offset
+    moves after a successful retry.
   ru: >-
-    Закоммиченный offset значит «всё до меня обработано». Запись с неизвестным результатом не даёт его сдвинуть, даже
-    если следующая обработана или оказалась дублем. Offset сдвинется только после успешного повтора.
+    Закоммиченный offset значит, что все записи до него обработаны. Запись с неизвестным результатом не даёт его
+    сдвинуть, даже если следующая обработана или оказалась дублем. Offset сдвинется только после успешного ретрая: так
+    сохраняется гарантия at-least-once.
 
 databases:
   history: { schema: history }

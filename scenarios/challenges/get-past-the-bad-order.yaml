@@ -1,25 +1,25 @@
 id: get-past-the-bad-order
 title:
   en: Get past the bad order
-  ru: Пройдите мимо битого заказа
+  ru: Обойдите битый заказ
 teaches:
   en: >-
-    Put aside only what can never succeed, and store it before you commit the offset. Any other error passes, so try
-    again.
+    bad_orders is a dead-letter queue. Use it only for poison messages, which can never succeed, and store them before
+    you commit the offset. The other errors here are transient, so retry them.
   ru: >-
-    Откладывайте только то, что не получится никогда, и сохраняйте это до коммита offset. Остальные ошибки проходят,
-    поэтому повторяйте.
+    Таблица bad_orders — это DLQ (dead-letter queue). Откладывайте туда только записи, которые не обработать никогда
+    (poison message), и делайте это до коммита offset. Остальные ошибки здесь временные: их нужно ретраить.
 
 challenge:
   goal:
     en: >-
-      Boris's order has no amount. billing tries it for ever, and any later order would wait. Keep such an order, whole, in
-      bad_orders, and let every good order be paid exactly once. Two new things help: the lines after "on bad data", at the end of the code, run
-      if PostgreSQL refuses a value, and :value is the whole record.
+      Boris's order has no amount. billing retries it forever, which blocks all later orders. Save the full record of
+      such an order in bad_orders, and make sure that every valid order is paid exactly once. Lines after "on bad data",
+      at the end of the code, run if PostgreSQL rejects a value. :value is the full record.
     ru: >-
-      В заказе Бориса нет суммы. billing будет пробовать его бесконечно, а все следующие заказы — ждать. Сохраняйте такие
-      заказы целиком в bad_orders, а каждый хороший пусть будет оплачен ровно один раз. Помогут две новые вещи: строки после
-      «on bad data» в конце кода выполняются, если PostgreSQL отверг значение, а :value — это вся запись целиком.
+      В заказе Бориса нет суммы. billing будет ретраить его бесконечно, а все следующие заказы — ждать. Сохраняйте такие
+      заказы целиком в bad_orders, а каждый корректный заказ должен быть оплачен ровно один раз. Строки после «on bad
+      data» в конце кода выполняются, если PostgreSQL отклонил значение, а :value — это вся запись целиком.
   hints:
     - en: >-
         Leave the code as it is, and add the line "on bad data" at its end.
@@ -29,8 +29,7 @@ challenge:
         Below it, store the record: INSERT INTO bad_orders VALUES (:event_id, :value). Then commit the offset.
       ru: >-
         Под ней сохраните запись: INSERT INTO bad_orders VALUES (:event_id, :value). Потом закоммитьте offset.
-    - en: >-
-        The bad record can come twice too, so its INSERT needs ON CONFLICT DO NOTHING.
+    - en: The bad record can arrive twice too, so its INSERT needs ON CONFLICT DO NOTHING.
       ru: >-
         Битая запись тоже может прийти дважды, поэтому её INSERT нужен ON CONFLICT DO NOTHING.
   solution:
@@ -88,11 +87,13 @@ invariants:
   - no-lost-event
   - name: no-empty-payment
     sql: SELECT event_id FROM payments WHERE amount <= 0
-    message: { en: An order is paid with nothing., ru: Заказ оплачен нулевой суммой. }
+    message:
+      en: An order was paid with a zero or negative amount.
+      ru: Заказ оплачен нулевой или отрицательной суммой.
   - name: bad-order-is-kept-whole
     sql: SELECT event_id FROM bad_orders WHERE value IS NULL OR value NOT LIKE '%"customer"%'
     message:
-      en: bad_orders does not hold the whole record, so nobody can mend the order later.
+      en: bad_orders does not contain the full record, so nobody can fix the order later.
       ru: В bad_orders лежит не вся запись, и заказ потом не получится исправить.
   - drained
 

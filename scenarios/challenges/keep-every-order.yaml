@@ -4,24 +4,24 @@ title:
   ru: Сохраните каждый заказ
 teaches:
   en: >-
-    The order and its event are now one write to one database. Sending has become a job that can be tried again,
-    and shop needs no "send" of its own.
+    One transaction now stores both the order and its event. This is the transactional outbox pattern. The relay sends
+    the event and can retry, so shop no longer needs "send".
   ru: >-
-    Теперь заказ и событие о нём — одна запись в одну базу. А отправка стала работой, которую можно повторять,
-    и свой «send» shop больше не нужен.
+    Теперь заказ и событие сохраняются в одной транзакции: это паттерн transactional outbox. Отправкой и ретраями
+    занимается relay, так что «send» в shop больше не нужен.
 
 challenge:
   goal:
     en: >-
-      Change shop so that an order is paid if, and only if, it is stored. The table outbox is there, and relay sends
-      whatever is in it.
+      Change shop so that an order is paid if, and only if, it is stored. The outbox table exists, and relay sends every
+      row in it.
     ru: >-
       Измените shop так, чтобы заказ оплачивался тогда и только тогда, когда он сохранён. Таблица outbox уже есть, а
       relay отправляет всё, что в неё попадёт.
   hints:
     - en: >-
-        No place is right for the line "send": before COMMIT it may announce an order that is not stored, and after it
-        the event may be lost.
+        There is no safe place for the "send" line: before COMMIT it may publish an order that is not stored, and after
+        it the event may be lost.
       ru: >-
         Для строки «send» нет правильного места: до COMMIT она может сообщить о несохранённом заказе, а после —
         событие может потеряться.

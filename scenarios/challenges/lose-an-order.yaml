@@ -4,26 +4,26 @@ title:
   ru: Потеряйте заказ
 teaches:
   en: >-
-    No transaction covers both PostgreSQL and Kafka. Whatever comes between the two writes leaves only one of them.
+    No transaction covers both PostgreSQL and Kafka. A failure between the two writes leaves only one of them done. This
+    is the dual write problem.
   ru: >-
-    Общей транзакции у PostgreSQL и Kafka нет. Любой сбой между двумя записями оставит только одну из них.
+    Общей транзакции у PostgreSQL и Kafka нет. Любой сбой между двумя записями оставит только одну из них. Это проблема
+    двойной записи (dual write).
 
 challenge:
   goal:
     en: >-
-      billing is now correct. But shop writes to its database and then to Kafka. Make the shop take an order that
-      billing never hears of.
+      billing is now correct. But shop writes to its database and then to Kafka. Make the shop accept an order that
+      billing never receives.
     ru: >-
       Теперь billing написан верно. Но shop пишет сначала в свою базу, а потом в Kafka. Сделайте так, чтобы магазин
       принял заказ, о котором billing никогда не узнает.
   break: every-order-is-paid
   hints:
-    - en: >-
-        Faults in billing will not help: it gets its record again. Look at the two writes of shop.
+    - en: "Faults in billing will not help: Kafka redelivers the record. Look at shop's two writes."
       ru: >-
         Сбои в billing не помогут: он получит запись снова. Посмотрите на две записи, которые делает shop.
-    - en: >-
-        Let the COMMIT of shop succeed, and stop what comes after it.
+    - en: Let shop's COMMIT succeed, and make the next operation fail.
       ru: >-
         Пусть COMMIT в shop пройдёт, а то, что идёт за ним, — нет.
   solution:

@@ -4,9 +4,11 @@ title:
   ru: Заставьте Бориса заплатить дважды
 teaches:
   en: >-
-    Between the work and the offset commit there is always a gap. A crash in that gap brings the record again.
+    If a consumer crashes after it processes a record but before it commits the offset, Kafka delivers the record again.
+    This is at-least-once delivery.
   ru: >-
-    Между работой и коммитом offset всегда есть зазор. После падения в этом зазоре запись придёт снова.
+    Если консьюмер обработал запись и упал до коммита offset, Kafka доставит её снова. Это и есть гарантия
+    at-least-once.
 
 challenge:
   goal:
@@ -20,7 +22,8 @@ challenge:
   faults: [crash-before, crash-after]
   hints:
     - en: >-
-        After a crash, billing starts again from its committed offset. What must be done by then, and what not?
+        After a crash, billing resumes from its committed offset. Which operations must finish before the crash, and
+        which must not?
       ru: >-
         После падения billing продолжит с закоммиченного offset. Что к этому моменту должно быть сделано, а что нет?
     - en: >-
@@ -54,7 +57,7 @@ processes:
 invariants:
   - name: boris-pays-once
     sql: SELECT customer, count(*) AS payments FROM payments WHERE customer = 'Boris' GROUP BY customer HAVING count(*) > 1
-    message: { en: Boris has paid more than once., ru: Борис заплатил больше одного раза. }
+    message: { en: Boris paid more than once., ru: Борис заплатил больше одного раза. }
   - drained
 
 steps:

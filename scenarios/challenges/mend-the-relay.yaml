@@ -1,29 +1,28 @@
 id: mend-the-relay
 title:
-  en: Mend the relay
-  ru: Почините relay
+  en: Fix the relay
+  ru: Исправьте relay
 teaches:
   en: >-
-    The mark may last only after the send. A crash in between sends the event twice, and billing skips the copy.
+    Commit sent = true only after the send succeeds. A crash in between then sends the event twice, and billing skips
+    the duplicate. This is at-least-once delivery.
   ru: >-
-    Пометка должна сохраниться только после отправки. После падения между этими шагами событие уйдёт дважды, и billing
-    пропустит копию.
+    Коммитьте sent = true только после успешной отправки. Если relay упадёт между этими шагами, событие уйдёт дважды, а
+    billing отсеет дубль. Это доставка at-least-once.
 
 challenge:
   goal:
     en: >-
-      shop writes its outbox correctly, and an order can still go unpaid. Change relay so that every order is paid
+      shop writes its outbox correctly, but an order can still go unpaid. Change relay so that every order is paid
       exactly once.
     ru: >-
       shop правильно пишет в outbox, но заказ всё равно может остаться неоплаченным. Измените relay так, чтобы каждый
       заказ был оплачен ровно один раз.
   hints:
-    - en: >-
-        A row with sent = true is never selected again. Is it really sent when it gets that mark?
+    - en: A row with sent = true is never selected again. Has the event really been sent when relay sets that flag?
       ru: >-
         Строку с sent = true больше никто не выберет. Правда ли она уже отправлена, когда получает эту пометку?
-    - en: >-
-        Swap UPDATE and "send". A repeat does no harm, because billing skips an event_id that it has stored.
+    - en: Swap UPDATE and "send". A duplicate is harmless, because billing skips an event_id that it has already stored.
       ru: >-
         Поменяйте местами UPDATE и «send». Повтор не страшен: billing пропускает event_id, который уже сохранил.
   solution:

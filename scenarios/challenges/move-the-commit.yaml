@@ -4,24 +4,25 @@ title:
   ru: Передвиньте COMMIT
 teaches:
   en: >-
-    A marker says that the work is done. That is true only if both are stored by one COMMIT.
+    An inbox row means that the order is paid. That is true only if one transaction stores both the inbox row and the
+    payment. This is the transactional inbox pattern.
   ru: >-
-    Маркер означает, что работа сделана. Это правда, только если их сохраняет один COMMIT.
+    Строка в inbox означает, что заказ оплачен. Верить ей можно, только если она закоммичена в одной транзакции с
+    платежом. Это паттерн transactional inbox.
 
 challenge:
   goal:
     en: >-
-      Nobody pays twice here, but after a crash somebody may not pay at all. Make every order be paid exactly once.
+      Nobody pays twice here, but after a crash somebody may not pay at all. Make sure that every order is paid exactly
+      once.
     ru: >-
       Здесь никто не платит дважды, зато после падения кто-то может не заплатить вовсе. Сделайте так, чтобы каждый
       заказ был оплачен ровно один раз.
   hints:
-    - en: >-
-        Attack the code as it is, and see what the inbox holds when billing starts again.
+    - en: Attack the code as it is, and see what the inbox contains when billing restarts.
       ru: >-
         Атакуйте код как есть и посмотрите, что лежит в inbox, когда billing запускается снова.
-    - en: >-
-        The payment comes after COMMIT, so it is outside the transaction. Move the line COMMIT below "end".
+    - en: The payment comes after COMMIT, so it is outside the transaction. Move the COMMIT line below "end".
       ru: >-
         Платёж идёт после COMMIT, то есть вне транзакции. Перенесите строку COMMIT ниже «end».
   solution:

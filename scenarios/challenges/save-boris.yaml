@@ -4,35 +4,34 @@ title:
   ru: Спасите Бориса
 teaches:
   en: >-
-    The record still comes twice, so the code must recognise it. The safest way is a key that refuses the second marker.
-    A check with SELECT holds only while one copy of billing runs.
+    The record still arrives twice, so billing must be an idempotent consumer. The safest deduplication is a primary key
+    that rejects a second inbox row. A SELECT check works only with a single instance of billing.
   ru: >-
-    Запись по-прежнему приходит дважды. Значит, код должен её узнать. Надёжнее всего ключ, который не пустит второй
-    маркер. Проверка через SELECT работает, только пока запущена одна копия billing.
+    Запись по-прежнему приходит дважды, поэтому консьюмер должен быть идемпотентным. Самая надёжная дедупликация —
+    первичный ключ в inbox. Проверка через SELECT работает, только пока у billing один инстанс.
 
 challenge:
   goal:
     en: >-
-      Change billing so that every order is paid exactly once, whatever fails. The table inbox is there, and
-      nothing uses it yet. Lines between "if row" and "end" run only if the last statement has added or found a row.
+      Change billing so that every order is paid exactly once, no matter what fails. The inbox table exists, but nothing
+      uses it yet. Lines between "if row" and "end" run only if the last statement inserted or found a row.
     ru: >-
       Измените billing так, чтобы каждый заказ был оплачен ровно один раз, какой бы сбой ни случился. Таблица inbox уже есть,
       но пока не используется. Строки между «if row» и «end» выполняются, только если последний запрос добавил или
       нашёл строку.
   hints:
     - en: >-
-        Store the id of the event first: INSERT INTO inbox VALUES (:event_id) ON CONFLICT DO NOTHING. For a repeat,
-        this inserts no row.
+        Store the event id first: INSERT INTO inbox VALUES (:event_id) ON CONFLICT DO NOTHING. For a duplicate, this
+        inserts no row.
       ru: >-
         Сначала запишите id события: INSERT INTO inbox VALUES (:event_id) ON CONFLICT DO NOTHING. При повторе этот
         запрос не вставит строку.
-    - en: >-
-        Charge only if that INSERT has added a row. Put the payment between the lines "if row" and "end".
+    - en: Charge only if that INSERT added a row. Put the payment between the lines "if row" and "end".
       ru: >-
         Списывайте деньги, только если этот INSERT добавил строку. Поставьте платёж между строками «if row» и «end».
     - en: >-
-        The marker and the payment must last together. Put BEGIN before both and COMMIT after both, and commit the
-        offset last.
+        The marker and the payment must be committed together. Put BEGIN before both and COMMIT after both, and commit
+        the offset last.
       ru: >-
         Маркер и платёж должны сохраниться вместе. Поставьте BEGIN перед обоими, COMMIT после обоих, а offset
         коммитьте последним.

@@ -4,17 +4,17 @@ title:
   ru: Заказ, отправленный дважды
 teaches:
   en: >-
-    An offset names a record, and one event can be in several records. Only the id of the event recognizes every
-    repeat.
+    An offset identifies a record, but one event can be in several records. Only the event id detects every duplicate,
+    so use it as the deduplication key (also called an idempotency key).
   ru: >-
-    Offset — это номер записи, а одно событие может лежать в нескольких записях. Любой повтор узнаётся только по id
-    события.
+    Offset — это номер записи, а одно событие может лежать в нескольких записях. Поэтому ключом дедупликации (ключом
+    идемпотентности) должен быть id события.
 
 challenge:
   goal:
     en: >-
-      shop has sent Boris's order twice. billing has an inbox, and Boris still pays twice. Make every order be paid
-      exactly once.
+      shop sent Boris's order twice. billing has an inbox, but Boris still pays twice. Make sure that every order is
+      paid exactly once.
     ru: >-
       shop отправил заказ Бориса дважды. У billing есть inbox, но Борис всё равно платит два раза. Сделайте так, чтобы
       каждый заказ был оплачен ровно один раз.
@@ -23,8 +23,7 @@ challenge:
         Look at the two copies of order-2 in the log. What is the same in both, and what differs?
       ru: >-
         Посмотрите на две копии order-2 в логе. Что у них общее, а что разное?
-    - en: >-
-        The inbox remembers :offset. Let it remember :event_id, in a column of the type text.
+    - en: The inbox stores :offset. Store :event_id instead, in a text column.
       ru: >-
         Сейчас inbox запоминает :offset. Пусть запоминает :event_id в колонке типа text.
   solution:

@@ -4,29 +4,27 @@ title:
   ru: Дважды и без единого падения
 teaches:
   en: >-
-    To the client, a lost reply looks just like a lost request. So a retry is safe only if the work can be repeated,
-    as with an inbox.
+    To the client, a lost reply looks just like a lost request. So a retry is safe only if the operation is idempotent,
+    for example because it uses an inbox.
   ru: >-
-    Для клиента потерянный ответ выглядит так же, как потерянный запрос. Поэтому повторять можно только то, что
-    безопасно повторить, — например, с inbox.
+    Для клиента потерянный ответ выглядит так же, как потерянный запрос. Поэтому ретрай безопасен, только если операция
+    идемпотентна — например, благодаря inbox.
 
 challenge:
   goal:
     en: >-
-      This billing has no inbox, and tries a record again after any error. Make Boris pay twice. This time nothing may
-      crash: you have only the network and errors.
+      This version of billing has no inbox, and retries a record after any error. Make Boris pay twice. This time you
+      cannot crash anything: use only network faults and errors.
     ru: >-
       У этого billing нет inbox, а после любой ошибки он обрабатывает запись заново. Заставьте Бориса заплатить
       дважды. Ронять ничего нельзя: в вашем распоряжении только сеть и ошибки.
   break: boris-pays-once
   faults: [lost-request, lost-reply, error]
   hints:
-    - en: >-
-        billing must believe that Boris's payment has failed, although it is stored.
+    - en: billing must believe that Boris's payment failed, although it was stored.
       ru: >-
         billing должен решить, что платёж Бориса не прошёл, хотя на самом деле он записан.
-    - en: >-
-        Which request makes the payment last? Let it arrive, and lose what comes back.
+    - en: Which request makes the payment durable? Let that request reach the server, and drop its reply.
       ru: >-
         Какой запрос сохраняет платёж окончательно? Пусть он дойдёт, а ответ на него потеряется.
   solution:
@@ -58,7 +56,7 @@ processes:
 invariants:
   - name: boris-pays-once
     sql: SELECT customer, count(*) AS payments FROM payments WHERE customer = 'Boris' GROUP BY customer HAVING count(*) > 1
-    message: { en: Boris has paid more than once., ru: Борис заплатил больше одного раза. }
+    message: { en: Boris paid more than once., ru: Борис заплатил больше одного раза. }
   - drained
 
 steps:

@@ -1,29 +1,27 @@
 id: two-billings
 title:
-  en: Two copies of billing
-  ru: Две копии billing
+  en: Two instances of billing
+  ru: Два инстанса billing
 teaches:
   en: >-
-    A SELECT does not see what another transaction has yet to commit. A unique key does: the second INSERT waits, and
-    then loses.
+    A SELECT does not see another transaction's uncommitted rows, so SELECT followed by INSERT is a check-then-act race.
+    A unique key prevents it: the second INSERT waits, and then gets a conflict.
   ru: >-
-    SELECT не видит того, что другая транзакция ещё не закоммитила. А уникальный ключ видит: второй INSERT подождёт и
-    проиграет.
+    SELECT не видит чужих незакоммиченных строк, поэтому SELECT перед INSERT — это гонка check-then-act. От неё защищает
+    уникальный ключ: второй INSERT подождёт и получит конфликт.
 
 challenge:
   goal:
     en: >-
-      This code survives any crash. But now two copies of billing get the same record at once. Make every order be
-      paid exactly once.
+      This code survives any crash. But now two instances of billing get the same record at once. Make sure that every
+      order is paid exactly once.
     ru: >-
-      Этот код переживает любое падение. Но теперь одну и ту же запись одновременно получают две копии billing.
+      Этот код переживает любое падение. Но теперь одну и ту же запись одновременно получают два инстанса billing.
       Сделайте так, чтобы каждый заказ был оплачен ровно один раз.
   copies: 2
   hints:
-    - en: >-
-        Both copies run their SELECT before either commits. What does each of them see?
-      ru: >-
-        Обе копии выполняют SELECT раньше, чем любая из них сделает COMMIT. Что увидит каждая?
+    - en: Both instances run their SELECT before either commits. What does each of them see?
+      ru: Оба инстанса выполняют SELECT раньше, чем любой из них сделает COMMIT. Что увидит каждый?
     - en: >-
         Let PostgreSQL decide who is first. Give inbox a PRIMARY KEY.
       ru: >-

@@ -4,22 +4,23 @@ title:
   ru: Работа и закладка
 teaches:
   en: >-
-    A committed offset tells Kafka never to bring the record again. So it comes last, and the inbox takes care of the
-    repeats.
+    Committing the offset before the transaction gives at-most-once delivery: a crash can lose the order. Commit the
+    offset last to get at-least-once delivery, and let the inbox skip the duplicates.
   ru: >-
-    Закоммиченный offset говорит Kafka больше не приносить эту запись. Поэтому он идёт последним, а с повторами
-    справится inbox.
+    Коммит offset до коммита транзакции даёт at-most-once: при падении заказ может пропасть. Коммитьте offset последним:
+    получится at-least-once, а дубли отсеет inbox.
 
 challenge:
   goal:
     en: >-
-      billing has an inbox and one transaction, and can still lose a payment. Make every order be paid exactly once.
+      billing has an inbox and uses one transaction, but can still lose a payment. Make sure that every order is paid
+      exactly once.
     ru: >-
       У billing есть и inbox, и общая транзакция, но платёж всё равно может потеряться. Сделайте так, чтобы каждый
       заказ был оплачен ровно один раз.
   hints:
     - en: >-
-        BEGIN and COMMIT cover only PostgreSQL. If billing crashes before COMMIT, which of its lines is not undone?
+        BEGIN and COMMIT cover only PostgreSQL. If billing crashes before COMMIT, which of its lines is not rolled back?
       ru: >-
         BEGIN и COMMIT действуют только на PostgreSQL. Если billing упадёт до COMMIT, какая из его строк не отменится?
     - en: >-

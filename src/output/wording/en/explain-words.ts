@@ -1,5 +1,6 @@
 import { FAULT_KINDS } from '../../../common/model/fault.js';
 import { basics } from './explain-basics.js';
+import { patterns } from './explain-patterns.js';
 import { glossary } from './glossary.js';
 
 /** Terms of messaging and of the simulator, in the order in which `explain` lists them. */
@@ -7,7 +8,7 @@ export const words = {
   ...glossary,
   process: {
     name: 'process',
-    text: 'A simulated OS process that runs a program. A crash clears its memory and closes its database sessions. The step "run" lets it work, and faults hit its operations.',
+    text: 'A simulated OS process that runs a program. A crash clears its memory and closes its database sessions. A "run" step executes it, and can inject faults into its operations.',
   },
   actor: {
     name: 'actor',
@@ -31,15 +32,15 @@ export const words = {
   },
   verdict: {
     name: 'verdict',
-    text: 'The result of a check. An invariant holds, is violated (with evidence), or is not-exercised if the run gave it nothing to check. A whole run ended as the scenario says (as-announced), ended differently (not-as-announced), or is inconclusive because something planned never happened.',
+    text: 'The result of a check. An invariant holds, is violated (with evidence), or is not-exercised if the run gave it nothing to check. A whole run ended as expected (as-announced), ended differently (not-as-announced), or is inconclusive because something planned never happened.',
   },
   branch: {
     name: 'branch',
-    text: 'One of several endings of a scenario. All branches begin with the same steps, and then something else happens in each. "run" shows the first one, and --branch chooses another.',
+    text: 'One of several endings of a scenario. All branches begin with the same steps, and then diverge. "run" shows the first one, and --branch chooses another.',
   },
   batch: {
     name: 'batch',
-    text: 'Several records that travel or are processed together. A producer sends records to Kafka in batches, a consumer gets a batch with one fetch, and a relay takes a batch of rows from the outbox. A crash in the middle of a batch can repeat all of it.',
+    text: 'Several records that are sent or processed together. A producer sends records to Kafka in batches, a consumer gets a batch with one fetch, and a relay takes a batch of rows from the outbox. A crash in the middle of a batch can repeat all of it.',
   },
   handler: {
     name: 'handler',
@@ -47,15 +48,15 @@ export const words = {
   },
   variant: {
     name: 'variant',
-    text: 'One implementation of a program, either correct or wrong on purpose: inbox, no-inbox, split-inbox-first and so on. Try one with "inbox-sim run <scenario> --variant no-inbox".',
+    text: 'One implementation of a program, either correct or intentionally buggy: inbox, no-inbox, split-inbox-first and so on. Try one with "inbox-sim run <scenario> --variant no-inbox".',
   },
   schedule: {
     name: 'schedule',
-    text: 'The order of a run: which process goes next and which faults happen. The steps of a scenario describe one schedule. In verify, a schedule is a way to feed the input, and its faults.',
+    text: 'One test run with its order of operations and its faults. The steps of a scenario describe one schedule. In verify, a schedule defines the input order and the faults to inject.',
   },
   verify: {
     name: 'verify',
-    text: 'The command that starts your whole service, unchanged, and breaks it at every lasting change: a COMMIT, a produce, an offset commit or an outside call. With a fault, the service must end where it ends without one. If it does not, its work is lost, doubled or half done, or it is stuck. Start with "inbox-sim verify --help".',
+    text: 'The command that runs your unmodified service and injects faults at every side effect: a COMMIT, a produce, an offset commit or an external call. The final state must match a run without faults. Otherwise verify reports a finding, such as lost, duplicated or half-done work, or a stuck service. Start with "inbox-sim verify --help".',
   },
   trace: {
     name: 'trace',
@@ -71,7 +72,7 @@ export const words = {
   },
   drain: {
     name: 'drain',
-    text: 'The last phase of a run that checks the invariant drained. Faults stop, and every process finishes, restarts once and runs until idle.',
+    text: 'The last phase of a run that checks the "drained" invariant. Faults stop, and every process finishes, restarts once and runs until idle.',
   },
   'at-least-once': {
     name: 'at-least-once',
@@ -91,7 +92,7 @@ export const words = {
   },
   'lost event': {
     name: 'lost event',
-    text: 'The source service has stored a change, but the consumer will never receive or never process its event.',
+    text: 'The source service stored a change, but the consumer will never receive or never process its event.',
   },
   'phantom event': {
     name: 'phantom event',
@@ -133,6 +134,7 @@ export const words = {
     name: 'deadlock',
     text: 'Transactions wait for each other in a cycle. PostgreSQL aborts one of them with 40P01 and rolls back its work, so that consumer must not commit its offsets. On a real server the victim depends on timing (deadlock_timeout). In inbox-sim it is always the transaction that closes the cycle.',
   },
+  ...patterns,
   ...basics,
 };
 
