@@ -6,7 +6,7 @@ import { plainTerm, type Term } from './term.js';
 import { explainWordings } from './terms.js';
 
 const about = {
-  en: 'Lessons in reading order. Your own course is a YAML file, usually course.yaml, with a title and chapters. Give it to list, menu, run, show, open, site, test, check or results as --course FILE. "inbox-sim new --template course" writes one.',
+  en: 'Lessons in reading order. Your own course is a YAML file, usually course.yaml, with a title and chapters. Pass it to list, menu, run, show, open, site, test, check or results as --course FILE. "inbox-sim new --template course" writes one.',
   ru: 'Курс — это уроки по порядку. Свой курс описывают в файле YAML, обычно course.yaml: в нём название и главы. Его указывают как --course ФАЙЛ в list, menu, run, show, open, site, test, check и results. Создать такой файл: "inbox-sim new --template course".',
 };
 

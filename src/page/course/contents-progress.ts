@@ -7,12 +7,12 @@ import { type PageProgress, StoredProgress } from './stored-progress.js';
 
 const en = {
   read: '✓ read',
-  answers: (answered: number, all: number, right: number) => `${answered} of ${all} answered, ${right} right`,
+  answers: (answered: number, all: number, right: number) => `${answered} of ${all} answered, ${right} correct`,
   lessons: (read: number, all: number) => `${read} of ${all} lessons read`,
   next: 'Continue:',
   needsName: 'Type your name.',
-  saved: (file: string) => `Your browser saves ${file}. Send this file to your teacher.`,
-  forget: 'Forget what you have read, answered and won in this course?',
+  saved: (file: string) => `Your browser is downloading ${file}. Send this file to your teacher.`,
+  forget: 'Reset your lessons, answers and challenge wins for this course?',
 };
 
 const ru: typeof en = {

@@ -2,11 +2,11 @@ export const PANELS = ['break', 'write', 'search', 'share'] as const;
 export type PanelName = (typeof PANELS)[number];
 
 const en = {
-  laboratory: 'Laboratory',
+  laboratory: 'Playground',
   panels: { break: 'Break it', write: 'Write it', search: 'Search it', share: 'Share it' },
   purposes: {
-    break: 'Add a fault of your own',
-    write: 'Edit the text of the scenario',
+    break: 'Inject a fault',
+    write: 'Edit the scenario',
     search: 'Find the shortest way to break the program',
     share: 'Copy a link to this run',
   },
@@ -25,23 +25,23 @@ const en = {
     link: 'Text from a link, not part of the course',
   },
   changed: (count: number) => `Run with ${count} ${count === 1 ? 'change' : 'changes'}`,
-  outdated: 'The picture shows an earlier version of the text',
+  outdated: 'The diagram shows an earlier version of the text',
   compare: 'Compare with the original',
   toLesson: 'Back to the lesson',
   toFile: 'Back to the file',
   toDraft: 'Back to your text',
-  drafts: (count: number) => `Your other texts (${count})`,
-  draft: (id: number, lines: number) => `Text ${id}, ${lines} ${lines === 1 ? 'line' : 'lines'}`,
+  drafts: (count: number) => `Your other drafts (${count})`,
+  draft: (id: number, lines: number) => `Draft ${id}, ${lines} ${lines === 1 ? 'line' : 'lines'}`,
   remove: 'Delete',
-  confirmRemove: (id: number) => `Delete text ${id}? You cannot undo this.`,
+  confirmRemove: (id: number) => `Delete draft ${id}? You cannot undo this.`,
   notStored: 'The browser does not let this page store your text. Copy it before you close the tab.',
   unknownRun: 'The link names a variant or branch that this scenario does not have.',
   opening: 'Preparing the run…',
-  openingWhy: 'This run is not stored in the page, so your browser plays it now.',
+  openingWhy: 'This run is not stored in the page, so your browser is running it now.',
   notOpened: 'This link cannot be opened',
   linkErrors: {
     damaged:
-      'The link is cut short or damaged. Messengers often cut long links: ask for the whole link, or for the scenario as a file.',
+      'The link is truncated or damaged. Messengers often truncate long links: ask for the whole link, or for the scenario as a file.',
     oversized: 'The scenario is too large for a link. Ask for it as a file, and paste its text into “Write it”.',
   },
   openLesson: 'Open the lesson',
@@ -49,7 +49,7 @@ const en = {
 };
 
 const ru: typeof en = {
-  laboratory: 'Лаборатория',
+  laboratory: 'Плейграунд',
   panels: { break: 'Сломать', write: 'Редактор', search: 'Найти баг', share: 'Поделиться' },
   purposes: {
     break: 'Устроить свой сбой',
@@ -77,10 +77,10 @@ const ru: typeof en = {
   toLesson: 'Вернуться к уроку',
   toFile: 'Вернуться к файлу',
   toDraft: 'К вашему тексту',
-  drafts: (count) => `Другие ваши тексты (${count})`,
-  draft: (id, lines) => `Текст ${id}, строк: ${lines}`,
+  drafts: (count) => `Другие ваши черновики (${count})`,
+  draft: (id, lines) => `Черновик ${id}, строк: ${lines}`,
   remove: 'Удалить',
-  confirmRemove: (id) => `Удалить текст ${id}? Восстановить его не получится.`,
+  confirmRemove: (id) => `Удалить черновик ${id}? Восстановить его не получится.`,
   notStored: 'Браузер не даёт странице сохранить ваш текст. Скопируйте его, прежде чем закрыть вкладку.',
   unknownRun: 'В этом сценарии нет варианта или ветки из ссылки.',
   opening: 'Готовим прогон…',

@@ -7,13 +7,13 @@ declare const FIRST_CHUNKS: readonly string[];
 
 const withoutLab = {
   file: {
-    en: 'To cause your own failures, use “inbox-sim open” or put this folder on a web server.',
+    en: 'To inject your own faults, use “inbox-sim open” or put this folder on a web server.',
     ru: 'Чтобы устраивать свои сбои, запустите «inbox-sim open» или выложите эту папку на веб-сервер.',
   },
-  unsupported: { en: 'This host blocks the laboratory.', ru: 'Этот хостинг блокирует лабораторию.' },
+  unsupported: { en: 'This host blocks the playground.', ru: 'Этот хостинг блокирует плейграунд.' },
   download: {
-    en: 'The laboratory did not load. Check your connection, then reload the page.',
-    ru: 'Лаборатория не загрузилась. Проверьте соединение и обновите страницу.',
+    en: 'The playground did not load. Check your connection, then reload the page.',
+    ru: 'Плейграунд не загрузился. Проверьте соединение и обновите страницу.',
   },
 };
 

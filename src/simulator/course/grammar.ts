@@ -14,20 +14,20 @@ const lesson = matching(/^.{1,500}$/, expected.lesson);
 
 const chapter = mapping({
   id: key(
-    'The name of the chapter in addresses and in the JSON of "list". The default is chapter-1, chapter-2 and so on.',
+    'The chapter id in URLs and in the JSON output of "list". The default is chapter-1, chapter-2 and so on.',
     id,
   ),
-  title: requiredKey('The heading of the chapter.', localText),
-  audience: key('One sentence on who needs the chapter. The contents show it under the heading.', localText),
+  title: requiredKey('The chapter heading.', localText),
+  audience: key('One sentence on who needs the chapter. The contents page shows it under the heading.', localText),
   lessons: requiredKey(
-    'The lessons in reading order. Each is the id of a bundled lesson, or the path of a scenario from the folder of the course file.',
+    'The lessons in reading order. Each is the id of a bundled lesson, or a scenario path relative to the course file.',
     located(list(lesson)),
   ),
 });
 
 const task = mapping({
-  title: requiredKey('The heading of the task.', localText),
-  text: requiredKey('What the student should do, and when it is done.', localText),
+  title: requiredKey('The task heading.', localText),
+  text: requiredKey('What the student should do, and when the task counts as complete.', localText),
   commands: key(
     'Commands for the student to type. They are only shown, and never run.',
     oneOrMore(matching(/^.{1,500}$/, expected.command)),
@@ -36,7 +36,7 @@ const task = mapping({
 
 const stop = mapping({
   lesson: requiredKey(
-    'The lesson of this stop: the id of a bundled lesson, or the path of a scenario. Do not list it in a chapter too.',
+    'The lesson at this stage of the learning path: the id of a bundled lesson, or the path of a scenario. Do not list it in a chapter too.',
     lesson,
   ),
   minutes: requiredKey(
@@ -47,26 +47,26 @@ const stop = mapping({
     'The challenge that follows the lesson, or a list of them. Each is the id of a bundled challenge, or the path of a scenario with the key "challenge".',
     oneOrMore(matching(/^.{1,500}$/, expected.challenge)),
   ),
-  homework: key('Tasks that a student can first do after this stop.', located(list(task))),
+  homework: key('Homework that a student can start after this lesson.', located(list(task))),
 });
 
 export const courseFile = mapping({
   id: key(
-    'Names the course in stored progress and in files of results. The default is made from the title, so without an id a new title starts a new course.',
+    'Identifies the course in stored progress and in results files. The default is derived from the title, so without an id a new title starts a new course.',
     id,
   ),
   title: requiredKey('The name of the course.', localText),
   about: key('A few sentences under the title in the contents.', localText),
   path: key(
-    'The short way through the course, as a list of stops. Students see it first, with its minutes, and may stop at its end.',
+    'The learning path: a short list of essential lessons with time estimates. Students see it first, and the rest of the course is optional.',
     located(list(stop)),
   ),
   chapters: requiredKey(
-    'The chapters in reading order. In a course with a path they go deeper, and the list may be empty.',
+    'The chapters in reading order. In a course with a path they cover advanced topics, and the list may be empty.',
     located(list(chapter)),
   ),
   twins: key(
-    'Pairs of ids of lessons that differ in one detail. The end of each suggests the other.',
+    'Pairs of lessons, by id, that differ in one detail. Each lesson suggests the other when it ends.',
     list(located(list(id))),
   ),
   homework: key('Tasks that follow the last lesson.', located(list(task))),

@@ -5,7 +5,7 @@ import { courseFile } from './grammar.js';
 
 /** The JSON Schema (draft-07) of a course file, for editors. It checks the shape, but not that the lessons exist. */
 export function courseSchema(): JsonSchema {
-  return schemaDocument('A course file of inbox-sim', courseFile.schema, {
+  return schemaDocument('An inbox-sim course file', courseFile.schema, {
     text: text.schema,
     localText: localText.schema,
   });

@@ -27,7 +27,7 @@ export const expected = {
       `id встроенной задачи (${similar ? `может быть, ${similar}?` : 'см. "inbox-sim list path"'}), а для своей задачи — путь к её файлу`,
     ),
   notChallenge: expect(
-    'a lesson (a challenge belongs in "path", under the key "challenge" of a stop)',
+    'a lesson (a challenge belongs in "path", under the "challenge" key of an entry)',
     'урок (задачу указывают в "path", в ключе "challenge" одного из этапов)',
   ),
   notLesson: expect(
@@ -35,10 +35,13 @@ export const expected = {
     'задача, то есть сценарий с ключом "challenge"',
   ),
   notOnPath: expect(
-    'a lesson that is not on the path (the chapters hold only the other lessons)',
+    'a lesson that is not on the path (the chapters list only the other lessons)',
     'урок не из маршрута (в главах перечисляют только остальные уроки)',
   ),
-  someStop: expect('at least one stop with "lesson" and "minutes"', 'хотя бы один этап с ключами "lesson" и "minutes"'),
+  someStop: expect(
+    'at least one entry with "lesson" and "minutes"',
+    'хотя бы один этап с ключами "lesson" и "minutes"',
+  ),
   fewerChallenges: expect(
     `at most ${courseLimits.challenges} challenges`,
     `не больше ${courseLimits.challenges} задач`,
@@ -52,7 +55,7 @@ export const expected = {
   fewerTasks: expect(`at most ${courseLimits.homework} tasks`, `не больше ${courseLimits.homework} заданий`),
   pair: expect('the ids of two different lessons', 'пара id двух разных уроков'),
   command: expect('a command on one line', 'команда в одну строку'),
-  pathOfFile: (path: string) => expect(`the path with its ending: ${path}`, `путь вместе с расширением: ${path}`),
+  pathOfFile: (path: string) => expect(`the path with its extension: ${path}`, `путь вместе с расширением: ${path}`),
 };
 
 /** Each text follows "cannot use FILE:". */
@@ -62,7 +65,7 @@ export const lessonProblems = {
     ru: 'путь должен быть относительным и не выходить из проекта: это ближайшая папка с .git, иначе с package.json, иначе папка с файлом курса',
   },
   missing: {
-    en: 'there is no such file; the path starts in the folder of the course file',
+    en: 'there is no such file; the path is relative to the folder of the course file',
     ru: 'такого файла нет; путь отсчитывается от папки с файлом курса',
   },
   'not-lesson': {

@@ -51,14 +51,14 @@ test('a loss is a scenario that shows the attack, and says if it needs other ord
 }, 60_000);
 
 test.each<[Texts, string]>([
-  [billing(['BEGIN', 'if row', 'COMMIT']), 'code:billing 2 "if row" needs a line "end"'],
+  [billing(['BEGIN', 'if row', 'COMMIT']), 'code:billing 2 "if row" needs a matching "end"'],
   [
     billing(['', 'INSRT INTO payments', 'commit offset']),
     'code:billing 2 PostgreSQL says: syntax error at or near "INSRT"',
   ],
   [
     billing([mark, 'INSERT INTO payments', '  VALUES (:id)']),
-    'code:billing 3 :id has no value here; there are :event_id, :customer, :amount, :value,',
+    'code:billing 3 :id has no value here; you can use :event_id, :customer, :amount, :value,',
   ],
   [
     billing([...usual.slice(0, 4), 'else', 'SELECT 1 FROM inbx', ...usual.slice(4)]),
@@ -66,7 +66,7 @@ test.each<[Texts, string]>([
   ],
   [billing(["COPY payments TO PROGRAM 'x'"]), 'code:billing 1 the simulator does not run'],
   [billing(usual, 'CREATE TABLE payments (event_id text);\nCREATE TABLE inbox (event_id txet);'), 'schema:billing 2 '],
-  [billing(usual, ''), 'null null the tables that are judged must stay'],
+  [billing(usual, ''), 'null null keep the tables that the challenge checks'],
   [billing(usual, './secret.sql'), ''],
   [billing(['x'.repeat(5000)]), 'code:billing null the text may have at most 4000 characters'],
 ])('a mistake names its place: %j', async (texts, start) => {
@@ -77,7 +77,7 @@ test.each<[Texts, string]>([
 test('a loss names the line at which the code is stuck', { tags: 'slow', timeout: 60_000 }, async () => {
   expect(await attacked('save-boris', billing(['BEGIN', mark, charge, 'COMMIT', 'commit offset']))).toMatchObject({
     kind: 'lost',
-    why: { en: expect.stringMatching(/^Line 2 fails at every try, so billing .* says: duplicate key value/) },
+    why: { en: expect.stringMatching(/^Line 2 fails on every attempt, so billing .* says: duplicate key value/) },
   });
   expect(await attacked('save-boris', {})).not.toHaveProperty('why');
 });
@@ -95,7 +95,7 @@ test('a loss tells a forgotten offset from an error of an `on` section', {
     await told(`${keep} ON CONFLICT DO NOTHING`),
     await told(keep, 'commit offset'),
     await told('INSERT INTO bad_orders VALUES (:event_id, :customer) ON CONFLICT DO NOTHING', 'commit offset'),
-  ]).toEqual(['billing has come to the en', 'Line 9 fails at every try,', 'lost']);
+  ]).toEqual(['billing reached the end of', 'Line 9 fails on every atte', 'lost']);
 });
 
 test('LOCK needs no semicolon, a value can be tested for NULL, and an open transaction gets a remark', {
@@ -108,7 +108,7 @@ test('LOCK needs no semicolon, a value can be tested for NULL, and an open trans
     await attacked('save-boris', billing([...start, 'COMMIT', 'end', 'commit offset'])),
   ];
   const won = { kind: 'won', schedules: expect.any(String) };
-  const remark = { en: expect.stringContaining('neither COMMIT nor ROLLBACK'), ru: expect.any(String) };
+  const remark = { en: expect.stringContaining('without a COMMIT or ROLLBACK'), ru: expect.any(String) };
   expect(ends).toEqual([won, { ...won, remark }]);
 });
 

@@ -22,9 +22,15 @@ const slowRows: Refusal[] = [
     '    moves:\n',
     '    moves:\n      - { step: 3, operation: commit-offset, fault: error }\n',
     1,
-    'Fewer moves',
+    'in fewer moves',
   ],
-  ['work-and-bookmark', '      commit offset\n      COMMIT', '      COMMIT\n      commit offset', 1, 'wins already'],
+  [
+    'work-and-bookmark',
+    '      commit offset\n      COMMIT',
+    '      COMMIT\n      commit offset',
+    1,
+    'won without any changes',
+  ],
 ];
 
 withSlowRows(test, { only: slowRows }).each<Refusal>([
@@ -37,9 +43,9 @@ withSlowRows(test, { only: slowRows }).each<Refusal>([
     "The author's solution does not win.",
   ],
   ...slowRows,
-  ['make-boris-pay-twice', 'count(*) > 1', 'count(*) > 0', 1, 'The start of the challenge wins already.'],
+  ['make-boris-pay-twice', 'count(*) > 1', 'count(*) > 0', 1, 'The challenge is won without any changes.'],
   ['work-and-bookmark', '        if row', '        if no row', 1, "The author's solution does not win."],
-  ['work-and-bookmark', '        end\n', '', 2, 'in line 3 of the code: "if row" needs a line "end"'],
+  ['work-and-bookmark', '        end\n', '', 2, 'in line 3 of the code: "if row" needs a matching "end"'],
   ['work-and-bookmark', '    schema:\n      billing:', '    schema:\n      biling:', 2, '"biling" has no text'],
   ['make-boris-pay-twice', '  break: boris-pays-once\n', '', 2, 'needs "schema" or "code"'],
   ['make-boris-pay-twice', 'break: boris-pays-once', 'break: boris-pays', 2, 'boris-pays-once'],

@@ -40,9 +40,9 @@ describe('an edited run', () => {
   it('does not take a new harm for the violation that the lesson shows', async () => {
     const source = { lesson: 'kafka-from-zero' };
     const lost: Edit = { kind: 'fault', at: point(6, 'sql', 1, 'billing'), fault: 'lost-request' };
-    expect((await shown({ source, edits: [lost] })).picture.end.summary.en).toBe('Your changes broke it.');
+    expect((await shown({ source, edits: [lost] })).picture.end.summary.en).toBe('Your changes broke the program.');
     const harmless: Edit = { ...lost, fault: 'lost-reply' };
-    expect((await shown({ source, edits: [harmless] })).picture.end.summary.en).toContain('as it was without');
+    expect((await shown({ source, edits: [harmless] })).picture.end.summary.en).toContain('both with and without');
   });
 
   it('takes a fault on each operation of a Kafka transaction', async () => {
@@ -90,7 +90,7 @@ describe('an edited run', () => {
       edits: [{ ...crash, at: point(5, 'tryInbox') }, crash],
     });
     expect([notices, verdict, steps[4]]).toEqual([
-      ['The change "history · tryInbox: crash before the reply" is left out. This run never gets there.'],
+      ['The change "history · tryInbox: crash before the reply" was skipped. This run never reaches that point.'],
       'still-violated',
       'fetch begin saveHistory commit!',
     ]);
@@ -169,12 +169,12 @@ describe('an edited run', () => {
         crash,
       ],
     });
-    const impossible = 'It is not possible there in this run.';
+    const impossible = 'It is not possible at that point in this run.';
     expect([verdict, ...changes.map(({ leftOut }) => leftOut?.en)]).toEqual([
       null,
       impossible,
       impossible,
-      'It builds on another change that is left out.',
+      'It depends on another change that was skipped.',
     ]);
   });
 });

@@ -66,7 +66,9 @@ end:
   tables: { d.t: [[5]] }`);
     const problems = underlined(text, await diagnose({ source: { text } }));
     expect(problems.map((each) => each.replace(/(?<=expectation\.).*/s, ''))).toEqual(
-      ['d.gone', 'gone', 'nobody', 'gone'].map((name) => `warning «${name}» The run goes on without this expectation.`),
+      ['d.gone', 'gone', 'nobody', 'gone'].map(
+        (name) => `warning «${name}» The run continues without this expectation.`,
+      ),
     );
     const { marks } = await play({ source: { text }, variant: null, branch: null, edits: [] }, context);
     expect(marks.steps).toEqual([{ branch: null, lines: [6, 7] }]);

@@ -75,8 +75,8 @@ export const brokenByOperator: Readonly<Record<string, string>> = {
 
 const intro = `# Which scenario catches which variant
 
-Every variant of every program, played in every bundled scenario that has the program: which invariants are violated, beyond
-those that are violated there with a correct program too. \`npm run mutants\` writes this page, and the tests compare it.
+Each program variant is run in every bundled scenario that uses the program. This page lists the violated invariants, except
+those that a correct program also violates in that scenario. \`npm run mutants\` generates this page, and a test checks it.
 `;
 
 /** Renders the matrix as Markdown. */
@@ -89,7 +89,7 @@ function sectionOf({ program, beside, caught }: ProgramMatrix): string {
   const right = program.variants.filter(({ correct }) => correct).map(({ name }) => rightText(program, name));
   return [
     `## ${program.name}\n`,
-    `Correct, and caught nowhere: ${right.join(', ')}.\n`,
+    `Correct variants, which no scenario flags: ${right.join(', ')}.\n`,
     ...wrong.map((variant) => variantText(variant, caught.get(variant.name) ?? new Map())),
     ...(beside.size > 0 ? [`Violated with a correct \`${program.name}\` too:\n\n${listOf(beside)}`] : []),
   ].join('\n');
@@ -97,7 +97,7 @@ function sectionOf({ program, beside, caught }: ProgramMatrix): string {
 
 function rightText(program: Program, name: string): string {
   const place = brokenByOperator[`${program.name} ${name}`];
-  return `\`${name}\`${place ? ` (but for ${place}, which is an operator's doing)` : ''}`;
+  return `\`${name}\`${place ? ` (except in ${place}, where an operator causes the failure)` : ''}`;
 }
 
 function variantText({ name, summary }: ProgramVariant, violated: Violations): string {

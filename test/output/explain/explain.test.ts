@@ -142,14 +142,14 @@ Wrong:
     steps:
       - run: history
 
-Right:
+Correct:
     events:
       e1: {topic: tickets, value: {event_id: e1}}
     steps:
       - publisher: {produce: e1}
       - run: history
 
-(The rest of the scenario is left out.)
+(The rest of the scenario is omitted.)
 `);
   expect(renderTerms(findTerms('lag', 'ru'), 'ru', 80)).toBe(`лаг (lag) · термин
 

@@ -42,5 +42,5 @@ describe.each(LANGUAGES)('in %s', (language) => {
 
 test('a word of verify is also searched in the lessons', async () => {
   const { out } = await cli(['explain', 'lost']);
-  expect(out).toMatch(/^lost · outcome of verify\n.*It also comes up in these lessons:/s);
+  expect(out).toMatch(/^lost · verify outcome\n.*It also comes up in these lessons:/s);
 });

@@ -58,7 +58,7 @@ it('plays a lesson and its quiz by keyboard alone', async () => {
   for (let presses = 0; presses < 20 && (await player.part('answers').count()) === 0; presses++) {
     await page.keyboard.press('ArrowRight');
   }
-  const explanation = page.getByText('would give the same error');
+  const explanation = page.getByText('would cause the same error');
   expect(await explanation.count()).toBe(0);
   await tabTo(page, player.part('answers').last());
   await page.keyboard.press('Enter');
@@ -81,7 +81,7 @@ it('steps, answers and jumps by touch', async () => {
   }
   await player.walkTo('answers');
   await player.part('answers').first().tap();
-  await page.getByText('would give the same error').first().waitFor();
+  await page.getByText('would cause the same error').first().waitFor();
   await player.moment(2).tap();
   await expect.poll(() => player.at()).toBe(2);
 });

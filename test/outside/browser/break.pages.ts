@@ -50,7 +50,7 @@ it("suggests a program's request, and covers neither a fault nor the end on a ph
   await press(page, 'The request is lost');
   await page.locator('[data-result=unchecked]').waitFor();
   await page.getByLabel('Enlarge the panel').tap();
-  await press(page, 'See the end');
+  await press(page, 'See the result');
   await page.getByText('Invariants with nothing to check: 6').waitFor();
   expect(await page.locator('.lab-panel').getAttribute('data-large')).toBe('false');
   expect(await page.locator('[name=request] :checked').textContent()).toBe('ticket-service · commit (step 4, fault)');
@@ -62,7 +62,7 @@ it('answers SQL, goes on after the end, and keeps the run as a scenario', async 
   await page.locator('[data-part=sql] summary').click();
   const statement = page.getByLabel('SQL statement');
   await statement.fill('SELECT * FROM inbx');
-  await press(page, 'Ask');
+  await press(page, 'Execute');
   await page.getByText('relation "inbx" does not exist').waitFor();
   await statement.fill("SELECT event_id, '<b>', NULL FROM inbox");
   await statement.press('Control+Enter');
@@ -71,7 +71,7 @@ it('answers SQL, goes on after the end, and keeps the run as a scenario', async 
 
   await page.locator('[data-part=processes] summary').click();
   await press(page, 'Crash history');
-  await page.getByText('This answer is for another moment').waitFor();
+  await page.getByText('This result is for a different moment').waitFor();
   expect(await changes(page).allTextContents()).toEqual(['crash history after the last step']);
   expect(await axeFindings(page)).toEqual([]);
   const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'Download')]);

@@ -64,11 +64,11 @@ it.each(['make-boris-pay-twice', 'save-boris'])(
       await student.press(student.action('hint'));
       expect(await page.locator('[data-hint]').count()).toBe(count);
     }
-    await page.getByText('a win here will not be stored').waitFor();
+    await page.getByText('a win here will not be saved').waitFor();
     await student.press(student.action('solution'));
     await student.press(student.action('use-solution'));
     expect(await (id === 'save-boris' ? student.attack() : student.end())).toBe('won');
-    await page.getByText('this win is not stored').waitFor();
+    await page.getByText('this win is not saved').waitFor();
     await student.action('onward').waitFor();
     expect([await student.storedWins(), await axeFindings(page)]).toEqual([[], []]);
   },

@@ -28,7 +28,7 @@ it('shows a picture of release 077754c, which has no terms and no values', async
   const file = join(tempFolder(), 'old.html');
   writeFileSync(file, renderHtml({ traces: [trace], lang: 'en' }));
   const page = await open(pathToFileURL(file).href);
-  expect(await new Player(page).playThrough(trace)).not.toMatch(/Glossary|dotted line|tombstone/);
+  expect(await new Player(page).playThrough(trace)).not.toMatch(/Glossary|underlined word|tombstone/);
   expect(await axeFindings(page)).toEqual([]);
 });
 

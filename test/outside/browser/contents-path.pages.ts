@@ -20,7 +20,7 @@ it('leads from the contents over a lesson to its challenge, and shows the place 
 
   await page.goto(address);
   expect(await page.locator('.start').getAttribute('href')).toBe(`${address}make-boris-pay-twice.html#lang=en`);
-  expect(await page.locator('.intro .totals').textContent()).toBe('The path: about 86 min left');
+  expect(await page.locator('.intro .totals').textContent()).toBe('Learning path: ~86 min left');
   expect([await axeFindings(page), await sidewaysScroll(page)]).toEqual([[], 0]);
 
   const path = { ...bundledCourse(), chapters: [] };
@@ -29,5 +29,7 @@ it('leads from the contents over a lesson to its challenge, and shows the place 
   await page.evaluate(`localStorage.setItem('inbox-sim:progress:inbox-sim', '${JSON.stringify(progress)}')`);
   await page.reload();
   expect(await page.locator('[data-won]').count()).toBe(10);
-  expect(await page.locator('.intro .totals').textContent()).toBe('The path is finished. You may stop here.');
+  expect(await page.locator('.intro .totals').textContent()).toBe(
+    'You finished the learning path. The rest is optional.',
+  );
 });

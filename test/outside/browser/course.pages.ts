@@ -44,7 +44,7 @@ it('remembers each course apart, leads to the homework, and saves results that m
   await player.part('next').click();
   await page.getByText('Write <it>.').waitFor();
   const states = () => page.locator('.state').allTextContents();
-  expect(await states()).toEqual(['✓ read · 1 of 1 answered, 1 right', '✓ read · 1 of 1 answered, 0 right']);
+  expect(await states()).toEqual(['✓ read · 1 of 1 answered, 1 correct', '✓ read · 1 of 1 answered, 0 correct']);
   expect([await axeFindings(page), await sidewaysScroll(page)]).toEqual([[], 0]);
 
   await page.getByLabel('Your name').fill(' Анна / П. ');
@@ -58,7 +58,7 @@ it('remembers each course apart, leads to the homework, and saves results that m
   expect(await states()).toEqual(['', '']);
   await page.goto(`${address}spring/`);
   page.once('dialog', (dialog) => dialog.accept());
-  await page.getByText('Forget my progress').click();
+  await page.getByText('Reset my progress').click();
   expect(await states()).toEqual(['', '']);
 
   await page.addInitScript('Object.defineProperty(window, "localStorage", { get() { throw new Error("denied"); } })');

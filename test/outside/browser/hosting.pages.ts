@@ -66,7 +66,7 @@ it('serves the site under a sub-path', async () => {
   await player.playThrough(await traceOf([lesson]));
   expect.soft(await axeFindings(page)).toEqual([]);
   await page.locator('a[href^="index.html"]').first().click();
-  await page.getByRole('navigation', { name: 'Deeper' }).waitFor();
+  await page.getByRole('navigation', { name: 'Advanced' }).waitFor();
   for (const link of links) {
     await page.goto(link);
     expect(await player.at(), link).toBe(0);

@@ -68,11 +68,11 @@ it('leaves the keys to the editor, and keeps a text with errors through a reload
   await page.locator('.write[data-status=failed]').waitFor();
   await page.reload();
   await typed.waitFor();
-  await page.getByText('The picture shows an earlier version').waitFor();
+  await page.getByText('The diagram shows an earlier version').waitFor();
   await page.goBack();
-  await page.getByText('Your other texts (1)').click();
+  await page.getByText('Your other drafts (1)').click();
   expect(await typed.count()).toBe(0);
-  await press(page, /^Text 1/);
+  await press(page, /^Draft 1/);
   await page.locator('.cm-content').press('Control+Home');
   await typed.waitFor();
   expect(await axeFindings(page)).toEqual([]);

@@ -29,7 +29,7 @@ it('does not count an answer that the page has shown, or a jump to the end', asy
   await player.part('next').click();
   await player.part('back').click();
   await player.part('answers').nth(1).click();
-  await page.getByText('this try does not count').waitFor();
+  await page.getByText('this attempt does not count').waitFor();
   await page.keyboard.press('End');
   await player.part('end').waitFor();
   expect(await progress()).toEqual({});

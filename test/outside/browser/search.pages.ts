@@ -19,10 +19,10 @@ const addressOf = (page: Page) => new URLSearchParams(new URL(page.url()).hash.s
 
 async function startLongSearch(page: Page): Promise<void> {
   await press(page, 'Options');
-  await page.getByLabel('Faults in one schedule').selectOption('3');
-  await page.getByLabel('Copies of each').selectOption('3');
+  await page.getByLabel('Maximum faults per schedule').selectOption('3');
+  await page.getByLabel('Minimum instances').selectOption('3');
   await page.locator('.search-start').click();
-  await see(page, /^Schedules played: [1-9]\d/);
+  await see(page, /^Schedules run: [1-9]\d/);
 }
 
 it('finds what the command finds, shows it as a run with a link, and returns', async () => {
@@ -34,7 +34,7 @@ it('finds what the command finds, shows it as a run with a link, and returns', a
   const searchedRun = addressOf(page).get('run');
   const { out } = await cli(['explore', 'commit-lost-in-network', '--variant', 'unknown-advances', '--format', 'json']);
   const { schedules, states, played, misses, counterexample } = JSON.parse(out);
-  await press(page, 'Show it on the picture');
+  await press(page, 'Show it in the diagram');
   await page.getByText('Found by the search').waitFor();
   expect(await textOf(page)).toContain(
     `Complete. Schedules: ${schedules.toLocaleString('en')}; states: ${states}; schedules played: ${played}; queries: ${misses}.`,
@@ -43,7 +43,7 @@ it('finds what the command finds, shows it as a run with a link, and returns', a
   expect(await axeFindings(page)).toEqual([]);
   const link = page.url();
   await press(page, 'Back to the scenario');
-  await see(page, 'Show it on the picture');
+  await see(page, 'Show it in the diagram');
   expect([addressOf(page).get('run'), addressOf(page).get('own')]).toEqual([searchedRun, null]);
   await page.goBack();
   await see(page, 'Back to the scenario');
@@ -58,7 +58,7 @@ it('stops with a partial result: on Stop, when the panel closes, and for another
   };
   const switchVariant = async () => {
     await new Player(page).choose('variant', 'no-rollback');
-    await see(page, 'another scenario, variant or branch');
+    await see(page, 'a different scenario, variant or branch');
   };
   for (const interrupt of [() => press(page, 'Stop'), closeAndOpen, switchVariant]) {
     await startLongSearch(page);
@@ -90,7 +90,7 @@ it('searches a text from a link, and marks it as such again on the way back', as
   const own = await packRun({ source: { text: historyWorld([0]) }, variant: 'no-inbox', branch: null, edits: [] });
   const page = await open(`${await serveLab('duplicate-900')}#panel=search&own=${own}`);
   await press(page, 'Find a way to break it');
-  await press(page, 'Show it on the picture');
+  await press(page, 'Show it in the diagram');
   await press(page, 'Back to the scenario');
   await page.getByText('Text from a link').waitFor();
   expect(await textOf(page)).toMatch(/^Search again.*small · no-inbox/);

@@ -42,9 +42,9 @@ it('says what is wrong with a link, and shows no run until the reader asks for t
   const address = await serveLab('duplicate-900');
   const page = await open(address);
   for (const [hash, message] of [
-    [own({ edits }).slice(0, -3), 'cut short or damaged'],
-    ['#own=%%%', 'cut short or damaged'],
-    ['#run=inbox.changed', 'cut short or damaged'],
+    [own({ edits }).slice(0, -3), 'truncated or damaged'],
+    ['#own=%%%', 'truncated or damaged'],
+    ['#run=inbox.changed', 'truncated or damaged'],
     [own({ source: { text: 'a'.repeat(20_000_000) } }), 'too large'],
     [own({ variant: 'nonsense' }), 'nonsense'],
     [own({ source: { text: lessonText.replace('- crash:', '- crahs:') } }), 'crahs'],
@@ -81,6 +81,6 @@ it('copies a frame that starts PostgreSQL on demand and links to the full page',
 
 it('does not show the lesson for a changed run in a page without the laboratory', async () => {
   const page = await open((await writePage(['duplicate-900'])) + own({ edits }));
-  await page.getByText('This link holds a changed run').waitFor();
+  await page.getByText('This link contains a modified run').waitFor();
   expect(await page.locator('.place').count()).toBe(0);
 });

@@ -135,7 +135,7 @@ it('shows who holds a row and who waits for it', async () => {
   const page = await open(await writePage(['concurrent-duplicate']));
   await new Player(page).walkTo('wait');
   expect(await page.locator('[data-table=inbox]').textContent()).toMatch(
-    /history-1 holds it, not committed\+event-ticket-900.*… history-2 waits for history-1/,
+    /uncommitted in history-1\+event-ticket-900.*… history-2 waits for history-1/,
   );
 });
 

@@ -62,7 +62,7 @@ test('the path comes first, and challenges are no lessons', () => {
 });
 
 test.each([
-  [withPath(''), '[]', 'at least one stop'],
+  [withPath(''), '[]', 'at least one entry'],
   [withPath('{lesson: one, minutes: 0}'), '0', 'from 1 to 600'],
   [withPath('{lesson: first, minutes: 1}'), 'first', 'a challenge belongs in "path"'],
   [withPath('{lesson: one, minutes: 1, challenge: two}'), 'two', 'a scenario with the key "challenge"'],
@@ -115,18 +115,18 @@ describe('the views', () => {
   test('list shows the place on the path', () => {
     expect(renderOverview(course, { ...options, done: ['one'], wins: ['first'] }, 23)).toMatchInlineSnapshot(`
       "T
-      The path: 3 lessons, about 24 minutes · about 18 min left
+      Learning path: 3 lessons, about 24 minutes · ~18 min left
        ✓  1. one                               9 min  ★▶ challenge
              Homework, for later: <Early>
           2. two                               5 min
           3. three                            10 min  ☆ challenge
-      The path ends here, and you may stop.
+      The learning path ends here. The rest is optional.
 
-      Deeper: 1 lesson in 1 chapter; take only what you need
+      Advanced: 1 lesson in 1 chapter; read only what you need
           1. C
 
       Next:        run own
-      Deeper:      list deeper
+      Advanced:    list deeper
       All lessons: list --all
       Homework:    list homework
       "
@@ -136,8 +136,8 @@ describe('the views', () => {
   test('a course may be only a path', () => {
     const short = courseOf(withPath('{lesson: one, minutes: 1}'));
     const read = { ...options, done: ['one'] };
-    expect(renderOverview(short, read, 23)).toContain('The path is finished.');
-    expect(renderCatalogue(short, read)).not.toContain('Deeper');
+    expect(renderOverview(short, read, 23)).toContain('You finished the learning path.');
+    expect(renderCatalogue(short, read)).not.toContain('Advanced');
     expect(nextOnPath(short, 'one', 'en')).toMatchObject([{ command: 'new my-scenario' }]);
   });
 

@@ -8,7 +8,7 @@ import { escapeHtml, htmlDocument, type PageCode } from './markup.js';
 const labels = {
   start: { en: 'Start the first lesson', ru: 'Начать с первого урока' },
   lab: {
-    en: 'Every lesson is a laboratory: PostgreSQL runs in your browser tab, with nothing to install.',
+    en: 'Every lesson has a playground: PostgreSQL runs in your browser tab, with nothing to install.',
     ru: 'В каждом уроке можно экспериментировать: PostgreSQL работает прямо во вкладке, ничего устанавливать не нужно.',
   },
   chapters: { en: 'Chapters', ru: 'Главы' },
@@ -24,7 +24,7 @@ const labels = {
   },
   name: { en: 'Your name, as your teacher knows it', ru: 'Фамилия и имя, как в списке группы' },
   save: { en: 'Save my results', ru: 'Сохранить результаты' },
-  forget: { en: 'Forget my progress', ru: 'Стереть прогресс' },
+  forget: { en: 'Reset my progress', ru: 'Стереть прогресс' },
   language: { en: 'English', ru: 'Русский' },
 } satisfies Record<string, LocalText>;
 

@@ -13,7 +13,7 @@ const labels = {
   download: { en: `Download ${packageAddress}`, ru: `Скачайте ${packageAddress}` },
   run: { en: 'and run this in the folder with the file:', ru: 'и выполните в папке с этим файлом:' },
   noRights: {
-    en: 'If npm lacks the rights, leave out -g, work in that folder, and put npx before each inbox-sim.',
+    en: 'If npm reports a permission error, omit -g, work in that folder, and put npx before each inbox-sim.',
     ru: 'Если npm не хватает прав, уберите -g, работайте в этой же папке и пишите npx перед inbox-sim.',
   },
 } satisfies Record<string, LocalText>;

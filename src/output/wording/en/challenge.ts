@@ -3,21 +3,21 @@ import { pluralize } from './pluralize.js';
 
 /** A challenge in the terminal. */
 export const challenge = {
-  kinds: { break: 'Break it', mend: 'Mend it' },
+  kinds: { break: 'Break it', mend: 'Fix it' },
   parts: {
-    schema: (name: string) => `The tables of ${name}`,
-    handler: (name: string) => `The code of ${name}, run for each record`,
-    endpoint: (name: string) => `The code of ${name}, run for each request`,
-    poller: (name: string) => `The code of ${name}, run again and again`,
+    schema: (name: string) => `${name} tables`,
+    handler: (name: string) => `${name} code, run for each record`,
+    endpoint: (name: string) => `${name} code, run for each request`,
+    poller: (name: string) => `${name} code, run in a loop`,
     fixed: 'you cannot change this',
   },
-  howToPlay: 'To play, run this on a terminal, or send it one answer a line:',
+  howToPlay: 'To play, run this command in a terminal, or pipe in one answer per line:',
   howToWatch: 'To watch it as an ordinary scenario:',
   menu: {
     question: 'What next?',
     hint: (number: number, of: number) => `Give me a hint (${number} of ${of})`,
     solution: 'Show the solution',
-    takeSolution: 'Put the solution in place of my code',
+    takeSolution: 'Replace my code with the solution',
     overview: 'Show the goal and all the code',
     restart: 'Start again',
     quit: 'Quit',
@@ -27,20 +27,20 @@ export const challenge = {
   solution: {
     heading: 'The solution',
     warning:
-      'If you open the solution, a win is not stored in your progress. You can earn it another time, from the start.',
+      'If you open the solution, a win will not be saved in your progress. You can still earn it later by starting over.',
     question: 'Open it?',
     no: 'No, I will try on my own',
     yes: 'Yes, show it',
-    notStored: 'You have seen the solution, so this win is not stored. Earn it another time, from the start.',
+    notStored: 'You opened the solution, so this win is not saved. To earn it, start over later.',
   },
 
   moves: {
-    where: 'Where does something go wrong?',
-    further: 'Take your move back, or add another:',
+    where: 'Where do you want to inject a fault?',
+    further: 'Undo your move, or add another:',
     how: 'What happens?',
-    undo: 'Take back the last move',
-    undone: (left: number) => (left === 0 ? 'No fault is left.' : `${pluralize(left, 'move')} left.`),
-    impossible: 'That fault cannot be played there. Choose another.',
+    undo: 'Undo the last move',
+    undone: (left: number) => (left === 0 ? 'No faults left.' : `${pluralize(left, 'move')} left.`),
+    impossible: 'That fault cannot be injected there. Choose another.',
     operations: {
       fetch: (name: string, event: string) => `${name} reads ${event || 'nothing'} from Kafka`,
       produce: (name: string, event: string) => `${name} sends ${event || 'a record'} to Kafka`,
@@ -54,16 +54,16 @@ export const challenge = {
     won: (moves: number, fewest: number) =>
       `Goal reached in ${pluralize(moves, 'move')}; the fewest possible is ${fewest}.`,
     missed: (instead: string) => `Not yet. ${instead}`,
-    sameTables: 'The tables end just as they do without a fault.',
+    sameTables: 'The final tables are the same as without a fault.',
     otherTable: (table: string, rows: number, usual: number) =>
       rows === usual
-        ? `Only the values in ${table} differ from those without a fault.`
-        : `${table} ends with ${pluralize(rows, 'row')} instead of ${usual}, but that is not the goal.`,
+        ? `Only the values in ${table} differ from the run without faults.`
+        : `${table} ends up with ${pluralize(rows, 'row')} instead of ${usual}, but that is not the goal.`,
     otherHarm: (harm: string) => `Something else went wrong: ${harm}`,
   },
 
   story: {
-    again: (name: string) => `${name} tries again and again, with the same end.`,
+    again: (name: string) => `${name} keeps retrying, with the same result.`,
     empty: (tables: string) => `Empty: ${tables}`,
     lacksWork: (subject: string, expected: string, found: string) =>
       `The work is not done. ${subject} should have ${expected}, but has ${found}.`,
@@ -76,24 +76,24 @@ export const challenge = {
     progress: (played: number) => `schedules tried: ${played}`,
     lost: (faults: number): string =>
       faults === 0 ? 'The code fails even without a fault:' : `The code fails after ${pluralize(faults, 'fault')}:`,
-    otherInput: 'These are other orders than those of the task: the code must work for any.',
+    otherInput: 'This run uses different orders than the task: the code must work for any input.',
     mistake: 'The code cannot run.',
-    undecided: 'Neither a win nor a loss.',
-    won: (schedules: string) => `You win! Schedules survived: ${schedules}, which is all of them.`,
+    undecided: 'The result is inconclusive.',
+    won: (schedules: string) => `You win! Your code survived every schedule (${schedules} in total).`,
     schedule: (faults: number) =>
-      `A schedule is one order in which things can happen, with at most ${pluralize(faults, 'fault')}.`,
+      `A schedule is one possible order of operations, with at most ${pluralize(faults, 'fault')}.`,
   },
 
   editor: {
     change: {
-      schema: (name: string) => `Change the tables of ${name}`,
-      code: (name: string) => `Change the code of ${name}`,
+      schema: (name: string) => `Edit the ${name} tables`,
+      code: (name: string) => `Edit the ${name} code`,
     },
     outside: (editor: string) => `Open it in ${editor}`,
     whichLine: 'Which line?',
     append: 'Add lines at the end',
     done: 'Done',
-    explain: 'What do the words mean?',
+    explain: 'Explain the keywords',
     whatToDo: (line: number) => `Line ${line}:`,
     actions: {
       change: 'Change it',
@@ -108,25 +108,25 @@ export const challenge = {
     above: (line: string) => `above ${line}`,
     toEnd: 'to the end',
     values: (names: string) => `Values: ${names}`,
-    columns: 'A column that a statement has returned is a value too, as :name.',
+    columns: 'A column returned by an earlier statement is also available, as :name.',
     besidesSql: (words: string) => `Besides SQL: ${words}`,
     words: {
-      'commit offset': 'tells Kafka that this record is done',
-      send: 'sends the request, or the row of the loop, to Kafka',
+      'commit offset': 'tells Kafka that this record is processed',
+      send: 'sends the request, or the current loop row, to Kafka',
       'if row … else … end':
-        'asks whether the last statement has returned or changed a row; "if no row" asks the opposite',
-      'for each row … end': 'repeats lines for each row of the last statement',
-      'on duplicate': 'begins the lines that run if a key refuses a row',
-      'on bad data': 'begins the lines that run if PostgreSQL refuses a value',
-      'on any error': 'begins the lines that run after any error',
+        'checks whether the last statement returned or changed a row; "if no row" checks the opposite',
+      'for each row … end': 'repeats the enclosed lines for each row that the last statement returned',
+      'on duplicate': 'the lines below it run after a unique key violation',
+      'on bad data': 'the lines below it run if PostgreSQL rejects a value',
+      'on any error': 'the lines below it run after any error',
     },
-    errors: 'An error ends the code, and rolls its transaction back.',
+    errors: 'An error stops the code and rolls back its transaction.',
     fileNote: 'Change the lines below, save the file and close the editor. Keep the lines with "==".',
-    failed: (editor: string) => `${editor} has ended with an error, so the code is unchanged.`,
-    restored: 'This is your code from last time. "Start again" brings the original back.',
-    kept: 'Your code is kept for next time.',
+    failed: (editor: string) => `${editor} exited with an error, so the code is unchanged.`,
+    restored: 'This is your code from last time. "Start again" restores the original.',
+    kept: 'Your code is saved for next time.',
     notKept: 'Your code could not be saved, so it will be gone when you quit.',
-    sure: 'Throw your changes away?',
+    sure: 'Discard your changes?',
     keep: 'No, keep them',
     discard: 'Yes, start again',
   },

@@ -3,23 +3,23 @@ import { faultNames } from '../fault-names.js';
 
 /** Texts about a run that the reader has changed in the page. */
 export const edits = {
-  unfitExpectation: 'The run goes on without this expectation.',
+  unfitExpectation: 'The run continues without this expectation.',
   fault: (fault: FaultKind, operation: string) => `${operation}: ${faultNames.en[fault].toLowerCase()}`,
   noFault: (operation: string) => `${operation}: no fault`,
   wait: 'wait a minute',
   before: (operation: string) => `before ${operation}`,
   beforeStep: (step: number) => `before step ${step} of the original`,
   atEnd: 'after the last step',
-  leftOut: (edit: string, why: string) => `The change "${edit}" is left out. ${why}`,
+  leftOut: (edit: string, why: string) => `The change "${edit}" was skipped. ${why}`,
   why: {
-    'no-point': 'This run never gets there.',
-    impossible: 'It is not possible there in this run.',
-    'follows-left-out': 'It builds on another change that is left out.',
+    'no-point': 'This run never reaches that point.',
+    impossible: 'It is not possible at that point in this run.',
+    'follows-left-out': 'It depends on another change that was skipped.',
   },
   summary: {
-    holds: 'It survived: no invariant is violated.',
-    violated: 'Your changes broke it.',
-    'still-violated': 'It is broken, as it was without your changes.',
+    holds: 'The program survived: no invariant is violated.',
+    violated: 'Your changes broke the program.',
+    'still-violated': 'The program fails both with and without your changes.',
     mended: 'With your changes, no invariant is violated any more.',
     unchecked: 'This run has nothing to check. The tables show what happened.',
     stopped: 'The run stopped early, so the invariants are not fully checked.',
@@ -35,6 +35,6 @@ export const edits = {
   notSql: 'Write one SQL statement, such as SELECT 1.',
   longSql: (max: number) => `The statement is longer than ${max} characters.`,
   blocked: (sessions: string) => `At this moment the statement would wait for a lock held by ${sessions}.`,
-  noQuery: 'The run stopped here. Ask at an earlier moment.',
-  cancelled: 'Cancelled.',
+  noQuery: 'The run stopped here. Run the query at an earlier moment.',
+  cancelled: 'Canceled.',
 };

@@ -2,7 +2,7 @@
 export const basics = {
   serve: {
     name: 'serve',
-    text: 'The command that puts the simulated broker on a TCP port, so that your service can use it with its own Kafka client. A rule such as "commit-offset past 1: lost-reply" breaks the next request that fits it. The fault hits one request, so the client may retry and hide it. "inbox-sim serve --help" lists the options.',
+    text: 'The command that exposes the simulated broker on a TCP port, so that your service can use it with its own Kafka client. A rule such as "commit-offset past 1: lost-reply" injects a fault into the next matching request. The fault affects only one request, so the client may retry and hide it. "inbox-sim serve --help" lists the options.',
   },
   'record key': {
     name: 'record key',

@@ -10,17 +10,17 @@ import { verify } from './explain-verify.js';
 import { words } from './explain-words.js';
 
 const kinds: Readonly<Record<TermKind, { readonly one: string; readonly many: string }>> = {
-  word: { one: 'word', many: 'words' },
-  identifier: { one: 'name in the code of the lessons', many: 'names in the code of the lessons' },
+  word: { one: 'term', many: 'terms' },
+  identifier: { one: 'identifier in the lessons', many: 'identifiers in the lessons' },
   outcome: { one: 'outcome', many: 'outcomes' },
   program: { one: 'program', many: 'programs' },
-  knob: { one: 'knob, a setting of a process', many: 'knobs of programs' },
-  variant: { one: 'variant of a program', many: 'variants of programs' },
+  knob: { one: 'program option', many: 'program options' },
+  variant: { one: 'program variant', many: 'program variants' },
   step: { one: 'step', many: 'steps' },
   operation: { one: 'operation', many: 'operations' },
-  key: { one: 'key of a scenario', many: 'keys of a scenario' },
-  'service-key': { one: 'key of a service file', many: 'keys of a service file' },
-  'course-key': { one: 'key of a course file', many: 'keys of a course file' },
+  key: { one: 'scenario key', many: 'scenario keys' },
+  'service-key': { one: 'service file key', many: 'service file keys' },
+  'course-key': { one: 'course file key', many: 'course file keys' },
   value: { one: 'value of a key', many: 'values of keys' },
   setting: { one: 'Kafka setting', many: 'Kafka settings' },
   fault: { one: 'fault', many: 'faults' },
@@ -28,9 +28,9 @@ const kinds: Readonly<Record<TermKind, { readonly one: string; readonly many: st
   diagnostic: { one: 'error in a scenario', many: 'errors in a scenario' },
   warning: { one: 'warning about a scenario', many: 'warnings about a scenario' },
   'service-diagnostic': { one: 'error in a service or course file', many: 'errors in a service or course file' },
-  refusal: { one: 'reason for refusing a statement', many: 'reasons for refusing a statement' },
-  'verify-outcome': { one: 'outcome of verify', many: 'outcomes of verify' },
-  'verify-schedule': { one: 'kind of schedule in verify', many: 'kinds of schedule in verify' },
+  refusal: { one: 'reason for rejecting a statement', many: 'reasons for rejecting a statement' },
+  'verify-outcome': { one: 'verify outcome', many: 'verify outcomes' },
+  'verify-schedule': { one: 'verify schedule type', many: 'verify schedule types' },
 };
 
 /** Texts of `explain`. */
@@ -38,10 +38,10 @@ export const en = {
   /** `one` follows the name of a term; `many` is a heading in the list. */
   kinds,
   wrong: 'Wrong:',
-  right: 'Right:',
+  right: 'Correct:',
   example: 'Example:',
   /** Follows an example that is not a complete scenario. */
-  restLeftOut: '(The rest of the scenario is left out.)',
+  restLeftOut: '(The rest of the scenario is omitted.)',
   /** Points to the scenario that demonstrates the term. */
   asKey: (name: string) => `As a key in a file: inbox-sim explain ${name}:`,
   shownBy: (scenario: string) => `Watch it: inbox-sim run ${scenario}`,
@@ -50,11 +50,11 @@ export const en = {
   moreLessons: (count: number) => `and ${count} more`,
   didYouMean: (nearest: readonly string[]) => `Or did you mean ${nearest.join(', ')}?`,
   /** Turns an entry of `refusals.ts` into full sentences. */
-  refused: (why: string, instead: string) => `The statement is refused because ${why}. What to do: ${instead}.`,
+  refused: (why: string, instead: string) => `The statement is rejected because ${why}. What to do: ${instead}.`,
   heading: 'inbox-sim explain <term or code> explains:',
   /** Ends the list, which omits the kinds that have too many names. */
   alsoExplained:
-    'It also explains every key of a scenario (until) or a service file (patience), value (earliest), variant (no-inbox) and Kafka setting (session.timeout.ms).',
+    'It also explains every scenario key (until), service file key (recovery-timeout), value (earliest), variant (no-inbox) and Kafka setting (session.timeout.ms).',
   where: 'Where to write it:',
   topLevel: 'at the top level of the file',
   /** Stand for the parts of a path that the author chooses. */
@@ -72,23 +72,23 @@ export const en = {
   service: {
     file: 'A YAML file that tells "inbox-sim verify" how to start your service and what to send it.',
     template:
-      'In a service file, a name that stands for an address or a path of the schedule. It works in "run", "cwd", "env" and "files".',
-    otherTemplates: `\${port} is the port on which this process should listen, \${files} the folder with the config files, \${folder} that of the service file, and \${env.NAME} a variable of your environment. In the input, \${saved.NAME} is a part of an earlier reply. Write $\${ for a literal \${.`,
-    restLeftOut: '(The rest of the service file is left out.)',
+      'In a service file, a placeholder for an address or a path in the current run. It works in "run", "cwd", "env" and "files".',
+    otherTemplates: `\${port} is the port on which this process should listen, \${files} the folder with the config files, \${folder} the folder of the service file, and \${env.NAME} an environment variable. In the input, \${saved.NAME} is a value saved from an earlier reply. Write $\${ for a literal \${.`,
+    restLeftOut: '(The rest of the service file is omitted.)',
     /** The grammar has the English texts. */
     keys: {} as Readonly<Record<string, string>>,
   },
-  oneWordSql: "An SQL statement of one word. In an actor's step it is read as SQL, not as a misspelt operation.",
+  oneWordSql: "A one-word SQL statement. In an actor's step it is read as SQL, not as a misspelled operation.",
   builtInSchema: (tables: string) => `A built-in schema. Its tables: ${tables}. The example creates the same tables.`,
-  later: 'With "later", the fault lasts until the steps end.',
+  later: 'With "later", the fault stays active until the last step is done.',
   unknown: (term: string, nearest: readonly string[]) =>
     `unknown term "${term}"; ${nearest.length > 0 ? `did you mean ${nearest.join(', ')}?` : '"inbox-sim explain" lists all terms.'}`,
   diagnostics,
   outcomes: {
     applied:
-      "The database confirmed the handler's commit, so this delivery stored the data of the event. The record counts as processed. In Go code this is OutcomeApplied.",
+      "The database confirmed the handler's commit, so this delivery stored the event data. The record counts as processed. In Go code this is OutcomeApplied.",
     'already-applied':
-      'The handler found the marker, so an earlier delivery stored the data of the event. INSERT ... ON CONFLICT DO NOTHING returns no row in this case, which is not an error. The record counts as processed. In Go code this is OutcomeAlreadyApplied.',
+      'The handler found the inbox row, so an earlier delivery stored the event data. INSERT ... ON CONFLICT DO NOTHING returns no row in this case, which is not an error. The record counts as processed. In Go code this is OutcomeAlreadyApplied.',
     unknown:
       'The handler got an error and does not know whether the data is stored: a COMMIT without a reply may have succeeded or failed. The record does not count as processed and blocks the checkpoint. A redelivery shows what happened. In Go code this is OutcomeUnknown.',
     rejected:

@@ -18,13 +18,13 @@ export const glossary = {
   broker: {
     name: 'broker',
     forms: ['broker*'],
-    text: 'A Kafka server. It stores records and gives them to consumers.',
+    text: 'A Kafka server. It stores records and serves them to consumers.',
     more: 'It also keeps the committed offsets. It does not know whether a consumer has processed a record.',
   },
   event: {
     name: 'event',
     forms: ['event*'],
-    text: 'A message that says that something has happened, such as "order 7 was placed". Each event has its own id, the event_id.',
+    text: 'A message that says that something happened, such as "order 7 was placed". Each event has its own id, the event_id.',
     more: 'The service that stores the fact gives it the event_id, which never changes. Several records with the same event_id are still one event.',
   },
   record: {
@@ -55,12 +55,12 @@ export const glossary = {
     name: 'offset',
     forms: ['offset*'],
     text: 'The number of a record in its partition: 0, 1, 2 and so on. It says where the record is, not whether it was processed.',
-    more: "The broker assigns it. Two offsets say how far a consumer has come: its position, in memory, and the committed offset, in Kafka. Even a committed offset is only the group's claim, not proof.",
+    more: "The broker assigns it. Two offsets track a consumer's progress: its position, in memory, and the committed offset, in Kafka. Even a committed offset does not prove that the records were processed.",
   },
   position: {
     name: 'position',
     forms: ['position*'],
-    text: 'The offset that a consumer will read next. It is only in the memory of the consumer, so a crash loses it.',
+    text: 'The offset that a consumer will read next. It is kept only in memory, so a crash loses it.',
     more: 'Every fetch advances the position. A restarted consumer continues from the committed offset.',
   },
   'committed offset': {
@@ -116,7 +116,7 @@ export const glossary = {
   redelivery: {
     name: 'redelivery',
     forms: ['redelivery', 'redeliveries', 'redeliver*', 'redelivered'],
-    text: 'A consumer gets the same event again, most often because it crashed before it had committed the offset.',
+    text: 'A consumer gets the same event again, most often because it crashed before it committed the offset.',
     more: 'It also happens when a consumer seeks back, or when the relay publishes twice. Redelivery is normal, and an inbox makes it harmless.',
   },
   duplicate: {
@@ -134,7 +134,7 @@ export const glossary = {
   commit: {
     name: 'commit',
     forms: ['commit*'],
-    text: 'To make something final. A database COMMIT stores the changes of a transaction for good. An offset commit is another thing: it saves a bookmark in Kafka.',
+    text: 'To make something final. A database COMMIT stores the changes of a transaction permanently. An offset commit is a separate operation: it saves a bookmark in Kafka.',
     more: 'After COMMIT, other sessions see the changes. If the connection breaks before the reply, the client does not know whether it succeeded. For the offset commit, see "committed offset".',
   },
   rollback: {
@@ -146,14 +146,14 @@ export const glossary = {
   inbox: {
     name: 'inbox',
     forms: ['inbox', 'inboxes'],
-    text: 'A table in which a consumer notes the id of each event that it has processed. If an event comes again, the consumer finds the id there and skips it.',
+    text: 'A table in which a consumer stores the id of each event that it has processed. If an event arrives again, the consumer finds the id there and skips it.',
     more: 'The consumer inserts the id (the marker) with ON CONFLICT DO NOTHING, in the same transaction as its business data. So the database stores both or neither.',
   },
   marker: {
     name: 'marker',
     forms: ['marker*'],
-    text: 'A row in the inbox table that says "this event is already processed".',
-    more: 'You can trust it only if it is committed in the same transaction as the business data. A transaction marker in Kafka is another thing.',
+    text: 'A deduplication marker: an inbox row that says "this event is already processed".',
+    more: 'You can trust it only if it is committed in the same transaction as the business data. A transaction marker in Kafka is unrelated.',
   },
   outbox: {
     name: 'outbox',
@@ -176,7 +176,7 @@ export const glossary = {
   invariant: {
     name: 'invariant',
     forms: ['invariant*'],
-    text: 'A rule that must stay true whatever fails, such as "an order is paid only once". The simulator checks it and shows where it breaks.',
+    text: 'A rule that must stay true no matter what fails, such as "an order is paid only once". The simulator checks it and shows where it is violated.',
     more: 'inbox-sim checks it against the trace. A scenario lists the invariants to check and says which of them it expects to be violated. It can add its own: SQL queries that must return no rows.',
   },
   retention: {
@@ -189,24 +189,24 @@ export const glossary = {
     name: 'poison record',
     forms: ['poison record*', 'poison pill*', 'poison message*'],
     text: 'A record that a consumer fails on every time, for example because its data is broken. No retry helps.',
-    more: 'While the consumer retries it, all later records of its partition wait. The consumer can skip it, which loses it, or copy it to a dead-letter topic.',
+    more: 'It is also called a poison message or poison pill. While the consumer retries it, all later records of its partition wait (head-of-line blocking). The consumer can skip it, which loses it, or copy it to a dead-letter topic.',
   },
   'dead-letter topic': {
     name: 'dead-letter topic',
     forms: ['dead-letter topic*', 'dead letter*', 'DLQ'],
-    text: 'A separate topic (DLQ) for records that a consumer cannot process. The consumer copies such a record there and goes on; a person looks at it later.',
+    text: 'A dead-letter queue (DLQ): a topic for records that a consumer cannot process. The consumer copies them there for a person to inspect, and continues.',
     more: 'Kafka does not do this for a plain consumer. Wait for the ack of the copy before you commit the offset, or a crash can lose the record. A crash after the ack makes a second copy.',
   },
   'retry topic': {
     name: 'retry topic',
     forms: ['retry topic*'],
-    text: 'A topic for records that failed and will be tried again later. Meanwhile the consumer goes on with the next records.',
-    more: 'Later records of the same key overtake the one that waits, so their order is lost. Use it only if the order does not matter, or if the consumer can recognize an outdated event.',
+    text: 'A topic for records that failed and will be retried later. Meanwhile the consumer continues with the next records.',
+    more: 'Later records with the same key overtake the retried record, so their order is lost. Use it only if the order does not matter, or if the consumer can recognize an outdated event.',
   },
   rebalance: {
     name: 'rebalance',
     forms: ['rebalance*', 'rebalancing'],
-    text: 'The consumers of a group divide the partitions anew, because one of them has joined, left or become too slow.',
+    text: 'A group reassigns its partitions because a consumer joined, left or became too slow.',
     more: 'The new owner of a partition starts from the committed offset. The old owner may still be processing the same records.',
   },
   'cooperative rebalance': {
@@ -219,18 +219,18 @@ export const glossary = {
     name: 'exactly-once',
     forms: ['exactly-once'],
     text: 'Each event takes effect exactly once: it is neither lost nor counted twice.',
-    more: 'Kafka provides this only from topic to topic, as the lesson consume-transform-produce shows. The next one, exactly-once-and-a-database, shows why a database still needs an inbox.',
+    more: 'Kafka provides exactly-once semantics (EOS) only from topic to topic, as the lesson consume-transform-produce shows. The next one, exactly-once-and-a-database, shows why a database still needs an inbox.',
   },
   'kafka transaction': {
     name: 'Kafka transaction',
     forms: ['Kafka transaction*', "Kafka's transaction*"],
-    text: 'Records and offset commits that count together or not at all. It covers only Kafka, and no database.',
-    more: 'Its records enter the log at once, and stay there even if it is aborted. Only a consumer with read_committed leaves them out.',
+    text: 'Records and offset commits that take effect together or not at all. It covers only Kafka, not a database.',
+    more: 'Its records enter the log at once, and stay there even if it is aborted. Only a consumer with read_committed skips them.',
   },
   'transaction marker': {
     name: 'transaction marker',
     forms: ['transaction marker*', 'commit marker*', 'abort marker*'],
-    text: 'A control record with which Kafka ends a transaction in a partition: committed or aborted. It takes an offset, but the application never gets it.',
+    text: 'A control record with which Kafka ends a transaction in a partition: committed or aborted. It occupies an offset, but the application never receives it.',
     more: 'So the offsets that a consumer sees have gaps, and a group that has processed everything can show a lag of 1.',
   },
   'last stable offset': {
@@ -242,14 +242,14 @@ export const glossary = {
   read_committed: {
     name: 'read_committed',
     forms: ['read_committed'],
-    text: 'A consumer setting: leave out the records of aborted Kafka transactions, and wait for open ones to end.',
+    text: 'A consumer setting: skip the records of aborted Kafka transactions, and wait for open ones to end.',
     more: 'It is a value of isolation.level. The default of the Java client is read_uncommitted, which also delivers aborted records.',
   },
   fencing: {
     name: 'fencing',
     forms: ['fencing', 'fenced', 'fences'],
-    text: 'Kafka shuts out an old instance of a producer once a new one starts with the same transactional.id.',
-    more: "The new instance raises the producer's epoch, and the broker aborts the open transaction and refuses the old epoch. The old instance can still write to a database.",
+    text: 'Kafka rejects requests from an old producer instance once a new one starts with the same transactional.id.',
+    more: "The new instance increments the producer's epoch, and the broker aborts the open transaction and rejects the old epoch. The old instance can still write to a database.",
   },
   compaction: {
     name: 'compaction',
@@ -261,12 +261,12 @@ export const glossary = {
     name: 'tombstone',
     forms: ['tombstone*'],
     text: 'A record with a key and no value. In a compacted topic it means "this key is deleted".',
-    more: 'Compaction removes the earlier records of the key, and after delete.retention.ms the tombstone too. A consumer that comes later never learns of the deletion.',
+    more: 'Compaction removes the earlier records of the key, and after delete.retention.ms the tombstone too. A consumer that reads the topic after that never sees the deletion.',
   },
   'in-sync replicas': {
     name: 'in-sync replicas',
     forms: ['in-sync replica*', 'in-sync set', 'replica* in sync', 'ISR'],
-    text: 'The brokers that have an up-to-date copy of a partition (ISR). With acks=all, a record is confirmed once all of them have it.',
-    more: 'A follower that falls behind leaves the set, which can shrink to the leader alone. min.insync.replicas makes the broker refuse acks=all when too few are left.',
+    text: 'The brokers that have an up-to-date copy of a partition (ISR). With acks=all, a record is acknowledged once all of them have it.',
+    more: 'A follower that falls behind leaves the set, which can shrink to the leader alone. min.insync.replicas makes the broker reject acks=all writes when too few are left.',
   },
 } satisfies Record<string, GlossaryEntry>;

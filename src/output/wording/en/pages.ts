@@ -4,27 +4,27 @@ import { pluralize } from './pluralize.js';
 export const pages = {
   help: {
     open: 'show the course, a scenario or a stored trace in the browser',
-    target: 'the id of a lesson, a YAML file or a JSON trace (default: the whole course)',
+    target: 'a lesson id, a YAML file or a JSON trace (default: the whole course)',
     variant: 'show this variant; can be repeated (default: those listed in the scenario)',
-    port: 'the port on 127.0.0.1 (default: 24900, or else a free one)',
+    port: 'the port on 127.0.0.1 (default: 24900, or a free port if it is taken)',
     noOpen: 'print the address, but do not start a browser',
-    site: 'write the whole course as pages for a static host',
+    site: 'build the whole course as a static site',
     force: 'overwrite files that are read-only or were not written by this command',
     folder: 'the folder for the pages; other files in it are kept',
   },
-  serving: 'The page is at this address until you press Ctrl-C.',
+  serving: 'The page is served at this address until you press Ctrl-C.',
   noBrowser: 'The browser did not start. Open the address yourself, or set BROWSER.',
-  variantNeedsScenario: '--variant needs a scenario: the id of a lesson or a YAML file',
+  variantNeedsScenario: '--variant needs a scenario: a lesson id or a YAML file',
   cannotListen: (port: number, reason: string) => `cannot use port ${port}: ${reason}; choose another with --port`,
   portInUse: 'it is in use',
   wrongHost: 'Open this page at 127.0.0.1 or localhost.',
   noPage: 'There is no such page.',
   notRegularFile: 'it is not a regular file',
-  noFolder: 'the name of the folder is empty; for the current folder, use "."',
+  noFolder: 'the folder name is empty; for the current folder, use "."',
   foreignFile: (name: string) =>
     `${name} exists and was not written by "inbox-sim site"; move it, choose another folder, or add --force to overwrite it`,
   written: (lessons: number, index: string) =>
     `Wrote ${pluralize(lessons, 'lesson')}. Open ${index}, or upload the folder to a static host.`,
   largePage: (size: number, limit: number) =>
-    `warning: the page takes ${size} KB, more than the ${limit} KB meant for a lesson.\nIt is complete; fewer variants, steps or rows make it smaller.`,
+    `warning: the page is ${size} KB, more than the ${limit} KB recommended for a lesson.\nIt was written in full. To shrink it, use fewer variants, steps or rows.`,
 };

@@ -28,46 +28,46 @@ const option: Readonly<Record<string, string>> = {
 };
 
 const because: Readonly<Record<string, string>> = {
-  'try-inbox true': 'The inbox had no marker of this event, and now it has one, not yet committed',
-  'try-inbox false': 'Its marker was in the inbox already, so no row came back',
-  'waits at-once': 'No other session holds a lock that it needs',
-  'waits waits': 'Another session holds a lock that it needs, and has not ended its transaction',
-  'waits error': 'PostgreSQL refuses the statement; the step below has the error',
-  'server done': 'The request arrived; only its answer was lost',
+  'try-inbox true': 'The event was not in the inbox. Its inbox row is now inserted, but not yet committed',
+  'try-inbox false': 'The event was already in the inbox, so no row was returned',
+  'waits at-once': 'No other session holds a lock that the statement needs',
+  'waits waits': 'Another session holds the required lock, and its transaction is still open',
+  'waits error': 'PostgreSQL rejects the statement; the step below shows the error',
+  'server done': 'The request arrived; only the reply was lost',
   'server nothing': 'The request never arrived',
-  'client done': 'The answer has come',
-  'client refused': 'The refusal has come',
-  'client nothing': 'No answer has come, and silence is the same whether the server has done it or not',
-  'outcome applied': 'The server has confirmed the commit',
-  'outcome already-applied': 'An earlier delivery has stored the event',
-  'outcome unknown': 'No reply tells the consumer whether anything is stored',
+  'client done': 'The reply arrived',
+  'client refused': 'The server replied with an error',
+  'client nothing': 'No reply arrived, so the client cannot tell whether the server executed the request',
+  'outcome applied': 'The server confirmed the commit',
+  'outcome already-applied': 'An earlier delivery stored the event',
+  'outcome unknown': 'The consumer got no reply that confirms whether anything was stored',
   'outcome rejected': 'No retry can make this record readable',
-  count: 'A statement sees what was committed before it began, and its own transaction',
+  count: 'A statement sees what was committed before it began, and the changes of its own transaction',
   fetched:
     'With read_committed a consumer stops at an open transaction and skips aborted records; with read_uncommitted it gets them all. Neither gets a transaction marker',
   rows: 'Only committed rows count',
-  records: 'Each request that the broker accepts adds one, whether its answer comes or not',
-  offset: 'The offset moves only when a consumer commits it, and names the next record to read',
+  records: 'Each request that the broker accepts adds a record, even if the reply is lost',
+  offset: 'The offset moves only when a consumer commits it, and points to the next record to read',
 };
 
 /** Texts of `run --predict`. */
 export const prediction = {
   title: 'Quiz: what happens next?',
-  branch: (number: number, of: number) => `Branch ${number} of ${of}${number > 1 ? ': the story starts over' : ''}`,
+  branch: (number: number, of: number) => `Branch ${number} of ${of}${number > 1 ? ': the scenario starts over' : ''}`,
   yourAnswer: 'Your answer',
   /** Introduces a question; `step` is written in the scenario language. */
   next: (step: string) => `Next step: ${step}`,
   ask,
   /** Answer labels, keyed by question kind and answer code. Numeric answers need no label. */
   option,
-  right: 'Right.',
+  right: 'Correct.',
   wrong: 'Wrong.',
   /** Shown after a wrong or missing answer. */
   correctAnswer: (answer: string) => `The answer is: ${answer}`,
   /** Explains the correct answer. Keyed by question kind and answer code, or by kind alone for numeric answers. */
   because,
-  score: (right: number, all: number) => `Right answers: ${right} of ${all}.`,
+  score: (right: number, all: number) => `Correct answers: ${right} of ${all}.`,
   /** For a line of redirected input that matches no answer. */
-  invalidAnswer: (line: string, answers: string) => `"${line}" is none of the answers; they are ${answers}`,
-  nothingToAsk: 'Nothing in this scenario can be predicted: it has no decisive step.',
+  invalidAnswer: (line: string, answers: string) => `"${line}" is not a valid answer; the choices are ${answers}`,
+  nothingToAsk: 'This scenario has no steps to ask quiz questions about.',
 };

@@ -3,12 +3,12 @@ import { faultMoves } from '../fault-names.js';
 import { pluralize } from './pluralize.js';
 
 export const challenge: ChallengeWording = {
-  kinds: { break: 'Сломайте', mend: 'Почините' },
+  kinds: { break: 'Сломайте', mend: 'Исправьте' },
   parts: {
     schema: (name) => `Таблицы ${name}`,
     handler: (name) => `Код ${name}, выполняется для каждой записи`,
     endpoint: (name) => `Код ${name}, выполняется для каждого запроса`,
-    poller: (name) => `Код ${name}, выполняется снова и снова`,
+    poller: (name) => `Код ${name}, выполняется в цикле`,
     fixed: 'менять нельзя',
   },
   howToPlay: 'Чтобы сыграть, запустите в терминале или передайте ответы по одному на строку:',
@@ -62,7 +62,7 @@ export const challenge: ChallengeWording = {
   },
 
   story: {
-    again: (name) => `${name} пробует снова и снова, с тем же результатом.`,
+    again: (name) => `${name} бесконечно ретраит, и результат не меняется.`,
     empty: (tables) => `Пусто: ${tables}`,
     lacksWork: (subject, expected, found) => `Работа не сделана. ${subject}: должно быть ${expected}, а там ${found}.`,
     nothing: 'пусто',
@@ -78,9 +78,9 @@ export const challenge: ChallengeWording = {
         : `Код ломается после ${pluralize(faults, 'сбоя', 'сбоев', 'сбоев')}:`,
     otherInput: 'Здесь другие заказы, не те, что в условии: код должен работать с любыми.',
     mistake: 'Код не запускается.',
-    undecided: 'Это не победа и не поражение.',
-    won: (schedules) => `Победа! Код выдержал все прогоны, а их ${schedules}.`,
-    schedule: (faults) => `Прогон — это один из возможных порядков событий; сбоев в нём не больше ${faults}.`,
+    undecided: 'Проверка не дала результата.',
+    won: (schedules) => `Победа! Код выдержал все сбои. Проверено прогонов: ${schedules}.`,
+    schedule: (faults) => `Прогон — это один из возможных порядков операций; сбоев в нём не больше ${faults}.`,
   },
 
   editor: {
@@ -89,7 +89,7 @@ export const challenge: ChallengeWording = {
     whichLine: 'Какая строка?',
     append: 'Добавить строки в конец',
     done: 'Готово',
-    explain: 'Что значат эти слова?',
+    explain: 'Справка по ключевым словам',
     whatToDo: (line) => `Строка ${line}:`,
     actions: {
       change: 'Изменить',
@@ -111,8 +111,8 @@ export const challenge: ChallengeWording = {
       send: 'отправляет в Kafka данные запроса или строку цикла',
       'if row … else … end': 'проверяет, вернул или изменил ли последний запрос строку; «if no row» — наоборот',
       'for each row … end': 'повторяет строки кода для каждой строки из последнего запроса',
-      'on duplicate': 'код ниже выполнится, если ключ не пустил строку',
-      'on bad data': 'код ниже выполнится, если PostgreSQL отверг значение',
+      'on duplicate': 'код ниже выполнится при нарушении уникального ключа',
+      'on bad data': 'код ниже выполнится, если PostgreSQL отклонил значение',
       'on any error': 'код ниже выполнится после любой ошибки',
     },
     errors: 'Ошибка прерывает код и откатывает его транзакцию.',
@@ -121,7 +121,7 @@ export const challenge: ChallengeWording = {
     restored: 'Это ваш код с прошлого раза. «Начать заново» вернёт исходный.',
     kept: 'Ваш код сохранён до следующего раза.',
     notKept: 'Сохранить код не удалось: после выхода он пропадёт.',
-    sure: 'Отбросить ваши изменения?',
+    sure: 'Сбросить ваши изменения?',
     keep: 'Нет, оставить',
     discard: 'Да, начать заново',
   },

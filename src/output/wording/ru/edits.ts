@@ -2,7 +2,7 @@ import type * as en from '../en/edits.js';
 import { faultNames } from '../fault-names.js';
 
 export const edits = {
-  unfitExpectation: 'Прогон идёт без этого ожидания.',
+  unfitExpectation: 'Прогон продолжится без этой проверки.',
   fault: (fault, operation) => `${operation}: ${faultNames.ru[fault].toLowerCase()}`,
   noFault: (operation) => `${operation}: без сбоя`,
   wait: 'подождать минуту',
@@ -26,7 +26,7 @@ export const edits = {
   skipped: (steps) =>
     `С вашими изменениями ${steps.length > 1 ? 'шаги' : 'шаг'} ${steps.join(', ')} не удалось выполнить по сценарию.`,
   scripted: (actors) =>
-    `Шаги ${actors} заданы заранее и под ваши изменения не подстраиваются. Настоящая программа могла бы сделать retry или остановиться.`,
+    `Шаги ${actors} заданы заранее и под ваши изменения не подстраиваются. Настоящая программа могла бы сделать ретрай или остановиться.`,
   keptAsIs: 'Часть шагов не выполняется как задумано: сценарий повторяет ваш прогон, но как тест не пройдёт.',
   invalid: (max) => `Изменения не удалось прочитать, или их больше ${max}.`,
   noBranch: (name) => `В сценарии нет ветки «${name}».`,

@@ -34,8 +34,8 @@ export const prediction = {
   wrong: 'Неверно.',
   correctAnswer: (answer) => `Правильный ответ: ${answer}`,
   because: {
-    'try-inbox true': 'Маркера этого события в inbox не было, теперь он есть, ещё не закоммиченный',
-    'try-inbox false': 'Маркер уже был в inbox, поэтому строка не вернулась',
+    'try-inbox true': 'Этого события в inbox не было. Теперь запись вставлена, но ещё не закоммичена',
+    'try-inbox false': 'Событие уже было в inbox, поэтому строка не вернулась',
     'waits at-once': 'Нужную блокировку не держит ни одна сессия',
     'waits waits': 'Нужную блокировку держит другая сессия, и её транзакция ещё открыта',
     'waits error': 'PostgreSQL вернёт ошибку, она видна в шаге ниже',
@@ -43,7 +43,7 @@ export const prediction = {
     'server nothing': 'Запрос не дошёл',
     'client done': 'Ответ пришёл',
     'client refused': 'Пришла ошибка',
-    'client nothing': 'Ответа нет, а по молчанию не понять, выполнил сервер запрос или нет',
+    'client nothing': 'Ответа нет, поэтому клиент не знает, выполнил сервер запрос или нет',
     'outcome applied': 'Сервер подтвердил коммит',
     'outcome already-applied': 'Событие сохранено ещё при прошлой доставке',
     'outcome unknown': 'Нет ответа, из которого ясно, сохранено ли что-нибудь',
@@ -56,6 +56,6 @@ export const prediction = {
     offset: 'Offset сдвигается, только когда консьюмер его коммитит, и указывает на следующую запись',
   },
   score: (right, all) => `Верных ответов: ${right} из ${all}.`,
-  invalidAnswer: (line, answers) => `«${line}» — не ответ; ответить можно так: ${answers}`,
-  nothingToAsk: 'В этом сценарии нечего предсказывать: решающих шагов в нём нет.',
+  invalidAnswer: (line, answers) => `«${line}» — такого ответа нет; варианты: ${answers}`,
+  nothingToAsk: 'В этом сценарии нет шагов, по которым можно задать вопрос.',
 } satisfies typeof en.prediction;

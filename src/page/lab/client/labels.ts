@@ -7,7 +7,7 @@ const en = {
   startAgain: 'Start again',
   bug: (detail: string) => `This is a bug in inbox-sim, not in your scenario: ${detail}`,
   reasons: {
-    cancelled: 'The run was cancelled.',
+    cancelled: 'The run was canceled.',
     stopped: 'You stopped the simulator.',
     download:
       'A part of the simulator could not be downloaded. Check your connection and try again, or reload the page.',
@@ -15,10 +15,10 @@ const en = {
     'memory-limit': 'PostgreSQL was stopped: the SQL needed more than 512 MiB of memory. Try it with less data.',
     'time-limit': 'PostgreSQL was stopped: the SQL ran too long.',
     unsupported:
-      'The simulator cannot run here: the browser or the frame around this page blocks it. Open the page in its own tab of a current browser.',
+      'The simulator cannot run here: the browser or the frame around this page blocks it. Open the page in a separate tab in an up-to-date browser.',
     file: 'The simulator cannot run in a page opened from a file. Use “inbox-sim open”, or put the folder on a web server.',
     stuck:
-      'The simulator did not answer for a minute, so it was stopped. The scenario may be too large for this device.',
+      'The simulator did not respond for a minute, so it was stopped. The scenario may be too large for this device.',
     crashed: 'The simulator crashed. If that happens again with a lesson, reload the page.',
   },
 };

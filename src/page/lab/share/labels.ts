@@ -1,20 +1,21 @@
 const en = {
   link: 'Link to this run',
   copyLink: 'Copy link',
-  frame: 'Code for a frame in your lesson',
+  frame: 'Code to embed in your lesson',
   copyFrame: 'Copy iframe code',
   copied: 'Copied',
   copyByHand: 'The browser does not allow copying here. The text is selected: copy it yourself.',
   fromStart: 'Open at the start instead of this step',
-  holds: 'The link itself holds the run, with your text and changes, the step and the language. Nothing is uploaded.',
+  holds:
+    'The link itself contains the run, with your text and changes, the step and the language. Nothing is uploaded.',
   local: {
     computer: 'This address works only on your computer.',
     network: 'This address works only in your local network.',
   },
   publish: 'To share with anyone, run this command, put the folder on a static host, and make the link there:',
-  long: (chars: number) => `The link has ${chars} characters. Some messengers cut links this long.`,
+  long: (chars: number) => `The link has ${chars} characters. Some messengers truncate links this long.`,
   tooLong: 'This scenario is too large for a link. Send its text from “Write it” as a file instead.',
-  outdated: 'The link holds the last text that could be played, without your latest changes.',
+  outdated: 'The link contains the last version that could run, without your latest changes.',
 };
 
 const ru: typeof en = {

@@ -4,7 +4,7 @@ const mebibytes = limits.scenarioBytes / 1024 / 1024;
 
 const en = {
   editor: 'Scenario in YAML',
-  keys: 'Ctrl+Space suggests. Esc, then Tab leaves the editor.',
+  keys: 'Ctrl+Space shows suggestions. Esc, then Tab leaves the editor.',
   suggest: 'Suggest',
   undo: 'Undo',
   redo: 'Redo',
@@ -16,13 +16,13 @@ const en = {
   severity: { error: 'Error', warning: 'Warning' },
   more: (count: number) => `And ${count} more.`,
   status: {
-    untouched: 'Change the text, and the picture follows.',
-    playing: 'Playing…',
-    played: 'The picture shows this text.',
-    surprised: 'The run differs from what the text expects.',
-    failed: 'Cannot play this text. The picture is outdated.',
+    untouched: 'Edit the text to update the diagram.',
+    playing: 'Running…',
+    played: 'The diagram is up to date.',
+    surprised: 'The run did not go as expected.',
+    failed: 'Cannot run this text. The diagram is outdated.',
   },
-  variantDiffers: (name: string) => `With the variant “${name}”, the run differs from what the text expects.`,
+  variantDiffers: (name: string) => `With the variant “${name}”, the run did not go as expected.`,
   retry: 'Try again',
   notices: {
     tooLarge: `A scenario can have at most ${mebibytes} MiB. Your text has not changed.`,

@@ -9,9 +9,9 @@ const forms: Readonly<Record<string, string>> = {
 
 /** Why some code cannot run. */
 export const codeTexts = {
-  noEnd: (words: string) => ({ en: `"${words}" needs a line "end"`, ru: `для «${words}» нужна строка «end»` }),
-  strayEnd: { en: 'this "end" closes no "if" and no "for"', ru: 'этот «end» не закрывает ни «if», ни «for»' },
-  strayElse: { en: 'this "else" belongs to no "if"', ru: 'этот «else» не относится ни к одному «if»' },
+  noEnd: (words: string) => ({ en: `"${words}" needs a matching "end"`, ru: `для «${words}» нужна строка «end»` }),
+  strayEnd: { en: 'this "end" has no matching "if" or "for"', ru: 'этот «end» не закрывает ни «if», ни «for»' },
+  strayElse: { en: 'this "else" has no matching "if"', ru: 'этот «else» не относится ни к одному «if»' },
   noBegin: (verb: string) => ({ en: `${verb} needs a BEGIN above it`, ru: `перед ${verb} нужен BEGIN` }),
   noOffset: {
     en: 'this program reads no records, so it has no offset to commit',

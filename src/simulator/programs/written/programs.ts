@@ -117,7 +117,7 @@ export const writtenPrograms: readonly Program[] = [
   ),
   written(
     'poller',
-    { en: 'runs its code again and again', ru: 'выполняет свой код снова и снова' },
+    { en: 'runs its code in a loop', ru: 'выполняет свой код в цикле' },
     { ports: ['database', 'producer'], sends: { produce: null } },
     poll,
   ),

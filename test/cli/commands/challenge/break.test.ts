@@ -61,7 +61,7 @@ describe('without a terminal', () => {
     inFolder(async (folder) => {
       const options = { input: '1\n1\n1\n6\n1\n', env: { XDG_STATE_HOME: folder } };
       const { code, out } = await cli(['run', id, '--no-progress'], options);
-      expect(out).toContain('Not yet. The tables end just as they do without a fault.');
+      expect(out).toContain('Not yet. The final tables are the same as without a fault.');
       expect(out).toContain('Goal reached in 1 move');
       expect([code, winsIn(folder)]).toEqual([0, []]);
     }));

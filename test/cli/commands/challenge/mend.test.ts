@@ -120,6 +120,6 @@ describe('with piped lines', () => {
   it('tells a failure that repeats only once', async () => {
     const out = await play('get-past-the-bad-order', '1');
     expect(out.match(/not_null_violation/g)).toHaveLength(1);
-    expect(out).toContain('billing tries again and again');
+    expect(out).toContain('billing keeps retrying');
   });
 });

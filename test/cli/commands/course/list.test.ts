@@ -67,9 +67,9 @@ test('the path and the chapters can be listed apart, and JSON has every lesson o
   expect(await themesIn()).toEqual([...(await themesIn('path')), ...(await themesIn('deeper'))]);
   expect(await themesIn()).toHaveLength(courseIds().length);
   expect((await cli(['list', 'path'])).out).toMatch(
-    /^The path: 11 lessons, about 90 minutes\n.*\n +☆ make-boris-pay-twice · [\s\S]*you may stop\.\n$/,
+    /^Learning path: 11 lessons, about 90 minutes\n.*\n +☆ make-boris-pay-twice · [\s\S]*The rest is optional\.\n$/,
   );
-  expect((await cli(['list', 'deeper'])).out.match(/^ {3}For you if/gm)).toHaveLength(course.chapters.length);
+  expect((await cli(['list', 'deeper'])).out.match(/^ {3}Read this if/gm)).toHaveLength(course.chapters.length);
 });
 
 test('the bundled course fits a terminal without a flag', () =>

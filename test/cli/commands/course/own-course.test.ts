@@ -45,7 +45,7 @@ test('test plays the lessons of a course, and does not take its file for a scena
     ]);
     expect(await filesOf('test --list two-events-901 --course c')).toEqual(['c/lessons/copy.yaml']);
     expect(await run('test c')).toMatchObject({ code: 0, out: expect.stringContaining('3 passed') });
-    const err = 'inbox-sim: c/course.yaml is a course file, not a scenario; give it as --course c/course.yaml\n';
+    const err = 'inbox-sim: c/course.yaml is a course file, not a scenario; pass it as --course c/course.yaml\n';
     for (const command of ['test', 'run', 'show'])
       expect(await run(`${command} c/course.yaml`)).toMatchObject({ code: 2, err });
   }));

@@ -50,7 +50,7 @@ test('the first answer on the terminal reaches the file, and an old progress fil
       lesson  read  answered  right
       first      ✓       1/1      0
 
-      Lessons read: 1 of 2. Questions answered: 1 of 2. Right: 0.
+      Lessons read: 1 of 2. Questions answered: 1 of 2. Correct: 0.
       Saved to a.json. Send this file to your teacher.
       "
     `);
@@ -116,14 +116,14 @@ test('a class: two files of one student, other files, and an edited question', (
         "
       `);
       expect(toForwardSlashes(err)).toMatchInlineSnapshot(`
-        "warning: skipped r/cut.json: it is not a file of results, or it is damaged
+        "warning: skipped r/cut.json: it is not a results file, or it is damaged
         warning: skipped r/more.zip: it is an archive; unpack it
-        warning: skipped r/nameless.json: it has no name
-        warning: skipped r/newer.json: a newer inbox-sim has saved it; upgrade yours
-        warning: skipped r/other.json: it belongs to the course "autumn", not to "spring"; name that course's file with --course
-        warning: skipped r/quiz.json: it comes from --answers; ask for a file from "results --save" or from the page
+        warning: skipped r/nameless.json: it has no student name
+        warning: skipped r/newer.json: it was saved by a newer inbox-sim; upgrade to read it
+        warning: skipped r/other.json: it belongs to the course "autumn", not to "spring"; pass that course's file with --course
+        warning: skipped r/quiz.json: it was written by --answers; ask for a file from "results --save" or from the page
         warning: the files of Boris differ in 1 answer, counted as wrong: r/boris/a.json, r/boris/b.json. If these are two students, change "name" in one file.
-        warning: not counted: 1 answer of 1 student to questions that were changed or removed since, in: first
+        warning: not counted: 1 answer from 1 student to questions that were later changed or removed, in: first
         "
       `);
       expect((await run('results r/other.json')).code).toBe(2);
@@ -143,7 +143,7 @@ test('--out refuses an ending that promises another format, and writes nothing',
     for (const [flags, message] of [
       ['class.xlsx', 'results cannot write .xlsx files; use --out class.csv'],
       ['class.ODS --format csv --force --lang ru', 'не записывает файлы .ods; укажите --out class.csv'],
-      ['class.csv --format json', 'the ending of class.csv does not match --format json'],
+      ['class.csv --format json', 'the extension of class.csv does not match --format json'],
     ] as const)
       expect(await run(`results r --out ${flags}`)).toMatchObject({ code: 2, err: expect.stringContaining(message) });
     expect(readdirSync(cwd)).toEqual(before);

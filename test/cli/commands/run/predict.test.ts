@@ -34,13 +34,13 @@ describe('run --predict', () => {
 
   test('an invalid answer is refused with a list of the valid ones', async () => {
     const { code, out, err } = await answered('everything\n1\n');
-    expect([code, err]).toEqual([0, 'inbox-sim: "everything" is none of the answers; they are 1, 2, 3\n']);
-    expect(out).toContain('Right answers: 1 of 2.');
+    expect([code, err]).toEqual([0, 'inbox-sim: "everything" is not a valid answer; the choices are 1, 2, 3\n']);
+    expect(out).toContain('Correct answers: 1 of 2.');
   });
 
   test('does not wait for a silent pipe', { tags: 'slow' }, async () => {
     const { code, out } = await cli(['run', 'duplicate-900', '--predict'], { input: null });
-    expect([code, out]).toEqual([0, expect.stringContaining('Right answers: 0 of 1.')]);
+    expect([code, out]).toEqual([0, expect.stringContaining('Correct answers: 0 of 1.')]);
   });
 
   test('on a terminal the user chooses an answer, and Ctrl-C and Ctrl-D end it with the score so far', async () => {
@@ -49,11 +49,11 @@ describe('run --predict', () => {
       const terminal = new SimulatedTerminal(args, { cwd });
       await terminal.shown(/What will history know\?[\s\S]*↑ ↓/);
       terminal.press('\u001b[B\u001b[B\r');
-      await terminal.shown(/✓ Right\. A COMMIT that never[\s\S]*q quit/);
+      await terminal.shown(/✓ Correct\. A COMMIT that never[\s\S]*q quit/);
       terminal.press('a');
       await terminal.shown(/The same record comes again[\s\S]*↑ ↓/);
       terminal.press('\u0003');
-      await terminal.shown(/Right answers: 1 of 1\./);
+      await terminal.shown(/Correct answers: 1 of 1\./);
       expect(await terminal.ended).toBe(130);
       const other = new SimulatedTerminal(args, { cwd });
       await other.shown(/↑ ↓/);

@@ -34,7 +34,7 @@ test('markup in a title stays text, and a large page is written with a warning',
       lesson.replace(/^title:.*(\n .*)*/m, () => `title: "${title}"`),
     );
     const { code, out, err } = await cli(['run', 'a.yaml', '--format', 'html'], { cwd });
-    expect([code, err]).toEqual([0, expect.stringMatching(/the page takes \d+ KB, more than the 300 KB/)]);
+    expect([code, err]).toEqual([0, expect.stringMatching(/the page is \d+ KB, more than the 300 KB/)]);
     expect(out.match(/<\/title|<\/?script|<!--/g)).toEqual(['</title', '<script', '</script', '<script', '</script']);
     expect(dataOf(out)).toMatchObject({ traces: [{ picture: { title: { en: title } } }] });
   }));
