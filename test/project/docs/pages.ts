@@ -14,11 +14,13 @@ export function listPages(folder: string): string[] {
   return names.map((name) => posix.join(folder, name));
 }
 
+const russianPages = ['docs/ru', 'docs/ru/reference'].flatMap(listPages);
+
 /** The pages of the manual, in both languages. */
-export const manual = ['docs', 'docs/kafka-rules', 'docs/reference', 'docs/ru'].flatMap(listPages);
+export const manual = ['docs', 'docs/kafka-rules', 'docs/reference'].flatMap(listPages).concat(russianPages);
 
 /** The pages that exist in both languages. */
-export const translations = ['README.ru.md', ...listPages('docs/ru')].map((ru) => ({ en: englishPathOf(ru), ru }));
+export const translations = ['README.ru.md', ...russianPages].map((ru) => ({ en: englishPathOf(ru), ru }));
 
 export function englishPathOf(path: string): string {
   return path.replace('docs/ru/', 'docs/').replace('.ru.md', '.md');

@@ -10,10 +10,11 @@ import { portLimits } from '../../../src/servers/wire/kafka/port-limits.js';
 import { loadScenario } from '../../../src/simulator/scenario/load.js';
 import { codeBlocks, readText } from './pages.js';
 
-const pages = ['docs/serve.md', 'docs/ru/serve.md'];
+const guides = ['docs/serve.md', 'docs/ru/serve.md'];
+const references = ['docs/reference/serve.md', 'docs/ru/reference/serve.md'];
 const units: Readonly<Record<string, number>> = { '': 1, MiB: 2 ** 20, МиБ: 2 ** 20, s: 1000, с: 1000 };
 
-/** The rows of the table whose first row has `heading`, without the line below that row. */
+/** Returns the rows of the table whose header matches `heading`, without the separator row. */
 function tableOf(path: string, heading: RegExp): string[][] {
   const tables = readText(path).match(/(?:^\|.*\n)+/gm) ?? [];
   const rows = tables
@@ -28,7 +29,7 @@ function tableOf(path: string, heading: RegExp): string[][] {
   );
 }
 
-test.each(pages)('%s states every limit of the port', (path) => {
+test.each(references)('%s documents every broker limit', (path) => {
   const stated = tableOf(path, /^\| (?:Limit|Лимит) /)
     .slice(1)
     .map(([, cell]) => {
@@ -45,17 +46,20 @@ test.each(pages)('%s states every limit of the port', (path) => {
   ]);
 });
 
-test.each(pages)('the keys and rules in %s do what it says', (path) => {
+test.each(references)('the keyboard shortcuts in %s arm the documented faults', (path) => {
   const [[, ...kinds] = [], ...rows] = tableOf(path, /`lost-request`/);
   expect(rows.map(([, ...keys]) => keys.map(ruleOfKey))).toMatchObject(
     rows.map(([operation]) => kinds.map((kind) => ({ operation, fault: { kind } }))),
   );
+});
+
+test.each(guides)('the fault rules in %s are valid', (path) => {
   const rules = readText(path).match(/(?<=--fault ")[^"]+/g) ?? [];
   expect(rules).toHaveLength(4);
   expect(rules.map((rule) => ruleText(parseRule(rule, serve.wrongRule)))).toEqual(rules);
 });
 
-test('the scenario that saves the first wait is valid', () => {
+test('the scenario that removes the initial rebalance delay is valid', () => {
   expect(codeBlocks(readText('docs/serve.md'), 'yaml').map((text) => loadScenario(text))).toMatchObject([
     { scenario: { broker: { 'group.initial.rebalance.delay.ms': 0 } } },
   ]);

@@ -1,4 +1,4 @@
-// Follows docs/verify.md as a reader does. To save time, each command plays only its first schedule.
+// Follows docs/verify.md as a reader does. To save time, each command runs only its first schedule.
 
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -19,7 +19,7 @@ function commandsIn(page: string): string[] {
   return codeBlocks(page, '').flatMap((code) => code.match(/^inbox-sim .*/gm) ?? []);
 }
 
-/** The records and the service file are those of the page. */
+/** Writes a project with the records and the service file from the guide. */
 function writeProject(folder: string, page: string): void {
   const service = join(root, 'test/project/docs/verify-service.mjs');
   const starter = (name: string) => `#!/bin/sh\nexec "${process.execPath}" "${service}" ${name}\n`;
@@ -38,7 +38,7 @@ function writeProject(folder: string, page: string): void {
   }
 }
 
-/** The report is without the flags that name the language and the tests' server. */
+/** Runs a command from the guide, and removes the added `--lang` and `--postgres` flags from its output. */
 function follow(lang: keyof typeof pages, at: number) {
   const [, ...args] = (commandsIn(pages[lang])[at] ?? '').replaceAll('"', '').split(' ');
   return inFolder(async (cwd) => {
@@ -49,11 +49,19 @@ function follow(lang: keyof typeof pages, at: number) {
   });
 }
 
-test.each(Object.entries(pages))('the page in %s has no command or flag that is left untried', async (_, page) => {
+test.each(Object.entries(pages))('the %s guide has only the two commands that are tested here', (_, page) => {
   expect(commandsIn(page)).toHaveLength(2);
+});
+
+const pagesWithFlags = ['docs', 'docs/reference', 'docs/ru', 'docs/ru/reference'].map(
+  (folder) => `${folder}/verify.md`,
+);
+
+test.each(pagesWithFlags)('every flag in %s is in the help', async (path) => {
   const known: readonly string[] = (await cli(['verify', '--help'])).out.match(/--[a-z-]+/g) ?? [];
-  const flags = proseOf(page).match(/(?<=`)--[a-z-]+/g) ?? [];
-  expect(flags.filter((flag) => !known.includes(flag))).toEqual([]);
+  const flags = proseOf(readText(path)).match(/(?<=`)--[a-z-]+/g) ?? [];
+  const hiddenAlias = '--patience';
+  expect(flags.filter((flag) => !known.includes(flag) && flag !== hiddenAlias)).toEqual([]);
 });
 
 test('the command that writes an example works', () =>
@@ -63,12 +71,12 @@ test('the command that writes an example works', () =>
   }));
 
 // The translation has the same service file, as structure.test.ts checks.
-test('the first command prints the bug of the page in both languages, and the service file passes', {
+test('the first command prints the documented bug in both languages, and the service file passes', {
   tags: ['slow', 'posix'],
   timeout: 300_000,
 }, async () => {
-  const [en, ru, ofFile] = await Promise.all([follow('en', 0), follow('ru', 0), follow('en', 1)]);
+  const [en, ru, withFile] = await Promise.all([follow('en', 0), follow('ru', 0), follow('en', 1)]);
   expect.soft(en.out).toContain(codeBlocks(pages.en, 'console')[0]);
   expect.soft(ru.out).toContain(codeBlocks(pages.ru, 'console')[0]);
-  expect([en.code, ru.code, ofFile.code], [en.err, ofFile.out, ofFile.err].join('\n')).toEqual([1, 1, 0]);
+  expect([en.code, ru.code, withFile.code], [en.err, withFile.out, withFile.err].join('\n')).toEqual([1, 1, 0]);
 });

@@ -8,14 +8,14 @@ function stated(path: string, phrases: readonly string[]): number[] {
 }
 
 test.each([
-  ['docs/verify.md', ['up to # attempts', 'watches for # s', 'at most # ms']],
-  ['docs/ru/verify.md', ['до # попыток', 'наблюдает # с', 'не дольше # мс']],
-])('%s states the times that the code has', (path, phrases) => {
+  ['docs/reference/verify.md', ['up to # attempts', 'watches for # s', 'at most # ms']],
+  ['docs/ru/reference/verify.md', ['до # попыток', 'наблюдает # с', 'не дольше # мс']],
+])('%s documents the timings in the code', (path, phrases) => {
   expect(stated(path, phrases)).toEqual([outageAttempts, timing.tail / 1000, timing.fetchWait]);
 });
 
-test('the page of the schedules states the times that the code has', () => {
-  const phrases = ['at most # s', 'go on # ms', 'service # s to end', 'ends after # s', 'away for # s'];
+test('the schedule reference documents the timings in the code', () => {
+  const phrases = ['at most # s', '# ms later', '# s to exit', 'released after # s', 'unavailable for # s'];
   const { hold, signal, grace, gate, away } = timing;
   expect(stated('docs/reference/schedules.md', phrases)).toEqual([
     hold / 1000,
