@@ -18,7 +18,7 @@ challenge:
     ru: >-
       Этот код переживает любое падение. Но теперь одну и ту же запись одновременно получают два инстанса billing.
       Сделайте так, чтобы каждый заказ был оплачен ровно один раз.
-  copies: 2
+  instances: 2
   hints:
     - en: Both instances run their SELECT before either commits. What does each of them see?
       ru: Оба инстанса выполняют SELECT раньше, чем любой из них сделает COMMIT. Что увидит каждый?

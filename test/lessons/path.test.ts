@@ -69,8 +69,8 @@ test('explain is not offered for a word that an earlier lesson has explained', a
 
 test('beside a violation, the verdict says that the scenario shows a failure', async () => {
   const { report, picture } = await firstBranch('kafka-from-zero');
-  const sentence = 'This is the failure that the scenario sets out to show.';
+  const sentence = 'The scenario is designed to show this failure.';
   expect(picture.end.summary.en).toBe(sentence);
   expect(renderText(report, { color: 0, tables: 'changed', columns: 80 })).toContain(sentence);
-  expect((await firstBranch('inbox-saves-boris')).picture.end.summary.en).toBe('The run ended as the scenario says.');
+  expect((await firstBranch('inbox-saves-boris')).picture.end.summary.en).toBe('The run ended as expected.');
 });

@@ -80,6 +80,7 @@ function termsOfKey(key: GrammarKey, wording: ExplainWording): Term[] {
   return [
     {
       ...plainTerm(isInStep && stepWords.includes(name) ? 'step' : 'key', name, paragraphs, places),
+      otherNames: key.aliases,
       right: isInStep ? (stepExamples[name] ?? null) : null,
     },
     ...values.map((value) => {

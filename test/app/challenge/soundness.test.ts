@@ -46,7 +46,13 @@ withSlowRows(test, { only: slowRows }).each<Refusal>([
   ['make-boris-pay-twice', 'count(*) > 1', 'count(*) > 0', 1, 'The challenge is won without any changes.'],
   ['work-and-bookmark', '        if row', '        if no row', 1, "The author's solution does not win."],
   ['work-and-bookmark', '        end\n', '', 2, 'in line 3 of the code: "if row" needs a matching "end"'],
-  ['work-and-bookmark', '    schema:\n      billing:', '    schema:\n      biling:', 2, '"biling" has no text'],
+  [
+    'work-and-bookmark',
+    '    schema:\n      billing:',
+    '    schema:\n      biling:',
+    2,
+    '"biling" has no code or schema',
+  ],
   ['make-boris-pay-twice', '  break: boris-pays-once\n', '', 2, 'needs "schema" or "code"'],
   ['make-boris-pay-twice', 'break: boris-pays-once', 'break: boris-pays', 2, 'boris-pays-once'],
   ['make-boris-pay-twice', 'step: 4', 'step: 1', 2, 'step 1 runs no process'],
@@ -55,7 +61,7 @@ withSlowRows(test, { only: slowRows }).each<Refusal>([
     '\nsteps:',
     '\nactors: { A: { database: billing } }\nsteps:\n  - A: SELECT 1',
     2,
-    'an actor would go on after an error',
+    'an actor would continue after an error',
   ],
 ])(
   'test refuses %s with %j as %j',

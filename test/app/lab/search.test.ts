@@ -61,7 +61,7 @@ test('says that the budget or Stop ended the search', async () => {
   expect(await searched({ budget: 2 })).toMatchObject({
     verdict: 'open',
     endedBy: 'budget',
-    report: { en: { verdict: 'Nothing is violated so far. The search is not complete.' } },
+    report: { en: { verdict: 'No violations so far. The search is incomplete.' } },
   });
   expect(await searched({}, () => true)).toMatchObject({
     verdict: 'open',

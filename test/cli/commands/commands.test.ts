@@ -242,7 +242,7 @@ describe('list and show', () => {
       id: 'split-transaction-bug',
       title: 'The marker is committed alone',
       teaches:
-        'A crash between two commits left a marker without a history row. On redelivery history trusted the marker and skipped the event for good. Write the marker and the row in one transaction.',
+        'A crash between two commits left an inbox row (the marker) without a history row. On redelivery, history skipped the event as a duplicate, so it was lost. The transactional inbox pattern writes both rows in one transaction.',
       theme: 'one-transaction',
       variants: [
         'split-inbox-first',
@@ -266,11 +266,12 @@ describe('list and show', () => {
   test('show describes a scenario without running it', async () => {
     const { code, out } = await cli(['show', 'history-first-refused']);
     expect(code).toBe(0);
-    expect(out.split('\n').slice(0, 8)).toEqual([
+    expect(out.split('\n').slice(0, 9)).toEqual([
       'history-first-refused · The history row goes before the marker',
-      'Swapping the two transactions does not help: the foreign key refuses a history',
+      'Swapping the two transactions does not help: the foreign key rejects a history',
       'row without a marker. No bad data is stored, but every delivery fails, and the',
-      'committed offset never moves.',
+      'committed offset never moves. A transactional inbox needs both writes in one',
+      'transaction.',
       '',
       '   inbox                   saves the event id with the row to deduplicate, then',
       '                           commits the offset',

@@ -15,24 +15,24 @@ describe('explain', () => {
   test('a term of several words, in either language', async () => {
     const english = await cli(['explain', 'committed', 'offset']);
     const russian = await cli(['explain', 'Закоммиченный offset', '--lang', 'ru']);
-    expect(english.out).toMatch(/^committed offset · word\n/);
+    expect(english.out).toMatch(/^committed offset · term\n/);
     expect(russian.out).toMatch(/^закоммиченный offset \(committed-offset\) · термин\n/);
   });
 
   test('a term with the lessons that mention it', async () => {
     const { out } = await cli(['explain', 'poison']);
-    expect(out).toMatch(/^poison record · word\n/);
-    expect(out).toContain('\npoison · kind of schedule in verify\n');
+    expect(out).toMatch(/^poison record · term\n/);
+    expect(out).toContain('\npoison · verify schedule type\n');
     expect(out).toContain('\nWatch it: inbox-sim run poison-record\n');
     expect(out).toContain('\n\nIt also comes up in these lessons:\n  dead-letter-topic · ');
   });
 
   test('a term that is also a key comes first, and a colon asks for the key', async () => {
     const [term, key] = await Promise.all([cli(['explain', 'group']), cli(['explain', 'group:'])]);
-    expect(term.out).toMatch(/^consumer group · word\n/);
+    expect(term.out).toMatch(/^consumer group · term\n/);
     expect(term.out).toContain('explain group:\n');
     expect(term.out).not.toContain('Where to write it');
-    expect(key.out).toMatch(/^group · key of a scenario\n/);
+    expect(key.out).toMatch(/^group · scenario key\n/);
   });
 
   test('words that only the lessons have', async () => {

@@ -38,14 +38,14 @@ describe('inbox-sim without a command', () => {
   test('leads to the next lesson, and remembers it and the place in the course', { tags: 'slow' }, async () => {
     await inFolder(async (cwd) => {
       const terminal = new OnTerminal([], { cwd });
-      await terminal.shown(/\(0 of 11 lessons done, about 90 min left\)[\s\S]*next lesson: Kafka from zero[\s\S]*↑ ↓/);
+      await terminal.shown(/\(0 of 11 lessons done, ~90 min left\)[\s\S]*next lesson: Kafka from zero[\s\S]*↑ ↓/);
       terminal.choose(entries.next);
       await terminal.shown(/Kafka from zero.*\. How do you want to take it\?[\s\S]*↑ ↓/);
       // Up from the quiz, to watch it.
       terminal.press('\u001b[A\r');
       await terminal.shown(/\$ inbox-sim run kafka-from-zero[\s\S]*q quit/);
       terminal.press('a');
-      await terminal.shown(/\(1 of 11 lessons done, about 86 min left\)[\s\S]*next challenge: [\s\S]*↑ ↓/);
+      await terminal.shown(/\(1 of 11 lessons done, ~86 min left\)[\s\S]*next challenge: [\s\S]*↑ ↓/);
       const progress = readFileSync(join(cwd, 'inbox-sim/progress.json'), 'utf8');
       expect(JSON.parse(progress)).toEqual({ version: 1, done: ['kafka-from-zero'], last: 'kafka-from-zero' });
       terminal.choose(entries.path);
@@ -130,8 +130,8 @@ describe('inbox-sim without a command', () => {
       const mainMenu = /What would you like to do\?[\s\S]*sandbox[\s\S]*↑ ↓/;
       await terminal.shown(mainMenu);
       for (const [entry, question, key] of [
-        [entries.path, /Where on the path\?[\s\S]*↑ ↓/, 'q'],
-        [entries.deeper, /Which chapter\?[\s\S]*For you if[\s\S]*↑ ↓/, 'q'],
+        [entries.path, /Which lesson or challenge\?[\s\S]*↑ ↓/, 'q'],
+        [entries.deeper, /Which chapter\?[\s\S]*Read this if[\s\S]*↑ ↓/, 'q'],
         [entries.search, /Search for/, '\u001b'],
       ] as const) {
         terminal.choose(entry);
@@ -158,7 +158,7 @@ describe('inbox-sim without a command', () => {
         [/How many rows\?[\s\S]*\[1\]: /, '2'],
         [/\(1 of 5 lessons done\)[\s\S]*\[1\]: /, String(withoutPath.results + 1)],
         [/Your name.*: /, 'Анна П.'],
-        [/Right: 1\.\nSaved to spring-Анна-П\.json[\s\S]*\[1\]: /, 'q'],
+        [/Correct: 1\.\nSaved to spring-Анна-П\.json[\s\S]*\[1\]: /, 'q'],
       ] as const) {
         await terminal.shown(question);
         terminal.press(`${line}\r`);
@@ -210,7 +210,7 @@ describe('inbox-sim without a command', () => {
       writeFileSync(join(cwd, 'inbox-sim'), '');
       const terminal = new OnTerminal(['--plain'], { cwd });
       await terminal.shown(
-        /\(0 of 11 lessons done, about 90 min left\)\n1 next lesson: Kafka from zero[\s\S]*A number from 1 to 10 \[1\]: /,
+        /\(0 of 11 lessons done, ~90 min left\)\n1 next lesson: Kafka from zero[\s\S]*A number from 1 to 10 \[1\]: /,
       );
       terminal.press('\r');
       await terminal.shown(
@@ -222,7 +222,7 @@ describe('inbox-sim without a command', () => {
         terminal.press('2\r');
       }
       await terminal.shown(
-        /Right answers: 1 of 2\.[\s\S]*\(1 of 11 lessons done, about 86 min left\)[\s\S]*A number from 1 to 10 \[1\]: /,
+        /Correct answers: 1 of 2\.[\s\S]*\(1 of 11 lessons done, ~86 min left\)[\s\S]*A number from 1 to 10 \[1\]: /,
       );
       terminal.press('10\r');
       expect(await terminal.ended).toBe(0);

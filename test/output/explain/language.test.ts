@@ -33,7 +33,9 @@ describe.each(LANGUAGES)('in %s', (language) => {
     const settings = [topicSettings, brokerSettings, consumerSettings, producerSettings];
     const words = [...wordsOfSchema(), ...allOperations, ...settings.flatMap(({ known }) => Object.keys(known))];
     expect(words).toContain('fail-over');
-    expect(words.filter((word) => !placed.some(({ name }) => name === word))).toEqual([]);
+    const aliases = [...new Set(words.filter((word) => !placed.some(({ name }) => name === word)))];
+    expect(aliases).toEqual(['copies', 'patience', 'doubled']);
+    expect(placed.flatMap(({ otherNames }) => otherNames)).toEqual(expect.arrayContaining(aliases));
   });
 
   test('every meaning has a text in this language', () => {

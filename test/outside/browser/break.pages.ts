@@ -78,5 +78,5 @@ it('answers SQL, goes on after the end, and keeps the run as a scenario', async 
   expect(download.suggestedFilename()).toBe('duplicate-900-by-hand.yaml');
   expect(readFileSync(await download.path(), 'utf8')).toContain('- crash: history');
   await press(page, 'Open in the editor');
-  await page.getByRole('heading', { name: 'duplicate-900, played by hand' }).waitFor();
+  await page.getByRole('heading', { name: 'duplicate-900, manual run' }).waitFor();
 });

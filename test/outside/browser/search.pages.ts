@@ -28,16 +28,16 @@ async function startLongSearch(page: Page): Promise<void> {
 it('finds what the command finds, shows it as a run with a link, and returns', async () => {
   const page = await open(`${await serveLab('commit-lost-in-network')}#panel=search`);
   await press(page, 'Find a way to break it');
-  await see(page, 'It holds');
+  await see(page, 'No schedule within the limits');
   await press(page, 'Try a variant with a bug');
-  await see(page, 'It breaks');
+  await see(page, 'Violation found');
   const searchedRun = addressOf(page).get('run');
   const { out } = await cli(['explore', 'commit-lost-in-network', '--variant', 'unknown-advances', '--format', 'json']);
   const { schedules, states, played, misses, counterexample } = JSON.parse(out);
   await press(page, 'Show it in the diagram');
   await page.getByText('Found by the search').waitFor();
   expect(await textOf(page)).toContain(
-    `Complete. Schedules: ${schedules.toLocaleString('en')}; states: ${states}; schedules played: ${played}; queries: ${misses}.`,
+    `Complete. Schedules: ${schedules.toLocaleString('en')}; states: ${states}; schedules run: ${played}; queries: ${misses}.`,
   );
   expect((await unpackRun(addressOf(page).get('own') ?? '')).source).toEqual({ text: counterexample.scenario });
   expect(await axeFindings(page)).toEqual([]);
@@ -64,7 +64,7 @@ it('stops with a partial result: on Stop, when the panel closes, and for another
     await startLongSearch(page);
     await interrupt();
     await see(page, 'The search was stopped.');
-    expect(await textOf(page)).toMatch(/At most 3 faults.*Not complete/s);
+    expect(await textOf(page)).toMatch(/At most 3 faults.*Incomplete/s);
   }
 });
 
@@ -100,7 +100,7 @@ it('fits a dark phone in Russian', async () => {
   const address = `${await serveLab('split-transaction-bug')}#panel=search&lang=ru`;
   const page = await open(address, { viewport: phone, colorScheme: 'dark' });
   await press(page, 'Найти, как сломать');
-  await see(page, 'Как сломать быстрее всего');
+  await see(page, 'Кратчайший контрпример');
   await press(page, 'Настройки');
   expect([await axeFindings(page), await sidewaysScroll(page)]).toEqual([[], 0]);
 });

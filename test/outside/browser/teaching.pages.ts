@@ -124,7 +124,7 @@ it('says in the list of variants what each does', async () => {
   await page.getByRole('button', { name: 'Variant: inbox' }).press('Enter');
   expect(await page.locator('.runs-list button').allTextContents()).toEqual([
     expect.stringMatching(/^inbox .{30}/),
-    expect.stringMatching(/^no-inbox wrong on purpose.{30}/),
+    expect.stringMatching(/^no-inbox deliberate bug.{30}/),
   ]);
   expect(await axeFindings(page)).toEqual([]);
   for (const key of ['Tab', 'Enter']) await page.keyboard.press(key);

@@ -43,7 +43,7 @@ it('a reader follows a cell to its bug, steps through the story by keyboard, and
 it('the language lasts from the report to a story and back', async () => {
   const page = await open(write(), { viewport: laptop });
   await page.locator('[data-language]').click();
-  await page.getByRole('link', { name: 'Карта сбоев' }).click();
+  await page.getByRole('link', { name: 'Матрица сбоев' }).click();
   await page.locator('[data-schedule="hold-4"]').click();
   await page.locator(':popover-open [data-story]').click();
   await page.getByRole('link', { name: 'Все результаты' }).click();
@@ -66,7 +66,7 @@ it('the verdict, the bugs and the map need no JavaScript', async () => {
   expect(await page.locator(':popover-open').textContent()).toContain('Schedule 3b');
   await page.keyboard.press('Escape');
   await page.locator('[data-schedule="1c"]').click();
-  expect(await page.locator(':target h3').textContent()).toContain('Doubled in stock');
+  expect(await page.locator(':target h3').textContent()).toContain('Duplicated in stock');
   expect(await page.locator('[data-story]:visible').count()).toBe(0);
 });
 

@@ -116,7 +116,7 @@ export const commandJobs: Readonly<Record<string, Job>> = {
     const isolate = process.platform === 'linux' ? '--isolate' : '';
     const { code, err } = await user.attempt(`inbox-sim verify "${service}" ${flags} ${isolate}`);
     expect(code, err).toBe(1);
-    expect(user.read('report.html')).toContain('Doubled');
+    expect(user.read('report.html')).toContain('Duplicated');
   },
 
   async open(user, openPage) {

@@ -4,7 +4,14 @@ import { expect, test } from 'vitest';
 import { ranks } from '../tidy/rules.js';
 import { readText, root } from './pages.js';
 
-const contributorPages = ['CONTRIBUTING.md', 'docs/architecture.md', 'docs/extending.md', 'docs/internals.md', 'docs/testing.md', 'src/page/README.md'];
+const contributorPages = [
+  'CONTRIBUTING.md',
+  'docs/architecture.md',
+  'docs/extending.md',
+  'docs/internals.md',
+  'docs/testing.md',
+  'src/page/README.md',
+];
 
 test.each(contributorPages)('the paths in %s exist', (page) => {
   const paths = readText(page).match(/(?<=`)(?:src|test|docs|scenarios)\/[\w./-]+(?=`)/g);

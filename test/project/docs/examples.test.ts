@@ -38,7 +38,8 @@ withSlowRows(test, { except: ['README.md'] }).each(pagesWithCommands)(
   async (path) => {
     await inFolder(async (folder) => {
       writeSuite(join(folder, 'lessons'));
-      if (path === 'README.md') writeFileSync(join(folder, 'paid-twice.yaml'), codeBlocks(readText(path), 'yaml').join(''));
+      if (path === 'README.md')
+        writeFileSync(join(folder, 'paid-twice.yaml'), codeBlocks(readText(path), 'yaml').join(''));
       for (const command of commandsOf(readText(path))) await expectToRun(command, folder);
     });
   },
@@ -67,7 +68,7 @@ const excerpts = translations
   });
 
 test('the pages have excerpts', () => {
-  expect(excerpts).toHaveLength(6);
+  expect(excerpts).toHaveLength(8);
 });
 
 test.each(excerpts)('$path shows the output of $command', async ({ command, output }) => {

@@ -170,7 +170,7 @@ function knobRows(table: Table): Row[] {
       ...values.map(([value, meaning]) => [code(`${name}: ${value}`), '', sentence(meaning.en)]),
     ];
   });
-  return [['Knob', 'Default', 'Meaning'], ...rows];
+  return [['Option', 'Default', 'Meaning'], ...rows];
 }
 
 function settingRows({ subject }: Table): Row[] {

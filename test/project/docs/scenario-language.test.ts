@@ -14,7 +14,7 @@ const [setup = ''] = examplesIn(index);
 const [withActors = '', stepsOfTemplate = ''] = examplesIn('docs/scenario-language.md');
 const examples = [
   ...listPages('docs/reference')
-    .filter((page) => page !== index && page !== 'docs/reference/service-file.md')
+    .filter((page) => ![index, 'docs/reference/service-file.md', 'docs/reference/cdc.md'].includes(page))
     .flatMap((page) => examplesIn(page).map((part, at) => [`example ${at + 1} of ${page}`, part] as const)),
   ['the custom invariant', examplesIn('docs/invariants.md').at(-1) ?? ''] as const,
 ];

@@ -574,7 +574,7 @@ const cases: Case[] = [
     'wrong-code',
     'program: history,',
     'program: handler, code: if row,',
-    '11:31 error wrong-code: in line 1 of the code: "if row" needs a line "end"',
+    '11:31 error wrong-code: in line 1 of the code: "if row" needs a matching "end"',
   ],
   [
     'wrong-challenge',

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import { challengeWordings } from '../../../../src/output/wording/challenge-wordings.js';
-import { readText } from '../../../project/docs/pages.js';
 import { cli, inFolder } from '../../../support/cli.js';
 import { oneLine, Student, winsIn } from './student.js';
 
@@ -23,7 +22,7 @@ describe.each(['en', 'ru'] as const)('"break it" on a terminal, in %s', (lang) =
       expect(await student.terminal.ended).toBe(0);
       expect(winsIn(folder)).toEqual([id]);
       const win = `${chosen}${/✔.*?\n✓.*?\n/s.exec(end)?.[0]}`;
-      expect(readText(lang === 'en' ? 'README.md' : 'README.ru.md')).toContain(`\`\`\`console\n${win}\`\`\`\n`);
+      await expect(win).toMatchFileSnapshot(`./break-win.${lang}.txt`);
     }));
 
   it('gives the solution in words after a warning, and then stores no win', () =>
@@ -87,6 +86,6 @@ describe('without a terminal', () => {
   it('show lists the code as lines', async () => {
     const { out } = await cli(['show', id]);
     expect(out).toContain('      INSERT INTO payments VALUES (:event_id, :customer, :amount)\n      commit offset\n');
-    expect(out).not.toMatch(/own-handler|knobs/);
+    expect(out).not.toMatch(/own-handler|options \(/);
   });
 });

@@ -71,7 +71,7 @@ describe('run --step', () => {
       const terminal = new SimulatedTerminal(['run', 'duplicate-900', '--step'], { cwd });
       await beforeTheCommit(terminal);
       terminal.choose(actions.step);
-      expect((await terminal.shown(/Next: run history[\s\S]*Esc or q leaves/)).replace(/\s+/g, ' ')).toContain(
+      expect((await terminal.shown(/Next: run history[\s\S]*Esc or q to exit/)).replace(/\s+/g, ' ')).toContain(
         'tables: inbox 1 row (was 0), history_events 1 row (was 0) Kafka: tickets.status.v1 2 records, group history at offset 1 (was none)',
       );
       terminal.choose(actions.look);
@@ -82,7 +82,7 @@ describe('run --step', () => {
         terminal.choose(actions.look);
         await terminal.shown(/What do you want to see\?[\s\S]*↑ ↓/);
         terminal.choose(3);
-        await terminal.shown(/SQL .*\(Esc, or q and Enter, leaves\)/);
+        await terminal.shown(/SQL .*\(Esc, or q and Enter, to exit\)/);
         terminal.press(keys);
       }
       await terminal.shown(/syntax error at or near "quote"[\s\S]*↑ ↓/);

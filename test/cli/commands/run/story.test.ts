@@ -82,7 +82,7 @@ test('a record that its producer gives up on is reported with its error', async 
   const { out } = await run([], smallWorld('  - P: {enqueue: e1}\n    as: it\n  - P: {nack: it}'));
   expect(out.match(/(?<= )[✗▶].*/g)).toEqual([
     '✗ produce e1: the delivery timeout expires',
-    '▶ the client gets the error; the broker never got the request',
+    '▶ the client gets the error; the broker never received the request',
   ]);
 });
 

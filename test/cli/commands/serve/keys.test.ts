@@ -42,7 +42,7 @@ test('keys arm, release, disarm and expire, in both layouts, and q leaves only t
     'e expire a member  r release held  u disarm  q quit',
     'held: 1 · armed: commit-offset: lost-reply',
   ]);
-  await press('R', /has stored the record/);
+  await press('R', /stored the record/);
   expect(await held).toBe(null);
   await press('г?e', /no member to expire/);
   for (const name of ['app', 'app#2']) {
@@ -66,7 +66,7 @@ test('keys arm, release, disarm and expire, in both layouts, and q leaves only t
     '» released: 1 message',
     '+ record 0 of t partition 0 from app: no key, value a',
     '… produce by app (t [0]): the request is released',
-    '▶ the client finally gets the reply; the broker has stored the record',
+    '▶ the client finally gets the reply; the broker stored the record',
     '» disarmed: 1 fault',
     '✗ not expired: there is no member to expire',
     '· app joins group g',

@@ -70,7 +70,7 @@ test('faults come from flags and from the input, whose end stops nothing, and Ct
       '» released: 1 message',
       '+ record 1 of orders partition 0 from app: no key, value b',
       '… produce by app (orders [0]): the request is released',
-      '▶ the client finally gets the reply; the broker has stored the record',
+      '▶ the client finally gets the reply; the broker stored the record',
       '· app joins group billing',
       '✗ not expired: there is no member nobody; the members are app',
       '» expiring: app in group billing, as if its session had timed out',

@@ -25,7 +25,7 @@ test('a fault hits the end of a transaction, and lines time it out and stop brok
     '✓ the transaction of copier is committed',
     '+ record 1 of t partition 0: the commit marker of copier',
     '✗ commit-transaction by app: the reply is lost in the network',
-    '▶ the client knows nothing; the broker has committed the transaction',
+    '▶ the client knows nothing; the broker committed the transaction',
     '+ record 2 of t partition 0 from app, in the transaction of copier: no key, value b',
     '» timing out: the transaction of copier',
     '- the transaction of copier is aborted: transaction.timeout.ms has passed',

@@ -167,9 +167,9 @@ export async function loseReplies(stage: Stage, { command, isIdempotent }: Subje
 }
 
 const reasons: Record<Refused, RegExp> = {
-  tls: /is refused: it speaks TLS/,
-  sasl: /is refused: it logs in with SASL/,
-  'consumer-protocol': /is refused: it uses the new group protocol/,
+  tls: /is rejected: it uses TLS/,
+  sasl: /is rejected: it authenticates with SASL/,
+  'consumer-protocol': /is rejected: it uses the new group protocol/,
 };
 
 export async function beRefused(stage: Stage, { command, refusals }: Subject, feature: Refused): Promise<void> {

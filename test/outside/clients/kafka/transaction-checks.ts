@@ -100,7 +100,7 @@ export async function rebalanceCooperatively(stage: Stage, { command }: Subject)
       ['assigned 0,1,2', `revoked ${moved}`, `assigned ${moved}`],
       [`assigned ${moved}`, `revoked ${moved}`],
     ]);
-  await stage.serve?.line(new RegExp(`second has no partition.*; nobody has ${stage.topic} \\[${moved}\\] until`));
+  await stage.serve?.line(new RegExp(`second has no partition.*; ${stage.topic} \\[${moved}\\] unassigned until`));
 }
 
 /** The cleaner looks every 15 seconds. */

@@ -20,10 +20,10 @@ test.each([
 });
 
 test.each<[string, CodeRole, string]>([
-  ['SELECT 1\nif row\nSELECT 2', 'handler', '2: "if row" needs a line "end"'],
-  ['if row\non any error\nend', 'handler', '1: "if row" needs a line "end"'],
-  ['end', 'handler', '1: this "end" closes no "if" and no "for"'],
-  ['for each row\nelse\nend', 'poller', '2: this "else" belongs to no "if"'],
+  ['SELECT 1\nif row\nSELECT 2', 'handler', '2: "if row" needs a matching "end"'],
+  ['if row\non any error\nend', 'handler', '1: "if row" needs a matching "end"'],
+  ['end', 'handler', '1: this "end" has no matching "if" or "for"'],
+  ['for each row\nelse\nend', 'poller', '2: this "else" has no matching "if"'],
   ['\n\nif inserted', 'handler', '3: write only this on the line: "if row", "if no row"'],
   ['SELECT 1\non error', 'handler', '2: write only this on the line: "on duplicate", "on bad data", "on any error"'],
   ['BEGIN\ncommit ofset', 'handler', '2: write only this on the line: "COMMIT", "commit offset"'],
