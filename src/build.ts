@@ -42,7 +42,7 @@ writeJson('trace.schema.json', traceSchema);
 await Promise.all([writeNodeBundle(), writePageBundles()]);
 await writeArchive();
 
-/** Keeps only the PostgreSQL archive, which takes seconds to create. */
+/** Deletes everything in `dist` except the PostgreSQL archive, which takes seconds to create. */
 async function emptyDist(): Promise<void> {
   const kept = dirname(archivePath());
   mkdirSync(kept, { recursive: true });
@@ -87,7 +87,7 @@ async function writeArchive(): Promise<void> {
   if (existsSync(path) && existsSync(metadataPath)) return;
   const { archive, metadata } = await createArchive();
   writeFileSync(metadataPath, JSON.stringify(metadata));
-  // Write, then rename: an interrupted build must not leave half an archive under the final name.
+  // Write, then rename, so that an interrupted build never leaves a partial archive under the final name.
   writeFileSync(`${path}.part`, archive);
   renameSync(`${path}.part`, path);
 }

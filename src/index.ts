@@ -38,7 +38,7 @@ export type { KafkaChangesDocument, KafkaFinalDocument } from './output/json-tra
 export type { Picture } from './output/picture/picture.js';
 export type { ClientView, ServerView } from './simulator/trace/event.js';
 
-/** The limits are those of `inbox-sim run`. A run that exceeds one is `inconclusive`. */
+/** Options for a run. The limits are the same as for `inbox-sim run`. A run that exceeds one is `inconclusive`. */
 export interface ScenarioOptions {
   /** The program variant to run instead of the one that the scenario names. */
   readonly variant?: string | undefined;
@@ -78,7 +78,7 @@ export interface ScenarioResult {
   readonly notes: string;
 }
 
-/** The scenario cannot be played. As on the command line, the message says what is wrong and how to fix it. */
+/** The scenario cannot be run. As on the command line, the message says what is wrong and how to fix it. */
 export class ScenarioError extends Error {
   override readonly name = 'ScenarioError';
 }
@@ -86,13 +86,13 @@ export class ScenarioError extends Error {
 const sharedServer = new SharedServer(startPglite);
 
 /**
- * Plays a scenario over PostgreSQL and a simulated Kafka log, as `inbox-sim run` does.
+ * Runs a scenario against PostgreSQL and a simulated Kafka log, as `inbox-sim run` does.
  *
  * All runs in a process share one PostgreSQL. It starts with the first run and does not keep the process alive.
  * Concurrent calls run one after another.
  *
- * @param scenario the path of a YAML file, relative to the current folder; the id of a lesson; or a file URL, such as
- *   `new URL('./my.yaml', import.meta.url)`.
+ * @param scenario the path of a YAML file, relative to the current directory; the id of a lesson; or a file URL, such
+ * as `new URL('./my.yaml', import.meta.url)`.
  * @param options the variant and the limits, or only the name of a variant. An unknown option causes a warning.
  * @throws {ScenarioError} if the scenario is missing or invalid, lacks the variant, or has SQL that PostgreSQL rejects.
  * @throws {RangeError} if a limit is out of range.
@@ -138,7 +138,7 @@ async function playChecked(scenario: string | URL, given: ScenarioOptions | stri
 
 const optionNames = ['variant', ...Object.keys(limitRanges)];
 
-/** Earlier releases ignored an unknown option, so it must not fail a test. */
+/** Only warns about an unknown option, because earlier releases ignored it and existing tests must keep passing. */
 function warnOfUnknown(options: ScenarioOptions): void {
   for (const name of Object.keys(options).filter((each) => !optionNames.includes(each))) {
     const near = nearest(name, optionNames);
@@ -148,7 +148,7 @@ function warnOfUnknown(options: ScenarioOptions): void {
   }
 }
 
-/** @throws UsageError or NothingPlayed if the scenario cannot be played. */
+/** @throws UsageError or NothingPlayed if the scenario cannot be run. */
 async function play(target: string, options: ScenarioOptions): Promise<Played> {
   const { variant } = options;
   const loaded = loadFile(readScenario(target), 'en');

@@ -1,4 +1,4 @@
-// A page has no disk, so it carries the files that its scenario reads.
+// A page has no file system, so the files that its scenario reads are embedded in it.
 
 import type { ReadFile } from '../common/yaml/read-file.js';
 import { loadScenario } from '../simulator/scenario/load.js';

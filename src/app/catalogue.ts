@@ -13,7 +13,7 @@ export function catalogue(): readonly CatalogueEntry[] {
   return entries;
 }
 
-/** The file of a bundled lesson or challenge, from the root of the package. */
+/** Returns the path of a bundled lesson or challenge, relative to the package root. */
 export function bundledPath({ id, challenge }: Pick<CatalogueEntry, 'id' | 'challenge'>): string {
   return `scenarios/${challenge ? 'challenges/' : ''}${id}.yaml`;
 }

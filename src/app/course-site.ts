@@ -13,7 +13,7 @@ import { type LoadedScenario, loadFile } from './load.js';
 import { declaredVariants, playVariants } from './play-variants.js';
 import { readScenario } from './scenario-files.js';
 
-/** The site of the current course. Its lessons share one PostgreSQL, so they are played one at a time. */
+/** Returns the site for the current course. Its lessons share one PostgreSQL instance, so they run one at a time. */
 export function currentCourseSite(
   engine: Promise<PostgresEngine>,
   options: CourseOptions,
@@ -43,7 +43,7 @@ export function labScenarioOf(loaded: LoadedScenario, reports: readonly Report[]
   return { traces, source: labSourceOf(loaded), variants, asWritten, ...(challenge && { challenge }) };
 }
 
-/** The laboratory has the bundled lessons. Any other scenario comes with its page. */
+/** The playground already includes the bundled lessons. Any other scenario is embedded in its page. */
 function labSourceOf({ file, scenario }: LoadedScenario): LabScenario['source'] {
   const { target, text } = file;
   const isBundled = !ownCourse()?.lessonPaths.has(target) && catalogue().some(({ id }) => id === target);

@@ -2,7 +2,7 @@ import { courseWordings } from '../output/wording/course-wordings.js';
 import type { CourseWording } from '../output/wording/en/course.js';
 import { currentLanguage } from './words.js';
 
-/** The texts about courses and results, in the current language. */
+/** Returns the messages about courses and results, in the current language. */
 export function courseWords(): CourseWording {
   return courseWordings[currentLanguage()];
 }

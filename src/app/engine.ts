@@ -14,7 +14,7 @@ export interface EngineOptions extends LimitOptions {
   readonly postgres?: string;
 }
 
-/** The PostgreSQL that scenarios are played on: PGlite or a server. */
+/** The PostgreSQL instance that scenarios run on: PGlite or a real server. */
 export interface PostgresEngine {
   readonly server: DatabaseServer;
   /** A server's name and version, such as `PostgreSQL 18.4`; null for PGlite. */
@@ -25,11 +25,11 @@ export interface PostgresEngine {
   close(): Promise<void>;
 }
 
-/** Indexed by worker. They are reused by later commands and end with the process. */
+/** One PGlite instance per worker. Later commands reuse them, and they stop when the process exits. */
 const pgliteServers: PgliteServer[] = [];
 
 /**
- * Workers that play at the same time need different `worker` numbers.
+ * Concurrent workers need different `worker` numbers.
  * @throws UsageError if the server cannot be used.
  */
 export function openEngine(options: EngineOptions, worker = 0): Promise<PostgresEngine> {

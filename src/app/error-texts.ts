@@ -31,7 +31,7 @@ export function explainError(error: unknown, file: string, lang: Language, inclu
   if (error instanceof SetupStopped) return new NothingPlayed(setupStoppedText(error, file, wording));
   // No database exists yet, so there is no scenario line to point at.
   if (error instanceof LimitExceeded) return new NothingPlayed(limitText(error, wording));
-  // The server went away before the first step.
+  // The server became unavailable before the first step.
   if (error instanceof ServerUnavailable) return new NothingPlayed(serverErrorText(error));
   return error;
 }
@@ -43,7 +43,7 @@ export function abortReasonOf(error: unknown, file: string, lang: Language): str
   return abortText(cause, file, wordings[lang]);
 }
 
-/** Explains why a step that the user typed or changed cannot be played. */
+/** Explains why a step that the user typed or changed cannot run. */
 export function whyNotPlayed({ problems, refused }: PlayFailure, lang: Language): string {
   const reasons = problems.map((problem) => diagnosticSentence(problem, lang));
   return [...reasons, ...(refused ? [refusalSentence(refused, wordings[lang])] : [])].join('\n');

@@ -37,7 +37,10 @@ export function baseToExplore({ scenario, file }: LoadedScenario, target: Explor
   return { source: file.text, scenario, branch, variant: target.variant ?? null, processes: target.processes };
 }
 
-/** A search plays a generated text. If PostgreSQL rejects that, a run of the user's own text names the right line. */
+/**
+ * A search runs a generated scenario. If PostgreSQL rejects it, this reruns the original so that the error has the
+ * correct line number.
+ */
 export async function withAuthorsLines<T>(search: Promise<T>, base: BaseScenario, server: DatabaseServer): Promise<T> {
   try {
     return await search;
@@ -48,7 +51,7 @@ export async function withAuthorsLines<T>(search: Promise<T>, base: BaseScenario
   }
 }
 
-/** Fills in the limits that the user has left open. */
+/** Fills in defaults for the limits that the user did not set. */
 export function boundOf(wanted: Pick<Bound, 'faults'> & Partial<Bound>): Bound {
   const { faults, crashes, maxFaults = Math.max(1, crashes ?? 0) } = wanted;
   return { faults, maxFaults: faults.length === 0 ? 0 : maxFaults, crashes: Math.min(crashes ?? maxFaults, maxFaults) };

@@ -13,7 +13,10 @@ export function bundledLessonTexts(): readonly SearchedLesson[] {
   return JSON.parse(new TextDecoder().decode(files.read(files.packagePath('dist/lesson-texts.json'))));
 }
 
-/** The texts of the current course's lessons, in its order. @throws UsageError if an own lesson has errors by now. */
+/**
+ * Returns the texts of the current course's lessons, in order.
+ * @throws UsageError if a custom lesson has become invalid.
+ */
 export function courseLessonTexts(): SearchedLesson[] {
   const bundled = bundledLessonTexts();
   return lessonsOf(currentCourse()).flatMap(({ id }) =>

@@ -31,7 +31,7 @@ export interface ParsedCourse {
   readonly lessons: readonly OwnLesson[];
 }
 
-/** Checks a course file and its own lessons. Returns problems as diagnostics instead of throwing. */
+/** Validates a course file and its custom lessons. Returns problems as diagnostics instead of throwing. */
 export function parseCourseFile({ path, text }: Pick<ScenarioFile, 'path' | 'text'>): ParsedCourse {
   const read = filesBeside(path);
   const folder = path.replace(/[^/\\]*$/, '');
@@ -55,7 +55,10 @@ export function parseCourseFile({ path, text }: Pick<ScenarioFile, 'path' | 'tex
   return { loaded: loadCourse(text, { bundled: catalogue(), load, exists: (name) => 'text' in read(name) }), lessons };
 }
 
-/** A folder stands for its `course.yaml`. @throws UsageError with the errors of the course and of its lessons. */
+/**
+ * Loads a course from a file, or from a folder's `course.yaml`.
+ * @throws UsageError with the errors of the course and its lessons.
+ */
 export function loadCourseOrFail(given: string, layout: DiagnosticLayout): OwnCourse {
   const texts = courseWords();
   const isFolder = files.exists(given) && files.stat(given).kind === 'folder';

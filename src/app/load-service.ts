@@ -19,21 +19,21 @@ import { currentLanguage } from './words.js';
 
 const { files } = platform;
 
-/** What the command line of `verify` says about the service. */
+/** The `verify` arguments that define the service. */
 export interface ServiceArguments {
   /** A service file if it ends in .yaml or .yml, and otherwise a command. */
   readonly target: string;
-  /** Each is `topic=path`. */
+  /** The `--send` values, each as `topic=path`. */
   readonly send?: readonly string[] | undefined;
   readonly setup?: readonly string[] | undefined;
-  /** As it was typed, or in milliseconds. It replaces that of the file. */
+  /** The recovery timeout, as typed or in milliseconds. It overrides the service file. */
   readonly patience?: string | number | undefined;
   readonly isolate?: boolean | undefined;
 }
 
 export interface ServiceMessages {
   readonly layout?: DiagnosticLayout;
-  /** Gets the warnings, ready to print, if there are any. */
+  /** Called with the formatted warnings, if there are any. */
   onWarnings?(text: string): void;
 }
 
@@ -60,7 +60,7 @@ function bytesAt(path: string): ReturnType<Surroundings['readBytes']> {
   }
 }
 
-/** Checks a service file and the files that it names. Only a run needs the variables of `${env.NAME}`. */
+/** Validates a service file and the files that it references. `${env.NAME}` variables are required only for a run. */
 export function parseServiceFile(
   { path, text }: Pick<ScenarioFile, 'path' | 'text'>,
   purpose: 'run' | 'check',
@@ -69,7 +69,10 @@ export function parseServiceFile(
   return loadService(path, text, purpose === 'run' ? surroundings : { ...surroundings, hasVariable: () => true });
 }
 
-/** Runs nothing. Messages are in the current language. @throws UsageError with all diagnostics, if there are errors. */
+/**
+ * Loads a service without running it. Messages are in the current language.
+ * @throws UsageError with all diagnostics, if there are errors.
+ */
 export function loadServiceOrFail(given: ServiceArguments, { layout, onWarnings }: ServiceMessages = {}): Service {
   const patience = patienceOf(given.patience);
   const { name, text, loaded, invalid } = isServicePath(given.target) ? fromFile(given) : fromCommand(given);
@@ -99,7 +102,7 @@ function patienceOf(given: ServiceArguments['patience']): number | undefined {
 }
 
 interface Source {
-  /** What the diagnostics call it. */
+  /** The source name shown in diagnostics. */
   readonly name: string;
   readonly text: string;
   readonly loaded: LoadedService;

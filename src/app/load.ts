@@ -16,7 +16,7 @@ export interface LoadedScenario {
   readonly scenario: Scenario;
   readonly file: ScenarioFile;
   readonly lang: Language;
-  /** Ready to print; empty if there are none. */
+  /** The formatted warnings; empty if there are none. */
   readonly warnings: string;
 }
 

@@ -10,7 +10,10 @@ export function declaredVariants(scenario: Scenario): (string | null)[] {
   return declaredCases(scenario).map(({ variant }) => variant);
 }
 
-/** Plays each variant once; null is the scenario as written. @throws UsageError or NothingPlayed */
+/**
+ * Runs each variant once. Null selects the scenario as written.
+ * @throws UsageError or NothingPlayed
+ */
 export async function playVariants(
   loaded: LoadedScenario,
   { server, about }: PostgresEngine,

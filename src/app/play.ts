@@ -9,7 +9,10 @@ import { explainError } from './error-texts.js';
 import { UsageError } from './errors.js';
 import type { LoadedScenario } from './load.js';
 
-/** Plays every branch. @throws UsageError or NothingPlayed if the scenario cannot be played. */
+/**
+ * Runs every branch.
+ * @throws UsageError or NothingPlayed if the scenario cannot run.
+ */
 export async function playLoaded(
   { scenario, file, lang }: LoadedScenario,
   server: DatabaseServer,
@@ -24,11 +27,11 @@ export async function playLoaded(
 
 export interface PlayedBranches {
   readonly runs: readonly Run[];
-  /** Says why branches are missing in `runs`; null if none is. Throw it after reporting the others. */
+  /** The reason why some branches are missing from `runs`, or null. Throw it after reporting the other branches. */
   readonly refusal: UsageError | null;
 }
 
-/** Like {@link playLoaded}, but a refused branch is an error only if no other branch could be played. */
+/** Like {@link runLoadedScenario}, but a rejected branch throws only if no other branch could run. */
 export async function playAllowedBranches(
   loaded: LoadedScenario,
   server: DatabaseServer,

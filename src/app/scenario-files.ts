@@ -45,7 +45,7 @@ export function readScenario(target: string): ScenarioFile {
   throw new UsageError(words().noScenario(visible(target), near.join(', '), path) + hint);
 }
 
-/** Whether the working folder has a course of its own, while the command uses the bundled one. */
+/** Whether the working directory contains a course, although the command is using the bundled one. */
 export function overlooksCourse(): boolean {
   const name = 'course.yaml';
   return !ownCourse() && files.exists(name) && files.resolve('.', name) !== files.resolve(files.packagePath('.'), name);
@@ -74,8 +74,8 @@ function readText(path: string, name: string): string {
 }
 
 /**
- * Returns a function that reads the files that a scenario names. It refuses paths and symlinks out of the project.
- * `onPath` gets the real path of each file and folder that is asked for, even of a missing one.
+ * Returns a reader for the files that a scenario references. It rejects paths and symlinks that leave the project.
+ * `onPath` is called with the real path of each requested file or folder, even a missing one.
  */
 export function filesBeside(scenarioPath: string, onPath?: (path: string) => void): ReadFile {
   return filesThrough((name) => {
@@ -85,7 +85,7 @@ export function filesBeside(scenarioPath: string, onPath?: (path: string) => voi
   });
 }
 
-/** Reads files at the paths that `resolve` gives; null refuses a name. */
+/** Returns a reader for the paths that `resolve` returns. A name is rejected if it resolves to null. */
 export function filesThrough(resolve: (name: string) => string | null): ReadFile {
   const read: ReadFile = (name) => {
     try {
@@ -115,7 +115,7 @@ export function filesThrough(resolve: (name: string) => string | null): ReadFile
 }
 
 function textOf(bytes: Uint8Array): ReturnType<ReadFile> {
-  // Without zero bytes and a BOM, the start also shows an archive that PowerShell has recoded.
+  // Strip zero bytes and the BOM, to also detect an archive that PowerShell re-encoded.
   const start = String.fromCharCode(...bytes.subarray(0, 20).filter((byte) => byte > 0 && byte < 0x80));
   if (/^(PGDMP|toc\.dat)/.test(start)) return { problem: 'dump-archive' };
   if (bytes[0] === 0x1f && bytes[1] === 0x8b) return { problem: 'compressed' };

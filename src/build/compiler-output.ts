@@ -6,7 +6,7 @@ import { platform } from '#platform';
 
 const { packagePath } = platform.files;
 
-/** `tsc` keeps the output of a deleted source file, which a test could still import. */
+/** Deletes the output of deleted source files. `tsc` keeps it, so a test could still import it. */
 export function removeOrphanedModules(): void {
   for (const file of readdirSync(packagePath('out'), { recursive: true, encoding: 'utf8' })) {
     const [, name] = /^(.*?)(?:\.d\.ts|\.js|\.js\.map)$/.exec(file) ?? [];

@@ -1,4 +1,4 @@
-// Bundles `src/page`: the plain player into `dist/page`, and the laboratory into `dist/lab`.
+// Bundles `src/page`: the plain player into `dist/page`, and the playground into `dist/lab`.
 
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
@@ -33,7 +33,7 @@ export async function writePageBundles(): Promise<void> {
       { simulator: 'src/page/lab/worker/simulator.ts', postgres: 'src/page/lab/worker/postgres.ts' },
       {
         format: 'iife',
-        // The workers never load the first two: cli-table3 works without colours, and `pg` is for --postgres.
+        // The workers never load the first two: cli-table3 works without colors, and `pg` is for --postgres.
         external: ['@colors/colors', 'pg', '@electric-sql/pglite'],
         define: { 'import.meta.url': '"file:///"' },
       },
@@ -49,7 +49,10 @@ export async function writePageBundles(): Promise<void> {
   await bundleScript('src/page/site/loader.ts', 'dist/lab/loader.js', { FIRST_CHUNKS: JSON.stringify(chunks) });
 }
 
-/** A classic script, because `file://` loads no modules. It holds its licences, because users pass on single files. */
+/**
+ * Bundles a classic script, because browsers do not load modules from `file://`. The licenses are embedded, because
+ * users share the page as a single file.
+ */
 async function bundleScript(entry: string, outfile: string, define: Record<string, string> = {}): Promise<void> {
   const { outputFiles, metafile } = await build({
     ...common,
@@ -79,7 +82,7 @@ async function bundleLab(entryPoints: Record<string, string>, options: BuildOpti
   return metafile;
 }
 
-/** The name and the licence of each bundled package. */
+/** The name and the license of each bundled package. */
 function licencesOf(...bundles: Metafile[]): string[] {
   const folders = bundles
     .flatMap(({ inputs }) => Object.keys(inputs))

@@ -13,8 +13,8 @@ interface RepeatedFlags extends LimitOptions, ProgramFlags {
 }
 
 /**
- * A command for the user to type next. It starts inbox-sim as the user did, with the same course, programs, server, limits
- * and language. The caller quotes `args`.
+ * Builds a command to suggest to the user. It starts inbox-sim the same way as the current command, with the same
+ * course, programs, server, limits and language. The caller quotes `args`.
  */
 export function advisedCommand(args: string, flags: RepeatedFlags, env = process.env): string {
   const { postgres, statementTimeout, scenarioTimeout, memoryLimit, maxRows, lang } = flags;
@@ -38,7 +38,10 @@ export function advisedCommand(args: string, flags: RepeatedFlags, env = process
   return folder === '' ? command : commandInFolder(folder, command);
 }
 
-/** Uses a child shell, which leaves the user in the folder that the next command expects. */
+/**
+ * Wraps a command so that it runs in `folder`. A subshell keeps the user's working directory unchanged for the next
+ * command.
+ */
 export function commandInFolder(folder: string, command: string): string {
   const path = pathWord(folder);
   if (process.platform !== 'win32') return `(cd ${path} && ${command})`;
@@ -61,7 +64,10 @@ export function pathWord(path: string): string {
   return quoteArgument(path.startsWith('-') ? `./${path}` : path);
 }
 
-/** A password must not reach a log. Names the variable that holds the URL, or else leaves the password out. */
+/**
+ * Formats the `--postgres` value without leaking a password into logs. Uses the environment variable that holds the
+ * URL, or else omits the password.
+ */
 function serverWord(url: string, env: NodeJS.ProcessEnv): string {
   if (url === localServer) return url;
   // The variables of a package manager are not set in the user's shell.

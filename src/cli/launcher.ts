@@ -8,7 +8,7 @@ import { quoteArgument } from '../common/text/shell.js';
 const name = 'inbox-sim';
 const ownScript = platform.files.packagePath('bin/inbox-sim.js');
 
-/** For a project's dependency, and for a package that was only fetched. */
+/** Each package manager's commands for running an installed dependency and a package fetched on demand. */
 const packageRunners = new Map([
   ['npm', ['npx', 'npx']],
   ['pnpm', ['pnpm exec', 'pnpm dlx']],
@@ -16,9 +16,9 @@ const packageRunners = new Map([
   ['bun', ['bunx', 'bunx']],
 ]);
 
-/** The first words of a command that starts this installation. `script` is the path that it was started by. */
+/** Returns the command prefix that starts this installation. `script` is the path that it was started with. */
 export function launcher(env = process.env, script = process.argv[1] ?? ''): string {
-  // A package manager extends PATH only for its own commands, so it comes first.
+  // Check for a package manager first, because it extends PATH only for the commands that it runs.
   const runners = packageRunners.get(env.npm_config_user_agent?.split('/')[0] ?? '');
   if (runners) return withCmdShim(`${runners[/[/\\]dlx[-/\\]/.test(script) ? 1 : 0]} ${name}`, env);
   if (!isOwnScript(script) || isOnPath(env)) return withCmdShim(name, env);
@@ -28,7 +28,7 @@ export function launcher(env = process.env, script = process.argv[1] ?? ''): str
   return basename(script) === name ? word : `node ${word}`;
 }
 
-/** Makes the commands in a message start as the user started inbox-sim. Leaves the quoted lines of a scenario alone. */
+/** Rewrites the commands in a message to start inbox-sim the way the user did. Quoted scenario lines are unchanged. */
 export function withLauncher(text: string): string {
   const command = /(?<=: )inbox-sim(?= (?:run|explain|new|check|--help) )|(?<=")inbox-sim(?= (?:list|explain)")/g;
   return text.replace(/^(?! *\d* \|).*/gm, (line) => line.replace(command, () => launcher()));
@@ -52,7 +52,10 @@ function isOwnScript(path: string): boolean {
   return existsSync(path) && realpathSync(path) === realpathSync(ownScript);
 }
 
-/** A link must lead to this installation. A wrapper, as pnpm and version managers write it, is trusted. */
+/**
+ * Whether `inbox-sim` on PATH starts this installation. A symlink must resolve to it, while a wrapper script from pnpm
+ * or a version manager is trusted.
+ */
 function isOnPath(env: NodeJS.ProcessEnv): boolean {
   const found = findOnPath(name, env);
   return found !== undefined && (isOwnScript(found) || basename(realpathSync(found)) !== basename(ownScript));

@@ -104,7 +104,7 @@ function writeAll(descriptor: number, bytes: Buffer): void {
   for (let written = 0; written < bytes.length; ) written += writeSync(descriptor, bytes, written);
 }
 
-/** Keeps the text in one piece, after whatever else the command prints there. */
+/** Buffers the text and writes it all at once, after the command's other output to that stream. */
 function streamOutput(stream: NodeJS.WriteStream): Output<string | Uint8Array> {
   const { write, finish, abandon } = standardOutput(stream, (text) => text);
   const chunks: Buffer[] = [];

@@ -45,7 +45,9 @@ function withDefaultCommand(args: readonly string[]): readonly string[] {
   return [command, ...args.slice(0, count), ...args.slice(count + 1)];
 }
 
-/** How many arguments at the start are options of the menu. A command that follows them gets them instead. */
+/**
+ * Counts the leading arguments that are menu options. If a command follows, they are passed to that command instead.
+ */
 function menuOptionCount(args: readonly string[]): number {
   let count = 0;
   for (let arg = args[0] ?? ''; /^--(?:no-progress|plain|(?:lang|course)(?:=.*)?)$/.test(arg); arg = args[count] ?? '')

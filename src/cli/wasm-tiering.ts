@@ -1,9 +1,9 @@
 import { setV8FlagsInThreads } from '../common/platform/node/platform.js';
 
 /**
- * How long a WebAssembly function runs as baseline code before V8 optimises it (in V8's own unit; the default is 1.8
- * million). A short run ends before optimising pays off, and on two cores the compiler slows down the first statements.
- * A long run reaches the budget anyway.
+ * How long a WebAssembly function runs as baseline code before V8 optimizes it (in V8's own unit; the default is 1.8
+ * million). A short run ends before optimization pays off, and on two cores the compiler slows down the first
+ * statements. A long run reaches the budget anyway.
  */
 const wasmTieringBudget = 50_000_000;
 

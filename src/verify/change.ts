@@ -3,7 +3,7 @@ import { ownClientId } from '../servers/wire/kafka/own-client.js';
 import type { Happening } from './result.js';
 import type { LastingChange } from './schedule.js';
 
-/** Equal for changes with the same meaning. Keys sort by kind, then by name. */
+/** Returns a key that is equal for equivalent side effects. Keys sort by kind, then by name. */
 export function keyOf(change: LastingChange): string {
   switch (change.kind) {
     case 'commit':
@@ -31,7 +31,7 @@ export function commitOf(rows: readonly RowChange[]): LastingChange & { readonly
   };
 }
 
-/** The lasting change of the service that a happening is, if any. */
+/** Returns the service's side effect that a timeline event represents, or null if there is none. */
 export function changeOf(happening: Happening): LastingChange | null {
   if (happening.kind === 'commit') return commitOf(happening.rows);
   if (happening.kind === 'call') return { kind: 'call', stub: happening.call.stub, method: happening.call.method };

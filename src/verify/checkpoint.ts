@@ -5,21 +5,21 @@ import type { Subscriptions } from './harness/subscriptions.js';
 import type { InputStep } from './input-steps.js';
 import type { Shift, State } from './state.js';
 
-/** The service at rest: before the first input, or after one. */
+/** A snapshot of the idle service, taken before the first input and after each input. */
 export interface Checkpoint {
   readonly state: State;
   readonly changes: readonly JournalChange[];
   readonly statements: readonly JournalStatement[];
   readonly hasLoggedIn: boolean;
-  /** Of the response, if the input is a request. */
+  /** The HTTP status of the response, if the input is a request. */
   readonly status: number | null;
-  /** For a command: what had happened when it ended. */
+  /** For a command input, the steps that occurred before the command exited. */
   readonly beforeReply?: readonly InputStep[];
-  /** Its body reports an error even without a fault, so only the status tells a failure. */
+  /** Set if the response body reports an error even without a fault, so only the status can indicate a failure. */
   readonly hasError?: true;
-  /** From the input to its last progress. */
+  /** The time from the input to the last progress that it caused. */
   readonly milliseconds: number;
-  /** The longest silence that further progress has followed, apart from a wait for an offset commit. */
+  /** The longest idle period that was followed by more progress, excluding waits for an offset commit. */
   readonly longestPause: number;
   /** The records that are left uncommitted even without a fault. */
   readonly lagging: readonly Lag[];
@@ -27,38 +27,38 @@ export interface Checkpoint {
 
 export interface CleanPlay {
   readonly checkpoints: readonly Checkpoint[];
-  /** The state and the uncommitted records when the watching has ended. */
+  /** The state at the end of the observation period. `lags` has the records that were still uncommitted then. */
   readonly end: State;
   readonly lags: readonly Lag[];
   readonly subscriptions: Subscriptions;
   readonly startMilliseconds: number;
-  /** The silence after which it has taken an input for handled. */
+  /** The idle time after which this run considered an input handled. */
   readonly quietTime: number;
-  /** Null if it has begun like any other run. */
+  /** How far the sequences and offsets were advanced before this run, or null if they were not. */
   readonly shift: Shift | null;
-  /** Whether a consumer has come only after the first input, which it may have missed. */
+  /** Whether a consumer subscribed only after the first input, and so may have missed it. */
   readonly hasLateReader: boolean;
-  /** The longest silence that a change or a poll has followed, as far as the tail has shown. */
+  /** The longest idle period after the last input that was followed by a state change or a poll. */
   readonly longestPause: number;
-  /** The tables that the idle service keeps writing, and its commits. */
+  /** The tables that the service keeps writing while idle. `idleCommits` has those commits. */
   readonly idleWrites: readonly string[];
   readonly idleCommits: readonly (readonly RowChange[])[];
-  /** The tables that the idle service keeps asking, or reads through a publication. */
+  /** The tables that the service polls while idle, or reads through a publication. */
   readonly polled: readonly string[];
-  /** The tables that each start of the service writes, and no input does. */
+  /** The tables that the service writes at every startup, but never in response to an input. */
   readonly startWrites: readonly string[];
-  /** Whether it waits for the oldest transaction of the whole server, as some relays do. */
+  /** Whether the service waits for the oldest open transaction on the whole server, as some relays do. */
   readonly readsSnapshots: boolean;
-  /** Whether it keeps a replication connection, and does not only call the functions of a slot. */
+  /** Whether the service keeps a replication connection open, rather than only calling the slot's SQL functions. */
   readonly streamsSlot: boolean;
-  /** Names that may be those of topics. Empty unless a client has asked for the list of all topics. */
+  /** Candidate topic names. Empty unless a client requested the list of all topics. */
   readonly topicGuesses: readonly string[];
-  /** By topic and partition. */
+  /** The number of records in each partition, by topic. */
   readonly recordCounts: ReadonlyMap<string, readonly number[]>;
-  /** The topics to which it produces with acks=0. */
+  /** The topics that the service produces to with acks=0. */
   readonly withoutAcks: readonly string[];
   readonly sessions: number;
-  /** The last lines of the service's output, and all that are kept. */
+  /** The last lines of the service's output. `fullLog` has all retained lines. */
   readonly log: readonly string[];
   readonly wholeLog: readonly string[];
 }
@@ -67,7 +67,10 @@ export function isSameReader(one: Reader, other: Reader): boolean {
   return one.group === other.group && one.topic === other.topic;
 }
 
-/** Whether the service leaves such a lag without any fault. A relay may confirm each transaction only with the next. */
+/**
+ * Whether this lag also occurs in the baseline. For example, a relay may confirm a transaction only when the next one
+ * arrives.
+ */
 export function isUsualLag(lag: Lag, usual: readonly Lag[]): boolean {
   const covers = (other: Lag) => isSameReader(lag, other) && (!lag.isOfSlot || lag.records <= other.records);
   return lag.isFetched && usual.some(covers);

@@ -14,7 +14,7 @@ import { CannotVerify } from './result.js';
 import type { Shift, State } from './state.js';
 import { repeatedErrors, timing } from './timing.js';
 
-/** The service keeps changing these tables without any input. */
+/** Thrown when the service keeps changing these tables without any input. */
 export class Restless extends Error {
   constructor(
     readonly tables: readonly string[],
@@ -27,25 +27,29 @@ export class Restless extends Error {
 export interface CleanOptions {
   readonly judge: Judge;
   readonly subscriptions: Subscriptions;
-  /** The silence after which an input counts as handled, unless the idle service shows a slower poll. */
+  /**
+   * The idle time after which an input counts as handled. It is extended if the service turns out to poll less often.
+   */
   readonly quietTime: number;
-  /** The least one for the first input, and for the second if the first changes nothing. */
+  /** The minimum quiet time for the first input, and for the second input if the first changes nothing. */
   readonly coldQuietTime: number;
   /** How long to watch the idle service before the first input. */
   readonly watch: number;
-  /** How long to go on watching after the last input. */
+  /** How long to keep observing the service after the last input. */
   readonly tail: number;
-  /** The second run begins its input later, and ends with a restart that shows what a start writes. */
+  /**
+   * Set for the second baseline run, which delays its input and ends with a restart to detect writes made at startup.
+   */
   readonly isSecond: boolean;
-  /** Whether its sequences and offsets begin higher, which shows the values that derive from them. */
+  /** Whether to start sequences and offsets at higher values, which reveals the values derived from them. */
   readonly shifts: boolean;
   onInput(index: number): void;
 }
 
-/** No multiple of it is near a step of a sequence. */
+/** The first offset in a shifted run. No multiple of it is close to the amount by which a sequence is shifted. */
 const shiftedOffset = 37;
 
-/** Plays the input without faults, and notes the state whenever the service has come to rest. */
+/** Runs the inputs without faults, and records a checkpoint each time the service becomes idle. */
 export function playClean(resources: SharedResources, options: CleanOptions): Promise<CleanPlay> {
   const firstOffset = options.shifts ? shiftedOffset : 0;
   const checkpoints: Checkpoint[] = [];
@@ -53,7 +57,7 @@ export function playClean(resources: SharedResources, options: CleanOptions): Pr
     playInputs(harness, options, checkpoints).finally(async () => {
       const { kafka } = harness.journal;
       if (resources.signal.aborted) return;
-      // This may be the cause of any obstacle, or of a run in which the relay has done nothing.
+      // A missing topic may be the real cause of any setup error, or of a run in which the relay published nothing.
       const missing = kafka
         .missingTopics()
         .filter((topic) => !resources.service.topics.some(({ name }) => name === topic));
@@ -80,7 +84,7 @@ async function playInputs(harness: Harness, options: CleanOptions, checkpoints: 
   const quietTime = await watchIdle(harness, options, checkpoints);
   const shift = options.shifts ? await shiftOf(harness) : null;
   const [early, exitsAtStart] = [subscriptionsOf(harness), journal.exits.length];
-  // A topic that only the start reads, such as one of snapshots, does not show whether the service is up.
+  // A topic that is read only at startup, such as a snapshot topic, does not indicate whether the service is ready.
   journal.kafka.fetchedLately.clear();
   for (const index of resources.service.input.keys()) {
     onInput(index);
@@ -122,7 +126,10 @@ async function playInputs(harness: Harness, options: CleanOptions, checkpoints: 
   return { ...play, startWrites: isSecond ? await tablesOfStart(harness, checkpoints, quietTime) : [] };
 }
 
-/** Returns how a request was answered. @throws CannotVerify */
+/**
+ * Sends one input, and returns the checkpoint fields that describe its response.
+ * @throws CannotVerify
+ */
 async function feedOrFail(
   harness: Harness,
   index: number,
@@ -137,7 +144,10 @@ async function feedOrFail(
   return { status: reply.status, ...(reply.hasError && { hasError: true }) };
 }
 
-/** Returns how long it has taken. If the setup creates a publication, a relay may be yet to come. */
+/**
+ * Starts the service and returns the startup time. If the setup creates a publication, also waits for a relay to
+ * connect.
+ */
 async function startWithRelay(harness: Harness): Promise<number> {
   const { setup, elsewhere } = harness.service;
   const begun = harness.now;
@@ -148,10 +158,10 @@ async function startWithRelay(harness: Harness): Promise<number> {
   return (harness.journal.slots.sources().length > 0 ? harness.now : started) - begun;
 }
 
-/** Adds the first checkpoint. Returns the quiet time, which a poll that has shown meanwhile makes longer. */
+/** Records the first checkpoint. Returns the quiet time, extended to cover any polling interval seen meanwhile. */
 async function watchIdle(harness: Harness, { quietTime, watch, isSecond }: CleanOptions, checkpoints: Checkpoint[]) {
   const { journal } = harness;
-  // The pauses of a migration are not those of a poll.
+  // Pauses between migration statements must not be mistaken for a polling interval.
   journal.statements.clear();
   const start = await comeToRest(harness, -1, Math.max(quietTime, watch) + (isSecond ? timing.secondRunLater : 0), []);
   checkpoints.push(start);
@@ -160,7 +170,7 @@ async function watchIdle(harness: Harness, { quietTime, watch, isSecond }: Clean
   return Math.max(quietTime, quietTimeFor(Math.max(0, ...pauses)) + (isSecond ? second - first : 0));
 }
 
-/** The silence that outlasts such a pause, also when that is a little longer the next time. */
+/** Returns a quiet time that exceeds the pause, with a margin for jitter. */
 export const quietTimeFor = (pause: number): number => Math.round(1.25 * pause) + 200;
 
 async function shiftOf({ servers: { database } }: Harness): Promise<Shift> {
@@ -168,8 +178,9 @@ async function shiftOf({ servers: { database } }: Harness): Promise<Shift> {
 }
 
 /**
- * A record that has changed nothing and is uncommitted gets the patience. Returns the pause after which it was handled.
- * @throws CannotVerify if it stays so.
+ * Waits up to the recovery timeout for a record that is uncommitted and has had no effect. Returns the delay after
+ * which the service handled it.
+ * @throws CannotVerify if the record remains unhandled.
  */
 async function awaitLastRecords(harness: Harness, checkpoints: readonly Checkpoint[]): Promise<number> {
   const { journal, service } = harness;
@@ -177,7 +188,7 @@ async function awaitLastRecords(harness: Harness, checkpoints: readonly Checkpoi
   const hasWorked = checkpoints.slice(1).some(({ changes }) => changes.length > 0);
   if (!unhandled || !hasWorked) return 0;
   const { lag, input } = unhandled;
-  // A group that keeps its offsets elsewhere may have found nothing to do.
+  // A group that stores its offsets outside Kafka may have handled the record and found nothing to do.
   if (!lag.hasCommitted && lag.isFetched && journal.sqlErrors < repeatedErrors) return 0;
   const [since, fingerprint] = [journal.activeAt, harness.judge.fingerprint(await harness.state())];
   const hasChanged = async () => harness.judge.fingerprint(await harness.state()) !== fingerprint;
@@ -188,7 +199,10 @@ async function awaitLastRecords(harness: Harness, checkpoints: readonly Checkpoi
   throw new CannotVerify({ kind: 'unhandled', input, group: lag.group, topic: lag.topic });
 }
 
-/** What a restart changes may be work that is done again. It is not if the first start has written there too. */
+/**
+ * Restarts the service and returns the tables that it writes at startup. A change after a restart could also be
+ * duplicated work, so a table counts only if it already had rows after the first startup.
+ */
 async function tablesOfStart(
   harness: Harness,
   [first, ...later]: readonly Checkpoint[],
@@ -221,7 +235,10 @@ function subscriptionsOf({ journal: { kafka, slots } }: Harness): Subscriptions 
   return { readers: kafka.readers().filter(({ group }) => kafka.isStable(group)), topics, slots: slots.sources() };
 }
 
-/** Waits for silence. A consumer that has not committed gets longer, unless it did not commit before either. */
+/**
+ * Waits until the service is idle, and returns a checkpoint. A consumer with uncommitted records gets extra time,
+ * unless it also lagged at the previous checkpoint.
+ */
 async function comeToRest(
   harness: Harness,
   input: number,
@@ -253,7 +270,7 @@ async function comeToRest(
         lagging: lags,
       };
     }
-    // On a busy machine the silence itself may outlast the limit.
+    // On a busy machine, waiting for the quiet time may by itself exceed the limit.
     if ((isSilent ? harness.now : journal.activeAt) - begun > limit + (awaitsCommit ? service.startTimeout : 0)) {
       const changes = input < 0 ? journal.takeChanges() : [];
       const tables = tablesWritten(changes, 3);
@@ -275,7 +292,7 @@ async function watchTail(harness: Harness, tail: number): Promise<number> {
     const next = await harness.state();
     if (next !== state && harness.judge.fingerprint(next) !== harness.judge.fingerprint(state)) {
       [longest, activeAt] = [Math.max(longest, harness.now - activeAt), harness.now];
-      // This is late work of the input. Only what follows it is written by an idle service.
+      // This change is delayed work for the input. Only later writes count as background writes.
       journal.takeChanges();
     }
     state = next;

@@ -1,4 +1,4 @@
-// The run without faults must make sense by itself.
+// Sanity checks for the baseline itself, before any fault is injected.
 
 import type { Checkpoint, CleanPlay } from './checkpoint.js';
 import type { Lag } from './harness/kafka-view.js';
@@ -18,7 +18,10 @@ function isRepeat({ input }: Service, index: number): boolean {
   return input.slice(0, index).some((earlier) => JSON.stringify(earlier) === JSON.stringify(input[index]));
 }
 
-/** The inputs that have added to a lag which is still there at the end. A consumer may skip a repeat without a commit. */
+/**
+ * Returns the inputs that contributed to a lag that remains at the end of the run. Repeated inputs are excluded,
+ * because a consumer may skip a duplicate without committing.
+ */
 function inputsBehind(lag: Lag, checkpoints: readonly Checkpoint[], service: Service): number[] {
   const lags = checkpoints.map(({ lagging }) => lagging.find((each) => isSamePartition(each, lag))?.records ?? 0);
   const caughtUp = lags.lastIndexOf(0);
@@ -27,7 +30,10 @@ function inputsBehind(lag: Lag, checkpoints: readonly Checkpoint[], service: Ser
   );
 }
 
-/** The first input whose record is uncommitted at the end, and has changed as little as those behind it. */
+/**
+ * Finds the first input whose record is still uncommitted at the end, where neither it nor any later record of its
+ * partition had an effect.
+ */
 export function unhandledRecord(
   checkpoints: readonly Checkpoint[],
   service: Service,
@@ -58,7 +64,10 @@ export function cleanWarningsOf(service: Service, { checkpoints, lags, end }: Cl
   ];
 }
 
-/** The judge counts the copies of an event once, so a relay that never marks its row would pass. A heartbeat needs no input. */
+/**
+ * Warns about events that are published over and over. The checker deduplicates events, so a relay that never marks its
+ * rows as sent would otherwise pass. Topics written before any input, such as heartbeats, are excluded.
+ */
 function repeatsOf({ input, ignore }: Service, start: State, end: State): CleanWarning[] {
   const isLeftOut = (topic: string) =>
     ignore.includes(topic) || ignore.includes(copiesEntry(topic)) || start.records.some((each) => each.topic === topic);
@@ -69,7 +78,10 @@ function repeatsOf({ input, ignore }: Service, start: State, end: State): CleanW
   });
 }
 
-/** What keeps changing may be background work. It is not if it is ever more copies of something with a value of the input. */
+/**
+ * Builds the error for a service that never becomes idle. If it keeps duplicating an item that contains an input value,
+ * it is repeating work. Anything else may be background activity.
+ */
 export function restlessness(service: Service, input: number, differences: readonly Difference[]): CannotVerify {
   const values = valuesOf(service.input[input]).filter((value) => Number.isNaN(Number(value)));
   const isRepeat = (each: Difference) =>
@@ -77,7 +89,10 @@ export function restlessness(service: Service, input: number, differences: reado
   return new CannotVerify({ kind: differences.some(isRepeat) ? 'work-repeats' : 'never-quiet', input, differences });
 }
 
-/** Two runs without faults differ after an input. If one only lacks work of the other, that is a finding. */
+/**
+ * Builds the error for two fault-free runs that differ after an input. If one run merely lacks work that the other did,
+ * this is a finding.
+ */
 export function disagreement(
   judge: Judge,
   { before, expected, found }: { readonly before: State | undefined; readonly expected: State; readonly found: State },

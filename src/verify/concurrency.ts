@@ -8,20 +8,23 @@ import type { Progress, VerifyOptions } from './result.js';
 import type { ScheduleRunner } from './schedule-runner.js';
 import type { TurnLimits, Turns } from './turns.js';
 
-/** What a process is taken to need. */
+/** The assumed memory use of one service process. */
 const processBytes = 400 * 1024 * 1024;
 const mostLive = 32;
-/** Of our own time, the share of work beyond which the services wait for us. */
+/** The event loop utilization above which this process becomes the bottleneck for the services. */
 const busyShare = 0.7;
-/** Below this share of the processor, there is room for a further schedule. */
+/** The CPU utilization below which one more schedule may run. */
 const spareShare = 0.6;
 const lookMilliseconds = 250;
 
-/** Each schedule that works beside the others costs a start, unless a copy that runs already is free. */
+/**
+ * Derives the limits from CPU cores, free memory and database connections. With instance reuse, fewer schedules are
+ * active at once, because each additional one costs a service startup.
+ */
 export function limitsFor({ resources, plays }: Reference, workers: number | null, reuses: boolean): TurnLimits {
   const { service, postgres } = resources;
   const cores = availableParallelism();
-  // A pool may grow under faults, and a schedule may have two copies of the service.
+  // A connection pool may grow under faults, and a schedule may run two instances of the service.
   const sessions = 2 * Math.max(...plays.map((play) => play.sessions)) + 4 * databaseCount(service);
   const byConnections = (postgres?.databases.maxConnections ?? Number.POSITIVE_INFINITY) / sessions;
   const byMemory = freemem() / (processBytes * (service.processes.length + service.helpers.length));
@@ -29,14 +32,14 @@ export function limitsFor({ resources, plays }: Reference, workers: number | nul
   return { live, working: workers ?? (reuses ? 2 : 6) * cores, starting: cores };
 }
 
-/** Lets more schedules work while the processor is idle, and fewer while this process is busy. */
+/** Raises concurrency while the CPU is idle, and lowers it while this process is busy. */
 export function followLoad(turns: Turns): NodeJS.Timeout {
   const busyTime = () => cpus().reduce((sum, { times }) => sum + times.user + times.nice + times.sys, 0);
   let last = { own: performance.eventLoopUtilization(), busy: busyTime(), at: performance.now() };
   let share = 1;
   return setInterval(() => {
     const now = { own: performance.eventLoopUtilization(), busy: busyTime(), at: performance.now() };
-    // A system that tells no times counts as full.
+    // If the OS reports no CPU times, assume full load.
     const lately = now.busy === 0 ? 1 : (now.busy - last.busy) / (now.at - last.at) / availableParallelism();
     share += (lately - share) / 4;
     turns.setSpare(share < spareShare);
@@ -68,7 +71,10 @@ export function reportProgress(
   }, lookMilliseconds);
 }
 
-/** Until a schedule has ended, each is taken for a start, the work of the clean run, and some silences. */
+/**
+ * Estimates the total time before any schedule has finished. Each is assumed to take one startup, the baseline's
+ * processing time and a few quiet periods.
+ */
 function firstGuess(
   { plays: [clean], quietTime }: Reference,
   { live, working, starting }: TurnLimits,

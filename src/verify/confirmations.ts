@@ -1,4 +1,5 @@
-// A difference counts when it has shown twice. A verdict also needs it to show with no other schedule at work.
+// Guards against false positives. A difference counts only after it occurs twice. To decide the verdict, it must also
+// occur while no other schedule is active.
 
 import { signatureOf } from './play/last-chance.js';
 import type { Play } from './play/play-schedule.js';
@@ -6,24 +7,32 @@ import type { Finding } from './result.js';
 import { type Schedule, triggerOf } from './schedule.js';
 import type { Priority } from './turns.js';
 
-/** Plays the schedule again, from a fresh start. */
+/** Runs the schedule again on a fresh instance. */
 type PlayAgain<Again> = (schedule: Schedule, priority: Priority, signal: AbortSignal) => Promise<Again>;
 
-/** Only the first schedule with a difference and a trigger is played again. Later ones show it again themselves. */
+/**
+ * Manages confirmation runs. Only the first schedule with a given difference and trigger is rerun. A later schedule
+ * with the same pair is itself a reproduction.
+ */
 export class Confirmations<Again extends Play> {
-  /** By each of the two keys: whether it has shown again, once the earlier ones are decided. */
+  /**
+   * For each confirmation key, whether the finding was reproduced. Resolves after earlier confirmations of that key.
+   */
   readonly #decided = new Map<string, Promise<boolean>>();
-  /** The same keys, for which a second play has begun early. */
+  /** The confirmation keys for which a run was started early. */
   readonly #begun = new Set<string>();
   readonly #early = new Map<Schedule, { play: Promise<Again>; isAlone: boolean; end: AbortController }>();
 
-  /** With known bugs, any failure may be the one that decides the verdict. */
+  /** If the service file lists known bugs, any failure may decide the verdict, so each kind is confirmed separately. */
   constructor(
     readonly hasKnownBugs: boolean,
     readonly playAgain: PlayAgain<Again>,
   ) {}
 
-  /** Begins the second play beside the patience of the first, unless one like it has begun. */
+  /**
+   * Starts the confirmation run while the first run is still waiting for recovery, unless an equivalent one has
+   * started.
+   */
   begin(schedule: Schedule, finding: Finding): void {
     const keys = this.#keysOf(schedule, finding);
     const [isNew, isNewTrigger] = keys.map((key) => !this.#begun.has(key) && !this.#decided.has(key));
@@ -35,13 +44,15 @@ export class Confirmations<Again extends Play> {
     this.#early.set(schedule, { play, isAlone: Boolean(isNew), end });
   }
 
-  /** Ends a second play that is not needed. */
+  /** Cancels a confirmation run that is no longer needed. */
   cancel(schedule: Schedule): void {
     this.#early.get(schedule)?.end.abort();
     this.#early.delete(schedule);
   }
 
-  /** The second play of a difference that has lasted; null if one like it is confirmed. */
+  /**
+   * Returns the confirmation run for a persistent difference, or null if an equivalent finding is already confirmed.
+   */
   async secondPlay(schedule: Schedule, finding: Finding): Promise<Again | null> {
     const keys = this.#keysOf(schedule, finding);
     const earlier = Promise.all(keys.map((key) => this.#decided.get(key) ?? false));
@@ -66,7 +77,10 @@ export class Confirmations<Again extends Play> {
     return this.playAgain(schedule, mustBeAlone ? 'alone' : 'first', new AbortController().signal);
   }
 
-  /** Of the findings with one first key, one must show alone. Of those with one second key, one must show again. */
+  /**
+   * Returns two keys that group findings. Among findings with the same first key, one must be reproduced while no other
+   * schedule is active. Among those with the same second key, one must be reproduced in any run.
+   */
   #keysOf(schedule: Schedule, finding: Finding): [string, string] {
     const signature = signatureOf(finding);
     const isFailure = !['parked', 'reordered', 'interleaved'].includes(finding.diagnosis.name);

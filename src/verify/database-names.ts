@@ -1,20 +1,24 @@
-// With several databases, a table is named `billing/outbox` and a statement `billing: UPDATE outbox ...`. With one, the
-// database is null, and names stay as they are. A dot would not do: `billing.outbox` may be a topic, or be in a schema.
+// If a service has several databases, names are qualified: `billing/outbox` for a table, `billing: UPDATE outbox ...`
+// for a statement. With a single database, `database` is null and names are unchanged. A dot would be ambiguous,
+// because `billing.outbox` could be a topic or a schema-qualified table.
 
 import type { Service } from './service-file/service.js';
 
-/** Empty unless the service has several. */
+/** Returns the database names if the service has more than one, and an empty list otherwise. */
 export function severalDatabases({ databases = [] }: Pick<Service, 'databases'>): readonly string[] {
   return databases.length > 1 ? databases : [];
 }
 
-/** For the limits that each database has to itself. */
+/** The number of databases, at least 1. Used to scale per-database limits. */
 export const databaseCount = (service: Service): number => Math.max(1, severalDatabases(service).length);
 
 export const tableIn = (database: string | null, table: string): string =>
   database === null ? table : `${database}/${table}`;
 
-/** Only for a service with several databases, because a quoted name may have a slash too. */
+/**
+ * Splits a qualified table name. Use it only if the service has several databases, because a quoted name may contain a
+ * slash too.
+ */
 export function splitTable(name: string): { database: string; table: string } {
   const at = name.indexOf('/');
   return { database: name.slice(0, Math.max(0, at)), table: name.slice(at + 1) };
@@ -23,13 +27,13 @@ export function splitTable(name: string): { database: string; table: string } {
 export const statementIn = (database: string | null | undefined, sql: string): string =>
   database ? `${database}: ${sql}` : sql;
 
-/** No SQL begins with a word and a colon. */
+/** Splits off the database prefix. This is unambiguous, because no SQL statement starts with a word and a colon. */
 export function splitStatement(text: string): { database: string | null; sql: string } {
   const [start = '', database = null] = /^([\w-]+): /.exec(text) ?? [];
   return { database, sql: text.slice(start.length) };
 }
 
-/** The name that a statement in `database` uses for the table, without its schema. Null for a table of another one. */
+/** Returns the table name without its database and schema, or null if the table is not in `database`. */
 export function localName(name: string, database: string | null): string | null {
   const { table, database: own } = database === null ? { table: name, database } : splitTable(name);
   return own === database ? table.slice(table.indexOf('.') + 1) : null;

@@ -2,15 +2,15 @@ import { changeOf, isInput } from './change.js';
 import type { Happening } from './result.js';
 import type { LastingChange } from './schedule.js';
 
-/** Something lasting that has followed an input. */
+/** A side effect or an input record that followed an input. */
 export interface InputStep {
-  /** Null for a record that a command or a helper has sent. */
+  /** Null for a record sent by a command or a helper. */
   readonly change: LastingChange | null;
   /** Whether the service had fetched a record since the input. */
   readonly followsFetch: boolean;
 }
 
-/** The steps since the input first came, and whether other inputs have come since. */
+/** Returns the steps since the input was first sent, and whether other inputs were sent since then. */
 export function stepsSince(happenings: readonly Happening[], index: number) {
   const since = happenings.slice(happenings.findIndex((each) => each.kind === 'input' && each.index === index));
   const fetchedAt = since.findIndex(({ kind }) => kind === 'fetched');

@@ -10,29 +10,32 @@ export function mayRepeat(input: Input): boolean {
   return input.kind === 'send' || input.idempotent;
 }
 
-/** Equal for the records of one topic, for requests with one method and path, and for commands that differ only in digits. */
+/**
+ * Returns a key shared by similar inputs: records for the same topic, requests with the same method and path, or
+ * commands that differ only in digits.
+ */
 export function kindOf(input: Input | undefined): string {
   if (input?.kind === 'run') return JSON.stringify([input.run.replace(/\d+/g, '')]);
   const pathOf = (path: string) => path.replace(/\$\{[^}]*\}|\d+/g, '');
   return JSON.stringify(input?.kind === 'http' ? [input.to, input.method, pathOf(input.path)] : input?.topic);
 }
 
-/** A request or a command, whose sender waits for a reply. */
+/** Whether the input is an HTTP request or a command, so that its sender waits for a reply. */
 export function isRequest(input: Input | undefined): input is HttpInput | RunInput {
   return input !== undefined && input.kind !== 'send';
 }
 
-/** The processes that must listen before the input can come. */
+/** Returns the processes that must be listening before the input can be sent. */
 export function receiversOf({ input }: Service): string[] {
   return [...new Set(input.flatMap((each) => (isRequest(each) ? each.to : [])))];
 }
 
-/** A key with a saved value goes by its template, because the value may differ from run to run. */
+/** If the key contains a saved value, its template is hashed, because the value may differ between runs. */
 export function partitionOf({ partition, key, binary }: SendInput, partitions: number): number {
   return partition ?? (key === null ? 0 : murmur2Partition(bytesOfContent(key, binary?.includes('key')), partitions));
 }
 
-/** Whether both are records of one partition, whose order Kafka keeps. */
+/** Whether both inputs are records in the same partition, so that Kafka preserves their order. */
 export function sharePartition({ input, topics }: Service, one: number, other: number): boolean {
   const [first, second] = [input[one], input[other]];
   if (first?.kind !== 'send' || second?.kind !== 'send' || first.topic !== second.topic) return false;
@@ -40,14 +43,14 @@ export function sharePartition({ input, topics }: Service, one: number, other: n
   return partitionOf(first, partitions) === partitionOf(second, partitions);
 }
 
-/** Whether the later of the two cannot overtake the earlier: they share a partition, or it uses the other's reply. */
+/** Whether two inputs cannot be reordered: they share a partition, or the later one uses the earlier one's reply. */
 export function keepOrder(service: Service, one: number, other: number): boolean {
   const [earlier, later] = [service.input[Math.min(one, other)], service.input[Math.max(one, other)]];
   const usesReply = isRequest(earlier) && earlier.saves?.some(({ name }) => later?.uses?.includes(name));
   return usesReply === true || sharePartition(service, one, other);
 }
 
-/** All orders of the inputs in which none overtakes one that it must follow. The given one comes first. */
+/** Returns all permutations of the inputs that respect `mustKeepOrder`, starting with the original order. */
 export function ordersOf(service: Service, inputs: readonly number[]): number[][] {
   if (inputs.length === 0) return [[]];
   return inputs.flatMap((head, at) =>

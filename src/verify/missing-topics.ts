@@ -1,14 +1,17 @@
 import type { Service } from './service-file/service.js';
 import type { State } from './state.js';
 
-/** The service needs these topics, and its client does not create a topic at its first use. */
+/** Thrown when the service needs these topics, and its Kafka client does not create them automatically. */
 export class MissingTopics extends Error {
   constructor(readonly topics: readonly string[]) {
     super('missing topics');
   }
 }
 
-/** The client has looked for a topic in the list of all topics, as kafka-go does, so the broker has not seen its name. */
+/**
+ * Thrown when a topic is missing but its name is unknown, because the client searched the full topic list, as kafka-go
+ * does.
+ */
 export class UnnamedTopic extends Error {
   constructor(
     readonly guesses: readonly string[],
@@ -23,7 +26,7 @@ const mostGuesses = 60;
 export const tellsOfUnknownTopic = (log: readonly string[]): boolean =>
   log.some((line) => /unknown.?topic/i.test(line));
 
-/** The words of the service file, of the new rows and of the log that could be the name of a topic. */
+/** Returns the words in the service file, the new rows and the log that could be topic names. */
 export function guessTopics(
   { env, processes, files }: Service,
   [start, end]: readonly State[],
@@ -38,7 +41,7 @@ export function guessTopics(
   const texts = [...settings, ...values, ...processes.map(({ run }) => run), ...lines];
   const words = texts.flatMap((text) => text?.replace(/\$\{[^}]*\}/g, ' ').match(/[\w.-]+/g) ?? []);
   const names = words.filter((word) => /^[a-z][\w.-]{1,100}$/i.test(word));
-  // Kafka refuses two names that differ only in `.` and `_`.
+  // Kafka rejects two topic names that differ only in `.` and `_`.
   return [...new Map(names.toReversed().map((name) => [name.replaceAll('.', '_'), name])).values()]
     .reverse()
     .slice(0, mostGuesses);

@@ -10,19 +10,19 @@ import { MissingTopics, tellsOfUnknownTopic, UnnamedTopic } from './missing-topi
 import { CannotVerify, type Progress } from './result.js';
 import { timing } from './timing.js';
 
-/** What the schedules are held against: two clean runs that agree. */
+/** The expected behavior that schedules are compared with, taken from two fault-free runs that agree. */
 export interface Reference {
-  /** Its service also has the topics that the clean runs have missed. */
+  /** The shared resources. Their `service` includes the topics that the baseline runs found missing. */
   readonly resources: SharedResources;
   readonly plays: readonly [CleanPlay, CleanPlay];
   readonly judge: Judge;
   readonly subscriptions: Subscriptions;
-  /** The silence after which the service has nothing more to do. */
+  /** The idle time after which the service is assumed to have finished its work. */
   readonly quietTime: number;
   readonly idleWrites: readonly string[];
-  /** Whether a run with higher sequences and offsets has ended like one without. */
+  /** Whether a run with shifted sequences and offsets matched the unshifted run. */
   readonly mayShift: boolean;
-  /** The entries of questions that the clean runs raise between themselves, so that no fault is to blame. */
+  /** The entries of questions that arise even between the baseline runs, and so are not caused by a fault. */
   readonly unsteady: readonly string[];
 }
 
@@ -31,8 +31,8 @@ const attempts = 8;
 const union = <Value>(...lists: (readonly Value[])[]): Value[] => [...new Set(lists.flat())];
 
 /**
- * Plays the clean runs, with two different quiet times. It starts in a hurry, and plays them again more slowly if the service
- * turns out to pause for longer: a relay that polls rarely, a consumer that starts late.
+ * Runs the service twice without faults, using two different quiet times. It starts with short waits, and retries with
+ * longer ones if the service needs them, for example because a relay polls rarely or a consumer starts late.
  * @throws CannotVerify
  */
 export async function learnReference(
@@ -50,13 +50,16 @@ export async function learnReference(
   throw new CannotVerify({ kind: 'never-quiet', input: -1, differences: [] });
 }
 
-/** What one attempt at the clean runs hands on to the next. */
+/** Makes attempts to record the baseline, and adjusts each attempt using what the previous ones revealed. */
 class CleanRuns {
   #subscriptions: Subscriptions = { readers: [], topics: [], slots: [] };
   #quietTimes: readonly number[] = timing.firstQuietTimes;
   readonly #fullTail: number;
   #tails: readonly [first: number, second: number];
-  /** Off once the second run has not ended like the first: the input may name the order 1. */
+  /**
+   * Whether the second run is shifted. Turned off if the runs disagree, because the input may hard-code an id, such as
+   * order 1.
+   */
   #shifts = true;
   #seen: Pick<JudgeOptions, 'background' | 'idleCommits' | 'polled' | 'shifted'> = {
     background: [],
@@ -76,7 +79,7 @@ class CleanRuns {
     this.#tails = [this.#fullTail, 0];
   }
 
-  /** Null if the attempt has only taught us how to make the next one. */
+  /** Performs both runs. Returns null if the attempt must be repeated with adjusted settings. */
   async play(): Promise<[CleanPlay, CleanPlay] | null> {
     const [[quietTime = 0, slower = 0], [tail, secondTail], shifts] = [this.#quietTimes, this.#tails, this.#shifts];
     const coldQuietTime = Math.max(slower, Math.min(timing.coldQuietTime, this.#fullTail / 2));
@@ -123,7 +126,10 @@ class CleanRuns {
     return null;
   }
 
-  /** Null if the runs must be played again. @throws CannotVerify */
+  /**
+   * Compares the two runs. Returns the baseline, or null if they must be repeated.
+   * @throws CannotVerify
+   */
   judge(plays: readonly [CleanPlay, CleanPlay], isLast: boolean): Reference | null {
     const [first, second] = plays;
     const [{ quietTime }, fullTail, { patience }] = [first, this.#fullTail, this.resources.service];
@@ -164,7 +170,8 @@ class CleanRuns {
       });
     const next = isExplained ? Math.max(quietTime, quietTimeFor(longest)) : fullTail;
     this.#quietTimes = [next, next + 600];
-    // A tail that was long enough has shown the pauses. Work counts as missing only after the patience.
+    // Skip the observation after the last input if it was already long enough to reveal the pauses. Work counts as
+    // missing only after the recovery timeout.
     this.#tails =
       lacksWork && !isExplained ? [patience, patience] : [hasLateReader || needed > fullTail ? fullTail : 0, 0];
     return null;
@@ -206,7 +213,7 @@ class CleanRuns {
     });
   }
 
-  /** Whether a relay may be waiting for a topic that a further attempt will have. */
+  /** Whether a relay may be waiting for a missing topic that the next attempt will create. */
   #lacksTopic({ topicGuesses, log }: CleanPlay, judge: Judge): boolean {
     if (this.resources.service.elsewhere.relay || judge.roles.tablesOf('unsent-outbox').length === 0) return false;
     if (this.#guess(topicGuesses)) return true;
@@ -214,7 +221,7 @@ class CleanRuns {
     return false;
   }
 
-  /** Only once, and never in a real cluster. Returns whether it has added a topic. */
+  /** Adds guessed topics, at most once and never on a real cluster. Returns whether any topic was added. */
   #guess(names: readonly string[]): boolean {
     const { service, realKafka } = this.resources;
     if (this.#guesses !== null || realKafka) return false;
@@ -235,7 +242,8 @@ class CleanRuns {
     const { service } = this.resources;
     const isUsed = (topic: string) => plays[0].end.records.some((record) => record.topic === topic);
     const topics = service.topics.filter(({ name }) => !this.#guesses?.includes(name) || isUsed(name));
-    // A start that was waited for beyond the timeout must not count as stuck after a kill.
+    // If baseline startup was allowed to exceed the timeout, an equally slow restart after a kill must not count as
+    // stuck.
     const startTimeout = Math.max(service.startTimeout, ...plays.map((play) => 2 * play.startMilliseconds));
     const resources = { ...this.resources, service: { ...service, topics, startTimeout } };
     return {
@@ -251,7 +259,7 @@ class CleanRuns {
   }
 }
 
-/** If one run fails, the other ends before this rejects. */
+/** Runs both tasks. If one fails, the other is aborted and awaited before this rejects. */
 async function both<One, Other>(
   one: (signal: AbortSignal) => Promise<One>,
   other: (signal: AbortSignal) => Promise<Other>,

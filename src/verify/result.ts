@@ -8,47 +8,53 @@ import type { Diagnosis, Difference, Place, Question, SetAside } from './judge/d
 import type { LastingChange, Schedule, ServerRestart, Site } from './schedule.js';
 import type { Call, State } from './state.js';
 
-/** What has happened in a schedule, from its first input on. `at` is in milliseconds since then. */
+/** An event during a schedule. `at` is the time since the first input, in milliseconds. */
 export type Happening = { readonly at: number } & (
   | { readonly kind: 'input'; readonly index: number; readonly isRepeat: boolean; readonly toSecond?: true }
   | { readonly kind: 'garbage'; readonly topic: string }
   | { readonly kind: 'backlog'; readonly what: 'grows' | 'is-free' }
   | ({ readonly kind: 'response'; readonly index: number } & Reply)
   | { readonly kind: 'broker'; readonly event: BrokerEvent }
-  /** The service has got records, up to `offset`. */
+  /** The service received records up to `offset`. */
   | { readonly kind: 'fetched'; readonly topic: string; readonly partition: number; readonly offset: number }
   | { readonly kind: 'commit'; readonly rows: readonly RowChange[] }
   | { readonly kind: 'call'; readonly call: Call }
-  /** The relay has got a transaction from the slot with this source, or has confirmed a position to it. */
+  /**
+   * The relay received a transaction from the replication slot with this source (`decoded`), or confirmed a position
+   * (`confirm`).
+   */
   | { readonly kind: 'decoded'; readonly source: string }
   | { readonly kind: 'confirm'; readonly source: string }
-  /** If the change has lasted, it has its own happening just before. */
+  /** A fault hit a side effect. If the side effect was applied, its event directly precedes this one. */
   | {
       readonly kind: 'fault';
       readonly change: LastingChange;
       readonly fault: 'lost-request' | 'lost-reply' | 'held' | 'released';
     }
   | { readonly kind: 'fault'; readonly change: LastingChange; readonly fault: 'error'; readonly code: string }
-  /** `shape` is null for a login, and `code` for a connection that dies. */
+  /** `shape` is the normalized statement, or null for a login. `code` is null for a dropped connection. */
   | { readonly kind: 'statement-fault'; readonly shape: string | null; readonly code: string | null }
   | { readonly kind: 'server'; readonly server: ServerRestart['server']; readonly what: 'away' | 'back' | 'silent' }
-  /** `stopped` is the SIGTERM of the restart before a difference counts, and `terminated` that of a deployment. */
+  /**
+   * `stopped` is the SIGTERM of the restart that verify tries before reporting a difference. `terminated` is the
+   * SIGTERM of a simulated deployment.
+   */
   | {
       readonly kind: 'service';
       readonly what:
         | ('killed' | 'stopped' | 'terminated' | 'restarted')
         | ('frozen' | 'thawed' | 'second-copy' | 'second-leaves');
-      /** Set if it is about one process alone. */
+      /** Set if the event affects only this process. */
       readonly process?: string;
     }
-  /** The process has ended by itself, and is started again. */
+  /** The process exited on its own and will be restarted. */
   | { readonly kind: 'exited'; readonly process: string; readonly status: string }
 );
 
 /** Why a service makes no progress. */
 export type Stuck =
   | { readonly name: 'stuck'; readonly how: 'crash-loop'; readonly process: string }
-  /** It runs, but has not come up again. */
+  /** The service is running, but did not become ready again. */
   | { readonly name: 'stuck'; readonly how: 'no-start' }
   | { readonly name: 'stuck'; readonly how: 'slot'; readonly source: string; readonly transactions: number }
   | {
@@ -61,82 +67,90 @@ export type Stuck =
 
 export interface Finding {
   readonly diagnosis: Diagnosis | Stuck;
-  /** From the run without faults after the input with this index. */
+  /** The index of the input after which the state differs from the baseline. */
   readonly input: number;
   readonly differences: readonly Difference[];
-  /** The consumer had no committed offset, and after its restart it began at the end of the log. */
+  /** Whether the consumer had no committed offset, and started at the end of the log after its restart. */
   readonly startsAtLatest: boolean;
-  /** A consumer has got a record of a Kafka transaction that was aborted. */
+  /** Whether a consumer received a record from an aborted Kafka transaction. */
   readonly hasReadAborted: boolean;
-  /** The entries of `ignore` that would hide the differences, if these are in no work of the input. */
+  /** The `ignore` entries that would hide the differences, if they affect only fields that no input sets. */
   readonly mayIgnore: readonly string[];
   /** The last lines of the service's output. */
   readonly log: readonly string[];
-  /** Its first lines after the fault that it never prints without one. */
+  /** The first log lines after the fault that never appear in the baseline. */
   readonly news: readonly string[];
 }
 
-/** What has become of a record that cannot be handled, if no other record has come to harm. */
+/** What the service did with a poison record, provided that no other record was lost or duplicated. */
 export type Fate = { readonly name: 'blocks' | 'drops' } | { readonly name: 'parks'; readonly place: Place };
 
 export type Outcome =
   | { readonly kind: 'same' }
-  /** `isMeant` if the service has kept the record, or does what its file says. */
+  /** `isMeant` is true if the service kept the record, or behaved as the service file declares. */
   | { readonly kind: 'poison'; readonly fate: Fate; readonly isMeant: boolean }
-  /** The service has ended right, and has given the fault no occasion: one COMMIT for a whole backlog has no second. */
+  /**
+   * The final state is correct, but the fault never triggered. For example, it targets a second COMMIT, but the whole
+   * backlog was committed at once.
+   */
   | { readonly kind: 'no-occasion' }
-  /** It has shown twice, here or in a schedule like it. `parked`, `interleaved`, and `reordered` where order is not demanded, are warnings; the others are failures. */
+  /**
+   * The difference was reproduced, in this schedule or a similar one. `parked` and `interleaved` are warnings, as is
+   * `reordered` unless order is required. The others are failures.
+   */
   | { readonly kind: 'finding'; readonly finding: Finding }
-  /** The difference has outlasted the patience, and has gone only after we restarted the service. */
+  /** The difference outlasted the recovery timeout, and disappeared only after we restarted the service. */
   | { readonly kind: 'needs-restart'; readonly finding: Finding }
-  /** It differed once, and not when it was played alone. */
+  /** The state differed once, but the confirmation run did not reproduce it. */
   | { readonly kind: 'not-confirmed'; readonly finding: Finding }
-  /** The change did not come, so the schedule has shown nothing. */
+  /** The targeted side effect never occurred, so the schedule tested nothing. */
   | { readonly kind: 'not-fired' }
-  /** Two copies cannot share a port that is written into the code. */
+  /** Two instances cannot share a hard-coded port. */
   | { readonly kind: 'impossible'; readonly why: 'fixed-port' }
-  /** `unconfirmed` has lasted once, and the run has ended before it could show again. */
+  /**
+   * The verification ended first. `unconfirmed` is a difference that occurred once and could not be confirmed in time.
+   */
   | { readonly kind: 'out-of-time'; readonly unconfirmed?: Finding };
 
 export interface Played {
   readonly schedule: Schedule;
   readonly outcome: Outcome;
-  /** They make a warning of an outcome that would be a pass. */
+  /** Open questions, which turn a pass into a warning. */
   readonly questions: readonly Question[];
-  /** The state before the first input; null if the schedule was not played. */
+  /** The state before the first input; null if the schedule did not run. */
   readonly start: State | null;
   readonly happenings: readonly Happening[];
   readonly milliseconds: number;
 }
 
-/** What the run without faults has shown. */
+/** What the baseline revealed about the service. */
 export interface CleanRun {
-  /** In order, with the sites that get no schedule because equal ones have them. */
+  /** All fault points in order, including those that get no schedules because equivalent ones do. */
   readonly sites: readonly Site[];
   readonly groups: readonly { readonly group: string; readonly topics: readonly string[] }[];
-  /** The sites that get schedules. The ids of the first begin with 1. */
+  /** The fault points that get schedules. Schedule ids number them from 1. */
   readonly numbered: readonly Site[];
-  /** For each input: the status of its response, and the shapes of the statements with which the service writes. */
+  /** For each input, its response status and the normalized write statements that it caused. */
   readonly inputs: readonly { readonly status: number | null; readonly writes: readonly string[] }[];
-  /** The tables with one row for each message. */
+  /** The tables detected as inboxes. */
   readonly inboxes: readonly string[];
   readonly outboxes: readonly string[];
-  /** Only with several databases: the outbox of each topic and stub that has one. */
+  /** The outbox that feeds each topic or stub. Set only with several databases. */
   readonly senders?: readonly { readonly outbox: string; readonly to: string }[];
-  /** The service may keep state in a helper, which no change shows. */
+  /** Set if the service may keep state in a helper process, where its writes are not observed. */
   readonly hasHelpers?: true;
   readonly hints: readonly Hint[];
   readonly warnings: readonly CleanWarning[];
 }
 
-/** Something in the clean run that is wrong, unless it happens elsewhere. */
+/** Baseline behavior that is a bug, unless a component outside the service file takes care of it. */
 export type CleanWarning =
   | { readonly kind: 'unsent-outbox'; readonly table: string }
-  /** One event has gone out more often than there are inputs. */
+  /** The same event was published more times than there are inputs. */
   | { readonly kind: 'sent-again'; readonly topic: string; readonly copies: number }
   /** The relay leaves more than the last input unconfirmed in its replication slot. */
   | { readonly kind: 'slot-lag'; readonly source: string }
-  /** The group has handled records of the topic, and has not committed them. */
+  /** The group handled records from the topic, but did not commit their offsets. */
   | { readonly kind: 'uncommitted'; readonly group: string; readonly topic: string; readonly hasCommitted: boolean };
 
 export type Refused =
@@ -147,65 +161,70 @@ export type Refused =
       readonly refusal: { readonly reason: 'no-route'; readonly stub: string; readonly request: string };
     };
 
-/** Something that limits what the verdict is worth. */
+/** A limitation of what the verdict covers. */
 export type Hint =
   /** Neither the input nor the service writes to a topic that the service reads. */
   | { readonly kind: 'topic-without-input'; readonly topic: string }
   | { readonly kind: 'input-changed-nothing'; readonly input: number; readonly status: number | null }
-  /** No record has another behind it in its partition, so a skipped record cannot show. */
+  /** No partition has more than one record, so a skipped record cannot be detected. */
   | { readonly kind: 'no-second-record'; readonly topic: string }
   /** The service needs the topic and does not create it, so we do. */
   | { readonly kind: 'topic-created'; readonly topic: string }
   /** The service produces with acks=0, so it never learns of a lost record. */
   | { readonly kind: 'no-acks'; readonly topic: string }
-  /** A slot has one reader, so no schedule starts a second copy. */
+  /** A replication slot allows only one reader, so no schedule starts a second instance. */
   | { readonly kind: 'one-copy' }
-  /** The relay of this outbox marks no row, and no two inputs can add to it at once. */
+  /** This outbox's relay does not mark rows, and no two inputs can insert into it concurrently. */
   | { readonly kind: 'no-free-pair'; readonly table: string }
-  /** Its records are binary, and the judge cannot tell their fields apart. */
+  /** The topic's records are binary, and the checker cannot decode their fields. */
   | { readonly kind: 'opaque-records'; readonly topic: string; readonly varies: boolean }
-  /** The input changes this table in a commit that no schedule can single out. */
+  /** The input changes this table in a commit that no schedule can target. */
   | { readonly kind: 'commit-without-fault'; readonly table: string };
 
-/** Why the run without faults gives nothing to compare with. `unhandled`, `work-varies` and `work-repeats` are failures of the service. */
+/**
+ * Why no baseline could be established. `unhandled`, `work-varies` and `work-repeats` count as failures of the service.
+ */
 export type Obstacle =
   | { readonly kind: 'setup-failed'; readonly step: string; readonly detail: string }
   | { readonly kind: 'port-taken'; readonly port: number }
   | { readonly kind: 'exits'; readonly process: string; readonly status: string }
-  /** `database` is the one of several that no process has logged in to. */
+  /** The service did not log in to PostgreSQL. With several databases, `database` names the one without a login. */
   | { readonly kind: 'no-postgres'; readonly database?: string }
   | { readonly kind: 'no-kafka' }
-  /** The processes have kept the processor busy for all this time, and are not up yet. */
+  /** The processes used the CPU for this long and still are not ready. */
   | { readonly kind: 'still-starting'; readonly milliseconds: number }
-  /** After a restart the service has read the catalog of triggers, where it finds ours, and has not come up. */
+  /** After a restart, the service saw our triggers in the catalog and did not become ready. */
   | { readonly kind: 'sees-triggers' }
   | { readonly kind: 'not-listening'; readonly process: string; readonly port: number }
   /** No consumer reads the input's topic. `reads` are the topics that the service does read. */
   | { readonly kind: 'topic-not-read'; readonly topic: string; readonly reads: readonly string[] }
-  /** The service has read this slot in an earlier run, but now does not before its input. */
+  /** The service read this slot in an earlier run, but this time did not read it before the input. */
   | { readonly kind: 'slot-not-read'; readonly source: string }
-  /** A helper has exited, or with a null `status` does not listen on its port. */
+  /** A helper exited or, if `status` is null, is not listening on its port. */
   | { readonly kind: 'helper-failed'; readonly process: string; readonly status: string | null; readonly port: number }
   | ({ readonly kind: 'request-failed'; readonly input: number } & Reply)
   | ({ readonly kind: 'command-failed'; readonly input: number } & Reply)
-  /** The reply has no part `from`. */
+  /** The reply does not contain the value that `from` refers to. */
   | ({ readonly kind: 'not-saved'; readonly input: number; readonly from: string } & Reply)
-  /** No input has changed a table, a topic or a stub. `statuses` are those of the requests. */
+  /** No input changed a table, topic or stub. `statuses` are the HTTP response statuses. */
   | { readonly kind: 'nothing-changed'; readonly statuses: readonly number[] }
   | {
-      /** With `work-repeats`, what keeps changing is the work of the input, done again and again. */
+      /** The state never stops changing. `work-repeats` means that the service keeps redoing an input's work. */
       readonly kind: 'never-quiet' | 'work-repeats';
-      /** -1 before the first. */
+      /** The input index, or -1 before the first input. */
       readonly input: number;
       readonly differences: readonly Difference[];
     }
-  /** With `work-varies`, one run has only lacked work of the other, even after the patience. */
+  /**
+   * The baseline runs disagree. `work-varies` means that one only lacked some of the other's work, even after the
+   * recovery timeout.
+   */
   | { readonly kind: 'clean-runs-differ' | 'work-varies'; readonly differences: readonly Difference[] }
-  /** The record of this input has changed nothing, and is still uncommitted after the patience. */
+  /** This input's record had no effect, and is still uncommitted after the recovery timeout. */
   | { readonly kind: 'unhandled'; readonly input: number; readonly group: string; readonly topic: string }
-  /** The service complains of a missing topic, whose name it has told no server. */
+  /** The service logs an unknown topic error, but never sent the topic name to the broker. */
   | { readonly kind: 'unknown-topic' }
-  /** The service has asked for something that our servers lack. */
+  /** The service requested a feature that our servers do not support. */
   | ({ readonly kind: 'refused' } & Refused)
   | { readonly kind: 'too-many-rows'; readonly table: string; readonly limit: number };
 
@@ -222,12 +241,15 @@ export class CannotVerify extends Error {
 export type Progress =
   | { readonly phase: 'setup' | 'starting' }
   | { readonly phase: 'clean-run'; readonly input: number; readonly inputs: number }
-  /** `waiting` schedules sit out the patience, the longest for `longestWait` more milliseconds. `left` is a guess for the whole run. */
+  /**
+   * `waiting` counts the schedules that are waiting for recovery, and `longestWait` is the longest remaining wait.
+   * `left` is the estimated total time remaining. Times are in milliseconds.
+   */
   | {
       readonly phase: 'schedules';
       readonly done: number;
       readonly total: number;
-      /** They have differed once, and are yet to be played alone. */
+      /** The number of schedules that differed once and await confirmation. */
       readonly differing: number;
       readonly waiting: number;
       readonly longestWait: number;
@@ -235,38 +257,43 @@ export type Progress =
     };
 
 export interface VerifyOptions {
-  /** The ids and the kinds of the schedules to play; null for all. */
+  /** The ids or kinds of the schedules to run; null for all. */
   readonly replay: readonly string[] | null;
-  /** Ends after the clean run. */
+  /** Whether to stop after the baseline and the plan. */
   readonly onlyLists?: boolean;
-  /** One schedule of each kind. */
+  /** Whether to run only one schedule of each kind. */
   readonly isQuick?: boolean;
-  /** Whether a schedule is played; all are unless given. */
+  /** Selects the schedules to run. By default, all of them run. */
   readonly picks?: (schedule: Schedule) => boolean;
-  /** Whether a running copy may serve the next schedule. Unless given, it may if the service starts slowly. */
+  /**
+   * Whether a running instance may be reused for the next schedule. By default, only slow-starting services are reused.
+   */
   readonly reuse?: boolean;
-  /** `index` is from 1. */
+  /** The shard to run. `index` starts at 1. */
   readonly shard: { readonly index: number; readonly count: number } | null;
-  /** The total time, in milliseconds. */
+  /** The total time limit, in milliseconds. */
   readonly budget: number;
-  /** The most schedules at a time; null to take it from the machine. */
+  /** The maximum number of concurrent schedules; null to derive it from the available resources. */
   readonly workers: number | null;
-  /** A real cluster behind the Kafka port. */
+  /** A real Kafka cluster to forward requests to, or null to use the simulated one. */
   readonly kafka: { readonly host: string; readonly port: number } | null;
-  /** Ends everything that the run has started; `verify` then rejects with the signal's reason. */
+  /** Aborting stops everything that was started. `verify` then rejects with the signal's reason. */
   readonly signal: AbortSignal;
-  /** The real one unless given. */
+  /** Defaults to the real clock. */
   readonly clock?: Clock;
   onProgress(progress: Progress): void;
-  /** With the schedules that will be played, and all that could. */
+  /** Called after the baseline, with the selected schedules and the full plan. */
   onCleanRun(clean: CleanRun, schedules: readonly Schedule[], plan: readonly Schedule[]): void;
-  /** With further schedules, which the played ones have called for. */
+  /** Called with the recovery schedules that were planned from earlier results. */
   onFollowUps(schedules: readonly Schedule[]): void;
-  /** Just before the verification ends, in whatever way. */
+  /** Called just before the verification ends, even if it fails. */
   onCompared(compared: Compared): void;
-  /** A schedule has differed once. This is how it ends if the run ends now. */
+  /**
+   * Called when a schedule first shows a difference, with the result to report if the verification ends before
+   * confirming it.
+   */
   onSuspected(played: Played): void;
-  /** Once for each schedule, when its outcome is final. */
+  /** Called once per schedule, when its outcome is final. */
   onPlayed(played: Played): void;
 }
 
@@ -281,19 +308,19 @@ export class UnknownSchedule extends Error {
 
 export interface Compared {
   readonly setAside: readonly SetAside[];
-  /** The entries of `ignore` and `compare` that have matched nothing. */
+  /** The `ignore` and `compare` entries that matched nothing. */
   readonly unusedEntries: readonly { readonly list: 'ignore' | 'compare'; readonly entry: string }[];
-  /** What our servers have turned away, each reason once. */
+  /** The requests that our servers rejected, one per reason. */
   readonly refused: readonly Refused[];
-  /** How many schedules have passed on a copy that had served another. */
+  /** How many schedules passed on a reused instance. */
   readonly reuses: number;
 }
 
 export const nothingCompared: Compared = { setAside: [], unusedEntries: [], refused: [], reuses: 0 };
 
 export interface Verification {
-  /** Null if the budget has ended before it. */
+  /** Null if the time budget ran out before the baseline finished. */
   readonly clean: CleanRun | null;
-  /** In the order of the plan. */
+  /** The schedule results, in plan order. */
   readonly played: readonly Played[];
 }

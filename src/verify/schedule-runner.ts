@@ -10,12 +10,15 @@ import { copiesSharePort } from './service-file/fixed-ports.js';
 
 function playedOf(schedule: Schedule, play: TimedPlay, outcome: Outcome): Played {
   const { start, happenings, milliseconds, questions } = play;
-  // A backlog may differ before its fault, which is then no part of the story.
+  // A backlog may differ before its fault fires. That fault is then omitted from the report.
   const faults = 'finding' in outcome && play.hasFired ? schedule.faults.slice(0, play.faults) : schedule.faults;
   return { schedule: { ...schedule, faults }, outcome, questions, start, happenings, milliseconds };
 }
 
-/** Their change has come in both clean runs, just as they feed it. */
+/**
+ * The schedule kinds whose fault must fire: they send the input as the baseline does, and target a side effect seen in
+ * both baseline runs.
+ */
 const mustFire: readonly Schedule['kind'][] = [
   'kill',
   'lost-request',
@@ -26,7 +29,7 @@ const mustFire: readonly Schedule['kind'][] = [
   'two-copies',
 ];
 
-/** With no more turns than these, long waits would hold up the first finding. */
+/** At or below this concurrency, starting long waits early would delay the first finding. */
 const roomyTurns = 4;
 
 export function unplayed(schedule: Schedule, outcome: Outcome): Played {
@@ -40,13 +43,16 @@ export interface RunnerListener {
   fail(error: unknown): void;
 }
 
-/** Equal for schedules in which the same kind of fault meets the same change. */
+/** Returns a key that is equal for schedules that inject the same kind of fault at the same side effect. */
 function targetOf(schedule: Schedule): string {
   const site = siteOf(schedule);
   return site ? `${triggerOf(schedule)} ${keyOf(site.change)}` : schedule.id;
 }
 
-/** For many seconds. A relay that locks its rows keeps its transaction open while a send is held, or fails again and again. */
+/**
+ * Whether the schedule may keep a transaction open for many seconds. A relay that locks its rows does so while a send
+ * is held or keeps failing.
+ */
 function mayKeepTransactionOpen({ faults }: Schedule): boolean {
   return faults.some((fault) =>
     fault.kind === 'outage'
@@ -55,12 +61,12 @@ function mayKeepTransactionOpen({ faults }: Schedule): boolean {
   );
 }
 
-/** Plays schedules side by side, and lets a difference count only when it has passed every doubt. */
+/** Runs schedules in parallel, and reports a difference as a finding only after it is confirmed. */
 export class ScheduleRunner {
-  /** By id: how a schedule that has differed once ends if the run ends before it is played again. */
+  /** Provisional results by schedule id, reported if the verification ends before a difference is confirmed. */
   readonly unconfirmed = new Map<string, Played>();
   readonly #confirmations: Confirmations<TimedPlay>;
-  /** The targets at which a finding is confirmed. */
+  /** The fault targets that already have a confirmed finding. */
   readonly #hit = new Set<string>();
 
   constructor(
@@ -74,14 +80,16 @@ export class ScheduleRunner {
   }
 
   /**
-   * Begins them in this order. `further` gives the recoveries, once all that may show one have ended. Resolves when
-   * each has its outcome, or after a failure.
+   * Starts the schedules in order. Calls `getRecoveries` once all schedules that can lead to a recovery schedule have
+   * finished. Resolves when every schedule has an outcome, or after a failure.
    */
   async run(schedules: readonly Schedule[], further: () => readonly Schedule[] = () => []): Promise<void> {
     const { reference, turns } = this.plays;
-    // An open transaction holds back `pg_snapshot_xmin` in every database of the server, and so the relay of every schedule.
+    // An open transaction holds back `pg_snapshot_xmin` in every database on the server, which would stall the relays
+    // of all other schedules.
     const isApart = (each: Schedule) => reference.plays[0].readsSnapshots && mayKeepTransactionOpen(each);
-    // A record that blocks sits out the patience, so it begins early if others can run meanwhile, and else last.
+    // A blocking poison record takes the full recovery timeout. Start those schedules early if others can run
+    // meanwhile, and otherwise last.
     const kinds = new Set(schedules.map(({ kind }) => kind)).size;
     const placeOf = (each: Schedule) =>
       each.kind !== 'poison'
@@ -124,7 +132,7 @@ export class ScheduleRunner {
     if (this.plays.turns.limits.live > 1) this.#confirmations.begin(schedule, play.end.finding);
   }
 
-  /** Null if the outcome is final. */
+  /** Performs the first run. Returns it if another run is needed, or null if the outcome was already reported. */
   async #playFirst(schedule: Schedule): Promise<TimedPlay | null> {
     if (schedule.kind === 'two-copies' && copiesSharePort(this.plays.reference.resources.service)) {
       this.listener.onPlayed(unplayed(schedule, { kind: 'impossible', why: 'fixed-port' }));
@@ -134,7 +142,7 @@ export class ScheduleRunner {
       onUnconfirmed: (each: TimedPlay) => this.#suspect(schedule, each),
       mayWait: () => this.#hit.has(targetOf(schedule)),
     };
-    // A service that fails beside others, perhaps for a port that we do not know of, gets a second try alone.
+    // If the service fails while other schedules run, perhaps because of an undeclared port, retry it alone.
     const first = await this.plays.play(schedule, { ...how, priority: 'usual' }).catch((error: unknown) => {
       if (error instanceof CannotVerify && this.plays.turns.limits.live > 1) return null;
       throw error;
@@ -151,7 +159,7 @@ export class ScheduleRunner {
     return null;
   }
 
-  /** Of a play that has ended right. */
+  /** Returns the outcome of a run whose final state is correct. */
   #outcomeOf({ kind, faults }: Schedule, { hasFired, faults: fired, fate }: Play): Outcome {
     if (!hasFired || fired < faults.length)
       return { kind: mustFire.includes(kind) || kind === 'twice' ? 'not-fired' : 'no-occasion' };
@@ -163,7 +171,9 @@ export class ScheduleRunner {
     };
   }
 
-  /** A difference that has come before the fault is never put down to it. */
+  /**
+   * Returns an error if the state differed before the fault fired. Such a difference is never attributed to the fault.
+   */
   #earlyDisagreement({ end, hasFired }: Play): CannotVerify | null {
     if (end === 'same' || hasFired) return null;
     const { judge, plays } = this.plays.reference;
@@ -183,7 +193,10 @@ export class ScheduleRunner {
     else this.#report(schedule, first, { kind: 'not-confirmed', finding });
   }
 
-  /** The service has come right after our restart. A lease or a back-off would have ended without it too. */
+  /**
+   * The service recovered after our restart, but perhaps only because a lease or a backoff expired. Runs the schedule
+   * again with the restart delayed to find out.
+   */
   async #playWithoutRestart(schedule: Schedule, first: TimedPlay): Promise<void> {
     const again = await this.plays.play(schedule, { priority: 'first', restartsLate: true });
     if (again.end !== 'same') this.#report(schedule, again, { kind: 'not-confirmed', finding: again.end.finding });

@@ -1,16 +1,19 @@
-// A schedule is a way to feed the input, and a list of faults.
+// A schedule describes one test run: how the inputs are sent, and which faults are injected.
 
 import type { RowChange } from '../common/model/sql.js';
 import type { KnownBug } from './service-file/service.js';
 
-/** A lasting change, by its meaning. */
+/** A durable write or external call by the service, described by its kind and target rather than its data. */
 export type LastingChange =
   | { readonly kind: 'commit'; readonly writes: readonly Write[] }
   | { readonly kind: 'produce'; readonly topic: string }
   | { readonly kind: 'offset-commit'; readonly group: string; readonly topic: string }
-  /** A relay confirms a position to a replication slot, which is known by its publications or else by its plugin. */
+  /**
+   * A relay confirms its position in a replication slot. `source` identifies the slot by its publications, or else by
+   * its plugin.
+   */
   | { readonly kind: 'confirm'; readonly source: string }
-  /** A step of a Kafka transaction. What the transaction has produced lasts only once it commits. */
+  /** A step of a Kafka transaction. The transaction's records take effect only when it commits. */
   | { readonly kind: 'send-offsets' }
   | { readonly kind: 'commit-transaction' }
   | { readonly kind: 'call'; readonly stub: string; readonly method: string };
@@ -20,31 +23,42 @@ export interface Write {
   readonly kind: RowChange['kind'];
 }
 
-/** Where a change happens in the run without faults. */
+/** One occurrence of a side effect in the baseline, where a fault can be injected. */
 export interface Site {
   readonly change: LastingChange;
-  /** The index of the input that causes it. */
+  /** The index of the input that causes the side effect. */
   readonly input: number;
-  /** From 1, among the equal changes of this input. */
+  /** The 1-based position among this input's identical side effects. */
   readonly occurrence: number;
-  /** The change that follows it; null for the input's last. */
+  /** The input's next side effect, or null if this is its last. */
   readonly next: LastingChange | null;
 }
 
-/** `serial` feeds each input when the service has come to rest. `twice` also repeats each one that may be repeated. */
+/**
+ * How inputs are sent. `serial` sends each one after the previous one is handled. `twice` also sends each repeatable
+ * input a second time.
+ */
 export type Feed = { readonly way: 'serial' | 'twice' } | Overlap;
 
-/** The other inputs up to the last of `inputs` come first, one at a time. Later ones do not come. */
+/**
+ * Sends `inputs` so that they overlap. Other inputs that precede the last of them are sent first, one at a time. Later
+ * inputs are not sent.
+ */
 export interface Overlap {
   /**
-   * `backlog`: the service can neither fetch nor read its outbox until all of `inputs` are in.
-   * `race`: the second input comes while a fault holds the first.
+   * With `backlog`, the service cannot fetch or read its outbox until all `inputs` are sent. With `race`, the second
+   * input is sent while a fault holds the first.
    */
   readonly way: 'backlog' | 'race';
   readonly inputs: readonly number[];
-  /** A second copy is up when they come. In a race it gets the second request. */
+  /**
+   * The number of instances running when the inputs are sent. In a race, the second instance gets the second request.
+   */
   readonly copies: 1 | 2;
-  /** An input takes several transactions, and another may see it between them. A right service then need not end as any order does. */
+  /**
+   * Whether an input spans several transactions and another input may see its intermediate state. Even a correct
+   * service may then match no serial order.
+   */
   readonly interleaves: boolean;
 }
 
@@ -52,18 +66,19 @@ export type Fault = ChangeFault | StatementFault | ServerRestart | Poison;
 
 export interface ChangeFault {
   /**
-   * - `kill` comes after the change, before its reply. `kill-process` does the same to `process` alone.
-   * - `outage` is an error at each of a dozen attempts.
-   * - `hold` holds the change until the service has acknowledged its input, and then kills the service.
-   * - `takeover` freezes the service at the change, until a second copy has taken its record.
-   * - `delay` holds the change until the service has done all that it can meanwhile.
-   * - `sigterm`, `join` and `leave` hold it while the service gets SIGTERM, or a second copy comes or goes.
+   * - `kill` kills the service after the side effect is applied, but before the reply. `kill-process` kills only
+   *   `process`.
+   * - `outage` fails a dozen consecutive attempts.
+   * - `hold` holds the side effect until the service acknowledges its input, and then kills the service.
+   * - `takeover` freezes the service at the side effect until a second instance takes over the record.
+   * - `delay` holds the side effect until the service has done all the other work that it can.
+   * - `sigterm`, `join` and `leave` hold it while the service receives SIGTERM, or a second instance starts or stops.
    */
   readonly kind:
     | ('kill' | 'lost-request' | 'lost-reply' | 'error' | 'outage' | 'hold' | 'takeover')
     | ('delay' | 'sigterm' | 'join' | 'leave' | 'kill-process');
   readonly site: Site;
-  /** How many equal changes the earlier inputs of a backlog make. */
+  /** How many identical side effects the earlier inputs in the backlog cause. */
   readonly earlier?: number;
   readonly process?: string;
 }
@@ -71,37 +86,40 @@ export interface ChangeFault {
 export interface StatementFault {
   readonly kind: 'statement';
   readonly input: number;
-  /** The first statement with this shape fails. Null stands for a login. */
+  /** The first statement with this normalized text fails. If null, a login fails instead. */
   readonly shape: string | null;
   readonly trouble: 'deadlock' | 'timeout' | 'read-only' | 'dead-connection' | 'starting-up';
 }
 
-/** It comes just before the input. */
+/** Restarts a server just before the input is sent. */
 export interface ServerRestart {
   readonly kind: 'server-restart';
   readonly input: number;
   readonly server: 'postgres' | 'kafka';
-  /** Only the streams of replication slots end, and their clients are not told. */
+  /** If set, only the replication streams stop, and their clients are not notified. */
   readonly isSilent?: true;
 }
 
-/** `garbage` is a record before the input. With `refusal`, PostgreSQL never runs this write with this value of the input. */
+/**
+ * `garbage` inserts a malformed record before the input. `refusal` makes PostgreSQL reject this write whenever it
+ * contains this input value.
+ */
 export type Poison =
   | { readonly kind: 'garbage'; readonly input: number }
   | { readonly kind: 'refusal'; readonly input: number; readonly shape: string; readonly value: string };
 
-/** In the order of the report. */
+/** All schedule kinds, in report order. */
 export const scheduleKinds = [
   ...(['kill', 'lost-request', 'lost-reply', 'error', 'twice', 'hold', 'outage', 'two-copies'] as const),
   ...(['backlog', 'race', 'statement', 'deploy', 'rebalance', 'restart', 'process', 'poison', 'recovery'] as const),
 ];
 
 export interface Schedule {
-  /** The argument of `--replay`: the number of a change and a letter, such as `3c`, or the kind and a number. */
+  /** The id that `--replay` accepts: a fault point number and a letter, such as `3c`, or the kind and a number. */
   readonly id: string;
   readonly kind: (typeof scheduleKinds)[number];
   readonly feed: Feed;
-  /** Each is armed when the one before it has fired. */
+  /** Each fault is armed when the previous one fires. */
   readonly faults: readonly Fault[];
 }
 
@@ -121,12 +139,12 @@ const triggerByFault: Readonly<Record<Fault['kind'], Trigger>> = {
   ...({ delay: 'overlap', takeover: 'overlap', join: 'overlap', leave: 'overlap' } as const),
 };
 
-/** What sets a difference off in the schedule. */
+/** Returns the category of event that triggers a difference in this schedule, as used in `known`. */
 export function triggerOf({ feed, faults: [fault] }: Schedule): Trigger {
   return fault ? triggerByFault[fault.kind] : feed.way === 'twice' ? 'repeat' : 'overlap';
 }
 
-/** The change that the first fault meets, if it meets one. */
+/** Returns null if the first fault does not target a side effect. */
 export function siteOf({ faults: [first] }: Schedule): Site | null {
   return first && 'site' in first ? first.site : null;
 }

@@ -1,42 +1,48 @@
 import type { LogRecord } from '../common/model/record.js';
 
-/** All that a service has left behind at one moment. */
+/** The observable state of a service at one moment: its tables, produced records and external calls. */
 export interface State {
-  /** By name. A partitioned table has the rows of its partitions, which are not listed. */
+  /**
+   * The tables, sorted by name. A partitioned table includes the rows of its partitions, which are not listed
+   * separately.
+   */
   readonly tables: readonly Table[];
-  /** The records that the service has produced, in the order of their arrival. The input is not among them. */
+  /** The records that the service produced, in arrival order. Input records are excluded. */
   readonly records: readonly LogRecord[];
-  /** The calls that a stub has executed, in order. One that met a lost request or an error is not among them. */
+  /** The calls that the stubs executed, in order. Calls that were dropped or failed by a fault are excluded. */
   readonly calls: readonly Call[];
-  /** The rows that the service has deleted since the first input, as they last were. */
+  /** The last version of each row that the service deleted since the first input. */
   readonly deleted: readonly { readonly table: string; readonly row: readonly (string | null)[] }[];
   readonly period: Period;
 }
 
-/** From the start of a run to its last change, in milliseconds since 1970. */
+/** The time span from the start of a run to its last state change, in Unix milliseconds. */
 export interface Period {
   readonly from: number;
   readonly to: number;
 }
 
-/** By how much a run has begun higher than the others. */
+/** How far a run's offsets and sequences were advanced before its first input. */
 export interface Shift {
   readonly offsets: number;
-  /** `last` is the last value before the input. A value is higher by one of `steps`, which no other sequence has. */
+  /**
+   * `last` is the last value before the input. Later values are shifted by one of `steps`, which are unique to the
+   * sequence.
+   */
   readonly sequences: readonly { readonly name: string; readonly last: bigint; readonly steps: readonly number[] }[];
 }
 
 export interface Table {
-  /** With its schema, unless that is `public`. */
+  /** The table name, schema-qualified unless it is in `public`. */
   readonly name: string;
   readonly columns: readonly Column[];
-  /** PostgreSQL's text output, in UTC, in the order of the primary key. */
+  /** The rows in PostgreSQL's text format, with times in UTC, sorted by primary key. */
   readonly rows: readonly (readonly (string | null)[])[];
 }
 
 export interface Column {
   readonly name: string;
-  /** The name in `pg_type`, of the base type for a domain: `int8`, `timestamptz`. `enum` for any enum. */
+  /** The `pg_type` name, such as `int8` or `timestamptz`. A domain has its base type, and every enum is `enum`. */
   readonly type: string;
   readonly isKey: boolean;
   /** The sequence of an identity column or of a default with `nextval`. */
@@ -47,9 +53,9 @@ export interface Column {
 export interface Call {
   readonly stub: string;
   readonly method: string;
-  /** With the query. */
+  /** The path, including the query string. */
   readonly path: string;
-  /** Names in lower case. */
+  /** The headers, with lowercase names. */
   readonly headers: Readonly<Record<string, string>>;
   readonly body: string;
 }

@@ -1,4 +1,4 @@
-// What the text and the parameters of a statement tell.
+// Inspects the text and parameters of SQL statements.
 
 import type { Statement } from '../servers/wire/postgres-proxy/statements.js';
 import { localName, splitStatement, statementIn } from './database-names.js';
@@ -6,7 +6,7 @@ import { groupBy } from './judge/groups.js';
 
 const longestShape = 2000;
 
-/** Values in the text do not make it another statement. Another database does. */
+/** Replaces literals with `?` and adds the database prefix, so that executions of the same statement compare equal. */
 export function shapeOf({ text, database }: Pick<Statement, 'text' | 'database'>): string {
   const shape = text
     .slice(0, longestShape)
@@ -16,14 +16,14 @@ export function shapeOf({ text, database }: Pick<Statement, 'text' | 'database'>
   return statementIn(database, shape);
 }
 
-/** The whole text, with its database like a shape. */
+/** Returns the full statement text with its database prefix. */
 export const textOf = ({ text, database }: Statement): string => statementIn(database, text);
 
 export const verbOf = (shape: string): string => splitStatement(shape).sql.split(' ')[0] ?? '';
 
 const wordsOf = (text: string): string[] => text.toLowerCase().split(/[^\p{L}\d_]+/u);
 
-/** Those of the tables whose names stand in the statements of their database. */
+/** Returns the tables whose names appear in the statements for their database. */
 export function tablesNamed(texts: string | readonly string[], tables: readonly string[]): string[] {
   const named = [...groupBy([texts].flat().map(splitStatement), ({ database }) => database)].flatMap(
     ([database, own]) => {
@@ -37,7 +37,7 @@ export function tablesNamed(texts: string | readonly string[], tables: readonly 
   return tables.filter((name) => named.includes(name));
 }
 
-/** Whether the value is a parameter, a part of one such as JSON or an array, or stands in the text. */
+/** Whether the value appears in the statement text, as a parameter, or inside a parameter such as JSON or an array. */
 export function carries({ text, parameters }: Pick<Statement, 'text' | 'parameters'>, value: string): boolean {
   const escaped = value.replace(/[\\^$.*+?()[\]{}|/]/g, '\\$&');
   const alone = new RegExp(`(?<![\\p{L}\\d_$:.-])${escaped}(?![\\p{L}\\d_:-])|":${escaped}[,}]`, 'u');
@@ -48,7 +48,7 @@ export function carries({ text, parameters }: Pick<Statement, 'text' | 'paramete
   );
 }
 
-/** Of an integer or a UUID. */
+/** Returns the possible binary encodings of an integer or a UUID. */
 function binaryFormsOf(value: string): Buffer[] {
   if (/^[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/i.test(value)) return [Buffer.from(value.replaceAll('-', ''), 'hex')];
   if (!/^\d{1,18}$/.test(value)) return [];

@@ -1,48 +1,61 @@
-/** The times of a verification in milliseconds, apart from the patience. docs/verify.md states the long ones. */
+/** All verification timings except the recovery timeout, in milliseconds. The user docs mention the longer ones. */
 export const timing = {
-  /** Between two looks at the service. */
+  /** The interval at which the service's state is polled. */
   tick: 25,
-  /** A look that is later than this shows a busy machine, where the service may be waiting for us or for the processor. */
+  /**
+   * A poll that is delayed by more than this indicates a busy machine, where the service may be waiting for us or for
+   * the CPU.
+   */
   lateLook: 75,
   /** A table without our trigger changes unnoticed, so the tables are read at least this often. */
   reread: 1000,
-  /** The silence after an input in the two clean runs, until they show that the service needs more. */
+  /**
+   * The initial quiet times of the two baseline runs: how long the service must be idle before an input counts as
+   * handled.
+   */
   firstQuietTimes: [400, 1000],
-  /** The least silence after the first input of the slower clean run. A service is slowest at its first work. */
+  /**
+   * The minimum quiet time after the first input of the slower baseline run. A service is slowest before it warms up.
+   */
   coldQuietTime: 4000,
-  /** How long a clean run watches the idle service before its first input, which shows a poll of a second. */
+  /**
+   * How long a baseline run observes the idle service before the first input. This is enough to detect one-second
+   * polling.
+   */
   idleWatch: 2300,
-  /** The second clean run begins its input so much later, so that the two read other seconds from the clock. */
+  /**
+   * The second baseline run delays its input by this much, so that the two runs get timestamps in different seconds.
+   */
   secondRunLater: 1500,
-  /** How long the clean run goes on watching after its last input. Relays poll more often than this. */
+  /** How long a baseline run keeps observing after its last input. Relays are assumed to poll more often than this. */
   tail: 8000,
-  /** The least time without progress before a service that differs is restarted. */
+  /** The minimum time without progress before a service whose state differs is restarted. */
   stall: 3000,
-  /** How long a commit is held for an offset commit. Most clients commit every 5 seconds. */
+  /** How long a side effect is held while waiting for an offset commit. Most clients auto-commit every 5 seconds. */
   hold: 7000,
-  /** How long an outage may last even with a short patience, so that a slow service makes its attempts. */
+  /** How long an outage may last even with a short recovery timeout, so that a slow service can use up its retries. */
   outage: 60_000,
-  /** From SIGTERM to SIGKILL. */
+  /** The grace period between SIGTERM and SIGKILL. */
   grace: 5000,
-  /** How long a held change still waits after SIGTERM, so that the shutdown has begun when it goes on. */
+  /** How long a side effect is still held after SIGTERM, so that shutdown has begun when it is released. */
   signal: 300,
-  /** How long a server that restarts is away. */
+  /** How long a restarting server is unavailable. */
   away: 1500,
-  /** How long a backlog waits at most before each of its two gates, the fetch and the outbox. */
+  /** The maximum time that a backlog waits at each of its two gates: fetches and outbox reads. */
   gate: 2000,
-  /** A start that takes longer is worth saving, so a running copy serves further schedules. */
+  /** If startup takes at least this long, instances are reused across schedules. */
   slowStart: 1500,
   request: 30_000,
   /** A consumer's requests queue behind its fetch, so no fetch waits longer than this. */
   fetchWait: 100,
-  /** The longest pause before a process that has exited starts again. */
+  /** The maximum backoff before an exited process is restarted. */
   restartPause: 2000,
 } as const;
 
-/** How many attempts an outage lasts. Spring's default error handler gives up after ten. */
+/** How many attempts fail during an outage. Spring's default error handler gives up after ten. */
 export const outageAttempts = 12;
 
-/** So many errors of PostgreSQL mean that the service tries the same thing again and again. */
+/** This many PostgreSQL errors indicate that the service is in a retry loop. */
 export const repeatedErrors = 3;
 
 /** A process that exits this often without progress is in a crash loop. */

@@ -1,28 +1,28 @@
 export interface Turn {
-  /** No other schedule exists beside it, as with a fixed port. */
+  /** Whether only one schedule can run at a time, for example because of a fixed port. */
   readonly isSole: boolean;
-  /** The schedule only waits from now on, so another may work. */
+  /** Declares that the schedule will only wait from now on, so that another can become active. */
   rest(): void;
-  /** Runs a start of the service, which is what takes the processor. */
+  /** Runs the service's CPU-intensive startup, and then lets another schedule start up. */
   starting(start: () => Promise<void>): Promise<void>;
 }
 
 export interface TurnLimits {
-  /** Schedules that exist at one time: each has processes and connections. */
+  /** The maximum number of schedules in progress, each of which holds processes and connections. */
   readonly live: number;
-  /** Those among them that do not rest. */
+  /** The maximum number of schedules that are active rather than just waiting. */
   readonly working: number;
-  /** Those among them whose service starts for the first time. */
+  /** The maximum number of schedules whose service is in its initial startup. */
   readonly starting: number;
 }
 
-/** `first` goes before the queue. `alone` does too, and no other schedule works beside it. */
+/** `first` skips the queue. `alone` also skips it, and runs while no other schedule is active. */
 export type Priority = 'usual' | 'first' | 'alone';
 
 export interface Wish {
-  /** Takes it out of the queue. */
+  /** Aborting removes the run from the queue. */
   readonly signal?: AbortSignal;
-  /** Whether all others may go first by now. */
+  /** Whether all other queued runs may now go ahead of this one. */
   mayWait?(): boolean;
 }
 
@@ -31,13 +31,13 @@ interface Queued extends Wish {
   admit(): void;
 }
 
-/** Decides which schedules run side by side. */
+/** A priority queue that limits how many schedules run in parallel. */
 export class Turns {
   readonly #queue: Queued[] = [];
   readonly #counts = { live: 0, working: 0, starting: 0 };
   #isAlone = false;
   #isBusy = false;
-  /** So many may work beyond the limit. */
+  /** How many schedules may currently be active beyond the `working` limit. */
   #extra = 0;
 
   constructor(readonly limits: TurnLimits) {}
@@ -46,13 +46,18 @@ export class Turns {
     return this.#counts.working;
   }
 
-  /** All traffic of all services passes this process. While it cannot keep up, a further schedule would slow them all. */
+  /**
+   * Holds back new runs while this process is overloaded. It proxies all service traffic, so another schedule would
+   * slow down the rest.
+   */
   setBusy(isBusy: boolean): void {
     this.#isBusy = isBusy;
     this.#admit();
   }
 
-  /** A service that mostly sleeps leaves room for one more schedule, and a full processor takes that room back. */
+  /**
+   * Allows one more active schedule while the CPU has spare capacity, and one fewer extra schedule when it does not.
+   */
   setSpare(hasSpare: boolean): void {
     const isFull = this.#counts.working >= this.limits.working + this.#extra;
     this.#extra = hasSpare ? this.#extra + Number(isFull) : Math.max(0, this.#extra - 1);

@@ -21,17 +21,17 @@ const outOfTime = new Error('the time budget ran out');
 const finished = new Error('the verification finished');
 const mostRefusals = 20;
 
-/** What a verification has come to so far. */
+/** The results of a verification so far. */
 interface Run {
   clean: CleanRun | null;
-  /** Those that the user has asked for. */
+  /** The schedules that the user requested. */
   schedules: readonly Schedule[];
   readonly played: Map<string, Played>;
   copies: RunningCopies | null;
 }
 
 /**
- * Plays the service without faults, and then once for each schedule of the plan, and of the recoveries that these show.
+ * Records a fault-free baseline, then runs each planned schedule and any recovery schedules that they lead to.
  * @throws CannotVerify, UnknownSchedule
  */
 export async function verify(
@@ -46,9 +46,9 @@ export async function verify(
   const run: Run = { clean: null, schedules: [], played: new Map(), copies: null };
   const refused = new Map<string, Refused>();
   const onRefused = (each: Refused) => {
-    // The details of a broken request may change from retry to retry.
+    // The details of a malformed request may vary between retries.
     const key = 'detail' in each.refusal ? each.refusal.reason : JSON.stringify(each.refusal);
-    // A server that is being closed refuses everything.
+    // A server that is shutting down rejects everything.
     if (refused.size < mostRefusals && !signal.aborted) refused.set(`${each.server} ${key}`, each);
   };
   let reference: Reference | null = null;
@@ -90,7 +90,7 @@ export async function verify(
   return { clean: run.clean, played: run.schedules.map((each) => run.played.get(each.id) ?? cutShort(each)) };
 }
 
-/** `end` aborts `resources.signal`. When this settles, nothing runs any more. */
+/** Runs the selected schedules. `end` must abort `resources.signal`. Nothing is still running when this settles. */
 async function playPlan(
   plan: ReturnType<typeof planOf>,
   reference: Reference,
@@ -117,7 +117,7 @@ async function playPlan(
   };
   const onSuspected = (each: Played) => isAsked(each.schedule, options) && options.onSuspected(each);
   const runner = new ScheduleRunner(new Plays(reference, turns, run.copies), { onPlayed, onSuspected, fail: end });
-  // At once, because the clean-up may take longer than the caller waits.
+  // Report immediately, because the caller may not wait for the cleanup to finish.
   signal.addEventListener('abort', () => runner.unconfirmed.forEach(onPlayed));
   const recoveries = () => {
     if (signal.aborted) return [];
@@ -142,7 +142,7 @@ async function playPlan(
   await runner.plays.end();
 }
 
-/** Two schedules cannot share a fixed port, or the topics of a real cluster. */
+/** Schedules cannot run in parallel if they would share a fixed port or the topics of a real cluster. */
 function runsSideBySide(service: Service, options: VerifyOptions): boolean {
   return service.parallel && !schedulesSharePort(service) && options.kafka === null && options.workers !== 1;
 }

@@ -1,4 +1,4 @@
-// "Mend it": the explorer attacks a student's code.
+// Evaluates a fix challenge by attacking the student's code: searching for a schedule that violates an invariant.
 
 import { platform } from '#platform';
 import { present } from '../../common/base/assert.js';
@@ -21,13 +21,13 @@ import { challengeTexts } from './texts.js';
 /** The result of an attack. It is plain data, so that a worker can send it to the page. */
 export type Attack =
   /**
-   * The search was complete. `schedules` is a count as text, because it may be huge. `remark` names a weakness of the
-   * code.
+   * The search completed without a violation. `schedules` is a count, stored as a string because it may be huge.
+   * `remark` points out a weakness in the code.
    */
   | { readonly kind: 'won'; readonly schedules: string; readonly remark?: LocalText }
   /**
-   * The branch of `source` plays the shortest attack. With `isOtherInput`, the code has passed the first branch and
-   * failed a later one.
+   * `source` is a scenario that reproduces the shortest attack. `isOtherInput` means that the code passed the first
+   * branch but failed a later one.
    */
   | {
       readonly kind: 'lost';
@@ -38,22 +38,22 @@ export type Attack =
       /** Why the code is stuck, if it is. */
       readonly why?: LocalText;
     }
-  /** The code cannot run. `line` counts within the part, from 1. */
+  /** The code cannot run. `line` is 1-based within the part. */
   | { readonly kind: 'mistake'; readonly part: string | null; readonly line: number | null; readonly why: LocalText }
   /** Neither won nor lost. */
   | { readonly kind: 'undecided'; readonly why: LocalText };
 
 export interface AttackOptions {
   readonly signal?: AbortSignal;
-  /** Gets the number of schedules played so far. */
+  /** Called with the number of schedules run so far. */
   onProgress?(played: number): void;
 }
 
-/** Limits on the schedules played. Once an attack has succeeded, the search only looks for a shorter one. */
+/** Limits on the number of schedules. After an attack succeeds, the search only looks for a shorter one. */
 const most = { played: 30_000, afterViolation: 150 };
 const progressMilliseconds = 80;
 
-/** Plays every branch without faults, and then explores it. The later branches have other input. */
+/** Runs each branch without faults, and then explores it. Each branch has different input. */
 export async function attack(
   loaded: LoadedScenario,
   texts: Texts,
@@ -141,7 +141,7 @@ class Attacker {
     return idle ? { kind: 'undecided', why: challengeTexts.unchecked(idle.name) } : null;
   }
 
-  /** @throws Mistake */
+  /** @throws StudentCodeError */
   async #play(scenario: Scenario, branch: BranchSpec): Promise<[Run, whyStuck: LocalText | null]> {
     let messages: ReadonlyMap<number, string> = new Map();
     const run = await runBranch(scenario, branch, this.server, {

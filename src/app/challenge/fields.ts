@@ -1,6 +1,6 @@
 import type { Scenario } from '../../simulator/scenario/scenario.js';
 
-/** The names that the records or the requests of a process give to its code. */
+/** Returns the field names that a process's code can read from its records or requests. */
 export function fieldsOf(process: string, { branches, processes, events }: Scenario): string[] {
   const requests = (branches[0]?.steps ?? []).flatMap((step) => (step.action === 'run' && step.request ? [step] : []));
   if (!processes.find(({ name }) => name === process)?.consumer)

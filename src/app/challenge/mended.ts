@@ -1,4 +1,4 @@
-// The scenario of a challenge with a student's texts in it.
+// Builds a challenge's scenario with the student's edits applied.
 
 import { present } from '../../common/base/assert.js';
 import { isWarning } from '../../common/model/diagnostic.js';
@@ -11,7 +11,7 @@ import { type LoadedScenario, parseFile } from '../load.js';
 import { aboutTables, lineAt, Mistake } from './mistakes.js';
 import { challengeTexts } from './texts.js';
 
-/** The student's texts, by the id of the part. A missing part keeps its starting text. */
+/** The student's text for each part, by part id. A missing part keeps its starter code. */
 export type Texts = Readonly<Record<string, string>>;
 
 export interface Mended {
@@ -33,7 +33,7 @@ export function asTyped(text: string): string {
     .replace(/[^\P{C}\n]/gu, '');
 }
 
-/** @throws Mistake */
+/** @throws StudentCodeError */
 export function mend({ file, scenario }: LoadedScenario, texts: Texts): Mended {
   const parts = present(scenario.challenge, 'challenge').parts.filter(({ solution }) => solution !== null);
   const blocks = parts.map((part) => {

@@ -1,4 +1,4 @@
-// Finds the line of a student's code or schema that a run has failed on, and says why.
+// Finds and explains the line of a student's code or schema on which a run failed.
 
 import { textOffset } from '../../common/model/sql.js';
 import type { LocalText } from '../../common/model/text.js';
@@ -21,7 +21,7 @@ import { eventsOf } from '../../simulator/trace/steps.js';
 import { fieldsOf } from './fields.js';
 import { challengeTexts } from './texts.js';
 
-/** The code cannot run at all. `line` counts within the part, from 1. */
+/** Thrown if the student's code cannot run at all. `line` is 1-based within the part. */
 export class Mistake extends Error {
   constructor(
     readonly part: string | null,
@@ -46,7 +46,7 @@ export function aboutTables({ en, ru }: LocalText): LocalText {
   return { en: challengeTexts.needed(en, false), ru: challengeTexts.needed(ru, true) };
 }
 
-/** PostgreSQL has refused the schema, or an invariant has not found its table. */
+/** Builds the error for a schema that PostgreSQL rejected, or a table that an invariant could not find. */
 export function mistakeInSetup({ subject, problem, statement }: ScenarioFailed, { databases }: Scenario): Mistake {
   const why = { en: problemText(problem, wordings.en), ru: problemText(problem, wordings.ru) };
   const database = databases.find(({ name }) => subject === `databases: ${name}`);
@@ -63,10 +63,10 @@ export function mistakeInSetup({ subject, problem, statement }: ScenarioFailed, 
 const wrongStatement = /^(?:42|0A|3F)/;
 const shapeOf = (text: string) => text.replace(/\$\d+(?:::text(?=\s+is\s))?|(?<!:):\w+/gi, '?');
 
-/** PostgreSQL's error messages, by the id of the operation. */
+/** PostgreSQL's error messages, by operation id. */
 type Messages = ReadonlyMap<number, string>;
 
-/** The first statement that PostgreSQL has not understood. */
+/** Finds the first statement that PostgreSQL rejected as invalid. */
 export function mistakeInRun({ trace }: Run, messages: Messages, scenario: Scenario): Mistake | null {
   const failed = eventsOf(trace, 'operation').find(
     ({ error, fault }) => !fault && wrongStatement.test(error?.code ?? ''),
@@ -74,7 +74,7 @@ export function mistakeInRun({ trace }: Run, messages: Messages, scenario: Scena
   return failed ? mistakeAt(failed, messages, scenario) : null;
 }
 
-/** Why work is left at the end: a statement fails at every try, or a path through the code has no `commit offset`. */
+/** Explains why work remains at the end: a statement fails on every attempt, or a code path has no `commit offset`. */
 export function whyStuck({ trace, invariants }: Run, messages: Messages, scenario: Scenario): LocalText | null {
   if (!invariants.some(({ name, verdict }) => name === 'drained' && verdict === 'violated')) return null;
   const operations = eventsOf(trace, 'operation');
@@ -83,7 +83,7 @@ export function whyStuck({ trace, invariants }: Run, messages: Messages, scenari
   const tries = statements.filter(({ actor, sql }) => actor === failed?.actor && sql?.text === failed.sql?.text);
   const code = failed && codeOf(failed.actor, scenario)?.code;
   const failsAgain = failed && tries.at(-1) === failed && tries.at(-2)?.error;
-  // An `on` section does not catch the errors of its own lines.
+  // An `on` section does not catch errors raised inside it.
   const isCaught = code && sectionFor(failed.error?.code ?? '', code) && statementAt(failed, { ...code, catches: [] });
   const mistake = failsAgain && !isCaught ? mistakeAt(failed, messages, scenario) : null;
   if (failed && mistake?.line) return challengeTexts.failsAgain(mistake.line, failed.actor, mistake.why);
@@ -93,7 +93,7 @@ export function whyStuck({ trace, invariants }: Run, messages: Messages, scenari
 }
 
 function codeOf(actor: string, { processes }: Scenario) {
-  // A copy has the name of its process, and a number.
+  // An additional instance is named after its process, with a numeric suffix.
   const process = processes.findLast(({ name }) => actor === name || actor.startsWith(`${name}-`));
   if (process?.knobs.code === undefined) return null;
   const role = process.program as CodeRole;

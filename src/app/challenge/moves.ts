@@ -1,4 +1,4 @@
-// "Break it": a student's faults, and whether they reach the goal.
+// Evaluates a break challenge. Each move injects one fault, and the goal is to violate an invariant.
 
 import { present } from '../../common/base/assert.js';
 import type { FaultKind } from '../../common/model/fault.js';
@@ -19,14 +19,17 @@ export interface MoveTarget {
   readonly faults: readonly FaultKind[];
 }
 
-/** Plays the first branch without any move. */
+/** Runs the first branch without any moves. */
 export async function startOf({ scenario, file }: LoadedScenario, server: DatabaseServer): Promise<EditedRun> {
   const branch = present(scenario.branches[0], 'branch');
   const base = { source: file.text, scenario, branch: branch.name, variant: null, processes: 1 };
   return uneditedRun(base, await runBranch(scenario, branch, server, { withPicture: true }));
 }
 
-/** The operations that a student may break: those of processes that have no fault yet. Actors only supply the input. */
+/**
+ * Returns the operations into which a student may inject a fault: process operations that have none yet. Actors only
+ * supply the input.
+ */
 export function targetsOf({ points, scenario }: EditedRun, { faults }: Pick<Challenge, 'faults'>): MoveTarget[] {
   return points.flatMap(({ at, operation }) => {
     if (at === 'end' || !operation || operation.fault) return [];
@@ -45,7 +48,9 @@ export function violatesGoal({ invariants }: Run, { invariant }: BreakChallenge)
   return invariants.some(({ name, verdict }) => name === invariant && verdict === 'violated');
 }
 
-/** Edits may come from a link, so the score checks them: an edit that the challenge does not allow prevents the win. */
+/**
+ * Scores the student's edits. They may come from a URL, so an edit that the challenge does not allow prevents a win.
+ */
 export function scoreOf(
   edited: EditedRun,
   challenge: BreakChallenge,
@@ -61,7 +66,7 @@ export function scoreOf(
   return { isWon: isFair && violatesGoal(edited.run, challenge), moves: Math.min(faults.size, made.length) };
 }
 
-/** A list of at most `count` further moves that wins; null if there is none. */
+/** Searches for at most `count` additional moves that win. Returns null if there are none. */
 export async function winningMoves(
   from: EditedRun,
   challenge: BreakChallenge,

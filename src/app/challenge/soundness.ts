@@ -15,7 +15,7 @@ export function solutionOf({ parts }: Challenge): Texts {
   return Object.fromEntries(parts.flatMap(({ id, solution }) => (solution === null ? [] : [[id, solution]])));
 }
 
-/** Empty if the challenge is sound. */
+/** Returns the challenge's problems, or an empty list if it is valid. */
 export async function flawsOf(loaded: LoadedScenario, server: DatabaseServer): Promise<LocalText[]> {
   const challenge = present(loaded.scenario.challenge, 'challenge');
   if (challenge.kind === 'break') return flawsOfMoves(loaded, challenge, server);

@@ -1,4 +1,4 @@
-// Why a challenge is not won, in the words that the terminal, the page and `test` share.
+// Messages that explain why a challenge was not won, shared by the terminal, the page and `test`.
 
 const engineRefusals = {
   isolation: {

@@ -9,7 +9,7 @@ import { type BreakChallenge, editOf, targetsOf } from '../challenge/moves.js';
 import type { LoadedScenario } from '../load.js';
 import { momentsOf } from './choices.js';
 
-/** `picture` shows the first run of `report`. Undefined for any other scenario. */
+/** Returns undefined if the scenario is not a challenge. `picture` shows the report's first run. */
 export function pageChallengeOf(
   { scenario, file }: LoadedScenario,
   { runs: [run] }: Pick<Report, 'runs'>,
@@ -31,7 +31,7 @@ export function pageChallengeOf(
   return { ...shared, kind: 'break', operations: operationsOf(start, challenge, picture), solution };
 }
 
-/** Those that can take a fault, and those that have one. */
+/** Returns the operations that can take a fault or already have one. */
 export function operationsOf(edited: EditedRun, challenge: BreakChallenge, picture: Picture): PageOperation[] {
   const allowed = new Map(targetsOf(edited, challenge).map(({ at, faults }) => [pointKey(at), faults]));
   const moments = momentsOf(picture);

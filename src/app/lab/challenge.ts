@@ -1,4 +1,4 @@
-// The judge of a challenge, with the picture of what it has found.
+// Evaluates a challenge attempt, and draws the resulting run.
 
 import { present } from '../../common/base/assert.js';
 import { limits } from '../../common/base/limits.js';
@@ -29,11 +29,14 @@ export interface MovesPlayed {
   readonly moves: number;
   readonly picture: Picture;
   readonly operations: readonly PageOperation[];
-  /** A sentence for each move that does not fit this run. */
+  /** A message for each move that does not apply to this run. */
   readonly notices: readonly LocalText[];
 }
 
-/** "Break it". @throws UsageError or NothingPlayed */
+/**
+ * Evaluates the moves of a break challenge.
+ * @throws UsageError or NothingPlayed
+ */
 export async function playMoves(
   { source, moves }: { readonly source: Source; readonly moves: readonly PageMove[] },
   context: LabContext,
@@ -52,11 +55,14 @@ export interface CodeAttacked {
   readonly end: Attack;
   /** The shortest attack after a loss, and the run without faults after a win. */
   readonly picture: Picture | null;
-  /** The first of the author's demands that this run does not meet. */
+  /** The first of the author's expectations that this run does not meet. */
   readonly unmet?: LocalText;
 }
 
-/** "Mend it". The progress is the number of schedules played. @throws UsageError or NothingPlayed */
+/**
+ * Evaluates the code of a fix challenge. Reports the number of schedules run as progress.
+ * @throws UsageError or NothingPlayed
+ */
 export async function attackCode(
   { source, texts }: { readonly source: Source; readonly texts: Texts },
   context: LabContext<number>,
@@ -73,7 +79,7 @@ export async function attackCode(
 
 async function draw(loaded: LoadedScenario, scenario: Scenario, name: string | null, { server }: PostgresEngine) {
   const branch = present(scenario.branches.find((each) => each.name === name) ?? scenario.branches[0], 'branch');
-  // `violates` describes the start.
+  // `violates` describes the starter code, so it does not apply here.
   const calm = { ...branch, end: { ...branch.end, violates: null } };
   const run = await explained(runBranch(scenario, calm, server, { withPicture: true }), loaded);
   const report = { scenario, runs: [run], options: { target: loaded.file.target, variant: null, lang: loaded.lang } };

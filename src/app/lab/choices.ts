@@ -1,4 +1,4 @@
-// What the reader can change in a run, by the moments of its picture. Moments count from 1, as in the page's address.
+// The edits that a user can make to a run, at each moment of its picture. Moments are 1-based, as in the page URL.
 
 import type { FaultKind } from '../../common/model/fault.js';
 import type { LocalText } from '../../common/model/text.js';
@@ -31,9 +31,12 @@ export interface Gap {
 export interface Choices {
   readonly branch: string | null;
   readonly targets: readonly Target[];
-  /** The last one is the end of the steps. */
+  /** The insertion points. The last one follows the final step. */
   readonly gaps: readonly Gap[];
-  /** One for each edit. `moment` is null if the picture does not show the edit, as when a later one replaces it. */
+  /**
+   * One entry per edit. `moment` is null if the picture does not show the edit, for example because a later edit
+   * replaced it.
+   */
   readonly changes: readonly {
     readonly text: LocalText;
     readonly moment: number | null;
@@ -43,9 +46,9 @@ export interface Choices {
   }[];
   /** Null if nothing is changed. */
   readonly verdict: EditVerdict | null;
-  /** The first violation, a new one if there is any. */
+  /** The first violation, preferring one that the edits introduced. */
   readonly violation: LocalText | null;
-  /** What limits the meaning of the verdict. */
+  /** Caveats about the verdict. */
   readonly notes: readonly LocalText[];
 }
 
@@ -93,7 +96,7 @@ export function momentsOf({ moments }: Picture) {
   };
 }
 
-/** The operation on which a fault edit shows after all later edits. */
+/** Finds the operation that a fault edit affects after all later edits are applied. */
 function changedOperation(edited: EditedRun, { edit, fault, leftOut }: AppliedEdit): OperationDone | null | undefined {
   if (leftOut || edit.kind !== 'fault') return null;
   if (!fault)

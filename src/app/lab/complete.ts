@@ -21,7 +21,7 @@ export interface Completion {
 type Candidate = Omit<Suggestion, 'description'>;
 type Style = Pick<Cursor, 'slot' | 'isInFlow' | 'hasColon'> & { readonly column: number };
 
-/** What may be written at `offset`. The text need not be valid YAML, but its line ends must be LF. */
+/** Returns the completions at `offset`. The text need not be valid YAML, but must have LF line endings. */
 export async function complete(
   { text, offset }: { readonly text: string; readonly offset: number },
   { lang }: Pick<LabContext, 'lang'>,
@@ -66,7 +66,7 @@ function keyCandidate(word: Word, below: SchemaPlace, style: Style): Candidate {
   return key(`:\n${' '.repeat(style.column + 2)}${types.has('array') ? '- ' : ''}`);
 }
 
-/** The words of a list item, with the dash or the brackets that the author has not typed. */
+/** Returns the completions for a list item, adding the dash or brackets if they are missing. */
 function itemCandidates({ root, node: parent, place }: Surroundings, style: Style): Candidate[] {
   const item = { root, node: { key: ITEM, parent, children: [], value: '' }, place: placeBelow(place, ITEM) };
   return style.slot === 'value'

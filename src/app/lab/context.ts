@@ -1,7 +1,7 @@
 import type { Language } from '../../common/model/text.js';
 import type { PostgresEngine } from '../engine.js';
 
-/** What a method of the laboratory gets besides its arguments. */
+/** The context passed to every playground method. */
 export interface LabContext<Progress = never> {
   /** The language of error messages. */
   readonly lang: Language;

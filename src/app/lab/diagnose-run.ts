@@ -12,7 +12,7 @@ import type { RunSpec } from './run-spec.js';
 import { loadSource } from './source.js';
 import { inBothLanguages, spanOfFailure, type TextProblem } from './text-problem.js';
 
-/** Plays a valid text for which `play` has failed, to find the place of the cause. Empty if it can be played. */
+/** Reruns a valid scenario after `play` failed, to locate the cause in the text. Returns nothing if it runs. */
 export async function diagnoseRun(
   { source, variant }: Pick<RunSpec, 'source' | 'variant'>,
   context: Pick<LabContext, 'lang' | 'engine'>,

@@ -1,4 +1,5 @@
-// The picture of a changed run. Only the invariants judge it: the author's expectations describe other steps.
+// Builds the picture of an edited run. Only invariants are checked, because the author's expectations describe the
+// original steps.
 
 import { present } from '../../common/base/assert.js';
 import type { LocalText } from '../../common/model/text.js';
@@ -39,7 +40,10 @@ export function verdictOf({ original, edited: { run } }: PlayedSpec): EditVerdic
   return before.length > 0 && before.every((name) => held.includes(name)) ? 'mended' : 'holds';
 }
 
-/** The violated invariants with the events that they name: the same invariant may now be broken for another event. */
+/**
+ * Returns the violated invariants with their events, because an edit may violate the same invariant for a different
+ * event.
+ */
 function harmsOf({ invariants }: Run): string[] {
   return invariants
     .filter(({ applies, verdict }) => applies && verdict === 'violated')
@@ -53,7 +57,10 @@ export function namesOf({ invariants }: Run, wanted: 'holds' | 'violated'): stri
   return invariants.filter(({ applies, verdict }) => applies && verdict === wanted).map(({ name }) => name);
 }
 
-/** A new violation may be the fault of a script that goes on regardless, and not of the design that it shows. */
+/**
+ * Warns that a new violation may be caused by a scripted actor that ignores failures, rather than by the design being
+ * demonstrated.
+ */
 export function scriptNotes(played: PlayedSpec): LocalText[] {
   const actors = verdictOf(played) === 'violated' ? scriptedActors(played.edited).join(', ') : '';
   return actors ? [editText(({ scripted }) => scripted(actors))] : [];

@@ -10,8 +10,8 @@ import { explained, playSpec } from './played-spec.js';
 import type { RunSpec } from './run-spec.js';
 
 /**
- * The edited run as the text of a scenario that expects what happened. Skipped steps stay only if the run would differ
- * without them.
+ * Exports the edited run as a scenario whose expectations match what happened. Skipped steps are kept only if removing
+ * them would change the run.
  * @throws UsageError or NothingPlayed
  */
 export async function keep(spec: RunSpec, context: LabContext): Promise<string> {
@@ -29,7 +29,7 @@ export async function keep(spec: RunSpec, context: LabContext): Promise<string> 
   return `# ${editWords[context.lang].keptAsIs}\n${text}`;
 }
 
-/** Omits the drain: a saved scenario has none if `drained` had nothing to judge. */
+/** Omits the drain phase, because a saved scenario has none if `drained` had nothing to check. */
 function outlineOf(run: Run): string {
   const drain = run.trace.findIndex(({ kind }) => kind === 'drain-began');
   const operations = eventsOf(drain < 0 ? run.trace : run.trace.slice(0, drain), 'operation');

@@ -10,7 +10,7 @@ import { report } from './report.js';
 import { search } from './search.js';
 import { sourceText } from './source.js';
 
-/** What the page can ask of the simulator. Arguments, progress and results are plain data. */
+/** The simulator methods that the page can call. Arguments, progress and results are plain data. */
 export const labMethods = {
   attackCode,
   complete,

@@ -15,14 +15,14 @@ import { type RunMarks, runMarks } from './run-marks.js';
 import type { RunSpec } from './run-spec.js';
 
 export interface Played {
-  /** Every branch, or only the edited one. */
+  /** The trace of all branches, or only of the edited one. */
   readonly trace: TraceDocument;
-  /** One for each branch of the trace. */
+  /** The available edits for each branch of the trace. */
   readonly choices: readonly Choices[];
   readonly variants: readonly VariantInfo[];
-  /** A sentence for each edit that does not fit this run and was left out. */
+  /** A message for each edit that was skipped because it does not apply to this run. */
   readonly notices: readonly LocalText[];
-  /** For the run without the edits. */
+  /** The editor marks for the unedited run. */
   readonly marks: RunMarks;
 }
 

@@ -25,7 +25,7 @@ export interface PlayedSpec {
   readonly server: DatabaseServer;
 }
 
-/** The latest spec with the run after each of its edits, so that one more edit costs one run and an undo none. */
+/** Caches the run after each edit of the latest spec, so that a new edit costs one run and an undo costs none. */
 let cache: { readonly key: string; readonly runs: readonly Run[]; readonly chain: readonly EditedRun[] } | null = null;
 
 /** @throws UsageError or NothingPlayed */
@@ -57,7 +57,7 @@ export async function playSpec(spec: RunSpec, context: LabContext): Promise<Play
     edited = (isKnown && cached) || (await explained(withEdit(edited, edit, server), loaded));
     chain.push(edited);
   }
-  // A limit of time or memory may not be reached the next time.
+  // Do not cache a run that hit a time or memory limit, because it may succeed next time.
   if (!isKnown && ![...runs, ...chain.map(({ run }) => run)].some(isStopped)) cache = { key, runs, chain };
   const report = { scenario, runs, options: { target: file.target, variant, lang, server: about } };
   return { loaded, report, original, edited, server };

@@ -17,7 +17,7 @@ import type { RunSpec } from './run-spec.js';
 
 export interface Query {
   readonly spec: RunSpec;
-  /** The number of moments played. */
+  /** The player's position, as the number of moments shown. */
   readonly at: number;
   readonly database: string;
   readonly sql: string;
@@ -26,7 +26,7 @@ export interface Query {
 export interface QueryResult {
   readonly tag: string;
   readonly columns: readonly string[];
-  /** The first rows, with long values cut. */
+  /** The first rows, with long values truncated. */
   readonly rows: readonly (readonly SqlValue[])[];
   readonly count: number;
 }
@@ -36,7 +36,7 @@ const shownRows = 100;
 const shownChars = 1000;
 
 /**
- * Runs one statement in a session of its own, which sees only committed rows. The run stays as it is.
+ * Runs one statement in a separate session, which sees only committed rows. The run is not affected.
  * @throws UsageError with PostgreSQL's message, or NothingPlayed
  */
 export async function query({ spec, at, database, sql }: Query, context: LabContext): Promise<QueryResult> {
@@ -67,7 +67,9 @@ function cut(value: SqlValue): SqlValue {
   return value !== null && value.length > shownChars ? `${value.slice(0, shownChars)}…` : value;
 }
 
-/** The length of the shortest part of the trace that has the operations, rows and clock of the first `at` moments. */
+/**
+ * Returns the length of the shortest trace prefix that covers the operations, rows and clock of the first `at` moments.
+ */
 function eventsShown(trace: readonly TraceEvent[], { moments }: Picture, at: number): number {
   const shown = moments.slice(0, Math.max(0, at));
   const step = shown.at(-1)?.step ?? 1;

@@ -9,7 +9,7 @@ import { eventsOf } from '../../simulator/trace/steps.js';
 import type { LoadedScenario } from '../load.js';
 import { type FailurePlace, inBothLanguages, spanOfFailure, type TextProblem } from './text-problem.js';
 
-/** What the editor marks in the text of a scenario that was played. */
+/** The editor annotations for a scenario after it has run. */
 export interface RunMarks {
   /** The line of each step in each branch. The extra step at the end has none. */
   readonly steps: readonly { readonly branch: string | null; readonly lines: readonly (number | null)[] }[];

@@ -1,5 +1,5 @@
-// A run in the laboratory as plain data. A link holds it, and every call to the worker repeats it, so the worker can be
-// ended at any moment without losing the reader's work.
+// Describes a playground run as plain data. It is stored in the URL and sent with every worker call, so the worker can
+// be terminated at any time without losing the user's work.
 
 import type { Edit } from '../../simulator/stepping/edit.js';
 
@@ -12,9 +12,9 @@ export type { Edit };
 
 export interface RunSpec {
   readonly source: Source;
-  /** Null is the scenario as written. */
+  /** Null selects the scenario as written. */
   readonly variant: string | null;
-  /** Null is the first branch. */
+  /** Null selects the first branch. */
   readonly branch: string | null;
   readonly edits: readonly Edit[];
 }

@@ -20,7 +20,7 @@ export interface SearchOptions {
   readonly faults: readonly FaultKind[];
   readonly maxFaults: number;
   readonly processes: number;
-  /** In schedules played. */
+  /** The maximum number of schedules to run. */
   readonly budget: number;
 }
 
@@ -29,26 +29,29 @@ export interface SearchProgress extends Progress {
 }
 
 export interface SearchResult {
-  /** `open`: nothing is violated, but the search is not complete, leaves a part out or has missed a deliberate bug. */
+  /**
+   * `open` means that nothing was violated, but the search was incomplete, skipped something or missed a deliberate
+   * bug.
+   */
   readonly verdict: 'holds' | 'breaks' | 'open';
-  /** What cut the search or the shortening of its example short. */
+  /** What interrupted the search or the shrinking of its counterexample. */
   readonly endedBy: 'stop' | 'budget' | null;
-  /** In every language, so that a switch needs no new search. */
+  /** The report in every language, so that switching languages needs no new search. */
   readonly report: Readonly<Record<Language, ExplorationView>>;
-  /** The shortest way to break it, as the scenario that `explore --save` writes. */
+  /** The shortest counterexample, as the scenario that `explore --save` writes. */
   readonly counterexample: string | null;
-  /** Worth trying next, if the program holds. */
+  /** A buggy variant to suggest next if no violation was found. */
   readonly wrongVariant: Pick<VariantInfo, 'name' | 'summary'> | null;
 }
 
-/** Between two reports of progress. A request to stop arrives after each. */
+/** The interval between progress reports. Stop requests are checked after each report. */
 const progressMilliseconds = 80;
 
-/** Breaks without any fault, which masks every fault. */
+/** This variant fails without any fault, so it does not show the effect of faults. */
 const breaksAtOnce = 'no-inbox';
 
 /**
- * `explore` for the page. An abort gives the result so far.
+ * Runs `explore` for the page. If aborted, returns the partial result.
  * @throws UsageError or NothingPlayed if the scenario cannot be explored.
  */
 export async function search(
@@ -92,7 +95,7 @@ export async function search(
   };
 }
 
-/** The reader of a lesson has no file whose lines could be changed. */
+/** Removes hints about editing the scenario, because a student who views a lesson has no file to edit. */
 function withoutAuthorHints(exploration: Exploration): Exploration {
   return { ...exploration, actors: exploration.actors.map((actor) => ({ ...actor, hints: [] })) };
 }

@@ -12,7 +12,10 @@ import { withoutUnfitExpectations } from './unfit-expectations.js';
 
 const mebibyte = 1024 * 1024;
 
-/** A text gets the empty path, so it can read only its own `files`. @throws UsageError */
+/**
+ * Inline YAML gets an empty path, so that it can read only its attached `files`.
+ * @throws UsageError
+ */
 export function fileOf(source: Source): ScenarioFile {
   if ('lesson' in source) return readLesson(source.lesson);
   const name = 'scenario.yaml';
@@ -22,7 +25,7 @@ export function fileOf(source: Source): ScenarioFile {
   return { target: name, path: '', name, text: source.text, ...(source.files && { attached: source.files }) };
 }
 
-/** The id may come from a link, so it must not be taken for a path. */
+/** The id may come from a URL, so it must never be treated as a path. */
 function readLesson(id: string): ScenarioFile {
   const known = catalogue().map((entry) => entry.id);
   if (known.includes(id)) return readScenario(id);

@@ -8,7 +8,10 @@ import type { FailedStatement } from '../../simulator/engine/scenario-failed.js'
 export interface TextProblem {
   readonly severity: 'error' | 'warning';
   readonly message: LocalText;
-  /** In UTF-16 code units of the text without a BOM and with LF line ends; null if no place applies. */
+  /**
+   * The position in UTF-16 code units, in the text without a BOM and with LF line endings. Null if there is no
+   * position.
+   */
   readonly span: Span | null;
 }
 
@@ -22,7 +25,10 @@ export interface FailurePlace {
   readonly statement?: FailedStatement | null;
 }
 
-/** The word at which PostgreSQL points, if the text has the statement from the line on. Otherwise the line. */
+/**
+ * Returns the span of the word that PostgreSQL's error points to, if the statement is found at or after the line.
+ * Otherwise returns the whole line.
+ */
 export function spanOfFailure(text: string, { line, statement }: FailurePlace): Span | null {
   if (line === null) return null;
   const lines = text.split('\n', line);

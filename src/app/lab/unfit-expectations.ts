@@ -5,8 +5,8 @@ import { parseFile } from '../load.js';
 import type { ScenarioFile } from '../scenario-files.js';
 
 /**
- * An edit often leaves behind an expectation about something that is gone, and the laboratory plays the text without it.
- * Null if there is an error anywhere else.
+ * Removes expectations that refer to something that an edit deleted, so that the playground can still run the scenario.
+ * Returns null if there are other errors.
  */
 export function withoutUnfitExpectations(file: ScenarioFile, diagnostics: readonly Diagnostic[]): ScenarioFile | null {
   const errors = diagnostics.filter(({ code }) => !isWarning(code)).map(({ span }) => span);

@@ -18,7 +18,7 @@ export interface ExplainFlags {
 }
 
 /**
- * Explains the term or code that `words` spell together, and finds them in the lessons. Without words, lists all terms.
+ * Explains the term or code formed by the arguments, and finds it in the lessons. Without arguments, lists all terms.
  * @throws UsageError for an unknown term that no lesson mentions, with suggestions.
  */
 export async function explain(words: readonly string[], flags: ExplainFlags): Promise<number> {
@@ -34,7 +34,7 @@ export async function explain(words: readonly string[], flags: ExplainFlags): Pr
 function explanationOf(name: string, lang: Language, columns: number): string {
   const wording = explainWordings[lang];
   const terms = findMeanings(name, lang);
-  // A report offers several terms in one command, each in its first sense.
+  // A report may suggest several terms in one command. Show the first meaning of each.
   const each = terms.length > 0 ? [] : name.split(/\s+/).map((word) => findMeanings(word, lang)[0]);
   if (each.length > 1 && each.every((term) => term !== undefined))
     return withLauncher(renderTerms(each, lang, columns));
@@ -42,11 +42,11 @@ function explanationOf(name: string, lang: Language, columns: number): string {
     .filter((id) => !terms.some(({ shownBy }) => shownBy === id))
     .flatMap((id) => catalogue().filter((entry) => entry.id === id));
   if (terms.length > 0) {
-    // The many places of a key such as "partition" would push the term off the screen.
+    // Listing every use of a key such as "partition" would push the term off the screen.
     const key = terms[0]?.kind === 'word' && !name.endsWith(':') ? terms.find(isKey) : undefined;
     const shown = renderTerms(key ? terms.filter((term) => !isKey(term)) : terms, lang, columns);
     const text = withLauncher(key ? `${shown}\n${wording.asKey(key.name)}\n` : shown);
-    // A word of the files, such as "from" or "course", means something else in the lessons.
+    // A YAML keyword, such as "from" or "course", means something else in the lesson text.
     const isInLessons =
       lessons.length > 0 &&
       (terms.every(isOfVerify) ||

@@ -12,7 +12,7 @@ export function loadAndWarn(
   file: ScenarioFile,
   lang: Language,
   { program }: ProgramFlags = {},
-  // That warning knows only what the built-in programs send.
+  // This warning is based on the operations of the built-in programs, so it does not apply to an external handler.
   ignored: Diagnostic['code'] | undefined = program ? 'fault-never-fires' : undefined,
 ): Promise<LoadedScenario> {
   return withoutSignalHandlers(() => {

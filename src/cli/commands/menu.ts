@@ -94,7 +94,7 @@ class Menu {
     return placeOnPath(this.#course.path ?? [], this.#progress());
   }
 
-  /** The lessons that are done: those of the path, if there is one. */
+  /** Describes how many lessons are done, counting only the learning path if the course has one. */
   #status(): string {
     const { path } = this.#course;
     const { next, minutesLeft } = this.#place();
@@ -119,7 +119,7 @@ class Menu {
     return lineOf(title, this.lang);
   }
 
-  /** The menu that follows would push its beginning off a small screen. */
+  /** Uses the pager, because the next menu would push the start of the text off a small screen. */
   async #showHomework(): Promise<void> {
     const prompt = pagerPrompt({ pager: true, format: 'text', plain: this.flags.plain === true }, this.lang);
     const pager = new Pager((text) => process.stdout.write(text), prompt, menuLines);
@@ -205,7 +205,7 @@ class Menu {
     const mode = await this.prompter.choose<LessonMode | null>(
       whichMode(this.#titleOf(entry)),
       [...all, { value: null, name: back }],
-      // Watching prints the answers without asking.
+      // Default to the quiz while questions remain, because a plain run reveals the answers.
       answered < questions ? 'predict' : 'run',
     );
     if (mode === null) return;

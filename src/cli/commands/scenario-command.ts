@@ -10,7 +10,7 @@ export interface ScenarioFlags extends EngineOptions, ForceFlag {
   readonly out?: string;
 }
 
-/** A command that plays one scenario: `run`, `compare` or `explore`. */
+/** A command that runs one scenario: `run`, `compare` or `explore`. */
 export interface ScenarioCommand<Flags extends ScenarioFlags> {
   readonly file: ScenarioFile;
   readonly flags: Flags;

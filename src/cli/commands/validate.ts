@@ -41,7 +41,7 @@ export async function validate(paths: readonly string[], flags: ValidateFlags): 
   return passes ? exitCodes.success : exitCodes.usage;
 }
 
-/** A course brings its own lessons along. */
+/** Validating a course also validates its custom lessons. */
 function validateAll(targets: readonly string[]): ValidatedFile[] {
   const named = new Set(targets.map((path) => resolve(path)));
   return targets.flatMap((target) => {
@@ -56,7 +56,7 @@ function validateFile(target: string, onLesson?: (path: string) => void): Valida
   try {
     const { path, name, text } = readTarget(target);
     const kind = kindOfFile(text);
-    // A mistake in "chapters" must not make a scenario of a course.
+    // A typo in "chapters" must not cause a course to be treated as a scenario.
     const isCourse =
       kind === 'course' || (/(?:^|[/\\])course\.ya?ml$/.test(path) && !/^(?:steps|branches):/m.test(text));
     const course = isCourse ? parseCourseFile({ path, text }) : null;

@@ -13,13 +13,13 @@ export interface ForceFlag {
 export interface OutputRules extends ForceFlag {
   /** The files that the command reads. Not even `force` replaces them. */
   readonly inputs: readonly string[];
-  /** The caller has checked that such a file loses nothing. */
+  /** A protection to bypass, because the caller checked that replacing this file loses nothing. */
   readonly replaces?: Protection | undefined;
 }
 
 /**
- * Opens the file that the user has given to `flag`. For `--reporter`, it creates missing folders.
- * @throws UsageError at once if the file cannot be written, or must not be replaced.
+ * Opens the output file given for `flag`. For `--reporter`, it creates missing folders.
+ * @throws UsageError immediately if the file cannot be written or must not be replaced.
  */
 export function namedOutput(
   flag: '--out' | '--save' | '--answers' | '--reporter',
@@ -41,7 +41,7 @@ export function namedOutput(
   return fileOutput(path);
 }
 
-/** Paths would not do: a file system may ignore case. */
+/** Compares inodes rather than paths, because the file system may be case-insensitive. */
 function isSameFile(path: string, { dev, ino }: BigIntStats): boolean {
   const stats = existsSync(path) ? statSync(path, { bigint: true }) : null;
   return stats?.dev === dev && stats.ino === ino;

@@ -1,4 +1,5 @@
-// The one rule for an output that the user names: it replaces an earlier output, but not the user's own work.
+// Overwrite protection for user-specified output files: earlier output may be replaced, but the user's own work may
+// not.
 
 import { accessSync, closeSync, constants, openSync, readSync, statSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
@@ -14,11 +15,11 @@ export const snapshotFolder = '__snapshots__';
 /** Why a file needs `--force`. */
 export type Protection = 'read-only' | 'snapshot' | 'scenario' | 'sql' | 'project' | 'results';
 
-/** How reports, traces, pages and diagrams begin. */
+/** Matches the start of our reports, traces, pages and diagrams. */
 const outputStart =
   /^(?:[a-z0-9-]+(?: · |\n.*──|\n\n1 {2})|[✓✗○] |<\?xml .*\s*<testsuites|TAP version |::(?:error|warning)|[[{\s]*"format": "inbox-sim\/)/;
 
-/** Source code and the files that build a project. No output has such a name by nature. */
+/** Matches source code and build files. Our output does not normally have such names. */
 const projectFile = new RegExp(
   [
     /\.(?:ya?ml|[cm]?[jt]sx?|go|py|java|kts?|scala|cs|csproj|rs|rb|php|exs?|sh|ps1|toml|gradle|lock|prisma)$/,
@@ -30,9 +31,12 @@ const projectFile = new RegExp(
   'i',
 );
 
-/** `names` are the absolute paths of one file: as the user wrote it, and behind each symlink. */
+/**
+ * Returns why the file is protected, or null. `names` are its absolute paths: as the user wrote it, and after each
+ * symlink.
+ */
 export function protectionOf(names: readonly string[], file: string): Protection | null {
-  // A new file there would pass for a snapshot.
+  // Even a new file there would be mistaken for a snapshot.
   if (names.some((name) => basename(dirname(name)) === snapshotFolder && /\.(?:txt|snap)$/i.test(name)))
     return 'snapshot';
   const stats = statSync(file, { throwIfNoEntry: false });
@@ -48,7 +52,7 @@ export function protectionOf(names: readonly string[], file: string): Protection
   return names.some((name) => projectFile.test(basename(name))) ? 'project' : null;
 }
 
-/** The system would allow the replacement: a rename needs only the folder's permission, and root needs none. */
+/** We must check this ourselves: a rename needs write permission only on the folder, and root needs none. */
 export function isReadOnly(file: string): boolean {
   const stats = statSync(file, { throwIfNoEntry: false });
   if (!stats) return false;
@@ -60,7 +64,7 @@ export function isReadOnly(file: string): boolean {
   }
 }
 
-/** As much as a scenario can have. Empty if the file cannot be read. */
+/** Reads up to the maximum scenario size. Returns an empty string if the file cannot be read. */
 function startOf(file: string, size: number): string {
   const bytes = Buffer.alloc(Math.min(size, limits.scenarioBytes));
   try {
@@ -76,7 +80,7 @@ function startOf(file: string, size: number): string {
   return normalizeSource(bytes.toString(bytes[0] === 0xff && bytes[1] === 0xfe ? 'utf16le' : 'utf8'));
 }
 
-/** Finds one whose folder has another name. A report of `run` begins in the same way, but ends differently. */
+/** Recognizes a snapshot by content, in any folder. A `run` report starts the same way but ends differently. */
 function isSnapshot(name: string, text: string): boolean {
   return (
     name.endsWith('.txt') &&
@@ -85,7 +89,7 @@ function isSnapshot(name: string, text: string): boolean {
   );
 }
 
-/** A scenario may have any name. */
+/** Recognizes a scenario by content, because it may have any file name. */
 function isScenario(text: string): boolean {
   return /\b(?:steps|branches|include)["']?\s*:/.test(text) && !text.startsWith('<') && scenarioIdIn(text) !== null;
 }

@@ -1,11 +1,11 @@
-// People edit the scenarios that `explore --save` writes. A checksum at the end tells whether they have.
+// Users may edit the scenarios that `explore --save` writes. A trailing checksum detects such edits.
 
 import { platform } from '#platform';
 
-/** Do not reword it: later releases recognise the files of earlier ones by it. */
+/** Do not reword this: later releases use it to recognize files from earlier ones. */
 const mark = '# Saved by "inbox-sim explore". --save may replace this file until you edit it.';
 
-/** How releases 229c51d and 077754c, which wrote no mark, begin a saved scenario. */
+/** Matches the start of a scenario saved by releases 229c51d and 077754c, which wrote no mark. */
 const unmarkedStart =
   /^id: .*\ntitle:\n {2}en: "?How .* breaks.*\n {2}ru: .*\nteaches:\n {2}en: "?(?:Based on|This schedule violates) /;
 

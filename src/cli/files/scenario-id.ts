@@ -1,7 +1,7 @@
 import { parseYaml } from '../../common/yaml/syntax.js';
 import { childOf, textOf } from '../../simulator/scenario/expand/nodes.js';
 
-/** The `id` of a normalized YAML text, also if the scenario has mistakes. */
+/** Extracts the `id` from normalized YAML, even if the scenario is invalid. */
 export function scenarioIdIn(text: string): string | null {
   const [, plain] = /^id: +["']?([a-z0-9-]+)["']?(?: +#.*| *)$/m.exec(text) ?? [];
   if (plain !== undefined) return plain;

@@ -1,7 +1,9 @@
 import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
-/** In our part of the user's state folder (XDG Base Directory Specification); null if there is none. */
+/**
+ * Returns a path in inbox-sim's state directory (see the XDG Base Directory Specification), or null if there is none.
+ */
 export function statePath(
   { XDG_STATE_HOME, HOME, LOCALAPPDATA }: NodeJS.ProcessEnv,
   ...names: string[]
@@ -10,7 +12,10 @@ export function statePath(
   return home ? join(home, 'inbox-sim', ...names) : null;
 }
 
-/** Another process sees the old file or the new one. @throws Node's error */
+/**
+ * Writes the file atomically.
+ * @throws Node's error
+ */
 export function writeState(path: string, data: unknown): void {
   mkdirSync(dirname(path), { recursive: true });
   const tempPath = `${path}.${process.pid}`;

@@ -11,7 +11,7 @@ import { markKnown } from '../../servers/postgres/server/connect-time.js';
 import type { Installation } from './installation.js';
 import { canEnter, type ServerUser } from './server-user.js';
 
-/** What the keeper gets on its command line, so it must hold no secret. */
+/** This is passed on the process reaper's command line, so it must not contain secrets. */
 export interface ServerPlan {
   /** Holds every file of the server. */
   readonly folder: string;
@@ -22,7 +22,7 @@ export interface ServerPlan {
   readonly settings: Readonly<Record<string, string | number>>;
 }
 
-/** A throw-away server on 127.0.0.1. It ends with this process at the latest. */
+/** A temporary server on 127.0.0.1. It never outlives this process. */
 export interface LocalServer {
   readonly port: number;
   /** The URL of the database `postgres`, with the superuser's password. Never print it. */
@@ -33,11 +33,11 @@ export interface LocalServer {
 }
 
 export interface StartOptions {
-  /** Ends the start, which then rejects with its reason. */
+  /** Aborts startup, which then rejects with the signal's reason. */
   readonly signal?: AbortSignal | undefined;
-  /** By default a server refuses PREPARE TRANSACTION, as scenarios do. */
+  /** Enables PREPARE TRANSACTION, which is disabled by default, as it is in scenarios. */
   readonly allowsPrepared?: boolean;
-  /** Logical replication, which makes the server write more WAL. */
+  /** Enables logical replication, which makes the server write more WAL. */
   readonly allowsReplication?: boolean;
 }
 
@@ -48,7 +48,7 @@ const settings = {
   shared_buffers: '32MB',
   // On a busy machine, a login may take longer than the default of a minute.
   authentication_timeout: '600s',
-  // Its transactions would show in a scenario's snapshots.
+  // Autovacuum transactions would be visible in a scenario's snapshots.
   autovacuum: 'off',
   // Scenarios provoke errors, which would fill the log.
   log_min_messages: 'log',

@@ -1,4 +1,4 @@
-// Creates, starts and stops the server of `--postgres local`. It runs in the process of a `Keeper`.
+// Creates, starts and stops the server for `--postgres local`. This code runs inside the process reaper.
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -14,7 +14,7 @@ const startSeconds = 300;
 const commandMilliseconds = (startSeconds + 10) * 1000;
 const portAttempts = 5;
 
-/** The embedded PostgreSQL has the first. Older versions of macOS and glibc lack it. */
+/** The locales to try. The embedded PostgreSQL uses the first, which older versions of macOS and glibc lack. */
 const characterLocales = ['C.UTF-8', 'en_US.UTF-8', 'C'];
 
 export function createJob(plan: ServerPlan): KeeperJob {
@@ -39,7 +39,7 @@ class ServerJob implements KeeperJob {
       const port = await freePort();
       const options = Object.entries({ ...settings, port }).map(([name, value]) => `-c ${name}=${value}`);
       const args = ['start', '--wait', `--timeout=${startSeconds}`, '--silent', '-D', data, '-o', options.join(' ')];
-      // Never cancelled: `pg_ctl stop` cannot find a server that has only begun to start.
+      // Never cancel this, because `pg_ctl stop` cannot find a server that is just starting.
       if (await this.#run('pg_ctl', args)) return { port };
       // Another process may have taken the port meanwhile.
       if (attempt === portAttempts || !this.#logText().includes('could not bind')) throw this.#failureOf('pg_ctl');
@@ -67,7 +67,7 @@ class ServerJob implements KeeperJob {
     throw this.#failureOf('initdb');
   }
 
-  /** Runs a program of PostgreSQL, with its output in the log. Returns whether it succeeded. */
+  /** Runs a PostgreSQL tool with its output redirected to the log. Returns whether it succeeded. */
   async #run(name: string, args: readonly string[], cancel?: AbortSignal): Promise<boolean> {
     cancel?.throwIfAborted();
     const output = openSync(this.#log, 'w');
@@ -109,7 +109,7 @@ class ServerJob implements KeeperJob {
     return readFileSync(this.#log, 'utf8');
   }
 
-  /** The first complaint in the log, which names the cause; the later ones follow from it. */
+  /** Uses the first error in the log, because the later ones are its consequences. */
   #failureOf(name: string): Error {
     const lines = this.#logText().trim().split('\n');
     const line = lines.find((each) => /FATAL|PANIC|error:|could not/.test(each)) ?? lines.at(-1);

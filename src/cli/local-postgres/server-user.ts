@@ -13,7 +13,10 @@ export interface ServerUser {
 /** `nobody` comes first, because `postgres` can read the machine's real databases. */
 const preferredNames = ['nobody', 'daemon', 'postgres'];
 
-/** Null unless this process is root. Never creates a user. @throws UsageError if root is the only one. */
+/**
+ * Returns null unless this process runs as root. Never creates a user.
+ * @throws UsageError if there is no user other than root.
+ */
 export function serverUser(): ServerUser | null {
   if (process.geteuid?.() !== 0) return null;
   const user = unprivilegedUserIn(readUsers());

@@ -1,12 +1,12 @@
 import { type Databases, openDatabases } from '../../verify/database/databases.js';
 import { startOnThisMachine } from './this-machine.js';
 
-/** Many copies of a service run at a time, each with its pool. */
+/** Many service instances run concurrently, each with its own connection pool. */
 const maxConnections = 500;
 
 /**
- * The databases for real services, on the server that `--postgres` names: `local` or a URL. Closing them removes a
- * local server at once, which ends every wait for it. `signal` ends the start of that server.
+ * Opens the databases for real services on the `--postgres` server: `local` or a URL. Closing them removes a local
+ * server immediately, which interrupts all pending queries. `signal` aborts that server's startup.
  * @throws UsageError if there is no local PostgreSQL, or it does not start.
  * @throws ServerUnavailable
  */

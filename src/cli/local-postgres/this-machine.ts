@@ -4,7 +4,10 @@ import { findInstallation } from './installation.js';
 import { type LocalServer, type StartOptions, startLocalServer } from './local-server.js';
 import { serverUser } from './server-user.js';
 
-/** Shows progress meanwhile. @throws UsageError if there is no PostgreSQL, or it does not start. */
+/**
+ * Finds and starts a local PostgreSQL server, showing progress.
+ * @throws UsageError if there is no PostgreSQL, or it does not start.
+ */
 export async function startOnThisMachine(
   maxConnections: number,
   prefersContrib = false,

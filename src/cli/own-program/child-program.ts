@@ -20,12 +20,12 @@ import { ProcessGroup } from './process-group.js';
 import { WatchedHost } from './watched-host.js';
 
 export interface ChildOptions {
-  /** In milliseconds. Replaces both the time to start and the time to answer. */
+  /** Overrides both the startup timeout and the answer timeout, in milliseconds. */
   readonly programTimeout?: number | undefined;
   readonly cwd?: string | undefined;
 }
 
-/** An own program that runs as a shell command. */
+/** Creates an external handler that runs as a shell command. */
 export function childProgram(command: string, options: ChildOptions = {}): OwnProgram {
   return {
     command,
@@ -56,9 +56,9 @@ class RunningChild implements RunningProgram {
   #waitedMilliseconds = 0;
   #lastTick = 0;
   #errors = 0;
-  /** A line `rejected: TEXT` that is the answer unless another answer follows at once. */
+  /** A `rejected: TEXT` line, which counts as the answer unless another answer follows immediately. */
   #rejection: { readonly line: string; readonly timer: NodeJS.Timeout } | null = null;
-  /** The line to blame if the current record gets no answer. */
+  /** The output line to show as the likely cause if the current record gets no answer. */
   #tellingLine: string | null = null;
   #failure: ProgramFailure | null = null;
   #onReply: ((reply: Reply) => void) | null = null;
@@ -143,7 +143,7 @@ class RunningChild implements RunningProgram {
       return;
     }
     this.#markStarted();
-    // A program that knows only three answers may log such a line before it answers.
+    // A handler that does not know the `rejected` answer may log such a line before its real answer.
     clearTimeout(this.#rejection?.timer);
     if (this.#rejection) this.#addToLog(stream, this.#rejection.line);
     const reply = () => {
@@ -151,7 +151,7 @@ class RunningChild implements RunningProgram {
       if (this.#onReply) this.#onReply(answer);
       else this.#fail({ kind: 'garbage', line });
     };
-    // The immediate lets the loop read the pipe first, if the simulator was too busy to do that in time.
+    // `setImmediate` lets the event loop read the pipe first, in case the simulator was too busy to read it in time.
     const replyUnlessAnswered = () => setImmediate(() => this.#rejection?.line === line && reply());
     if (answer.outcome !== 'rejected') reply();
     else this.#rejection = { line, timer: setTimeout(replyUnlessAnswered, rejectionMilliseconds) };
@@ -161,12 +161,12 @@ class RunningChild implements RunningProgram {
     if (line !== '' && this.#logs[stream].push(line) > logLines[stream]) this.#logs[stream].shift();
   }
 
-  /** A program may pause before it retries, so its first errors restart its time. */
+  /** A handler may back off before retrying, so its first few errors reset the timeout. */
   #allowRetry(): void {
     if (this.#errors++ < pausesAfterErrors) this.#waitedMilliseconds = 0;
   }
 
-  /** A near miss on either stream tells more than the first line of the log. */
+  /** A line on either stream that resembles an answer is a better clue than the first log line. */
   #considerBlaming(stream: StreamName, line: string): void {
     if (intendedAnswer(line) !== null) {
       this.#markStarted();
@@ -179,7 +179,10 @@ class RunningChild implements RunningProgram {
     this.#hasStarted = true;
   }
 
-  /** A tick counts only for a limited time, so that a busy or suspended inbox-sim does not blame the program. */
+  /**
+   * Advances the timeout. Each tick is capped, so that the handler does not time out while inbox-sim is busy or
+   * suspended.
+   */
   #tick(status: StatusLine): void {
     const elapsed = Math.min(performance.now() - this.#lastTick, longestTickMilliseconds);
     this.#lastTick = performance.now();

@@ -1,4 +1,4 @@
-// What an own program reads and writes. See docs/own-code.md.
+// The input and output protocol of an external handler. See docs/reference/external-handlers.md.
 
 import type { DeliveredRecord, ProgramAnswer } from '../../common/model/own-program.js';
 
@@ -35,7 +35,10 @@ export function programEnvironment(
   };
 }
 
-/** Hides what differs in every run. Drivers quote both ends of a broken connection, so the client's port goes too. */
+/**
+ * Masks connection details that differ between runs. This includes the client's port, because drivers log both ends of
+ * a broken connection.
+ */
 export function hideConnection(text: string, { port, password }: Connection): string {
   return text
     .replaceAll(password, 'PASSWORD')
@@ -66,7 +69,7 @@ function valueJson(value: string | null): string {
   }
 }
 
-/** Null for a line of the log. */
+/** Returns null if the line is log output rather than an answer. */
 export function parseAnswer(line: string, mayReject = false): ProgramAnswer | null {
   if (line === 'applied' || line === 'already-applied') return { kind: 'answer', outcome: line, reason: null };
   const outcome = line.startsWith('unknown:') ? 'unknown' : mayReject && line.startsWith('rejected:') && 'rejected';

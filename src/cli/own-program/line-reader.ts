@@ -14,7 +14,7 @@ export class LineReader {
     onLine: (line: string) => void,
   ) {
     stream.setEncoding('utf8').on('data', (chunk: string) => {
-      // A pipe that never runs dry would keep the timers and Ctrl-C waiting.
+      // Continuous output would otherwise starve timers and Ctrl-C handling.
       if (chunk.length > floodChars) {
         stream.pause();
         setImmediate(() => stream.resume());

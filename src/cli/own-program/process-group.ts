@@ -12,13 +12,16 @@ export interface ProcessExit {
 
 const isWindows = process.platform === 'win32';
 
-/** The command `$1` starts only after a line on descriptor 3, which comes when the keeper knows the group. */
+/**
+ * Delays the command `$1` until a line arrives on descriptor 3. We send it once the process reaper has registered the
+ * group.
+ */
 const gate = 'read -r line <&3 || exit; exec /bin/sh -c "$1" sh 3<&-';
 
 /** How long to wait for the pipes to close. A daemon that has left the group may hold them forever. */
 const closeMilliseconds = 500;
 
-/** A program starts again for every run, so all share one keeper. */
+/** A handler is restarted for every run, so all runs share one process reaper. */
 let sharedKeeper: Keeper | undefined;
 
 /** A shell command with all the processes that it starts, such as the binary behind `go run`. */
@@ -46,7 +49,7 @@ export class ProcessGroup {
           stdio: ['pipe', 'pipe', 'pipe', 'pipe'],
         });
     this.child = child;
-    // A broken pipe shows as the program's exit or silence.
+    // A broken pipe is detected as a handler exit or timeout instead.
     for (const stream of child.stdio ?? []) stream?.on('error', () => {});
     if (child.pid !== undefined) {
       this.#tree = new ProcessTree(groupOf(child.pid, this.#keeper.newMark()));

@@ -26,8 +26,8 @@ export function checkVariantNotReplaced({ processes }: Scenario, variant: string
 }
 
 /**
- * Returns a function that applies `--program` to one of the scenarios, or gives null if it has nothing to replace.
- * @throws UsageError if a value of the flag fits none of them.
+ * Returns a function that applies `--program` to one of the scenarios, or returns null if it has nothing to replace.
+ * @throws UsageError if a flag value applies to none of the scenarios.
  */
 export function programReplacer(
   scenarios: readonly Scenario[],
@@ -53,7 +53,10 @@ export function programReplacer(
   };
 }
 
-/** A prefix in capitals that names no process sets a variable, as in `DEBUG=1 ./history`. */
+/**
+ * Splits `[process=]COMMAND`. An uppercase prefix that is not a process name is an environment variable, as in `DEBUG=1
+ * ./history`.
+ */
 function splitValue(text: string, processes: readonly ProcessSpec[]): { name: string | null; command: string } {
   const [, name, command = ''] = /^([\p{L}\d_.-]+)=(.*)$/su.exec(text) ?? [];
   const named = processes.filter((each) => each.name === name);
@@ -64,7 +67,10 @@ function splitValue(text: string, processes: readonly ProcessSpec[]): { name: st
   throw new UsageError((named.length === 0 ? noProcess : notConsumer)(name, namesOf(processes.filter(isConsumer))));
 }
 
-/** The built-in program that a command without a process replaces. One command cannot do the jobs of several. */
+/**
+ * Returns the built-in program to replace if the flag names no process. One command cannot replace several different
+ * programs.
+ */
 function defaultProgram(consumers: readonly ProcessSpec[]): string {
   if (consumers.length === 0) throw new UsageError(adaptExample(words().programFlag.twice(null)));
   const program = replacedProgram(consumers);

@@ -1,6 +1,6 @@
 import type { HostSession, SqlHost } from '../../common/model/own-program.js';
 
-/** Tells when a program waits for the database, and cuts a killed program off from it. */
+/** Tracks whether a handler is waiting for the database, and disconnects a killed handler from it. */
 export class WatchedHost implements SqlHost {
   readonly database: string;
   /** The sessions with a pending call. */

@@ -8,8 +8,8 @@ export interface TerminalJob {
 }
 
 /**
- * Uses the terminal's input only while the process is in the foreground: the system stops a background job that reads
- * it or changes its mode. `attach` returns the function that undoes it.
+ * Attaches to terminal input only while the process is in the foreground, because the OS stops a background job that
+ * reads input or changes its mode. `attach` returns a function that detaches.
  */
 export function whileInForeground(attach: () => () => void): TerminalJob {
   let detach: (() => void) | null = null;
@@ -32,7 +32,7 @@ export function whileInForeground(attach: () => () => void): TerminalJob {
     suspend() {
       if (process.platform === 'win32') return;
       release();
-      // The whole job, as the terminal would: `npx` waits for this process.
+      // Suspend the whole job, as the terminal would, because `npx` is waiting for this process.
       process.kill(0, 'SIGTSTP');
     },
     end() {

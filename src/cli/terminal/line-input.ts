@@ -22,7 +22,7 @@ export class LineInput {
     };
   }
 
-  /** Waits like {@link next}, but leaves the line to it. */
+  /** Waits like {@link next}, but does not consume the line. */
   async hasLine(): Promise<boolean> {
     this.#peeked = await this.next();
     return this.#peeked !== null;

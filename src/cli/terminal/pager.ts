@@ -61,7 +61,7 @@ export class Pager {
     readonly freeRows = 1,
   ) {}
 
-  /** What follows a question waits for a key even if the screen has room, because it gives the answer away. */
+  /** Text after a question waits for a keypress even if the screen has room, because it reveals the answer. */
   add(block: string, isQuestion = false): void {
     if (block === '') return;
     if (this.prompt === null) {

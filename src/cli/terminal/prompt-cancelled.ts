@@ -9,14 +9,16 @@ export class PromptCancelled extends Error {
   }
 }
 
-/** The user pressed Esc or `q`. It ends the command like Ctrl-D, unless {@link unlessLeft} catches it. */
+/**
+ * Thrown when the user presses Esc or `q`. It ends the command like Ctrl-D, unless {@link unlessDismissed} catches it.
+ */
 export class PromptLeft extends PromptCancelled {
   constructor() {
     super(exitCodes.success);
   }
 }
 
-/** Resolves to null if the user leaves the prompt, so that the caller can go back to the menu before it. */
+/** Resolves to null if the user dismisses the prompt, so that the caller can return to the previous menu. */
 export async function unlessLeft<T>(answer: Promise<T>): Promise<T | null> {
   try {
     return await answer;

@@ -21,18 +21,18 @@ export interface Choice<T> {
 }
 
 /**
- * Asks the user for input on a terminal. Both methods may throw {@link PromptCancelled}, and throw {@link PromptLeft} on
- * Esc or `q`. A word may start with `q`, so in a line of text it counts only alone and with Enter.
+ * Asks the user for input on a terminal. Both methods may throw {@link PromptCancelled}, and throw
+ * {@link PromptDismissed} on Esc or `q`. In text input, `q` counts only as a whole line.
  */
 export interface Prompter {
-  /** `mark` replaces the green tick that stands before the choice once it is made. */
+  /** `mark` replaces the green check mark shown before the selected choice. */
   choose<T>(message: string, choices: readonly Choice<T>[], defaultValue?: T | null, mark?: string): Promise<T>;
   /** Reads a line. Asks again as long as `findProblem` returns an error message. */
   input(message: string, defaultText?: string, findProblem?: (text: string) => string | null): Promise<string>;
 }
 
 export interface TextPrompter extends Prompter {
-  /** Reads a long line, which begins as `text` where the terminal can edit it. */
+  /** Reads a long line, prefilled with `text` if the terminal supports editing. */
   edit(message: string, text: string): Promise<string>;
 }
 

@@ -11,13 +11,16 @@ export function hasStatusLine(): boolean {
 }
 
 export interface StatusOptions {
-  /** How long the command must have printed nothing. With 0 the progress shows at once, whatever else is printed. */
+  /**
+   * How long the command must be silent before progress is shown. With 0, progress is shown immediately, regardless of
+   * other output.
+   */
   readonly silenceMilliseconds?: number;
-  /** Where stderr cannot erase a line, it gets a whole line this often. By default it gets none. */
+  /** The interval between progress lines if stderr cannot erase a line. By default, none are printed. */
   readonly logMilliseconds?: number;
 }
 
-/** Null while there is nothing to say. */
+/** Returns null while there is nothing to show. */
 type StatusText = () => string | null;
 
 /** The progress of every command: one line on stderr, which is redrawn and finally erased. */
@@ -56,7 +59,7 @@ export class StatusLine {
     this.update(() => line);
   }
 
-  /** Updates the line by a timer, until {@link end}. */
+  /** Updates the line periodically until {@link end} is called. */
   follow(text: StatusText): this {
     this.#timer = setInterval(() => this.update(text), tickMilliseconds).unref();
     return this;

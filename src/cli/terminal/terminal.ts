@@ -5,7 +5,7 @@ import { LANGUAGES, type Language } from '../../common/model/text.js';
 import type { DiagnosticLayout } from '../../output/report/errors/diagnostics.js';
 import { openProgressFile, type ProgressStore } from '../progress.js';
 
-/** The width and colour support of an output. For pipes and files they are the same on every machine. */
+/** The width and color support of an output. For pipes and files they are the same on every machine. */
 export interface Display {
   readonly columns: number;
   readonly color: ColorSupportLevel;

@@ -5,9 +5,9 @@ export interface Pair<T> {
 }
 
 /**
- * Pairs the items of two lists in order, for the highest total score. Scores are integers, and items with a negative
- * one are never paired. Among equal totals a pair comes first, then an item of `left`. The work is quadratic, so lists
- * with more than `maxPairs` combinations are paired by position.
+ * Aligns two lists, pairing items in order to maximize the total score. Scores are integers, and items with a negative
+ * score are never paired. Ties prefer a pair, then an unpaired item from `left`. The cost is quadratic, so lists with
+ * more than `maxPairs` combinations are paired by position.
  */
 export function align<T>(
   left: readonly T[],
@@ -19,7 +19,7 @@ export function align<T>(
   const isSearched = left.length * right.length <= maxPairs;
   const width = right.length + 1;
   const totals = new Int32Array(isSearched ? (left.length + 1) * width : 0);
-  /** The highest total of `left.slice(i)` with `right.slice(j)`. */
+  /** The best total score for aligning `left.slice(i)` with `right.slice(j)`. */
   const best = (i: number, j: number) => totals[i * width + j] ?? 0;
   for (let i = left.length - 1; isSearched && i >= 0; i--)
     for (let j = right.length - 1; j >= 0; j--)
@@ -39,7 +39,7 @@ export function align<T>(
   return [...pairs, ...rest.flat()];
 }
 
-/** How many items two lists share at their start, and how many others at their end. */
+/** Returns the lengths of two lists' common prefix and common suffix, which never overlap. */
 export function commonEnds<T>(
   left: readonly T[],
   right: readonly T[],

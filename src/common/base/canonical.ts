@@ -1,5 +1,5 @@
 /**
- * Serialises plain data as JSON with sorted keys, so equal data gives equal text. `replace` can substitute nested
+ * Serializes plain data as JSON with sorted keys, so equal data gives equal text. `replace` can substitute nested
  * values, like the replacer of `JSON.stringify`.
  */
 export function canonicalJson(

@@ -1,31 +1,36 @@
 /** The limits of inbox-sim. Each is a maximum unless it says otherwise. */
 export const limits = {
-  /** Checked before the file is read. */
+  /** The size of a scenario file, checked before it is read. */
   scenarioBytes: 2 * 1024 * 1024,
-  /** A stored trace that `open` shows. */
+  /** The size of a stored trace that `open` can display. */
   traceBytes: 64 * 1024 * 1024,
   /** A larger HTML file is written with a warning. */
   pageBytes: 300_000,
-  /** Checked before the YAML tree is built: the parser is recursive, and deep nesting could crash the process. */
+  /**
+   * YAML nesting depth, checked before the YAML tree is built: the parser is recursive, and deep nesting could crash
+   * the process.
+   */
   scenarioDepthLevels: 100,
-  /** Per scenario, counted separately for errors and warnings. So many errors usually have one cause. */
+  /**
+   * Diagnostics per scenario, counted separately for errors and warnings. That many errors usually have a single cause.
+   */
   diagnostics: 500,
-  /** Summed over all branches; shared steps count once per branch. */
+  /** Steps summed over all branches; shared steps count once per branch. */
   steps: 100_000,
-  /** Under `variants`, included files too. */
+  /** Entries under `variants`, including those from included files. */
   variants: 50,
   /** Answers to a quiz question: the user picks one with a single digit. */
   answers: 9,
-  /** Per scenario. */
+  /** Databases per scenario. */
   databases: 8,
   /** Files and subfolders in a folder of migrations. */
   migrationFolderEntries: 10_000,
   /** The `count` of a step that produces events. */
   eventsPerProduce: 100_000,
-  /** The `records` of all topics together. */
+  /** The total number of `records` across all topics. */
   initialRecords: 100_000,
   recordsPerFetch: 10_000,
-  /** Units of work of a process that runs until idle. */
+  /** Units of work per step, for a process that runs until idle. */
   unitsPerStep: 1_000_000,
   /** A process that runs until idle gives up after this many unknown outcomes in a row for one record. */
   attemptsPerRecord: 10,
@@ -34,9 +39,9 @@ export const limits = {
   explore: {
     /** Failed attempts at one record without an injected fault. More attempts would show nothing new. */
     failedAttempts: 2,
-    /** A longer schedule counts as endless. */
+    /** Moves per schedule. A longer schedule is treated as nonterminating. */
     moves: 500,
-    /** Each state takes more than a kilobyte of memory. */
+    /** States per search. Each takes more than a kilobyte of memory. */
     states: 250_000,
     /** The search can be interrupted after each batch of this many states. */
     statesPerSearch: 20_000,
@@ -44,35 +49,40 @@ export const limits = {
     queriesPerBatch: 32,
     /** Schedules tried as a counterexample, shortest first. */
     counterexampleCandidates: 200,
-    /** Candidates played to shorten a counterexample without the caches. */
+    /** The number of candidates to run when shortening a counterexample without the caches. */
     shorteningRuns: 80,
   },
   ownProgram: {
-    /** Until the program first connects or answers. A first compile takes long. */
+    /** The time until the program first connects or responds. The first compilation can be slow. */
     startMilliseconds: 60_000,
-    /** Per record, without the time in which the program waits for the database. */
+    /** The response time per record, excluding time spent waiting for the database. */
     answerMilliseconds: 10_000,
-    /** The last lines kept. Standard error needs room for a stack trace below its message. */
+    /** The number of trailing log lines kept. Standard error needs room for a stack trace below its message. */
     logLines: { stdout: 20, stderr: 50 },
-    /** How many errors of one record restart that time. */
+    /** How many errors per record restart the `answerMilliseconds` timeout. */
     pausesAfterErrors: 5,
-    /** Real time in which another answer turns a line `rejected: TEXT` into a line of the log. */
+    /**
+     * Real time to wait after a `rejected: TEXT` line. If another outcome follows, that line is treated as log output.
+     */
     rejectionMilliseconds: 100,
     lineChars: 1000,
     /** Statements for one record, and how many of them may fail. */
     statements: 1000,
     errors: 25,
-    /** Multiplies both limits for the statements that are not the handler's. */
+    /** Multiplies both statement limits for background statements. */
     hiddenFactor: 10,
-    /** Real time to end a transaction after the answer. */
+    /** Real time allowed for ending a transaction after reporting the outcome. */
     cleanUpMilliseconds: 1000,
-    /** Real time to release a lock that another connection of the program waits for. */
+    /** Real time allowed for releasing a lock that blocks another connection of the same program. */
     selfBlockMilliseconds: 1000,
-    /** Real time to open a new connection before a record comes again. */
+    /** Real time allowed for reconnecting before a record is redelivered. */
     reconnectMilliseconds: 1000,
-    /** Real time for which the handler waits for the end of a transaction in the background. */
+    /** Real time that the handler waits for a background transaction to end. */
     otherTransactionMilliseconds: 300,
-    /** Real time for which a statement waits if the embedded PostgreSQL cannot run it beside the handler's transaction. */
+    /**
+     * Real time that a statement waits if the embedded PostgreSQL cannot run it concurrently with the handler's
+     * transaction.
+     */
     backgroundWaitMilliseconds: 5000,
   },
   /** Default resource limits for PostgreSQL. */
@@ -80,7 +90,7 @@ export const limits = {
     statementMilliseconds: 5000,
     /** Counts only the time in which PostgreSQL is busy. */
     scenarioMilliseconds: 30_000,
-    /** For the whole process. PostgreSQL in WASM never releases memory. */
+    /** Memory for the whole process. PostgreSQL in WASM never releases memory. */
     residentBytes: 1536 * 1024 * 1024,
     rowsPerAnswer: 10_000,
     answerBytes: 16 * 1024 * 1024,
@@ -90,9 +100,9 @@ export const limits = {
   resetsPerThread: 5000,
   /** How far the virtual clock can advance. */
   clockDays: 36_525,
-  /** Per topic. */
+  /** Partitions per topic. */
   partitions: 1024,
-  /** Per topic. */
+  /** Replicas per topic. */
   replicas: 9,
   /** A fault can target the nth occurrence of an operation in a step, up to this n. */
   faultOccurrence: 1_000_000,
@@ -100,13 +110,13 @@ export const limits = {
   offsetMetadataChars: 4096,
   /** Kafka's default for `batch.size`: after this many bytes, records without a key go to another partition. */
   producerBatchBytes: 16_384,
-  /** Kept per violated invariant; the first piece is usually enough. */
+  /** Evidence entries kept per violated invariant; the first is usually enough. */
   evidencePieces: 10,
-  /** How much the text report shows. It counts or summarises the rest. */
+  /** How much the text report shows. It counts or summarizes the rest. */
   report: {
-    /** Per table. */
+    /** Rows per table. */
     rows: 12,
-    /** Per partition. */
+    /** Records per partition. */
     records: 6,
     /** Units of work per step. */
     units: 4,
@@ -114,7 +124,7 @@ export const limits = {
     partitions: 8,
     /** Lines about consumer positions per step. */
     positions: 8,
-    /** Per violated invariant. */
+    /** Evidence entries per violated invariant. */
     evidence: 10,
     /** Lines per diff of expected and actual. */
     differences: 40,
@@ -133,9 +143,9 @@ export const limits = {
     /** Length of a longer text: a statement, a record, a sentence. */
     passageChars: 1000,
   },
-  /** Per table in the text report: cli-table3 lays it out synchronously, which blocks Ctrl-C. */
+  /** Characters per table in the text report: cli-table3 lays it out synchronously, which blocks Ctrl-C. */
   tableChars: 10_000,
-  /** Per file; the rest are only counted. */
+  /** Diagnostics shown per file; the rest are only counted. */
   shownDiagnostics: 200,
   /** Valid names that a diagnostic lists if none is similar to the wrong one. */
   shownNames: 30,

@@ -40,7 +40,7 @@ export function parseIsoDuration(text: string): number | null {
   return match[1] === '-' ? 0 - milliseconds : milliseconds;
 }
 
-/** Null stands for "never", in the list and in the result. */
+/** Returns the earliest instant. Null means "never", both in the list and in the result. */
 export function earliest(instants: readonly (Instant | null)[]): Instant | null {
   let first: Instant | null = null;
   for (const instant of instants) if (instant !== null && (first === null || instant < first)) first = instant;

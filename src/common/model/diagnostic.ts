@@ -59,7 +59,7 @@ export type FileProblem =
   | 'include-not-available'
   | 'not-available';
 
-/** Why a file in a folder of migrations does not run, although it may be meant to. */
+/** Why a file in a migrations directory is skipped, although it may have been intended to run. */
 export type SkipReason = 'not-flyway' | 'callback' | 'looks-down' | 'not-sql';
 
 /** A prerequisite of a step that the actor does not have. */
@@ -133,7 +133,7 @@ export interface ErrorArgs {
   /** `line` counts within the code of a program, from 1. */
   readonly 'wrong-code': { readonly line: number; readonly why: LocalText };
   readonly 'wrong-challenge': { readonly why: LocalText };
-  /** These two occur only in a service file. `src/verify/service-file/texts.ts` has their reasons. */
+  /** This code and the next occur only in a service file. Their reasons are in `src/verify/service-file/texts.ts`. */
   readonly 'wrong-template': { readonly found: string; readonly why: LocalText };
   readonly 'unusable-file': { readonly file: string; readonly why: FileProblem | LocalText };
 }
@@ -155,11 +155,11 @@ export interface WarningArgs {
   readonly 'postgres-spelling': { readonly found: string; readonly right: string };
   readonly 'unused-actor': { readonly name: string; readonly process: boolean };
   readonly 'keyless-outbox': { readonly process: string; readonly database: string };
-  /** A service file has its own `advice`. */
+  /** `advice` overrides the default advice, for a service file. */
   readonly 'skipped-migration': { readonly file: string; readonly why: SkipReason; readonly advice?: LocalText };
-  /** It occurs only in a service file. */
+  /** Occurs only in a service file. */
   readonly 'array-as-record': { readonly file: string };
-  /** A record's value is a mapping that looks like an attempt to give bytes. */
+  /** A record's value is a mapping that looks like an attempt to specify raw bytes. */
   readonly 'bytes-as-json': NoArgs;
   readonly 'unused-label': { readonly label: string };
   /** YAML reads part of a text as a comment or an anchor. */
@@ -167,7 +167,7 @@ export interface WarningArgs {
   readonly 'missing-translation': { readonly what: string };
   readonly 'numeric-event-id': NoArgs;
   readonly 'no-event-id': { readonly found: NonNullable<Found> };
-  /** `place` is where the id was looked for, and `guess` is where the records seem to have it. */
+  /** `place` is where the id was expected, and `guess` is its likely location in the records. */
   readonly 'topic-without-ids': {
     readonly topic: string;
     readonly place: string;
@@ -176,7 +176,7 @@ export interface WarningArgs {
   };
   /** `value` is the column's default as YAML, or a placeholder. */
   readonly 'never-pending': { readonly column: string; readonly why: 'not-null' | 'default'; readonly value: string };
-  /** `line` is that of the step that sends the id first. */
+  /** `line` is the line of the first step that sends the id. */
   readonly 'repeated-event-id': {
     readonly id: string;
     readonly why: 'each' | 'count' | 'events';

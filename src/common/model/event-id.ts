@@ -2,19 +2,22 @@ import { isJsonObject, memberOf, parseExactly, parseOrNull, withMember } from '.
 import { isWellFormedText, type NewRecord } from './record.js';
 
 /**
- * Where the records of a topic carry their event id: `key`, `header.NAME` or `value.PATH`. A reader takes the first
- * place that has an id. A topic without the key `event-id` has no such list.
+ * The locations of the event id in a topic's records: `key`, `header.NAME` or `value.PATH`. The first location that has
+ * an id is used. A topic without the `event-id` key has no such list.
  */
 export type EventIdPlaces = readonly string[];
 
 export const defaultEventIdPlace = 'value.event_id';
 
-/** `headers.` is how expressions spell it. */
+/** Also accepts `headers.`, the spelling used in expressions. */
 export const eventIdPlacePattern = /^(key|value(\.[^.\s${}]+)+|headers?\.[^\s${}]+)$/;
 
 type Content = Pick<NewRecord, 'key' | 'value' | 'headers'>;
 
-/** Null if the record has no id. A number counts only in a topic that names the place. */
+/**
+ * Extracts a record's event id, or returns null if it has none. A numeric id is accepted only if the topic configures
+ * the location.
+ */
 export function eventIdOf(record: Content, places?: EventIdPlaces): string | null {
   for (const place of places ?? [defaultEventIdPlace]) {
     const id = places ? readPlace(record, place) : memberOf(parseOrNull(record.value), 'event_id');
@@ -24,7 +27,7 @@ export function eventIdOf(record: Content, places?: EventIdPlaces): string | nul
   return null;
 }
 
-/** Puts `id` into the first of the places. The value must be JSON if that place is in it. */
+/** Writes `id` to the first location. If that location is inside the record value, the value must be JSON. */
 export function withEventId<R extends Content>(record: R, places: EventIdPlaces | undefined, id: string | null): R {
   const [part, name] = splitPlace(places?.[0] ?? defaultEventIdPlace);
   if (part === 'key') return { ...record, key: id };
@@ -33,7 +36,7 @@ export function withEventId<R extends Content>(record: R, places: EventIdPlaces 
   return { ...record, headers: last < 0 ? [...record.headers, [name, id]] : record.headers.with(last, [name, id]) };
 }
 
-/** A place that looks like an event id, for advice; null if the record has none. */
+/** Finds a location that appears to hold an event id, for use in a hint. Returns null if there is none. */
 export function guessEventIdPlace(record: Content): string | null {
   const headers = record.headers.map(([name]) => `header.${name}`);
   const places = [...placesIn(parseOrNull(record.value), 'value', 3), ...headers];

@@ -2,7 +2,7 @@ import type { FaultKind } from './fault.js';
 import type { LocalText } from './text.js';
 
 interface FaultTexts {
-  /** For `inbox-sim explain`. */
+  /** The text that `inbox-sim explain` prints. */
   readonly explanation: LocalText;
   /** Part of a scenario with this fault. A test loads it. */
   readonly example: string;

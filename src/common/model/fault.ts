@@ -7,7 +7,10 @@ export interface FaultTraits {
   readonly client: 'crashes' | 'gets-no-reply' | 'gets-error' | 'waits';
 }
 
-/** Code asks this table for a trait, and lists no names. Help and menus keep its order. */
+/**
+ * The traits of each fault. Code should query these traits instead of listing fault names. Help text and menus use this
+ * order.
+ */
 const faultTraits = {
   'crash-before': { request: 'unsent', client: 'crashes' },
   'crash-after': { request: 'executed', client: 'crashes' },
@@ -26,7 +29,7 @@ type KindWhere<Client extends FaultTraits['client']> = {
 
 export type DelayKind = KindWhere<'waits'>;
 
-/** When a message in flight arrives: just before a labelled step, after a delay, or at the end of the run. */
+/** When a message in flight arrives: just before a labeled step, after a delay, or at the end of the run. */
 export type Arrival =
   | { readonly at: 'step'; readonly label: string }
   | { readonly at: 'after'; readonly milliseconds: number }
@@ -47,12 +50,12 @@ export type Fault =
 
 export const FAULT_KINDS = Object.keys(faultTraits) as readonly FaultKind[];
 
-/** The name of a fault, any other word, or nothing. */
+/** A fault name, any other string, or no value. */
 type Name = string | null | undefined;
 
 const traitsByName = new Map<Name, FaultTraits>(Object.entries(faultTraits));
 
-/** Undefined unless `name` is a fault. */
+/** Returns what the fault does to the request, or undefined if `name` is not a fault. */
 export function requestUnder(name: Name): FaultTraits['request'] | undefined {
   return traitsByName.get(name)?.request;
 }
@@ -61,7 +64,7 @@ export function isCrash(name: Name): name is KindWhere<'crashes'> {
   return traitsByName.get(name)?.client === 'crashes';
 }
 
-/** The request or its reply is lost. */
+/** Whether the fault drops the request or its reply. */
 export function isLoss(name: Name): name is KindWhere<'gets-no-reply'> {
   return traitsByName.get(name)?.client === 'gets-no-reply';
 }
@@ -70,12 +73,12 @@ export function isError(name: Name): name is KindWhere<'gets-error'> {
   return traitsByName.get(name)?.client === 'gets-error';
 }
 
-/** The request or its reply is late. */
+/** Whether the fault delays the request or its reply. */
 export function isDelay(name: Name): name is DelayKind {
   return traitsByName.get(name)?.client === 'waits';
 }
 
-/** Such a fault is a key, as in `{delay: 5s}`. Every other one is a plain word. */
+/** Whether the fault is written with a value, as in `{delay: 5s}`, rather than as a plain word. */
 export function takesValue(name: Name): name is KindWhere<'gets-error' | 'waits'> {
   return isError(name) || isDelay(name);
 }

@@ -3,7 +3,7 @@ export interface FileLine {
   readonly line: number;
 }
 
-/** Joins the folder of `file` with a relative `path`. An absolute path is returned as it is. */
+/** Joins the folder of `file` with a relative `path`. An absolute path is returned unchanged. */
 export function pathBeside(file: string, path: string): string {
   if (/^(?:[/\\]|[a-z]:)/i.test(path)) return path;
   const parts: string[] = [];

@@ -1,6 +1,6 @@
 import type { Outcome } from './names.js';
 
-/** The outcome that an own program probably meant by a line such as `Applied` or `outcome: already_applied`. */
+/** The outcome that an external handler probably meant by a line such as `Applied` or `outcome: already_applied`. */
 export function intendedAnswer(line: string): Outcome | null {
   const letters = line
     .toLowerCase()

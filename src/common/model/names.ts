@@ -17,7 +17,10 @@ export const TRANSACTION_OPERATIONS = [
 ] as const;
 export type TransactionOperation = (typeof TRANSACTION_OPERATIONS)[number];
 
-/** These calls send nothing. A trace has such an operation only if the client refuses it, or its step has a fault. */
+/**
+ * Calls that send no request. They appear in a trace as operations only if the client rejects them or their step has a
+ * fault.
+ */
 export const LOCAL_CALLS = ['begin-transaction', 'pause', 'resume'] as const;
 export type LocalCall = (typeof LOCAL_CALLS)[number];
 
@@ -36,7 +39,7 @@ export function isKafkaOperation(operation: Operation): operation is KafkaClient
 export const SLOT_OPERATIONS = ['read-changes', 'confirm'] as const;
 export type SlotOperation = (typeof SLOT_OPERATIONS)[number];
 
-/** `effect` is a call to an outside system: a mail, a charge. */
+/** `effect` is a call to an external system, such as sending an email or charging a card. */
 const NON_SQL_OPERATIONS = [...KAFKA_CLIENT_CALLS, ...SLOT_OPERATIONS, 'effect'] as const;
 
 export const BUILT_IN_OPERATIONS = [...SQL_OPERATIONS, ...NON_SQL_OPERATIONS] as const;
@@ -49,7 +52,7 @@ export function isSqlOperation(operation: Operation): boolean {
   return !(NON_SQL_OPERATIONS as readonly string[]).includes(operation);
 }
 
-/** Step words that are written without an actor: `crash: history`. */
+/** Step types that are written without an actor: `crash: history`. */
 export const WORLD_STEPS = [
   'run',
   'crash',

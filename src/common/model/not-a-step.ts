@@ -1,4 +1,4 @@
-/** Why a word that people try as a step, or as a key, is none. The messages are in `src/output/wording`. */
+/** Why a word that users often try as a step or key is not valid. The messages are in `src/output/wording`. */
 export type NotAStep =
   | 'share-groups'
   | 'consumer-protocol'
@@ -16,7 +16,7 @@ export type NotAStep =
 export interface MistakenWord {
   readonly word: string;
   readonly why: NotAStep;
-  /** For `world-step` and `sql-word`; the second also has the operation that the author may mean. */
+  /** Set for `world-step` and `sql-word`. `sql-word` also names the operation that the author may have meant. */
   readonly actor?: string;
   readonly right?: string;
 }
@@ -47,5 +47,5 @@ export function whyNotAStep(word: string): NotAStep | undefined {
   return (Object.keys(words) as NotAStep[]).find((why) => words[why]?.includes(word));
 }
 
-/** What a transactional producer has done before a step that its client refuses. */
+/** A transactional producer's state before a step that its client rejects. */
 export type TransactionOrder = 'not-initialized' | 'initialized' | 'not-open' | 'open';

@@ -37,7 +37,7 @@ export class OffsetLog<Entry> {
     return this.#followerEnd ?? this.#end;
   }
 
-  /** Oldest first. */
+  /** The entries, oldest first. */
   get entries(): readonly Entry[] {
     return this.#entries;
   }
@@ -59,7 +59,7 @@ export class OffsetLog<Entry> {
     return this.#entries.slice(this.countBelow(from, this.#lastOffsetOf), this.countBelow(to, this.#firstOffsetOf));
   }
 
-  /** An entry above the log end leaves a gap before it. */
+  /** Appends an entry. An offset above the log end leaves a gap before it. */
   append(entry: Entry): void {
     const offset = this.#firstOffsetOf(entry);
     if (offset < this.#end) throw new Bug(`offset ${offset} is below the log end ${this.#end}`);
@@ -72,7 +72,10 @@ export class OffsetLog<Entry> {
     this.#end = Math.max(this.#end, end);
   }
 
-  /** Advances the log start, never moves it back, and returns the deleted entries. A batch that spans it stays. */
+  /**
+   * Advances the log start and returns the deleted entries. It never moves backward, and a batch that spans the new
+   * start is kept.
+   */
   deleteBefore(start: number): Entry[] {
     this.#start = Math.max(this.#start, start);
     this.extendTo(start);
@@ -87,7 +90,7 @@ export class OffsetLog<Entry> {
     return this.#entries.splice(this.countBelow(end, this.#lastOffsetOf));
   }
 
-  /** For compaction, which moves neither the log start nor the log end. */
+  /** Replaces the entries without moving the log start or log end, as compaction does. */
   replace(entries: Entry[]): void {
     this.#entries = entries;
   }
@@ -114,7 +117,7 @@ export class OffsetLog<Entry> {
     this.#followerEnd = null;
   }
 
-  /** How many entries have a value below `limit`. The values must not fall along the log. */
+  /** Counts the entries whose `measure` is below `limit`. The measure must be nondecreasing along the log. */
   countBelow(limit: number, measure: (entry: Entry) => number): number {
     let [low, high] = [0, this.#entries.length];
     while (low < high) {

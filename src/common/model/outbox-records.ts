@@ -1,4 +1,5 @@
-// The records that a relay makes of an outbox row. The invariants use this too, to know what a row still owes Kafka.
+// Converts an outbox row into the records that a relay publishes. The invariants also use this to find a row's
+// unpublished records.
 
 import { type EventIdPlaces, eventIdOf, withEventId } from './event-id.js';
 import { isJsonObject } from './json.js';
@@ -39,7 +40,7 @@ function toRecord(row: OutboxRow, payload: unknown, { topic, eventId }: Publishi
   return withEventId<NewRecord>({ topic, partition: null, key, value, headers: [] }, eventId, id);
 }
 
-/** An element of a fan-out has the event id and the key of its row, unless it sets its own. */
+/** A fan-out element inherits its row's event id and key, unless it sets them itself. */
 function elementRow(row: OutboxRow, element: unknown, places: EventIdPlaces | undefined): OutboxRow {
   const fields = fieldsOf(element);
   const own = ['event_id', 'ticket_id' in row ? 'ticket_id' : 'aggregate_id']

@@ -1,12 +1,13 @@
-// The two sides of a user's own program. The command line implements `OwnProgram` with a child process and a port, and
-// the engine implements `SqlHost`. A scenario holds no command, so a file can never start a program.
+// The two interfaces between the simulator and a user's external handler. The CLI implements `ExternalHandler` with a
+// child process and a port, and the engine implements `SqlHost`. A scenario contains no command, so a file can never
+// start a program.
 
 import type { Outcome } from './names.js';
 import type { Headers } from './record.js';
 import type { Row, SqlFailure, SqlValue } from './sql.js';
 import type { Language } from './text.js';
 
-/** The variant of a process that runs an own program, as traces and reports name it. */
+/** The variant name that traces and reports use for a process with an external handler. */
 export const ownVariantName = 'own-program';
 
 export interface OwnProgram {
@@ -22,7 +23,9 @@ export interface OwnProgram {
 }
 
 export interface RunningProgram {
-  /** Delivers one record and waits for the answer. Time spent waiting for the host does not count as silence. */
+  /**
+   * Delivers one record and waits for the outcome. Time spent waiting for the host does not count toward the timeout.
+   */
   handle(record: DeliveredRecord): Promise<ProgramAnswer | ProgramFailure>;
   /** The last lines of the program's log and standard error. */
   log(): readonly string[];
@@ -36,7 +39,7 @@ export interface DeliveredRecord {
   readonly offset: number;
   readonly key: string | null;
   readonly value: string | null;
-  /** Only if the topic has its event id in a header. */
+  /** Present only if the topic stores its event id in a header. */
   readonly headers?: Headers;
 }
 
@@ -49,12 +52,15 @@ export interface ProgramAnswer {
 
 export type ProgramFailure =
   | { readonly kind: 'exited'; readonly code: number | null; readonly signal: string | null }
-  /** It printed nothing on standard output in time. */
+  /** The program printed nothing on standard output before the timeout. */
   | { readonly kind: 'silent'; readonly milliseconds: number }
-  /** It printed lines but no answer, or an answer without a record. `line` is the most telling one. */
+  /**
+   * The program printed lines but no outcome, or an outcome when no record was pending. `line` is the most informative
+   * line.
+   */
   | { readonly kind: 'garbage'; readonly line: string };
 
-/** The database as a program's driver reaches it. */
+/** The database interface that a program's driver connects to. */
 export interface SqlHost {
   readonly database: string;
   connect(): HostSession;
@@ -63,7 +69,10 @@ export interface SqlHost {
 /** One connection. Apart from `cancel` and `close`, its caller makes one call at a time. */
 export interface HostSession {
   readonly transaction: 'none' | 'open' | 'aborted';
-  /** Parses a statement without running it, which is no operation. A type of 0 leaves the choice to PostgreSQL. */
+  /**
+   * Parses a statement without running it. This does not count as an operation. A type of 0 lets PostgreSQL infer the
+   * type.
+   */
   describe(statement: string, parameterTypes: readonly number[]): Promise<HostReply<StatementShape>>;
   /** Runs one statement. The reply stays pending while the process is paused or the statement waits for a lock. */
   execute(request: HostRequest): Promise<HostReply<HostResult>>;
@@ -74,7 +83,7 @@ export interface HostSession {
   abort(): Promise<void>;
   /** Handles a cancel request: a pending `execute` fails with 57014. */
   cancel(): void;
-  /** The client has disconnected. */
+  /** Called when the client disconnects. */
   close(): void;
 }
 
@@ -82,7 +91,7 @@ export interface HostRequest {
   readonly statement: string;
   readonly parameters: readonly SqlValue[];
   readonly parameterTypes: readonly number[];
-  /** A flag for each column, if some must come in the binary format. Their values are then hexadecimal text. */
+  /** One flag per column, if any must be returned in binary format. Those values are then hexadecimal text. */
   readonly binaryColumns?: readonly boolean[];
   /** Set on the BEGIN, COMMIT and ROLLBACK of the implicit transaction around a pipeline or a multi-statement query. */
   readonly isImplicit?: true;
@@ -97,13 +106,13 @@ export type HostReply<Value> =
 
 export interface StatementShape {
   readonly parameterTypes: readonly number[];
-  /** Null if the statement returns no rows. */
+  /** The result columns; null if the statement returns no rows. */
   readonly columns: readonly TypedColumn[] | null;
 }
 
 export interface TypedColumn {
   readonly name: string;
-  /** The OID of its type. */
+  /** The OID of the column's type. */
   readonly type: number;
 }
 

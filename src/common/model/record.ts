@@ -31,7 +31,7 @@ export interface PartitionOffset {
   readonly offset: number;
 }
 
-/** For example `tickets.status.v1-1@0`. */
+/** Formats a record's position, for example `tickets.status.v1-1@0`. */
 export function recordName(record: PartitionOffset): string {
   return `${record.topic}-${record.partition}@${record.offset}`;
 }

@@ -1,4 +1,4 @@
-/** Why inbox-sim refuses a statement. The messages are in `src/output/wording`. */
+/** Why inbox-sim rejects a statement. The messages are in `src/output/wording`. */
 export const REFUSAL_CODES = [
   /** COPY needs a data stream from the client, or a file or program on the host. */
   'copy',
@@ -16,7 +16,7 @@ export const REFUSAL_CODES = [
   'session-lock',
   /** `currval` and `lastval` read session state. */
   'sequence-memory',
-  /** A transaction id depends on earlier runs. As a plain number or text, it cannot be recognised and renumbered. */
+  /** A transaction id depends on earlier runs. As a plain number or text, it cannot be recognized and renumbered. */
   'transaction-id',
   /** A session's role is fixed. Scenarios do not cover roles and privileges. */
   'role',

@@ -8,7 +8,7 @@ export interface SqlResult {
   readonly columns: readonly string[];
   readonly rows: readonly Row[];
   /**
-   * The rows as PostgreSQL returned them, if `rows` is normalised (transaction ids and OIDs are renumbered). They are
+   * The rows as PostgreSQL returned them, if `rows` is normalized (transaction ids and OIDs are renumbered). They are
    * never printed, but a later statement may take them as parameters.
    */
   readonly rawRows?: readonly Row[];
@@ -28,7 +28,7 @@ export interface SqlFailure {
   readonly message: string;
   /** The position of the error in the statement, in characters from 1; null if PostgreSQL reports none. */
   readonly position: number | null;
-  /** Only in a driver session. */
+  /** Additional error fields; present only in a driver session. */
   readonly fields?: ErrorFields;
 }
 
@@ -62,9 +62,9 @@ export interface RoleBinding {
   readonly table: string;
   readonly role: TableRole;
   readonly eventColumn: string;
-  /** A row waits for a relay while all these columns, such as `published_at`, are NULL or have a pending value. */
+  /** A row is pending while all these columns, such as `published_at`, are NULL or have a pending value. */
   readonly pendingColumns?: readonly string[];
-  /** The values of each of `pendingColumns`; absent if NULL is the only one. */
+  /** The pending values of each column in `pendingColumns`; absent if NULL is the only one. */
   readonly pendingValues?: readonly (readonly SqlValue[])[];
   /** The consumer group that writes the table, if several groups share the database. */
   readonly group?: string;

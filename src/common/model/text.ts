@@ -7,7 +7,7 @@ export type LocalText = Readonly<Record<Language, string>>;
 /** The multiple-choice answers to a scenario's `ask` question. */
 export interface Quiz {
   readonly answers: readonly LocalText[];
-  /** The number of the right answer, from 1. */
+  /** The 1-based number of the correct answer. */
   readonly right: number;
   readonly because: LocalText;
 }

@@ -43,11 +43,12 @@ export interface Files {
   packagePath(name: string): string;
   urlToPath(url: URL): string;
   /**
-   * Resolves `name` in the folder of `file`; null if it is absolute or leaves the project, also through a symlink.
-   * An empty `file` stands for a text that is in no folder, and always gives null.
+   * Resolves `name` relative to the directory of `file`. Returns null if `name` is absolute or leaves the project,
+   * including through a symlink. Always returns null if `file` is empty, which means that the text did not come from a
+   * file.
    */
   resolveBeside(file: string, name: string): string | null;
-  /** The absolute path of `name`, from `folder`; without symlinks if it exists. */
+  /** Resolves `name` against `folder` to an absolute path. Symlinks are resolved if the path exists. */
   resolve(folder: string, name: string): string;
   /** The names in a folder, in any order. */
   list(path: string): string[];

@@ -1,6 +1,7 @@
-// The process of a `Keeper`. It waits until its standard input ends, and then kills the kept processes, stops its job and
-// removes the folders. The system closes that input however inbox-sim ends, even by SIGKILL. This process is in none of
-// the kept process groups, so it is never frozen with them. Each line of input is a `KeeperOrder`.
+// The child process behind `ProcessReaper`. It waits for its standard input to close, then kills the registered
+// processes, stops its job and removes the directories. The OS closes that input however inbox-sim exits, even on
+// SIGKILL. This process is outside the registered process groups, so it is never frozen with them. Each input line is a
+// `ReaperCommand`.
 
 import { createInterface } from 'node:readline';
 import { parseOrNull } from '../model/json.js';
@@ -11,7 +12,7 @@ const plan: KeeperPlan = JSON.parse(process.argv[2] ?? '');
 const kept = new Map<string, { readonly tree: ProcessTree; readonly folder: string | null }>();
 const ending = new AbortController();
 
-// A signal to all processes of a CI job or a container must not end the keeper before inbox-sim.
+// A signal sent to every process in a CI job or container must not stop the reaper before inbox-sim exits.
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => {});
 process.stdout.on('error', () => {});
 
@@ -28,7 +29,7 @@ async function startJob({ module, argument }: NonNullable<KeeperPlan['job']>): P
 const job = plan.job && startJob(plan.job);
 try {
   for await (const line of createInterface(process.stdin)) {
-    // The last line may be cut short.
+    // The last line may be truncated.
     const order = parseOrNull(line) as KeeperOrder | null;
     if (order && 'keep' in order)
       kept.set(order.keep.mark, { tree: new ProcessTree(order.keep), folder: order.folder });
@@ -36,7 +37,7 @@ try {
   }
 } finally {
   ending.abort();
-  // Windows has ended the children of inbox-sim by now, and may have given their ids to other processes.
+  // Windows has already terminated inbox-sim's children, and may have reused their process ids.
   if (process.platform !== 'win32') await Promise.all([...kept.values()].map(({ tree }) => tree.kill()));
   await (await job)?.stop();
   for (const { folder } of [...kept.values(), plan]) removeFolder(folder);

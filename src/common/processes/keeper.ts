@@ -8,40 +8,46 @@ import { fileURLToPath } from 'node:url';
 import { removeRecursively } from '../platform/node/remove.js';
 import type { ProcessTree, TreeRoot } from './process-tree.js';
 
-/** What the keeper's process gets on its command line, so it must hold no secret. */
+/** The reaper's configuration. It is passed on the command line, so it must not contain secrets. */
 export interface KeeperPlan {
-  /** It is removed last. */
+  /** A directory to remove after all other cleanup. */
   readonly folder?: string;
   /** The URL of a module that exports `createJob(argument): KeeperJob`. The job needs a `folder`. */
   readonly job?: { readonly module: string; readonly argument: unknown };
 }
 
-/** Runs in the keeper's process. It is for a server that must not simply be killed. */
+/** A job that runs in the reaper process, for a server that needs a clean shutdown. */
 export interface KeeperJob {
-  /** The result travels as JSON. `ending` asks it to give up. */
+  /** Starts the job. The result is sent to the parent as JSON. `ending` aborts the start. */
   start(ending: AbortSignal): Promise<unknown>;
-  /** Follows `start`, also one that has failed. */
+  /** Called after `start`, even if it failed. */
   stop(): Promise<void>;
 }
 
 export type KeeperOrder = { readonly keep: TreeRoot; readonly folder: string | null } | { readonly forget: string };
 
-/** The one line that a keeper with a job prints. */
+/** The single line that a reaper with a job prints. */
 export type JobReport<Result> = { readonly result: Result } | { readonly failure: string };
 
-/** How long an exit waits for a job to stop, from the first request. The keeper finishes its work in any case. */
+/**
+ * How long this process waits on exit for the job to stop, measured from the first stop request. The reaper finishes
+ * its work regardless.
+ */
 const exitMilliseconds = 3000;
 
-/** Ends child processes and removes their folders, however this process ends. A process of its own does that. */
+/**
+ * Kills child processes and removes their directories no matter how this process exits. A separate process does the
+ * cleanup.
+ */
 export class Keeper {
   readonly #plan: KeeperPlan;
-  /** Each with its own folder, if it has one. */
+  /** The registered process trees, each with its directory, if any. */
   readonly #trees = new Map<ProcessTree, string | null>();
   readonly #child: ChildProcessByStdio<Writable, Readable, null>;
   readonly #ended: Promise<unknown>;
   readonly #id = randomBytes(4).toString('hex');
   #marks = 0;
-  /** Null until the keeper is asked to end. */
+  /** When to stop waiting for the job; null until shutdown is requested. */
   #deadline: number | null = null;
 
   constructor(plan: KeeperPlan = {}) {
@@ -51,7 +57,7 @@ export class Keeper {
       cwd: '/',
       env: { ...process.env, NODE_OPTIONS: '' },
       stdio: ['pipe', 'pipe', 'ignore'],
-      // Ctrl-C goes to the whole foreground process group.
+      // Detached because Ctrl-C signals the whole foreground process group.
       detached: true,
       windowsHide: true,
     });
@@ -61,7 +67,7 @@ export class Keeper {
     process.on('exit', this.#onExit);
   }
 
-  /** Call this once, right after the constructor. */
+  /** Waits for the job's start result. Call this once, right after the constructor. */
   async jobReport<Result>(): Promise<JobReport<Result>> {
     const report = await new Promise<JobReport<Result>>((done) => {
       createInterface(this.#child.stdout).once('line', (line) => done(JSON.parse(line)));
@@ -76,13 +82,16 @@ export class Keeper {
     return `inbox-sim-${this.#id}-${++this.#marks}`;
   }
 
-  /** Calls `onKept` once the order is in the keeper's input. The command must wait for that before it starts. */
+  /**
+   * Registers a process tree for cleanup. Calls `onRegistered` once the registration is written to the reaper's input.
+   * The user's command must not start before then.
+   */
   keep(tree: ProcessTree, onKept: () => void, folder: string | null = null): void {
     this.#trees.set(tree, folder);
     this.#order({ keep: tree.root, folder }, onKept);
   }
 
-  /** Call this when the tree has ended, because the system gives its ids to other processes. */
+  /** Call this when the tree has exited, because the OS reuses its process ids. */
   forget(tree: ProcessTree): void {
     if (this.#trees.delete(tree)) this.#order({ forget: tree.root.mark });
   }
@@ -97,7 +106,7 @@ export class Keeper {
     removeFolder(this.#plan.folder);
   }
 
-  /** A keeper that was not closed must not keep this process alive. */
+  /** An unclosed reaper must not keep this process alive. */
   #unref(): void {
     for (const handle of [this.#child, this.#child.stdin as Socket, this.#child.stdout as Socket]) handle.unref();
   }
@@ -106,7 +115,7 @@ export class Keeper {
     this.#child.stdin.write(`${JSON.stringify(order)}\n`, onWritten);
   }
 
-  /** The keeper would do the same, but only after the user has the prompt back. */
+  /** Cleans up synchronously on exit. The reaper would do the same, but only after the shell prompt returns. */
   readonly #onExit = (): void => {
     for (const [tree, folder] of this.#trees) {
       tree.signal('SIGKILL');
@@ -117,7 +126,7 @@ export class Keeper {
     else removeFolder(folder);
   };
 
-  /** This blocks, so that an interrupted run cannot go on to report that its server is gone. */
+  /** Waits synchronously, so that an interrupted run cannot continue and report that its server is gone. */
   #waitForJob(folder: string): void {
     this.#child.stdin.destroy();
     const deadline = this.#deadline ?? performance.now() + exitMilliseconds;

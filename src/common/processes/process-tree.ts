@@ -2,15 +2,15 @@ import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 
-/** The variable that every process of a tree inherits, with a value that no other tree has. */
+/** The environment variable that every process in a tree inherits. Its value is unique to the tree. */
 export const markVariable = 'INBOX_SIM_PROCESS';
 
-/** All that the keeper needs to find a tree. */
+/** Everything that the reaper needs to find a process tree. */
 export interface TreeRoot {
   /** The leader of the tree's session and process group. */
   readonly pid: number;
   readonly mark: string;
-  /** When the leader started, in the ticks of `/proc`; null on a system without it, or if only the group counts. */
+  /** The leader's start time in `/proc` clock ticks; null without `/proc`, or if only the process group is tracked. */
   readonly started: number | null;
 }
 
@@ -20,41 +20,44 @@ interface Entry {
   readonly group: number;
   readonly session: number;
   readonly started: number;
-  /** The processor time that it and its ended children have used, in ticks. */
+  /** The CPU time used by the process and its exited children, in ticks. */
   readonly used: number;
-  /** It has closed its files and ports, although its parent may not have collected it. */
+  /** Whether the process has exited and closed its files and ports, even if its parent has not reaped it yet. */
   readonly hasEnded: boolean;
 }
 
 const tickMilliseconds = 10;
 const pollMilliseconds = 5;
-/** After SIGKILL, only a process that hangs in the kernel takes longer. */
+/** How long to wait after SIGKILL. Only a process stuck in the kernel takes longer. */
 export const killMilliseconds = 5000;
 /** The timeout for a system tool, such as `taskkill`. */
 const toolMilliseconds = 5000;
 /** A process may fork between the search and the signal, so the search is repeated. */
 const searchRounds = 10;
 
-/** Call this before the leader can be collected. */
+/** Identifies the whole tree under `pid`. Call this before the leader can be reaped. */
 export function rootOf(pid: number, mark: string): TreeRoot {
   return { pid, mark, started: entryOf(pid)?.started ?? null };
 }
 
-/** Leaves out the processes that leave the group, such as a build daemon that the next start will use. */
+/**
+ * Identifies only the process group. This excludes processes that leave it, such as a build daemon that the next start
+ * reuses.
+ */
 export function groupOf(pid: number, mark: string): TreeRoot {
   return { pid, mark, started: null };
 }
 
 /**
- * A process with all that it has started. That is its process group and, on Linux, also the processes that have left the
- * group, as `timeout`, `setsid` and daemons do.
+ * A process and its descendants: its process group and, on Linux, also the processes that left the group, as `timeout`,
+ * `setsid` and daemons do.
  */
 export class ProcessTree {
   #members: readonly Entry[] = [];
 
   constructor(readonly root: TreeRoot) {}
 
-  /** Each process gets the signal once. On Windows, any signal kills. */
+  /** Sends the signal once to each process. On Windows, any signal kills. */
   signal(signal: NodeJS.Signals): void {
     if (process.platform === 'win32') {
       const options = { stdio: 'ignore', windowsHide: true, timeout: toolMilliseconds } as const;
@@ -78,7 +81,10 @@ export class ProcessTree {
     }
   }
 
-  /** In milliseconds. Without `/proc`, as on macOS, it counts only the running members of the process group. */
+  /**
+   * Returns the tree's CPU time in milliseconds. Without `/proc`, as on macOS, counts only the running members of the
+   * process group.
+   */
   processorTime(): number {
     if (this.root.started !== null) return this.#search().reduce((sum, { used }) => sum + tickMilliseconds * used, 0);
     const { stdout } = spawnSync('ps', ['-A', '-o', 'pgid=', '-o', 'time='], {
@@ -88,14 +94,14 @@ export class ProcessTree {
     return sumProcessorTime(stdout ?? '', this.root.pid);
   }
 
-  /** Sends SIGKILL at once, and resolves when the processes have let go of their ports. */
+  /** Sends SIGKILL immediately, and resolves when the processes have released their ports. */
   async kill(): Promise<void> {
     const deadline = performance.now() + killMilliseconds;
     do this.signal('SIGKILL');
     while (!(await this.endsWithin(100)) && performance.now() < deadline);
   }
 
-  /** Whether all processes end in time. `isCancelled` ends the wait early. */
+  /** Waits for all processes to exit, and returns whether they did so in time. `isCancelled` ends the wait early. */
   async endsWithin(milliseconds: number, isCancelled = () => false): Promise<boolean> {
     const deadline = performance.now() + milliseconds;
     while (this.#isAlive()) {
@@ -123,7 +129,8 @@ export class ProcessTree {
     const youngerIds = new Set(younger.map(({ pid }) => pid));
     const isKnown = (entry: Entry) =>
       this.#members.some(({ pid, started }) => pid === entry.pid && started === entry.started);
-    // An orphan has been adopted by an older process. If it has also left the session, only the mark tells its origin.
+    // An orphan is reparented to an older process. If it also left the session, only `markVariable` identifies its
+    // tree.
     const isMarked = ({ pid, parent }: Entry) =>
       !youngerIds.has(parent) &&
       parent !== process.pid &&
@@ -135,7 +142,10 @@ export class ProcessTree {
   }
 }
 
-/** In milliseconds. Each line of `ps` has a group and a time: `M:SS.ss` on macOS, `[D-]HH:MM:SS` on Linux. */
+/**
+ * Sums a process group's CPU time, in milliseconds. Each line of `ps` has a group and a time: `M:SS.ss` on macOS,
+ * `[D-]HH:MM:SS` on Linux.
+ */
 export function sumProcessorTime(psOutput: string, group: number): number {
   let total = 0;
   for (const line of psOutput.split('\n')) {
@@ -147,7 +157,7 @@ export function sumProcessorTime(psOutput: string, group: number): number {
   return Math.round(total * 1000);
 }
 
-/** Whether there is such a process or, for a negative number, such a group. */
+/** Sends a signal and returns whether the process exists. A negative `pid` means a process group. */
 function send(pid: number, signal: NodeJS.Signals | 0): boolean {
   try {
     return process.kill(pid, signal);
@@ -156,7 +166,7 @@ function send(pid: number, signal: NodeJS.Signals | 0): boolean {
   }
 }
 
-/** Empty if the process is gone or belongs to another user. */
+/** Reads a `/proc` file. Returns an empty string if the process is gone or belongs to another user. */
 function readProc(pid: number, file: string): string {
   try {
     return readFileSync(`/proc/${pid}/${file}`, 'latin1');
@@ -165,7 +175,7 @@ function readProc(pid: number, file: string): string {
   }
 }
 
-/** The fields are those of proc_pid_stat(5). The name before them may contain blanks and parentheses. */
+/** Parses the fields described in proc_pid_stat(5). The process name before them may contain spaces and parentheses. */
 function entryOf(pid: number): Entry | null {
   const stat = readProc(pid, 'stat');
   if (stat === '') return null;

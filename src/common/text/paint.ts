@@ -1,11 +1,11 @@
 import { Chalk, type ColorSupportLevel } from 'chalk';
 
-/** How many colours the output has; 0 is none. */
+/** The output's color support level; 0 means no color. */
 export type ColourLevel = ColorSupportLevel;
 
 type Colour = (text: string) => string;
 
-/** Colours by meaning. Output must stay clear without them, so always print a sign or a word too. */
+/** Semantic colors. Output must be clear without them, so always print a symbol or word too. */
 export interface Paint {
   readonly heading: Colour;
   readonly quiet: Colour;
@@ -22,7 +22,7 @@ export interface Paint {
   readonly alarm: Colour;
 }
 
-/** Level 0 disables colours. */
+/** Level 0 disables colors. */
 export function paintFor(level: ColorSupportLevel): Paint {
   const chalk = new Chalk({ level });
   return {

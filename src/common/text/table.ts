@@ -5,7 +5,7 @@ export interface GridRow {
   /** A one-character marker before the row, such as `+` for an insert. */
   readonly sign?: string;
   readonly cells: readonly string[];
-  /** Colours the whole row. Applied to each line after layout. */
+  /** Colors the whole row. Applied to each line after layout. */
   readonly paint?: (text: string) => string;
 }
 
@@ -31,7 +31,7 @@ const borders = [
 ];
 const chars = { ...Object.fromEntries(borders.map((name) => [name, ''])), middle: ' '.repeat(gap) };
 
-/** Without the empty lists cli-table3 colours heads and borders, even into a pipe. */
+/** Without the empty lists cli-table3 colors heads and borders, even into a pipe. */
 const style = { head: [], border: [], 'padding-left': 0, 'padding-right': 0, compact: true };
 
 /**

@@ -147,7 +147,7 @@ export function mapping<F extends Fields>(
       let isComplete = true;
       for (const [name, field] of Object.entries(fields)) {
         if (!field.required || values.get(name) !== undefined) continue;
-        // A misspelt key has already been reported as unknown.
+        // A misspelled key has already been reported as unknown.
         if (!values.has(name) && !misspelt.has(name)) reader.report('missing-key', startOf(node), { keys: [name] });
         if (field.fallback === undefined) isComplete = false;
         else values.set(name, field.fallback);

@@ -9,7 +9,10 @@ export type OpenedDocument =
   | { readonly kind: 'document'; readonly root: Node; readonly reader: Reader; readonly lost: readonly Diagnostic[] }
   | { readonly kind: 'diagnostics'; readonly diagnostics: readonly Diagnostic[] };
 
-/** Parses a scenario, a course or a service file as far as YAML goes. `lost` warns of words that YAML has dropped. */
+/**
+ * Parses the YAML of a scenario, course or service file, without validating its contents. `lost` holds warnings about
+ * words that YAML dropped.
+ */
 export function openDocument(source: string): OpenedDocument {
   const text = normalizeSource(source);
   const { document, lines, diagnostics, lost } = parseYaml(text);
@@ -25,7 +28,7 @@ export function openDocument(source: string): OpenedDocument {
   return { kind: 'document', root: document.contents, reader, lost };
 }
 
-/** An odd character replaces all other diagnostics on its line. */
+/** Reports stray pasted characters. Each replaces all other diagnostics on its line. */
 export function reportOddCharacters(text: string, reader: Reader): void {
   const odd = findOddCharacters(text);
   const lines = new Set(odd.map(({ span }) => reader.lineOf({ span })));

@@ -53,7 +53,7 @@ export class Reader {
     return file;
   }
 
-  /** Undefined in the scenario's own text. */
+  /** Returns the included file that contains `offset`, or undefined for the scenario itself. */
   fileAt(offset: number): IncludedFile | undefined {
     return this.files.findLast((file) => file.offset <= offset);
   }
@@ -63,7 +63,9 @@ export class Reader {
     return file && { file: file.name.value, line: file.lines.linePos(offset - file.offset).line };
   }
 
-  /** Always a line of the scenario. Included text has the line of the step that uses it, or else of `include`. */
+  /**
+   * Maps an offset to a line in the scenario file. Included text maps to the step that uses it, or else to `include`.
+   */
   lineAt(offset: number): number {
     const file = this.fileAt(offset);
     return this.scenarioLineAt(file ? (this.stepOffset ?? file.name.span.start) : offset);
@@ -192,7 +194,7 @@ export interface Located<T> {
   readonly span: Span;
 }
 
-/** From the start of the first span to the end of `last`. */
+/** Returns the span from the start of the first span to the end of `last`. */
 export function spanFrom({ start, end }: Span, last: Span | undefined): Span {
   return { start, end: Math.max(end, last?.end ?? end) };
 }
@@ -218,7 +220,7 @@ export function sourceOf(scalar: Scalar): string {
 
 export type NodePair = Pair<Node, Node | null>;
 
-/** Empty if the node is not a mapping. */
+/** Returns a mapping's pairs, or an empty list for any other node. */
 export function pairsOf(node: Node): readonly NodePair[] {
   return isMap(node) ? (node.items as NodePair[]) : [];
 }

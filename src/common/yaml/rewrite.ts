@@ -1,11 +1,11 @@
-// Changes a scenario's text by its structure, and keeps its comments.
+// Structural edits to a scenario's YAML that preserve its comments.
 
 import { isMap, parseDocument, Scalar } from 'yaml';
 import { normalizeSource } from './normalize-source.js';
 
 type Path = readonly string[];
 
-/** Each text becomes a literal block under its key. */
+/** Writes each text as a literal block scalar at its path. */
 export function withBlocks(source: string, blocks: readonly (readonly [Path, string])[]): string {
   const document = parseDocument(normalizeSource(source));
   for (const [path, text] of blocks) {
@@ -18,7 +18,7 @@ export function withBlocks(source: string, blocks: readonly (readonly [Path, str
   return document.toString({ lineWidth: 0 });
 }
 
-/** Sets top-level keys. Null deletes one. */
+/** Sets top-level keys. A null value deletes the key. */
 export function withKeys(source: string, values: Readonly<Record<string, unknown>>): string {
   const document = parseDocument(source);
   for (const [key, value] of Object.entries(values)) {
@@ -28,7 +28,7 @@ export function withKeys(source: string, values: Readonly<Record<string, unknown
   return document.toString({ lineWidth: 0 });
 }
 
-/** Where the text under a key stands. */
+/** Returns the source range of the scalar at `path`. */
 export function rangeOf(source: string, path: Path): readonly [start: number, end: number] {
   const [start = 0, end = 0] = (parseDocument(source).getIn(path, true) as Scalar).range ?? [];
   return [start, end];

@@ -1,4 +1,4 @@
-/** A value that an actor remembers, named in a scenario as `${name.path}`. */
+/** A reference to an actor's variable, written in a scenario as `${name.path}`. */
 export interface Reference {
   readonly name: string;
   /** Each segment is `first`, `last`, an index from 0, a column or a JSON member. */
@@ -65,7 +65,7 @@ export function templateText(template: ValueTemplate): string {
   return template.map((part) => (typeof part === 'string' ? part : referenceText(part))).join('');
 }
 
-/** Puts `values` in place of the references in the text of a template. Null if one of them has no value. */
+/** Substitutes `values` for the references in a template. Returns null if any reference has no value. */
 export function withValues(text: string, values: Readonly<Record<string, string>> = {}): string | null {
   const parsed = parseTemplate(text);
   if (parsed.kind === 'wrong') return text;

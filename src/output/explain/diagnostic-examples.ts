@@ -1,6 +1,9 @@
 import type { DiagnosticCode } from '../../common/model/diagnostic.js';
 
-/** A mistake and its fix, each as some top-level keys of a scenario or a service file. A test checks every example. */
+/**
+ * An invalid example and its fixed version, each as a few top-level keys of a scenario or service file. A test checks
+ * every example.
+ */
 export interface Example {
   readonly wrong: string;
   readonly right: string;

@@ -17,7 +17,7 @@ export function renderTerms(terms: readonly Term[], language: Language, columns:
     const title = isTranslated(term) ? `${displayName} (${name})` : displayName;
     const example = (label: string, text: string | null) =>
       text === null ? [] : ['', label, ...text.split('\n').map((line) => `    ${line}`)];
-    // Only YAML examples have a `right` version. The example of a refusal is bare SQL.
+    // Only YAML examples have a `right` version. The example for a rejected statement is plain SQL.
     const isYaml = right !== null;
     return [
       `${title} · ${wording.kinds[kind].one}`,
@@ -34,7 +34,7 @@ export function renderTerms(terms: readonly Term[], language: Language, columns:
 
 const listedLessons = 5;
 
-/** The best of the lessons that a search has found, under `heading`. */
+/** Renders the top lesson search results under `heading`. */
 export function renderFoundLessons(
   heading: string,
   lessons: readonly CatalogueEntry[],

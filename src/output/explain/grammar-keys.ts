@@ -22,7 +22,9 @@ export interface GrammarKey {
   readonly innerKeys: readonly string[];
 }
 
-/** Every key of a language. A mapping that the grammar uses in several places is entered only at the shortest path. */
+/**
+ * Lists every key in a grammar. A mapping that appears in several places is traversed only once, at its shortest path.
+ */
 export function grammarKeys(root: JsonSchema = scenario.schema): GrammarKey[] {
   const keys: GrammarKey[] = [];
   const pathsByMapping = new Map<unknown, Path[]>();
@@ -77,7 +79,7 @@ function withoutAliases(schema: JsonSchema, names: readonly string[]): string[] 
   return names.filter((name) => !schemaAliases(schema).has(name));
 }
 
-/** The schema itself, its alternatives and its list items: all that can follow one key. */
+/** Returns every schema that a key's value can match: the schema itself, its alternatives and its list items. */
 function formsOf(schema: JsonSchema): JsonSchema[] {
   // A definition only repeats the keys of a step.
   if (schema === definedStep.schema) return [];

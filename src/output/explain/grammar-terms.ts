@@ -10,7 +10,7 @@ import { type GrammarKey, grammarKeys } from './grammar-keys.js';
 import { stepExamples } from './step-examples.js';
 import { plainTerm, type Term } from './term.js';
 
-/** If a key has no text under its own parent, it means the same as under these other parents. */
+/** Fallback parents. A key with no description under its own parent uses the description under one of these. */
 const sharesKeysWith: Readonly<Record<string, string | readonly string[]>> = {
   actors: 'processes',
   produce: 'events',
@@ -40,8 +40,8 @@ const stepWords: readonly string[] = [...WORLD_STEPS, ...ACTOR_STEPS, 'do'];
 const knobNames = programs.flatMap(({ knobs }) => knobs.map(({ name }) => name));
 
 /**
- * The terms for steps, operations, keys and values. Those for faults, invariants, outcomes and knobs have only places,
- * because `termsIn` has their texts.
+ * Builds the terms for steps, operations, keys and values. Terms for faults, invariants, outcomes and program options
+ * get only key paths here, because `termsIn` provides their text.
  */
 export function grammarTerms(wording: ExplainWording): Term[] {
   const lasting = [...DELAY_KINDS, 'noticed'].map((key) => `steps.fault.<operation>.${key}: later`);
@@ -96,9 +96,9 @@ function termsOfKey(key: GrammarKey, wording: ExplainWording): Term[] {
   ];
 }
 
-/** A key that lacks its translation still gets the English text of the grammar. */
+/** Returns a key's description, falling back to the grammar's English text if there is no translation. */
 function textOf({ name, description }: GrammarKey, owners: readonly string[], { keys }: ExplainWording): string {
-  // A mapping that also stands under other keys takes its texts from the first that has one.
+  // A mapping that appears under several keys uses the first one that has a description.
   const candidates = [...owners, ...owners.flatMap((owner) => sharesKeysWith[owner] ?? [])];
   const [text] = candidates.flatMap((owner) => keys[owner === '' ? name : `${owner}.${name}`] ?? []);
   return text ?? description ?? '';

@@ -9,7 +9,7 @@ export interface SearchedLesson {
   readonly texts: readonly string[];
 }
 
-/** What a lesson tells its reader, each text in both languages. Wrong answers are left out. */
+/** Collects a lesson's searchable text in both languages, excluding wrong quiz answers. */
 export function textsOf({ title, teaches, branches }: Scenario): string[] {
   const texts: (LocalText | null | undefined)[] = [
     title,
@@ -23,8 +23,9 @@ export function textsOf({ title, teaches, branches }: Scenario): string[] {
 }
 
 /**
- * The ids of the lessons that have all words of `query` in one text, in any form and language. If the query names a
- * term, its other names count too. The term's own lesson comes first, then a match in the title, then the most matches.
+ * Returns the ids of lessons in which a single text contains every word of `query`, in any inflection or language. If
+ * the query is a term, its other names match too. The term's own lesson ranks first, then title matches, then the
+ * lessons with the most matches.
  */
 export function searchLessons(query: string, lessons: readonly SearchedLesson[]): string[] {
   const terms = LANGUAGES.flatMap((language) => findTerms(query, language));

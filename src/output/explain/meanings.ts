@@ -11,7 +11,7 @@ import { verifyTerms } from './verify-terms.js';
 
 const meaningsByLanguage: Partial<Record<Language, readonly Term[]>> = {};
 
-/** Everything that `explain` knows: the glossary of `termsIn`, and the words of scenarios, `verify` and courses. */
+/** Returns every `explain` entry: the glossary from `termsIn`, plus the keywords of scenarios, `verify` and courses. */
 export function allMeanings(language: Language): readonly Term[] {
   meaningsByLanguage[language] ??= createMeanings(language);
   return meaningsByLanguage[language];
@@ -34,10 +34,9 @@ export function isKey({ kind }: Term): boolean {
   return kind === 'key' || kind === 'service-key' || kind === 'course-key';
 }
 
-/** All meanings of a word. Terms that have it only as an alias come last, unless it is otherwise only a key or a kind of schedule. */
+/** Finds all meanings of a word. Alias matches come last, unless the only exact matches are keys or schedule kinds. */
 export function findMeanings(input: string, language: Language): readonly Term[] {
-  // A key that is copied from a file may come with its colon.
-  // The id of a schedule, such as outage-2, stands for its kind.
+  // A key copied from a file may include its colon. A schedule id such as outage-2 resolves to its schedule kind.
   const wanted = normalizeName(input)
     .replace(/:$/, '')
     .replace(/^.+\+\d[ad]$/, 'recovery')
@@ -48,7 +47,7 @@ export function findMeanings(input: string, language: Language): readonly Term[]
   const all = allMeanings(language);
   const inGlossary = findTerms(wanted, language);
   const exact = all.filter(({ name }) => normalizeName(name) === wanted);
-  // The trigger of a known bug only borrows its word.
+  // Values under `known` only reuse words that are defined elsewhere.
   const named = exact.filter(({ kind, places }) => kind !== 'value' || !places?.[0]?.startsWith('known.'));
   const aliased = all.filter(
     (term) =>
@@ -66,7 +65,7 @@ export function suggestedNames(language: Language): readonly string[] {
   return [...new Map(names.map((name) => [normalizeName(name), name])).values()];
 }
 
-/** Joins terms that differ only in their places. A term without paragraphs adds its places to an earlier one. */
+/** Merges terms that differ only in their key paths. A term without paragraphs adds its paths to an earlier term. */
 function mergePlaces(terms: readonly Term[]): Term[] {
   const merged = new Map<string, Term>();
   const firstTexts = new Map<string, string>();

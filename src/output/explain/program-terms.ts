@@ -4,7 +4,7 @@ import { programs } from '../../simulator/programs/registry.js';
 import { wordings } from '../wording/wordings.js';
 import { plainTerm, type Term } from './term.js';
 
-/** The terms for programs and their knobs. */
+/** The terms for programs and their options. */
 export function programTerms(language: Language): readonly Term[] {
   const knobs = new Map(programs.flatMap((program) => program.knobs.map((knob) => [knob.name, knob] as const)));
   return [
@@ -35,7 +35,7 @@ function knobTexts({ name, summary, range }: Knob, language: Language): string[]
   ];
 }
 
-/** The terms for the variants of programs and the values of their knobs. */
+/** The terms for program variants and option values. */
 export function programValueTerms(language: Language): readonly Term[] {
   return programs.flatMap((program) => [
     ...program.variants.map(({ name, correct, summary }) => {

@@ -15,7 +15,7 @@ const parentsOfSettings: readonly (readonly [Settings, readonly string[]])[] = [
   [producerSettings, ['processes.<name>.producer', 'actors.<name>.producer']],
 ];
 
-/** The terms for Kafka settings and their values. One that is not simulated gives the reason. */
+/** The terms for Kafka settings and their values. If a setting is not simulated, its entry explains why. */
 export function settingTerms(language: Language): Term[] {
   return parentsOfSettings.flatMap(([{ of, known, notSimulated }, parents]) => [
     ...Object.entries(known).flatMap(([name, setting]) => termsOfSetting(name, setting, parents, language)),

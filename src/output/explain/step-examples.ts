@@ -27,7 +27,7 @@ const loop =
 const item =
   writer + steps(`${insert}\nwrites: e1`, 'W1: SELECT event_id FROM inbox\nreads: {item: e1, key: event_id}');
 
-/** An example for each step word and modifier, as some top-level keys of a scenario. A test checks every example. */
+/** An example for each step type and modifier, as a few top-level scenario keys. A test checks every example. */
 export const stepExamples: Readonly<Record<string, string>> = {
   run: steps('run: history', 'run: {process: history, until: idle}'),
   crash,

@@ -10,13 +10,13 @@ export interface Term {
   /** Extra search names, in both languages. */
   readonly otherNames: readonly string[];
   readonly paragraphs: readonly string[];
-  /** Where a scenario may have this word, as paths of keys. */
+  /** The key paths at which this word may appear in a scenario. */
   readonly places?: readonly string[];
-  /** An example of the mistake. */
+  /** An example of incorrect usage. */
   readonly wrong: string | null;
   /** A correct example in YAML. */
   readonly right: string | null;
-  /** The examples are parts of a service file. */
+  /** Whether the examples are service file fragments. */
   readonly isOfService?: boolean;
   /** The id of the lesson that demonstrates the term. */
   readonly shownBy: string | null;

@@ -95,7 +95,10 @@ export function findTerms(input: string, language: Language): readonly Term[] {
   return termsIn(language).filter(({ name }) => names.has(name));
 }
 
-/** The name of the term of which `wanted` is a word form, such as a plural or a Russian case; otherwise `wanted`. */
+/**
+ * Resolves an inflected form, such as a plural or a Russian case, to the term's name. Returns `wanted` if nothing
+ * matches.
+ */
 function termWrittenAs(wanted: string): string {
   const [mention] = [wanted, wanted.replaceAll('-', ' ')]
     .flatMap((text) => LANGUAGES.flatMap((language) => termsInSentence(text, language)))

@@ -38,7 +38,9 @@ const synonyms: Readonly<Record<string, readonly string[]>> = {
   'two-copies': ['две копии'],
 };
 
-/** The outcomes and the kinds of schedule of `verify`. The words of its report find them too, in both languages. */
+/**
+ * The terms for `verify` outcomes and schedule kinds. They can also be found by their report labels, in both languages.
+ */
 export function verifyTerms({ verify }: ExplainWording): Term[] {
   const termsOf = (kind: TermKind, texts: Texts, inReports: readonly Texts[]) =>
     Object.entries(texts).map(([name, text]) => ({

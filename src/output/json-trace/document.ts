@@ -27,14 +27,17 @@ export interface TraceDocument extends BranchDocument {
 export type DocumentVerdict = 'as-announced' | 'not-as-announced' | 'inconclusive';
 
 export interface BranchDocument {
-  /** Null in a scenario without branches. */
+  /** The branch name; null in a scenario without branches. */
   readonly branch: string | null;
   readonly steps: readonly StepDocument[];
   readonly final: FinalDocument;
   readonly invariants: readonly InvariantDocument[];
   /** Reasons other than invariants why the run did not go as expected, including skipped steps. */
   readonly problems: readonly ProblemDocument[];
-  /** What a page draws. Absent in the result of `runScenario()`. Its sentences may change in any release. */
+  /**
+   * The data that the browser visualizes. Absent from the result of `runScenario()`. Its text may change in any
+   * release.
+   */
   readonly picture?: Picture;
   /** Present only with `--program`. `mistakes` and `log` are empty if the run passed. */
   readonly programs?: readonly {
@@ -53,7 +56,10 @@ export interface StepDocument {
   readonly operations: readonly OperationDocument[];
   /** The outcome of the last record that a consumer handled in this step; null if there is none. */
   readonly outcome: Outcome | null;
-  /** The records that consumers handled in this step, in order. `reason` is an own program's text after `unknown:`. */
+  /**
+   * The records that consumers handled in this step, in order. `reason` is the text that an external handler printed
+   * after `unknown:`.
+   */
   readonly records: readonly (RecordRefDocument & {
     readonly process: string;
     readonly outcome: Outcome;
@@ -82,7 +88,7 @@ export interface OperationDocument {
   /** The session in which the operation resumed after being blocked; otherwise null. */
   readonly resumed: string | null;
   readonly result: ResultDocument | null;
-  /** The statement with its parameters. Present only for an own program. */
+  /** The statement with its parameters. Present only for an external handler. */
   readonly sql?: { readonly text: string; readonly values: readonly (string | null)[] };
   /** The item written. Present only if the scenario names one. */
   readonly writes?: { readonly item: string; readonly value?: string | null };
@@ -147,7 +153,7 @@ export interface ChangesDocument extends KafkaChangesDocument {
   readonly effects: readonly EffectDocument[];
 }
 
-/** A call to an outside system. `event` is null if the call belongs to no event. */
+/** A call to an external system. `event` is null if the call belongs to no event. */
 export interface EffectDocument {
   readonly effect: string;
   readonly event: string | null;
@@ -166,7 +172,10 @@ export interface MembershipDocument {
     readonly partitions: readonly number[];
     /** During a rebalance, the previous assignment. Absent if empty. */
     readonly formerPartitions?: readonly number[];
-    /** These two are present only if the group reads several topics. The two above are then for the first. */
+    /**
+     * This field and the next are present only if the group reads several topics. The two fields above then describe
+     * the first topic.
+     */
     readonly byTopic?: Readonly<Record<string, readonly number[]>>;
     readonly formerByTopic?: Readonly<Record<string, readonly number[]>>;
   }[];
@@ -180,12 +189,12 @@ export interface FinalDocument extends KafkaFinalDocument {
   readonly memberships: Readonly<Record<string, MembershipDocument>>;
   /** The replay progress of each replica. Absent if the scenario has no replicas. */
   readonly replicas?: Readonly<Record<string, ReplicaDocument>>;
-  /** The records whose copies are in a dead-letter topic. Absent if no group has one. */
+  /** The records that were copied to a dead-letter topic. Absent if no group has such a topic. */
   readonly parked?: readonly (RecordRefDocument & {
     readonly group: string;
     readonly copy: Omit<RecordRefDocument, 'event'>;
   })[];
-  /** The calls to outside systems, in order. */
+  /** The calls to external systems, in order. */
   readonly ledger: readonly EffectDocument[];
   /** Sessions that are still blocked by another session. */
   readonly blocked: readonly string[];

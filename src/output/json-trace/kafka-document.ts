@@ -10,13 +10,16 @@ interface PartitionName {
 }
 
 interface KafkaLists {
-  /** The coordinator's state of a `transactional.id`. `cause` says why it has aborted a transaction itself. */
+  /**
+   * The coordinator's state for each `transactional.id`. `cause` is set if the coordinator itself aborted the
+   * transaction.
+   */
   readonly transactions?: readonly {
     readonly transactionalId: string;
     readonly state: 'ready' | 'open' | 'committed' | 'aborted';
     readonly cause: 'timeout' | 'fenced' | null;
   }[];
-  /** Transaction markers. They take offsets, but are not among the records. */
+  /** Transaction markers. They occupy offsets, but are not listed as records. */
   readonly markers?: readonly (PartitionOffset & {
     readonly transactionalId: string;
     readonly outcome: 'committed' | 'aborted';
@@ -52,9 +55,9 @@ export interface KafkaChangesDocument extends KafkaLists {
 }
 
 export interface KafkaFinalDocument extends KafkaLists {
-  /** Of every partition, if the run has a transactional producer. */
+  /** The last stable offset of every partition. Present only if the run has a transactional producer. */
   readonly lastStableOffsets?: readonly PartitionOffset[];
-  /** Of the topics that declare their replicas. */
+  /** The replica state of topics that declare replicas. */
   readonly partitionReplicas?: readonly PartitionReplicasDocument[];
 }
 

@@ -29,7 +29,7 @@ export function packJson(root: unknown): PackedJson {
   return entries;
 }
 
-/** As after `JSON.parse`, equal objects are separate copies. */
+/** Reverses `packJson`. As with `JSON.parse`, equal objects are returned as separate copies. */
 export function unpackJson(entries: PackedJson, index = entries.length - 1): unknown {
   const entry = entries[index];
   if (entry === null || typeof entry !== 'object') return entry;

@@ -1,4 +1,4 @@
-// What the page of a challenge knows before PostgreSQL has started.
+// The data available to a challenge page before PostgreSQL starts.
 
 import type { FaultKind } from '../../common/model/fault.js';
 import type { LocalText } from '../../common/model/text.js';
@@ -8,11 +8,11 @@ export interface PagePart {
   readonly kind: 'schema' | 'code';
   readonly of: string;
   readonly start: string;
-  /** Null if the student may only read it. */
+  /** The reference solution; null if this part is read-only. */
   readonly solution: string | null;
   /** The program that runs the code; null for a schema. */
   readonly program: string | null;
-  /** The names that a record or a request gives to the code. */
+  /** The record or request fields that the code can use. */
   readonly fields: readonly string[];
 }
 
@@ -23,18 +23,18 @@ export interface OperationPlace {
   readonly nth: number;
 }
 
-/** An operation of a process in a run of "break it". */
+/** One operation of a process in a break challenge run. */
 export interface PageOperation {
   readonly at: OperationPlace;
   readonly moment: number;
-  /** The same for all operations of one unit of work. */
+  /** Identifies the unit of work that the operation belongs to. */
   readonly unit: string;
   /** The values of the record that this unit of work handles. */
   readonly record: string | null;
   /** The statement with its values; null for a request to Kafka. */
   readonly sql: string | null;
   readonly fault: FaultKind | null;
-  /** The faults that the student may put on it. */
+  /** The faults that the student may inject into this operation. */
   readonly faults: readonly FaultKind[];
 }
 

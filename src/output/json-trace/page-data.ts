@@ -3,34 +3,34 @@ import type { PictureEnd } from '../picture/picture.js';
 import type { TraceDocument } from './document.js';
 import type { PageChallenge } from './page-challenge.js';
 
-/** What a page holds besides its code. The element `#data` has it packed: read it with `unpackJson`. */
+/** The data embedded in a page. It is packed in the `#data` element: read it with `unpackJson`. */
 export interface PageData {
   /** One trace for each variant. */
   readonly traces: readonly TraceDocument[];
   readonly lang: Language;
-  /** Present if the page is a laboratory. */
+  /** Present if the page is a playground. */
   readonly lab?: {
     readonly source:
       | { readonly lesson: string }
       | { readonly text: string; readonly files?: Readonly<Record<string, string>> };
     /** Every variant that the scenario accepts. */
     readonly variants: readonly string[];
-    /** Whether the first trace was played without choosing a variant. */
+    /** Whether the first trace was recorded without a variant override. */
     readonly asWritten: boolean;
-    /** The relative address of the laboratory's folder, with a final slash. */
+    /** The relative URL of the playground directory, with a trailing slash. */
     readonly assets: string;
     /** Present if the scenario is a challenge. The page then shows no lesson. */
     readonly challenge?: PageChallenge;
   };
-  /** Present in the pages of a site. */
+  /** Present if the page is part of a course site. */
   readonly course?: PageCourse;
 }
 
-/** The course around the lesson of a page. Addresses are relative to the page. */
+/** The course that a page's lesson belongs to. URLs are relative to the page. */
 export interface PageCourse {
   readonly id: string;
   readonly index: string;
-  /** With the challenges, in reading order. */
+  /** All lessons and challenges, in reading order. */
   readonly lessons: readonly {
     readonly id: string;
     readonly title: LocalText;
@@ -39,10 +39,10 @@ export interface PageCourse {
   }[];
   /** The id of the page's lesson or challenge. */
   readonly lesson: string;
-  /** If true, the first of `next` continues the path. */
+  /** Whether the first entry of `next` continues the learning path. */
   readonly isOnPath?: boolean;
-  /** Those of the page's lesson. */
+  /** The quiz questions in this page's lesson. */
   readonly questions: readonly { readonly key: string; readonly signature: string }[];
-  /** What follows the page's lesson: its challenge, its twin, the next lesson or the homework. */
+  /** Suggestions after this lesson: its challenge, its companion lesson, the next lesson or the homework. */
   readonly next: PictureEnd['next'];
 }

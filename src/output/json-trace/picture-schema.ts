@@ -25,7 +25,7 @@ const replica = object({
 
 type Properties = Readonly<Record<string, unknown>>;
 
-/** `optional` has the optional properties of some of the kinds. */
+/** Builds the schema of a union discriminated by `kind`. `optional` lists optional properties per kind. */
 function byKind(
   kinds: Readonly<Record<string, Properties>>,
   optional: Readonly<Record<string, Properties>> = {},

@@ -4,7 +4,7 @@ import type { LocalText } from '../../common/model/text.js';
 import type { TraceDocument } from './document.js';
 import { firstMismatch, type Mismatch } from './read-document-shape.js';
 
-/** `problem` does not name the file. */
+/** The parsed trace, or an error message. The message does not include the file name. */
 export type TraceReading = { readonly document: TraceDocument } | { readonly problem: LocalText };
 
 const command = 'inbox-sim run <scenario> --format json --out trace.json';
@@ -42,7 +42,7 @@ const problems = {
   },
 };
 
-/** Lets a caller refuse a file before reading it. */
+/** Checks the size limit, so that a caller can reject a file before reading it. */
 export function traceSizeProblem(bytes: number): LocalText | null {
   return bytes > limits.traceBytes ? problems.tooLarge : null;
 }

@@ -13,12 +13,18 @@ export function serverOf(operation: Operation, database: string): string {
   return isKafkaOperation(operation) ? brokerId : databaseId(database);
 }
 
-/** A producer begins a Kafka transaction in its own memory. Only a crash gives that call a message. */
+/**
+ * Whether the call stays inside the client. Beginning a Kafka transaction sends no request, so it has a message only if
+ * the producer crashes.
+ */
 export function isLocalCall({ operation }: Message): boolean {
   return operation === 'begin-transaction';
 }
 
-/** The cast without the databases that the run neither queries nor changes. A replica stays with its primary. */
+/**
+ * Returns the participants and servers, except databases that the run never queries or changes. A replica and its
+ * primary are kept together.
+ */
 export function activeCast({ cast, moments }: Picture): CastMember[] {
   // The request that stopped the run may have gone to any database.
   if (moments.some(({ stopped }) => stopped)) return [...cast];

@@ -3,8 +3,8 @@ import { brokerId, databaseId, replicationOf } from './cast.js';
 import type { CastMember, Moment, Picture, PictureChange } from './picture.js';
 
 /**
- * For each cast member that a story brings in, the number of moments played when it first needs that member. The
- * others are there from the start, as is the whole cast of a run without remarks.
+ * Maps each participant or server that a lesson introduces to the moment at which it first appears. Nodes without an
+ * entry are visible from the start, as are all nodes in a run without author remarks.
  */
 export function entrancesOf(picture: Picture): Map<string, number> {
   const { cast, moments } = picture;
@@ -12,10 +12,10 @@ export function entrancesOf(picture: Picture): Map<string, number> {
   const entrances = cast.flatMap((member): [string, number][] => {
     const index = moments.findIndex((moment) => isNeeded(picture, moment, member));
     if (index < 0) return [];
-    // A question stands before its moment.
+    // A question is shown before its moment.
     return [[member.id, moments[index]?.question ? index : index + 1]];
   });
-  // The picture is never empty.
+  // Always show at least one node.
   const first = Math.min(...entrances.map(([, at]) => at));
   return new Map(entrances.filter(([, at]) => at > first));
 }
@@ -32,7 +32,10 @@ function isNeeded(picture: Picture, moment: Moment, member: CastMember): boolean
   return [text, ...notes, say, question?.text].some((each) => each && mentions(each, namesOf(member)));
 }
 
-/** A database often has the name of its service, so its tables stand for it. */
+/**
+ * Returns the names by which a text can mention a node. A database often shares its service's name, so its table names
+ * are used instead.
+ */
 function namesOf(member: CastMember): string[] {
   if (member.kind === 'database') return member.tables.map(({ name }) => name);
   return [member.kind === 'broker' ? 'Kafka' : member.name];

@@ -1,6 +1,6 @@
 import type { Moment } from './picture.js';
 
-/** The moments that must not look like a success: those that break an invariant, and the outcome that follows one. */
+/** Finds the moments that must not be drawn as successes: each invariant violation, and the outcome that follows it. */
 export function harmfulMoments(moments: readonly Moment[]): Set<Moment> {
   const harmful = new Set<Moment>();
   const culprits = new Set<string | null>();

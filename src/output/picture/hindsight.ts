@@ -1,6 +1,9 @@
 import type { Picture } from './picture.js';
 
-/** For a reader who has no question left to answer: each breach is on the moment that causes it. */
+/**
+ * Moves each deferred violation back to the moment that caused it. Use this when the reader has no questions left to
+ * answer.
+ */
 export function inHindsight(picture: Picture): Picture {
   const breaches = picture.moments.flatMap(
     (moment, index) => moment.breaches?.map((breach) => ({ index, breach })) ?? [],
@@ -15,7 +18,10 @@ export function inHindsight(picture: Picture): Picture {
   return { ...picture, moments };
 }
 
-/** The last moment, from 1, that tells a breach which has waited for a question; 0 if none has. */
+/**
+ * Returns the 1-based number of the last moment that reports a violation deferred until a question, or 0 if there is
+ * none.
+ */
 export function lastLateBreach({ moments }: Picture): number {
   return moments.findLastIndex(({ breaches }) => breaches?.some(({ earlier }) => earlier)) + 1;
 }

@@ -12,7 +12,7 @@ export interface Picture {
   readonly branchTitle: LocalText | null;
   /** What the variant that ran does; null without variants. */
   readonly variantSummary: LocalText | null;
-  /** In the order of the data flow: producers before the broker, consumers after it. */
+  /** The participants and servers in data flow order: producers, then the broker, then consumers. */
   readonly cast: readonly CastMember[];
   /** The changes that turn an empty world into the state before the first step. */
   readonly initial: readonly PictureChange[];
@@ -20,7 +20,10 @@ export interface Picture {
   /** Every step has at least one moment. */
   readonly moments: readonly Moment[];
   readonly end: PictureEnd;
-  /** The terms that the run uses. Absent in the pictures of earlier releases, as is `variants`. */
+  /**
+   * The glossary terms that the run uses. This field and `variants` are absent from pictures written by earlier
+   * releases.
+   */
   readonly terms?: readonly PictureTerm[];
   /** Every variant that the scenario accepts. */
   readonly variants?: readonly { readonly name: string; readonly correct: boolean; readonly summary: LocalText }[];
@@ -31,11 +34,14 @@ export interface PictureTerm {
   readonly term: string;
   readonly name: LocalText;
   readonly text: LocalText;
-  /** How a sentence may write the term. `*` stands for an ending. */
+  /** The word forms of the term. `*` matches an inflectional ending. */
   readonly forms: Readonly<Record<Language, readonly string[]>>;
 }
 
-/** A participant's id is its name. The other ids are `:kafka`, `:outside`, and `db:` with the database's name. */
+/**
+ * A participant or server in a picture. A participant's id is its name. Server ids are `:kafka`, `:outside` and
+ * `db:<name>`.
+ */
 export type CastMember = { readonly id: string; readonly name: string } & (
   | {
       readonly kind: 'participant';
@@ -54,7 +60,7 @@ export type CastMember = { readonly id: string; readonly name: string } & (
         readonly compacted: boolean;
         readonly minInSync: number | null;
       }[];
-      /** The topics that this branch leaves alone while it uses others. */
+      /** The topics that this branch does not use, provided that it uses some other topic. */
       readonly unusedTopics?: readonly string[];
     }
   | { readonly kind: 'database'; readonly replicaOf: string | null; readonly tables: readonly PictureTable[] }
@@ -67,46 +73,52 @@ export interface PictureTable {
   readonly role: TableRole | null;
 }
 
-/** One operation, or one other thing that happens, such as a restart, an outcome or a rebalance. */
+/** One frame of a picture: an operation, or another event such as a restart, an outcome or a rebalance. */
 export interface Moment {
   readonly step: number;
-  /** The id of the cast member that acts; null if none does, as when time passes. */
+  /** The id of the acting participant or server; null if there is none, as when time passes. */
   readonly actor: string | null;
   /** A word or two for the timeline, such as `commit` or `+45s`. */
   readonly label: LocalText;
   /** What happens, in one sentence. */
   readonly text: LocalText;
-  /** What the report adds, such as the meaning of a fault or a failed expectation. */
+  /** Additional notes, such as an explanation of a fault or a failed expectation. */
   readonly notes?: readonly LocalText[];
   /** The author's remark. */
   readonly say?: LocalText;
-  /** Asked before this moment, which answers it. */
+  /** A question that is asked before this moment and answered by it. */
   readonly question?: PictureQuestion;
   readonly message?: Message;
   readonly outcome?: Outcome;
-  /** The run stops here. A request that was under way has no moment. */
+  /** Whether the run stopped here. A request that was in flight gets no moment. */
   readonly stopped?: boolean;
-  /** The invariants that this moment breaks for good. */
+  /** The invariants that this moment permanently violates. */
   readonly breaches?: readonly PictureBreach[];
   readonly changes: readonly PictureChange[];
 }
 
 export interface PictureBreach {
   readonly invariant: string;
-  /** The step that broke it. A loss is told later if it would answer a question that is still to come. */
+  /**
+   * The step that violated the invariant. A lost event is reported later if it would reveal the answer to an upcoming
+   * question.
+   */
   readonly step: number;
-  /** What is broken, as a short sentence. */
+  /** A short description of the violation. */
   readonly text: LocalText;
   readonly evidence: readonly LocalText[];
   readonly subjects: readonly BreachSubject[];
-  /** Present if the breach has waited for a question: the moment that caused it, from 1, and what to say there. */
+  /**
+   * Present if reporting was deferred until a question: the 1-based moment that caused the violation, and the evidence
+   * to show there.
+   */
   readonly earlier?: { readonly at: number; readonly evidence: readonly LocalText[] };
 }
 
 export type BreachSubject =
   | { readonly kind: 'row'; readonly database: string; readonly table: string; readonly row: Row }
   | ({ readonly kind: 'record'; readonly offset: number } & AtPartition)
-  /** Counts the run's outside calls from 0. */
+  /** `index` is the 0-based position among the run's external calls. */
   | { readonly kind: 'call'; readonly index: number };
 
 export interface PictureQuestion {
@@ -132,15 +144,15 @@ export interface Message {
   readonly fault: string | null;
   readonly client: ClientView;
   readonly server: ServerView;
-  /** A few words each. */
+  /** The client's view in a few words. The next field is the server's view. */
   readonly clientKnows: LocalText;
   readonly serverHas: LocalText;
-  /** Whether the client lacks or misjudges what happened at the server. */
+  /** Whether the client's view is incomplete or differs from what happened on the server. */
   readonly differs: boolean;
   readonly blockedBy?: readonly string[];
-  /** The server sends no reply, as with `acks=0`. */
+  /** Whether the server sends no reply, as with `acks=0`. */
   readonly oneWay?: boolean;
-  /** The one record that the request has stored or fetched. */
+  /** The record that the request stored or fetched, if there is exactly one. */
   readonly record?: { readonly key: string | null; readonly value: string | null };
   /** The stored rows that `SELECT ... FOR UPDATE` has locked until the session's transaction ends. */
   readonly locks?: { readonly session: string; readonly table: string; readonly rows: readonly Row[] };
@@ -173,7 +185,7 @@ export type PictureChange =
   | ({ readonly kind: 'transaction-marker' } & AtPartition & PictureMarker)
   /** Null if the log has no transaction. */
   | ({ readonly kind: 'last-stable'; readonly offset: number | null } & AtPartition)
-  /** An offset that becomes the group's if `transaction` commits. */
+  /** An offset that becomes the group's committed offset if `transaction` commits. */
   | ({
       readonly kind: 'pending';
       readonly group: string;
@@ -203,7 +215,9 @@ export type PictureChange =
       readonly partitions: readonly number[];
       readonly topic: string;
     }
-  /** The group has removed a live consumer that did not ask to leave. False once it rejoins or ends. */
+  /**
+   * The group evicted a live consumer that did not ask to leave. `isEvicted` becomes false when it rejoins or exits.
+   */
   | { readonly kind: 'eviction'; readonly consumer: string; readonly isEvicted: boolean }
   | { readonly kind: 'participant'; readonly name: string; readonly state: ParticipantState }
   | { readonly kind: 'broker'; readonly isUp: boolean }
@@ -222,7 +236,7 @@ export interface PictureRecord {
   readonly offset: number;
   readonly key: string | null;
   readonly event: string | null;
-  /** Null for a tombstone, and absent in the pictures of earlier releases. A long value is cut. */
+  /** Null for a tombstone, and absent from pictures written by earlier releases. Long values are truncated. */
   readonly value?: string | null;
   /** The `transactional.id`, if the record belongs to a transaction. */
   readonly transaction?: string;
@@ -250,7 +264,7 @@ export interface PictureEnd {
   }[];
   readonly problems: readonly LocalText[];
   readonly teaches: LocalText | null;
-  /** What to try next. `lesson` and `variant` name the run that the command plays, if it plays one. */
+  /** Suggested next commands. If a command runs a lesson, `lesson` and `variant` identify it. */
   readonly next: readonly {
     readonly text: LocalText;
     readonly command: string;

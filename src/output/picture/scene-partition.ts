@@ -11,17 +11,17 @@ export type SceneRecord = PictureRecord & { readonly at: number };
 
 /** One partition of a scene. Every `at` is the moment of the last change. */
 export class ScenePartition extends OffsetLog<SceneRecord> {
-  /** By group. */
+  /** Committed offsets, keyed by group. */
   readonly committed = new Map<string, Pin>();
-  /** By group: the offsets that wait for their transaction to end. */
+  /** Offsets in open transactions, keyed by group. */
   readonly pending = new Map<string, Pin & { readonly transaction: string }>();
-  /** By consumer. */
+  /** Read positions, keyed by consumer. */
   readonly positions = new Map<string, Pin>();
-  /** By offset, oldest first. */
+  /** Transaction markers, keyed by offset, oldest first. */
   readonly markers = new Map<number, PictureMarker & { readonly at: number }>();
-  /** By offset. A removed transaction marker has no record. */
+  /** Entries removed by compaction, keyed by offset. `record` is undefined for a transaction marker. */
   readonly compacted = new Map<number, { readonly record: SceneRecord | undefined; readonly at: number }>();
-  /** By offset: the records that a new leader did not have, until their offsets are used again. */
+  /** Records lost in a leader change, keyed by offset. Each is kept until its offset is reused. */
   readonly lost = new Map<number, SceneRecord>();
   lastStable: Pin | undefined;
   replicas: (PictureReplicas & { readonly at: number }) | undefined;
@@ -37,7 +37,10 @@ export class ScenePartition extends OffsetLog<SceneRecord> {
     return this.entries;
   }
 
-  /** The next marker of its producer decides about a record. Undefined for a record outside a transaction. */
+  /**
+   * Returns a record's transaction state, as determined by its producer's next marker. Undefined for a
+   * non-transactional record.
+   */
   transactionState({ offset, transaction }: PictureRecord): 'open' | PictureMarker['outcome'] | undefined {
     if (transaction === undefined) return undefined;
     for (const marker of this.markers.values())

@@ -28,7 +28,7 @@ export interface SceneTable {
   /** The committed rows in insertion order. */
   readonly rows: SceneRow[];
   readonly deleted: SceneRow[];
-  /** By the id of a row. */
+  /** Violations, keyed by row id. */
   readonly breaches: Map<number, PictureBreach>;
 }
 
@@ -49,12 +49,12 @@ export interface Scene {
   readonly partitions: ScenePartition[];
   /** The open transactions, oldest first. */
   readonly transactions: SceneTransaction[];
-  /** By `transactional.id`. */
+  /** Kafka transactions, keyed by `transactional.id`. */
   readonly kafkaTransactions: Map<
     string,
     Extract<PictureChange, { kind: 'kafka-transaction' }> & { readonly at: number }
   >;
-  /** By consumer. The only topic of a group is the empty name in `assignments`. */
+  /** Assigned partitions, keyed by consumer. If the group reads only one topic, the topic key is the empty string. */
   readonly assignments: Map<string, PartitionsByTopic>;
   readonly paused: Map<string, PartitionsByTopic>;
   readonly evicted: Set<string>;
@@ -69,7 +69,7 @@ export interface Scene {
   /** The statements that wait for a lock, by message id. */
   readonly waits: Map<number, { readonly actor: string; readonly message: Message }>;
   readonly breaches: PictureBreach[];
-  /** The moment that caused each breach. */
+  /** The moment that caused each violation. */
   readonly brokenAt: Map<PictureBreach, number>;
 }
 
@@ -103,7 +103,7 @@ export function sceneAt(picture: Picture, at: number): Scene {
   return scene;
 }
 
-/** Changes `scene` in place. */
+/** Applies one moment to `scene`, in place. */
 export function advance(scene: Scene, moment: Moment): void {
   const { actor, message, outcome } = moment;
   scene.at += 1;
@@ -124,7 +124,7 @@ export function advance(scene: Scene, moment: Moment): void {
   for (const breach of moment.breaches ?? []) addBreach(scene, breach);
 }
 
-/** A row stays marked through its later updates. */
+/** Records a violation. An affected row stays highlighted after later updates. */
 function addBreach(scene: Scene, breach: PictureBreach): void {
   scene.breaches.push(breach);
   scene.brokenAt.set(breach, breach.earlier?.at ?? scene.at);
@@ -139,7 +139,6 @@ export function isSameRow(left: Row | null, right: Row | null): boolean {
   return left !== null && left.length === right?.length && left.every((value, index) => value === right[index]);
 }
 
-/** Adds an empty table if the scene does not have it yet. */
 export function tableOf({ tables }: Scene, database: string, name: string): SceneTable {
   let table = tables.find((other) => other.database === database && other.name === name);
   if (!table) {

@@ -22,9 +22,11 @@ export interface TextOptions {
   readonly payloads?: boolean | undefined;
   /** The 1-based branch to show in full. Defaults to the first, or to all with `tables: 'all'`. */
   readonly branch?: number | 'all' | undefined;
-  /** The steps come from `--replay`, so a command without its token would play other steps. */
+  /**
+   * Whether the steps come from `--replay`. A suggested command would then run different steps unless it has the token.
+   */
   readonly isReplay?: boolean;
-  /** Offers `explain` where a term first appears, as a lesson does. */
+  /** Suggests `explain` where a term first appears, as lessons do. */
   readonly offersTerms?: boolean;
   /** Turns the arguments of a suggestion into a shell command. */
   readonly toCommand?: (args: string) => string;
@@ -35,7 +37,7 @@ export const indent = 3;
 
 const beforeClause = / (?=(?:SELECT|INSERT|FROM|WHERE|VALUES|SET|ON CONFLICT|ORDER BY|FOR|RETURNING) )/i;
 
-/** Formats text with the width, colours and language of one report. */
+/** Formats text with the width, colors and language of one report. */
 export class Formatter {
   readonly wording: Wording;
   /** Short for `wording.story`. */
@@ -87,7 +89,7 @@ export class Formatter {
     return partitionText(place, this.language, form);
   }
 
-  /** A record by its event, or by its place if it has no event id. */
+  /** Names a record by its event id, or by its partition and offset if it has none. */
   record(record: PartitionPlace & { readonly offset: number; readonly event?: string | null }): string {
     return record.event ?? recordText(record, this.language);
   }

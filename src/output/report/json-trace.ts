@@ -12,7 +12,7 @@ export function renderJson(report: Report): string {
   return `${escapedJson(traceDocument(report), 2)}\n`;
 }
 
-/** The stored form of each branch, plus its picture and the findings about own programs. */
+/** Builds the trace document: each branch in its stored format, plus its picture and any external handler findings. */
 export function traceDocument(report: Report): TraceDocument {
   const { scenario, runs, options } = report;
   const [first, ...others] = runs.map((run) => ({

@@ -1,7 +1,7 @@
 import type { FaultKind } from '../../common/model/fault.js';
 import type { Language } from '../../common/model/text.js';
 
-/** What the page calls each fault, in the order of its buttons. */
+/** Fault labels for the page, in button order. */
 export const faultNames: Record<Language, Record<FaultKind, string>> = {
   en: {
     'lost-reply': 'The reply is lost',
@@ -23,7 +23,7 @@ export const faultNames: Record<Language, Record<FaultKind, string>> = {
   },
 };
 
-/** The buttons under an operation on the page of a challenge. */
+/** Labels of the buttons under an operation on a challenge page. */
 export const faultButtons: Record<Language, Record<FaultKind, string>> = {
   en: {
     'crash-before': 'Crash just before it',
@@ -45,7 +45,7 @@ export const faultButtons: Record<Language, Record<FaultKind, string>> = {
   },
 };
 
-/** The choices for an operation of the process `name` in a challenge on a terminal. */
+/** Fault menu items for a challenge in the terminal. `name` is the process that sends the operation. */
 export const faultMoves: Record<Language, Record<FaultKind, (name: string) => string>> = {
   en: {
     'crash-before': (name) => `${name} crashes just before it`,

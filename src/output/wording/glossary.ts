@@ -3,7 +3,7 @@ import { glossary as en, type GlossaryEntry } from './en/glossary.js';
 import { glossary as ru } from './ru/glossary.js';
 import { type TermMention, termFinder } from './term-finder.js';
 
-/** `inbox-sim explain` takes each of these, also with hyphens for its spaces. */
+/** A glossary term. `inbox-sim explain` also accepts it with hyphens instead of spaces. */
 export type GlossaryTerm = keyof typeof en;
 export const GLOSSARY_TERMS = Object.keys(en) as readonly GlossaryTerm[];
 

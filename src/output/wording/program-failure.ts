@@ -6,13 +6,13 @@ import type { programReport } from './en/program-report.js';
 
 type Words = { readonly programReport: typeof programReport };
 
-/** Says why an own program cannot continue, and what to do about it. The caller escapes the text. */
+/** Explains why an external handler cannot continue, and how to fix it. The caller must escape the text. */
 export function programFailureText(
   failed: Pick<ProgramFailed, 'problem' | 'log' | 'missingTable' | 'answers'>,
   { programReport: texts }: Words,
 ): string {
   const { problem, log, missingTable, answers = 0 } = failed;
-  // A program that has answered before knows how to flush.
+  // The handler responded before, so unflushed output is not the cause.
   if (problem.kind === 'silent' && answers > 0) return texts.fellSilent(formatDuration(problem.milliseconds));
   const givesUp = problem.kind === 'exited' || problem.kind === 'silent' || problem.kind === 'garbage';
   const isKafka = log.some((line) => wantsBroker.test(line));
@@ -20,7 +20,7 @@ export function programFailureText(
   return [problemText(problem, texts), ...(givesUp && cause ? [cause] : [])].join(' ');
 }
 
-/** What Kafka clients log if they reach no broker or have no address of one. */
+/** Matches what Kafka clients log when a broker is unreachable or not configured. */
 const wantsBroker =
   /NoBrokersAvailable|KafkaJS|rdkafka|kafka[\w.]*(?:error|exception)|kafka: |kafka_\w+|bootstrap.servers?|\bbrokers?\b|:9092\b/i;
 

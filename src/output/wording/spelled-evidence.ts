@@ -3,7 +3,10 @@ import type { Language } from '../../common/model/text.js';
 import type { EvidenceArgs } from '../../simulator/invariants/invariant.js';
 import { type EvidenceSentences, evidenceSentences } from '../../simulator/invariants/registry.js';
 
-/** The invariants' sentences for people. Their arguments name a record or a partition as stored output does. */
+/**
+ * Returns evidence messages with human-readable record and partition names. The raw arguments use the stored output
+ * format.
+ */
 export function spelledEvidence(language: Language): EvidenceSentences {
   const spell = ({ record, partition, ...others }: EvidenceArgs): EvidenceArgs => ({
     ...others,

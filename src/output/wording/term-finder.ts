@@ -1,4 +1,4 @@
-// Knows no term itself, so that a page can bundle it and take only the terms of its run from the trace.
+// This module contains no glossary, so a page can bundle it and read only the terms that it needs from the trace.
 
 import type { Language } from '../../common/model/text.js';
 
@@ -15,7 +15,7 @@ export const wordEndings: Readonly<Record<Language, string>> = {
   ru: '(?:[аяыиеуюьйо]|[оеы][йм]|ью|ов|[ая](?:м|ми|х)|ая|ое|ые|ую|ого|ому|ых|ыми|и[йем]|его|ему|ём)?',
 };
 
-/** Phrases in which the word of a term means something else. */
+/** Phrases in which a term has a different meaning and must not match. */
 const otherSenses: Readonly<Record<Language, readonly string[]>> = {
   en: [
     'WAL position*',
@@ -48,10 +48,13 @@ const otherSenses: Readonly<Record<Language, readonly string[]>> = {
 const code =
   /`[^`]*`|\b(?:SELECT\b[^.;]{0,200}?\bFROM|INSERT INTO|UPDATE \S+ SET|DELETE FROM|(?:CREATE|ALTER|DROP|LOCK) [A-Z]+)\b(?:[^.;\p{sc=Cyrillic}]|\.(?=\S))*/gu;
 
-/** Other words in capitals are SQL, such as OFFSET and GROUP. */
+/** The uppercase words that count as terms. All others, such as OFFSET and GROUP, are treated as SQL. */
 const termsInCapitals = ['COMMIT', 'ROLLBACK', 'DLQ', 'ISR', 'LSO'];
 
-/** Finds the terms in a sentence, in order and without overlaps. Of two that start at one word, the longer one counts. */
+/**
+ * Returns a function that finds the terms in a sentence, in order and without overlaps. If two start at the same word,
+ * the longer one wins.
+ */
 export function termFinder<Term extends string>(
   terms: readonly { readonly term: Term; readonly forms: readonly string[] }[],
   language: Language,
@@ -63,7 +66,7 @@ export function termFinder<Term extends string>(
     const literal = form.replace(/[\\^$.+?()[\]{}|]/g, '\\$&');
     return `(${literal.replaceAll('*', wordEndings[language]).replaceAll(' ', '\\s+')})`;
   });
-  // Not inside a word, nor in a name such as event_id, no-inbox, history.inbox or commit().
+  // Do not match inside a word or a name such as event_id, no-inbox, history.inbox or commit().
   const before = String.raw`(?<![\p{L}\d_]|[\p{L}\d_][-./@=:]|--)`;
   const after = String.raw`(?![\p{L}\d_(]|[-./@=:][\p{L}\d_])`;
   const pattern = new RegExp(`${before}(?:${groups.join('|')})${after}`, 'giu');

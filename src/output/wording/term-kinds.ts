@@ -1,4 +1,4 @@
-/** In the order in which `explain` lists them. */
+/** The term kinds, in the order in which `explain` lists them. */
 export const TERM_KINDS = [
   'word',
   'identifier',

@@ -1,4 +1,4 @@
-// Shows in the contents what the reader has done, and saves it as a file of results.
+// Shows the user's progress in the table of contents, and exports it as a results file.
 
 import type { Language } from '../../common/model/text.js';
 import { cleanName, renderResultsFile, resultsFileName } from '../../simulator/course/results-file.js';
@@ -40,7 +40,7 @@ const lessons = [...document.querySelectorAll<HTMLElement>('[data-id]')].map((ca
 
 const words = () => ({ en, ru })[document.documentElement.lang as Language];
 
-/** Also sets the address of the start button, without its language. */
+/** Renders the progress and sets the start button's URL, without the language. */
 export function showProgress(): void {
   const progress = store.read();
   const isRead = ({ id }: { readonly id: string }) => progress.done.includes(id);
@@ -82,7 +82,7 @@ function showStart(next: HTMLAnchorElement | null | undefined): void {
   start.replaceChildren(...(next ? [`${words().next} `, ...next.cloneNode(true).childNodes] : firstStart.label));
 }
 
-/** `refresh` shows the contents again, after a change here or in another tab. */
+/** Calls `refresh` to redraw the table of contents after a change in this tab or another. */
 export function watchProgress(refresh: () => void): void {
   nameField.addEventListener('input', () => nameField.setCustomValidity(''));
   form.addEventListener('submit', (event) => {
@@ -101,9 +101,9 @@ export function watchProgress(refresh: () => void): void {
     form.reset();
     refresh();
   });
-  // Each refresh probes the storage, which other tabs must not answer with a refresh of their own.
+  // Ignore probe writes: each refresh probes the storage, so the tabs would keep refreshing each other.
   addEventListener('storage', ({ key }) => key?.endsWith(':probe') || refresh());
-  // Back may restore this page as it was before the lesson.
+  // The Back button may restore this page from the browser's cache, with outdated progress.
   addEventListener('pageshow', ({ persisted }) => persisted && refresh());
 }
 

@@ -6,10 +6,10 @@ import { showProgress, watchProgress } from './contents-progress.js';
 import './course.css';
 import './path.css';
 
-// From a disk or in a sandboxed frame, the lessons have no laboratory.
+// The playground is unavailable from `file://` and in a sandboxed frame.
 if (!origin.startsWith('http')) document.querySelector('.invitation')?.remove();
 
-// The files of a site are the same for every reader. The .cmd shims also run where PowerShell blocks scripts.
+// The site is static, so adapt the commands for Windows here. The .cmd shims also run where PowerShell blocks scripts.
 if (navigator.userAgent.includes('Windows'))
   for (const code of document.querySelectorAll('.homework pre code'))
     code.textContent = toWindowsExample(code.textContent ?? '').replace(/^(?:npm|npx|inbox-sim)(?= )/, '$&.cmd');
@@ -35,7 +35,7 @@ for (const button of buttons) {
   });
 }
 
-// A link to a chapter replaces the language in the address, so the history keeps it for the way back.
+// A chapter link overwrites the language in the URL fragment, so save it in the history state for Back.
 addEventListener('hashchange', () => history.replaceState(document.documentElement.lang, ''));
 
 watchProgress(() => showLanguage(document.documentElement.lang));

@@ -1,4 +1,4 @@
-// What the page of a lesson does for its course.
+// Course progress and navigation for a lesson page.
 
 import type { Language } from '../../common/model/text.js';
 import type { PageCourse } from '../../output/json-trace/page-data.js';
@@ -11,7 +11,9 @@ export function rememberRead(course: PageCourse, store = new StoredProgress(cour
   if (!isChallengePage(course)) store.change((progress) => withDone(progress, course.lesson));
 }
 
-/** Stores that the reader has won the page's challenge. Does nothing in any other page, or after its solution. */
+/**
+ * Records that the user won this page's challenge. Does nothing on other pages, or if the user has seen the solution.
+ */
 export function rememberWin(course: PageCourse | undefined, store = course && new StoredProgress(course.id)): void {
   if (course && recordOf(course, store).isAtStake) store?.change((progress) => withWin(progress, course.lesson));
 }
@@ -24,7 +26,7 @@ export function rememberSolution(
     store?.change((progress) => ({ ...progress, solutions: [...(progress.solutions ?? []), course.lesson] }));
 }
 
-/** What the progress says about the page's challenge. `isAtStake` means that a win would be stored now. */
+/** Returns the stored status of this page's challenge. `isAtStake` is true if a win would be recorded now. */
 export function recordOf(course: PageCourse | undefined, store = course && new StoredProgress(course.id)) {
   if (!course || !store || !isChallengePage(course)) return { isWon: false, hasSeenSolution: false, isAtStake: false };
   const { wins = [], solutions = [] } = store.read();
@@ -36,7 +38,7 @@ function isChallengePage({ lessons, lesson }: PageCourse): boolean {
   return lessons.some(({ id, challenge }) => id === lesson && challenge);
 }
 
-/** `choice` is an index. A question that the reader has written or changed in the laboratory does not count. */
+/** Stores an answer; `choice` is its index. Ignores a question that the user wrote or changed in the playground. */
 export function rememberAnswer(
   course: PageCourse,
   { text, quiz }: PictureQuestion,
@@ -54,7 +56,10 @@ export function rememberAnswer(
   });
 }
 
-/** The simulator in the browser knows only the bundled course, so the page's own course names the other lessons. */
+/**
+ * Returns the suggested next steps. The simulator in the browser knows only the bundled course, so other lessons are
+ * taken from the page's course.
+ */
 export function suggestionsIn(course: PageCourse | undefined, ofRun: PictureEnd['next']): PictureEnd['next'] {
   if (!course) return ofRun;
   const here = ofRun.filter((next) => !leadsOn(next));
@@ -73,7 +78,7 @@ const labels = {
   your_results: { en: 'Results', ru: 'Результаты' },
 };
 
-/** The sections of the contents that stand for commands. */
+/** Maps commands to the equivalent sections in the table of contents. */
 const sections = new Map<string, keyof typeof labels>([
   ['inbox-sim list homework', 'homework'],
   ['inbox-sim list deeper', 'path_end'],
@@ -91,15 +96,15 @@ export function sectionLink(course: PageCourse | undefined, { command }: Picture
 
 export interface PathLink {
   readonly href: string;
-  /** Fits a button. */
+  /** A label short enough for a button. */
   readonly label: string;
-  /** That of the lesson or the challenge, or else the label. */
+  /** The lesson or challenge title; falls back to the label. */
   readonly title: string;
-  /** Says why the link is next. */
+  /** Explains why this is the next step. */
   readonly text: string;
 }
 
-/** Where the path leads from the page's lesson or challenge, the main link first. Empty outside the path. */
+/** Returns the next links on the learning path, main link first. Empty if this page is not on the path. */
 export function pathLinks(course: PageCourse | undefined, lang: Language): PathLink[] {
   if (!course?.isOnPath) return [];
   return course.next.map((next) => {
@@ -112,7 +117,7 @@ export function pathLinks(course: PageCourse | undefined, lang: Language): PathL
   });
 }
 
-/** Where Next leads on the path, and from the last lesson of a course; null in any other page. */
+/** Returns the Next button's target on the learning path or in a course's last lesson; null on any other page. */
 export function onwardLink(course: PageCourse | undefined, lang: Language) {
   const [onPath] = pathLinks(course, lang);
   if (onPath) return onPath;

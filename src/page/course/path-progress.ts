@@ -1,4 +1,4 @@
-// Shows the reader's place on the path in the contents.
+// Shows the user's position on the learning path in the table of contents.
 
 import type { Language } from '../../common/model/text.js';
 import { pathWordings } from '../../output/wording/path-wordings.js';
@@ -14,7 +14,7 @@ const stops = [...document.querySelectorAll<HTMLElement>('.path [data-minutes]')
   })),
 }));
 
-/** Returns the link to what is next, and a sentence on what is left. Null for a course without a path. */
+/** Returns the link to the next item and a summary of what remains, or null if the course has no learning path. */
 export function showPath(progress: PageProgress) {
   if (stops.length === 0) return null;
   const words = pathWordings[document.documentElement.lang as Language];

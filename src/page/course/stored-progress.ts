@@ -1,21 +1,23 @@
 import { type CourseProgress, isObject, toProgress } from '../../simulator/course/progress.js';
 
 export interface PageProgress extends CourseProgress {
-  /** The keys of the questions that the reader got right. With them, the contents need no right answers. */
+  /**
+   * The keys of the correctly answered questions. Stored so that the table of contents does not need the answer key.
+   */
   readonly right: readonly string[];
-  /** The name in the last file of results. */
+  /** The student name used in the last results file. */
   readonly name: string;
-  /** The challenges whose solution the reader has opened. */
+  /** The challenges whose solution the user has opened. */
   readonly solutions?: readonly string[];
 }
 
 type Store = Pick<Storage, 'getItem' | 'setItem' | 'removeItem'>;
 
-/** The reader's progress in one course. All tabs share it, so each change reads it again. */
+/** The user's progress in one course. All tabs share it, so it is reread before each change. */
 export class StoredProgress {
   private readonly key: string;
 
-  /** `storage` is a function, because a browser that forbids storage throws at the mere mention of it. */
+  /** `storage` is a function because accessing `localStorage` throws if the browser blocks storage. */
   constructor(
     course: string,
     private readonly storage: () => Store = () => localStorage,
@@ -23,7 +25,7 @@ export class StoredProgress {
     this.key = `inbox-sim:progress:${course}`;
   }
 
-  /** Empty if the storage is forbidden or damaged. */
+  /** Returns empty progress if the storage is blocked or corrupted. */
   read(): PageProgress {
     const stored = this.attempt((storage): unknown => JSON.parse(storage.getItem(this.key) ?? '{}'));
     const { right, name, solutions }: Readonly<Record<string, unknown>> = isObject(stored) ? stored : {};
@@ -44,7 +46,7 @@ export class StoredProgress {
     this.attempt((storage) => storage.removeItem(this.key));
   }
 
-  /** False if the storage is forbidden or full. */
+  /** Returns false if the storage is blocked or full. */
   canStore(): boolean {
     const probe = `${this.key}:probe`;
     const isStored = this.attempt((storage) => {

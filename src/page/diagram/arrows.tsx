@@ -4,7 +4,10 @@ import { firstHalf, type Point, parallel, spread } from './route.js';
 import type { View } from './view.js';
 import './arrows.css';
 
-/** The request and the reply of one message. `route` leads from the client to the server through a gap of `gap`. */
+/**
+ * Draws one message's request and reply arrows. `route` runs from the client to the server; `gap` is the width between
+ * the columns.
+ */
 export function Arrows({ view, message, route, gap }: { view: View; message: Message; route: Point[]; gap: number }) {
   const { words, moment, picture, scene } = view;
   const { request, reply } = legsOf(message);
@@ -62,7 +65,7 @@ export function Arrows({ view, message, route, gap }: { view: View; message: Mes
   );
 }
 
-/** A commit on its way from a primary to its replica. */
+/** Draws a commit being replicated from a primary to its replica. */
 export function ReplicationArrow({ view, route }: { view: View; route: Point[] }) {
   const [x, y] = firstHalf(route).at(-1) ?? [0, 0];
   return (
@@ -85,7 +88,7 @@ interface ArrowProps {
   /** The leg at the previous moment of the same message. */
   readonly was: Leg | undefined;
   readonly route: Point[];
-  /** The reply to a blocked statement has not left the server. */
+  /** Set for the reply to a blocked statement, which the server has not sent yet. */
   readonly isHeld?: boolean;
 }
 

@@ -106,7 +106,10 @@ function Note({ text, isOpen }: { text: string; isOpen?: boolean }) {
   );
 }
 
-/** An older result is labelled as such, because a rollback or a timeout may have overtaken it. */
+/**
+ * Shows a server's latest result. An earlier result is labeled as such, because a rollback or timeout may have
+ * invalidated it.
+ */
 function Result({ view, member: { id } }: CardProps) {
   const { picture, scene, moment, words } = view;
   const isHere = ({ message }: Moment) => message?.to === id;

@@ -22,7 +22,7 @@ interface CellProps extends Place {
   brief(record: SceneRecord): string;
 }
 
-/** The breaches that name a record of the log, or only those of the record at `offset`. */
+/** Returns the violations that refer to any record in the log, or only to the record at `offset`. */
 export function breachesIn(
   { breaches }: Scene,
   log: { topic: string; partition: number },
@@ -39,7 +39,7 @@ export function breachesIn(
   );
 }
 
-/** What keeps some consumers from the record. */
+/** Returns the status that hides the record from some consumers, if any. */
 function statusOf(log: ScenePartition, record: SceneRecord) {
   const state = log.transactionState(record);
   if (state === 'open' || state === 'aborted') return state;
@@ -48,7 +48,7 @@ function statusOf(log: ScenePartition, record: SceneRecord) {
 
 const nameOf = ({ event, key }: SceneRecord) => shortenIds(event ?? key ?? '');
 
-/** One offset of a log, or a gap. A touch on a record shows all of it. */
+/** Draws one log offset or a gap. Clicking a record shows its details. */
 export function Cell({ view, log, offset, last, order, brief }: CellProps) {
   const { scene, words } = view;
   const openPopup = useOpenPopup();

@@ -2,8 +2,8 @@ import { activeCast, replicationOf } from '../../output/picture/cast.js';
 import type { CastMember, Picture } from '../../output/picture/picture.js';
 
 /**
- * Arranges the cast in at most five columns: the producers' servers, producers, Kafka, consumers, their servers.
- * Participants and servers alternate, so that most requests run between neighbours.
+ * Arranges the cards in at most five columns: the producers' servers, producers, Kafka, consumers, their servers.
+ * Participants and servers alternate, so that most requests run between neighbors.
  */
 export function columnsOf(picture: Picture): CastMember[][] {
   const cast = activeCast(picture);
@@ -11,12 +11,12 @@ export function columnsOf(picture: Picture): CastMember[][] {
   const sideOf = (id: string) => Math.sign(cast.findIndex((member) => member.id === id) - broker);
   const servers = cast.filter(({ kind }) => kind !== 'participant');
   const columnOf = (member: CastMember) => {
-    // Without Kafka, the servers stand on both sides of the participants, which halves the height.
+    // Without Kafka, place the servers on both sides of the participants, which halves the height.
     if (broker < 0 && servers.slice(0, Math.floor(servers.length / 2)).includes(member)) return -2;
     if (member.kind !== 'participant') return 2 * sideOf(member.id);
     const messages = picture.moments.flatMap(({ actor, message }) => (actor === member.id && message) || []);
     const sides = messages.map(({ to }) => sideOf(to));
-    // A consumer that only forwards records stands with the producers, where there is more room.
+    // Place a consumer that only forwards records with the producers, where there is more space.
     if (sides.every((side) => side === 0) && messages.some(({ operation }) => operation === 'produce')) return -1;
     const pull = sides.includes(0) ? 0 : sides.reduce((sum, side) => sum + side, 0);
     return Math.sign(pull) || sideOf(member.id);

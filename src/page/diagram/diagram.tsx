@@ -11,11 +11,11 @@ import './card.css';
 import './diagram.css';
 import './narrow.css';
 
-/** The participants and servers at one moment. Those in `later` are hidden, but keep their room. */
+/** Draws the participants and servers at one moment. Cards listed in `later` are hidden but still take up space. */
 export function Diagram({ view, later }: { view: View; later: readonly string[] }) {
   const { picture, columns, room, lang } = view;
   const { at } = view.scene;
-  // Only a step forward is animated: after a jump or a step back, nothing has travelled.
+  // Animate only a step forward, not a jump or a step back.
   const last = useRef({ at, isForward: false });
   if (last.current.at !== at) last.current = { at, isForward: at === last.current.at + 1 };
   const ref = useFit([picture, lang]);

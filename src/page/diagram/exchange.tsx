@@ -17,7 +17,7 @@ const across = (width: number, y: number): Point[] => [
   [width, y],
 ];
 
-/** The two that talk, side by side. It replaces the wires where the cards do not fit in one row. */
+/** Shows the current sender and receiver side by side. Used instead of `Wires` when the cards do not fit in one row. */
 export function Exchange({ view }: { view: View }) {
   const { picture, moment, scene, words } = view;
   const replication = replicationOf(picture, moment);
@@ -54,7 +54,7 @@ export function Exchange({ view }: { view: View }) {
   );
 }
 
-/** Their table or log may be a screen further down. */
+/** Repeats the rows that violate an invariant, because their table or log may be off screen. */
 function BrokenRows({ view }: { view: View }) {
   const [breach] = view.moment?.breaches ?? [];
   const lines = (breach?.subjects ?? []).flatMap((subject) => lineOf(view, subject)).slice(0, maxBrokenRows);

@@ -2,7 +2,7 @@ import type { CastMember } from '../../output/picture/picture.js';
 import { emptyTableRoom, type Room, topicsIn, topicWidth } from './room.js';
 import { describeColumns, firstColumnWidth, tellingWidth } from './table-columns.js';
 
-/** In pixels. With `enough`, a card shows everything that tells its rows apart. */
+/** Card widths in pixels. At `enough`, a card shows every column that distinguishes its rows. */
 type Widths = readonly [least: number, enough: number, most: number];
 
 const gap: Widths = [58, 58, 100];
@@ -33,8 +33,8 @@ function widthsOf(member: CastMember, room: Room): Widths {
 }
 
 /**
- * The grid that puts the columns side by side, and the range of widths in which it works. Spare width goes first to
- * the columns that do not have enough.
+ * Computes the CSS grid for the columns, and the range of widths that it supports. Spare width goes first to columns
+ * narrower than `enough`.
  */
 export function gridOf(columns: readonly CastMember[][], room: Room): { tracks: string; least: number; most: number } {
   const tracks = columns

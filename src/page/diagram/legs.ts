@@ -3,7 +3,7 @@ import { isLocalCall } from '../../output/picture/cast.js';
 import type { Message } from '../../output/picture/picture.js';
 import type { Labels } from './labels.js';
 
-/** How far a request or a reply has come. */
+/** The delivery state of a request or reply. */
 export type Leg = 'arrived' | 'lost' | 'hanging' | 'none';
 
 export function legsOf(message: Message): { request: Leg; reply: Leg } {

@@ -3,7 +3,7 @@ import type { PictureBreach } from '../../output/picture/picture.js';
 import type { Labels } from './labels.js';
 import type { View } from './view.js';
 
-/** Is as high as the longest of `texts`, whichever it shows now. */
+/** Reserves the height of the longest of `texts`, so that the layout does not shift when the text changes. */
 export function Steady(props: { class: string; texts: readonly string[]; children: ComponentChildren }) {
   const longest = [...new Set(props.texts)].sort((one, other) => other.length - one.length).slice(0, 12);
   return (
@@ -33,7 +33,7 @@ export function ShowAll(props: { name: string; isOpen: boolean; words: Labels; o
   );
 }
 
-/** Says what the red rows or records above it break. */
+/** Describes the violation for the highlighted rows or records above it. */
 export function Alarm({ view: { moment, lang }, breach }: { view: View; breach: PictureBreach }) {
   return (
     <div class="place-note place-alarm" data-alarm={moment?.breaches?.includes(breach) ?? false}>

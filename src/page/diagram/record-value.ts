@@ -15,8 +15,8 @@ function fieldsOf(value: string | null): Fields | null {
 }
 
 /**
- * Returns a function that sums up a record's value in a few words. A cell is narrow, so the fields that tell `values`
- * apart come first, and those that repeat the event id or the key, or hold a time, are left out.
+ * Returns a function that summarizes a record value in a few words. Cells are narrow, so it puts the fields that differ
+ * among `values` first, and omits timestamps and fields that repeat the event id or key.
  */
 export function briefValues(values: Iterable<string | null>): (record: PictureRecord) => string {
   const all = [...values].map(fieldsOf).filter((fields) => fields !== null);
@@ -36,7 +36,7 @@ export function briefValues(values: Iterable<string | null>): (record: PictureRe
   };
 }
 
-/** One field on a line, with the very characters of the value: parsing would round a large number. */
+/** Formats JSON with one field per line. Works on the original text, because parsing would round large numbers. */
 export function spreadValue(value: string): string {
   if (!fieldsOf(value)) return value;
   let depth = 0;

@@ -2,7 +2,7 @@ import { scrollable } from './parts.js';
 import { nameOf, type View } from './view.js';
 import './request.css';
 
-/** The text of this moment's request, with the record that it carries or gets. */
+/** Shows the current request and the record that it sends or fetches. */
 export function Request({ view }: { view: View }) {
   const { moment, words } = view;
   if (!moment?.message) return null;

@@ -1,4 +1,5 @@
-// Finds the most space that each table and log needs during the run. Cards reserve it, so that they never move.
+// Computes the maximum space that each table and log needs during a run. Cards reserve it, so that the layout never
+// shifts.
 
 import type { Row } from '../../common/model/sql.js';
 import { harmfulMoments } from '../../output/picture/harm.js';
@@ -13,7 +14,7 @@ export interface TableRoom {
   readonly rows: Set<Row>;
   /** The indexes of the columns that an update changes. */
   readonly updated: Set<number>;
-  /** The length of the longest name of a session that locks a row without changing it; 0 if none does. */
+  /** The length of the longest name among sessions that lock a row without changing it; 0 if there are none. */
   holderLength: number;
 }
 
@@ -36,7 +37,7 @@ export interface LogRoom {
 }
 
 export interface Room {
-  /** In the order of the scene's tables and partitions, which only grow. */
+  /** The space for each table and log, in the same order as the scene's append-only lists. */
   readonly tables: TableRoom[];
   readonly logs: LogRoom[];
   readonly unusedTopics: readonly string[];
@@ -118,12 +119,12 @@ export function cellOf({ cells }: LogRoom, offset: number): number {
   return offset > (cells.at(-1) ?? 0) ? cells.length : cells.findLastIndex((first) => first <= offset);
 }
 
-/** The pixels that the log needs to stand in one row, with two lines for the event in a cell. */
+/** Returns the width in pixels needed to draw the log in one row, with two text lines per cell for the event. */
 export function logWidth(room: LogRoom): number {
   return room.cells.length * Math.max(room.hasLastStable || room.replicas > 0 ? 92 : 66, 15 + 4 * room.characters);
 }
 
-/** The pixels that a topic needs for its logs and for the texts of their pins. */
+/** Returns the width in pixels needed for a topic's logs and pin labels. */
 export function topicWidth({ logs }: Room, topic: string): number {
   return Math.max(180, ...logs.filter((log) => log.topic === topic).map(logWidth));
 }

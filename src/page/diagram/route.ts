@@ -11,7 +11,7 @@ export interface Box {
   readonly port: number;
 }
 
-/** The distance of the request and of the reply from the route between them. */
+/** The distance from the center route to the request and reply arrows. */
 export const spread = 19;
 const margin = spread + 12;
 
@@ -38,7 +38,7 @@ export function loopOf(from: Box, to: Box, gap: number): Point[] {
   ];
 }
 
-/** A parallel to a route of right angles. It starts `distance` below the route. */
+/** Returns a route parallel to a right-angled route, starting `distance` below it. */
 export function parallel(route: readonly Point[], distance: number): Point[] {
   const shift = distance * Math.sign((route[1]?.[0] ?? 0) - (route[0]?.[0] ?? 0));
   return route.map((point, index) => {
@@ -47,7 +47,7 @@ export function parallel(route: readonly Point[], distance: number): Point[] {
   });
 }
 
-/** The first half of a route, but no more than `limit` of it. */
+/** Returns the first half of a route, up to a length of `limit`. */
 export function firstHalf(route: readonly Point[], limit = Infinity): Point[] {
   const segments = route.map((to, index) => {
     const from = route[index - 1] ?? to;

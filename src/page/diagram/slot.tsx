@@ -1,4 +1,4 @@
-// What a client knows and what a server has.
+// Status slots that show what the client knows and what happened on the server.
 
 import { isApplied } from '../../common/model/names.js';
 import type { Moment } from '../../output/picture/picture.js';
@@ -6,7 +6,7 @@ import { Steady } from './parts.js';
 import { shortenIds } from './short-id.js';
 import type { View } from './view.js';
 
-/** `harm` is a success that breaks an invariant. */
+/** `harm` marks a successful operation that violates an invariant. */
 type Tone = 'done' | 'harm' | 'lost' | 'unknown' | 'waiting';
 
 export interface Fact {
@@ -52,7 +52,7 @@ export function serverFact(view: View, moment: Moment | undefined): Fact | undef
   );
 }
 
-/** Where a long name such as `unique_violation` or `TimeoutException` may break. */
+/** Splits a long name, such as `unique_violation` or `TimeoutException`, at its possible line breaks. */
 const partsOf = (text: string) => text.split(/(?<=_)|(?<=[a-z]{4})(?=[A-Z])/);
 
 interface SlotProps {

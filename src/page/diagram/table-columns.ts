@@ -4,7 +4,7 @@ import { shortenIds } from './short-id.js';
 export interface Column {
   readonly index: number;
   readonly name: string;
-  /** In pixels. */
+  /** The width in pixels. */
   readonly width: number;
   /** Columns with a higher rank are hidden first. */
   readonly rank: number;
@@ -13,17 +13,17 @@ export interface Column {
 }
 
 const timestamp = /^(\d{4}-\d\d-\d\d)[ T](\d\d:\d\d:\d\d)(?:\+00|Z)?$/;
-/** Columns up to this rank name a row, change, or differ between rows. */
+/** Columns up to this rank are informative: they identify a row, change over time, or differ between rows. */
 const lastTellingRank = 3;
 const maxCharacters = 24;
 const pixels = { value: 7.3, heading: 6.7, padding: 10 };
 
-/** The first column has the sign of a change, and the session that locks the row. */
+/** The first column shows the change symbol and the session that locks the row. */
 export function firstColumnWidth({ holderLength }: { readonly holderLength: number }): number {
   return 18 + (holderLength && 12 + Math.ceil(Math.min(holderLength, 10) * pixels.value));
 }
 
-/** Sizes and ranks the columns by every row that the table ever has, so that they stay put during the run. */
+/** Sizes and ranks the columns using every row in the whole run, so that they do not move between steps. */
 export function describeColumns(names: readonly string[], rows: readonly Row[], updated: Set<number>): Column[] {
   return names.map((name, index) => {
     const values = [...new Set(rows.map((row) => row[index] ?? null))];
@@ -53,7 +53,7 @@ export function tellingWidth(columns: readonly Column[]): number {
     .reduce((sum, { width }) => sum + width, 0);
 }
 
-/** The most telling columns that fit. The first two always stay, because one column alone says too little. */
+/** Picks the most informative columns that fit. The first two are always kept, because one column is rarely enough. */
 export function fitColumns(columns: readonly Column[], width: number): Column[] {
   const kept = new Set<Column>();
   let free = width;

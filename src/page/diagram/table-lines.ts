@@ -23,7 +23,7 @@ export type TableNote =
 
 export const maxLines = 6;
 
-/** The committed rows with those that this moment deleted, then each session's uncommitted changes. */
+/** Lists the committed rows, including those deleted at this moment, followed by each session's uncommitted changes. */
 export function linesOf(scene: Scene, table: SceneTable): Line[] {
   const isNew = (at: number) => at > 0 && at === scene.at;
   const deleted = new Set(table.deleted.filter(({ at }) => isNew(at)));
@@ -65,7 +65,10 @@ export function linesOf(scene: Scene, table: SceneTable): Line[] {
   return lines;
 }
 
-/** A wait belongs to the table that its statement names and in which a blocking session holds rows. */
+/**
+ * Returns the notes below a table. A lock wait is shown if its statement names the table and a blocking session holds
+ * rows in it.
+ */
 export function notesOf(scene: Scene, { database, name, rows, breaches }: SceneTable): TableNote[] {
   const holding = scene.transactions
     .filter((open) => open.database === database && [...open.rows, ...open.locks].some(({ table }) => table === name))
@@ -86,7 +89,7 @@ export function notesOf(scene: Scene, { database, name, rows, breaches }: SceneT
   return [...waits, ...[...broken].map((breach) => ({ kind: 'breach', breach }) as const)];
 }
 
-/** The lines that changed last, filled up with their nearest neighbours. */
+/** Picks the visible lines: the most recently changed ones and their nearest neighbors. */
 export function windowOf(lines: readonly Line[]): Line[] {
   const latest = lines.reduce((most, { at }) => Math.max(most, at), 0);
   const focus = lines.findLastIndex(({ at }) => at === latest);
@@ -100,7 +103,7 @@ export function windowOf(lines: readonly Line[]): Line[] {
     .map(({ line }) => line);
 }
 
-/** In lines of text, with the heading of each session and the note about hidden rows. */
+/** Returns the height in text lines, including the session headings and the note about hidden rows. */
 export function heightOf(lines: readonly Line[]): number {
   const shown = windowOf(lines);
   const sessions = new Set(shown.flatMap(({ session }) => session ?? []));

@@ -10,7 +10,7 @@ import './table.css';
 
 interface TableProps {
   readonly name: string;
-  /** Absent for the table of outside calls. */
+  /** Absent for the table of external calls. */
   readonly database?: string;
   readonly columns: readonly string[];
   readonly lines: readonly Line[];

@@ -12,7 +12,10 @@ import './topic.css';
 
 const maxListed = 9;
 
-/** A log is a row of cells. If the row does not fit, it becomes a list, which needs no more width for more records. */
+/**
+ * Draws each log as a row of cells. If the row does not fit, uses a vertical list, whose width does not grow with the
+ * records.
+ */
 export function Topic({ view, name, groups }: { view: View; name: string; groups: readonly string[] }) {
   const { scene, room, words } = view;
   const [ref, width] = useWidth();
@@ -209,7 +212,9 @@ interface PinProps extends LogWindow {
   readonly isPaused?: boolean;
 }
 
-/** In a list, a pin stands before its record, or at the edge of the window if that record is not shown. */
+/**
+ * Draws an offset pin. In a list, it appears before its record, or at the edge of the window if that record is hidden.
+ */
 function PinMark({ view, room, from, size, kind, owner, pin, text, isPaused }: PinProps) {
   const index = cellOf(room, pin.offset) - from;
   const share = (index + 0.5) / size;

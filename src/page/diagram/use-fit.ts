@@ -3,13 +3,13 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 
 /** Below this, the text of a table is too small to read, and scrolling is better. */
 const MIN_ZOOM = 0.82;
-/** The least height of the row with the text and the timeline. A question with its answers needs it. */
+/** The minimum height of the narration and timeline row, enough for a question with its answers. */
 const TEXT_HEIGHT = 250;
 const MARGIN = 9;
 
 /**
- * Where the style sheet sets `--fits`, tells the side where it begins, and shrinks a place that would not end above the
- * window's edge. The zoom never grows again during a run, so that the cards stay still.
+ * Fits the diagram into the window where the style sheet sets `--fits`: passes the side's top position to CSS, and
+ * zooms out if the diagram would overflow. The zoom never increases during a run, so that the cards do not move.
  */
 export function useFit(inputs: readonly unknown[]): RefObject<HTMLDivElement | null> {
   const ref = useRef<HTMLDivElement>(null);
@@ -30,12 +30,12 @@ export function useFit(inputs: readonly unknown[]): RefObject<HTMLDivElement | n
         side.style.setProperty('--top', `${top}px`);
         place.style.zoom = '';
       }
-      // A table that the reader has unfolded may leave the window.
+      // A table that the user expanded is allowed to overflow the window.
       if (!getComputedStyle(side).getPropertyValue('--fits') || place.querySelector('[aria-expanded="true"]')) return;
-      // The text of the end scrolls by itself.
+      // The end-of-run text scrolls independently.
       const needed = text.querySelector('[data-end]') ? 0 : text.clientHeight;
       const free = innerHeight - top - Math.max(TEXT_HEIGHT, needed, time.clientHeight + 16) - MARGIN;
-      // A smaller place is wider inside and wraps less, so it shrinks in small steps.
+      // Zoom out in small steps, because a zoomed-out diagram has more inner width and wraps less.
       while (zoom > MIN_ZOOM && (place.parentElement?.clientHeight ?? 0) > free) {
         zoom = Math.max(MIN_ZOOM, zoom - 0.02);
         place.style.zoom = String(zoom);

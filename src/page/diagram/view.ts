@@ -6,15 +6,15 @@ import { columnsOf } from './columns.js';
 import { type Labels, labels } from './labels.js';
 import { type Room, roomOf } from './room.js';
 
-/** What every part of the place draws from. */
+/** The data shared by all diagram components. */
 export interface View {
   readonly picture: Picture;
-  /** The members that have a card on the stage. */
+  /** The participants and servers that have a card in the diagram. */
   readonly cast: readonly CastMember[];
   readonly columns: readonly CastMember[][];
   readonly scene: Scene;
   readonly room: Room;
-  /** Undefined at the start. */
+  /** The current moment; undefined at the start of the run. */
   readonly moment: Moment | undefined;
   readonly lang: Language;
   readonly words: Labels;
@@ -28,7 +28,10 @@ export function useView({ picture, at, lang }: { picture: Picture; at: number; l
   return { picture, cast: columns.flat(), columns, scene, room, moment, lang, words: labels[lang] };
 }
 
-/** A service and its database often share a name, which is enough on their cards but not in a line of text. */
+/**
+ * Returns an unambiguous name for use in text. A service and its database often share a name, which is clear only on
+ * their cards.
+ */
 export function nameOf(view: View, id: string | null | undefined): string | undefined {
   const member = view.picture.cast.find((other) => other.id === id);
   const title = member && titleOf(view, member);

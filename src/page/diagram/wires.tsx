@@ -6,7 +6,7 @@ import { areNeighbours } from './columns.js';
 import { type Box, loopOf, type Point, routeOf, spread } from './route.js';
 import type { View } from './view.js';
 
-/** Lies over the cards and connects them: a thin line for each pair that talks, and arrows for the messages. */
+/** An overlay that connects the cards: a thin line for each pair that communicates, and arrows for the messages. */
 export function Wires({ view, later }: { view: View; later: readonly string[] }) {
   const { picture, columns, scene, moment, lang } = view;
   const ref = useRef<HTMLDivElement>(null);

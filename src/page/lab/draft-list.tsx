@@ -1,6 +1,6 @@
 import type { Lab } from './use-lab.js';
 
-/** The reader's stored texts besides the one in the editor. */
+/** Lists the user's saved drafts, except the one in the editor. */
 export function DraftList({ lab: { store, words } }: { lab: Lab }) {
   const others = store.drafts.list().filter(({ id }) => id !== store.state.draft?.id);
   if (others.length === 0) return null;

@@ -3,7 +3,7 @@ import { partingOf } from '../player/screens.js';
 import { useLabStatus } from './client/status.js';
 import type { Lab } from './use-lab.js';
 
-/** What the reader must know about the run in the picture. Nothing is drawn for the lesson as it is. */
+/** Shows notices about the displayed run. Renders nothing for the unmodified lesson. */
 export function Notices({ lab }: { lab: Lab }) {
   const { store, words, panel } = lab;
   const { address, set } = store.state;
@@ -35,7 +35,7 @@ function ChangeMark({ lab: { store, words, origin, playback, lesson, draft, rese
     isOutdated && words.outdated,
   ].filter(Boolean);
   if (marks.length === 0) return null;
-  // Two pictures need the panel's room.
+  // Close the panel to make room for two diagrams.
   const compare = (one: Run, other: Run) => {
     store.update({ run: one.id, vs: other.id, at: partingOf(one.picture.moments, other.picture.moments), panel: '' });
     scrollTo(0, 0);
@@ -67,7 +67,7 @@ function ChangeMark({ lab: { store, words, origin, playback, lesson, draft, rese
 
 export function PlayError({ lab: { error, words, store, client } }: { lab: Lab }) {
   const status = useLabStatus(client);
-  // The status line has the same sentence.
+  // The status line already shows this message.
   if (!error || (status.kind === 'ended' && status.reason === error.kind)) return null;
   return (
     <p class="lab-notice lab-error" data-kind="error" role="alert">

@@ -3,7 +3,7 @@ import { LinkError } from './state/link.js';
 import { isSameSource, textOf } from './state/run-set.js';
 import type { Lab } from './use-lab.js';
 
-/** Stands in for the player until the run of a link has been played, or says why it cannot be. */
+/** Shown instead of the player while a linked run is loading, or if it cannot be run. */
 export function Opening({ lab: { store, client, lang, words, lesson, draft, reset } }: { lab: Lab }) {
   const { error, opening } = store.state;
   const source = opening?.source ?? lesson;

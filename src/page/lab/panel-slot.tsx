@@ -9,7 +9,7 @@ import type { Lab } from './use-lab.js';
 /** A closed panel is only hidden, so that it keeps its undo history or its search. */
 export function PanelSlot({ lab }: { lab: Lab }) {
   const { words, panel, isPanelLarge: isLarge, setPanelLarge } = lab;
-  // A phone has little room above the panel, and the picture needs it more than the title does.
+  // On a phone, scroll the title away so that the diagram gets the little space above the panel.
   useLayoutEffect(() => {
     const top = document.querySelector('.runs')?.getBoundingClientRect().bottom ?? 0;
     if (panel && top > 0 && matchMedia('(width < 760px)').matches) scrollBy(0, top);
@@ -18,7 +18,7 @@ export function PanelSlot({ lab }: { lab: Lab }) {
     document.querySelector<HTMLElement>('.lab-entries [aria-expanded=true]')?.focus({ preventScroll: true });
     lab.openPanel(null);
   };
-  // In the editor, Escape closes the completion and frees the Tab key.
+  // In the editor, Escape closes the autocomplete list and releases the Tab key.
   const onKeyDown = ({ key, target, defaultPrevented }: KeyboardEvent) => {
     if (key === 'Escape' && !defaultPrevented && !(target as Element).shadowRoot) close();
   };

@@ -4,7 +4,7 @@ import type { Lab } from './use-lab.js';
 
 export type Panel = FunctionComponent<{ lab: Lab }>;
 
-/** A panel's code is loaded when the reader first opens it. */
+/** A panel's code is loaded when the user first opens it. */
 export const panels: Record<PanelName, () => Promise<Panel>> = {
   break: async () => (await import('./break/panel.js')).BreakPanel,
   write: async () => (await import('./write/panel.js')).WritePanel,

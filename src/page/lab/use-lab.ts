@@ -8,7 +8,7 @@ import type { LabData } from './state/run-set.js';
 import { LabStore, type Target, type TextState } from './state/store.js';
 import { browserTab } from './state/tab.js';
 
-/** What the panels know and can do. */
+/** The state and actions available to the panels. */
 export type Lab = ReturnType<typeof useLab>;
 
 export function useLab(data: LabData) {
@@ -40,20 +40,20 @@ export function useLab(data: LabData) {
   useEffect(() => {
     if (needsReplay && !store.state.isPlaying) void store.replay();
   });
-  // A lesson may have many frames, and each PostgreSQL takes hundreds of megabytes.
+  // Start lazily when embedded: a page may have many iframes, and each PostgreSQL takes hundreds of megabytes.
   useEffect(() => {
     if (!isEmbedded) client.start();
   }, []);
   return {
     ...{ client, store, playback, panel, origin, isPlaying, isEmbedded, words, openPanel, isPanelLarge, setPanelLarge },
     lang: playback.lang,
-    /** The page's own scenario. */
+    /** The scenario embedded in the page. */
     lesson: data.lab.source,
     spec: store.run.spec,
-    /** The result for `spec`; null until the simulator has played it. */
+    /** The result for `spec`; null until the simulator has run it. */
     played,
     error: opening ? null : (error as LabError | null),
-    /** The editor's text, if the reader has changed it. */
+    /** The editor's text, if the user has changed it. */
     draft: draft?.text ?? null,
     show: (change: Partial<RunSpec>, at?: Target, textState?: TextState) => store.show(change, at, textState),
     reset: () => store.reset(),
@@ -78,7 +78,7 @@ function useStore(data: LabData, client: LabClient): LabStore {
     addEventListener('popstate', () => void store.open(), options);
     addEventListener('beforeunload', (event) => store.drafts.isStored || event.preventDefault(), options);
     let hasEnded = false;
-    // After "Start again", the error of the last call is out of date.
+    // Clear the last call's error once the user restarts the engine.
     const unsubscribe = client.subscribe(({ kind }) => {
       if (hasEnded && kind !== 'ended' && !store.state.opening) store.dismissError();
       hasEnded = kind === 'ended';

@@ -1,7 +1,7 @@
 import { align } from '../../common/base/align.js';
 import type { Moment } from '../../output/picture/picture.js';
 
-/** Longer runs are paired moment by moment, because the table of scores would stall the page. */
+/** Longer runs are paired by position, because computing the score table would freeze the page. */
 const MAX_SCORES = 1_000_000;
 
 /** The number of moments before the first difference. The author's remarks and questions do not count. */
@@ -10,7 +10,10 @@ export function sharedLength(one: readonly Moment[], other: readonly Moment[]): 
   return index < 0 ? one.length : index;
 }
 
-/** The pairs of `inStep` before the first difference. A changed run lacks the moments in which the author only comments. */
+/**
+ * Returns the pairs of `alignRuns` before the first difference. An edited run lacks the moments that contain only an
+ * author's remark.
+ */
 export function sharedPairs(one: readonly Moment[], other: readonly Moment[]): [number, number][] {
   const pairs: [number, number][] = [];
   for (let [a, b] = [0, 0]; ; pairs.push([a, b])) {
@@ -22,8 +25,8 @@ export function sharedPairs(one: readonly Moment[], other: readonly Moment[]): [
 }
 
 /**
- * Keeps two runs in step, like the two sides of a diff. Each pair holds the number of moments played in each run.
- * The same operations share a pair, and one run waits while the other does something extra.
+ * Aligns two runs like the two sides of a diff. Each pair holds the number of moments played in each run. Matching
+ * operations share a pair, and one run waits while the other does something extra.
  */
 export function inStep(one: readonly Moment[], other: readonly Moment[]): [number, number][] {
   const pairs = sharedPairs(one, other);
@@ -34,7 +37,7 @@ export function inStep(one: readonly Moment[], other: readonly Moment[]): [numbe
   return pairs;
 }
 
-/** Whether only comments stand between `at` and the operation that the other run plays next. */
+/** Whether there are only remarks between `at` and the operation that the other run plays next. */
 function isExtraComment(moments: readonly Moment[], at: number, next?: Moment): boolean {
   let after = at;
   while (moments[after]?.actor === null && moments[after]?.changes.length === 0) {
@@ -48,7 +51,7 @@ function facts(moment?: Moment): string {
   return JSON.stringify([moment?.text.en, moment?.message, moment?.changes]);
 }
 
-/** Such moments belong side by side, even if a later retry is more similar. */
+/** Whether two similar moments have different faults. They are paired even if a later retry is more similar. */
 function differInFault(one?: Moment, other?: Moment): boolean {
   return similarity(one, other) > 0 && one?.message?.fault !== other?.message?.fault;
 }

@@ -12,12 +12,12 @@ export function End({ playback, run, side }: { playback: Playback; run: Run; sid
   const { lang, words, runs, nextBranch } = playback;
   const { summary, problems, invariants } = run.picture.end;
   const branches = branchesOf(runs, run);
-  // The lesson sums up all branches, so it would answer the questions of the next ones.
+  // The lesson summary covers all branches, so it would give away the answers in later branches.
   const teaches = nextBranch ? null : run.picture.end.teaches;
   const worstFirst = invariants.toSorted((one, other) => order.indexOf(one.verdict) - order.indexOf(other.verdict));
-  // Why an invariant had nothing to check matters to an author, but hardly to a reader who has changed the run.
+  // Collapse unexercised invariants in an edited run: the reasons matter mainly to scenario authors.
   const folded = run.original ? invariants.filter(({ verdict }) => verdict === 'not-exercised') : [];
-  // A violation has its own note that it is on purpose.
+  // A violation already has a note saying that it is intentional.
   const repeatsVerdict = teaches && invariants.some(({ verdict }) => verdict === 'violated');
   return (
     <>
@@ -131,7 +131,7 @@ function Suggestions({ playback }: { playback: Playback }) {
   );
 }
 
-/** A link if the page or its course has the run; otherwise the command that plays it. */
+/** Shows a link if the page or its course contains the run; otherwise shows the command to run it. */
 function Target({ playback, next }: { playback: Playback; next: PictureEnd['next'][number] }) {
   const { lang, words, runs, run, course, variants, show } = playback;
   const section = sectionLink(course, next, lang);

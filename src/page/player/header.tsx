@@ -44,7 +44,7 @@ function Controls({ playback }: { playback: Playback }) {
   const { lang, words, screen, screens, index, go, nextBranch } = playback;
   const next = useRef<HTMLButtonElement>(null);
   const focused = document.activeElement;
-  // An answer's button leaves with its question. Next takes the focus, so that the keyboard keeps its place.
+  // The answer buttons disappear with their question, so move the keyboard focus to Next.
   useLayoutEffect(() => {
     if (focused && !focused.isConnected) next.current?.focus({ preventScroll: true });
   });

@@ -11,7 +11,7 @@ interface Props {
   readonly playback: Playback;
   readonly run: Run;
   readonly side: number;
-  /** The latest moment, with the breaches that the reader may know of. */
+  /** The latest moment, with the violations that can be revealed so far. */
   readonly moment?: Moment | undefined;
   /** The moment's request. */
   readonly children?: ComponentChildren;
@@ -37,7 +37,7 @@ function Content({ playback, run, side, moment, children }: Props) {
   if (question) return <p class="narration-note">{screen.acts[side] ? words.asksBoth : words.asksOther}</p>;
   if (!moment || !screen.acts[side])
     return <p class="narration-note">{at === moments.length ? words.finished : words.waiting}</p>;
-  // The heading sums up the whole step, so it could answer a question that is still to come.
+  // The heading summarizes the whole step, so it could give away the answer to a later question.
   const asksLater = moments.slice(at).some((each) => each.step === moment.step && each.question);
   const heading = !asksLater && steps.find(({ index }) => index === moment.step)?.heading[lang];
   const ofStep = moments.filter(({ step }) => step === moment.step);
@@ -77,7 +77,7 @@ function Content({ playback, run, side, moment, children }: Props) {
 
 function Breach({ playback: { lang, words }, breach }: { playback: Playback; breach: PictureBreach }) {
   const text = breach.text[lang];
-  // The sentence about an author's invariant says only that it is violated.
+  // The message for a custom invariant says only that it is violated.
   const title = text.includes(breach.invariant) ? text : `${words.breach} ${text}`;
   return (
     <div class="narration-breach" title={breach.invariant}>
@@ -109,7 +109,7 @@ function Start({ playback: { words, other, invitation }, run: { picture } }: Pro
   );
 }
 
-/** Tells a reader who comes from the previous branch why the run has jumped back. */
+/** Explains why the run jumped back, for a user arriving from the previous branch. */
 function Fork({ playback: { lang, words, runs, screen }, run }: Props) {
   const branches = branchesOf(runs, run);
   return (

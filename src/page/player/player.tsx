@@ -19,7 +19,7 @@ import { useFollow } from './use-follow.js';
 import { useKeys } from './use-keys.js';
 import { type Playback, usePlayback } from './use-playback.js';
 
-/** The page that shows only its stored traces. */
+/** The plain player, which shows only the traces stored in the page. */
 export function Player(data: PageData) {
   const [address, update] = useAddress();
   const runs = useMemo(() => runsOf(data.traces), [data.traces]);
@@ -39,13 +39,13 @@ interface ViewProps {
   readonly playback: Playback;
   /** Replaces the link to the course. */
   readonly home?: ComponentChildren;
-  /** Stands in one row with the choice of runs. */
+  /** Rendered in the same row as the run selector. */
   readonly tools?: ComponentChildren;
-  /** Stands between that row and the runs. */
+  /** Rendered between the run selector and the runs. */
   readonly children?: ComponentChildren;
 }
 
-/** Owns the document's title, language and keys. */
+/** The player's root view. Manages the document title, language and keyboard shortcuts. */
 export function PlayerView({ playback, home, tools, children }: ViewProps) {
   const { lang, words, run, runs, sides, screen } = playback;
   useKeys(playback);
@@ -89,7 +89,7 @@ function Side({ playback, run, side }: { playback: Playback; run: Run; side: num
   const [at, seen] = [screen.at[side] ?? 0, reached[side] ?? 0];
   const hindsight = useMemo(() => inHindsight(run.picture), [run]);
   const told = lastLateBreach(run.picture);
-  // Once the reader has passed the question, the moment that causes a loss need not keep quiet about it.
+  // Once the user is past the question, the loss can be shown at the moment that caused it.
   const known = seen >= told ? hindsight : run.picture;
   const view = useView({ picture: at < told ? known : run.picture, at, lang });
   const entrances = useMemo(() => entrancesOf(run.picture), [run]);

@@ -4,12 +4,12 @@ import { branchesOf, branchName, type Run, runName, variantsOf } from './runs.js
 import type { Playback } from './use-playback.js';
 import './run-choice.css';
 
-/** An entry of a list. Without `run`, `value` names a variant that must be played first. */
+/** A list entry. Without `run`, `value` names a variant that must be run first. */
 interface Choice {
   readonly value: string;
   readonly label: string;
   readonly run?: Run | undefined;
-  /** The variant that the entry stands for, if the list says what it does. */
+  /** The entry's variant, if the list shows variant descriptions. */
   readonly variant?: string;
 }
 

@@ -11,7 +11,7 @@ export interface Run {
   readonly variant: string;
   readonly branch: string;
   readonly picture: Picture;
-  /** Present if the reader has changed the run by hand. */
+  /** Present if the user edited the run manually. */
   readonly original?: { readonly id: string };
 }
 
@@ -32,7 +32,7 @@ export function branchesOf(runs: readonly Run[], run: Run): Run[] {
   return runs.filter(({ variant, original }) => variant === run.variant && !original);
 }
 
-/** The branch `distance` places after this one. A changed run has no neighbours. */
+/** Returns the branch `distance` positions after this one. An edited run has no neighbors. */
 export function branchAfter(runs: readonly Run[], run: Run, distance = 1): Run | undefined {
   const branches = branchesOf(runs, run);
   return branches.includes(run) ? branches[branches.indexOf(run) + distance] : undefined;
@@ -46,7 +46,7 @@ export function branchName(run: Run, lang: Language): string {
   return run.picture.branchTitle?.[lang] ?? run.branch;
 }
 
-/** Names only what sets the run apart from the others in the page. */
+/** Names a run using only what distinguishes it from the page's other runs. */
 export function runName(runs: readonly Run[], run: Run, lang: Language): string {
   const hasVariants = runs.some(({ variant }) => variant !== run.variant);
   const { changed, unchanged } = labels[lang];

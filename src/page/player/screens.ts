@@ -3,7 +3,7 @@ import { inStep, sharedPairs } from './align.js';
 
 /** What the player shows between two presses of Next. The arrays have one entry for each side. */
 export interface Screen {
-  /** Names the screen in the address: `0`, `6`, `6a` (a question before 6) or `end`. */
+  /** Identifies the screen in the URL: `0`, `6`, `6a` (a question before 6) or `end`. */
   readonly id: string;
   readonly kind: 'start' | 'question' | 'moment' | 'end';
   /** The number of moments played. */
@@ -12,7 +12,7 @@ export interface Screen {
   readonly acts: readonly boolean[];
 }
 
-/** The same question at the same moment has the same key in every run, so the reader answers it once. */
+/** The same question at the same moment has the same key in every run, so the user answers it once. */
 export function questionKey(question: PictureQuestion, at: number): string {
   return JSON.stringify([at, question]);
 }
@@ -49,7 +49,9 @@ export function partingOf(one: readonly Moment[], other = one): string {
   return String(sharedPairs(one, other).length + 1);
 }
 
-/** The target of a jump to screen `index`: its next question, unless the reader has seen the result already. */
+/**
+ * Returns where a jump to screen `index` lands: on the question before it, unless the user has already seen the result.
+ */
 export function jumpTarget(screens: readonly Screen[], index: number, current: number, isSeen: boolean): number {
   let target = index;
   while (!isSeen && target - 1 > current && screens[target - 1]?.kind === 'question') target--;

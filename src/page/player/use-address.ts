@@ -1,14 +1,14 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
 
 /**
- * The keys behind `#`. Anyone can edit them, so a value may name nothing. Other keys are kept.
- * `own` and `panel` belong to the laboratory.
+ * The keys in the URL fragment. Anyone can edit them, so values may be invalid. Unknown keys are preserved. `own` and
+ * `panel` are used by the playground.
  */
 export type Address = Readonly<Partial<Record<'lang' | 'run' | 'vs' | 'at' | 'own' | 'panel', string>>>;
 
 export const readAddress = (): Address => Object.fromEntries(new URLSearchParams(location.hash.slice(1)));
 
-/** An empty value removes its key. `own` comes first, so that a cut link cannot lose it unnoticed. */
+/** Builds the URL, omitting empty values. `own` comes first, so that a truncated link cannot lose it silently. */
 export function addressUrl(address: Address): URL {
   const url = new URL(location.href);
   url.hash = String(
@@ -23,7 +23,7 @@ export function writeAddress(address: Address, state: unknown = null, isNewEntry
   try {
     history[isNewEntry ? 'pushState' : 'replaceState'](state, '', addressUrl(address));
   } catch {
-    // A browser may refuse in a sandboxed frame, or while a key is held down. The page works without the address.
+    // A browser may reject the update in a sandboxed frame, or while a key is held down. The page works without it.
   }
 }
 

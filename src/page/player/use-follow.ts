@@ -7,20 +7,21 @@ const MARGIN = 12;
 const boxOf = (selector: string) => document.querySelector(selector)?.getBoundingClientRect();
 
 /**
- * Scrolls to what a screen brings. Returns whether a phone pins the sentence and follows the change in the cards, which
- * it does unless the text matters more. `scrollIntoView` would also scroll the page around a frame.
+ * Scrolls each screen's new content into view. Returns whether a phone should pin the narration and scroll to the
+ * changed cards, which it does unless the text is more important. Avoids `scrollIntoView`, which would also scroll an
+ * iframe's parent page.
  */
 export function useFollow({ run, other, screen, isAtFork }: Playback): boolean {
   const moment = screen.kind === 'moment' && !isAtFork ? run.picture.moments[(screen.at[0] ?? 0) - 1] : undefined;
   const isPinned = Boolean(moment && !other && !moment.question && !moment.say && !moment.message?.differs);
   useLayoutEffect(() => {
     const text = document.querySelector('.side-text');
-    // The timeline must stay under the reader's finger.
+    // The timeline must stay under the user's finger.
     if (!text?.clientWidth || (moment && document.activeElement?.closest('.time'))) return undefined;
     if (getComputedStyle(text).position === 'sticky') {
       const reveal = () => revealChanges(text.getBoundingClientRect().height);
       reveal();
-      // A new picture gets its final height only when its tables and logs know their widths.
+      // A new diagram gets its final height only when its tables and logs know their widths.
       const frame = requestAnimationFrame(reveal);
       return () => cancelAnimationFrame(frame);
     }
@@ -31,7 +32,10 @@ export function useFollow({ run, other, screen, isAtFork }: Playback): boolean {
   return isPinned;
 }
 
-/** Brings the changes between the pinned sentence and the controls. The last one wins if they do not all fit. */
+/**
+ * Scrolls the changes into the area between the pinned narration and the controls. The last change takes priority if
+ * they do not all fit.
+ */
 function revealChanges(covered: number): void {
   const changed = [...document.querySelectorAll(CHANGES)];
   const marked = changed.filter((element) => element.matches('[data-alarm="true"]'));

@@ -1,7 +1,10 @@
 import { useLayoutEffect } from 'preact/hooks';
 import type { Playback } from './use-playback.js';
 
-/** Listens in the capture phase, so that the arrows stop at questions and reach the end from the timeline too. */
+/**
+ * Handles keyboard shortcuts. Listens in the capture phase, so that arrow keys stop at questions and reach the end
+ * screen even when the timeline has the focus.
+ */
 export function useKeys({ index, screen, screens, question, go, next, answer }: Playback): void {
   useLayoutEffect(() => {
     const targets: Record<string, number> = {
@@ -27,7 +30,7 @@ export function useKeys({ index, screen, screens, question, go, next, answer }: 
 }
 
 function needsKey(event: KeyboardEvent): boolean {
-  // The event's own target hides an editor inside a shadow root.
+  // `event.target` would not reveal an editor inside a shadow root.
   const [target] = event.composedPath();
   if (!(target instanceof HTMLElement)) return false;
   if (target.closest('dialog')) return true;

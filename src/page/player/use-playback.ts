@@ -11,27 +11,27 @@ import type { Address } from './use-address.js';
 export type Playback = ReturnType<typeof usePlayback>;
 
 interface RunSource {
-  /** Must not be empty. */
+  /** The available runs. Must not be empty. */
   readonly runs: readonly Run[];
   readonly address: Address;
   update(change: Address): void;
   /** Replaces the heading before the first step. */
   readonly invitation?: string | undefined;
-  /** What the page offers at the end of a run instead of commands for a terminal. */
+  /** Actions offered at the end of a run instead of terminal commands. */
   readonly offers?: readonly { readonly label: string; readonly text: string; open(): void }[];
-  /** All variants, if the page can play those that `runs` lacks. */
+  /** All variants. Present if the page can run the variants that are missing from `runs`. */
   readonly variants?: {
     readonly names: readonly string[];
     /** Adds a variant to `runs`, and returns its current branch. */
     load(name: string): Promise<Run | undefined>;
-    /** Shows the reader's edits on another variant. */
+    /** Shows the user's edits on another variant. */
     replay(name: string): Promise<unknown>;
   };
 }
 
 export interface GivenAnswer {
   readonly choice: number;
-  /** The reader had seen the right answer, so this one does not count. */
+  /** True if the user had already seen the correct answer, so this answer is not scored. */
   readonly isLate: boolean;
 }
 
@@ -56,7 +56,7 @@ export function usePlayback(page: PageData, { runs, address, update, variants, o
   const reached = useReached(sides, screen);
   const go = (target: number) => update({ at: (screens[target] ?? screen).id });
   const question = questionOf(sides, screen);
-  /** Goes back to the last moment that the runs share, so that the reader misses nothing of a new one. */
+  /** Switches runs and rewinds to the last moment that they share, so that the user misses nothing in the new run. */
   const show = (first: Run, second?: Run) => {
     const at = Math.min(screen.at[0] ?? 0, sharedMoments(run, first), sharedMoments(first, second));
     update({ run: first.id, vs: second?.id ?? '', at: String(at) });
@@ -67,7 +67,7 @@ export function usePlayback(page: PageData, { runs, address, update, variants, o
   const fork = useMemo(() => previousBranch && String(sharedMoments(previousBranch, run)), [previousBranch, run]);
   const shownAnswers = useShownAnswers(sides, screen);
   const forward = () => {
-    // A jump to the end does not read the lesson. Its other branches are optional.
+    // Only stepping to the end marks the lesson as read; jumping there does not. Other branches are optional.
     if (screens[index + 1]?.kind === 'end' && page.course) rememberRead(page.course);
     go(index + 1);
   };
@@ -76,7 +76,7 @@ export function usePlayback(page: PageData, { runs, address, update, variants, o
     ...{ screens, screen, index, reached, answers, question, go, show, nextBranch },
     /** Whether this is the last screen that the branch shares with the one before it. */
     isAtFork: screen.id === fork,
-    /** Outside a course, leads on from the end of a branch into the next one. */
+    /** Moves forward. Outside a course, continues from the end of a branch into the next branch. */
     next: () => (screen.kind === 'end' && nextBranch && !page.course ? show(nextBranch) : forward()),
     invitation: invitation ?? labels[lang].invitation,
     /** The screen of the first difference between the sides; -1 if there is none. */
@@ -100,7 +100,7 @@ function sharedMoments(one: Run, other = one): number {
   return sharedLength(one.picture.moments, other.picture.moments);
 }
 
-/** The furthest moment that the reader has seen on each side. */
+/** The furthest moment that the user has seen on each side. */
 function useReached(sides: readonly Run[], screen: Screen): number[] {
   const [reached] = useState(() => new WeakMap<Run, number>());
   return sides.map((run, side) => {
@@ -110,7 +110,7 @@ function useReached(sides: readonly Run[], screen: Screen): number[] {
   });
 }
 
-/** The keys of the questions whose right answers the reader has seen. */
+/** The keys of the questions whose correct answers the user has seen. */
 function useShownAnswers(sides: readonly Run[], screen: Screen): ReadonlySet<string> {
   const [shown] = useState(() => new Set<string>());
   for (const [side, at] of screen.at.entries()) {

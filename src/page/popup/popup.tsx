@@ -3,7 +3,7 @@ import { useContext, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import './popup.css';
 
 interface Popup {
-  /** The element that the reader has touched. */
+  /** The element that the user clicked. */
   readonly anchor: Element;
   readonly title: string;
   content(close: () => void): ComponentChildren;
@@ -14,7 +14,7 @@ const Opener = createContext<(popup: Popup) => void>(() => {});
 
 export const useOpenPopup = () => useContext(Opener);
 
-/** Shows one popup at a time. A modal dialog takes the focus, closes on Esc and gives the focus back. */
+/** Shows one popup at a time. A modal dialog takes the focus, closes on Esc and restores the focus. */
 export function PopupHost({ closeLabel, children }: { closeLabel: string; children: ComponentChildren }) {
   const [popup, setPopup] = useState<Popup | null>(null);
   const ref = useRef<HTMLDialogElement>(null);
@@ -32,7 +32,7 @@ export function PopupHost({ closeLabel, children }: { closeLabel: string; childr
     const options = { signal: listeners.signal };
     addEventListener('resize', place, options);
     addEventListener('scroll', place, options);
-    // A click beside the content lands on the backdrop, which belongs to the dialog itself.
+    // A click outside the content lands on the backdrop, which belongs to the dialog itself.
     dialog.addEventListener('click', ({ target }) => target === dialog && close(), options);
     return () => listeners.abort();
   }, [popup]);
@@ -57,7 +57,7 @@ export function PopupHost({ closeLabel, children }: { closeLabel: string; childr
   );
 }
 
-/** Below the anchor, or above it if the dialog fits better there. */
+/** Positions the dialog below the anchor, or above it if it fits better there. */
 function placeNear({ style, offsetWidth, offsetHeight }: HTMLElement, anchor: Element): void {
   const { left, top, bottom } = anchor.getBoundingClientRect();
   const { clientWidth, clientHeight } = document.documentElement;

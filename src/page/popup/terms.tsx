@@ -37,7 +37,7 @@ export function Prose({ text }: { text: LocalText | string }) {
   );
 }
 
-/** Plain text if the run does not carry the term. */
+/** A glossary term that opens its explanation. Renders plain text if the run does not include the term. */
 export function Term({ term, children }: { term: string; children: ComponentChildren }) {
   const { terms, lang } = useContext(Terms);
   const openPopup = useOpenPopup();
@@ -64,7 +64,7 @@ export function Term({ term, children }: { term: string; children: ComponentChil
   );
 }
 
-/** Opens all terms of the run. The glossary's order lets each one build on those before it. */
+/** Opens a list of all terms in the run. They are in glossary order, so each builds on the previous ones. */
 export function GlossaryButton({ label }: { label: string }) {
   const { terms, lang } = useContext(Terms);
   const openPopup = useOpenPopup();

@@ -1,8 +1,8 @@
-// Runs first in a page of a site, and loads the laboratory or the plain player.
+// The first script on every site page. Loads either the playground or the plain player.
 
 import { serviceWorkerAddress } from '../../output/report/html/offline.js';
 
-/** The files that lab.js imports at once. The build fills them in. */
+/** The files that lab.js imports statically. The build fills them in. */
 declare const FIRST_CHUNKS: readonly string[];
 
 const withoutLab = {
@@ -20,7 +20,7 @@ const withoutLab = {
 const { lab = '', style = '', script = '' } = document.currentScript?.dataset ?? {};
 const parsed = new Promise((resolve) => addEventListener('DOMContentLoaded', resolve));
 
-// A page from a disk or in a sandboxed frame has no origin, so it can load neither modules nor workers.
+// A page opened from `file://` or in a sandboxed frame has no origin, so it can load neither modules nor workers.
 if (origin.startsWith('http')) void startLab();
 else void startPlayer(location.protocol === 'file:' ? 'file' : 'unsupported');
 
@@ -34,7 +34,7 @@ async function startLab(): Promise<void> {
     sheet.remove();
     return startPlayer('download');
   }
-  // Most readers of an embedded page only watch, and should not download the whole site for that.
+  // Most users of an embedded page only watch, and should not download the whole site for that.
   if (new URLSearchParams(location.search).has('embed')) await simulatorFetched();
   // Without https, or with storage blocked, there is no service worker, and the page works only online.
   await storeForOffline().catch(() => {});
@@ -43,7 +43,7 @@ async function startLab(): Promise<void> {
 async function startPlayer(reason: keyof typeof withoutLab): Promise<void> {
   await Promise.all([loaded(append('link', { rel: 'stylesheet', href: style })), parsed]);
   await loaded(append('script', { src: script }));
-  // The author of a frame has chosen its sandbox, and its reader can do nothing about that.
+  // The embedding site chose the iframe's sandbox, so the user cannot do anything about it.
   if (reason === 'unsupported' && parent !== window) return;
   const note = document.body.appendChild(document.createElement('footer'));
   note.style.cssText = 'padding: 12px 16px; color: var(--soft); font-size: 14px; text-align: center';
@@ -57,7 +57,7 @@ async function storeForOffline(): Promise<void> {
   const workers = navigator.serviceWorker;
   const newestOf = (each?: ServiceWorkerRegistration) => each?.installing ?? each?.waiting ?? each?.active;
   const existing = newestOf(await workers.getRegistration());
-  // Registering would take this folder away from the service worker of the surrounding website.
+  // Registering would take over this scope from the host website's service worker.
   if (existing && !existing.scriptURL.endsWith(`/${serviceWorkerAddress}`)) return;
   workers.onmessage = ({ data }) => document.documentElement.toggleAttribute('data-stored', data === lab);
   workers.oncontrollerchange = () => workers.controller?.postMessage(location.href);

@@ -1,8 +1,8 @@
-// Keeps a site working offline. Assets come from the cache; a page does only if the network fails.
+// Keeps a site working offline. Assets are served from the cache; pages are served from it only if the network fails.
 
 import { type OfflineFiles, serviceWorkerAddress } from '../../output/report/html/offline.js';
 
-/** The site writes this constant before the bundle. */
+/** The site build prepends this constant to the bundle. */
 declare const OFFLINE_FILES: OfflineFiles;
 
 // TypeScript cannot load the types of a service worker together with the DOM's.
@@ -28,9 +28,9 @@ const cacheName = cachePrefix + release;
 const downloads = new Map<string, Promise<unknown>>();
 let isRetired = false;
 
-/** How long a stored page waits for the host. */
+/** How long to wait for the server before using a cached page. */
 const hostMilliseconds = 8000;
-/** A host with these statuses is overloaded or restarting. A 500 may have a message that the reader must see. */
+/** A host with these statuses is overloaded or restarting. A 500 may have a message that the user must see. */
 const busyStatuses = [408, 429, 502, 503, 504];
 
 self.oninstall = (event) => event.waitUntil(prepareCache().then(() => void self.skipWaiting()));
@@ -54,7 +54,7 @@ self.onfetch = (event) => {
     return response;
   };
   if (assets.includes(request.url)) {
-    // The HTTP cache joins this request to a download that is already running.
+    // The HTTP cache merges this request with a download that is already running.
     const cache = downloads.has(request.url) ? 'force-cache' : 'default';
     event.respondWith(stored(request.url).then((found) => found ?? download(request.url, cache)));
   } else if (request.mode === 'navigate') {
@@ -64,7 +64,7 @@ self.onfetch = (event) => {
   }
 };
 
-/** Some hosts drop `index.html` or `.html` from an address. */
+/** Some hosts drop `index.html` or `.html` from a URL. */
 function pageAt(address: string): string | undefined {
   const path = address.replace(/[?#].*/, '');
   return [path, `${path}index.html`, `${path}.html`].find((each) => pages.includes(each));
@@ -81,7 +81,9 @@ async function freshOrStored(page: string, fresh: Promise<Response>): Promise<Re
   return (await stored(page)) ?? fresh.catch(() => Response.error());
 }
 
-/** Downloads the missing files one by one, to leave room for the page's own requests. Returns whether it has all. */
+/**
+ * Downloads the missing files one at a time, to leave bandwidth for the page. Returns whether all files are now cached.
+ */
 async function storeSite(openPage: string | undefined): Promise<boolean> {
   let isWhole = true;
   for (const address of [...(openPage ? [openPage] : []), ...assets, ...pagesAhead.map((path) => scope + path)]) {
@@ -102,7 +104,7 @@ function store(address: string, download: Promise<Response>): Promise<boolean> {
   const result = download
     .then(async (response) => {
       const body = await response.blob();
-      // Some hosts answer every unknown address with their start page.
+      // Some hosts return their home page for every unknown URL.
       const isOurs = pages.includes(address) ? await isOwnPage(body) : !body.type.startsWith('text/html');
       if (response.status !== 200 || !isOurs || isRetired) return false;
       const headers = new Headers(response.headers);
@@ -118,7 +120,7 @@ function store(address: string, download: Promise<Response>): Promise<boolean> {
 
 async function isOwnPage(body: Blob): Promise<boolean> {
   const html = await body.text();
-  // A lesson names the laboratory's folder, and the index names its own code.
+  // A lesson page refers to the playground's directory, and the index page refers to its script.
   return [release, ...OFFLINE_FILES.assets].some((path) => html.includes(path));
 }
 
@@ -130,17 +132,20 @@ async function removeEarlierReleases(): Promise<void> {
   for (const name of await earlierCaches()) await caches.delete(name);
 }
 
-/** Stores a new release before it replaces an earlier one, so that the reader always has one offline. */
+/** Stores a new release before it replaces an earlier one, so that the user always has one offline. */
 async function prepareCache(): Promise<void> {
   const cache = await caches.open(cacheName);
-  // Pages go even within a release, because another `open` may show another scenario at the same address.
+  // Delete cached pages even within a release, because another `open` may serve a different scenario at the same URL.
   for (const { url } of await cache.keys()) if (!assets.includes(url)) await cache.delete(url);
   if ((await earlierCaches()).length === 0 || (await storeSite(undefined))) return;
   // If the network is gone, this fails the installation, and the browser tries again on a later visit.
   await fetch(serviceWorkerAddress, { cache: 'no-cache' });
 }
 
-/** A browser keeps a service worker whose script is gone, for example when another program takes over the port. */
+/**
+ * Unregisters this worker if its script is gone, for example because another program took over the port. The browser
+ * would otherwise keep it.
+ */
 async function retireIfSiteIsGone(): Promise<void> {
   const response = await fetch(serviceWorkerAddress, { cache: 'no-cache' }).catch(() => null);
   if (!response || response.status >= 500 || busyStatuses.includes(response.status)) return;

@@ -21,14 +21,16 @@ const labels = {
   },
 };
 
-/** With six lanes, this leaves a laptop the height for the place. */
+/** With six lanes, this leaves enough height for the diagram on a laptop. */
 const DEPTH = 160;
 
 interface TimelineProps {
   readonly picture: Picture;
   /** The number of moments played; 0 is the start. */
   readonly at: number;
-  /** Later moments are not drawn, because they would give the answers away. */
+  /**
+   * The furthest moment that the user has seen. Later moments are not drawn, because they would give the answers away.
+   */
   readonly reached: number;
   /** The ids of the lanes that stay empty for now. */
   readonly later: readonly string[];
@@ -109,7 +111,7 @@ function withoutLanes(layout: Layout, ids: readonly string[]): Layout {
   return { ...layout, lanes: layout.lanes.filter(isShown), spans: layout.spans.filter(isShown) };
 }
 
-/** The keys of a slider. Page Up and Page Down move by a whole step. */
+/** Handles the standard slider keys. Page Up and Page Down move by a whole step. */
 function targetOfKey(key: string, at: number, { columns, brackets }: Layout): number | undefined {
   const end = columns.length - 1;
   const targets: Record<string, number> = {
@@ -157,7 +159,7 @@ function LaneNames({ layout, later }: { readonly layout: Layout; readonly later:
   );
 }
 
-/** Signs that are still to come keep their room, so that the page does not jump. */
+/** Symbols that have not appeared yet still take up space, so that the layout does not shift. */
 function Legend({ layout, drawn, lang }: { readonly layout: Layout; readonly drawn: number; readonly lang: Language }) {
   return (
     <ul class="time-legend" aria-label={labels[lang].legend}>

@@ -35,12 +35,12 @@ export function useScroller(current: Column | undefined) {
     const element = scroller.current;
     if (!element || !current) return;
     const { clientWidth } = element;
-    // New room should show more of the past, because the future is empty.
+    // When the timeline gets wider, show more earlier columns, because later ones are empty.
     const scrollLeft = clientWidth > lastWidth.current ? 0 : element.scrollLeft;
     lastWidth.current = clientWidth;
     const margin = Math.min(120, (clientWidth - (current.right - current.left)) / 4);
     const left = Math.min(current.left - margin, Math.max(scrollLeft, current.right + margin - clientWidth));
-    // For a short way, the style sheet decides whether to glide.
+    // For a short distance, let the style sheet decide whether to scroll smoothly.
     element.scrollTo({ left, behavior: Math.abs(left - element.scrollLeft) > 200 ? 'instant' : 'auto' });
     onScroll();
     if (heldTop.current !== undefined) scrollBy(0, top() - heldTop.current);

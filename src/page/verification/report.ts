@@ -1,9 +1,9 @@
 import type { Language } from '../../common/model/text.js';
 
-/** The report that the file holds as markup, once for each language. */
+/** Controls the report that is embedded in the HTML file, once per language. */
 export class Report {
   readonly #versions: readonly HTMLElement[];
-  /** Where the reader has left for a story. */
+  /** The position from which the user opened a timeline. */
   #place: { readonly top: number; readonly control: HTMLElement } | null = null;
 
   constructor(readonly root: HTMLElement) {
@@ -45,7 +45,7 @@ export class Report {
     this.#place = { top: scrollY, control: note ? (note.previousElementSibling as HTMLElement) : link };
   }
 
-  /** Marks a schedule in the list of its bug. */
+  /** Highlights a schedule in the list for its bug. */
   #pointAt(id: string): void {
     for (const item of this.root.querySelectorAll<HTMLElement>('[data-shown]')) {
       const isChosen = item.dataset.shown === id;

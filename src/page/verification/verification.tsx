@@ -9,10 +9,10 @@ import type { Report } from './report.js';
 
 const backLabels = { en: 'All results', ru: 'Все результаты' };
 
-/** The player needs the whole window and the arrow keys, so a story takes the place of the report. */
+/** A timeline replaces the report while it is open, because the player needs the whole window and the arrow keys. */
 export function Verification({ data, report }: { data: VerificationData; report: Report }) {
   const [address, update] = useAddress();
-  // The links of the report name no language.
+  // Remember the language, because the report's links do not include it.
   const chosen = useRef(data.lang);
   const lang = languageOf(address, { traces: [], lang: chosen.current });
   chosen.current = lang;

@@ -160,7 +160,7 @@ export function exceptionOf(code: string): string {
   return exceptions[code] ?? code;
 }
 
-/** What every request of a transaction can get. */
+/** Errors that any transactional request can return. */
 const coordinatorErrors = [
   'CONCURRENT_TRANSACTIONS',
   'COORDINATOR_LOAD_IN_PROGRESS',

@@ -9,7 +9,7 @@ export type TransactionStatus = 'I' | 'T' | 'E';
 export type BoundValue = SqlValue | Uint8Array;
 
 export interface BackendReply {
-  /** One per successful statement. */
+  /** One result per successful statement. */
   readonly results: readonly TypedResult[];
   readonly failure: SqlFailure | null;
   readonly errorFields: ErrorFields;

@@ -5,13 +5,13 @@ import { type Conversion, convertToBinary, convertToText, withTextRows } from '.
 import type { DriverSql } from './driver/driver-sql.js';
 import type { SessionCall } from './session-call.js';
 
-/** Turns a session's methods into calls, in the same way for both engines. */
+/** Implements the session methods in terms of `SessionCall` requests. Shared by both engines. */
 export abstract class BaseSession {
   constructor(
     readonly name: string,
-    /** Whether its database is a replica. */
+    /** Whether the session's database is a replica. */
     readonly standby: boolean,
-    /** Null unless it is a driver session. */
+    /** Null unless this is a driver session. */
     readonly driver: DriverSql | null,
   ) {}
 

@@ -41,7 +41,9 @@ export interface SessionResult {
   readonly resumed: readonly ResumedStatement[];
 }
 
-/** The engine cannot reproduce PostgreSQL's behaviour for a request, so it refuses instead of giving a wrong result. */
+/**
+ * Thrown when the engine cannot reproduce PostgreSQL's behavior for a request, rather than returning a wrong result.
+ */
 export class EngineRefusal extends Error {
   override readonly name = 'EngineRefusal';
 
@@ -50,9 +52,9 @@ export class EngineRefusal extends Error {
       | 'setting'
       /** A transaction above READ COMMITTED would lose its snapshot while another session runs. */
       | 'isolation'
-      /** Parking the open transaction would run its deferred constraints and triggers too early. */
+      /** Parking (suspending) the open transaction would run its deferred constraints and triggers too early. */
       | 'deferred'
-      /** The transaction cannot be restored exactly after another session has run, so it can only end. */
+      /** The transaction cannot be restored exactly after another session ran, so it can only commit or roll back. */
       | 'comes-back'
       /** The transaction could not be parked to let another session run. */
       | 'not-parked'
@@ -75,7 +77,7 @@ export class EngineRefusal extends Error {
       /** A real server does not support `save` and `restore`. */
       | 'saved-state',
     /**
-     * The refused session, followed by a detail that depends on the reason: the conflicting session, the changed
+     * The rejected session, followed by a detail that depends on the reason: the conflicting session, the changed
      * setting, the offending SQL words or the database. For `locked-table`, the lock holders.
      */
     readonly sessions: readonly string[],
@@ -115,7 +117,7 @@ export class EngineBroken extends Error {
 export interface Session {
   readonly name: string;
   begin(): Promise<SessionResult>;
-  /** One statement; `parameters` fill `$1`, `$2`, ... as text. */
+  /** Executes one statement. `parameters` are bound to `$1`, `$2`, ... as text. */
   execute(statement: string, parameters?: readonly SqlValue[]): Promise<SessionResult>;
   commit(): Promise<SessionResult>;
   rollback(): Promise<SessionResult>;
@@ -136,13 +138,14 @@ export interface Session {
 }
 
 /**
- * A session for the driver of an own program. Results have `typedColumns` and PostgreSQL's own ids, and errors have
- * `fields`. Its SQL was not checked at load time, so it is checked here; that refusal leaves the transaction as it was.
+ * A session for an external handler's database driver. Results have `typedColumns` and PostgreSQL's real ids, and
+ * errors have `fields`. Its SQL cannot be checked at load time, so it is checked here; a rejected statement does not
+ * affect the transaction.
  */
 export interface DriverSession extends Session {
   /**
-   * `parameterTypes` are OIDs. PostgreSQL infers a type that is 0 or missing. `binaryColumns` is empty or has a flag for
-   * each column: those values come in the binary format, as hexadecimal text in `rawRows ?? rows`.
+   * `parameterTypes` are OIDs; PostgreSQL infers any that is 0 or missing. `binaryColumns` is either empty or has one
+   * flag per column. Flagged columns are returned in binary format, hex-encoded in `rawRows ?? rows`.
    */
   execute(
     statement: string,
@@ -152,7 +155,7 @@ export interface DriverSession extends Session {
   ): Promise<SessionResult>;
   /** Parses a statement without running it. Like `execute`, it may abort the transaction or wait for a table lock. */
   describe(statement: string, parameterTypes?: readonly number[]): Promise<SessionResult>;
-  /** Converts a value from PostgreSQL's binary format. A failed conversion aborts no transaction. */
+  /** Converts a value from PostgreSQL's binary format. A failed conversion does not abort the transaction. */
   toText(type: number, value: Uint8Array): Promise<Converted<string>>;
   toBinary(type: number, value: string): Promise<Converted<Uint8Array>>;
 }

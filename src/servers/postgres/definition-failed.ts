@@ -4,11 +4,11 @@ import type { Refusal } from './sql/refusal.js';
 import { splitStatements } from './sql/split.js';
 import { describeDefinition, statementAt } from './sql/statement.js';
 
-/** Why a definition was rejected: a PostgreSQL error, unsupported SQL, or a BEGIN without an end. */
+/** Why a database definition was rejected: a PostgreSQL error, unsupported SQL, or a transaction left open. */
 export type DefinitionProblem =
   | { readonly kind: 'error'; readonly failure: SqlFailure }
   | { readonly kind: 'refused'; readonly refusal: Refusal }
-  /** A server has the extension in a schema that also holds the user's own objects. */
+  /** On a real server, the extension is installed in a schema that also holds the user's own objects. */
   | { readonly kind: 'extension-in-use'; readonly extension: string; readonly schema: string }
   | { readonly kind: 'transaction-left-open' };
 
@@ -19,7 +19,7 @@ export class DefinitionFailed extends Error {
   constructor(
     readonly database: string,
     readonly problem: DefinitionProblem,
-    /** The failing statement's place in the definition; null if unknown. */
+    /** The failing statement's location in the definition; null if unknown. */
     readonly statement: Span | null,
   ) {
     super(`the definition of ${database}: ${describeProblem(problem)}`);

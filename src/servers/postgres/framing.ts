@@ -1,7 +1,7 @@
-// How PostgreSQL frames a message: https://www.postgresql.org/docs/18/protocol-message-formats.html
-// The embedded engine uses this file in a browser too, so it has no Buffer.
+// PostgreSQL message framing: https://www.postgresql.org/docs/18/protocol-message-formats.html
+// This file also runs in the browser, so it must not use Buffer.
 
-/** The type and the length. */
+/** The size of the type byte and the length field. */
 export const headerBytes = 5;
 
 const utf8 = new TextEncoder();

@@ -35,7 +35,7 @@ export class ServerIds {
     this.#idRange = [next(), next];
   }
 
-  /** Records the numbers in SQL that uses transaction ids, to tell them from ids the server assigned. */
+  /** Records the numeric literals in SQL that uses transaction ids, to distinguish them from server-assigned ids. */
   recordLiterals(...texts: readonly (string | null)[]): void {
     for (const text of texts) for (const [number] of (text ?? '').matchAll(/\d+/g)) this.#literals.add(number);
   }

@@ -13,7 +13,7 @@ export interface SessionCall {
   readonly binaryColumns?: readonly boolean[];
 }
 
-/** The context of a raised error would only show our DO block to a driver. */
+/** Injected errors have no extra fields, because their context would only expose our DO block to the driver. */
 export function hasErrorFields({ kind }: SessionCall): boolean {
   return kind !== 'raise';
 }

@@ -115,8 +115,8 @@ function difference(later: Time, earlier: Time): Time {
 }
 
 /**
- * Needs both clocks: on a busy machine wall-clock time passes while PostgreSQL gets no CPU, and CPU time includes other
- * threads.
+ * Checks both clocks: on a busy machine, wall-clock time passes while PostgreSQL gets no CPU, and CPU time includes
+ * other threads.
  */
 function exceeds({ wall, cpu }: Time, limit: number): boolean {
   return wall > limit && (cpu > limit || wall > waitingFactor * limit);

@@ -1,6 +1,6 @@
 /**
- * The faults of the scenarios, on a TCP connection. A lost request or reply closes the connection. `delay` holds the
- * request and `late-reply` the reply: for `milliseconds`, or with null until they are released.
+ * A fault injected into a TCP connection. A lost request or reply closes the connection. `delay` holds the request and
+ * `late-reply` holds the reply, for `milliseconds` or, if that is null, until released.
  */
 export type WireFault<Code> =
   | { readonly kind: 'lost-request' | 'lost-reply' }
@@ -9,29 +9,31 @@ export type WireFault<Code> =
   | { readonly kind: 'delay' | 'late-reply'; readonly milliseconds: number | null };
 
 export interface WireRule<Request> {
-  /** How many requests in a row get the fault; 1 unless given. */
+  /** The number of consecutive matching requests that get the fault. Defaults to 1. */
   readonly times?: number;
-  /** The last condition: it is asked once about each request that meets the others, so it may count them. */
+  /**
+   * An extra predicate. It is called once for each request that matches the other conditions, so it can count requests.
+   */
   picks?(request: Request): boolean;
 }
 
-/** Node fires a longer timer at once. */
+/** The maximum `setTimeout` delay. Node fires a timer with a longer delay immediately. */
 const longestTimer = 2 ** 31 - 1;
 
-/** The rules that wait for their request, and the messages that faults hold. */
+/** Tracks the armed fault rules and the messages that faults are currently holding. */
 export class ArmedFaults<Rule extends WireRule<Request>, Request> {
   #rules: { readonly rule: Rule; left: number }[] = [];
   readonly #held = new Set<(goesOn: boolean) => void>();
 
-  /** `meets` checks the conditions that the port's rules have. */
+  /** `matches` checks a rule's protocol-specific conditions. */
   constructor(private readonly meets: (rule: Rule, request: Request) => boolean) {}
 
-  /** If several rules pick a request, the oldest takes it. */
+  /** Adds a rule. If several rules match a request, the oldest one wins. */
   arm(rule: Rule): void {
     this.#rules.push({ rule, left: rule.times ?? 1 });
   }
 
-  /** A rule that has fired already has the remaining `times`. */
+  /** Returns the armed rules, with `times` set to the remaining count. */
   armed(): Rule[] {
     return this.#rules.map(({ rule, left }) => (left === (rule.times ?? 1) ? rule : { ...rule, times: left }));
   }
@@ -44,17 +46,20 @@ export class ArmedFaults<Rule extends WireRule<Request>, Request> {
     return this.#held.size;
   }
 
-  /** Lets all held messages go on, in the order of their arrival. */
+  /** Releases all held messages in arrival order. */
   release(): void {
     for (const end of [...this.#held]) end(true);
   }
 
-  /** Ends all holds without sending anything. */
+  /** Discards all held messages. */
   drop(): void {
     for (const end of [...this.#held]) end(false);
   }
 
-  /** Uses up one turn of the first rule that picks the request. `meaningOf` runs only if a rule is armed. */
+  /**
+   * Returns the first rule that matches the request, and decrements its count. `describeRequest` is called only if a
+   * rule is armed.
+   */
   take(meaningOf: () => Request | null): { readonly rule: Rule; readonly request: Request } | null {
     const request = this.#rules.length > 0 ? meaningOf() : null;
     const armed =
@@ -64,7 +69,7 @@ export class ArmedFaults<Rule extends WireRule<Request>, Request> {
     return { rule: armed.rule, request };
   }
 
-  /** Waits for the time to pass or for `release`. False after `drop`. */
+  /** Resolves to true after the delay or on `release`, and to false on `drop`. */
   hold(milliseconds: number | null): Promise<boolean> {
     return new Promise((resolve) => {
       const timer =

@@ -9,13 +9,13 @@ export interface LessonResult extends Score {
 
 export interface CourseResult extends Score {
   readonly read: number;
-  /** One for each lesson of the course, in its order. */
+  /** One result per lesson, in course order. */
   readonly lessons: readonly LessonResult[];
-  /** Answers to questions that the course no longer has in these words. They do not count. */
+  /** The number of answers to questions that were since reworded or removed. They are not scored. */
   readonly outdated: number;
   /** How many challenges the course has. */
   readonly challenges: number;
-  /** The ids of those that the student has won, in the course's order. */
+  /** The ids of the challenges that the student won, in course order. */
   readonly wins: readonly string[];
   readonly check: CheckScore | null;
 }
@@ -23,7 +23,7 @@ export interface CourseResult extends Score {
 export interface StudentResult extends CourseResult {
   readonly name: string;
   readonly files: readonly string[];
-  /** The questions to which the student's files give different answers. They count as wrong. */
+  /** The number of questions that have different answers in the student's files. They count as wrong. */
   readonly conflicts: number;
 }
 
@@ -32,7 +32,7 @@ export interface HandedIn {
   readonly results: Results;
 }
 
-/** `challenges` has the ids of the course's challenges. Other wins do not count. */
+/** Scores a student's progress. Only wins of the course's challenges, listed by id in `challenges`, count. */
 export function courseResult(course: Course, progress: CourseProgress, challenges: readonly string[]): CourseResult {
   const done = new Set(progress.done);
   const all = lessonsOf(course);
@@ -52,7 +52,7 @@ export function courseResult(course: Course, progress: CourseProgress, challenge
   };
 }
 
-/** One result for each name, in alphabetical order. The order of the files changes no score. */
+/** Returns one result per student name, in alphabetical order. The file order does not affect the scores. */
 export function classResults(
   course: Course,
   files: readonly HandedIn[],
@@ -61,12 +61,14 @@ export function classResults(
   return byStudent(files).map((own) => studentResult(course, own, challenges));
 }
 
-/** The answers of each student, however many files hold them. */
+/** Returns each student's answers, merged across that student's files. */
 export function classAnswers(files: readonly HandedIn[]): ReadonlyMap<string, number>[] {
   return byStudent(files).map(answersIn);
 }
 
-/** Groups of names with the same words in another order. They may be one student, but only the teacher knows. */
+/**
+ * Finds groups of names that differ only in word order. They may belong to one student, which the teacher must decide.
+ */
 export function reorderedNames(students: readonly StudentResult[]): string[][] {
   const byWords = new Map<string, string[]>();
   for (const { name } of students) {
@@ -86,7 +88,7 @@ function byStudent(files: readonly HandedIn[]): HandedIn[][] {
   return [...byName].sort(([one], [other]) => (one < other ? -1 : 1)).map(([, own]) => own);
 }
 
-/** The ids of the lessons with answers that no longer count, in alphabetical order. Removed lessons are among them. */
+/** Returns the ids of the lessons that have outdated answers, including removed lessons, in alphabetical order. */
 export function outdatedLessons(course: Course, files: readonly HandedIn[]): string[] {
   const current = new Set(lessonsOf(course).flatMap(({ questions }) => questions.map(({ key }) => key)));
   const outdated = files
@@ -107,7 +109,10 @@ export function supersedes(newer: Results, older: Results): boolean {
   );
 }
 
-/** People type their own name in different ways, and a pasted one may bring invisible marks along. */
+/**
+ * Normalizes a name for comparison. Students type their names inconsistently, and pasted text may contain invisible
+ * characters.
+ */
 function nameKey(name: string): string {
   return cleanName(name.replace(/\p{Cf}/gu, ''))
     .normalize('NFKC')
@@ -115,7 +120,7 @@ function nameKey(name: string): string {
     .replaceAll('ё', 'е');
 }
 
-/** No question has an answer with this number. */
+/** Marks conflicting answers. It is never a valid answer number. */
 const conflicting = -1;
 
 function answersIn(files: readonly HandedIn[]): Map<string, number> {
@@ -125,7 +130,7 @@ function answersIn(files: readonly HandedIn[]): Map<string, number> {
   return answers;
 }
 
-/** Files have no time, so the best result stands for the last. */
+/** Results files have no timestamp, so the best `check` score is assumed to be the latest. */
 function bestCheck(files: readonly HandedIn[]): CheckScore | undefined {
   return files
     .flatMap(({ results }) => results.check ?? [])

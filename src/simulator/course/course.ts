@@ -8,64 +8,64 @@ export interface CatalogueEntry {
   readonly teaches: LocalText;
   /** Every value of `--variant` for this lesson. The variants that it runs by default come first. */
   readonly variants: readonly string[];
-  /** The questions with answers, in all branches. */
+  /** The multiple-choice questions of all branches. */
   readonly questions: readonly CourseQuestion[];
-  /** Absent in a lesson. */
+  /** The challenge type; absent for a lesson. */
   readonly challenge?: 'break' | 'mend';
 }
 
 export type ChallengeEntry = CatalogueEntry & Required<Pick<CatalogueEntry, 'challenge'>>;
 
-/** One lesson of the path, with what follows it. */
+/** One stop on the learning path: a lesson, followed by its challenges and homework. */
 export interface PathStop {
   readonly lesson: CatalogueEntry;
-  /** For the lesson and its challenges, without the homework. */
+  /** The estimated time for the lesson and its challenges, excluding homework. */
   readonly minutes: number;
   readonly challenges: readonly ChallengeEntry[];
-  /** The tasks that come here, as indexes into the course's homework. */
+  /** The tasks assigned at this stop, as indexes into the course's homework. */
   readonly homework: readonly number[];
 }
 
 export interface Chapter {
   readonly id: string;
   readonly title: LocalText;
-  /** Says who needs the chapter. */
+  /** Describes who the chapter is for. */
   readonly audience?: LocalText;
-  /** In reading order. */
+  /** The lessons, in reading order. */
   readonly lessons: readonly CatalogueEntry[];
 }
 
-/** A task that follows a stop of the path, or the last lesson. */
+/** A task assigned after a stop on the learning path, or after the last lesson. */
 export interface Homework {
   readonly title: LocalText;
   readonly text: LocalText;
-  /** For the student to type. Nothing runs them. */
+  /** Commands for the student to type. They are never run automatically. */
   readonly commands: readonly string[];
 }
 
-/** A checked course file. It is plain data, because the build stores the bundled course as JSON. */
+/** A validated course file. It is plain data, because the build stores the bundled course as JSON. */
 export interface Course {
-  /** Names the course in stored progress and in files of results. */
+  /** Identifies the course in stored progress and in results files. */
   readonly id: string;
   readonly title: LocalText;
   readonly about: LocalText | null;
-  /** The short way through the course; never empty. Its lessons are in no chapter. */
+  /** The learning path: a short sequence of core lessons, which belong to no chapter. Never empty. */
   readonly path?: readonly PathStop[];
   readonly chapters: readonly Chapter[];
   /** Pairs of lessons that differ in one detail and therefore end differently. */
   readonly twins: readonly (readonly string[])[];
-  /** The tasks of the path come first. */
+  /** All homework tasks, starting with those on the learning path. */
   readonly homework: readonly Homework[];
 }
 
 export const bundledCourseId = 'inbox-sim';
 
-/** All lessons in reading order: those of the path, and then those of the chapters. Challenges are no lessons. */
+/** Returns all lessons in reading order: the learning path first, then the chapters. Excludes challenges. */
 export function lessonsOf({ path = [], chapters }: Pick<Course, 'path' | 'chapters'>): CatalogueEntry[] {
   return [...path.map(({ lesson }) => lesson), ...chapters.flatMap(({ lessons }) => lessons)];
 }
 
-/** In the order of the path. */
+/** Returns the challenges in learning path order. */
 export function challengesOf({ path = [] }: Pick<Course, 'path' | 'chapters'>): ChallengeEntry[] {
   return path.flatMap(({ challenges }) => challenges);
 }

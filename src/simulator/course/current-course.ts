@@ -3,21 +3,21 @@ import type { Course } from './course.js';
 
 const { files } = platform;
 
-/** The course of `--course`. */
+/** A custom course, loaded with `--course`. */
 export interface OwnCourse {
   readonly course: Course;
-  /** As the user typed it. */
+  /** The path of the course file, as the user typed it. */
   readonly path: string;
-  /** The file of each own lesson, by its id. It hides a bundled lesson with that id. */
+  /** The file path of each custom lesson, by lesson id. A custom lesson overrides a bundled lesson with the same id. */
   readonly lessonPaths: ReadonlyMap<string, string>;
 }
 
 let bundled: Course | null = null;
 
-/** As with the language, a process uses one course at a time. */
+/** The active custom course. Like the language, it is global to the process. */
 let own: OwnCourse | null = null;
 
-/** The package's `course.yaml`. The build has turned it into JSON, so that no command parses it. */
+/** Returns the package's `course.yaml`. The build converts it to JSON, so that commands need not parse YAML. */
 export function bundledCourse(): Course {
   bundled ??= JSON.parse(new TextDecoder().decode(files.read(files.packagePath('dist/course.json')))) as Course;
   return bundled;
@@ -35,7 +35,7 @@ export function currentCourse(): Course {
   return own?.course ?? bundledCourse();
 }
 
-/** The path of an own lesson with this id. Any other target stays as it is. */
+/** Returns the file path if `target` is the id of a custom lesson. Otherwise returns `target` unchanged. */
 export function resolveLesson(target: string): string {
   return own?.lessonPaths.get(target) ?? target;
 }

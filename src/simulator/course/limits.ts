@@ -1,13 +1,13 @@
 /** The limits of a course file. The file itself has the size limit of a scenario. */
 export const courseLimits = {
-  /** Each command with `--course` loads all own lessons, and each page of a site lists all. */
+  /** Limited because every command with `--course` loads all custom lessons, and every page of a site lists them. */
   lessons: 300,
   homework: 20,
   challenges: 100,
-  /** One stop of the path. */
+  /** The maximum duration of one stop on the learning path. */
   minutes: 600,
-  /** One file of results. */
+  /** The maximum size of a results file. */
   resultsBytes: 1024 * 1024,
-  /** All files and folders that `results` looks at. */
+  /** The maximum number of files and directories that `results` scans. */
   resultsFiles: 10_000,
 } as const;

@@ -23,12 +23,12 @@ type EntryKind = 'lesson' | 'challenge';
 /** Where a course finds its lessons and challenges. */
 export interface LessonSources {
   readonly bundled: readonly CatalogueEntry[];
-  /** Takes a path as the course file has it. */
+  /** Loads a lesson by its path as written in the course file. */
   load(path: string): CatalogueEntry | LessonProblem;
   exists(path: string): boolean;
 }
 
-/** Finds the lessons of a course. The result counts only without errors. */
+/** Resolves the lessons that a course refers to. The result is valid only if no errors were reported. */
 export class CourseLinker {
   readonly #lessonIds = new Set<string>();
   readonly #challengeIds = new Set<string>();
@@ -47,7 +47,7 @@ export class CourseLinker {
     if (!this.#checkSizes(read)) return undefined;
     const stops = path?.value ?? [];
     const tasks = [...stops.flatMap((stop) => stop.homework?.value ?? []), ...(homework?.value ?? [])];
-    // `list` and the contents use these names beside the ids of the chapters.
+    // Reserve these ids: `list` and the table of contents use them alongside the chapter ids.
     if (tasks.length > 0) this.#chapterIds.add('homework');
     if (path) this.#chapterIds.add('path').add('deeper');
     this.#isLessonMissing = [chapters, path].some((part) => part && reader.hasReportedIn(part.span));
@@ -126,7 +126,7 @@ export class CourseLinker {
     return entry;
   }
 
-  /** Lessons and challenges share their ids, because commands and addresses name both. */
+  /** Lessons and challenges share one id namespace, because commands and URLs accept both. */
   #isNew({ id, challenge }: CatalogueEntry, { span }: Located<string>): boolean {
     const isNew = !this.#lessonIds.has(id) && !this.#challengeIds.has(id);
     if (!isNew) this.reader.report('duplicate-name', span, { what: challenge ? 'challenge' : 'lesson', name: id });
@@ -159,7 +159,7 @@ export class CourseLinker {
     });
   }
 
-  /** Reports an own file that is named by its id, or without its ending. */
+  /** Suggests the full path if the course refers to a custom file by its id or without its extension. */
   #suggestPath({ value, span }: Located<string>, kind: EntryKind): boolean {
     const path = [`${value}.yaml`, `${value}.yml`, `${kind}s/${value}.yaml`].find((each) => this.sources.exists(each));
     if (path !== undefined) this.reader.wrongValue(span, expected.pathOfFile(path), value);

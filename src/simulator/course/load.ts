@@ -9,7 +9,7 @@ export type LoadedCourse =
   | { readonly kind: 'course'; readonly course: Course; readonly warnings: readonly Diagnostic[] }
   | { readonly kind: 'diagnostics'; readonly diagnostics: readonly Diagnostic[] };
 
-/** Checks a course file. Does not throw on a bad one, but returns its diagnostics in source order. */
+/** Parses and validates a course file. For an invalid file, returns diagnostics in source order instead of throwing. */
 export function loadCourse(source: string, sources: LessonSources): LoadedCourse {
   const opened = openDocument(source);
   if (opened.kind === 'diagnostics') return { ...opened, diagnostics: opened.diagnostics.map(explained) };
@@ -24,7 +24,7 @@ export function loadCourse(source: string, sources: LessonSources): LoadedCourse
     : { kind: 'diagnostics', diagnostics };
 }
 
-/** The message of `empty` speaks of a scenario. */
+/** Replaces the `empty` diagnostic, because its message refers to a scenario. */
 function explained(diagnostic: Diagnostic): Diagnostic {
   const { code, span } = diagnostic;
   return code === 'empty' ? { code: 'wrong-type', span, args: { expected: expected.course, found: null } } : diagnostic;

@@ -1,4 +1,4 @@
-// Where a student is on the path of a course. The page uses this file too, so it needs no platform.
+// A student's position on the learning path. The browser page also imports this file, so it must not use `platform`.
 
 import type { CourseProgress } from './progress.js';
 
@@ -6,7 +6,7 @@ interface Named {
   readonly id: string;
 }
 
-/** As much of a stop as its progress depends on. */
+/** The fields of a stop that are needed to compute progress. */
 export interface Stop<Entry extends Named = Named> {
   readonly lesson: Entry;
   readonly minutes: number;
@@ -14,7 +14,7 @@ export interface Stop<Entry extends Named = Named> {
 }
 
 export interface PathPlace<Entry> {
-  /** A lesson or a challenge. Undefined once all are read and won. */
+  /** The next lesson or challenge; undefined once all are completed. */
   readonly next: Entry | undefined;
   readonly hasBegun: boolean;
   readonly minutesLeft: number;
@@ -24,7 +24,9 @@ export function minutesOf(path: readonly Stop[]): number {
   return path.reduce((sum, { minutes }) => sum + minutes, 0);
 }
 
-/** A challenge that the student has passed by is next again only after the last lesson. */
+/**
+ * Finds the student's position on the learning path. A skipped challenge is suggested again only after the last lesson.
+ */
 export function placeOnPath<Entry extends Named>(
   path: readonly Stop<Entry>[],
   { done, wins = [] }: Pick<CourseProgress, 'done' | 'wins'>,

@@ -1,15 +1,15 @@
-// What a student has done in one course. The terminal and the page keep it in the same form.
+// A student's progress in one course. The CLI and the browser page store it in the same format.
 
 import type { CourseQuestion } from './questions.js';
 
 export interface CourseProgress {
-  /** The ids of the lessons that were read to the end, in that order. */
+  /** The ids of the finished lessons, in order of completion. */
   readonly done: readonly string[];
   /** The first answer to each question, by the question's key. Answers count from 1. */
   readonly answers?: Readonly<Record<string, number>>;
-  /** The ids of the challenges that were won, in that order. */
+  /** The ids of the challenges that the student won, in order of completion. */
   readonly wins?: readonly string[];
-  /** The last result of a whole `check`. */
+  /** The result of the latest full `check` run. */
   readonly check?: CheckScore;
 }
 
@@ -24,7 +24,7 @@ export interface Score {
   readonly right: number;
 }
 
-/** Keeps what has the right form in a stored value, which anything may have changed. */
+/** Extracts the valid fields from stored progress, which may have been edited or corrupted. */
 export function toProgress(stored: unknown): CourseProgress {
   const { done, answers, wins, check }: Readonly<Record<string, unknown>> = isObject(stored) ? stored : {};
   const valid = Object.entries(isObject(answers) ? answers : {}).filter(
@@ -57,7 +57,7 @@ export function withDone<Progress extends CourseProgress>(progress: Progress, le
   return progress.done.includes(lesson) ? progress : { ...progress, done: [...progress.done, lesson] };
 }
 
-/** A second try changes nothing, because the first has shown the right answer. */
+/** Records only the first answer to a question, because the student then sees the correct one. */
 export function withAnswer<Progress extends CourseProgress>(progress: Progress, key: string, given: number): Progress {
   return progress.answers?.[key] ? progress : { ...progress, answers: { ...progress.answers, [key]: given } };
 }

@@ -1,8 +1,8 @@
-// How progress names a question. The page uses this file too, so it needs no platform.
+// How stored progress identifies a question. The browser page also imports this file, so it must not use `platform`.
 
 import type { LocalText } from '../../common/model/text.js';
 
-/** A question with answers, as its author wrote it. `right` counts from 1. */
+/** A multiple-choice question as its author wrote it. `right` is the 1-based number of the correct answer. */
 export interface WrittenQuestion {
   readonly text: LocalText;
   readonly answers: readonly LocalText[];
@@ -12,11 +12,11 @@ export interface WrittenQuestion {
 
 export interface CourseQuestion {
   /**
-   * Stored in progress and in files of results. It changes with the wording of the question and of its answers, and
-   * does not depend on which answer is right.
+   * Identifies the question in stored progress and results files. It depends on the text of the question and its
+   * answers, but not on which answer is correct.
    */
   readonly key: string;
-  /** Finds the question of a run; see {@link signatureOf}. */
+  /** Matches a question asked during a run to this entry; see {@link questionSignature}. */
   readonly signature: string;
   readonly right: number;
 }
@@ -25,7 +25,10 @@ export function signatureOf({ text, answers, right, because }: WrittenQuestion):
   return hashOf([...wordsOf([text, ...answers]), right, because?.en, because?.ru]);
 }
 
-/** A question that branches share counts once. Branches may also ask in the same words for different answers. */
+/**
+ * Lists a lesson's distinct questions. A question shared by several branches counts once, but branches may also ask the
+ * same question with different correct answers.
+ */
 export function courseQuestions(lesson: string, written: readonly WrittenQuestion[]): CourseQuestion[] {
   const distinct = new Map(written.map((question) => [signatureOf(question), question]));
   const timesAsked = new Map<string, number>();
@@ -37,12 +40,12 @@ export function courseQuestions(lesson: string, written: readonly WrittenQuestio
   });
 }
 
-/** Wrapping a text differently in the YAML does not make a new question. */
+/** Collapses whitespace, so that rewrapping a text in the YAML does not change the question's key. */
 function wordsOf(texts: readonly LocalText[]): string[] {
   return texts.flatMap(({ en, ru }) => [en, ru]).map((text) => text.trim().replace(/\s+/g, ' '));
 }
 
-/** FNV-1a. Students keep the results, so it must never change. */
+/** The FNV-1a hash. Students' stored answers are keyed by it, so it must never change. */
 function hashOf(value: unknown): string {
   let hash = 0x811c9dc5;
   for (const byte of new TextEncoder().encode(JSON.stringify(value))) hash = Math.imul(hash ^ byte, 0x01000193);

@@ -1,4 +1,4 @@
-// The file that a student hands in. The page writes it too, so this needs no platform.
+// The results file that a student submits. The browser page also writes it, so this module must not use `platform`.
 
 import { type CourseProgress, isObject, toProgress } from './progress.js';
 
@@ -14,7 +14,7 @@ export interface Results extends CourseProgress {
 
 export type ResultsProblem = 'not-results' | 'answers-file' | 'newer' | 'no-name';
 
-/** Holds the student's choices, but not which of them are right. */
+/** Serializes the results. The file contains the student's answers, but not whether they are correct. */
 export function renderResultsFile({ course, name, done, answers = {}, wins = [], check }: Results): string {
   const optional = { ...(wins.length > 0 && { wins }), ...(check && { check }) };
   const stored = { format, version: 1, course, name: cleanName(name), done, answers, ...optional };
@@ -37,14 +37,14 @@ export function parseResultsFile(text: string): Results | ResultsProblem {
   return name === '' ? 'no-name' : { course: stored.course.slice(0, 64), name, ...toProgress(stored) };
 }
 
-/** One line of limited length. Empty if nothing of it would be visible. */
+/** Reduces a name to one line of limited length. Returns an empty string if it has no visible characters. */
 export function cleanName(name: string): string {
   const line = name.normalize('NFC').replace(/\s+/g, ' ').trim();
   if (!/[\p{L}\p{N}\p{P}\p{S}]/u.test(line)) return '';
   return [...line.slice(0, 2 * maxNameLength)].slice(0, maxNameLength).join('').trim();
 }
 
-/** Has the student's name, so that the files of a class can share a folder. */
+/** The file name includes the student's name, so that all files from a class fit in one directory. */
 export function resultsFileName({ course, name }: Pick<Results, 'course' | 'name'>): string {
   const words = cleanName(name).match(/[\p{L}\p{M}\p{N}]+/gu) ?? ['results'];
   return `${course}-${[...words.join('-')].slice(0, 40).join('')}.json`;

@@ -5,7 +5,7 @@ import { courseLimits } from './limits.js';
 
 const expect = (en: string, ru: string): Expected => ({ is: 'described', text: { en, ru } });
 
-/** Each text follows the word "expected". */
+/** Diagnostic fragments that follow the word "expected". */
 export const expected = {
   course: expect('a course with "title" and "chapters"', 'описание курса с ключами "title" и "chapters"'),
   lesson: expect(
@@ -58,7 +58,7 @@ export const expected = {
   pathOfFile: (path: string) => expect(`the path with its extension: ${path}`, `путь вместе с расширением: ${path}`),
 };
 
-/** Each text follows "cannot use FILE:". */
+/** Diagnostic fragments that follow "cannot use FILE:". */
 export const lessonProblems = {
   outside: {
     en: 'the path must be relative and stay in the project: the nearest folder with .git, or else with package.json, or else the folder of the course file',

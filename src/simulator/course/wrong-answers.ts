@@ -12,8 +12,8 @@ export interface WrongAnswer {
 }
 
 /**
- * For each lesson with a wrong answer, the one that most students chose; of equals, the first. A course holds no
- * texts of questions, so `questionsOf` supplies them, and only for such lessons.
+ * Finds the most common wrong answer in each lesson that has one; ties go to the first. A course does not store
+ * question texts, so `questionsOf` loads them, for those lessons only.
  */
 export function commonWrongAnswers(
   course: Course,

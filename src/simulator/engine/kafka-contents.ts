@@ -10,11 +10,11 @@ import { Recorder } from './recorder.js';
 import { castOf } from './world/cast.js';
 import { Servers } from './world/servers.js';
 
-/** What a broker holds before the first real client comes. */
+/** The broker's contents before the first real client connects. */
 export interface KafkaContents {
   readonly settings: ConfigValues;
   readonly topics: readonly Pick<TopicSpec, 'name' | 'partitions' | 'replicas' | 'config'>[];
-  /** In the order in which they were stored. */
+  /** The records, in append order. */
   readonly records: readonly LogRecord[];
   readonly offsets: readonly {
     readonly group: string;
@@ -25,8 +25,8 @@ export interface KafkaContents {
 }
 
 /**
- * Sets up a scenario's Kafka without PostgreSQL, and plays the leading steps that need only producers. The timestamps
- * move as if the scenario began at `now`, so a record keeps its age.
+ * Sets up a scenario's Kafka without PostgreSQL, and runs the initial steps that need only producers. Timestamps are
+ * shifted as if the scenario started at `now`, which preserves each record's age.
  */
 export async function leadingContents(
   scenario: Scenario,
@@ -61,7 +61,7 @@ async function playWithoutDatabase(step: Step, actors: ReadonlyMap<string, Actor
   if (step.action === 'say' || step.action === 'check') return true;
   if (step.action !== 'produce' && step.action !== 'crash' && step.action !== 'restart') return false;
   const actor = actors.get(step.actor);
-  // The contents have no transactions, and a transactional producer sends only inside one.
+  // `KafkaContents` cannot represent transactions, and a transactional producer sends only inside one.
   if (
     !actor ||
     actor.spec.producer['transactional.id'] !== undefined ||

@@ -68,7 +68,7 @@ export class Recorder {
     this.onEvent(event, this.monitor.world);
   }
 
-  /** The record's event id, from the place that its topic names. */
+  /** Extracts the record's event id from the location configured for its topic. */
   eventIdOf(record: Omit<NewRecord, 'partition'>): string | null {
     return this.monitor.world.eventIdOf(record);
   }
@@ -77,7 +77,7 @@ export class Recorder {
     return this.monitor.world.eventIdPlaces.get(topic ?? '');
   }
 
-  /** The places of all the group's topics, for a program that decodes every record alike. */
+  /** Returns the event id locations of all the group's topics, for a program that decodes every record the same way. */
   eventIdPlacesOf(group: Pick<GroupInfo, 'topic' | 'topics'>): EventIdPlaces | undefined {
     const all = topicsOf(group).map((topic) => this.eventIdPlaces(topic));
     if (all.every((places) => !places)) return undefined;

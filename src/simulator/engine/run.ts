@@ -26,7 +26,7 @@ export interface CheckedInvariant {
   /** False if the invariant applies only to programs that claim it, and no program in this run does. */
   readonly applies: boolean;
   /**
-   * Whether the run is inconclusive unless this invariant is exercised. A deliberately wrong variant only has to
+   * Whether the run is inconclusive unless this invariant is exercised. A deliberately buggy variant only has to
    * exercise the invariants that it is expected to violate.
    */
   readonly needed: boolean;
@@ -41,7 +41,7 @@ export interface CheckedInvariant {
 
 export type RunVerdict = 'as-announced' | 'not-as-announced' | 'inconclusive';
 
-/** One branch of a scenario, played to its end. */
+/** The result of running one scenario branch. */
 export interface Run {
   readonly branch: BranchSpec;
   readonly variant: string | null;
@@ -64,9 +64,9 @@ export interface RunOptions {
   readonly onStart?: (world: World) => void;
   /** Called after the last step, before the messages still in flight are delivered. */
   readonly visit?: ((world: World) => void) | undefined;
-  /** Also records what a picture needs, so that the run's JSON trace has one. */
+  /** Also records the data for the diagram, so that the run's JSON trace includes it. */
   readonly withPicture?: boolean;
-  /** Finds the exact step at which a custom invariant broke, by playing the branch again. Default: `withPicture`. */
+  /** Reruns the branch to find the exact step at which a custom invariant was violated. Defaults to `withPicture`. */
   readonly withBreaches?: boolean;
   readonly onStatement?: (statement: Statement) => void;
   /** Called for each event, with the state after it. */
@@ -74,7 +74,7 @@ export interface RunOptions {
 }
 
 /**
- * Resets `server` and plays one branch of `scenario` on it.
+ * Resets `server` and runs one branch of `scenario` on it.
  * @throws StepRefused if the PostgreSQL engine does not support a step.
  * @throws ScenarioFailed if PostgreSQL rejects a schema, a seed row or an invariant query.
  * @throws SetupStopped if creating a database exceeds a limit or crashes PostgreSQL.
@@ -134,7 +134,7 @@ export async function runBranch(
 
 /**
  * Returns `invariants-skipped` if an open transaction prevented the final invariant queries, and `stopped` if
- * PostgreSQL or an own program became unusable.
+ * PostgreSQL or an external handler became unusable.
  */
 async function playToTheEnd(
   { databases, processes }: Scenario,
@@ -175,7 +175,7 @@ function partialVerdict<V extends NamedVerdict>(invariant: V): V {
 
 /** Whether the run had any invariant or expectation to check. */
 export function hasChecks(trace: readonly TraceEvent[], invariants: readonly CheckedInvariant[]): boolean {
-  // Right rows alone say nothing about losses and duplicates.
+  // Correct rows alone do not rule out lost or duplicated events.
   return invariants.some(({ name }) => name !== matchesBuiltIn) || trace.some(({ kind }) => kind === 'expectation');
 }
 

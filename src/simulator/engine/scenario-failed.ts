@@ -1,6 +1,6 @@
 import type { EngineBroken, LimitExceeded } from '../../servers/postgres/database.js';
 
-/** src/output/report turns these into sentences. A `message` comes from PostgreSQL. */
+/** A problem in a scenario, which src/output/report formats as text. `message` comes from PostgreSQL. */
 export type ScenarioProblem =
   | { readonly kind: 'postgres'; readonly message: string }
   /** The definition contains unsupported SQL, quoted in `words`. */
@@ -16,7 +16,7 @@ export type ScenarioProblem =
 
 /** A statement and the position of its error, in characters from 1. */
 export interface FailedStatement {
-  /** Set for a statement of a schema file, which the scenario does not show. */
+  /** Set if the statement is in a schema file rather than in the scenario. */
   readonly isFromFile?: true;
   readonly text: string;
   readonly position: number | null;

@@ -17,8 +17,8 @@ export interface LoggedConnection {
 }
 
 /**
- * With such SQL, an extra query could change the run: ids are numbered in the order in which they are read, and a
- * SERIALIZABLE read takes predicate locks. Uncommitted rows are then known only at the end of each step.
+ * Whether an extra query could change a run that uses this SQL: transaction ids are numbered in the order they are
+ * read, and a SERIALIZABLE read takes predicate locks. If so, uncommitted rows are read only at the end of each step.
  */
 function isSensitive(sql: string): boolean {
   if (usesTransactionIds(sql)) return true;
@@ -29,7 +29,10 @@ function isSensitive(sql: string): boolean {
   });
 }
 
-/** Follows the open transactions statement by statement. That costs queries, so only a run for a picture does it. */
+/**
+ * Tracks open transactions statement by statement. This needs extra queries, so it is used only for runs that produce a
+ * diagram.
+ */
 export class SessionLog {
   readonly history = {
     targets: new Map<number, { readonly database: string; readonly session: string }>(),
@@ -83,7 +86,7 @@ export class SessionLog {
     if (changes.length > 0) this.history.transactions.set(event, changes);
   }
 
-  /** A lost session can stay open while its owner has reconnected under the same name. */
+  /** Picks an unused session name. A lost session can remain open after its owner reconnects under the same name. */
   #freeName(name: string): string {
     const taken = new Set([...this.#reported.values()].map(({ session }) => session));
     let free = name;

@@ -9,8 +9,8 @@ import { StepPlayer } from './step-player.js';
 import { World, type WorldOptions } from './world/world.js';
 
 /**
- * Plays a branch again and runs the queries after each step that may change their results. A query can affect a run,
- * for example through `random()` or a limit, so the run that counts has no such queries.
+ * Reruns a branch and executes the invariant queries after each step that may change their results. The main run omits
+ * these queries, because a query can affect a run, for example through `random()` or a limit.
  */
 export async function answersAfterSteps(
   options: Omit<WorldOptions, 'recorder'>,

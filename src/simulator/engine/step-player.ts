@@ -40,7 +40,7 @@ interface OpenStep {
   readonly firstEvent: number;
 }
 
-/** Plays a scenario's steps in order and checks their expectations. */
+/** Runs a scenario's steps in order and checks their expectations. */
 export class StepPlayer {
   readonly #executor: StepExecutor;
   #step = 0;
@@ -106,7 +106,7 @@ export class StepPlayer {
     await this.#end();
   }
 
-  /** Records why and where PostgreSQL or an own program became unusable, and ends the current step. */
+  /** Records why and where PostgreSQL or an external handler became unusable, and ends the current step. */
   stop(error: LimitExceeded | EngineBroken | ServerUnavailable | ProgramStopped): void {
     const { recorder } = this.world;
     const isLimit = error instanceof LimitExceeded;
@@ -158,7 +158,7 @@ export class StepPlayer {
       // Query the invariants only now, so that they see the changes of a delayed request.
       const queried = !step.expect?.state.violates || (await this.world.queryInvariants());
       const operations = operationsOf(step, events, plan.operationIds);
-      // An own program handles its errors itself, also when a `thaw` or a `kill-session` step resumes it.
+      // An external handler deals with errors itself, including when a `thaw` or `kill-session` step resumes it.
       if (!isOwn) checkStep(this.checker, queried ? step : withoutViolates(step), events, operations);
       recorder.notes.push(...errorNotes(step, number, operations, recorder.serverMessages));
     }
@@ -183,7 +183,7 @@ export class StepPlayer {
     }
   }
 
-  /** If an own program has cancelled a blocked statement or disconnected, that takes effect when a step begins. */
+  /** If an external handler has canceled a blocked statement or disconnected, that takes effect when a step begins. */
   async #interruptWaits(): Promise<void> {
     for (const { host, state } of this.world.processes.values()) {
       if (!host || state !== 'waiting') continue;

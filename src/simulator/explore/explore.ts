@@ -1,4 +1,4 @@
-// The entry point of the model checker. `free-run` plays a scenario one move at a time, `search` builds the state graph
+// The entry point of the model checker. `free-run` runs a scenario one move at a time, `search` builds the state graph
 // from those moves, `reply-cache` answers most queries without PostgreSQL, and `counterexample` turns a violating path
 // into a short scenario.
 
@@ -31,11 +31,11 @@ import {
 import type { Divergence } from './stateless/divergence.js';
 
 export interface Progress {
-  /** The number of schedules actually played. */
+  /** The number of schedules actually run. */
   readonly played: number;
   readonly states: number;
   readonly foundViolation: boolean;
-  /** The schedules that a stateless search still plans to play; null if it samples. */
+  /** The schedules that a stateless search still plans to run; null if it samples. */
   readonly queued?: number | null;
 }
 
@@ -45,7 +45,7 @@ export interface ExploreOptions {
   readonly shouldStop: (progress: Progress) => boolean | Promise<boolean>;
   /** If given, it picks every move, and replaces the systematic search. */
   readonly chooser?: Chooser | undefined;
-  /** Aborting stops shrinking: the counterexample is reported as it is. */
+  /** Aborting stops shrinking, and the current counterexample is reported. */
   readonly signal?: AbortSignal | undefined;
   /** Called when the search has ended and a violating schedule is about to be shortened. */
   readonly onShorten?: () => void;
@@ -55,17 +55,17 @@ export interface ExploreOptions {
 export interface Exploration {
   readonly base: BaseScenario;
   readonly branch: BranchSpec;
-  /** The scenario that was played, with all its processes. */
+  /** The scenario that was run, with all its processes. */
   readonly scenario: Scenario;
   readonly bound: Bound;
   /** Whether every schedule within the bound is covered. */
   readonly complete: boolean;
   /** Whether the search stopped at the limit on states. */
   readonly hitStateLimit: boolean;
-  /** The number of schedules covered: all paths from the root to an end, played or not. */
+  /** The number of schedules covered: all paths from the root to an end state, whether or not they were executed. */
   readonly schedules: bigint;
   readonly states: number;
-  /** The number of schedules actually played. */
+  /** The number of schedules actually run. */
   readonly played: number;
   /** The number of queries that missed the reply cache. */
   readonly queries: number;
@@ -82,34 +82,42 @@ export interface Exploration {
   readonly actors: readonly ExploredActor[];
   /** The scenario's steps that a free run cannot take. */
   readonly omittedSteps: readonly Step[];
-  /** What became of the `advance` steps: they were moves, nothing reads the clock, or there are none. */
+  /**
+   * How the `advance` steps were treated: `explored` as moves, `unread` if nothing reads the clock, or null if there
+   * are none.
+   */
   readonly time: 'explored' | 'unread' | null;
-  /** What Kafka's retention and expired offsets violate. No other result counts it. */
+  /** Violations caused by Kafka retention or offset expiration. They are excluded from all other results. */
   readonly unavoidable: Unavoidable;
-  /** The expected result: `breaks` if a variant is wrong on purpose. Null if there are no processes. */
+  /** The expected result: `breaks` if a variant is deliberately buggy. Null if there are no processes. */
   readonly expected: 'breaks' | 'holds' | null;
   /** Invariants that the running variants do not guarantee, even if they are correct. */
   readonly notGuaranteed: readonly InvariantName[];
   readonly counterexample: Counterexample | null;
-  /** Present if every schedule was played from the start, without the caches. */
+  /** Present if every schedule was run from the start, without the caches. */
   readonly stateless?: StatelessFacts;
 }
 
 export interface StatelessFacts {
-  /** The schedules that were planned and not played. Each may lead to more. Null if the search made no plan. */
+  /** The schedules that were planned and not run. Each may lead to more. Null if the search made no plan. */
   readonly queued: { readonly withoutFaults: number; readonly withFaults: number } | null;
-  /** Whether the correct built-in variants share each kind of violation under its shortest schedule. */
+  /**
+   * Whether the correct built-in variants also show each kind of violation, in the shortest schedule that causes it.
+   */
   readonly builtInBreaksToo: boolean;
-  /** What own programs and the built-in variant both violate under one schedule. No other result counts it. */
+  /**
+   * Violations that occur with both the external handlers and the built-in variant in the same schedule. They are
+   * excluded from all other results.
+   */
   readonly unavoidable: { readonly schedules: number; readonly violated: readonly string[] };
-  /** The number of schedules abandoned because a program did not repeat itself, and the first such case. */
+  /** The number of schedules abandoned because a program was nondeterministic, and the first such case. */
   readonly diverged: number;
   readonly divergence: Divergence | null;
   /** Statements whose values differ between runs of the same moves. */
   readonly varyingStatements: readonly string[];
-  /** Whether no own program had two different records in one partition, which many mistakes need. */
+  /** True if no external handler received two different records from one partition. Many bugs need two to appear. */
   readonly onlyOneEvent: boolean;
-  /** Why some rows of an own program were not compared with those of the built-in variant. */
+  /** Why some rows of an external handler were not compared with those of the built-in variant. */
   readonly notCompared?: NamedVerdict['reason'];
 }
 

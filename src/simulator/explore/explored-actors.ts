@@ -8,17 +8,19 @@ import type { CallSite } from './search/state-graph.js';
 /** How the search treated an actor. */
 export interface ExploredActor {
   readonly name: string;
-  /** Null if it got no faults. */
+  /** The actor's role; null if no faults were injected into it. */
   readonly role: ActorRole | null;
-  /** It got no faults, although it is a group member or the scenario gives it some. */
+  /** True if no faults were injected, although the actor is a group member or has faults in the scenario. */
   readonly missesFaults: boolean;
-  /** It joins a group by hand, so the records that it leaves unhandled do not count. */
+  /** Whether the actor has an explicit `join` step. If so, records that it leaves unhandled are ignored. */
   readonly joins: boolean;
-  /** The first step of each kind that fits only the author's own schedule, and so may explain a violation. */
+  /**
+   * Steps that work only in the order the author wrote, and so may explain a violation. Lists the first of each kind.
+   */
   readonly hints: readonly { readonly kind: 'fixedOffset' | 'ignoredConflict'; readonly line: number }[];
 }
 
-/** Leaves out actors that only feed records in. */
+/** Describes the explored actors, except those that only produce input records. */
 export function exploredActors({ base, script, plans }: RunSetup): ExploredActor[] {
   const written = branchOf(base).steps;
   return [...plans].flatMap(([name, { role, joins }]) => {
@@ -55,7 +57,7 @@ export function actorCallSites({ base, script }: RunSetup): Map<number, CallSite
   return sites;
 }
 
-/** `INSERT inbox`, `COMMIT` or `fetch`. */
+/** Returns a short label, such as `INSERT inbox`, `COMMIT` or `fetch`. */
 function labelOf(step: Step): string {
   const [verb] = wordsOf(step);
   return verb === undefined ? step.action : `${verb.toUpperCase()} ${tableOf(step) ?? ''}`.trim();

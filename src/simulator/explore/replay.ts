@@ -11,7 +11,7 @@ const hashChars = 12;
 
 interface TokenPayload extends Schedule, Pick<BaseScenario, 'branch' | 'variant' | 'processes' | 'asWritten'> {
   readonly violates: readonly string[];
-  /** The schedule was found with an own program. A token never holds its command. */
+  /** Set if the schedule was found with an external handler. The token never contains the handler's command. */
   readonly needsProgram?: true;
 }
 
@@ -33,10 +33,10 @@ export function encodeReplayToken(
   return [version, scenario.hash.slice(0, hashChars), packed].join('.');
 }
 
-/** The token is malformed, has another format version, or was made for another scenario text or an own program. */
+/** The token is malformed, has another format version, or was made for another scenario text or an external handler. */
 export type TokenProblem = 'no-token' | 'other-version' | 'other-scenario' | 'needs-program';
 
-/** Rewrites the scenario's source so that its steps play the token's schedule. */
+/** Rewrites the scenario's source so that its steps run the token's schedule. */
 export function applyReplayToken(
   source: string,
   scenario: Scenario,
@@ -53,7 +53,7 @@ export function applyReplayToken(
   const { branch, variant, processes, violates, steps, without } = payload;
   try {
     const base = { source, scenario, branch, variant, processes, asWritten: payload.asWritten === true };
-    // A token of `check` changes one step of a lesson, which keeps its title.
+    // A token from `check` changes only one step of a lesson, so keep the lesson's title.
     const { title, teaches } = scenario;
     return {
       text: scheduleToYaml(base, { steps, without }, { violates }, base.asWritten ? { title, teaches } : undefined),

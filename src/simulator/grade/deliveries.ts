@@ -11,22 +11,22 @@ export interface Delivery {
   readonly process: string;
   readonly record: RecordRef;
   readonly key: string | null;
-  /** Whether the record is no ticket event, in a topic of ticket events. */
+  /** True if the topic carries ticket events and this record is not one. */
   readonly isInvalid: boolean;
-  /** The step of its last statement or of its outcome. */
+  /** The step of the delivery's last statement or outcome. */
   step: number;
   /** The last trace event of each SQL statement, in the order of sending. */
   readonly statements: OperationDone[];
-  /** The statements of an own program between its answer and its next record. */
+  /** The statements that an external handler sent after reporting its outcome and before its next record. */
   readonly afterAnswer: OperationDone[];
   readonly commits: (readonly StoredRow[])[];
-  /** Whether it has committed other values for an existing `effect` row. */
+  /** Whether the delivery committed different values for an existing `effect` row. */
   changesRow: boolean;
-  /** Whether it has deleted an `effect` row without replacing it. */
+  /** Whether the delivery deleted an `effect` row without replacing it. */
   deletesRow: boolean;
-  /** Null if the process never answered. */
+  /** The reported outcome; null if the process never reported one. */
   outcome: Outcome | null;
-  /** Set if an own program exited instead of answering. */
+  /** Set if an external handler exited instead of answering. */
   hasExited?: true;
   /** Whether the event had an `effect` row at the time of the fetch. */
   readonly wasStored: boolean;
@@ -69,7 +69,7 @@ type IgnoredKind =
   | 'pause-changed'
   | 'commit-refused';
 
-/** The deliveries to the processes of the program `history`, in the order of their fetches. */
+/** Extracts the deliveries to `history` processes from a trace, in fetch order. */
 export function deliveriesOf(trace: readonly TraceEvent[]): Delivery[] {
   const world = trace.find((event) => event.kind === 'world-began');
   const consumers = new Map(
@@ -158,7 +158,7 @@ function addStatement(delivery: Delivery, event: OperationDone, committed: reado
   if (inserted.length > 0) delivery.commits.push(inserted);
 }
 
-/** Leaves out updates that change no value. */
+/** Returns the changed rows, ignoring updates that change no value. */
 function rowsOf({ database, changes }: RowsCommitted, databases: readonly DatabaseInfo[]): StoredRow[] {
   const tables = databases.find(({ name }) => name === database)?.tables;
   return changes.flatMap(({ table, before, after }) => {

@@ -1,4 +1,4 @@
-// Recognises the common mistakes of a history consumer in one delivery.
+// Detects common history consumer bugs in a single delivery.
 
 import { isApplied } from '../../common/model/names.js';
 import { closesSession, rowCountOf } from '../../common/model/sql.js';
@@ -39,7 +39,7 @@ type Found = DeliveryMistake | null;
 const uniqueViolation = '23505';
 const foreignKeyViolation = '23503';
 
-/** Causes come before their consequences, because only the first match names a delivery's mistake. */
+/** Root causes are listed before their symptoms, because only the first match is reported for a delivery. */
 const detectors = [
   wrongKey,
   otherConnection,
@@ -52,7 +52,7 @@ const detectors = [
   nothingStored,
 ];
 
-/** `previous` is the delivery before it to the same process. */
+/** Finds the bug that a delivery shows, if any. `previous` is the preceding delivery to the same process. */
 export function mistakeIn(delivery: Delivery, previous: Delivery | undefined): Found {
   if (delivery.isInvalid) return mishandledInvalid(delivery) ?? openTransaction(delivery);
   if (delivery.record.event === null) return null;
@@ -84,13 +84,16 @@ function wrongKey({ record, key, statements, commits }: Delivery): Found {
   return used.some((value) => endsWithOffset.test(value)) ? 'offset-as-key' : 'other-key';
 }
 
-/** Some drivers put the parameters into the text. */
+/** Returns a statement's parameters and string literals, because some drivers inline the parameters. */
 function valuesOf({ sql }: OperationDone): string[] {
   const literals = [...(sql?.text ?? '').matchAll(/'([^']*)'/g)].map(([, value]) => value);
   return [...(sql?.values ?? []), ...literals].filter((value) => value != null);
 }
 
-/** A session has a name of its own only while another connection of its program is in a transaction. */
+/**
+ * Detects statements sent on a different connection than the transaction. A session gets a distinct name only while
+ * another connection of its program is in a transaction.
+ */
 function otherConnection({ statements }: Delivery): Found {
   const sessionsOf = (...names: string[]) =>
     new Set(statements.flatMap(({ name, ofProgram }) => (ofProgram && names.includes(name) ? ofProgram.session : [])));
@@ -152,7 +155,7 @@ function repeatedWork({
 }: Delivery): Found {
   if (deletesRow) return 'deletes-row';
   if (wasStored && changesRow) return 'overwrites-duplicate';
-  // The other consumer of a race may have stored the event during this delivery.
+  // A concurrent consumer may have stored the event during this delivery.
   const isDuplicate = wasStored || (storedRows > 0 && commits.length === 0);
   if (!isDuplicate || outcome !== 'applied') return null;
   const hasAsked = statements.findLast(({ name }) => name === 'tryInbox')?.client !== 'error';

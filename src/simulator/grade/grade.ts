@@ -26,9 +26,9 @@ import {
 export interface LessonGrade {
   /** The first schedule that the program did not pass; null if it passed the lesson. */
   readonly failure: Failure | null;
-  /** The mistakes in the failure, or else in any schedule. */
+  /** The bugs found in the failing schedule, or in any schedule if none failed. */
   readonly mistakes: readonly MistakeKind[];
-  /** In a passed lesson, where each of `mistakes` shows first. */
+  /** For a passed lesson, the variation in which each of `mistakes` first appears. */
   readonly seenIn?: readonly Variation[];
   readonly schedules: number;
   /** Why some rows were not compared with those of the built-in variant. */
@@ -37,11 +37,12 @@ export interface LessonGrade {
 
 export interface Failure {
   /**
-   * - `violation`: the program violated an invariant that the built-in consumer keeps;
-   * - `program`: it exited, stayed silent or could not continue;
-   * - `no-start`: the same, before any fault and before its first answer;
+   * Why the program did not pass:
+   * - `violation`: it violated an invariant that the built-in consumer satisfies;
+   * - `program`: it exited, did not respond or could not continue;
+   * - `no-start`: like `program`, but before any fault and before its first response;
    * - `stopped`: PostgreSQL became unusable, so there is no verdict;
-   * - `not-judged`: no invariant has judged an answer of the program.
+   * - `not-judged`: no invariant checked any of its outcomes.
    */
   readonly kind: 'violation' | 'program' | 'no-start' | 'stopped' | 'not-judged';
   readonly variation: Variation;
@@ -54,17 +55,17 @@ export interface Failure {
 export interface GradeOptions {
   /** The default is `lesson`. A `file` is the user's own scenario. */
   readonly kind?: 'lesson' | 'trial' | 'file';
-  /** Plays each branch again with each fault at each operation. */
+  /** Reruns each branch with each fault at each operation. */
   readonly everyFault?: boolean | undefined;
   /** The faults that can hit an operation, for `everyFault` and for the trial `each-fault`. */
   readonly faultsOf?: (operation: Operation) => readonly Fault[];
   /** Whether the program has already answered in another lesson. */
   readonly hasStarted?: boolean;
-  /** Called before each schedule. `planned` grows as the runs show what the program sends. */
+  /** Called before each schedule. `planned` grows as the runs reveal which statements the program sends. */
   readonly onSchedule?: (played: number, planned: number) => void;
 }
 
-/** Plays a lesson with `program` as its consumers, up to the first failure. Errors of `runBranch` propagate. */
+/** Runs a lesson with `program` as its consumers, and stops at the first failure. Errors from `runBranch` propagate. */
 export async function gradeLesson(
   lesson: Scenario,
   program: OwnProgram,
@@ -99,13 +100,14 @@ export async function gradeLesson(
     for (const each of mistakes) if (!seen.has(each)) seen.set(each, variation);
     if (kind === 'trial') queue.push(...retryVariations(variation, run));
     if (!isAsWritten(variation)) continue;
-    // A correct program relies on the unique key. Only one that relies on its SELECT has to do without the key.
+    // A correct program relies on the unique key, so only one that relies on a SELECT is tested without that key.
     if (seen.has('select-then-insert')) queue.unshift(...keyless.splice(0));
     queue.push(...variationsOf(lesson, variation.branch, run, options));
   }
   const notJudged = kind === 'file' && !played.some(({ run }) => isJudged(run)) ? played[0] : undefined;
   const failure = notJudged ? ({ kind: 'not-judged', ...notJudged, violated: [] } as const) : null;
-  // A pool may hand out a broken connection once. Only a program that never recovers has a mistake, and it fails a trial.
+  // A pool may return a broken connection once. It is a bug only if the program never recovers, and a trial catches
+  // that.
   seen.delete('no-reconnect');
   return { failure, mistakes: [...seen.keys()], ...(seen.size > 0 && { seenIn: [...seen.values()] }), ...summary() };
 }
@@ -135,8 +137,8 @@ async function judge(own: Scenario, variation: Variation, run: Run, server: Data
 }
 
 /**
- * If the built-in consumer never sends the statement with the added fault, its BEGIN takes the fault. Null if the
- * embedded PostgreSQL cannot play the steps with that consumer.
+ * Runs the variation with the built-in consumer. If that consumer never sends the statement with the added fault, the
+ * fault moves to its BEGIN. Returns null if the embedded PostgreSQL cannot run the steps with that consumer.
  */
 async function playReference(own: Scenario, variation: Variation, server: DatabaseServer): Promise<Run | null> {
   const { added } = variation;
@@ -163,7 +165,7 @@ function notComparedIn(played: readonly Pick<Failure, 'run'>[]): Pick<LessonGrad
   return notCompared ? { notCompared } : {};
 }
 
-/** Whether the program has resolved a record, and an invariant of the scenario had something to judge. */
+/** Whether the program resolved a record and at least one of the scenario's invariants was exercised. */
 function isJudged({ trace, invariants, world }: Run): boolean {
   const hasResolved = eventsOf(trace, 'concluded').some(
     ({ process, outcome }) => outcome !== 'unknown' && world.processes.get(process)?.variant === ownVariantName,

@@ -1,4 +1,4 @@
-/** The lessons whose only program is the history consumer, by subject. */
+/** The lessons whose only program is the history consumer, ordered by subject. */
 export const gradedLessons: readonly string[] = [
   'duplicate-900',
   'two-events-901',
@@ -20,7 +20,7 @@ export const gradedLessons: readonly string[] = [
   'concurrent-duplicate',
 ];
 
-/** What the lessons leave out. Each is a scenario in the package's folder `trials`. */
+/** Extra scenarios for cases that the lessons do not cover. They are in the package's `trials` directory. */
 export const trials: readonly string[] = [
   'each-fault',
   'retries-run-out',

@@ -1,5 +1,5 @@
-// Names the mistakes of a history consumer. A mistake explains a violation and never decides a verdict: the invariants
-// do that.
+// Identifies bug patterns in a history consumer. A pattern only explains a violation; the invariants decide the
+// verdict.
 
 import type { CheckedInvariant } from '../engine/run.js';
 import type { EvidenceCode } from '../invariants/registry.js';
@@ -7,7 +7,7 @@ import type { TraceEvent } from '../trace/event.js';
 import { type Delivery, deliveriesOf } from './deliveries.js';
 import { type DeliveryMistake, mistakeIn } from './detectors.js';
 
-/** Mistakes that only a violated invariant shows. */
+/** Bugs that can be detected only from a violated invariant, keyed by evidence code. */
 const byEvidence = {
   'row-differs': 'wrong-values',
   'row-without-event': 'wrong-values',
@@ -17,7 +17,7 @@ const byEvidence = {
   'record-unresolved': 'never-stored',
 } as const satisfies Partial<Record<EvidenceCode, string>>;
 
-/** The invariant of the trials that allow no restart. */
+/** The invariant used by the trials that allow no restart. */
 const storedInTrial = 'valid-events-stored';
 
 export type MistakeKind = DeliveryMistake | (typeof byEvidence)[keyof typeof byEvidence];
@@ -25,7 +25,7 @@ export type MistakeKind = DeliveryMistake | (typeof byEvidence)[keyof typeof byE
 export interface Mistake {
   readonly kind: MistakeKind;
   readonly process: string;
-  /** The step that shows it first. */
+  /** The step at which the bug first appears. */
   readonly step: number;
 }
 
@@ -34,7 +34,7 @@ interface JudgedRun {
   readonly invariants?: readonly CheckedInvariant[];
 }
 
-/** Each kind of mistake once, in the order of the deliveries. */
+/** Returns the first occurrence of each kind of bug, in delivery order. */
 export function mistakesOf({ trace, invariants = [] }: JudgedRun): Mistake[] {
   const mistakes = new Map<MistakeKind, Mistake>();
   const latest = new Map<string, Delivery>();
@@ -44,11 +44,11 @@ export function mistakesOf({ trace, invariants = [] }: JudgedRun): Mistake[] {
     latest.set(delivery.process, delivery);
     if (kind && !mistakes.has(kind)) mistakes.set(kind, { kind, process: delivery.process, step: delivery.step });
   }
-  // These follow from most other mistakes.
+  // These are symptoms of most other bugs.
   for (const kind of ['nothing-stored', 'other-duplicate-test'] as const) if (mistakes.size > 1) mistakes.delete(kind);
   const found = [...mistakes.values()];
   const [shown] = shownByInvariants(invariants, deliveries);
-  // A wrong value is a mistake of its own, unless the wrong value is the key or the record is invalid.
+  // An incorrect value is a separate bug, unless that value is the key or the record is invalid.
   const isApart = shown?.kind === 'wrong-values' && !found.some(({ kind }) => /key$|invalid|overwrites/.test(kind));
   return shown && (found.length === 0 || isApart) ? [shown, ...found] : found;
 }

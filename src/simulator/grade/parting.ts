@@ -10,7 +10,10 @@ export interface Parting {
   readonly second: string | null;
 }
 
-/** Compares parameters last, because a timestamp differs in every run and is rarely the cause. */
+/**
+ * Finds where two runs diverge. Parameters are compared last, because timestamps differ in every run and are rarely the
+ * cause.
+ */
 export function partingOf(first: Run, second: Run): Parting | null {
   for (const withValues of [false, true]) {
     const [one = [], other = []] = [first, second].map(({ trace }) =>

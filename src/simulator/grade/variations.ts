@@ -1,4 +1,4 @@
-// The schedules that `check` plays besides the branches of a lesson.
+// The schedules that `check` runs in addition to a lesson's branches.
 
 import { type Fault, isCrash, requestUnder } from '../../common/model/fault.js';
 import { isSqlOperation, type Operation } from '../../common/model/names.js';
@@ -15,9 +15,9 @@ import { deliveriesOf } from './deliveries.js';
 export interface Variation {
   /** An index into the lesson's branches. */
   readonly branch: number;
-  /** Replaces the lesson's fault of the same operation, if there is one. */
+  /** An extra fault. It replaces the lesson's fault on the same operation, if there is one. */
   readonly added?: ScheduledFault & { readonly step: number };
-  /** A fault in the same step that `added` follows. */
+  /** A fault that precedes `added` in the same step. */
   readonly earlier?: ScheduledFault;
   /** Adds the invariant `drained`, and leaves out the processes that only other branches run. */
   readonly withDrain?: { readonly without: readonly string[] };
@@ -36,7 +36,9 @@ interface Site extends OperationOccurrence {
 /** Out of memory, which can hit any statement. */
 const serverError: Fault = { kind: 'error', code: '53200' };
 
-/** Errors that a program may mistake for a duplicate or retry wrongly: a serialization failure and a lock timeout. */
+/**
+ * Errors that a program may confuse with a duplicate or retry incorrectly: a serialization failure and a lock timeout.
+ */
 const specialErrors: Readonly<Partial<Record<Operation, readonly string[]>>> = {
   tryInbox: ['40001', '55P03'],
   saveHistory: ['40001'],
@@ -66,7 +68,7 @@ export function scheduleOf(branch: BranchSpec, variation: Variation): Schedule {
   return { steps, without: variation.withDrain ? { processes: variation.withDrain.without } : {} };
 }
 
-/** The variations that find what the branch as written cannot. `run` is the program's run of that branch. */
+/** Returns variations that catch bugs the unmodified branch would miss. `run` is the program's run of that branch. */
 export function extraVariations(branch: number, run: Run): Variation[] {
   const sites = sitesOf(run).filter(({ operation }) => isSqlOperation(operation));
   // Without COMMIT, the statement that writes is the one that commits.
@@ -77,12 +79,13 @@ export function extraVariations(branch: number, run: Run): Variation[] {
     if (!planned || !last || sent.some(({ fault }) => fault !== null)) return [];
     return 'connection' in planned ? [] : [{ ...last, fault: planned }];
   });
-  // The lesson about a failing database gives no error to COMMIT or to a query. Its branch with a timeout sends both.
+  // The database failure lesson injects no error into COMMIT or a query. Add those errors to its timeout branch, which
+  // sends both.
   const timeoutStep = run.branch.steps.findIndex(({ faults }) => faults.some(({ fault }) => 'connection' in fault)) + 1;
   const refused = sites
     .filter(({ step, operation }) => step === timeoutStep && (operation === 'commit' || operation === 'sql'))
     .map((site) => ({ ...site, fault: serverError }));
-  // Only `drained` objects to a program that keeps answering unknown.
+  // Only `drained` catches a program that keeps reporting `unknown`.
   const without = [...run.world.processes.keys()].filter((name) => !runsProcess(run.branch, name));
   const outcomes = new Map(eventsOf(run.trace, 'concluded').map((each) => [recordName(each.record), each.outcome]));
   // Without the built-in variant, a record that stays unknown may be one that no program can handle.
@@ -97,8 +100,9 @@ export function extraVariations(branch: number, run: Run): Variation[] {
 }
 
 /**
- * The lessons restart a consumer before it sees a failed event again, which hides what it keeps in memory. So if a branch
- * only delivers one event twice, the first delivery loses its last statement.
+ * Returns a fault that exposes in-memory state. The lessons restart a consumer before a failed event is redelivered,
+ * which hides that state. So if a branch only delivers one event twice, the last statement of the first delivery is
+ * dropped.
  */
 function lostBeforeDuplicate({ trace, branch }: Run, sites: readonly Site[]): NonNullable<Variation['added']>[] {
   const [first, second, third] = deliveriesOf(trace);
@@ -122,8 +126,9 @@ export function singleFaultVariations(
 }
 
 /**
- * One variation for each fault at each statement of the last step, and for each special error. A delay is left out: it
- * passes in virtual time, so a lone consumer cannot notice it. A duplicate commits nothing, so it needs no crash.
+ * Returns one variation per fault and special error at each statement of the last step. Delays are skipped, because
+ * they pass in virtual time and a single consumer cannot notice them. Crashes are skipped for a duplicate, which
+ * commits nothing.
  */
 export function lastStepVariations(
   branch: number,
@@ -142,8 +147,8 @@ export function lastStepVariations(
 }
 
 /**
- * A program that retries sends other statements than it does without a fault. They get a second fault, but only after the
- * two faults that are retried most.
+ * Returns variations that inject a second fault into a program's retry, whose statements do not occur in a fault-free
+ * run. This is done only after the two most commonly retried faults.
  */
 export function retryVariations({ branch, added, earlier }: Variation, run: Run): Variation[] {
   const isRetried =
@@ -163,7 +168,10 @@ export function retryVariations({ branch, added, earlier }: Variation, run: Run)
     );
 }
 
-/** A statement that follows a wait belongs to the step that ran its process, not to the step that ended the wait. */
+/**
+ * Lists a run's fault points. A statement sent after a wait belongs to the step that ran its process, not to the step
+ * that ended the wait.
+ */
 function sitesOf({ trace, world }: Run): Site[] {
   const sites: Site[] = [];
   const runSteps = new Map<string | null, number>();

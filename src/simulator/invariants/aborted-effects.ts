@@ -12,13 +12,13 @@ interface DirtyRead {
   readonly group: string;
   readonly event: string;
   readonly record: PartitionOffset;
-  /** The other topics to which the group has sent the event since. */
+  /** The other topics to which the group sent the event after reading it. */
   readonly sentTo: string[];
 }
 
 export interface DirtyReads {
   hasTransactions: boolean;
-  /** By group and event: the first record that the group got from a transaction that had not committed. */
+  /** The first record that a group read from an uncommitted transaction, keyed by group and event. */
   readonly reads: Record<string, DirtyRead>;
 }
 
@@ -46,7 +46,9 @@ export function trackDirtyReads(state: DirtyReads, event: JudgedEvent, world: Wo
   if (sent && sent.topic !== group.deadLetter && sentTo && !sentTo.includes(sent.topic)) sentTo.push(sent.topic);
 }
 
-/** If a later transaction commits the same event, the early effect was only early. */
+/**
+ * Finds side effects of aborted records. An effect is not a violation if a later transaction commits the same event.
+ */
 export function* findAbortedEffects({ reads }: DirtyReads, world: WorldState): Generator<AbortedEffect> {
   for (const { group, event, record: read, sentTo } of Object.values(reads)) {
     const records = world.recordsOf(event);

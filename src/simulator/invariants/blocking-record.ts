@@ -8,11 +8,14 @@ import { type EvidenceArgs, newDictionary } from './invariant.js';
 import type { JudgedEvent } from './judged-event.js';
 import { recordKey } from './record-key.js';
 
-// The record at the committed offset is not always the one that blocks a group: a later record can fail the whole
-// batch. Actors need not conclude anything, so their errors and rows must show which record it is.
+// Finds the record that blocks a group. It is not always at the committed offset, because a later record can fail the
+// whole batch. Actors may report no outcomes, so the record is inferred from their errors and rows.
 
 export interface RecordErrors {
-  /** By actor: the records of its latest fetch, until an operation fails. Later errors only follow from the first. */
+  /**
+   * The records of each actor's latest fetch. Cleared at the first failed operation, because later errors are only its
+   * consequences.
+   */
   readonly fetched: Record<string, readonly RecordRef[]>;
   /** The error of the latest delivery, by group and record. */
   readonly codes: Record<string, string>;

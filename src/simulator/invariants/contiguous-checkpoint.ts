@@ -32,16 +32,19 @@ interface Prefix {
 
 export interface State {
   readonly findings: Findings<Code>;
-  /** By process and partition. */
+  /** Consumer progress, keyed by process and partition. */
   readonly prefixes: Record<string, Prefix>;
-  /** By group and partition. A record that one consumer resolves stays resolved for the whole group. */
+  /**
+   * Resolved offsets, keyed by group and partition. A record that one consumer resolves stays resolved for the whole
+   * group.
+   */
   readonly resolved: Record<string, Record<number, true>>;
   readonly copied: Copies;
 }
 
 /**
- * Tracks the resolved records (applied or already-applied) of each group. At each offset commit, looks for a
- * record between the consumer's starting offset and the committed offset that is neither resolved nor parked.
+ * Tracks the resolved records (applied or already-applied) of each group. At each offset commit, looks for a record
+ * between the consumer's starting offset and the committed offset that is neither resolved nor dead-lettered.
  */
 export const contiguousCheckpoint: BuiltInInvariant<State, Code> = {
   name: 'contiguous-checkpoint',
@@ -97,7 +100,7 @@ export const contiguousCheckpoint: BuiltInInvariant<State, Code> = {
         const prefix = prefixOf(state, event.process, topic, partition);
         const resolved = resolvedOf(state, event.group, topic, partition);
         const [group, log] = [world.groups.get(event.group), world.partition(topic, partition)];
-        // The results of a copier commit with its offset, so it cannot conclude anything earlier.
+        // A copier's output commits together with its offset, so it cannot report an outcome earlier.
         const copied = event.transactionalId
           ? state.copied.ranges[partitionKey(event.process, topic, partition)]
           : undefined;

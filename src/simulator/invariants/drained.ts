@@ -63,20 +63,20 @@ export interface State {
   readonly unknown: Record<string, FailedAttempt>;
   /** The error codes that each process has received since its last outcome, by operation id. */
   readonly errors: Record<string, Record<number, string>>;
-  /** By process: the key in `unknown` of the record that it has rejected last and has to park. */
+  /** For each process, the key in `unknown` of the last record that it rejected and must dead-letter. */
   readonly rejected: Record<string, string>;
   readonly recordErrors: RecordErrors;
   unfinished: readonly string[];
 }
 
 /**
- * Judged on the world after the drain, the final phase in which every process restarts once and runs without faults.
- * The evidence lists unfinished participants, pending source rows and the first blocker of each lagging partition.
+ * Checks the state after the drain, the final phase in which every process restarts once and runs without faults. The
+ * evidence lists unfinished participants, pending source rows and the first blocker of each lagging partition.
  */
 export const drained: BuiltInInvariant<State, Code> = {
   name: 'drained',
   texts,
-  // Outcomes only sharpen the evidence.
+  // Outcomes only make the evidence more precise.
   needs: [],
   initial: () => ({
     drained: false,

@@ -1,5 +1,5 @@
-// The part of no-lost-event about topics that declare their replicas. A new leader may lack any record, but only an
-// acknowledged one is a loss: otherwise its producer knows that it has to send it again.
+// The part of no-lost-event for topics that declare replicas. A new leader may be missing any record, but that is a
+// loss only if the record was acknowledged. Otherwise the producer knows that it must resend.
 
 import { type PartitionOffset, recordName } from '../../common/model/record.js';
 import type { OperationDone, RecordRef } from '../trace/event.js';
@@ -19,9 +19,9 @@ export interface Elections {
   readonly topics: string[];
   /** The latest acknowledged record, by topic and event. */
   readonly acknowledged: Record<string, Sent>;
-  /** By producer: the records of its open transaction. The commit is their acknowledgement. */
+  /** The records in each producer's open transaction. They count as acknowledged when it commits. */
   readonly inTransaction: Record<string, Sent[]>;
-  /** By topic and event: the step at which a new leader lacked its record. */
+  /** The step at which a leader election lost an event's record, keyed by topic and event. */
   readonly lostAt: Record<string, number>;
 }
 
@@ -51,7 +51,10 @@ export function trackElections(state: Elections, event: JudgedEvent, world: Worl
   }
 }
 
-/** Replies cannot tell what a transaction has: a commit sends queued records itself, and a reply may come after an abort. */
+/**
+ * Tracks a transaction's records from appends rather than replies, because a commit flushes queued records itself and a
+ * reply may arrive after an abort.
+ */
 function trackRecord(state: Elections, { record, event, transactionalId }: RecordAppended, world: WorldState): void {
   const transaction = transactionalId === undefined ? undefined : world.transactions.get(transactionalId);
   if (event === null || transaction?.state !== 'open') return;
@@ -80,7 +83,7 @@ export function isAcknowledged({ acknowledged }: Elections, topic: string, event
   return acknowledged[keyOf(topic, event)] !== undefined;
 }
 
-/** An event that the log has lost is no loss if a relay will send it again, or if every reader has stored it. */
+/** Reports events lost in a leader election, unless a relay will resend them or every consumer already stored them. */
 export function judgeElections<Code extends string>(
   findings: Findings<Code | 'lost-in-election'>,
   { acknowledged, lostAt }: Elections,

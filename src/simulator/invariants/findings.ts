@@ -1,7 +1,7 @@
 import { limits } from '../../common/base/limits.js';
 import type { Evidence, Verdict } from './invariant.js';
 
-/** Collects evidence for a verdict. `exercised` is true once the invariant has had something to judge. */
+/** Collects evidence for a verdict. `exercised` is true once the invariant has had something to check. */
 export interface Findings<Code extends string> {
   exercised: boolean;
   readonly evidence: Evidence<Code>[];

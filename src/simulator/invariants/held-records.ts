@@ -2,10 +2,13 @@ import { partitionKey } from '../../common/model/record.js';
 import type { RecordAppended } from '../trace/store-event.js';
 import type { JudgedEvent } from './judged-event.js';
 
-/** By partition: its records from the first one of an open transaction on. An ended transaction has left no id. */
+/**
+ * For each partition, the records from the first record of an open transaction onward. `open` is the transactional id,
+ * and is cleared when the transaction ends.
+ */
 export type HeldRecords = Record<string, { readonly appended: RecordAppended; readonly open: string | undefined }[]>;
 
-/** Returns the records that the event makes visible to a `read_committed` consumer, in the order of the log. */
+/** Returns the records that the event makes visible to a `read_committed` consumer, in log order. */
 export function releaseRecords(held: HeldRecords, event: JudgedEvent): RecordAppended[] {
   if (event.kind !== 'record-appended' && event.kind !== 'marker-appended' && event.kind !== 'log-truncated') return [];
   const { topic, partition } = event.kind === 'record-appended' ? event.record : event;

@@ -12,7 +12,7 @@ export interface Evidence<Code extends string = string> {
   /** The step that caused it, from 1; 0 for the initial state or if the step is unknown. */
   readonly step: number;
   readonly args: EvidenceArgs;
-  /** More precise arguments for reports to people. Stored output keeps `args`. */
+  /** More precise arguments for human-readable reports. Stored output uses `args`. */
   readonly shownArgs?: EvidenceArgs;
 }
 
@@ -24,7 +24,7 @@ export interface Verdict<Code extends string = string> {
   readonly furtherEvidence: number;
   /** Why a data invariant is not exercised. */
   readonly reason?: Omit<Evidence<Code>, 'step'>;
-  /** The columns of a copy that holds, if the scenario does not list them. */
+  /** The columns that a passing copy invariant compared and skipped, if the scenario does not list them. */
   readonly columns?: { readonly compared: readonly string[]; readonly skipped: readonly string[] };
 }
 
@@ -39,12 +39,14 @@ export type Interest = 'nothing' | 'event' | 'rows' | 'logs' | 'everything';
 
 /**
  * An invariant is a fold over the trace, with plain data as its state. `step` is called after the event is applied to
- * `world`. `verdict` judges the trace so far and may be called at any time.
+ * `world`. `verdict` checks the trace so far and may be called at any time.
  */
 export interface Invariant<State, Code extends string> {
   /** A built-in name, or the name of a scenario's custom invariant. */
   readonly name: string;
-  /** What the trace must show about the clients. If it cannot, the invariant is not exercised. Default: nothing. */
+  /**
+   * The client observations that the trace must contain; without them, the invariant is not exercised. Default: none.
+   */
   readonly needs?: readonly Observation[];
   /** The invariant applies only to program variants that list it in `claims`. */
   readonly requiresClaim?: true;
@@ -54,7 +56,7 @@ export interface Invariant<State, Code extends string> {
   step(state: State, event: JudgedEvent, world: WorldState): void;
   verdict(state: State, world: WorldState): Verdict<Code>;
   /**
-   * The part of the state that can still affect the verdict (default: all of it). `explore` uses it to recognise equal
+   * The part of the state that can still affect the verdict (default: all of it). `explore` uses it to recognize equal
    * states. It may omit data that follows from `world` or from the replies that a process has received in its current
    * unit of work, because `explore` compares those too.
    */
@@ -71,13 +73,13 @@ export interface BuiltInInvariant<State, Code extends string> extends Invariant<
   readonly texts: InvariantTexts<Code>;
 }
 
-/** The texts of reports and `explain`. */
+/** An invariant's texts for reports and `explain`. */
 export interface InvariantTexts<Code extends string = string> {
-  /** For `inbox-sim explain`. */
+  /** The text that `inbox-sim explain` prints. */
   readonly explanation: LocalText;
   /** The id of a lesson that expects this invariant to be violated, in at least one variant. */
   readonly lesson: string;
-  /** Why a run gave the invariant nothing to judge. */
+  /** Explains why a run did not exercise the invariant. */
   readonly notExercised: LocalText;
   readonly evidence: EvidenceTexts<Code>;
 }
@@ -85,14 +87,17 @@ export interface InvariantTexts<Code extends string = string> {
 export interface DataInvariantTexts extends Pick<InvariantTexts, 'explanation'> {
   /** A declaration in YAML, for `inbox-sim explain`. */
   readonly example: string;
-  /** Also has a sentence for each {@link Verdict.reason}. */
+  /** The evidence messages, including one for each {@link Verdict.reason}. */
   readonly evidence: EvidenceTexts;
 }
 
 /** A sentence for each way to violate an invariant. The codes appear in JSON traces and must be unique. */
 export type EvidenceTexts<Code extends string = string> = Readonly<Record<Code, (args: EvidenceArgs) => LocalText>>;
 
-/** Has no prototype, because the keys come from the scenario and may be `constructor` or `__proto__`. */
+/**
+ * Creates an object without a prototype, because the keys come from the scenario and may be `constructor` or
+ * `__proto__`.
+ */
 export function newDictionary<T>(): Record<string, T> {
   return Object.create(null);
 }

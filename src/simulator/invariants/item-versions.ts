@@ -27,7 +27,7 @@ export function newItemVersions(): ItemVersions {
   };
 }
 
-/** Operation ids depend on the path to a state, so they must stay out of its fingerprint. */
+/** Removes operation ids from a fingerprint, because they depend on the path to a state. */
 export function withoutOperationIds(state: { readonly versions: ItemVersions }): unknown {
   return { ...state, versions: { ...state.versions, byOperation: null } };
 }

@@ -1,8 +1,8 @@
 import type { TraceEvent } from '../trace/event.js';
 
 /**
- * Whether the invariants get an event itself; they see its effect on the world in any case. For a new kind, go through
- * the `step` and the `interest` of every invariant.
+ * Which event kinds are passed to the invariants. They see every event's effect on the world regardless. When adding a
+ * kind, review `step` and `interest` in every invariant.
  */
 const judged = {
   'world-began': true,

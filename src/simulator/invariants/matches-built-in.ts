@@ -1,5 +1,5 @@
-// Holds an own program against what the built-in variant does with the same records when nothing fails. Scenarios do not
-// list this invariant: every run with an own program has it.
+// Compares an external handler's results with those of the built-in variant on the same records without faults.
+// Scenarios do not list this invariant: it is added to every run with an external handler.
 
 import { isApplied } from '../../common/model/names.js';
 import { type LogRecord, recordName } from '../../common/model/record.js';
@@ -18,7 +18,7 @@ export const matchExplanation: LocalText = {
   ru: 'С --program и в check каждая строка должна совпадать с той, которую встроенный вариант пишет для этого события без сбоев, во всех колонках, взятых из события. Невалидная запись не должна оставлять строк и считаться сохранённой, а валидную нельзя отклонять. В сценарии этот инвариант не указывают.',
 };
 
-/** Only runs with an own program have these, and no snapshot stores such a run. */
+/** This evidence occurs only in runs with an external handler, which are never stored in snapshots. */
 export const matchEvidence = {
   'row-differs': ({ event, table, found, expected, columns }) => ({
     en: `${event} is stored in ${table} as ${found}, but the built-in variant stores ${expected}. They differ in ${columns}.`,
@@ -63,11 +63,11 @@ export type Handling =
   /** The record may be fine for a program that was written for this schema. */
   | { readonly kind: 'fails'; readonly error: string };
 
-/** For processes that share a program, a database and a topic. */
+/** The expected results for processes that share a program, a database and a topic. */
 export interface Reference {
   readonly processes: readonly string[];
   readonly database: string;
-  /** By {@link contentOf}. */
+  /** How the built-in variant handles each record, keyed by {@link recordContentKey}. */
   readonly handlings: ReadonlyMap<string, Handling>;
 }
 
@@ -75,7 +75,7 @@ export function contentOf({ key, value, headers }: Pick<LogRecord, 'key' | 'valu
   return JSON.stringify([key, value, headers]);
 }
 
-/** Null if there is nothing to compare and nothing to say. */
+/** Compares a run with the built-in variant's results. Returns null if there is nothing to compare or report. */
 export function judgeAgainst(
   references: readonly Reference[],
   trace: readonly TraceEvent[],
@@ -103,7 +103,10 @@ class Comparison {
   skipped: Verdict<MatchEvidenceCode>['reason'];
   readonly #records = new Map<string, LogRecord>();
   readonly #handling = new Map<string, Handling | undefined>();
-  /** By table and event. The record that first stores an event decides, because a duplicate must change nothing. */
+  /**
+   * The expected rows, keyed by table and event. The first record to store an event determines its row, because a
+   * duplicate must change nothing.
+   */
   readonly #expected = new Map<string, ReferenceRow>();
   readonly #delivered = new Map<string, ReferenceRow>();
   /** The rows that the program has written, by table and values. */
@@ -194,7 +197,7 @@ function keyOf({ table, event }: Pick<ReferenceRow, 'table' | 'event'>): string 
   return JSON.stringify([table, event]);
 }
 
-/** Quotes a value, so that a stray space shows. */
+/** Quotes a value, so that stray whitespace is visible. */
 function valueText(value: SqlValue): string {
   return value === null ? 'NULL' : JSON.stringify(value);
 }
@@ -203,7 +206,7 @@ export function rowText(row: Row): string {
   return `(${row.map(valueText).join(', ')})`;
 }
 
-/** The two rows of `row-differs` as a diff, one column below the other. */
+/** Formats the two rows of `row-differs` as a diff, column by column. */
 export function rowDifference({ cells = '[]' }: EvidenceArgs): string[] {
   const all = JSON.parse(cells) as [column: string, expected: SqlValue, found: SqlValue][];
   const width = Math.max(...all.map(([column]) => column.length));

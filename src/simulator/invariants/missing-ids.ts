@@ -28,9 +28,9 @@ export interface MissingIds {
   readonly topic: string;
   /** Where the id was looked for. */
   readonly place: string;
-  /** The first invariant that needs it. */
+  /** The first invariant that needs the id. */
   readonly invariant: string;
-  /** Where the records seem to have it; null if nothing looks like an id. */
+  /** The likely location of the id in the records; null if nothing looks like an id. */
   readonly guess: string | null;
 }
 

@@ -41,7 +41,7 @@ export interface State {
   readonly readOffsets: ReadOffsets;
   /** The latest record of each event, even if the log no longer has it. */
   readonly lastRecords: Record<string, PartitionOffset>;
-  /** By event: the step at which a leader change truncated its latest record. */
+  /** For each event, the step at which a leader change truncated its latest record. */
   readonly truncatedAt: Record<string, number>;
   readonly elections: Elections;
   readonly sourceRows: SourceRows;
@@ -50,9 +50,9 @@ export interface State {
 }
 
 /**
- * Judges each event in two stages. An event from a `source` table must be pending or have reached Kafka. An event that
- * reached Kafka must, for each group, have an `effect` row, be pending or parked, or have a record that the group would still
- * read. An aborted record counts as never sent.
+ * Checks each event in two stages. An event from a `source` table must be pending or have reached Kafka. An event that
+ * reached Kafka must, for each group, have an `effect` row, be pending or dead-lettered, or have a record that the
+ * group would still read. An aborted record counts as never sent.
  */
 export const noLostEvent: BuiltInInvariant<State, Code> = {
   name: 'no-lost-event',
@@ -137,12 +137,12 @@ function judgeSources(findings: Findings<Code>, state: State, world: WorldState)
       args: { event, table },
     });
   }
-  // The records of a fan-out may have ids of their own.
+  // Fan-out records may have their own ids.
   const parts = [...pending].flatMap((event) => state.rowRecords.versions[event]?.flat() ?? []);
   return new Set([...pending, ...parts.flatMap(({ id }) => id ?? [])]);
 }
 
-/** Whether the event reached a topic in which its loss is reported, even if the log has lost the record since. */
+/** Whether the event reached a topic in which its loss is reported, even if the log lost the record since. */
 function isJudgedInTopic({ lastRecords, elections }: State, world: WorldState, event: string): boolean {
   const topic = lastRecords[event]?.topic ?? '';
   if (elections.topics.includes(topic)) return isAcknowledged(elections, topic, event);

@@ -47,12 +47,15 @@ type Code = keyof typeof texts.evidence;
 export interface State {
   /** Every event that has ever had a committed row in a `source` table. */
   readonly sourceEvents: Record<string, true>;
-  /** The events that are in Kafka before the first step. Their rows may be long deleted, so they are not judged. */
+  /** The events that are in Kafka before the first step. Their rows may be long deleted, so they are not checked. */
   readonly initialEvents: Record<string, true>;
   readonly dirtyReads: DirtyReads;
 }
 
-/** Compares the log with the source rows only at the verdict, so a row may be committed after its record is sent. */
+/**
+ * Compares the log with the source rows only when computing the verdict, so a row may be committed after its record is
+ * sent.
+ */
 export const noPhantomEvent: BuiltInInvariant<State, Code> = {
   name: 'no-phantom-event',
   texts,
@@ -67,7 +70,7 @@ export const noPhantomEvent: BuiltInInvariant<State, Code> = {
       const id = sourceEventOf(world.table(event.database, table).info, after);
       if (id !== null) state.sourceEvents[id] = true;
     }
-    // The records of a fan-out may have ids of their own.
+    // Fan-out records may have their own ids.
     for (const [, parts] of partsOfRows(event, world)) {
       for (const { id } of parts) if (id !== null) state.sourceEvents[id] = true;
     }

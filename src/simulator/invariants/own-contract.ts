@@ -1,5 +1,5 @@
-// The part of the repository contract that holds for any driver: the outcome matches what the delivery has committed and
-// what the database has replied. An own program is free in the order of its calls, in retries, and in what else it reads.
+// The driver-independent part of the repository contract: the outcome must match what the delivery committed and what
+// the database replied. An external handler may order its calls freely, retry, and run other queries.
 
 import type { Outcome } from '../../common/model/names.js';
 import type { TableRole } from '../../common/model/sql.js';
@@ -7,14 +7,14 @@ import type { OperationDone } from '../trace/event.js';
 import type { RowsCommitted } from '../trace/store-event.js';
 import type { WorldState } from '../trace/world-state.js';
 
-/** The events that have gained a row in one commit, by the role of the table. */
+/** The events that got a new row in one commit, by table role. */
 export type Gains = Partial<Record<TableRole, string[]>>;
 
-/** What one unit of work of an own program has done so far. */
+/** What an external handler has done so far in one unit of work. */
 export interface OwnProgress {
-  /** `isKnown`: the program got the reply, or has asked the database since. */
+  /** The commits so far. `isKnown` is true if the program received the reply or has queried the database since. */
   readonly commits: { readonly operation: number; readonly gains: Gains; isKnown: boolean; isConfirmed: boolean }[];
-  /** `checked`: a later statement may have found out whether the COMMIT went through. */
+  /** Set after a failed COMMIT. `checked` means that a later statement may have determined whether it took effect. */
   failedCommit: 'unchecked' | 'checked' | null;
   hasErrors: boolean;
   foundMarker: boolean;
@@ -24,7 +24,7 @@ export function newOwnProgress(): OwnProgress {
   return { commits: [], failedCommit: null, hasErrors: false, foundMarker: false };
 }
 
-/** An update, or a deletion with a new insert, gains nothing. */
+/** Finds the events that got a new row. An update does not count, nor does a delete followed by an insert. */
 export function gainsOf({ database, changes }: RowsCommitted, world: WorldState): Gains {
   const gains: Gains = {};
   for (const [name, { info }] of world.databases.get(database) ?? []) {
@@ -43,7 +43,7 @@ export function gainsOf({ database, changes }: RowsCommitted, world: WorldState)
   return gains;
 }
 
-/** `gains` is null unless the statement has committed rows. */
+/** Updates `progress` for one statement. `gains` is null unless the statement committed rows. */
 export function trackStatement(progress: OwnProgress, event: OperationDone, gains: Gains | null): void {
   const { id, name, client, result } = event;
   if (gains) progress.commits.push({ operation: id, gains, isKnown: false, isConfirmed: false });
@@ -60,7 +60,10 @@ export function trackStatement(progress: OwnProgress, event: OperationDone, gain
   progress.foundMarker ||= name === 'tryInbox' && tag === 'INSERT 0 0';
 }
 
-/** `roles` are those of the tables in the program's database. `event` is null for a record without an id. */
+/**
+ * Whether the contract allows this outcome. `roles` are the table roles in the program's database. `event` is null for
+ * a record without an id.
+ */
 export function allowsOutcome(
   { commits, failedCommit, hasErrors, foundMarker }: OwnProgress,
   outcome: Outcome,

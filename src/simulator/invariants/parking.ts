@@ -9,7 +9,10 @@ import type { WorldState } from '../trace/world-state.js';
 import type { JudgedEvent } from './judged-event.js';
 import { forgetTruncated, recordKey } from './record-key.js';
 
-/** Whether a record without an event id was ever applied, by group and record. No row can show that. */
+/**
+ * Whether each record without an event id was ever applied, keyed by group and record. This cannot be derived from the
+ * rows.
+ */
 export type OutcomesWithoutId = Record<string, boolean>;
 
 export function concludesWithoutId(event: JudgedEvent): event is JudgedEvent & { kind: 'concluded' } {
@@ -24,8 +27,8 @@ export function trackOutcomeWithoutId(outcomes: OutcomesWithoutId, event: Judged
 }
 
 /**
- * The records without an event id that the group has to park: those that it failed on, and those that differ from the
- * rest of the topic in having no id. A tombstone has no id by nature.
+ * Returns the records without an event id that the group must dead-letter: those it failed on, and those in a topic
+ * whose other records have ids. A tombstone is not expected to have an id.
  */
 export function unreadableRecords(outcomes: OutcomesWithoutId, world: WorldState, group: GroupInfo): StoredRecord[] {
   const all = world.deadLetters.recordsOf(group);
@@ -39,8 +42,8 @@ export function unreadableRecords(outcomes: OutcomesWithoutId, world: WorldState
 }
 
 /**
- * Looks for a copy of one of an event's records in the dead-letter topic. A copy that is deleted from there no longer
- * saves the event, unless a group that reads the dead-letter topic has stored it.
+ * Finds a copy of one of an event's records in the dead-letter topic. A copy that was deleted from that topic no longer
+ * counts, unless a group that reads the topic stored it.
  */
 export function findParked(
   world: WorldState,

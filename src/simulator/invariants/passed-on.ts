@@ -10,18 +10,20 @@ import type { JudgedEvent } from './judged-event.js';
 import { logsOf } from './read-offsets.js';
 import { isSettled } from './transactions.js';
 
-/** What a transactional consumer without a database has done in one partition since its last start or seek. */
+/**
+ * The progress of a copier (a transactional consumer without a database) in one partition since its last start or seek.
+ */
 interface Copied {
-  /** The commit of its transaction resolves the records from `from` to below `to`. */
+  /** Committing the transaction resolves the records from `from` up to, but not including, `to`. */
   from: number;
   to: number;
-  /** Its position at an abort, until it sends something again. */
+  /** The consumer's position when its transaction aborted; cleared when it sends again. */
   abortedAt: number | null;
 }
 
 export interface Copies {
   hasCopiers: boolean;
-  /** By process and partition. */
+  /** The copied ranges, keyed by process and partition. */
   readonly ranges: Record<string, Copied>;
 }
 
@@ -35,7 +37,9 @@ function isCopier(process: ParticipantInfo | undefined): boolean {
   return process?.transactionalId !== undefined && process.group !== null && process.database === null;
 }
 
-/** An abort leaves the position where it is. A copier that then fetches on has dropped the records of that transaction. */
+/**
+ * An abort does not rewind the position, so a copier that continues fetching drops the aborted transaction's records.
+ */
 export function trackCopies(copies: Copies, event: JudgedEvent, world: WorldState): void {
   if (event.kind === 'world-began') copies.hasCopiers = event.processes.some(isCopier);
   if (!changesCopies(copies, event) || (event.kind !== 'operation' && event.kind !== 'offset-pending')) return;

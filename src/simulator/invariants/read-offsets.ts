@@ -1,4 +1,4 @@
-// The part of no-lost-event that follows which records each group can still read.
+// The part of no-lost-event that tracks which records each group can still read.
 
 import { type PartitionOffset, partitionKey } from '../../common/model/record.js';
 import type { GroupInfo } from '../trace/event.js';
@@ -15,7 +15,7 @@ type Place = Omit<PartitionOffset, 'offset'>;
 /** How an offset changed during the run. Each entry has its value at the end of a step. */
 type OffsetHistory = { readonly step: number; readonly offset: number }[];
 
-/** Apart from `initial`, this serves only to name the step and the cause of a loss. */
+/** Offset tracking state. Except for `initial`, it is used only to report the step and cause of a loss. */
 export interface ReadOffsets {
   /** The first offset that the group would still read, by group and partition. */
   readonly next: Record<string, OffsetHistory>;
@@ -23,9 +23,9 @@ export interface ReadOffsets {
   readonly initial: Record<string, number>;
   /** The log start offset of each partition, from the first deletion on. */
   readonly logStarts: Record<string, OffsetHistory>;
-  /** By record: the step at which compaction removed it. */
+  /** The step at which compaction removed each record. */
   readonly compactedAt: Record<string, number>;
-  /** By group and partition: the latest step at which a consumer crashed or stopped, and so lost its position. */
+  /** The latest step at which a consumer crashed or stopped and lost its position, keyed by group and partition. */
   readonly consumerStoppedAt: Record<string, number>;
 }
 

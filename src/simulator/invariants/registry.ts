@@ -81,7 +81,7 @@ export interface NamedVerdict extends Verdict<EvidenceCode> {
   readonly name: string;
   /** False if the invariant requires a claim and no process in the scenario claims it. */
   readonly applies: boolean;
-  /** What the invariant needs and the trace cannot show. Absent if nothing is missing. */
+  /** The observations that the invariant needs but the trace lacks; absent if there are none. */
   readonly unobserved?: readonly Observation[];
 }
 

@@ -66,7 +66,7 @@ type Phase =
 
 interface UnitProgress {
   phase: Phase;
-  /** Used instead of `phase` for an own program. */
+  /** Used instead of `phase` for an external handler. */
   own?: OwnProgress;
   /** The operation whose error decides the outcome. */
   failedOperation: number | null;
@@ -76,7 +76,10 @@ export interface State {
   readonly findings: Findings<Code>;
   /** The current unit of work of each process. */
   readonly units: Record<string, { readonly unit: number; readonly progress: UnitProgress }>;
-  /** For own programs. Committed rows precede the event of the statement that committed them. */
+  /**
+   * For external handlers, the new rows of the latest commit. In the trace, committed rows precede the statement that
+   * committed them.
+   */
   gains?: Gains | null;
 }
 

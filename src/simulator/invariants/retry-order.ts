@@ -3,12 +3,12 @@ import { addEvidence, type Findings, newFindings } from './findings.js';
 import { newDictionary } from './invariant.js';
 import type { JudgedEvent } from './judged-event.js';
 
-// The part of key-order that follows an event through a retry or dead-letter topic. Another group reads that topic, so
-// the order shows only where the results meet: in a table, in an outside system or in the consumers' database.
+// The part of key-order that tracks an event through a retry or dead-letter topic. A different group reads that topic,
+// so the order is visible only at a shared destination: a table, an external system or the consumers' database.
 
 export interface RetryOrder {
   readonly findings: Findings<'overtaken-in-retry'>;
-  /** By event: the topic and key of its first record, and the other topic that it was last sent to. */
+  /** For each event, the topic and key of its first record, and the last other topic that it was sent to. */
   readonly routes: Record<string, { readonly topic: string; readonly key: string | null; via: string | null }>;
   /** The newest event that was applied, by destination, first topic and key. */
   readonly newest: Record<string, string>;
@@ -26,7 +26,7 @@ export function trackRetryOrder(
   event: JudgedEvent,
   world: WorldState,
 ): void {
-  // With one topic there is nothing to follow, and `explore` has fewer states to tell apart.
+  // With one topic there is nothing to track, and skipping this gives `explore` fewer distinct states.
   if (world.partitions.size < 2) return;
   if (event.kind === 'record-appended' && event.event !== null) {
     const { topic, key } = event.record;

@@ -1,5 +1,5 @@
-// Follows the outbox rows of which a relay makes several records, or records with other ids: a fan-out, or a record
-// and its tombstone.
+// Tracks outbox rows that a relay turns into several records, or into records with different ids: a fan-out, or a
+// record plus its tombstone.
 
 import { eventIdOf } from '../../common/model/event-id.js';
 import { type OutboxRow, type Publishing, toRecords } from '../../common/model/outbox-records.js';
@@ -12,7 +12,7 @@ import { newDictionary } from './invariant.js';
 import type { JudgedEvent } from './judged-event.js';
 import { isVoid } from './transactions.js';
 
-/** A record that a row owes Kafka. */
+/** A record that must be published for an outbox row. */
 export interface Part {
   readonly topic: string;
   readonly key: string | null;
@@ -21,13 +21,13 @@ export interface Part {
 }
 
 export interface RowRecords {
-  /** By the row's event: the parts of each version of the row, because a relay may have read any of them. */
+  /** The required records for each version of a row, keyed by the row's event. A relay may have read any version. */
   readonly versions: Record<string, Part[][]>;
-  /** By the topic of such a relay. */
+  /** The history of each topic that such a relay publishes to. */
   readonly logs: Record<string, TopicHistory>;
 }
 
-/** The first missing record of a row, counted from 1. */
+/** The first record that is missing for a row. `number` is 1-based. */
 export interface MissingPart extends Part {
   readonly number: number;
   readonly count: number;
@@ -49,7 +49,10 @@ export function trackRowRecords({ versions, logs }: RowRecords, event: JudgedEve
   }
 }
 
-/** The event and the parts of each outbox row that the commit writes, unless the row is one record with its own id. */
+/**
+ * Yields the event and the required records for each outbox row in the commit. Skips a row that maps to a single record
+ * with the row's id.
+ */
 export function* partsOfRows({ database, changes }: RowsCommitted, world: WorldState): Generator<[string, Part[]]> {
   for (const { publishes, database: read } of world.processes.values()) {
     if (!publishes || read !== database) continue;
@@ -57,7 +60,7 @@ export function* partsOfRows({ database, changes }: RowsCommitted, world: WorldS
       if (table !== 'outbox' || !after) continue;
       const rows = world.table(database, table);
       const event = sourceEventOf(rows.info, after);
-      // No relay reads a row again once it is marked.
+      // A relay never rereads a row that is marked as published.
       const isMarked = kind === 'update' && rows.info.binding?.pendingColumns && !rows.isPending({ values: after });
       const parts = partsOf(
         Object.fromEntries(rows.info.columns.map((name, at) => [name, after[at] ?? null])),
@@ -68,7 +71,7 @@ export function* partsOfRows({ database, changes }: RowsCommitted, world: WorldS
   }
 }
 
-/** Null if the payload is not JSON, so that the relay can send nothing. */
+/** Returns the records required for a row, or null if the payload is not JSON and the relay cannot publish it. */
 function partsOf(row: OutboxRow, publishing: Publishing): Part[] | null {
   const toPart = (record: NewRecord) => {
     const { topic, key, value } = record;
@@ -83,8 +86,8 @@ function partsOf(row: OutboxRow, publishing: Publishing): Part[] | null {
 }
 
 /**
- * By the row's event: its first missing record, or null if Kafka has got them all. Omits a row of which Kafka has got
- * nothing, because it may have been sent in another form.
+ * Maps each row's event to its first missing record, or to null if all were published. Omits a row with no matching
+ * records at all, because it may have been published in another form.
  */
 export function judgeRowRecords({ versions, logs }: RowRecords, world: WorldState): Map<string, MissingPart | null> {
   const positions = positionsByContent(logs, world);
@@ -93,7 +96,7 @@ export function judgeRowRecords({ versions, logs }: RowRecords, world: WorldStat
     Math.min(...all.map(([first]) => (first && positionsOf(first)[0]) ?? Infinity));
   const rows = Object.entries(versions).map(([event, all]) => ({ event, all, position: firstPosition(all) }));
   const results = new Map<string, MissingPart | null>();
-  // Tombstones of one key look alike, so each serves one row. The latest row chooses first.
+  // Tombstones with the same key are identical, so match each to only one row, starting with the latest row.
   for (const { event, all } of rows.sort(
     (one, other) => Number(one.position < other.position) - Number(one.position > other.position),
   )) {
@@ -107,7 +110,7 @@ export function judgeRowRecords({ versions, logs }: RowRecords, world: WorldStat
   return results;
 }
 
-/** Removes the tombstone that it finds from `positionsOf`. */
+/** Finds the first missing record. A matched tombstone is removed from `positionsOf`. */
 function findMissing(parts: readonly Part[], positionsOf: (part: Part) => number[]): MissingPart | null {
   const used = new Map<string, number>();
   let previous = -1;
@@ -123,7 +126,7 @@ function findMissing(parts: readonly Part[], positionsOf: (part: Part) => number
   return null;
 }
 
-/** Where in its topic's history each content occurs, in ascending order. */
+/** Maps each record's content to its positions in the topic history, in ascending order. */
 function positionsByContent(logs: RowRecords['logs'], world: WorldState): Map<string, number[]> {
   const positions = new Map<string, number[]>();
   for (const { appended } of Object.values(logs)) {
@@ -138,7 +141,10 @@ function positionsByContent(logs: RowRecords['logs'], world: WorldState): Map<st
   return positions;
 }
 
-/** The id matters if it is in a header. A tombstone that was sent by hand has none. */
+/**
+ * The key includes the event id, which may be in a header. It is ignored for tombstones, because one sent manually has
+ * no id.
+ */
 function contentKey({ topic, key, value, id }: Part): string {
   return JSON.stringify([topic, key, value, value === null ? null : id]);
 }

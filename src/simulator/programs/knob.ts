@@ -2,7 +2,7 @@ import { limits } from '../../common/base/limits.js';
 import { formatDuration } from '../../common/base/time.js';
 import type { LocalText } from '../../common/model/text.js';
 
-/** The values that a knob accepts. */
+/** The values that an option accepts. */
 export type KnobRange =
   | { readonly kind: 'words'; readonly words: Readonly<Record<string, LocalText>> }
   | { readonly kind: 'whole'; readonly least: number; readonly most: number }
@@ -10,16 +10,16 @@ export type KnobRange =
   | { readonly kind: 'duration' }
   | { readonly kind: 'instant' };
 
-/** A setting of a program. A scenario sets it as a key of the process. */
+/** A program option. A scenario sets it as a key in the process definition. */
 export interface Knob {
   readonly name: string;
   readonly summary: LocalText;
-  /** The default value, in the format of {@link KnobValues}. Null if the knob is off until a scenario sets it. */
+  /** The default value, in the format of {@link OptionValues}. Null if the option is off until a scenario sets it. */
   readonly initial: string | null;
   readonly range: KnobRange;
 }
 
-/** Values by knob name, as a scenario writes them, except that durations are in milliseconds. */
+/** Values by option name, as a scenario writes them, except that durations are in milliseconds. */
 export type KnobValues = Readonly<Record<string, string>>;
 
 /** Formats a value as a scenario would write it. */
@@ -27,7 +27,7 @@ export function knobText({ range }: Knob, value: string): string {
   return range.kind === 'duration' ? formatDuration(Number(value)) : value;
 }
 
-/** The keys of `meanings` are the allowed values. The first is the default. */
+/** Defines an enum option. The keys of `meanings` are the allowed values. The first is the default. */
 export function enumKnob(name: string, summary: LocalText, meanings: Readonly<Record<string, LocalText>>): Knob {
   return { name, summary, initial: Object.keys(meanings)[0] ?? '', range: { kind: 'words', words: meanings } };
 }
@@ -36,7 +36,7 @@ export function rowCountKnob(name: string, summary: LocalText, initial: number):
   return { name, summary, initial: String(initial), range: { kind: 'whole', least: 1, most: limits.recordsPerFetch } };
 }
 
-/** `initial` is in milliseconds of virtual time. */
+/** Defines a duration option. `initial` is in milliseconds of virtual time. */
 export function durationKnob(name: string, summary: LocalText, initial: number): Knob {
   return { name, summary, initial: String(initial), range: { kind: 'duration' } };
 }

@@ -38,7 +38,7 @@ export function describeOperation(operation: Operation): OperationDescription {
   return present(descriptions.get(operation), `operation ${operation}`);
 }
 
-/** Undefined for a built-in operation. */
+/** Returns the kind of a named statement, or undefined for a built-in operation. */
 export function statementKindOf(operation: Operation): StatementKind | undefined {
   return statements.get(operation)?.kind;
 }

@@ -12,7 +12,7 @@ import { asVariant } from './program.js';
 
 const offsetDesign: OffsetDesign = { commitOffset: 'after', checkpoint: 'contiguous', unknownResolves: false };
 
-/** The correct consumer loop around the handler of an own program. */
+/** A variant that runs an external handler inside the correct consumer loop. */
 export const ownVariant = asVariant<ConsumerMemory>({
   name: ownVariantName,
   correct: true,

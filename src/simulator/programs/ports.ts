@@ -37,7 +37,7 @@ export class KafkaError extends Error {
   }
 }
 
-/** An outside system returned an error, whose code the scenario chooses, or did not reply. */
+/** An external system returned an error, whose code the scenario chooses, or did not reply. */
 export class EffectError extends Error {
   override readonly name = 'EffectError';
 
@@ -69,13 +69,13 @@ export interface ConsumedRecord {
   readonly headers: Headers;
   /** The first offset that the partition still holds. Every fetch reply includes it. */
   readonly logStart: number;
-  /** The position before the fetch. The log has no record to read from there up to this one. */
+  /** The consumer's position before the fetch. There are no readable records between that position and this record. */
   readonly gapStart?: number | undefined;
 }
 
 /** A process's Kafka consumer. Requests to the broker reject with {@link KafkaError}. */
 export interface ConsumerClient {
-  /** Where the topic has the event id, if it says so. */
+  /** Where the topic's records store the event id, if configured. */
   readonly eventId?: EventIdPlaces | undefined;
   /** Returns the next record of any assigned partition, or null if there is none. */
   fetch(): Promise<ConsumedRecord | null>;
@@ -95,7 +95,7 @@ export interface QueuedRecord {
 export interface ProducerClient {
   /** The topic that the process writes to. */
   readonly topic: string;
-  /** Where that topic wants the event id, if it says so. */
+  /** Where the topic's records must store the event id, if configured. */
   readonly eventId?: EventIdPlaces | undefined;
   /** Sends a record and waits for the broker's ack. Rejects with {@link KafkaError}. */
   send(record: NewRecord): Promise<void>;
@@ -105,9 +105,9 @@ export interface ProducerClient {
 
 /** A committed transaction, as logical decoding delivers it. */
 export interface CommittedTransaction {
-  /** Its position in commit order. Confirming it also confirms all earlier transactions. */
+  /** The transaction's position in commit order. Confirming it also confirms all earlier transactions. */
   readonly position: number;
-  /** The rows that it inserted into the outbox, in insertion order. */
+  /** The rows that the transaction inserted into the outbox, in insertion order. */
   readonly rows: readonly OutboxRow[];
 }
 
@@ -123,7 +123,7 @@ export interface ChangeStream {
   reconnect(): void;
 }
 
-/** Calls an outside system, such as a payment provider. Rejects with {@link EffectError}. */
+/** Calls an external system, such as a payment provider. Rejects with {@link EffectError}. */
 export interface EffectClient {
   perform(effect: string, event: string): Promise<void>;
 }
@@ -142,10 +142,10 @@ export interface Clock {
   sleepUntil(instant: Instant): Promise<void>;
 }
 
-/** The handler of an own program, which reaches the database through its own driver. */
+/** The port for an external handler, which accesses the database through its own driver. */
 export interface OwnHandler {
   handle(record: ConsumedRecord, eventId: EventIdPlaces | undefined): Promise<ProgramAnswer>;
-  /** Gives the program a moment to end a transaction that was still open when it answered. */
+  /** Waits briefly for the program to end a transaction that was still open when it reported its outcome. */
   cleanUp(): Promise<void>;
 }
 

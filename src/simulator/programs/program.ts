@@ -38,11 +38,11 @@ export interface ProgramVariant<Memory = unknown> extends VariantSchema {
   readonly name: string;
   readonly correct: boolean;
   readonly summary: LocalText;
-  /** The opt-in invariants that this variant promises to keep, such as `repository-contract`. */
+  /** The opt-in invariants that this variant guarantees, such as `repository-contract`. */
   readonly claims: readonly InvariantName[];
   /** Invariants that even a correct variant cannot guarantee, such as `effect-once` for billing. */
   readonly exemptFrom?: readonly InvariantName[];
-  /** The knob values that select this variant. Absent for the default and for variants that differ in code. */
+  /** The option values that select this variant. Absent for the default and for variants that differ in code. */
   readonly knobs?: KnobValues;
   /** Overrides entries of `Program.sends`. */
   readonly sends?: Sends;
@@ -50,9 +50,9 @@ export interface ProgramVariant<Memory = unknown> extends VariantSchema {
   unit(ports: Ports, memory: Memory, knobs: KnobValues): Promise<UnitEnd>;
 }
 
-/** Two knobs with incompatible values. */
+/** Two options with incompatible values. */
 export interface KnobConflict {
-  /** The knob that the user should change. It conflicts with `other`. */
+  /** The option that the user should change. It conflicts with `other`. */
   readonly knob: string;
   readonly other: string;
   readonly why: LocalText;
@@ -66,13 +66,16 @@ export interface Program {
   /** The program's named statements. Faults, `until` and reports use these names. */
   readonly statements: Readonly<Record<StatementName, NamedStatement>>;
   readonly sends: Sends;
-  /** The fields of a client request. Empty if any will do, and absent if the program takes no requests. */
+  /** The fields of a client request. Empty if any fields are accepted; absent if the program takes no requests. */
   readonly request?: readonly string[];
   readonly defaultVariant: string;
   readonly variants: readonly ProgramVariant[];
-  /** Returns null if the values are compatible. `given` names the knobs that the scenario sets explicitly. */
+  /** Returns null if the values are compatible. `given` names the options that the scenario sets explicitly. */
   conflict?(knobs: KnobValues, given: readonly string[]): KnobConflict | null;
-  /** SQL that stores start values in the database of the process, by the knob that sets each. Runs after the schema. */
+  /**
+   * Returns SQL that stores initial values in the process's database, keyed by the option that sets each value. It runs
+   * after the schema.
+   */
   startSql?(knobs: KnobValues): Readonly<Record<string, string>>;
 }
 

@@ -10,7 +10,7 @@ import { writtenPrograms } from './written/programs.js';
 /** Every program that a scenario can name. */
 export const programs: readonly Program[] = [history, relay, orderService, billing, inventory, ...writtenPrograms];
 
-/** The program name must already be validated. */
+/** Looks up a program by name. The name must already be validated. */
 export function programOf({ program }: { readonly program: string }): Program {
   return present(
     programs.find(({ name }) => name === program),

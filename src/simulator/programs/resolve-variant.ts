@@ -3,15 +3,15 @@ import type { LocalText } from '../../common/model/text.js';
 import type { KnobValues } from './knob.js';
 import type { Program, ProgramVariant } from './program.js';
 
-/** A variant with a value for every knob of its program. */
+/** A variant with a value for every option of its program. */
 export interface ResolvedVariant {
   readonly variant: ProgramVariant;
   readonly knobs: KnobValues;
 }
 
 /**
- * Picks the variant that a process runs: the one called `name`, or the default. If the `given` knobs contradict that
- * variant, the knobs win, and the result is the variant or combination of variants that they select.
+ * Picks the variant that a process runs: the one called `name`, or the default. If the `given` options contradict that
+ * variant, the options win, and the result is the variant or combination of variants that they select.
  */
 export function resolveVariant(program: Program, name: string | null, given: KnobValues): ResolvedVariant {
   const requested = program.variants.find((variant) => variant.name === name) ?? defaultVariantOf(program);
@@ -28,7 +28,7 @@ export function resolveVariant(program: Program, name: string | null, given: Kno
 }
 
 /**
- * Switches to the variant `name`, keeping only the `given` knobs that neither select a variant nor conflict with this
+ * Switches to the variant `name`, keeping only the `given` options that neither select a variant nor conflict with this
  * one. Returns null if the program has no such variant.
  */
 export function switchVariant(program: Program, name: string, given: KnobValues): ResolvedVariant | null {
@@ -36,7 +36,7 @@ export function switchVariant(program: Program, name: string, given: KnobValues)
   return resolveVariant(program, name, keptKnobs(program, name, given));
 }
 
-/** The `given` knobs that still apply after a switch to the variant `name`. */
+/** The `given` options that still apply after a switch to the variant `name`. */
 export function keptKnobs(program: Program, name: string, given: KnobValues): KnobValues {
   const selectors = variantKnobsOf(program);
   const rest = Object.entries(given).filter(([knob]) => !selectors.includes(knob));
@@ -44,7 +44,7 @@ export function keptKnobs(program: Program, name: string, given: KnobValues): Kn
   return Object.fromEntries(rest.filter(([knob]) => program.conflict?.(knobs, [knob])?.knob !== knob));
 }
 
-/** The names of the knobs that select a variant. */
+/** The names of the options that select a variant. */
 export function variantKnobsOf({ variants }: Program): string[] {
   return [...new Set(variants.flatMap(({ knobs }) => Object.keys(knobs ?? {})))];
 }

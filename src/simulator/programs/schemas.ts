@@ -107,7 +107,7 @@ CREATE TABLE outbox (
   bindings: [{ table: 'outbox', role: 'source', eventColumn: 'id', pendingColumns: ['published_at'] }],
 };
 
-/** Markers only: the charges happen in an outside system. */
+/** Holds only deduplication markers, because the charges happen in an external system. */
 const billing: SchemaDefinition = {
   sql: `CREATE TABLE processed_events (
     event_id     text        PRIMARY KEY,

@@ -3,7 +3,7 @@ import type { Span } from '../../common/model/diagnostic.js';
 import { parseYaml } from '../../common/yaml/syntax.js';
 
 const expectationKeys: readonly unknown[] = ['expect', 'check', 'end'];
-/** Under these keys, the names are the author's own. */
+/** Keys whose child keys are user-defined names. */
 const setupKeys: readonly unknown[] = ['databases', 'topics', 'groups', 'events', 'actors', 'processes'];
 
 const keyOf = ({ key }: Pair) => (isScalar(key) ? key.value : undefined);
@@ -39,7 +39,7 @@ function spanOf({ range }: Node): Span {
   return { start: range?.[0] ?? 0, end: range?.[1] ?? 0 };
 }
 
-/** With the comma that follows it between braces. */
+/** Returns a mapping entry's span, including its trailing comma in a flow mapping. */
 function spanOfEntry({ key, value }: Pair, text: string): Span {
   const [first, last] = [key, value ?? key].map((node) => (isNode(node) ? spanOf(node) : undefined));
   const comma = /\s*,/y;

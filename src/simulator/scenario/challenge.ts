@@ -1,15 +1,15 @@
 import type { FaultKind } from '../../common/model/fault.js';
 import type { LocalText } from '../../common/model/text.js';
 
-/** A text that a student sees without the YAML around it. */
+/** A schema or piece of code that is shown to the student without the surrounding YAML. */
 export interface Part {
-  /** `schema:billing` or `code:billing`. */
+  /** For example, `schema:billing` or `code:billing`. */
   readonly id: string;
   readonly kind: 'schema' | 'code';
-  /** The database or the process. */
+  /** The name of the database or process that the part belongs to. */
   readonly of: string;
   readonly start: string;
-  /** Null if the student may only read it. */
+  /** The reference solution; null if the part is read-only. */
   readonly solution: string | null;
 }
 

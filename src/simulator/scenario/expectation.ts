@@ -37,7 +37,7 @@ export interface ExpectedOffset extends PartitionOffset {
   readonly line: number;
 }
 
-/** They name their topic only if the group reads several. */
+/** Expected partitions. `topic` is present only if the group reads several topics. */
 export type ExpectedPartitions = readonly { readonly topic?: string; readonly partition: number }[];
 
 /** The expected state of transactions, pauses and replicas. */
@@ -85,7 +85,7 @@ export interface StateExpectation extends KafkaExpectation {
   }[];
   /** The WAL positions of replicas and their primaries. */
   readonly lsn: readonly { readonly line: number; readonly database: string; readonly lsn: string }[];
-  /** The calls to outside systems, in order. */
+  /** The calls to external systems, in order. */
   readonly ledger: ExpectedValue<readonly { readonly effect: string; readonly event: string | null }[]> | null;
   readonly violates: ExpectedViolations | null;
 }
@@ -112,7 +112,7 @@ export interface StepExpectation {
 /** The invariants that a run is expected to violate. */
 export interface ExpectedViolations {
   readonly line: number;
-  /** For each variant that `byVariant` does not list. */
+  /** The expected violations for any variant that `byVariant` does not list. */
   readonly byDefault: readonly string[];
   readonly byVariant: Readonly<Record<string, readonly string[]>>;
 }

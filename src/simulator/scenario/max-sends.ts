@@ -4,8 +4,8 @@ import { resolveVariant } from '../programs/resolve-variant.js';
 import type { ProcessSpec } from './setup.js';
 
 /**
- * The most times that one unit of work can send an operation; null if there is no bound. A subscriber's client library
- * also joins, fetches and commits by itself.
+ * The maximum number of times that one unit of work can send an operation; null if there is no bound. A subscriber's
+ * client library also joins, fetches and commits by itself.
  */
 export function maxSendsInUnit(spec: ProcessSpec, operation: Operation): number | null {
   const { consumer } = spec;

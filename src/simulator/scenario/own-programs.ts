@@ -29,7 +29,7 @@ export function withOwnPrograms(scenario: Scenario, programs: OwnPrograms): Scen
   };
 }
 
-/** Replaces each own program with the default variant of the built-in program, such as `inbox`. */
+/** Replaces each external handler with the default variant of the built-in program, such as `inbox`. */
 export function withBuiltInHandlers(scenario: Scenario): Scenario {
   const processes = scenario.processes.map(({ ownProgram, ...spec }) =>
     ownProgram ? { ...spec, variant: programOf(spec).defaultVariant } : spec,
@@ -43,12 +43,12 @@ export function replacedProgram(processes: readonly ProcessSpec[]): string | nul
   return programs.includes(history.name) ? history.name : programs.length === 1 ? (programs[0] ?? null) : null;
 }
 
-/** The own programs of a scenario, by process name. */
+/** The external handlers of a scenario, by process name. */
 export function ownProgramsOf({ processes }: Scenario): OwnPrograms {
   return new Map(processes.flatMap(({ name, ownProgram }) => (ownProgram ? [[name, ownProgram]] : [])));
 }
 
-/** Null if an own program can run as the process `name`. */
+/** Explains why an external handler cannot run as the process `name`, or returns null if it can. */
 export function whyNotReplaceable({ processes, actors }: Scenario, name: string): LocalText | null {
   const spec = processes.find((process) => process.name === name);
   if (spec?.consumer) return null;
@@ -92,7 +92,7 @@ function adaptStep(written: Step, programs: OwnPrograms): Step {
   return { ...step, faults: faults.map(renameMark), until: until && until !== 'idle' ? renameMark(until) : until };
 }
 
-/** Every write of an own program to a marker table is `tryInbox`. */
+/** Renames `mark` to `tryInbox`, the name of every external handler write to a `marker` table. */
 function renameMark<Target extends { readonly operation: Operation }>(target: Target): Target {
   return target.operation === 'mark' ? { ...target, operation: 'tryInbox' } : target;
 }

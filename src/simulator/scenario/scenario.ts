@@ -26,7 +26,7 @@ export interface Scenario {
   /** SHA-256 of the text with line ends as LF, and of the files that it names. */
   readonly hash: string;
   readonly title: LocalText;
-  /** False if the file has no title, and the id stands in. */
+  /** False if the file has no title, in which case the id is used. */
   readonly hasTitle: boolean;
   readonly teaches: LocalText | null;
   readonly challenge?: Challenge;
@@ -37,12 +37,12 @@ export interface Scenario {
   readonly actors: readonly ActorSpec[];
   /** Broker settings. Missing ones have Kafka's defaults. */
   readonly broker: ConfigValues;
-  /** A scenario without `branches` has one unnamed branch. Each branch is played in a fresh world. */
+  /** A scenario without `branches` has one unnamed branch. Each branch is run in a fresh world. */
   readonly branches: readonly BranchSpec[];
   /** The included files, relative to the scenario. */
   readonly includes?: readonly string[];
   readonly sharedSetup?: SharedSetup;
-  /** The scenario's own variants, each with the names of the definitions that it replaces. */
+  /** The scenario-defined variants, each with the names of the definitions that it replaces. */
   readonly variants?: readonly { readonly name: string; readonly replaces: readonly string[] }[];
 }
 
@@ -56,9 +56,11 @@ export interface BranchSpec {
   readonly customInvariants: readonly CustomInvariantSpec[];
   readonly steps: readonly Step[];
   readonly end: StateExpectation;
-  /** The YAML of `steps`, if the scenario has definitions. Its source then has other steps than these. */
+  /**
+   * The expanded YAML of `steps`. Present if the scenario has definitions, because the steps in its source then differ.
+   */
   readonly stepNodes?: readonly Node[];
-  /** This branch in each of the scenario's own variants. */
+  /** This branch in each of the scenario-defined variants. */
   readonly byVariant?: ReadonlyMap<string, BranchSpec>;
 }
 
@@ -101,9 +103,9 @@ export type Step = StepAction & {
   readonly ask: LocalText | null;
   readonly quiz: Quiz | null;
   readonly say: LocalText | null;
-  /** The name under which the actor remembers the reply. */
+  /** The variable in which the actor stores the reply. */
   readonly as: string | null;
-  /** The name of remembered rows or records. The operation runs once for each. */
+  /** A variable that holds rows or records. The operation runs once for each item. */
   readonly each: string | null;
   readonly concludes: Conclusion | null;
   readonly writes: WritesItem | null;

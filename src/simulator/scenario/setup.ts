@@ -14,16 +14,16 @@ export interface DatabaseSpec {
   readonly name: string;
   readonly line: number;
   readonly schema: SchemaSource;
-  /** Null for a primary. A replica has the schema and the rows of its primary. */
+  /** The replication settings; null for a primary. A replica has its primary's schema and rows. */
   readonly replica: ReplicaSpec | null;
-  /** The roles of its tables, for invariants. Null uses the roles that the schema implies. */
+  /** The table roles, for invariants. Null uses the roles that the schema implies. */
   readonly bindings: readonly RoleBinding[] | null;
   readonly rows: readonly SeedRow[];
 }
 
 export interface ReplicaSpec {
   readonly of: string;
-  /** The delay before it replays a commit; null if only `replay` steps advance it. */
+  /** The delay before the replica replays a commit; null if only `replay` steps advance it. */
   readonly lagMilliseconds: number | null;
 }
 
@@ -37,7 +37,7 @@ export type SchemaSource =
       readonly files: readonly SchemaFile[];
     };
 
-/** A file of a schema: its path relative to the scenario, and its place in the schema's SQL. */
+/** A schema file: its path relative to the scenario, and its range in the combined schema SQL. */
 export interface SchemaFile {
   readonly name: string;
   readonly start: number;
@@ -64,10 +64,10 @@ export interface CustomInvariantSpec {
 export interface TopicSpec {
   readonly name: string;
   readonly partitions: number;
-  /** The number of brokers that hold each partition. Only a topic that has it follows the rules of replicas. */
+  /** The replication factor. Replication rules apply only to topics that set it. */
   readonly replicas?: number;
   readonly config: ConfigValues;
-  /** Absent if the event id is the text in `value.event_id`. */
+  /** Where records store the event id; absent for the default, a string in `value.event_id`. */
   readonly eventId?: EventIdPlaces;
   /** The records before the first step, oldest first. */
   readonly records?: readonly InitialRecord[];
@@ -103,7 +103,7 @@ export interface GroupSpec {
   /** Present only if the group reads several topics. */
   readonly topics?: readonly string[];
   readonly reset: ResetPolicy;
-  /** The topic in which the group parks the records that it rejects. */
+  /** The dead-letter topic for records that the group rejects. */
   readonly deadLetter?: string;
   /** The committed offsets at the start of the scenario. They name their topic only if the group has several. */
   readonly committed: readonly { readonly topic?: string; readonly partition: number; readonly offset: number }[];
@@ -116,7 +116,7 @@ export interface ConsumerSpec {
    * assigns them.
    */
   readonly partitions: readonly number[] | null;
-  /** Set if the consumer also assigns itself the partitions that the topic gains. */
+  /** Set if the consumer also assigns itself partitions that are added to the topic later. */
   readonly discoversPartitions?: true;
   readonly config: ConfigValues;
 }
@@ -125,14 +125,14 @@ export interface ConsumerSpec {
 export interface ProcessSpec {
   readonly name: string;
   readonly program: string;
-  /** Named in the scenario, or implied by the knobs. */
+  /** The variant named in the scenario or implied by the options. */
   readonly variant: string;
   readonly database: string | null;
   readonly consumer: ConsumerSpec | null;
-  /** The topic that it writes to. */
+  /** The topic that the process writes to. */
   readonly topic: string | null;
   readonly producer: ConfigValues;
-  /** Only the knobs that the scenario sets. The variant or the program supplies the rest. */
+  /** Only the options that the scenario sets. The variant or the program supplies the rest. */
   readonly knobs: KnobValues;
   /** Replaces the handler of `program`. Only `withOwnPrograms` sets it, never a file. */
   readonly ownProgram?: OwnProgram;
@@ -145,6 +145,6 @@ export interface ActorSpec {
   readonly sessions: Readonly<Record<string, string>>;
   readonly consumer: ConsumerSpec | null;
   readonly producer: ConfigValues;
-  /** Its memory at the start and after each restart. */
+  /** The actor's variables at the start and after each restart. */
   readonly memory: Readonly<Record<string, string | null>>;
 }

@@ -7,7 +7,10 @@ export const defaultVariantName = 'default';
 
 export type VariantInfo = Pick<ProgramVariant, 'name' | 'correct' | 'summary'>;
 
-/** The scenario's own variants, the default first. One counts as correct unless `violates` says that it breaks. */
+/**
+ * Returns the variants that the scenario defines, starting with the default. A variant counts as correct unless
+ * `violates` expects a violation from it.
+ */
 export function ownVariants({ variants, branches }: Scenario): VariantInfo[] {
   if (!variants) return [];
   return [
@@ -22,12 +25,15 @@ export function ownVariants({ variants, branches }: Scenario): VariantInfo[] {
   }));
 }
 
-/** The branch with the steps of the variant. A variant of a program changes no step. */
+/** Returns the branch with the variant's steps. A program variant does not change the steps. */
 export function branchInVariant(branch: BranchSpec, variant: string | null | undefined): BranchSpec {
   return branch.byVariant?.get(variant ?? '') ?? branch;
 }
 
-/** The variant that the expectations describe. With a program and `variants` it has two names; `chosen` picks one. */
+/**
+ * Returns the variant that the expectations describe. If the scenario has both a program and `variants`, that variant
+ * has two names, and `chosen` selects one.
+ */
 export function writtenVariant({ variants, processes }: Scenario, chosen: string | undefined): string | undefined {
   return variants && (chosen === defaultVariantName || !processes[0]) ? defaultVariantName : processes[0]?.variant;
 }

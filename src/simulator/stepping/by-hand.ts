@@ -1,5 +1,5 @@
-// Edits and plays schedules for `run --step` and `play`. An edit never changes a running world: it produces a
-// new list of steps, which is played from the start.
+// Edits and runs schedules for `run --step` and `play`. An edit never changes a running world: it produces a new list
+// of steps, which is run from the start.
 
 import { present } from '../../common/base/assert.js';
 import { canonicalJson } from '../../common/base/canonical.js';
@@ -140,7 +140,7 @@ export function withoutNarration(steps: readonly ScheduledStep[], branch: Branch
   });
 }
 
-/** Replaces a dropped step. Its label has to stay, because a delayed request may wait for it. */
+/** Replaces a dropped step. Its label is kept, because a delayed request may wait for it. */
 function labelOnly({ label }: Step): ScheduledStep[] {
   return label === null ? [] : [{ yaml: `{ advance: 0ms, label: ${JSON.stringify(label)} }` }];
 }
@@ -165,7 +165,7 @@ export async function scenarioToSave(
   }
 }
 
-/** For each skipped step, unreached pause and unfired fault, the steps without it. */
+/** Returns one candidate list for each skipped step, unreached pause and unfired fault, with that item removed. */
 function withoutOneUnplayed(steps: readonly ScheduledStep[], { branch, trace }: Run): ScheduledStep[][] {
   let number = 0;
   return trace.flatMap((event) => {
@@ -192,7 +192,7 @@ export interface ManualRun {
   readonly messages: ReadonlyMap<number, string>;
 }
 
-/** Why an edited schedule cannot be played. */
+/** Why an edited schedule cannot be run. */
 export interface PlayFailure {
   /** Errors from loading the edited scenario. */
   readonly problems: readonly Diagnostic[];
@@ -211,7 +211,7 @@ export function loadByHand(base: BaseScenario, steps: readonly ScheduledStep[]):
   return { problems: loaded.diagnostics.filter(({ code }) => !isWarning(code)), refused: null };
 }
 
-/** Plays an edited schedule. `visit` receives the world after the last step. */
+/** Runs an edited schedule. `visit` receives the world after the last step. */
 export async function playByHand(
   base: BaseScenario,
   steps: readonly ScheduledStep[],
@@ -252,7 +252,7 @@ export async function playByHand(
 function withoutExpectations(run: Run): Run {
   const trace = run.trace.filter(({ kind }) => kind !== 'expectation');
   if (!run.sessions) return { ...run, trace };
-  // The picture still needs the transactions that ended just before a removed event.
+  // The diagram still needs the transactions that ended just before a removed event.
   const transactions = new Map(run.sessions.transactions);
   for (const [index, event] of run.trace.entries()) {
     const changes = event.kind === 'expectation' && transactions.get(event);

@@ -1,26 +1,32 @@
-// A change to a run as plain data. People keep links that hold edits, so their meaning must never change.
+// An edit to a run, as plain data. Users save links that contain edits, so their meaning must never change.
 
 import { FAULT_KINDS, type FaultKind } from '../../common/model/fault.js';
 
-/** A place in the run that the earlier edits give. It names what happens there, so another run may not have it. */
+/**
+ * A position in the run produced by the earlier edits. It is identified by what happens there, so it may not exist in
+ * another run.
+ */
 export interface Point {
   /** The number of the author's step, from 1. An inserted step counts as a part of the step that it interrupts. */
   readonly step: number;
   readonly actor: string | null;
-  /** Null is the start of a step. */
+  /** The operation at this point; null for the start of a step. */
   readonly operation: string | null;
-  /** Counts the points with the same step, actor and operation, from 1. */
+  /** The 1-based index among points with the same step, actor and operation. */
   readonly nth: number;
 }
 
-/** A null `fault` removes the operation's fault. */
+/** Sets an operation's fault, or removes it if `fault` is null. */
 export interface FaultEdit {
   readonly kind: 'fault';
   readonly at: Point;
   readonly fault: FaultKind | null;
 }
 
-/** `run` gives a process one unit of work, and an actor its next step. `wait` advances the clock by a minute. */
+/**
+ * A step to insert. `run` runs one unit of work for a process, or the next step for an actor. `wait` advances the clock
+ * by one minute.
+ */
 export type Action =
   | { readonly kind: 'run' | 'crash' | 'restart'; readonly process: string }
   | { readonly kind: 'wait' };
@@ -30,7 +36,7 @@ export type StepEdit = Action & { readonly at: Point | 'end' };
 
 export type Edit = FaultEdit | StepEdit;
 
-/** Each edit costs one run. */
+/** Limited because each edit requires another run. */
 export const maxEdits = 30;
 
 export function pointKey(at: Point | 'end'): string {

@@ -1,4 +1,4 @@
-// Applies edits one at a time. Each needs the run that the earlier ones give, to find its point.
+// Applies edits one at a time. Each edit's point is located in the run produced by the earlier edits.
 
 import { present } from '../../common/base/assert.js';
 import { type Fault, isDelay } from '../../common/model/fault.js';
@@ -28,9 +28,9 @@ export interface AppliedEdit {
   readonly edit: Edit;
   /** The operation at the edit's point, before the edit. */
   readonly operation: OperationDone | null;
-  /** The injected object, by which the fault is found again after its step has been split. */
+  /** The injected fault. Object identity is used to find it again after its step is split. */
   readonly fault: Fault | null;
-  /** Why the edit was left out; null if it was made. */
+  /** Why the edit was skipped; null if it was applied. */
   readonly leftOut: 'no-point' | 'impossible' | 'follows-left-out' | PlayFailure | null;
 }
 
@@ -40,7 +40,7 @@ export interface EditedRun extends ScheduledRun {
   readonly edits: readonly AppliedEdit[];
 }
 
-/** `run` is the branch as written, played with a picture. */
+/** Creates the starting point for edits. `run` is the unmodified branch, run with `withPicture`. */
 export function uneditedRun(base: BaseScenario, run: Run): EditedRun {
   const steps = stepsAsWritten(run.branch).map((step, index): EditedStep => {
     // `concludes` applies to a failed statement only while the step expects an error.
@@ -55,7 +55,7 @@ export function isChanged({ edits }: EditedRun): boolean {
   return edits.some(({ leftOut }) => leftOut === null);
 }
 
-/** Plays the run with one more edit. If the edit does not fit, the run stays the same and records why. */
+/** Reruns with one more edit. If the edit cannot be applied, the run is unchanged and the reason is recorded. */
 export async function withEdit(before: EditedRun, edit: Edit, server: DatabaseServer): Promise<EditedRun> {
   const { base, points, edits } = before;
   const point = points.find(({ at }) => pointKey(at) === pointKey(edit.at));
@@ -77,7 +77,10 @@ export async function withEdit(before: EditedRun, edit: Edit, server: DatabaseSe
   return { ...record(null), ...played, points: pointsOf(played) };
 }
 
-/** Without an inserted step, a later point in the same section may name another operation than the user meant. */
+/**
+ * Whether a skipped insertion may make a later point in the same section refer to a different operation than the user
+ * intended.
+ */
 function mayShift({ edit, leftOut }: AppliedEdit, later: Edit, branch: BranchSpec): boolean {
   return leftOut !== null && edit.kind !== 'fault' && sectionOf(edit, branch) === sectionOf(later, branch);
 }
@@ -107,7 +110,7 @@ function changeFault(
   if (!operation || !(kind ? possibleFaults(operation.name).includes(kind) : operation.fault)) return null;
   const sent = operationsIn(edited, step);
   const steps = withFault(edited.steps, branchOf(edited.base), { step, next: occurrenceOf(operation, sent) }, fault);
-  // An actor would declare the author's outcome although its only request has failed.
+  // Otherwise the actor would report the scripted outcome even though its only request failed.
   const interrupted = sent.length === 1 && kind !== null && !isDelay(kind) && !concludesUnknown(edited, step);
   return steps.with(step, { ...present(steps[step], 'step'), interrupted });
 }

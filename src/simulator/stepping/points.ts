@@ -17,7 +17,7 @@ export type EditedStep = ScheduledStep & {
   readonly edit?: number;
 };
 
-/** A run with a picture, and its steps in the same order as in `run.branch`. */
+/** A run with diagram data, and its steps in the same order as in `run.branch`. */
 export interface ScheduledRun {
   readonly scenario: Scenario;
   readonly steps: readonly EditedStep[];
@@ -68,7 +68,7 @@ export function pointsOf(played: ScheduledRun): RunPoint[] {
   return [...points, { at: 'end', step: steps.length, operation: null, actions }];
 }
 
-/** Follows a trace to tell what each participant can do. */
+/** Tracks a trace to determine what each participant can do. */
 class Participants {
   readonly #dead = new Set<string>();
   readonly #frozen = new Set<string>();
@@ -95,7 +95,10 @@ class Participants {
     }
   }
 
-  /** `next` acts in that step anyway, so it cannot go before itself. */
+  /**
+   * Lists the actions that can be inserted before a step. Running `next` is not offered, because it acts in that step
+   * anyway.
+   */
   actions(step: number, next: string | null): Action[] {
     const { scenario, run } = this.played;
     const upcoming = run.branch.steps[step];

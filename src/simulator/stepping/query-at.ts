@@ -1,4 +1,5 @@
-// Answers the user's SQL at any point of a run, even inside a step: the run is played again and abandoned there.
+// Runs the user's SQL at any point in a run, even inside a step, by replaying the run up to that point and then
+// discarding it.
 
 import { assert, present } from '../../common/base/assert.js';
 import { type DatabaseServer, EngineRefusal } from '../../servers/postgres/database.js';
@@ -20,7 +21,7 @@ export interface Answer {
   readonly message: string | null;
 }
 
-/** Their messages give advice about a scenario file. */
+/** Diagnostics that are not shown here, because their messages give advice about a scenario file. */
 const notOneStatement = ['several-statements', 'actor-lacks'];
 
 /** No scenario can use this name. */
@@ -84,7 +85,10 @@ function isCounted({ kind }: TraceEvent): boolean {
   return kind !== 'expectation';
 }
 
-/** A `replay` step applies all its commits before it reports the first, so it has to be shortened. */
+/**
+ * Truncates a branch to match a trace prefix. A `replay` step applies all its commits before reporting the first, so it
+ * must be shortened too.
+ */
 function branchUpTo({ byVariant, ...branch }: BranchSpec, played: readonly TraceEvent[]): BranchSpec {
   const steps = stepsOf(played);
   const last = branch.steps[steps.length - 1];

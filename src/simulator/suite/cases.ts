@@ -18,7 +18,7 @@ export function declaredCases(scenario: Scenario): SuiteCase[] {
   return [caseOf(scenario, null), ...others.map((variant) => caseOf(scenario, variant))];
 }
 
-/** Null if neither the scenario nor one of its programs has the variant. */
+/** Returns null if neither the scenario nor one of its programs has the variant. */
 export function caseOfVariant(scenario: Scenario, variant: string): SuiteCase | null {
   if (!variantsOf(scenario).includes(variant)) return null;
   return caseOf(scenario, isConfiguredVariant(scenario, variant) ? null : variant);

@@ -1,6 +1,6 @@
 /**
  * Runs `work` on the items concurrently, one per worker, and delivers the results in item order. Starts no more work
- * once `deliver` returns false or `signal` is aborted. Work in flight is not cancelled, and after an abort it is not
+ * once `deliver` returns false or `signal` is aborted. Work in flight is not canceled, and after an abort it is not
  * awaited. An item for which `needsAll` is true runs on the first worker while the others are idle. Returns the number
  * of results delivered.
  */

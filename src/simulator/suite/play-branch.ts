@@ -6,8 +6,8 @@ import { ownProgramsOf, withBuiltInHandlers } from '../scenario/own-programs.js'
 import type { BranchSpec, Scenario } from '../scenario/scenario.js';
 
 /**
- * Like {@link runBranch}, but holds an own program only to what the correct built-in one achieves in the same steps.
- * No consumer can help it if, say, retention deletes a record.
+ * Like {@link runBranch}, but requires of an external handler only what the correct built-in variant achieves in the
+ * same steps. For example, no consumer can prevent retention from deleting a record.
  */
 export async function playBranch(
   scenario: Scenario,
@@ -28,7 +28,7 @@ export async function playBranch(
   return { ...run, invariants, verdict: runVerdict(run.trace, invariants) };
 }
 
-/** Null if the embedded PostgreSQL cannot play the steps with the built-in programs. */
+/** Returns null if the embedded PostgreSQL cannot run the steps with the built-in programs. */
 async function playBuiltIn(
   scenario: Scenario,
   branch: BranchSpec,

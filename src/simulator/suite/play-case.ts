@@ -28,11 +28,11 @@ export interface CaseOptions {
   readonly render: (suiteCase: SuiteCase, runs: readonly Run[]) => string | Promise<string>;
   readonly snapshotFile: SnapshotFile;
   readonly policy: SnapshotPolicy;
-  /** How many times to play the case. All runs must be identical, byte for byte. */
+  /** How many times to run the case. All runs must be identical, byte for byte. */
   readonly repeat: number;
 }
 
-/** Plays a case and compares it with its snapshot. Errors of {@link playScenario} propagate. */
+/** Runs a case and compares it with its snapshot. Errors from {@link runAllBranches} propagate. */
 export async function playCase(
   suiteCase: SuiteCase,
   server: DatabaseServer,

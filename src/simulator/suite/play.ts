@@ -10,12 +10,12 @@ export interface PlayOptions extends RunOptions {
   readonly onBranchRefused?: (branch: BranchSpec, refused: StepRefused) => void;
 }
 
-/** The PostgreSQL engine has refused a step in some branches. It stands for the first of these refusals. */
+/** The PostgreSQL engine rejected a step in some branches. The inherited fields describe the first rejection. */
 export class BranchesRefused extends StepRefused {
   constructor(
-    /** One for each refused step; branches may share a step. */
+    /** One error per rejected step. Several branches may share a step. */
     readonly refusals: readonly [StepRefused, ...StepRefused[]],
-    /** The branches that were played to their end. */
+    /** The branches that ran to completion. */
     readonly runs: readonly Run[],
   ) {
     const [{ step, line, refusal }] = refusals;
@@ -24,7 +24,8 @@ export class BranchesRefused extends StepRefused {
 }
 
 /**
- * Plays every branch of a scenario, each in a fresh world. Other errors of {@link playBranch} propagate at once.
+ * Runs every branch of a scenario, each in a fresh world. Other errors from {@link runBranchWithReference} propagate
+ * immediately.
  * @throws BranchesRefused after the last branch.
  */
 export async function playScenario(

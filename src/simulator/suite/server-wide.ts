@@ -2,7 +2,7 @@ import type { DatabaseServer } from '../../servers/postgres/database.js';
 import type { SuiteCase } from './cases.js';
 
 /**
- * Names of things that a database does not isolate: transaction ids, snapshots, and the catalogues and functions of the
+ * Names of things that a database does not isolate: transaction ids, snapshots, and the catalogs and functions of the
  * server. Advisory locks belong to one database. A false match only costs time.
  */
 const serverWide =
@@ -15,7 +15,10 @@ export function seesWholeServer({ scenario, variant }: Pick<SuiteCase, 'scenario
   );
 }
 
-/** Call it before such a case: a finished case keeps its transactions open until its worker's next reset. */
+/**
+ * Call this before a case that sees server-wide state, because a finished case keeps its transactions open until its
+ * worker's next reset.
+ */
 export async function endAllSessions(workers: readonly DatabaseServer[]): Promise<void> {
   await Promise.allSettled(workers.map((worker) => worker.reset()));
 }

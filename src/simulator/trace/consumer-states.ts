@@ -2,11 +2,11 @@ import { type PartitionOffset, partitionKey } from '../../common/model/record.js
 import type { AssignmentChanged, PauseChanged, PositionMoved } from './group-event.js';
 
 interface ConsumerState {
-  /** By topic: the partitions that the consumer got from its group or discovered. */
+  /** The partitions that the consumer was assigned or discovered, by topic. */
   readonly assigned: Map<string, readonly number[]>;
-  /** By topic. Has no empty lists. */
+  /** The paused partitions, by topic. The lists are never empty. */
   readonly paused: Map<string, readonly number[]>;
-  /** By partition name. */
+  /** The consumer's positions, by partition name. */
   readonly positions: Map<string, number>;
 }
 
@@ -26,7 +26,7 @@ export class ConsumerStates {
     else paused.delete(topic);
   }
 
-  /** A consumer that leaves its group closes its client. */
+  /** Clears a consumer's paused partitions. Leaving the group closes its client, which discards them. */
   forgetPauses(process: string): void {
     this.#states.get(process)?.paused.clear();
   }

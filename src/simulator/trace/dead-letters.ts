@@ -7,17 +7,20 @@ import { topicsOf } from './world-event.js';
 type Identified = Pick<StoredRecord, 'record' | 'event'>;
 
 interface Copy extends StoredRecord {
-  /** The group that parked it; null if its sender is in no group with this dead-letter topic. */
+  /** The group that dead-lettered the record; null if the sender is not in a group with this dead-letter topic. */
   group: string | null;
 }
 
 /** Matches the records that groups read with their copies in the groups' dead-letter topics. */
 export class DeadLetters {
-  /** By topic that such a group reads: its records in append order, including those below the log start. */
+  /**
+   * The records of each topic that a group with a dead-letter topic reads, in append order, including those below the
+   * log start offset.
+   */
   readonly #originals = new Map<string, StoredRecord[]>();
-  /** The topic and the event id of each of those records that has one. */
+  /** The topic and event id of each original record that has an id. */
   readonly #ids = new Set<string>();
-  /** By dead-letter topic, then by `idKey` and by `contentKey`. */
+  /** The copies, keyed by dead-letter topic, then by both `idKey` and `contentKey`. */
   readonly #copies = new Map<string, Map<string, Copy[]>>();
   /** The copy whose `produce` operation is the next one in the trace. */
   #unclaimed: Copy | null = null;
@@ -47,7 +50,10 @@ export class DeadLetters {
     this.#unclaimed = isInitial ? null : copy;
   }
 
-  /** Notes the sender's group. If groups share a dead-letter topic, the copy of one does not excuse the other. */
+  /**
+   * Attributes the latest copy to the sender's group. If groups share a dead-letter topic, one group's copy does not
+   * count for another.
+   */
   claim(group: GroupInfo | undefined): void {
     const copy = this.#unclaimed;
     if (!copy) return;
@@ -56,7 +62,7 @@ export class DeadLetters {
     this.#senders.push(copy.group);
   }
 
-  /** Forgets the records that a leader change has lost. */
+  /** Forgets the records that a leader change lost. */
   truncate(topic: string, partition: number, end: number): void {
     const survives = ({ record }: StoredRecord) => record.partition !== partition || record.offset < end;
     const originals = this.#originals.get(topic);
@@ -71,8 +77,8 @@ export class DeadLetters {
   }
 
   /**
-   * The latest committed copy that the broker has stored, even if retention has deleted it since. A copy has the same
-   * event id, or else the same key and value, unless its id shows that it is the copy of another record.
+   * Finds the latest committed copy of a record, even if retention has since deleted it. A copy matches by event id, or
+   * else by key and value, unless its id belongs to another record.
    */
   copyOf({ name, deadLetter }: GroupInfo, original: Identified | undefined): LogRecord | undefined {
     const index = deadLetter === undefined ? undefined : this.#copies.get(deadLetter);

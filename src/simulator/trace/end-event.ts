@@ -10,7 +10,7 @@ export interface FaultUnfired {
   readonly operation: Operation;
   readonly fault: FaultKind;
   readonly occurrence: number;
-  /** An own program is free not to send the operation, so the run stays conclusive. */
+  /** Set for an external handler, which is not required to send the operation. The run then remains conclusive. */
   readonly ofOwnProgram?: true;
 }
 
@@ -22,7 +22,7 @@ export type StopReason =
   | 'answer-rows'
   | 'answer-bytes'
   | 'broken'
-  /** An own program failed; the preceding `program-failed` event says how. */
+  /** An external handler failed; the preceding `program-failed` event says how. */
   | 'program'
   | 'server-gone';
 

@@ -78,8 +78,8 @@ export type TraceEvent =
   | RunNote;
 
 /**
- * An event that tells how the run goes, and changes nothing in the servers or the participants. Code that follows their
- * state ends its `switch` with `event satisfies RunNote`, so that any other new kind of event fails the type check.
+ * An informational event that changes nothing in the servers or participants. Code that tracks their state ends its
+ * `switch` with `event satisfies RunNote`, so that any other new event kind fails the type check.
  */
 export type RunNote =
   | StepSkipped
@@ -94,7 +94,7 @@ export type RunNote =
 
 export interface StepBegan {
   readonly kind: 'step-began';
-  /** Counts from 1. Late arrivals and the drain follow the scenario's steps as one extra step. */
+  /** The 1-based step number. Late arrivals and the drain follow the scenario's steps as one extra step. */
   readonly step: number;
   /** The line in the scenario file; null for late arrivals and the drain. */
   readonly line: number | null;
@@ -103,14 +103,14 @@ export interface StepBegan {
   readonly subject: StepSubject;
   /** The question shown to the user before the step. */
   readonly ask: LocalText | null;
-  /** Absent if the scenario gives no answers. */
+  /** The multiple-choice answers; absent if the scenario provides none. */
   readonly quiz?: Quiz;
   readonly say: LocalText | null;
 }
 
 /** The details shown in a step's heading. */
 export interface StepSubject {
-  /** The variable in `each`, if it is empty. Not enumerable, so that stored traces do not change. */
+  /** The name of the `each` variable, if it holds no items. Not enumerable, so that stored traces do not change. */
   readonly emptyEach?: string;
   /** The value of each `${…}` in `text` and `event` that has one when the step begins. Not enumerable either. */
   readonly values?: Readonly<Record<string, string>>;
@@ -190,9 +190,9 @@ export interface RecordRef {
 export interface OperationDone extends ProgramStatement {
   readonly kind: 'operation';
   /**
-   * Counts from 1 within the run; events of the same operation share an id. A delayed operation is reported when it is
-   * sent and when it arrives, and a third time when a frozen sender resumes and sees the reply. A blocked operation is
-   * reported when it blocks and when it resumes.
+   * The operation's 1-based number within the run; events of the same operation share an id. A delayed operation is
+   * reported when it is sent and when it arrives, and a third time when a frozen sender resumes and sees the reply. A
+   * blocked operation is reported when it blocks and when it resumes.
    */
   readonly id: number;
   /** True for the later events of a delayed or blocked operation. */
@@ -231,7 +231,7 @@ export interface OperationError {
   readonly position: number | null;
   /** The exception that Kafka's Java client throws; null if the application sees no error. */
   readonly exception?: string | null;
-  /** The state that a transactional producer is in after the error. It tells why the client has refused a call. */
+  /** The transactional producer's state after the error, which explains why the client rejected a call. */
   readonly producerState?: ProducerState;
 }
 
@@ -272,9 +272,9 @@ export interface ClockAdvanced {
 export interface Expectation {
   readonly kind: 'expectation';
   readonly line: number;
-  /** Such as `outcome`, `history.inbox`, `offset of history in tickets.status.v1-1`, `violates`. */
+  /** What was compared, such as `outcome`, `history.inbox`, `offset of history in tickets.status.v1-1`, `violates`. */
   readonly subject: string;
-  /** One line, or one for each row or record. */
+  /** The expected value: a single line, or one line per row or record. */
   readonly expected: readonly string[];
   readonly found: readonly string[];
   readonly met: boolean;

@@ -11,8 +11,8 @@ export interface PositionMoved {
   readonly partition: number;
   readonly offset: number;
   /**
-   * `skipped`: the client passed transaction markers, aborted records or a gap. `truncated`: it went back to where a new
-   * leader's log differs from what it has read.
+   * Why the position moved. `skipped`: the client passed transaction markers, aborted records or a gap. `truncated`: it
+   * rewound to where the new leader's log diverges from what it had read.
    */
   readonly cause: 'committed' | 'reset' | 'seek' | 'skipped' | 'truncated';
 }
@@ -32,7 +32,7 @@ export interface AssignmentChanged {
   readonly cause: 'assigned' | 'discovered' | 'revoked' | 'lost';
 }
 
-/** The partitions of a topic from which a consumer does not fetch have changed. */
+/** A consumer's set of paused partitions in a topic changed. */
 export interface PauseChanged {
   readonly kind: 'pause-changed';
   readonly process: string;
@@ -40,11 +40,11 @@ export interface PauseChanged {
   readonly topic: string;
   /** All paused partitions of the topic after the change. */
   readonly partitions: readonly number[];
-  /** A `rebalance` forgets the pause of every partition that it revokes. */
+  /** What caused the change. A `rebalance` clears the pause on every partition that it revokes. */
   readonly cause: 'pause' | 'resume' | 'rebalance';
 }
 
-/** Why a fetch returned nothing. The client cannot see it; only the report for people shows it. */
+/** Why a fetch returned nothing. The client cannot see this; only the human-readable report shows it. */
 export type FetchObstacle =
   | { readonly kind: 'rebalance'; readonly group: string }
   /** `offset` is the consumer's position. For `transaction`, an open transaction holds the last stable offset there. */
@@ -60,7 +60,10 @@ export interface GroupMember {
   readonly partitions: readonly number[];
   /** During a rebalance, the previous assignment. Absent if empty. */
   readonly formerPartitions?: readonly number[];
-  /** These two are present only if the group reads several topics. The two above are then for the first. */
+  /**
+   * `byTopic` and `formerByTopic` are present only if the group reads several topics. `partitions` and
+   * `formerPartitions` then describe the first topic.
+   */
   readonly byTopic?: PartitionsByTopic;
   readonly formerByTopic?: PartitionsByTopic;
 }
@@ -93,7 +96,10 @@ export interface GroupChanged {
   readonly members: readonly GroupMember[];
 }
 
-/** After a restart, the old member stays until its session times out. Only the member id distinguishes the two. */
+/**
+ * Returns a member's display name. After a restart, the old member remains until its session times out, so only the
+ * member id distinguishes the two.
+ */
 export function memberName({ memberId, process }: GroupMember, { members }: GroupChanged): string {
   return process === null || members.filter((other) => other.process === process).length > 1 ? memberId : process;
 }

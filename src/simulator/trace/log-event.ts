@@ -23,7 +23,7 @@ export interface ReplicasChanged {
   readonly kind: 'replicas-changed';
   readonly topic: string;
   readonly partition: number;
-  /** Null while the partition is offline. */
+  /** The leader's broker id; null while the partition is offline. */
   readonly leader: number | null;
   readonly leaderEpoch: number;
   readonly highWatermark: number;

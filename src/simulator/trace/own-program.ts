@@ -6,7 +6,7 @@ export function runsOwnProgram(process: string, world: WorldState): boolean {
   return world.processes.get(process)?.variant === ownVariantName;
 }
 
-/** Whether the event only says that an own program did not send an operation that the scenario mentions. */
+/** Whether the event only says that an external handler did not send an operation that the scenario mentions. */
 export function isOptionalOperation(event: TraceEvent): boolean {
   return 'ofOwnProgram' in event;
 }

@@ -4,7 +4,10 @@ import type { LogCompacted, ReplicasChanged } from './log-event.js';
 import type { LogStartMoved } from './store-event.js';
 import type { MarkerAppended, TransactionOutcome } from './transaction-event.js';
 
-/** The records that one transaction has in a partition share this object. Its state changes when the marker comes. */
+/**
+ * A transaction in one partition, shared by all its records there. Its state changes when the transaction marker is
+ * appended.
+ */
 export interface RecordTransaction {
   /** The producer's `transactional.id`. */
   readonly id: string;
@@ -15,7 +18,7 @@ export interface RecordTransaction {
 export interface StoredRecord {
   readonly record: LogRecord;
   readonly event: string | null;
-  /** The step that appended it. */
+  /** The step that appended the record. */
   readonly step: number;
   /** Absent for a record outside a transaction. */
   readonly transaction?: Readonly<RecordTransaction>;
@@ -49,10 +52,10 @@ export class PartitionState extends OffsetLog<StoredRecord> {
   /** The latest state; null unless the topic declares replicas. */
   replicas: ReplicasChanged | null = null;
   #markers: StoredMarker[] = [];
-  /** By `transactional.id`. */
+  /** The open transactions, by `transactional.id`. */
   readonly #open = new Map<string, RecordTransaction>();
   readonly #ended: EndedTransaction[] = [];
-  /** The records that retention or compaction has removed, by offset. */
+  /** The records that retention or compaction removed, by offset. */
   readonly #removed = new Map<number, StoredRecord>();
   readonly #compacted: StoredRecord[] = [];
   #lastDeleted = -1;
@@ -83,7 +86,7 @@ export class PartitionState extends OffsetLog<StoredRecord> {
     return this.#open.size + this.#ended.length + this.#markers.length > 0;
   }
 
-  /** The records that compaction has removed, in the order of their removal. */
+  /** The records that compaction removed, in the order of their removal. */
   get compacted(): readonly StoredRecord[] {
     return this.#compacted;
   }
@@ -96,7 +99,7 @@ export class PartitionState extends OffsetLog<StoredRecord> {
   get lastStableOffset(): number {
     let stable = this.highWatermark;
     for (const { firstOffset } of this.#open.values()) stable = Math.min(stable, Math.max(firstOffset, this.start));
-    // A transaction also holds consumers back until its marker is replicated.
+    // A transaction also blocks `read_committed` consumers until its marker is replicated.
     for (const { transaction } of this.#endedAbove(this.highWatermark))
       stable = Math.min(stable, Math.max(transaction.firstOffset, this.start));
     return stable;
@@ -113,7 +116,7 @@ export class PartitionState extends OffsetLog<StoredRecord> {
     return both.sort((one, other) => offsetOfEntry(one) - offsetOfEntry(other)).slice(-count);
   }
 
-  /** The record at `offset`, even if retention or compaction has removed it. */
+  /** The record at `offset`, even if retention or compaction removed it. */
   everAt(offset: number): StoredRecord | undefined {
     return this.at(offset) ?? this.#removed.get(offset);
   }
@@ -160,7 +163,7 @@ export class PartitionState extends OffsetLog<StoredRecord> {
     return deleted;
   }
 
-  /** A transaction that loses its marker, but not all its records, is open again. */
+  /** Truncates the log. A transaction that loses its marker but keeps some records becomes open again. */
   override truncate(end: number): StoredRecord[] {
     this.#markers = this.#markers.filter(({ offset }) => offset < end);
     const unmarked = this.#ended.splice(this.#ended.length - this.#endedAbove(end).length);

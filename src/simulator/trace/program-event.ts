@@ -1,44 +1,47 @@
-/** Trace events about own programs. */
+/** Trace events about external handlers. */
 import type { ProgramFailure } from '../../common/model/own-program.js';
 
 export type ProgramProblem =
   | ProgramFailure
   /** The statement waits for a lock that another connection of the same program holds and does not release. */
   | { readonly kind: 'blocks-itself'; readonly statement: string }
-  /** It sent this many statements for one record without answering. `statement` is the last one. */
+  /** The program sent this many statements for one record without reporting an outcome. `statement` is the last one. */
   | { readonly kind: 'endless'; readonly statements: number; readonly statement: string };
 
-/** The part of an operation's event that only a statement of an own program has. A passive one takes no fault. */
+/**
+ * Operation event fields that exist only for an external handler's statement. A passive statement is exempt from
+ * faults.
+ */
 export interface ProgramStatement {
   readonly ofProgram?: { readonly session: string; readonly isPassive: boolean };
 }
 
-/** An own program cannot continue. A `run-stopped` event follows, and the run counts as failed. */
+/** An external handler cannot continue. A `run-stopped` event follows, and the run counts as failed. */
 export interface ProgramFailed {
   readonly kind: 'program-failed';
   readonly process: string;
   readonly command: string;
   readonly problem: ProgramProblem;
-  /** The last lines of its log and standard error. */
+  /** The last lines of the program's log and standard error. */
   readonly log: readonly string[];
   /** PostgreSQL's message, if the program asked for a missing table and never began to handle a record. */
   readonly missingTable?: string;
-  /** How many records this start of the program has answered. */
+  /** The number of records that the program responded to since it last started. */
   readonly answers?: number;
 }
 
-/** The last lines that an own program logged before a crash, a restart or the end of the run. Never empty. */
+/** The last lines that an external handler logged before a crash, a restart or the end of the run. Never empty. */
 export interface ProgramLog {
   readonly kind: 'program-log';
   readonly process: string;
   readonly lines: readonly string[];
 }
 
-/** An own program has answered, and has neither ended its transaction nor closed the connection. */
+/** An external handler reported an outcome without ending its transaction or closing the connection. */
 export interface TransactionLeftOpen {
   readonly kind: 'transaction-left-open';
   readonly process: string;
-  /** The name of the record that it answered. */
+  /** The name of the record that the outcome was for. */
   readonly record: string;
 }
 

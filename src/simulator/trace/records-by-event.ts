@@ -1,7 +1,7 @@
 import type { LogRecord } from '../../common/model/record.js';
 import type { StoredRecord } from './partition-state.js';
 
-/** The records of each event in append order, including those that retention or compaction has removed. */
+/** The records of each event in append order, including those that retention or compaction removed. */
 export class RecordsByEvent {
   readonly #records = new Map<string, LogRecord[]>();
 
@@ -12,7 +12,7 @@ export class RecordsByEvent {
     else this.#records.set(event, [record]);
   }
 
-  /** Forgets a record that a leader change has lost. */
+  /** Forgets a record that a leader change lost. */
   remove({ record, event }: StoredRecord): void {
     const records = event === null ? undefined : this.#records.get(event);
     const index = records?.indexOf(record) ?? -1;

@@ -33,7 +33,10 @@ export interface StepSkipped {
   readonly of?: { readonly step: number; readonly line: number };
   /** For `never-came`: the occurrence of the operation that the step waited for. */
   readonly occurrence?: number;
-  /** For `never-came`: an own program is free not to send the operation, so the run stays conclusive. */
+  /**
+   * For `never-came`: set for an external handler, which is not required to send the operation. The run then remains
+   * conclusive.
+   */
   readonly ofOwnProgram?: true;
   /** For `no-value`: the shape of the saved result that the expression tried to read from. */
   readonly holds?: ValueShape;

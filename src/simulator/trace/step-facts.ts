@@ -40,7 +40,7 @@ export function fetchObstacleOf(event: TraceEvent): FetchObstacle | undefined {
   return event.kind === 'operation' && event.result && 'obstacle' in event.result ? event.result.obstacle : undefined;
 }
 
-/** The group states that another one replaces before the clock advances. */
+/** Finds the group states that are superseded before the clock advances. */
 export function transientGroupStates(events: readonly TraceEvent[]): ReadonlySet<TraceEvent> {
   const transient = new Set<TraceEvent>();
   const latest = new Map<string, TraceEvent>();

@@ -35,7 +35,7 @@ export function isRequest({ client, server, result }: OperationDone): boolean {
   return client !== 'not-sent' && !endsEmptyTransaction;
 }
 
-/** The operations that the step itself has sent. */
+/** The operations that the step itself sent. */
 export function ownOperations({ began, events }: StepEvents): OperationDone[] {
   return eventsOf(events, 'operation').filter(({ actor, arrived }) => actor === began.actor && !arrived);
 }

@@ -1,7 +1,7 @@
 import type { LogRecord } from '../../common/model/record.js';
 import type { RowChange, SqlValue } from '../../common/model/sql.js';
 
-/** Trace events about tables, logs, offsets and outside systems. */
+/** Trace events about tables, logs, offsets and external systems. */
 
 export interface RowsCommitted {
   readonly kind: 'rows-committed';
@@ -27,7 +27,10 @@ export interface RecordAppended {
   readonly initial?: true;
   readonly record: LogRecord;
   readonly event: string | null;
-  /** Present if the record's batch ends with a gap, so that the log ends higher than right after the record. */
+  /**
+   * The log end offset. Present only if the record's batch ends with a gap, so that the log does not end right after
+   * the record.
+   */
   readonly logEnd?: number;
   /** Present if the record belongs to the open transaction of this `transactional.id`. */
   readonly transactionalId?: string;
@@ -70,7 +73,7 @@ export interface OffsetCommitted {
   readonly process: string | null;
   /** Set for a commit in the background: an auto-commit, or an asynchronous commit that no step waits for. */
   readonly unasked?: true;
-  /** Present if the commit of a transaction has made a pending offset the group's offset. */
+  /** Present if the offset was committed by a transaction. */
   readonly transactionalId?: string;
 }
 
@@ -83,7 +86,7 @@ export interface OffsetExpired {
   readonly offset: number;
 }
 
-/** A call to an outside system, which cannot be rolled back. */
+/** A call to an external system, which cannot be rolled back. */
 export interface EffectDone {
   readonly kind: 'effect-done';
   readonly actor: string;

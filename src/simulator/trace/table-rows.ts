@@ -12,7 +12,7 @@ export interface StoredRow {
 /** The committed rows of one table in insertion order, rebuilt from the row changes in the trace. */
 export class TableRows {
   readonly #rows = new Map<number, StoredRow>();
-  /** Holds a list of ids, because a table without a key can contain equal rows. */
+  /** Row ids by row values. Each entry is a list, because a table without a key can contain identical rows. */
   readonly #idsByRow = new Map<string, number[]>();
   readonly #idsByEvent = new Map<string, Set<number>>();
   readonly #eventIndex: number;
@@ -102,7 +102,9 @@ export class TableRows {
   }
 }
 
-/** Removes what a column's type modifier adds: the blanks of `char(n)` and the zeros of `numeric(p, s)`. */
+/**
+ * Removes the padding that a type modifier adds: trailing spaces for `char(n)` and trailing zeros for `numeric(p, s)`.
+ */
 function unpadded(value: SqlValue | undefined): string | undefined {
   return value?.trimEnd().replace(/^(-?\d+)(?:(\.\d*[1-9])|\.)0*$/, '$1$2');
 }

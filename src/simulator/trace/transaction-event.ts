@@ -2,7 +2,10 @@
 
 export type TransactionOutcome = 'committed' | 'aborted';
 
-/** The state of a transactional producer, as the Java client has it. After a timeout it stays in the call's state. */
+/**
+ * A transactional producer's state, as in the Java client. After a call times out, the producer remains in that call's
+ * state.
+ */
 export type ProducerState =
   | 'uninitialized'
   | 'initializing'
@@ -24,12 +27,12 @@ export interface TransactionBegan {
 export interface TransactionChanged {
   readonly kind: 'transaction-changed';
   readonly transactionalId: string;
-  /** The producer id and the epoch that the producer has got, or has written the transaction with. */
+  /** The producer id and epoch that were assigned to the producer, or with which it wrote the transaction. */
   readonly producerId: number;
   readonly epoch: number;
-  /** The participant that last initialised the id; null if its client id matches no participant. */
+  /** The participant that last initialized the id; null if its client id matches no participant. */
   readonly process: string | null;
-  /** `ready`: a producer has initialised the id, which fences its earlier producers. */
+  /** `ready`: a producer has initialized the id, which fences its earlier producers. */
   readonly state: 'ready' | 'open' | TransactionOutcome;
   /** For `ready`: the participant whose producer had the id before, and is now fenced. It may be `process` itself. */
   readonly previous?: string;
@@ -58,7 +61,7 @@ export interface OffsetPending {
   readonly process: string | null;
 }
 
-/** A transaction keeps only the offset that it sent last for a partition. */
+/** Whether `later` overwrites `earlier`. A transaction keeps only the last offset sent for each partition. */
 export function replaces(later: OffsetPending, earlier: OffsetPending): boolean {
   return (['transactionalId', 'group', 'topic', 'partition'] as const).every((key) => later[key] === earlier[key]);
 }

@@ -1,9 +1,9 @@
 import type { RecordTransaction, StoredRecord } from './partition-state.js';
 import { type OffsetPending, replaces, type TransactionChanged } from './transaction-event.js';
 
-/** The transactions as their coordinator knows them. */
+/** Transaction states as the coordinator sees them. */
 export class TransactionStates {
-  /** By `transactional.id`. */
+  /** The latest state of each `transactional.id`. */
   readonly latest = new Map<string, TransactionChanged>();
   /** The offsets that wait for their transactions to end. */
   pendingOffsets: readonly OffsetPending[] = [];
@@ -21,7 +21,7 @@ export class TransactionStates {
       this.pendingOffsets = this.pendingOffsets.filter((each) => each.transactionalId !== transactionalId);
   }
 
-  /** The participant has crashed or stopped. */
+  /** Records that the participant crashed or stopped. */
   endProducer(name: string): void {
     for (const { transactionalId, process } of this.latest.values())
       if (process === name) this.#orphaned.add(transactionalId);
@@ -32,7 +32,10 @@ export class TransactionStates {
     return this.latest.get(transactionalId)?.state === 'open' && this.#orphaned.has(transactionalId);
   }
 
-  /** The coordinator's decision counts, even while the partition cannot take the marker (rule X2). */
+  /**
+   * Returns the outcome of the record's transaction. The coordinator's decision applies even if the marker cannot be
+   * written to the partition yet (rule X2).
+   */
   outcomeOf({ transaction }: StoredRecord): RecordTransaction['state'] {
     if (transaction?.state !== 'open') return transaction?.state ?? 'committed';
     const state = this.latest.get(transaction.id)?.state;

@@ -50,7 +50,7 @@ export type PartitionsByTopic = Readonly<Record<string, readonly number[]>>;
 /** A process, which runs a program, or an actor, which the steps script. */
 export interface ParticipantInfo {
   readonly name: string;
-  /** Null for an actor, as is `variant`. */
+  /** The program name. For an actor, this and `variant` are null. */
   readonly program: string | null;
   readonly variant: string | null;
   /** The consumer group; null if the participant does not consume. */
@@ -64,14 +64,14 @@ export interface ParticipantInfo {
   /** Set for a consumer with `isolation.level: read_committed`. */
   readonly readsCommitted?: true;
   readonly transactionalId?: string;
-  /** The opt-in invariants that the process's variant promises to keep, such as the repository contract. */
+  /** The opt-in invariants that the process's variant guarantees, such as the repository contract. */
   readonly claims: readonly InvariantName[];
-  /** Present for a relay that can make several records of one outbox row. */
+  /** Present for a relay that can turn one outbox row into several records. */
   readonly publishes?: Publishing;
 }
 
 /**
- * What only a client can tell; the servers' own facts are in every trace.
+ * Information that only a client can supply. Server events are in every trace.
  * - `operations`: each request and reply as the client saw it;
  * - `positions`: where a consumer starts or continues to read;
  * - `outcomes`: how a consumer has handled each record.
@@ -86,6 +86,9 @@ export interface WorldBegan {
   readonly topics: readonly TopicInfo[];
   readonly groups: readonly GroupInfo[];
   readonly processes: readonly ParticipantInfo[];
-  /** What this trace cannot show, so that silence proves nothing. Absent for a scenario, which shows everything. */
+  /**
+   * The observations that this trace lacks, so the absence of such events proves nothing. Absent for a scenario, which
+   * records everything.
+   */
   readonly unobserved?: readonly Observation[];
 }

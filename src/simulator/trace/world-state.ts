@@ -22,16 +22,16 @@ export class WorldState {
   clock: Instant = 0;
   readonly databases = new Map<string, Map<string, TableRows>>();
   readonly partitions = new Map<string, PartitionState[]>();
-  /** By topic, unless it uses the default. */
+  /** The event id locations of each topic that does not use the default. */
   readonly eventIdPlaces = new Map<string, EventIdPlaces>();
   readonly groups = new Map<string, GroupInfo>();
   readonly processes = new Map<string, ParticipantInfo & { alive: boolean }>();
   /** The latest state of each group that has or had members. */
   readonly memberships = new Map<string, GroupChanged>();
   readonly replicas = new Map<string, ReplicaInfo>();
-  /** By database: the commits that a primary has made, or a replica has replayed. The setup counts as commit 1. */
+  /** The number of commits that each primary made or each replica replayed. The setup counts as commit 1. */
   readonly commitCounts = new Map<string, number>();
-  /** The calls to outside systems, in order. */
+  /** The calls to external systems, in order. */
   readonly ledger: (EffectDone & { readonly step: number })[] = [];
   readonly coordinator = new TransactionStates();
   readonly deadLetters = new DeadLetters(this.coordinator);
@@ -188,7 +188,7 @@ export class WorldState {
     return present(this.partitions.get(topic)?.[partition], `partition ${topic}-${partition}`);
   }
 
-  /** False once retention, `delete-records` or compaction has removed the record. */
+  /** Whether the record is still in the log, rather than removed by retention, `delete-records` or compaction. */
   holds({ topic, partition, offset }: PartitionOffset): boolean {
     const log = this.partition(topic, partition);
     return offset >= log.start && log.everAt(offset) === log.at(offset);
@@ -262,7 +262,7 @@ export class WorldState {
 
   /**
    * The state that all participants share, as plain data for comparing schedules. It omits how the state was reached,
-   * the tables and Kafka: PostgreSQL and the broker give their own state.
+   * the tables and Kafka: PostgreSQL and the broker are fingerprinted separately.
    */
   fingerprint(): unknown {
     const effects = this.ledger.map(({ effect, event }) => JSON.stringify([effect, event])).sort();

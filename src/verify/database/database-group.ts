@@ -8,7 +8,7 @@ import type { Databases } from './databases.js';
 import type { KeptRows } from './kept-rows.js';
 import { shiftSequences } from './shift-sequences.js';
 
-/** `name` is that of the service file; null if the service has only one database. */
+/** One database of a group. `name` is its name in the service file, or null if the service has only one database. */
 interface Member {
   readonly name: string | null;
   readonly database: Database;
@@ -21,7 +21,10 @@ export class DatabaseGroup {
     private readonly members: readonly Member[],
   ) {}
 
-  /** The SQL files with which the setup of a database begins run only once. @throws CannotVerify 'setup-failed' */
+  /**
+   * Creates the template databases, so that the SQL files at the start of each setup run only once.
+   * @throws CannotVerify 'setup-failed'
+   */
   static async templatesOf(service: Service, server: Databases): Promise<DatabaseGroup> {
     const names = severalDatabases(service);
     const members: Member[] = [];
@@ -33,7 +36,7 @@ export class DatabaseGroup {
     return group;
   }
 
-  /** If it fails, the copies that it has made are dropped at the end of the run. */
+  /** Clones every database. After a failure, the clones already made are dropped at the end of the verification. */
   async copy(): Promise<DatabaseGroup> {
     const members = await this.#each(async ({ name, database }) => ({
       name,
@@ -54,7 +57,10 @@ export class DatabaseGroup {
     await this.#each(({ database }) => database.watch());
   }
 
-  /** One snapshot of each database. @throws CannotVerify 'too-many-rows' */
+  /**
+   * Reads all tables, using one snapshot per database.
+   * @throws CannotVerify 'too-many-rows'
+   */
   async tables(mayBeLocked?: () => boolean): Promise<Table[]> {
     const tables = await this.#each(({ name, database }) =>
       database.tables(mayBeLocked).then(
@@ -68,18 +74,18 @@ export class DatabaseGroup {
     return tables.flat();
   }
 
-  /** Null if a table was locked. */
+  /** Returns null if a table was locked. */
   async keepRows(): Promise<KeptRows[] | null> {
     const kept = await this.#each(({ database }) => database.keepRows());
     return kept.every((rows) => rows !== null) ? kept : null;
   }
 
-  /** Returns whether it could. */
+  /** Returns whether all rows were restored. */
   async restoreRows(kept: readonly KeptRows[]): Promise<boolean> {
     return (await this.#each(({ database }, at) => database.restoreRows(kept[at] ?? []))).every(Boolean);
   }
 
-  /** No two sequences get the same step, even in different databases. */
+  /** Advances each sequence by an amount that is unique across all databases. */
   async shiftSequences(): Promise<Shift['sequences']> {
     const all: Shift['sequences'][number][] = [];
     for (const { name, database } of this.members) {
@@ -107,7 +113,7 @@ export class DatabaseGroup {
     return this.members.find((each) => each.name === null || each.name === name)?.database;
   }
 
-  /** Side by side. When it rejects, nothing runs any more. */
+  /** Runs the job on all databases in parallel. Waits for every job to settle, even if one fails. */
   async #each<Result>(job: (member: Member, at: number) => Promise<Result>): Promise<Result[]> {
     const jobs = this.members.map(job);
     await Promise.allSettled(jobs);
@@ -115,7 +121,10 @@ export class DatabaseGroup {
   }
 }
 
-/** A command may prepare more than the database, so every run repeats a database's setup from its first command on. */
+/**
+ * Returns the setup steps that every run repeats: for each database, the first command and all later steps. A template
+ * cannot replace a command, which may prepare more than the database.
+ */
 export function repeatedSetup({ setup }: Service): SetupStep[] {
   return setup.filter((step, at) =>
     setup

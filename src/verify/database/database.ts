@@ -20,20 +20,20 @@ interface DatabaseHost {
   readonly ownsServer: boolean;
   readonly role: Upstream['role'];
   readonly rewrites: Upstream['rewrites'];
-  /** Its template was. */
+  /** Whether the template was watched, in which case the clone already has our triggers. */
   readonly isWatched: boolean;
-  /** Runs SQL outside the database. */
+  /** Runs SQL on an admin connection, outside this database. */
   ask(sql: string): Promise<TypedResult>;
   dropped(): void;
 }
 
 /**
- * Our session gives way before the server would look for a deadlock, so it never makes a victim of the service's.
- * Without `row_security`, a policy gives an error instead of hiding rows.
+ * Our lock timeout expires before PostgreSQL's deadlock check, so we never cause a service transaction to be aborted.
+ * With `row_security` off, a policy raises an error instead of hiding rows.
  */
 const settings = { lock_timeout: '100ms', row_security: 'off', jit: 'off' };
 
-/** How long the service may keep a table locked against us. */
+/** How long we wait for a table that the service has locked. */
 const lockedMilliseconds = 60_000;
 
 /** One database of a run. Every method may throw `ServerUnavailable`. */
@@ -44,7 +44,7 @@ export class Database {
   readonly #files: SqlFile[] = [];
   #hadSlots = false;
   #isWatched: boolean;
-  /** A table was locked when it was to get its triggers. */
+  /** Set if a lock prevented us from installing the triggers on a table. */
   #isBehind = false;
   #dropping: Promise<void> | null = null;
 
@@ -67,18 +67,24 @@ export class Database {
     return this.#isWatched;
   }
 
-  /** A copy would lack the slots that these files have created, so it must run them again. Null if they have created none. */
+  /**
+   * The setup files, if they created replication slots, and otherwise null. Slots are not cloned, so each clone must
+   * run these files again.
+   */
   get filesWithSlots(): readonly SqlFile[] | null {
     return this.#hadSlots ? this.#files : null;
   }
 
-  /** Lets each copy of this database use the same names for its replication slots. It needs a superuser. */
+  /** Lets all clones of this database use the same replication slot names. Requires a superuser. */
   async separateSlots(): Promise<void> {
     const { failure } = await this.#use((connection) => connection.script(slotSql));
     if (failure) throw new ServerUnavailable('other', this.upstream.address.place, failure.message);
   }
 
-  /** Runs each file in a session of its own, as psql would. @throws CannotVerify 'setup-failed' */
+  /**
+   * Runs each file in a separate session, as psql would.
+   * @throws CannotVerify 'setup-failed'
+   */
   async runFiles(files: readonly SqlFile[]): Promise<void> {
     this.#files.push(...files);
     for (const file of files) await runFile(file, this.upstream);
@@ -86,27 +92,31 @@ export class Database {
   }
 
   /**
-   * From now on a proxy sees the commits that write, here and in copies. A table that is created through the proxy is
-   * watched from the end of its transaction, unless a function creates it; that one needs another call.
+   * Installs the triggers that report committed writes to the proxy, in this database and its clones. A table created
+   * through the proxy is watched automatically once its transaction ends. A table created inside a function needs
+   * another call.
    */
   async watch(): Promise<void> {
     this.#isWatched = true;
     await this.#whileLocked(async () => (await this.#watchOnce()) || null);
   }
 
-  /** One consistent snapshot. It waits for a lock as long as `mayBeLocked`. @throws CannotVerify 'too-many-rows' */
+  /**
+   * Reads all tables in one consistent snapshot. Waiting for a lock does not time out while `mayBeLocked` returns true.
+   * @throws CannotVerify 'too-many-rows'
+   */
   async tables(mayBeLocked?: () => boolean): Promise<Table[]> {
     if (this.#isBehind) await this.#watchOnce();
     const read = () => this.#use((connection) => this.#reader.read(connection, this.upstream.address));
     return this.#whileLocked(read, mayBeLocked);
   }
 
-  /** Null if a table was locked. */
+  /** Returns null if a table was locked. */
   keepRows(): Promise<KeptRows | null> {
     return this.#use(keepRows);
   }
 
-  /** Returns whether it could. */
+  /** Returns whether the rows were restored. */
   restoreRows(kept: KeptRows): Promise<boolean> {
     return this.#use((connection) => restoreRows(connection, kept));
   }
@@ -126,7 +136,7 @@ export class Database {
     return rows.length > 0;
   }
 
-  /** Closes our own session, which opens again when it is needed. */
+  /** Closes our session. It reopens on demand. */
   disconnect(): Promise<void> {
     return this.#session.close();
   }
@@ -152,7 +162,7 @@ export class Database {
   }
 
   async #drop(): Promise<void> {
-    // DROP DATABASE would look only every 100 ms whether the sessions have gone.
+    // DROP DATABASE would check for remaining sessions only every 100 ms, so this is faster.
     await this.endSessions();
     await this.host.ask(`DROP DATABASE IF EXISTS ${this.name} WITH (FORCE)`);
     this.host.dropped();
@@ -168,7 +178,7 @@ export class Database {
     return this.#session.use(job);
   }
 
-  /** Repeats `attempt` while it gives null. */
+  /** Retries `attempt` while it returns null. */
   async #whileLocked<Result>(attempt: () => Promise<Result | null>, mayBeLocked?: () => boolean): Promise<Result> {
     let since = performance.now();
     while (performance.now() - since < lockedMilliseconds) {

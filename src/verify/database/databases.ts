@@ -13,29 +13,29 @@ import { createRunRole, dropAbandonedRoles, dropRunRole } from './run-role.js';
 
 /** The databases of one run on a real server. Every method may throw `ServerUnavailable`. */
 export interface Databases {
-  /** What the server leaves for the run. Each database takes one connection itself, and so does its proxy. */
+  /** The number of connections available to the run. Each database uses one, and its proxy uses another. */
   readonly maxConnections: number;
-  /** The statements of the setup and of the service that have not run as they were written. */
+  /** The setup and service statements that were rewritten or skipped. */
   readonly rewrites: Rewrites;
-  /** An empty database, or a copy of one that has no session. */
+  /** Creates an empty database, or clones `template`, which must have no open sessions. */
   create(template: Database | null): Promise<Database>;
-  /** Drops all databases that are left and the role of the run, unless the server is thrown away. */
+  /** Drops the remaining databases and the run's role, unless the server is temporary. */
   close(): Promise<void>;
 }
 
 export interface DatabasesOptions {
-  /** The server is thrown away after the run, so a service may create roles in it. */
+  /** Whether the server is temporary, in which case the service may create roles in it. */
   readonly ownsServer?: boolean;
 }
 
-/** The group is the run's name, which is also the `application_name` of its first session. */
+/** The capture group is the run name, which is also the `application_name` of the run's admin sessions. */
 const namePattern = '^(inbox_sim_[0-9a-f]{24})_[0-9]+$';
 
 /** How many databases are created or dropped at a time. */
 const adminSessions = 3;
 
 /**
- * Connects to `url`, and drops the databases that killed runs have left. The user needs the CREATEDB privilege.
+ * Connects to `url`, and drops databases left behind by killed runs. The user needs the CREATEDB privilege.
  * @throws ServerUnavailable
  */
 export async function openDatabases(url: string, { ownsServer = false }: DatabasesOptions = {}): Promise<Databases> {
@@ -67,7 +67,7 @@ export async function openDatabases(url: string, { ownsServer = false }: Databas
     });
     left.add(database);
     await template?.disconnect();
-    // Copying files is faster, but its checkpoints would burden a server that others use.
+    // FILE_COPY is faster, but it forces checkpoints, which would slow down a shared server.
     const strategy = ownsServer ? 'FILE_COPY' : 'WAL_LOG';
     const owner = role ? `OWNER ${role.name}` : '';
     await ask(`CREATE DATABASE ${name} ${owner} TEMPLATE ${template?.name ?? 'template0'} STRATEGY ${strategy}`);
@@ -129,7 +129,10 @@ async function checkServer(admin: ServerConnection, place: string): Promise<numb
   return Math.max(0, Number(free) - adminSessions);
 }
 
-/** A run is alive while a session has its name, which it takes before it creates a database. */
+/**
+ * Drops the databases of dead runs. A live run always has a session with its name, opened before it creates any
+ * database.
+ */
 async function dropAbandoned(admin: ServerConnection, address: ServerAddress): Promise<void> {
   const { rows } = await admin.runInternal(
     `SELECT datname FROM pg_database d
@@ -143,7 +146,10 @@ async function dropAbandoned(admin: ServerConnection, address: ServerAddress): P
   }
 }
 
-/** A copy lacks what ALTER DATABASE has set. FROM CURRENT spares the quoting of lists such as `search_path`. */
+/**
+ * Returns SQL that copies ALTER DATABASE settings, which a clone does not inherit. FROM CURRENT avoids having to quote
+ * lists such as `search_path`.
+ */
 function copySettings(from: string, to: string): string {
   return `DO $$ DECLARE setting text; name text; BEGIN
     FOR setting IN SELECT unnest(setconfig) FROM pg_db_role_setting JOIN pg_database d ON d.oid = setdatabase

@@ -1,16 +1,16 @@
-// Puts the rows of all tables back under a running service. Sequences go on.
+// Saves and restores the rows of all tables while the service is running. Sequences are not reset.
 
 import type { ServerConnection } from '../../servers/postgres/server/connection.js';
 import { isUserTable } from './user-tables.js';
 
-/** For each table that holds rows itself: its name, the columns that can be written, and its rows as an array. */
+/** For each ordinary table or partition: its name, its writable columns, and its rows as an array literal. */
 export type KeptRows = readonly { readonly table: string; readonly columns: string; readonly rows: string }[];
 
 const tablesQuery = `SELECT c.oid::regclass::text, (SELECT coalesce(string_agg(quote_ident(attname), ', ' ORDER BY attnum), '')
     FROM pg_attribute WHERE attrelid = c.oid AND attnum > 0 AND NOT attisdropped AND attgenerated = '')
   FROM pg_class c WHERE ${isUserTable} AND c.relkind = 'r' ORDER BY c.oid`;
 
-/** Null if a table was locked. */
+/** Returns null if a table was locked. */
 export async function keepRows(connection: ServerConnection): Promise<KeptRows | null> {
   const tables = (await connection.runInternal(tablesQuery)).rows;
   const selects = tables.map(([table]) => `SELECT ARRAY(SELECT (t.*)::${table} FROM ONLY ${table} t)::text`);
@@ -25,8 +25,8 @@ export async function keepRows(connection: ServerConnection): Promise<KeptRows |
 }
 
 /**
- * In one transaction, in which no trigger of the service fires and no foreign key is checked. False if a row was locked,
- * the tables are others now, or the user may not switch triggers off.
+ * Restores the rows in one transaction, with the service's triggers and foreign key checks disabled. Returns false if a
+ * row was locked, the schema changed, or the user is not allowed to disable triggers.
  */
 export async function restoreRows(connection: ServerConnection, kept: KeptRows): Promise<boolean> {
   const now = await keepRows(connection);

@@ -2,7 +2,10 @@ import type { ServerAddress } from '../../servers/postgres/server/address.js';
 import { ServerConnection, type Settings } from '../../servers/postgres/server/connection.js';
 import { commonSettings } from '../../servers/postgres/server/settings.js';
 
-/** A session of inbox-sim itself. It is opened on demand, again after it was closed, and does one job at a time. */
+/**
+ * A PostgreSQL session for inbox-sim's internal queries. It connects and reconnects on demand, and runs one job at a
+ * time.
+ */
 export class OwnSession {
   #connection: ServerConnection | null = null;
   #queue: Promise<unknown> = Promise.resolve();
@@ -14,7 +17,7 @@ export class OwnSession {
     private readonly settings: Settings = {},
   ) {}
 
-  /** The jobs that run or wait. */
+  /** The number of running and queued jobs. */
   get load(): number {
     return this.#load;
   }
@@ -30,7 +33,7 @@ export class OwnSession {
     });
   }
 
-  /** After the jobs that have been given. */
+  /** Closes the connection after the queued jobs finish. */
   close(): Promise<void> {
     return this.#inTurn(async () => {
       this.#connection?.close();

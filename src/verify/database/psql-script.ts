@@ -4,23 +4,26 @@ import type { Rewrite } from '../../servers/wire/postgres-proxy/rewrites.js';
 /** One statement of a file that was written for psql. */
 export interface ScriptStatement {
   readonly text: string;
-  /** Its offset in the file. */
+  /** The statement's offset in the file. */
   readonly start: number;
   /** The lines after COPY FROM STDIN. */
   readonly data: string;
-  /** It ends with `\gexec`: each value of its result is a statement to run. */
+  /** Whether the statement ends with `\gexec`, which runs each value in its result as a statement. */
   readonly runsResult: boolean;
 }
 
 const copyBlock = /^([ \t]*COPY\s[^;]*?\sFROM\s+STDIN\b[^;]*;)([^\n]*\n)([\s\S]*?)(^\\\.\r?$|(?![\s\S]))/gim;
 
-/** They change only what psql prints, or choose a database, of which there is one. The server refuses all others. */
+/**
+ * The psql meta-commands that are safe to skip: they only affect psql's output or switch databases. Any other is sent
+ * to the server, which rejects it.
+ */
 const idleCommands =
   /^[ \t]*\\(?:c|connect|restrict|unrestrict|set|unset|echo|qecho|warn|timing|pset|encoding|[xtl]|d[a-zA-Z]*\+?)(?=[\s;]|$).*$/gm;
 
 const blank = (text: string) => text.replaceAll(/[^\n]/g, ' ');
 
-/** Offsets stay those of `file`, because what is not SQL is overwritten with spaces. */
+/** Splits a psql script into statements. Non-SQL text is replaced with spaces, so offsets still refer to `file`. */
 export function statementsOf(file: string, tell: (rewrite: Rewrite) => void): ScriptStatement[] {
   const dataByEnd = new Map<number, string>();
   const gexecs: number[] = [];
@@ -31,7 +34,8 @@ export function statementsOf(file: string, tell: (rewrite: Rewrite) => void): Sc
       return copy + blank(whole.slice(copy.length));
     })
     .replace(idleCommands, (line: string) => {
-      // The rest of the line may have a password. The other commands change nothing in the database.
+      // Report only the start of the line, because the rest may contain a password. Other meta-commands do not affect
+      // the database.
       const [statement, name] = /\\(c|connect|set)\b(?:[ \t]+\w+(?=[\s;]|$))?/.exec(line) ?? [];
       if (statement && !/ON_ERROR_STOP/i.test(statement))
         tell({ kind: name === 'set' ? 'client' : 'database', statement });

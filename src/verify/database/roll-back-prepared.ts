@@ -4,8 +4,8 @@ import { literal } from '../../servers/postgres/sql/quote.js';
 import { OwnSession } from './own-session.js';
 
 /**
- * A prepared transaction outlives its session, and its database can be neither dropped nor copied. Only a session in
- * that database can end it. `ask` runs SQL in any database of the server.
+ * Rolls back the database's prepared transactions, which outlive their sessions and prevent dropping or cloning it. The
+ * rollback needs a session in that database, while `query` may run in any database on the server.
  * @throws ServerUnavailable
  */
 export async function rollBackPrepared(

@@ -18,7 +18,7 @@ export interface SqlFile {
 interface Reply {
   /** The fields of the ErrorResponse. */
   readonly error: Readonly<Record<string, string>> | null;
-  /** The values of all rows, if they were asked for. */
+  /** The values of all result rows. Collected only for `\gexec`. */
   readonly values: readonly string[];
   readonly isInTransaction: boolean;
 }
@@ -28,11 +28,14 @@ const parameters = new Map([
   ['application_name', 'inbox_sim'],
 ]);
 
-/** A dump of PostgreSQL 17 sets it, and older servers do not know it. */
+/** PostgreSQL 17 dumps include this setting, which older servers do not recognize. */
 const newerSetting = /^SET\s+transaction_timeout\b/i;
 
 const insufficientPrivilege = '42501';
-/** Scripts call functions to create roles and to end the sessions of a database. */
+/**
+ * Matches statements that may be skipped on a permission error. Scripts use function calls to create roles and
+ * terminate sessions.
+ */
 const callsFunction = /^SELECT\b/i;
 
 /**
@@ -80,7 +83,7 @@ export async function runFile(file: SqlFile, upstream: Upstream): Promise<void> 
     if (isInTransaction) await run(commit);
   } finally {
     server.socket.end(messageOf('X'));
-    // The backend closes the socket when it has gone, and the database can then be copied.
+    // Wait for the backend to exit and close the socket. Only then can the database be cloned.
     while (await server.reader.messages().catch(() => null));
     server.socket.destroy();
   }

@@ -1,15 +1,15 @@
-// A superuser's session can change the whole server, by any function or dynamic SQL. So on the user's server, the setup
-// and the service work as a role that owns only the databases of the run, and PostgreSQL denies them all the rest.
+// A superuser session can change the whole server through functions or dynamic SQL. So on a user-provided server, the
+// setup and the service run as a role that owns only this run's databases, and PostgreSQL denies everything else.
 
 import { randomBytes } from 'node:crypto';
 import type { ServerConnection } from '../../servers/postgres/server/connection.js';
 import { literal } from '../../servers/postgres/sql/quote.js';
 import type { RunRole } from '../../servers/wire/postgres-proxy/upstream.js';
 
-/** The group is the run's name. */
+/** The capture group is the run name. */
 const namePattern = '^(inbox_sim_[0-9a-f]{24})_(?:service|superuser)$';
 
-/** Null if the user is no superuser, and so may not create such roles. */
+/** Returns null if the user is not a superuser and so cannot create these roles. */
 export async function createRunRole(admin: ServerConnection, run: string): Promise<RunRole | null> {
   const { rows } = await admin.runInternal('SELECT rolsuper FROM pg_roles WHERE rolname = current_user');
   if (rows[0]?.[0] !== 't') return null;
@@ -22,12 +22,12 @@ export async function createRunRole(admin: ServerConnection, run: string): Promi
   return { name, password, superuser, canLogIn: true };
 }
 
-/** The SQL for after the last database of the run is dropped. */
+/** Returns the SQL that drops the roles. Run it after all of the run's databases are dropped. */
 export function dropRunRole({ name, superuser }: RunRole): string {
   return `DROP ROLE IF EXISTS ${name}, ${superuser}`;
 }
 
-/** Drops the roles that killed runs have left. Drop their databases first. */
+/** Drops roles left behind by killed runs. Drop their databases first. */
 export async function dropAbandonedRoles(admin: ServerConnection): Promise<void> {
   const { rows } = await admin.runInternal(
     `SELECT rolname FROM pg_roles WHERE rolname ~ ${literal(namePattern)} AND NOT EXISTS (

@@ -3,7 +3,7 @@ import { tableNameSql } from '../../servers/wire/postgres-proxy/gate-sql.js';
 import type { Shift } from '../state.js';
 import { OwnSession } from './own-session.js';
 
-/** A prime, so that the last digits change too. Each sequence gets another multiple of it. */
+/** Each sequence advances by a different multiple of this. It is a prime, so that the last digits change too. */
 const STEP = 1009;
 
 /** OFFSET 0 keeps `nextval` from running more than once for a sequence. */
@@ -16,7 +16,7 @@ const shiftQuery = (
     FROM pg_sequence JOIN pg_class c ON c.oid = seqrelid
     WHERE seqincrement > 0 AND seqmax > 2 * ${STEP} AND c.relpersistence <> 't' OFFSET 0) AS taken) AS planned`;
 
-/** Lets every sequence of the database go on from a value that is more than `above` higher. One that has too little room stays. */
+/** Advances every sequence in the database by more than `above`, except those too close to their maximum. */
 export async function shiftSequences(address: ServerAddress, above = 0): Promise<Shift['sequences']> {
   const session = new OwnSession(address, 'inbox_sim');
   const { results, failure } = await session
@@ -24,7 +24,8 @@ export async function shiftSequences(address: ServerAddress, above = 0): Promise
     .finally(() => session.close());
   return (failure ? [] : (results[0]?.rows ?? [])).flatMap(([name, last, step, increment]) => {
     if (step === '0') return [];
-    // Hibernate takes a value for the end of its block of ids, but the first value of a sequence for the start.
+    // Hibernate treats a sequence value as the end of an id block, except for the first value, which it treats as the
+    // start.
     const steps = [Number(step), Number(step) - Number(increment) + 1];
     return { name: name ?? '', last: BigInt(last ?? 0), steps };
   });

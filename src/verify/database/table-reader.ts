@@ -7,10 +7,10 @@ import { CannotVerify } from '../result.js';
 import type { Column, Table } from '../state.js';
 import { expectPassing, isUserTable } from './user-tables.js';
 
-/** Of one table. All tables are read several times a second. */
+/** The row limit per table. It exists because all tables are read several times a second. */
 export const maxRows = 50_000;
 
-/** A row for each table: its name, its name for FROM, its columns and its key, the last two as JSON. */
+/** Returns one row per table: its name, its FROM expression, its columns (JSON) and its primary key (JSON). */
 const shapesQuery = `SELECT ${tableNameSql('c')} COLLATE "C", CASE c.relkind WHEN 'r' THEN 'ONLY ' ELSE '' END || c.oid::regclass,
   (SELECT coalesce(json_agg(json_build_object(
     'name', a.attname,
@@ -42,17 +42,20 @@ interface Shape {
   readonly key: readonly string[];
 }
 
-/** Reads all tables in one round trip, on the guess that they are those of the last time. */
+/** Reads all tables in one round trip, by assuming that the schema has not changed since the last read. */
 export class TableReader {
   #shapes: readonly Shape[] = [];
   #preparedOn: ServerConnection | null = null;
 
-  /** Null if a table was locked, or the guess was wrong. @throws CannotVerify 'too-many-rows' */
+  /**
+   * Returns null if a table was locked or the schema changed, in which case the caller retries.
+   * @throws CannotVerify 'too-many-rows'
+   */
   async read(connection: ServerConnection, address: ServerAddress): Promise<Table[] | null> {
     if (this.#preparedOn !== connection) await connection.runInternal(`PREPARE shapes AS ${shapesQuery}`);
     this.#preparedOn = connection;
     const guess = this.#shapes;
-    // The locks come before the snapshot, to which a table that was truncated later would look empty.
+    // Lock before taking the snapshot. Otherwise a table truncated after the snapshot would look empty.
     const lock = guess.length > 0 ? `LOCK ${guess.map(({ source }) => source).join(', ')} IN ACCESS SHARE MODE` : '';
     const statements = [
       'BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY',

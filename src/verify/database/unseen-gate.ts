@@ -1,12 +1,16 @@
-// Tools such as EF Core's EnsureCreated() and Atlas skip or refuse a database that has a table or a schema. So the gate
-// is installed only with the first table of the service, and is then hidden from them if the user has the right.
+// Tools such as EF Core's EnsureCreated() and Atlas skip or reject a database that already has a table or a schema. So
+// the proxy's commit gate is installed only after the service creates its first table, and is then hidden from these
+// tools if the user has the privileges.
 
 import { gateSchema, gateTable } from '../../servers/wire/postgres-proxy/gate-sql.js';
 import { isUserTable } from './user-tables.js';
 
 export const hasUserTable = `EXISTS (SELECT FROM pg_class c WHERE ${isUserTable})`;
 
-/** These tools leave out what belongs to an extension. Atlas creates a table of its own before it looks. */
+/**
+ * Returns SQL that adds the gate to an extension, whose objects these tools ignore. Atlas needs this, because it
+ * creates a table before it inspects the database.
+ */
 export const hideGate = (home: string): string => `DO $$ BEGIN
   ALTER EXTENSION plpgsql ADD SCHEMA ${gateSchema};
   ALTER EXTENSION plpgsql ADD TABLE ${gateTable(home)};

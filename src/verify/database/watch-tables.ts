@@ -10,18 +10,21 @@ const ourTriggers = `tgfoid IN (SELECT oid FROM pg_proc WHERE pronamespace = to_
 const mayHide = `has_table_privilege('pg_trigger', 'UPDATE')`;
 
 /**
- * A service may check at its start that its tables have no unknown triggers. An internal trigger, as that of a foreign
- * key, fires like any other, but `information_schema` and schema tools pass it over. Only a superuser can make one.
- * Those of partitioned tables stay as they are, because a new partition would not get an internal trigger.
+ * Marks our triggers as internal, because a service may check for unknown triggers at startup. An internal trigger,
+ * such as a foreign key's, fires normally, but `information_schema` and schema tools skip it. This requires a
+ * superuser. Triggers on partitioned tables stay visible, because a new partition would not inherit an internal
+ * trigger.
  */
 const hideTriggers = `UPDATE pg_trigger SET tgisinternal = true WHERE NOT tgisinternal AND ${ourTriggers}
   AND tgrelid IN (SELECT oid FROM pg_class WHERE relkind = 'r' AND NOT relispartition)`;
 
 /**
- * One script for each table that needs it. Triggers fire in the order of their names, so "!" reports a row before a
- * user's trigger writes the next one. The names differ, because a table may become a partition of another, whose
- * triggers it then gets; its own are dropped. ALWAYS keeps them on under `session_replication_role`. An internal
- * trigger cannot be replaced, so one that the service has disabled is only enabled.
+ * Returns one script for each table whose triggers need updating.
+ * - Triggers fire in name order, so the "!" prefix reports a row before a user's trigger writes another.
+ * - Names are unique per table, because a table may become a partition and inherit its parent's triggers. Its original
+ *   triggers are then dropped.
+ * - ENABLE ALWAYS keeps the triggers active regardless of `session_replication_role`.
+ * - An internal trigger cannot be replaced, so one that the service disabled is just enabled again.
  */
 const scriptsQuery = `SELECT script FROM (
   SELECT c.oid, CASE
@@ -40,14 +43,14 @@ const scriptsQuery = `SELECT script FROM (
   WHERE ${isUserTable} GROUP BY c.oid, c.relispartition) AS scripts
   WHERE script IS NOT NULL ORDER BY oid`;
 
-/** Gives the triggers of the proxy to the tables that lack them. False if a table was locked. */
+/** Installs the proxy's triggers on the tables that lack them. Returns false if a table was locked. */
 export async function watchTables(connection: ServerConnection, address: ServerAddress): Promise<boolean> {
   const { rows } = await connection.runInternal(`SELECT to_regprocedure('${reportRow}'), ${mayHide}, ${hasUserTable}`);
-  // In one transaction, so that the service never sees the trigger.
+  // Create and hide the trigger in one transaction, so that the service never sees it.
   const run = (script: string) => connection.script(rows[0]?.[1] === 't' ? `${script}; ${hideTriggers}` : script);
   if (rows[0]?.[0] === null) {
     if (rows[0][2] === 'f') return true;
-    // The first snapshot of a CDC relay reads the tables of all schemas but the server's own.
+    // A CDC relay's initial snapshot reads the tables in every schema except the system schemas.
     const home = rows[0][1] === 't' ? 'information_schema' : gateSchema;
     const { failure } = await run(`${gateSql(home)}; ${hideGate(home)}`);
     if (failure) expectPassing(failure, address);

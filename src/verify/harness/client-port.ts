@@ -1,15 +1,17 @@
-// Helpers and the commands of the input use a second port of the same Kafka. What they do there counts as verify's
-// own: a record is input, a group is none of the service's, and no fault or kill reaches them.
+// Helper processes and input commands connect to the same Kafka cluster through a second port. Their traffic is
+// attributed to verify, not to the service: their records count as input, their groups are not tracked, and faults and
+// kills do not affect them.
 
 import type { Address, AnyReply, Cluster, PortHost } from '../../servers/wire/kafka/cluster.js';
 import { ownClientId } from '../../servers/wire/kafka/own-client.js';
 import { type KafkaPort, openKafkaPort } from '../../servers/wire/kafka/port.js';
 import type { PortEvent } from '../../servers/wire/kafka/port-event.js';
 
-/** The requests whose replies name brokers. */
 const namesBrokers: readonly string[] = ['Metadata', 'FindCoordinator', 'DescribeCluster'];
 
-/** `cluster` stands behind the service's port at `main`, which also reports its events and closes it. */
+/**
+ * Opens the second port. The service's port at `main` owns `cluster`: it reports the cluster's events and closes it.
+ */
 export function openClientPort(
   cluster: Cluster,
   main: Address,

@@ -10,18 +10,18 @@ import { sendRequest } from './http-input.js';
 import { hasGoodStatus, type Reply } from './reply.js';
 import type { Servers } from './servers.js';
 
-/** Gives the service its records, requests and commands, and keeps the parts of their replies that later ones use. */
+/** Sends records, requests and commands to the service, and saves the response values that later inputs use. */
 export class Client {
   readonly #saved = new Map<string, SavedValue>();
 
   constructor(readonly servers: Servers) {}
 
-  /** False if a fault has cost a reply that the input needs. */
+  /** Returns false if the input needs a saved value from a response that was lost to a fault. */
   canSend({ uses = [] }: Input): boolean {
     return uses.every((name) => this.#saved.has(name));
   }
 
-  /** The first part that the reply to this input has not had. */
+  /** Returns the first `save` entry of the input that was not found in its response. */
   unsaved(input: Input): SavedPart | undefined {
     return input.kind === 'send' ? undefined : input.saves?.find(({ name }) => !this.#saved.has(name));
   }
@@ -30,7 +30,7 @@ export class Client {
     this.#saved.clear();
   }
 
-  /** Null for a record. */
+  /** Returns the reply, or null if the input is a record. */
   async send(input: Input, copy: ServiceCopy): Promise<Reply | null> {
     const { resources } = this.servers;
     if (input.kind === 'send') return this.produce(input).then(() => null);
@@ -40,11 +40,11 @@ export class Client {
         : await sendRequest(input.uses ? withSaved(input, this.#saved) : input, copy, resources.signal);
     const isRedirect = !reply.isCommand && Math.floor((reply.status ?? 0) / 100) === 3;
     for (const part of hasGoodStatus(reply) || isRedirect ? (input.saves ?? []) : []) {
-      // A client goes on with its first answer, whatever a repeat answers.
+      // Like a real client, keep the value from the first response even if a repeated request returns another.
       const value = this.#saved.get(part.name) ?? partOf(part, text, headers);
       if (value) this.#saved.set(part.name, value);
     }
-    // The reply to a login has a token, which no report should show.
+    // A login response contains a token, which must not appear in reports.
     return input.saves ? { ...reply, body: reply.body.replace(/([\w.~+/=-]{8})[\w.~+/=-]{32,}/g, '$1…') } : reply;
   }
 

@@ -5,7 +5,7 @@ import type { RunInput, Service } from '../service-file/service.js';
 import { timing } from '../timing.js';
 import { replyBytes, shownCharacters, type WholeReply } from './reply.js';
 
-/** Runs the command once, beside this copy of the service. */
+/** Runs an input command once, in the environment of this service instance. */
 export async function runCommand(
   input: RunInput,
   saved: SavedValues,
@@ -25,7 +25,7 @@ export async function runCommand(
   const { output = '' } = started ?? {};
   const status = /^exit \d+$/.test(end) ? Number(end.slice('exit '.length)) : null;
   const text = readOutput(`${output}.out`, 'start', replyBytes);
-  // A command says last why it fails.
+  // A failing command usually prints the reason last.
   const said = readOutput(output, 'end', shownCharacters).trim() || readOutput(`${output}.out`, 'end', shownCharacters);
   const body = status === null ? end : status === 0 ? text.slice(0, shownCharacters) : said;
   return { reply: { status, body, isCommand: true }, text, headers: {} };

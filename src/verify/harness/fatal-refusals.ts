@@ -1,7 +1,7 @@
 import type { Refusal } from '../../servers/wire/kafka/port-event.js';
 import type { ProxyRefusal } from '../../servers/wire/postgres-proxy/proxy-event.js';
 
-/** After one of these the service cannot work, however long we wait. */
+/** The service cannot work after any of these rejections, so there is no point in waiting. */
 export const fatalRefusals: readonly Refusal['reason'][] = [
   'tls',
   'sasl',

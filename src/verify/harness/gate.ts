@@ -1,4 +1,4 @@
-/** While it is closed, what comes to it waits. */
+/** A barrier: `pass` waits while the gate is closed. */
 export class Gate {
   #opened: Promise<void> | null = null;
   #open = () => {};

@@ -17,14 +17,14 @@ import { type Exit, Supervisor } from './supervisor.js';
 
 const logLines = 12;
 
-/** The service with servers of its own, for one run, or for one after another. */
+/** Runs the service against a dedicated set of servers, for one schedule or for several in sequence. */
 export class Harness {
   readonly journal: Journal;
   readonly servers: Servers;
   readonly client: Client;
-  /** Whether it has served an earlier schedule. */
+  /** Whether an earlier schedule already used this harness. */
   isReused = false;
-  /** The first takes the requests. */
+  /** The running service instances. Requests go to the first by default. */
   readonly #copies: Supervisor[] = [];
   readonly #failed = new AbortController();
   readonly #listening = new Set<string>();
@@ -43,7 +43,7 @@ export class Harness {
     this.client = new Client(this.servers);
   }
 
-  /** Opens the servers, runs the setup, and ends everything after `use`. */
+  /** Opens the servers, runs the setup, calls `use`, and then shuts everything down. */
   static with<Result>(
     resources: SharedResources,
     judge: Judge,
@@ -62,7 +62,7 @@ export class Harness {
     await setUp(first, this.servers);
   }
 
-  /** Gives an obstacle the end of the log. */
+  /** Runs `work`, and attaches the last lines of the service log to any setup error that it throws. */
   run<Result>(work: () => Promise<Result>): Promise<Result> {
     return work().catch((error: unknown) => {
       const lacksLog =
@@ -92,7 +92,10 @@ export class Harness {
     return present(this.#copies[0], 'service instance');
   }
 
-  /** A line that is printed again and again, as by a poller, would push all others out. So it counts once. */
+  /**
+   * Returns the last lines of the service log. Consecutive duplicates are collapsed, so that a poller does not crowd
+   * out other lines.
+   */
   log(): string[] {
     const lines = this.#copies[0]?.copy.log(Number.POSITIVE_INFINITY) ?? [];
     return lines.filter((line, at) => line !== lines[at - 1]).slice(-logLines);
@@ -103,7 +106,7 @@ export class Harness {
     this.#failed.abort(error);
   }
 
-  /** Every wait goes through this, so that Ctrl-C, the budget and a failure end it. */
+  /** Sleeps. All waits use this method, so that Ctrl-C, the time budget or a failure can interrupt them. */
   async pause(milliseconds: number = timing.tick): Promise<void> {
     await this.resources.clock.sleep(milliseconds);
     this.journal.look(milliseconds);
@@ -116,20 +119,26 @@ export class Harness {
     if (this.#isClosed) throw new Error('the schedule has ended');
   }
 
-  /** `atMost` is in watched time, so that a busy machine does not end a fault before the service has met it. */
+  /**
+   * Waits while the condition holds. `timeout` is measured in `Journal.observedTime`, so that on a busy machine a fault
+   * does not end before the service encounters it.
+   */
   async waitWhile(goesOn: () => boolean | Promise<boolean>, atMost: number): Promise<void> {
     const { journal } = this;
     journal.look(timing.tick);
     for (const end = journal.watched + atMost; (await goesOn()) && journal.watched < end; ) await this.pause();
   }
 
-  /** The current state. It is the same object until something may have changed. A real change counts as progress. */
+  /**
+   * Returns the current state. The same object is returned until something may have changed. An actual change counts as
+   * progress.
+   */
   async state(): Promise<State> {
     const { journal, servers } = this;
     const { version } = journal;
     if (version === this.#seen?.version && this.now - this.#seen.at < timing.reread) return this.#seen.state;
     if (this.#isWatching && servers.hasNewTables) await this.watchTables();
-    // A migration that waits for the frozen copy keeps every reader of its table waiting too.
+    // A migration that is blocked by the frozen instance also blocks every reader of its table.
     const mayBeLocked = () => {
       this.#throwIfEnded();
       return this.#isFrozen;
@@ -152,7 +161,7 @@ export class Harness {
     await this.servers.database?.watch();
   }
 
-  /** Whether a statement of the service has found our triggers in the catalog. */
+  /** Whether any of the service's statements could see our triggers in the catalog. */
   async hasShownTriggers(): Promise<boolean> {
     for (const text of this.journal.statements.keys())
       if (await this.servers.database?.showsTriggersTo(text)) return true;
@@ -166,7 +175,7 @@ export class Harness {
     return this.#listening.has(process);
   }
 
-  /** What the service has yet to do before it can take input; null if nothing. */
+  /** Returns the first unmet readiness condition, or null if the service can accept input. */
   async notReady(): Promise<{
     what: 'process' | 'login' | 'listener' | 'topic' | 'group' | 'slot';
     name: string;
@@ -182,7 +191,7 @@ export class Harness {
     return null;
   }
 
-  /** The last exit of a process that has exited again and again since the last progress. */
+  /** Returns the last exit of a process that keeps exiting without making progress, or null if there is none. */
   crashLoop(): Exit | null {
     const recent = this.journal.exits.filter(({ at }) => at > this.journal.activeAt);
     return (
@@ -191,7 +200,10 @@ export class Harness {
     );
   }
 
-  /** Null for a record. An input that needs a lost reply is not sent, and fails. */
+  /**
+   * Sends an input and returns its reply, or null for a record. An input that depends on a lost reply fails without
+   * being sent.
+   */
   async feed(index: number, isRepeat = false, to = this.first): Promise<Reply | null> {
     const input = present(this.service.input[index], 'input');
     if (!this.client.canSend(input)) return { status: null, body: '' };
@@ -204,11 +216,11 @@ export class Harness {
     return reply;
   }
 
-  /** With `killed`, SIGKILL is sent before this returns its promise. A second copy does not come back. */
+  /** Restarts the first instance and removes any second instance. With `killed`, SIGKILL is sent synchronously. */
   async restart(how: 'killed' | 'stopped' | 'terminated'): Promise<void> {
     const ended = Promise.all(this.#copies.map((each) => (how === 'killed' ? each.kill() : each.stop())));
     this.journal.add({ kind: 'service', what: how });
-    // The end of the run does not wait for the grace time.
+    // If the run is aborted, skip the rest of the grace period.
     const kill = () => void Promise.allSettled(this.#copies.map((each) => each.kill()));
     this.resources.signal.addEventListener('abort', kill);
     await ended.finally(() => this.resources.signal.removeEventListener('abort', kill));
@@ -222,7 +234,7 @@ export class Harness {
     this.journal.add({ kind: 'service', what: 'restarted' });
   }
 
-  /** The other processes go on. SIGKILL is sent before this returns its promise. */
+  /** Kills and restarts one process while the others keep running. SIGKILL is sent synchronously. */
   async restartProcess(process: string): Promise<void> {
     const ended = this.first.copy.kill(process);
     this.journal.add({ kind: 'service', what: 'killed', process });
@@ -247,7 +259,7 @@ export class Harness {
     this.first.copy.thaw();
   }
 
-  /** For one that `takesOver`, the first counts as dead. */
+  /** With `takesOver`, Kafka treats the first instance as dead: its group members and transactions expire. */
   async startSecondCopy(takesOver: boolean): Promise<void> {
     await this.pause();
     if (takesOver) await this.#beforeStart();
@@ -278,7 +290,7 @@ export class Harness {
       this.journal.exits.push({ ...exit, at: this.now });
       this.journal.add({ kind: 'exited', process: exit.process, status: exit.status });
       this.#listening.delete(exit.process);
-      // Nothing tells which members were this process's. The others join again.
+      // We cannot tell which group members belonged to this process, so expire them all. Live members will rejoin.
       this.servers.expireMembers().catch((error: unknown) => this.fail(error));
     });
     if (this.#isClosed) await added.close();

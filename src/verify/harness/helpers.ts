@@ -1,4 +1,5 @@
-// The processes that are not under test. They run beside the first copy of the service, and a second one shares them.
+// Helpers are processes that are not under test, such as Redis. They start with the first service instance, and a
+// second instance shares them.
 
 import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
@@ -12,7 +13,10 @@ import type { Servers } from './servers.js';
 
 const log = { lines: 12, bytes: 4096 };
 
-/** In order, each when the one before it listens. One that exits later ends the run. @throws CannotVerify */
+/**
+ * Starts the helpers in order, waiting for each to listen. If a helper exits later, the run fails.
+ * @throws CannotVerify
+ */
 export async function startHelpers(copy: ServiceCopy, servers: Servers, pause: () => Promise<void>): Promise<void> {
   const { service, clock } = servers.resources;
   for (const helper of service.helpers) {
@@ -33,7 +37,10 @@ export async function startHelpers(copy: ServiceCopy, servers: Servers, pause: (
   }
 }
 
-/** Where a second copy finds the helpers. With isolation they are in the network of the first, so each gets a bridge. */
+/**
+ * Returns the helper addresses for a second instance. With isolation, the helpers are in the first instance's network
+ * namespace, so each needs a bridge.
+ */
 export async function shareHelpers(first: ServiceCopy, servers: Servers): Promise<NonNullable<Addresses['helpers']>> {
   const { helpers, isolate } = servers.resources.service;
   const bridgeTo = async (name: string) => {

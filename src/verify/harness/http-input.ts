@@ -5,7 +5,6 @@ import type { HttpInput } from '../service-file/service.js';
 import { timing } from '../timing.js';
 import { type Reply, replyBytes, reportsError, shownCharacters, type WholeReply } from './reply.js';
 
-/** Whether the process accepts connections. */
 export async function acceptsConnections(copy: ServiceCopy, process: string): Promise<boolean> {
   const socket = await copy.connect(process);
   socket?.destroy();
@@ -14,10 +13,10 @@ export async function acceptsConnections(copy: ServiceCopy, process: string): Pr
 
 const noReply = (why: string): WholeReply => ({ reply: { status: null, body: why }, text: '', headers: {} });
 
-/** Sends the request once, on a connection of its own. */
+/** Sends the request once, on a new connection. */
 export async function sendRequest(input: HttpInput, copy: ServiceCopy, signal: AbortSignal): Promise<WholeReply> {
   const { method, path, headers, body, binary } = input;
-  // Only a saved value can put such a character there.
+  // Only a saved value can introduce an invalid character into a header.
   const [broken] = Object.entries(headers).find(([, value]) => /[^\t -~]/.test(value)) ?? [];
   if (broken !== undefined) return noReply(`ERR_INVALID_CHAR in the header ${broken}`);
   const port = copy.portOf(input.to);

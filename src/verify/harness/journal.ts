@@ -15,10 +15,10 @@ import type { Exit } from './supervisor.js';
 
 type Untimed<Each> = Each extends unknown ? Omit<Each, 'at'> : never;
 
-/** Beyond these, a service that never rests would fill the memory. */
+/** These limits bound memory use if a service never becomes idle. */
 const most = { happenings: 10_000, statements: 1000, parameterBytes: 10_000 };
 
-/** The last time at which a statement has run, and its longest pause before that. */
+/** When a statement last ran, and the longest interval between its executions. */
 interface StatementTimes {
   readonly last: number;
   readonly longestPause: number;
@@ -26,54 +26,57 @@ interface StatementTimes {
 
 export interface JournalChange {
   readonly change: LastingChange;
-  /** Whether the service had fetched a record by then. */
+  /** Whether the service fetched a record before this side effect. */
   readonly followsFetch: boolean;
-  /** Of a commit. */
+  /** The changed rows, if the side effect is a commit. */
   readonly rows: readonly RowChange[];
   /** The last offset that the service had fetched by then, by topic and partition. */
   readonly fetched: ReadonlyMap<string, number>;
 }
 
-/** The first run of a statement since an input. */
+/** The first execution of a statement after an input. */
 export interface JournalStatement extends Statement {
   readonly shape: string;
-  /** How many lasting changes the input had caused by then. */
+  /** How many side effects the input caused before this statement. */
   readonly changesBefore: number;
 }
 
-/** All that the servers have seen of the service in one schedule. Times are those of the clock. */
+/** Records everything that the servers observe about the service during one schedule. Times come from the `Clock`. */
 export class Journal {
   readonly kafka = new KafkaView();
   readonly slots = new SlotView();
   readonly news = new LogNews();
   readonly calls: Call[] = [];
-  /** From the first input on. */
+  /** The timeline, starting at the first input. */
   readonly happenings: Happening[] = [];
   readonly deleted: State['deleted'][number][] = [];
-  /** By the wall clock, which the service and PostgreSQL read too. */
+  /** The time span of the run in wall-clock time, which the service and PostgreSQL also use. */
   readonly period = { from: Date.now(), to: Date.now() };
-  /** The lasting changes since they were last taken. */
+  /** The side effects since the last `takeChanges` call. */
   #changes: JournalChange[] = [];
-  /** The same for statements, by shape, and for logins. */
+  /** The statements since the last `takeStatements` call, keyed by normalized text. */
   readonly #executed = new Map<string, JournalStatement>();
   #hasLoggedIn = false;
   #hasFetched = false;
   #fetched: ReadonlyMap<string, number> = new Map();
   readonly exits: Exit[] = [];
   statements = new Map<string, StatementTimes>();
-  /** Counts everything that may have changed the state. */
+  /** Incremented whenever the state may have changed. */
   version = 0;
-  /** Since the service last started. */
+  /** The number of database logins since the service last started. */
   logins = 0;
-  /** The databases of those logins, if there are several. */
+  /** The databases that the service logged in to since it last started, if it has several. */
   readonly reached = new Set<string>();
   sqlErrors = 0;
   kafkaRequests = 0;
-  /** The last time at which the service has sent a statement for the first time. */
+  /** When the service last sent a statement that it had not sent before. */
   newStatementAt = 0;
-  /** The last progress, input, fault or start. */
+  /** The time of the last progress, input, fault or startup. */
   activeAt: number;
-  /** The time for which the service has been watched closely. On a busy machine it passes more slowly than real time. */
+  /**
+   * Elapsed time, excluding periods when our polling was delayed. On a busy machine it advances more slowly than real
+   * time.
+   */
   watched = 0;
   #watchedWhenActive = 0;
   #lookedAt: number;
@@ -116,7 +119,7 @@ export class Journal {
     this.active();
   }
 
-  /** Of groups and of replication slots. */
+  /** Returns the lags of consumer groups and replication slots. */
   lags(): Lag[] {
     return [...this.kafka.lags(), ...this.slots.lags()];
   }
@@ -129,7 +132,7 @@ export class Journal {
   executes(statement: Statement): void {
     const shape = shapeOf(statement);
     if (this.#executed.has(shape) || this.#executed.size >= most.statements) return;
-    // A parameter is a view of all that has arrived with it.
+    // Copy each parameter, because it is a view that would keep the whole network buffer alive.
     const parameters = statement.parameters.map((each) => Buffer.from(each.subarray(0, most.parameterBytes)));
     this.#executed.set(shape, { ...statement, parameters, shape, changesBefore: this.#changes.length });
   }
@@ -147,7 +150,7 @@ export class Journal {
     return taken;
   }
 
-  /** Call it after each pause, with the length that it should have had. */
+  /** Advances `observedTime`. Call it after each pause, with the intended length of the pause. */
   look(pause: number): void {
     const now = this.clock.now();
     this.watched += Math.min(now - this.#lookedAt, pause + timing.lateLook);
@@ -159,7 +162,7 @@ export class Journal {
     [this.activeAt, this.#watchedWhenActive] = [this.clock.now(), this.watched];
   }
 
-  /** In watched time. */
+  /** The observed time since the last activity. */
   get idleFor(): number {
     return this.watched - this.#watchedWhenActive;
   }
@@ -175,7 +178,10 @@ export class Journal {
       });
   }
 
-  /** The times of the statements that name one of the tables, unlike a pool's health check. */
+  /**
+   * Returns the timings of statements that reference one of the tables or call a function. This excludes connection
+   * pool health checks.
+   */
   statementsAbout(tables: readonly { readonly name: string }[]): StatementTimes[] {
     const callsFunction = /^\s*(?:call\b|select\b.*\w\s*\()/s;
     return [...this.statements]
@@ -187,7 +193,7 @@ export class Journal {
       .map(([, times]) => times);
   }
 
-  /** The tables that a statement has named since the statements were last cleared. */
+  /** Returns the tables referenced by any statement since `statements` was last cleared. */
   tablesAsked(tables: readonly { readonly name: string }[]): string[] {
     return tablesNamed(
       [...this.statements.keys()],
@@ -195,7 +201,7 @@ export class Journal {
     );
   }
 
-  /** The next schedule begins on the same copy. */
+  /** Resets the journal so that the next schedule can reuse the instance. */
   clear(): void {
     for (const list of [this.calls, this.happenings, this.deleted, this.exits, this.#changes]) list.length = 0;
     this.takeStatements();

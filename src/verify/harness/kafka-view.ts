@@ -5,31 +5,36 @@ import { lastOffsetOf } from '../../servers/kafka/protocol/record-batch.js';
 import { logRecordOf } from '../../servers/kafka/protocol/record-text.js';
 import { ownClientId } from '../../servers/wire/kafka/own-client.js';
 
-/** A group that reads a topic. */
+/** A consumer group and a topic that it reads. */
 export interface Reader {
   readonly group: string;
   readonly topic: string;
 }
 
 export interface Lag extends Reader {
-  /** A replication slot has no group. Its `topic` is its source, and its `records` are transactions. */
+  /**
+   * Set for a replication slot. Then `group` is empty, `topic` is the slot's source, and `records` counts transactions.
+   */
   readonly isOfSlot?: true;
   readonly partition: number;
   readonly records: number;
-  /** Whether the consumer has at least fetched them. */
+  /** Whether the consumer has fetched the uncommitted records. */
   readonly isFetched: boolean;
   /** Whether the group has ever committed an offset of the topic. */
   readonly hasCommitted: boolean;
 }
 
 interface Log {
-  /** After the last record that must be handled. A marker or an aborted record need not be. */
+  /** The offset after the last record that must be handled. Transaction markers and aborted records do not count. */
   end: number;
-  /** The last offset that a `read_uncommitted` consumer has got, and the first one of an aborted record. */
+  /**
+   * The last offset delivered to a `read_uncommitted` consumer. It is compared with the offset of the first aborted
+   * record.
+   */
   lastDirtyRead: number;
   firstAborted: number;
   readonly committed: Map<string, number>;
-  /** The offsets that fetches have asked for since the service last started; null before the first. */
+  /** The range of fetch offsets requested since the service last started; null before the first fetch. */
   asked: { lowest: number; highest: number } | null;
   /** The groups that had a committed offset when the service last started. */
   resumed: ReadonlySet<string>;
@@ -37,11 +42,11 @@ interface Log {
 
 type Appended = Extract<BrokerEvent, { kind: 'batch-appended' }>;
 
-/** What the events of the port tell about topics and groups. It is the same for the simulated and a real cluster. */
+/** Tracks topics and groups from the Kafka port's events. Works with both the simulated cluster and a real one. */
 export class KafkaView {
-  /** The service's own records. Those of a transaction come when it commits. */
+  /** The records that the service produced. Transactional records are added when their transaction commits. */
   readonly records: LogRecord[] = [];
-  /** Whether a client has asked for the list of all topics. It may then never name one that is missing. */
+  /** Whether a client requested the list of all topics. Such a client may never send the name of a missing topic. */
   listsTopics = false;
   /** The topics that have been fetched since this set was last cleared. */
   readonly fetchedLately = new Set<string>();
@@ -125,12 +130,12 @@ export class KafkaView {
     if (/^(?!__)[\w.-]{1,249}$/.test(topic) && !/^\.+$/.test(topic)) this.#wanted.add(topic);
   }
 
-  /** The topics that the service has asked for by name, and that do not exist. */
+  /** Returns the topics that the service requested by name but that do not exist. */
   missingTopics(): string[] {
     return [...this.#wanted].filter((topic) => !this.#topics.has(topic));
   }
 
-  /** Forgets the positions of the consumers. */
+  /** Clears the consumer positions. */
   serviceStarts(): void {
     this.#hasSkipped = this.startsAtLatest;
     for (const log of [...this.#topics.values()].flat()) {
@@ -143,7 +148,7 @@ export class KafkaView {
     return this.#logs(topic).some(({ committed }) => committed.has(group));
   }
 
-  /** Follows a broker that has forgotten its records, and the offsets that `keeps` does not pick. */
+  /** Mirrors a broker reset: drops all records, and the committed offsets for which `keeps` returns false. */
   forget(keeps: (group: string, topic: string) => boolean): void {
     this.records.length = 0;
     this.#hasSkipped = false;
@@ -151,13 +156,13 @@ export class KafkaView {
       for (const log of logs) {
         for (const group of log.committed.keys()) if (!keeps(group, topic)) log.committed.delete(group);
         log.asked &&= { lowest: log.end, highest: log.asked.highest };
-        // A consumer that goes on has skipped nothing.
+        // A consumer that keeps running across the reset has not skipped any records.
         log.resumed = new Set(this.readers().map(({ group }) => group));
         [log.lastDirtyRead, log.firstAborted] = [-1, Number.POSITIVE_INFINITY];
       }
   }
 
-  /** Whether a group without a committed offset has begun behind records that it had never handled. */
+  /** Whether a group without a committed offset started reading past records that it never handled. */
   get startsAtLatest(): boolean {
     const skips = (group: string, { asked, resumed }: Log) => !resumed.has(group) && (asked?.lowest ?? 0) > 0;
     return (
@@ -165,7 +170,7 @@ export class KafkaView {
     );
   }
 
-  /** All that have had partitions at some time. */
+  /** Returns every group and topic pair that has ever had a partition assignment. */
   readers(): Reader[] {
     return [...this.#readers.values()];
   }
@@ -187,7 +192,10 @@ export class KafkaView {
     return [...this.#topics].filter(([, logs]) => logs.every(({ asked }) => asked !== null)).map(([topic]) => topic);
   }
 
-  /** A group that has never committed counts from where its consumer has begun. */
+  /**
+   * Returns the lag of each group in each partition. If a group never committed, its lag counts from its first fetch
+   * offset.
+   */
   lags(): Lag[] {
     return this.readers().flatMap((reader) =>
       this.#logs(reader.topic).flatMap(({ end, committed, asked }, partition) => {

@@ -1,36 +1,36 @@
-// What the service prints because of a fault.
+// Finds the log lines that the service prints because of a fault.
 
 import type { ServiceCopy } from '../launch/service-copy.js';
 
 const mostLines = 3;
 const complaint = /err|exception|fail|warn|panic|fatal|ошиб/i;
-/** Such as a frame of a stack, behind the name of its process. */
+/** Matches an indented line such as a stack frame, with an optional process name prefix. */
 const continuation = /^(?:[^\s:]+: )?\s/;
 
-/** Times, ids and amounts do not make it another line. */
+/** Masks times, ids and amounts, so that lines that differ only in these compare equal. */
 const shapeOf = (line: string): string => line.replace(/[\w-]+/g, (word) => (/\d/.test(word) ? '#' : word));
 
 export class LogNews {
   #since: () => string[] = () => [];
   #hasStarted = false;
 
-  /** Only what the copy prints from now on is news. */
+  /** Starts collecting the instance's output. */
   begin(copy: ServiceCopy): void {
     [this.#since, this.#hasStarted] = [copy.followLog(), false];
   }
 
-  /** A later start prints other lines than the first, so only a complaint among them is news. */
+  /** A restart logs different lines than the first startup, so from now on only error lines are reported. */
   restarts(): void {
     this.#hasStarted = true;
   }
 
-  /** Our own restart says nothing about the fault. */
+  /** Stops collecting. The output of a restart that we initiate says nothing about the fault. */
   end(): void {
     const lines = this.#since();
     this.#since = () => lines;
   }
 
-  /** The first lines that are like none of `usual`. */
+  /** Returns the first few collected lines that match no baseline line, preferring errors. */
   beside(usual: readonly string[]): string[] {
     const seen = new Set(usual.map(shapeOf));
     const news = this.#since().filter(

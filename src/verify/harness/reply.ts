@@ -1,17 +1,17 @@
 import type { IncomingHttpHeaders } from 'node:http';
 
-/** The response to a request, or the end of a command. */
+/** The response to a request, or the result of a command. */
 export interface Reply {
   /** The HTTP status or the exit code; null if there is none. */
   readonly status: number | null;
-  /** A short part of it, or the reason why there is none. */
+  /** An excerpt of the body, or the reason why there was no response. */
   readonly body: string;
   readonly isCommand?: true;
   /** The status is 2xx, and the body reports a failure. */
   readonly hasError?: true;
 }
 
-/** With all that `save` may read. */
+/** A reply with the body and headers that `save` can read. */
 export interface WholeReply {
   readonly reply: Reply;
   readonly text: string;
@@ -19,7 +19,7 @@ export interface WholeReply {
 }
 
 export const shownCharacters = 400;
-/** `save` reads only so much of a reply. */
+/** The maximum size of a reply that `save` reads. */
 export const replyBytes = 1024 * 1024;
 
 export function isSuccess(reply: Reply): boolean {
@@ -30,7 +30,7 @@ export function hasGoodStatus({ status, isCommand }: Omit<Reply, 'body'>): boole
   return isCommand ? status === 0 : status !== null && status >= 200 && status < 300;
 }
 
-/** Three standards report a failure under a good status: Multi-Status (RFC 4918), GraphQL and JSON-RPC 2.0. */
+/** Detects a failure reported with a 2xx status, as in Multi-Status (RFC 4918), GraphQL and JSON-RPC 2.0. */
 export function reportsError(status: number | null, body: string): boolean {
   if (!hasGoodStatus({ status })) return false;
   if (status === 207) return /:\s*"?[45]\d\d"?\s*[,}]|HTTP\/[\d.]+ [45]\d\d/.test(body);

@@ -28,18 +28,20 @@ import type { Journal } from './journal.js';
 import { type CallRule, openStub, type StubOwner } from './stub-server.js';
 import { watchedCluster } from './watched-cluster.js';
 
-/** What all schedules of a verification share. */
+/** The resources shared by all schedules of a verification. */
 export interface SharedResources {
   readonly service: Service;
   readonly launcher: Launcher;
-  /** `template` has the SQL files with which the setup begins. Null for a service without a database. */
+  /**
+   * The SQL files at the start of the setup are already applied to `template`. Null for a service without a database.
+   */
   readonly postgres: { readonly databases: Databases; readonly template: DatabaseGroup } | null;
   readonly realKafka: Address | null;
   readonly signal: AbortSignal;
   readonly clock: Clock;
-  /** The offset at which the topics that we create begin; 0 unless given. */
+  /** The first offset of the topics that we create. Defaults to 0. */
   readonly firstOffset?: number;
-  /** Gets each request that a server of ours has turned away. */
+  /** Called for each request that one of our servers rejects. */
   onRefused(refused: Refused): void;
 }
 
@@ -47,10 +49,10 @@ const mostShiftedPartitions = 32;
 
 const isOfService = ({ clientId }: { readonly clientId: string }): boolean => clientId !== ownClientId;
 
-/** A group starts at once, and a test may use short sessions. */
+/** Groups form without the initial rebalance delay, and short session timeouts are allowed. */
 const brokerSettings = { 'group.initial.rebalance.delay.ms': 0, 'group.min.session.timeout.ms': 1 };
 
-/** The database, the Kafka and the HTTP peers of one schedule. They write what they see into the journal. */
+/** The databases, Kafka cluster and HTTP stubs for one schedule. They record their events in the journal. */
 export class Servers {
   database: DatabaseGroup | null = null;
   proxy: PostgresProxy | null = null;
@@ -58,18 +60,18 @@ export class Servers {
   client!: OwnClient;
   addresses!: Addresses;
   readonly callFaults = new ArmedFaults<CallRule, Call>(() => true);
-  /** By rule: what is called when it has fired. An error of PostgreSQL comes with its SQLSTATE. */
+  /** The callback to invoke when each fault rule fires. For a PostgreSQL error it receives the SQLSTATE. */
   readonly onFired = new WeakMap<object, (sqlState?: string) => void>();
-  /** They are asked in order, until one has a fault for the statement or the login. */
+  /** The watchers are consulted in order, until one returns a fault for the statement or login. */
   readonly watchers: Partial<StatementWatcher>[] = [];
   readonly fetches = new Gate();
-  /** Set when the tables need our triggers again. */
+  /** Set when the schema changed, so that our triggers must be installed again. */
   hasNewTables = false;
   readonly #login = new Gate();
-  /** They open when the servers close. */
+  /** All gates. They are opened at shutdown to release waiting requests. */
   readonly gates = [this.#login, this.fetches];
   cluster!: Cluster;
-  /** Null behind a real cluster. */
+  /** The simulated broker, or null with a real cluster. */
   #broker: Broker | null = null;
   readonly #topics = new Map<string, Promise<void>>();
   readonly #closers: (() => unknown)[] = [];
@@ -118,18 +120,21 @@ export class Servers {
     this.#closers.push(close);
   }
 
-  /** A service that has not reached our PostgreSQL may be working on a real one, so Kafka waits for its next login. */
+  /**
+   * Blocks produce and fetch requests until the next database login. A service that has not connected to our PostgreSQL
+   * may be using a real database.
+   */
   awaitLogin(): void {
     this.#login.close();
   }
 
-  /** Lets all that faults hold go on, or ends it without an effect. */
+  /** Releases or drops all requests and replies that faults are holding. */
   endHolds(how: 'release' | 'drop'): void {
     for (const faults of [this.port.faults, this.proxy?.faults, this.proxy?.confirmFaults, this.callFaults])
       faults?.[how]();
   }
 
-  /** Removes all faults, gates and records, and the committed offsets that `keeps` does not pick. */
+  /** Removes all faults, added gates and records, and the committed offsets for which `keeps` returns false. */
   forget(keeps: (group: string, topic: string) => boolean): void {
     for (const faults of [this.port.faults, this.proxy?.faults, this.callFaults]) faults?.disarm();
     this.watchers.length = 0;
@@ -142,7 +147,9 @@ export class Servers {
     return this.cluster.members().filter(isOfService).length;
   }
 
-  /** A dead member would otherwise hold its partitions until its session ends. */
+  /**
+   * Removes the service's group members. A dead member would otherwise keep its partitions until its session times out.
+   */
   async expireMembers(): Promise<void> {
     await Promise.all(
       this.cluster
@@ -152,7 +159,7 @@ export class Servers {
     );
   }
 
-  /** A dead producer's transaction would otherwise hold readers back until its timeout. */
+  /** Aborts the service's open Kafka transactions, which would otherwise block consumers until they time out. */
   async timeOutTransactions(): Promise<void> {
     await Promise.all(
       this.cluster
@@ -202,7 +209,7 @@ export class Servers {
       view: journal.kafka,
       permission: (api) => this.#login.pass().then(() => (api === 'Fetch' ? this.fetches.pass() : undefined)),
       requested: () => journal.kafkaRequests++,
-      // An invalid name is the broker's to refuse.
+      // Ignore errors here: the broker itself rejects an invalid topic name.
       subscribes: (topics) => this.#createTopics(topics).catch(() => {}),
       changed: (change) => journal.changed(change),
       fetched(partitions) {
@@ -232,7 +239,7 @@ export class Servers {
   }
 
   async #listen<Server extends { close(): unknown }>(fixed: number | null, open: (port: number) => Promise<Server>) {
-    // With isolation, the fixed port is inside the namespace of each copy.
+    // With isolation, the fixed port is opened inside each instance's namespace instead.
     const server = await open(this.resources.service.isolate ? 0 : (fixed ?? 0)).catch(
       (error: NodeJS.ErrnoException) => {
         const isTaken = fixed !== null && (error.code === 'EADDRINUSE' || error.code === 'EACCES');

@@ -5,7 +5,7 @@ import type { Journal } from './journal.js';
 import type { Servers } from './servers.js';
 import type { Supervisor } from './supervisor.js';
 
-/** Runs the steps of the setup that the templates do not have. */
+/** Runs the setup steps that are not already applied to the template databases. */
 export async function setUp({ copy }: Supervisor, servers: Servers): Promise<void> {
   const { journal, resources } = servers;
   const { postgres } = resources.service;
@@ -18,7 +18,7 @@ export async function setUp({ copy }: Supervisor, servers: Servers): Promise<voi
   if (postgres.connects === 'at-start') servers.awaitLogin();
 }
 
-/** A database to which the service has yet to log in; null if there is none. An only database has the empty name. */
+/** Returns a database that the service has not logged in to yet, or null. With a single database, the name is empty. */
 export function awaitedDatabase(service: Service, { logins, reached }: Journal): string | null {
   if (service.postgres.connects !== 'at-start') return null;
   const isAwaited = (name: string) => !reached.has(name) && service.processes.some(({ database }) => database === name);

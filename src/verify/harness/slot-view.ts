@@ -4,12 +4,12 @@ import type { Lag } from './kafka-view.js';
 
 interface Seen {
   state: SlotState;
-  /** Since the service last started. */
+  /** Whether the slot was read since the service last started. */
   isRead: boolean;
   hasConfirmed: boolean;
 }
 
-/** What the events of the proxy tell about the replication slots that the service reads. */
+/** Tracks the replication slots that the service reads, using the PostgreSQL proxy's events. */
 export class SlotView {
   readonly #slots = new Map<string, Seen>();
 
@@ -26,21 +26,27 @@ export class SlotView {
     for (const seen of this.#slots.values()) seen.isRead = false;
   }
 
-  /** The source of each slot that the service has read since it last started. A helper streams on through a restart. */
+  /**
+   * Returns the source of each slot that was read since the service last started, or is still streaming. A helper keeps
+   * streaming while the service restarts.
+   */
   sources(): string[] {
     return [...this.#slots.values()]
       .flatMap(({ state, isRead }) => (isRead || state.isStreamed ? state.source : []))
       .sort();
   }
 
-  /** The first of these sources that is not read yet. Slots in two databases may have the same. */
+  /**
+   * Returns the first of these sources that is not being read yet. Slots in different databases may have the same
+   * source.
+   */
   unread(sources: readonly string[]): string | undefined {
     const read = this.sources();
     const count = (list: readonly string[], source: string) => list.filter((each) => each === source).length;
     return sources.find((source) => count(read, source) < count(sources, source));
   }
 
-  /** The tables that the publications name. */
+  /** Returns the tables in the slots' publications. */
   tables(): string[] {
     return [...this.#slots.values()].flatMap(({ state }) => state.tables);
   }

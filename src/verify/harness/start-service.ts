@@ -3,13 +3,19 @@ import { crashLoopExits } from '../timing.js';
 import type { Harness } from './harness.js';
 import type { KafkaView } from './kafka-view.js';
 
-/** A process that has logged in and sends no new statement for this long has finished its migrations. */
+/** A process is assumed to have finished its migrations if it logs in and then sends no new statement for this long. */
 const settledMilliseconds = 500;
-/** How long a process may show no sign of life before the next one starts anyway, and a working service may lack something. */
+/**
+ * How long to wait for any activity from a process before starting the next one. Also how long a service that is
+ * already consuming may take to become ready.
+ */
 const benefitOfDoubt = 10_000;
-/** A service that is still busy at its start timeout gets up to so many of them. */
+/** A service that is still using the CPU when its start timeout expires gets up to this many timeouts in total. */
 const mostTimeouts = 5;
-/** On a loaded machine a busy process gets only a small share of the time. */
+/**
+ * The CPU usage above which the service counts as busy. It is low, because a loaded machine gives each process little
+ * time.
+ */
 const busy = { window: 1500, share: 0.08 };
 
 /**
@@ -41,20 +47,29 @@ export async function startService(harness: Harness): Promise<void> {
   }
 }
 
-/** No record has left the service, or a consumer has got none. Another process may send some of its own, such as an audit. */
+/**
+ * Whether a relay may not have started yet: the service produced nothing, or a consumed topic is empty. The second
+ * check is needed because another process may produce unrelated records, such as audit events.
+ */
 export function mayLackRelay(kafka: Pick<KafkaView, 'records' | 'fetchedTopics' | 'recordsIn'>): boolean {
   const isEmpty = (topic: string) => kafka.recordsIn(topic).every((count) => count === 0);
   return kafka.records.length === 0 || kafka.fetchedTopics().some(isEmpty);
 }
 
-/** Nothing tells the first clean run that a relay is yet to read its slot, apart from a process that is still busy. */
+/**
+ * Waits until a replication slot is read or the service stops using the CPU. In the first baseline run, CPU use is the
+ * only sign that a relay is still starting.
+ */
 export async function awaitRelay(harness: Harness): Promise<void> {
   const end = harness.now + harness.service.startTimeout;
   const isMissing = async () => harness.journal.slots.sources().length === 0;
   while (harness.now < end && (await isBusy(harness, isMissing)) && (await isMissing()));
 }
 
-/** A JVM that loads its classes uses the processor, and one that waits for a wrong address hardly does. */
+/**
+ * Whether the service is using the CPU. This distinguishes a JVM that is loading classes from one that is waiting on a
+ * wrong address.
+ */
 async function isBusy(harness: Harness, waits = async () => (await harness.notReady()) !== null): Promise<boolean> {
   const { copy } = harness.first;
   const before = copy.processorTime();

@@ -1,7 +1,7 @@
 import type { Route } from '../service-file/service.js';
 import type { Call } from '../state.js';
 
-/** The query plays no part, and HEAD gets the answer of GET. */
+/** Finds the first route that matches a call. The query string is ignored, and HEAD matches GET routes. */
 export function routeFor(routes: readonly Route[], { method, path }: Pick<Call, 'method' | 'path'>): Route | undefined {
   const [plain = ''] = path.split('?');
   const fitsMethod = (wanted: string | null) =>
@@ -19,7 +19,10 @@ function decoded(path: string): string {
   }
 }
 
-/** Keeps the set of positions that the pattern so far can reach, since a regular expression with many stars may take for ever. */
+/**
+ * Matches a glob by tracking the reachable positions in the path. A regular expression with many wildcards could
+ * backtrack catastrophically.
+ */
 function fits(pattern: string, path: string): boolean {
   let reached = Array.from({ length: path.length + 1 }, (_, at) => at === 0);
   for (const token of pattern.match(/\*\*|./gs) ?? []) {

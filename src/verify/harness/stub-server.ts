@@ -11,7 +11,7 @@ import { fillTemplate, type Lookup } from '../service-file/template.js';
 import type { Call } from '../state.js';
 import { routeFor } from './stub-routes.js';
 
-/** A longer body is compared by its start. */
+/** Longer request bodies are truncated to this size before comparison. */
 const bodyBytes = 1024 * 1024;
 
 export const stubErrorStatus = 503;
@@ -23,11 +23,11 @@ export interface CallRule extends WireRule<Call> {
 export interface StubOwner {
   readonly faults: ArmedFaults<CallRule, Call>;
   executed(call: Call): void;
-  /** After `executed`, if the fault spoils only the reply. */
+  /** Called when a fault fires. If the fault affects only the reply, `executed` is called first. */
   fired(rule: CallRule): void;
-  /** `request` is the method and the path of a call that gets 404. */
+  /** Called with the method and path of a call that matches no route and gets 404. */
   unrouted(request: string): void;
-  /** The addresses of the stubs, as the service knows them. */
+  /** Resolves the stub addresses as the service sees them. */
   readonly lookup: Lookup;
 }
 
@@ -36,7 +36,10 @@ export interface StubServer {
   close(): void;
 }
 
-/** An HTTP peer that answers by its routes. @throws Node's error if it cannot listen. */
+/**
+ * Starts an HTTP server that responds according to the stub's routes.
+ * @throws Node's error if it cannot listen.
+ */
 export async function openStub(stub: Stub, owner: StubOwner): Promise<StubServer> {
   const server = createServer(async (request, response) => {
     const call = await callOf(stub.name, request).catch(() => null);
@@ -63,7 +66,7 @@ async function execute(call: Call, { faults, executed, fired }: StubOwner): Prom
   const fault = rule?.fault;
   if (!fault || fault.kind === 'lost-reply' || fault.kind === 'late-reply') executed(call);
   if (!fault) return 'done';
-  // The hold begins first, so that a listener can release it.
+  // Start the hold before notifying the listener, so that the listener can release it.
   const goesOn = 'milliseconds' in fault && faults.hold(fault.milliseconds);
   fired(rule);
   if (fault.kind === 'error') return 'error';

@@ -1,16 +1,19 @@
 import type { Journal } from './journal.js';
 import type { Reader } from './kafka-view.js';
 
-/** What a service does once it is up, beyond what its input demands. The clean run learns it. */
+/** The topics and slots that a ready service consumes, as observed in the baseline. */
 export interface Subscriptions {
   readonly readers: readonly Reader[];
-  /** Also the topics that it reads without a group. */
+  /** All consumed topics, including those read without a consumer group. */
   readonly topics: readonly string[];
-  /** The source of each replication slot that it reads. */
+  /** The source of each replication slot that the service reads. */
   readonly slots: readonly string[];
 }
 
-/** The first that the service has not begun since its start; null if none. `sent` are the topics of the input. */
+/**
+ * Returns the first subscription that the service has not established since startup, or null. `sent` lists the input
+ * topics.
+ */
 export function missingSubscription(
   { readers, topics, slots }: Subscriptions,
   sent: readonly string[],

@@ -12,7 +12,7 @@ export interface Exit {
   readonly at: number;
 }
 
-/** One copy of the service. Like an orchestrator, it starts a process again when that exits. */
+/** Supervises one service instance. Like an orchestrator, it restarts any process that exits. */
 export class Supervisor {
   readonly #restarts = new Map<string, NodeJS.Timeout>();
   readonly #pauses = new Map<string, number>();

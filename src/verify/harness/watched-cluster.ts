@@ -17,13 +17,13 @@ export interface ClusterWatcher {
   /** Resolves when the service may produce and fetch. */
   permission(api: 'Produce' | 'Fetch'): Promise<void>;
   requested(): void;
-  /** Before a consumer joins. Some clients never look again for a topic that was missing then. */
+  /** Called before a consumer joins its group. Some clients never retry a topic that is missing at that point. */
   subscribes(topics: readonly string[]): Promise<void>;
   fetched(partitions: RequestMeaning['partitions']): void;
   changed(change: LastingChange): void;
 }
 
-/** The lasting changes that a request makes if it succeeds. */
+/** Returns the side effects that a Kafka request has if it succeeds. */
 export function changesOf(
   { operation, clientId, group, partitions }: RequestMeaning,
   view: KafkaView,
@@ -40,7 +40,7 @@ export function changesOf(
   }));
 }
 
-/** Tells the watcher what the service asks of a cluster. */
+/** Wraps a cluster so that the service's requests are reported to the watcher. */
 export function watchedCluster(cluster: Cluster, watcher: ClusterWatcher): Cluster {
   const topicName = (id: string) => cluster.topicName(id);
 

@@ -1,4 +1,4 @@
-// What bytes are, as far as they tell it without a schema.
+// Decodes binary values as far as is possible without a schema.
 
 import { type ProtobufField, protobufFields } from './protobuf.js';
 
@@ -26,10 +26,13 @@ function hasText(fields: readonly ProtobufField[], depth: number): boolean {
   return fields.some(({ value }) => isOrHas(value));
 }
 
-/** The whole value of a record or body of a call `isContent`: that is an id only if it has the form of a UUID. */
+/**
+ * Classifies and decodes bytes. `isContent` marks a whole record value or call body, which counts as an id only if it
+ * is a valid UUID.
+ */
 export function readBytes(bytes: Buffer, depth: number, isContent = false): ReadBytes {
   const text = bytes.toString('utf8');
-  // The tag of a first field that holds a string is a line break, so a message of long strings looks like text.
+  // The Protobuf tag for a string in field 1 is the newline byte, so a message of long strings looks like text.
   const looksLikeText = !isBinary(text);
   if (looksLikeText && !/^\n[^\s{[<]/.test(text)) return { kind: 'text', text };
   const framed = depth === 0 ? insideRegistryFrame(bytes) : null;
@@ -37,7 +40,7 @@ export function readBytes(bytes: Buffer, depth: number, isContent = false): Read
   const message = depth > MAX_DEPTH ? null : messageOf(bytes);
   if (message) return message;
   if (looksLikeText) return { kind: 'text', text };
-  // A UUID or a digest stays hexadecimal, so that the scanner recognises it as an id.
+  // Encode a UUID or a digest as hexadecimal, so that the scanner recognizes it as an id.
   const isId = isContent ? isUuid(bytes) : hasIdLength(bytes) && !hasRegistryFrame(bytes);
   return isId ? { kind: 'id', text: bytes.toString('hex') } : { kind: 'opaque', text: bytes.toString('latin1') };
 }
@@ -47,11 +50,14 @@ const hasIdLength = ({ length }: Buffer): boolean => [16, 20, 32].includes(lengt
 const isUuid = (bytes: Buffer): boolean =>
   /^.{12}[1-8].{3}[89ab].{15}$/.test(bytes.length === 16 ? bytes.toString('hex') : '');
 
-/** A schema's id is far below 2^24, unlike the start of a random id. */
+/** Detects a Schema Registry header. A schema id is far below 2^24, unlike the first bytes of a random id. */
 const hasRegistryFrame = (bytes: Buffer): boolean =>
   bytes.length >= 7 && bytes.readUInt16BE(0) === 0 && bytes.readUInt32BE(1) > 0;
 
-/** Whether the fields are hardly there by chance: they hold a text or a time, or begin as the numbers of a schema do. */
+/**
+ * Whether the fields are unlikely to have parsed by chance: they contain text or a timestamp, or their numbers are
+ * nearly consecutive.
+ */
 function isConvincing(fields: readonly ProtobufField[], least: number): boolean {
   const hasTime = fields.some(({ value }) => typeof value !== 'string' && timeOf(protobufFields(value) ?? []) !== null);
   const isNumbered =
@@ -62,7 +68,10 @@ function isConvincing(fields: readonly ProtobufField[], least: number): boolean 
   return hasTime || isNumbered || hasText(fields, 0);
 }
 
-/** Random bytes rarely pass for a message: it must hold a text, or have its numbers in order, as most encoders write them. */
+/**
+ * Decodes a Protobuf message. To rule out random bytes, the fields must be in ascending order, as most encoders write
+ * them, or pass `looksLikeProtobuf`.
+ */
 function messageOf(bytes: Buffer): ReadBytes | null {
   const fields = protobufFields(bytes);
   if (!fields) return null;
@@ -83,14 +92,20 @@ function messageOf(bytes: Buffer): ReadBytes | null {
   return { kind: 'message', fields: sorted.map(({ number, value }) => ({ name: String(number), value })) };
 }
 
-/** An entry of a map is a message of a key and a value. A key with digits may be generated, and gives no lasting order. */
+/**
+ * Returns the key if the field is a map entry, which is a message with a key and a value. A key with many digits is
+ * rejected, because it may be generated and so would not sort stably.
+ */
 function mapKeyOf({ value }: ProtobufField): Buffer | null {
   const [key, second, ...more] = (typeof value === 'string' ? null : protobufFields(value)) ?? [];
   const isEntry = key?.number === 1 && (second?.number ?? 2) === 2 && more.length === 0;
   return isEntry && typeof key.value !== 'string' && /^\D+\d{0,3}$/.test(String(key.value)) ? key.value : null;
 }
 
-/** `google.protobuf.Timestamp`, whose nanoseconds are left out when they are 0. An id and an amount have its shape too. */
+/**
+ * Decodes a `google.protobuf.Timestamp`, whose nanoseconds are omitted if 0. Only recent times count, because a message
+ * with an id and an amount has the same structure.
+ */
 function timeOf([seconds, nanos, ...more]: readonly ProtobufField[]): string | null {
   const [whole = 0, part = 0] = [seconds, nanos].map((each) =>
     each === undefined ? 0 : typeof each.value === 'string' ? Number(each.value) : Number.NaN,
@@ -101,9 +116,9 @@ function timeOf([seconds, nanos, ...more]: readonly ProtobufField[]): string | n
 }
 
 /**
- * A schema registry puts a zero and the id of the schema before JSON, Avro or Protobuf, and before Protobuf also the
- * indexes of the message: https://docs.confluent.io/platform/current/schema-registry/fundamentals/serdes-develop/index.html#wire-format
- * The id is left out, because it tells only in which order the schemas were registered.
+ * Decodes the Schema Registry wire format: a zero byte, the schema id, the message indexes (Protobuf only), and then
+ * JSON, Avro or Protobuf. The id is dropped, because it only reflects the order in which schemas were registered.
+ * https://docs.confluent.io/platform/current/schema-registry/fundamentals/serdes-develop/index.html#wire-format
  */
 function insideRegistryFrame(bytes: Buffer): ReadBytes | null {
   if (bytes.length < 7 || bytes[0] !== 0) return null;

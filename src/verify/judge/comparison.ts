@@ -24,13 +24,15 @@ function rowKey(entry: Entry): string | Entry {
   return key.length > 0 ? JSON.stringify([entry.place.name, key]) : entry;
 }
 
-/** Compares states by the roles that `trusts` accepts. Any other role counts as work. */
+/**
+ * Compares states, applying the roles that `trusts` accepts. Anything with another role is compared as business data.
+ */
 export class Comparer {
   constructor(
     private readonly roles: Roles,
     private readonly seed: Seed,
     private readonly trusts: Trust,
-    /** Is called for each place or field that is renamed or left out on evidence. */
+    /** Called for each place or field that is normalized or ignored based on evidence. */
     private readonly note: (setAside: SetAside) => void = () => {},
   ) {}
 
@@ -55,7 +57,7 @@ export class Comparer {
     );
     const [expected = [], found = []] = [ours?.facts, theirs?.facts];
     const matching = match(expected, found);
-    // An inbox may note the duplicate in the row of the first delivery.
+    // An inbox may record a duplicate by updating the row of the first delivery.
     const isNote = (entry: Entry) =>
       entry.table !== null &&
       this.roles.ofPlace(entry.place, entry.table).kind === 'inbox' &&
@@ -90,7 +92,9 @@ export class Comparer {
     });
   }
 
-  /** Puts back the outbox rows that the service has cleaned up after sending, so that a clean-up is no difference. */
+  /**
+   * Restores the outbox rows that the service deleted after publishing, so that cleanup does not count as a difference.
+   */
   withCleanedRows(state: State): State {
     if (state.deleted.length === 0) return state;
     const tables = state.tables.map((table) => {
@@ -102,7 +106,10 @@ export class Comparer {
     return { ...state, tables };
   }
 
-  /** Groups the rows by shape, because the matching may have paired a failed row in place of the equal successful one. */
+  /**
+   * Groups failed rows by normalized content, because the matching may have paired a failed row instead of an equal
+   * successful one.
+   */
   private failedRowsOf(facts: readonly Fact[]): Map<string, Role[]> {
     const rows = new Map<string, Role[]>();
     for (const fact of facts) {
@@ -118,7 +125,7 @@ export class Comparer {
     if (isLeftOut(role) && this.follows(role, place, leaf.field, role.kind)) return null;
     const mark = isLeftOut(role) ? null : this.roles.ofMark(entry, leaf);
     if (mark && this.trusts(mark)) return this.cellOf(entry, mark.clean);
-    // A null counts as a missing field. So an object whose fields are all left out equals a null or an empty object.
+    // A null counts as a missing field, so an object whose fields are all ignored equals null or an empty object.
     if (leaf.text === null || leaf.text === '{}') return null;
     if (role.kind === 'stamp' && this.follows(role, place, leaf.field, 'time'))
       return { leaf, parts: [varying(leaf.text)] };
@@ -126,7 +133,8 @@ export class Comparer {
     if (role.kind === 'number-id' && parts.every(({ kind }) => kind === 'text') && this.trusts(role))
       return { leaf, parts: [renamed('sequence', leaf.text, `${fieldKey(entry, leaf)} ${leaf.text}`)] };
     for (const { kind } of parts) if (kind !== 'text') this.note({ place, field: leaf.field, why: kind });
-    // In a row, an offset only tells which delivery wrote it, so any value is right. In an event it may be the id.
+    // In a row, an offset only identifies the delivery that wrote it, so any value is accepted. In an event, it may be
+    // the event id.
     return {
       leaf,
       parts: entry.table ? parts.map((part) => (part.kind === 'offset' ? varying(part.text) : part)) : parts,

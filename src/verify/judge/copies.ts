@@ -23,7 +23,7 @@ const lastOfEach = (facts: readonly Fact[], keyOf: (fact: Fact) => string) => [
 ];
 
 export interface Merged {
-  /** Events keep the order of their first copies. */
+  /** The deduplicated facts. Events are ordered by first occurrence. */
   readonly facts: Fact[];
   /** The reads and logins among `facts`, which change nothing. */
   readonly harmless: ReadonlySet<Fact>;
@@ -65,7 +65,7 @@ function mergeEqual(facts: readonly Fact[], roles: Roles): Fact[] {
     const hasId = hasRole(fact, 'message-id', 'row-key') || fact.cells.some((cell) => idsOfCell(cell).length > 0);
     return contentOf(fact, !hasId && fact.entry.call === null);
   });
-  // Two equal events without a message id may be two real events, so their number is kept.
+  // Two equal events without a message id may be distinct events, so keep their count.
   return [...groups.values()].flatMap(([first, ...copies]) =>
     first === undefined ? [] : [{ ...first, copies: hasRole(first, 'message-id') ? 1 : copies.length + 1 }],
   );

@@ -12,12 +12,12 @@ export interface Evidence {
   readonly expected: readonly Fact[];
   readonly found: readonly Fact[];
   readonly roles: Roles;
-  /** All entries of the found state, also those that only note a failed attempt. */
+  /** All entries in the found state, including those that only record a failed attempt. */
   readonly entries: readonly Entry[];
-  /** The clean run before and after the input that met the fault. */
+  /** The baseline states before and after the input that the fault hit. */
   readonly before: State;
   readonly after: State;
-  /** The places that this input changes in the clean run. */
+  /** The places that this input changes in the baseline. */
   readonly touched: readonly Place[];
 }
 
@@ -30,7 +30,7 @@ const isOutbox = (place: Place, { roles }: Evidence): boolean => roles.kindOf(pl
 const holdsMessages = (place: Place, evidence: Evidence): boolean =>
   isOutbox(place, evidence) || evidence.roles.kindOf(place) === 'inbox';
 
-/** Names the difference. It checks for a double effect first, so that no warning can hide one. */
+/** Classifies a difference. Duplicated work is checked first, so that a mere warning cannot hide it. */
 export function diagnose(evidence: Evidence): Diagnosis {
   const { mismatches, touched } = evidence;
   const moves = mismatches
@@ -86,8 +86,8 @@ export function diagnose(evidence: Evidence): Diagnosis {
 }
 
 /**
- * Recognises a phantom: an event with the id of a missing row, in a field that has the ids of stored rows in the clean
- * run.
+ * Returns a predicate for phantom events. A phantom refers to a missing row, in a field that refers to stored rows in
+ * the baseline.
  */
 function isPhantomIn(evidence: Evidence): (mismatch: Mismatch) => boolean {
   const { expected, found } = evidence;
@@ -115,13 +115,16 @@ function isPhantomIn(evidence: Evidence): (mismatch: Mismatch) => boolean {
     );
 }
 
-/** The place where the service has parked a message. A stored copy counts as a dead letter if its work is missing. */
+/**
+ * Finds the place where the service dead-lettered a message. A stored message also counts as a dead letter if its work
+ * is missing.
+ */
 function parkingOf({ mismatches, entries, roles }: Evidence, lacksWork: boolean): Place | undefined {
   const waiting = new Set(
     mismatches.flatMap(({ kind, fact }) => (kind === 'missing' ? [] : JSON.stringify(fact.entry.item))),
   );
   const isNamed = ({ place }: Entry) => roles.kindOf(place) === 'dead-letters';
-  // If the service has published the failure, the outbox row that says "failed" is its answer and not parked work.
+  // If the service published a failure event, the outbox row that says "failed" is that event, not a dead letter.
   const hasAnswered = mismatches.some(({ kind, fact }) => kind === 'changed' && fact.entry.place.kind === 'topic');
   const isParked = (entry: Entry) => {
     if (hasAnswered && roles.kindOf(entry.place) === 'outbox') return false;
@@ -131,7 +134,7 @@ function parkingOf({ mismatches, entries, roles }: Evidence, lacksWork: boolean)
   return entries.find(isParked)?.place;
 }
 
-/** Whether the service has turned a temporary error into another final status, such as "rejected". */
+/** Whether the service turned a transient error into a different final status, such as "rejected". */
 function isRefusal(mismatch: Mismatch, evidence: Evidence): boolean {
   const { entry } = mismatch.fact;
   const areWords = ({ expected, found }: ChangedField) =>
@@ -149,7 +152,10 @@ function isRefusal(mismatch: Mismatch, evidence: Evidence): boolean {
   );
 }
 
-/** Whether a value has changed more or less than in the clean run. `isSure`: the row existed before the input. */
+/**
+ * Whether a value changed more (`further`) or less (`short`) than in the baseline. `isCertain` is set if the row
+ * existed before the input.
+ */
 interface Move {
   readonly way: 'further' | 'short';
   readonly isSure: boolean;
@@ -179,11 +185,11 @@ function wayOf(
   if (theirs === null || theirs === old) return 'short';
   if (ours === null || idsOfCell(expected).length > 0 || expected.leaf.column?.references) return null;
   const start = old === undefined || old === null ? 0 : sizeOf(old);
-  // Later inputs may move the value the other way, so the faulted input's own step gives the direction.
+  // Later inputs may move the value the other way, so take the direction from the change made by the faulted input.
   const step = (typeof next === 'string' && sizeOf(next) - start) || sizeOf(ours) - start;
   const error = (sizeOf(theirs) - sizeOf(ours)) * step;
   if (error > 0 || error < 0) return error > 0 ? 'further' : 'short';
-  // A text or an array that grows.
+  // Handle strings and arrays that grow by appending.
   const [grown, full] = [theirs.replace(/\}$/, ''), ours.replace(/\}$/, '')];
   if (typeof old !== 'string' || grown === full) return null;
   return grown.startsWith(full) ? 'further' : full.startsWith(grown) ? 'short' : null;
@@ -196,7 +202,9 @@ function sizeOf(text: string): number {
   return text === '' ? Number.NaN : Number(text.replace(/^(-?)\$/, '$1').replaceAll(',', ''));
 }
 
-/** The same row at another checkpoint of the same run. Without a primary key, the first column serves as one. */
+/**
+ * Finds the same row in another checkpoint of the same run. If the table has no primary key, the first column is used.
+ */
 function rowIn(state: State, entry: Entry): Entry | undefined {
   const table = state.tables.find(({ name }) => name === entry.place.name);
   if (table === undefined) return undefined;

@@ -4,15 +4,18 @@ export interface Place {
   readonly name: string;
 }
 
-/** A row, a record or a call, as its fields: columns, or `key`, `value` and headers, or `request` and `body`. */
+/** The fields of a row (its columns), a record (`key`, `value` and headers) or a call (`request` and `body`). */
 export type Item = readonly (readonly [field: string, value: string | null])[];
 
-/** One way in which a state differs from the state without faults. An expected id is written as in the found state. */
+/**
+ * One difference between a state and the fault-free state. Expected ids are translated to their counterparts in the
+ * found state.
+ */
 export type Difference = { readonly place: Place } & (
   | { readonly kind: 'missing'; readonly item: Item }
-  /** `isCopy`: the run without faults has such an item too, but fewer of them. */
+  /** `isCopy` marks a duplicate: the fault-free run has the same item, but fewer times. */
   | { readonly kind: 'extra'; readonly item: Item; readonly isCopy: boolean }
-  /** An event has overtaken another event with the same key. */
+  /** An event arrived ahead of an earlier event with the same key. */
   | { readonly kind: 'early'; readonly item: Item; readonly before: Item }
   | {
       readonly kind: 'changed';
@@ -30,11 +33,12 @@ export type Difference = { readonly place: Place } & (
   };
 
 /**
+ * The classification of a difference:
  * - `half-done`: the tables and the events disagree, because an event is lost or is a phantom;
- * - `parked`: the service has given up by design, and has kept the work;
- * - `reordered`: all work is done, but events of one key have changed places;
- * - `interleaved`: inputs that take several transactions have overlapped, and have ended as no order of them does;
- * - `different`: none of the others fits.
+ * - `parked`: the service deliberately gave up and dead-lettered the work;
+ * - `reordered`: all work is done, but events with the same key are out of order;
+ * - `interleaved`: multi-transaction inputs overlapped, and the final state matches no serial order;
+ * - `different`: none of the others applies.
  */
 export type Diagnosis =
   | { readonly name: 'lost' | 'doubled' | 'different' | 'interleaved' }
@@ -43,26 +47,33 @@ export type Diagnosis =
   | { readonly name: 'parked'; readonly place: Place };
 
 /**
- * A difference that the clean runs cannot decide. Only a name or a shape suggests that it is harmless, so the user is
- * asked.
+ * A difference that the baseline cannot prove harmless. Only a name or a structural heuristic suggests that it is, so
+ * the user must decide.
  */
 export interface Question {
   /** The entry that the user adds to `ignore` or `compare` to answer the question. */
   readonly entry: string;
-  /** Whether a name suggests that the difference is harmless. If false, the shape of the table or event does. */
+  /** True if a name suggests that the difference is harmless, false if the structure of the table or event does. */
   readonly isByName: boolean;
-  /** The difference has appeared in a backlog, and may only mean that the service handled several inputs as one batch. */
+  /**
+   * Set if the difference appeared in a backlog and may only mean that the service handled several inputs as one batch.
+   */
   readonly isOfGrouping?: boolean;
-  /** The index of a command that has failed between its changes. Its key `atomic` settles the question. */
+  /**
+   * The index of an input command that failed between its side effects. Setting its `atomic` key answers the question.
+   */
   readonly command?: number;
   readonly differences: readonly Difference[];
 }
 
-/** A place or a field that the judge renames or leaves out on evidence. `field` is null for the whole place. */
+/** A place or field that the checker normalizes or ignores based on evidence. `field` is null for the whole place. */
 export interface SetAside {
   readonly place: Place;
   readonly field: string | null;
-  /** `id`, `sequence` and `time` are renamed; the others are left out. `varies` differs between the clean runs. */
+  /**
+   * `id`, `sequence` and `time` values are normalized, and the others are ignored. `varies` means that the baseline
+   * runs disagree on the value.
+   */
   readonly why:
     | 'id'
     | 'sequence'

@@ -5,16 +5,19 @@ import { isBinary, readBytes } from './binary.js';
 import { withSnapshotAsInsert } from './change-event.js';
 import type { Item, Place } from './difference.js';
 
-/** One plain value of an entry: a column, or a value somewhere inside its JSON. */
+/** One scalar value of an entry: a column, or a value nested in its JSON. */
 export interface Leaf {
-  /** `payload.items[0].id` */
+  /** The full path, such as `payload.items[0].id`. */
   readonly path: string;
-  /** The path without the indexes of arrays. */
+  /** The path without array indexes. */
   readonly field: string;
-  /** The last name of the path. */
+  /** The last segment of the path. */
   readonly name: string;
   readonly text: string | null;
-  /** `word` is a boolean, an enum or an empty container. `time` is an array or an object, written as ISO text. */
+  /**
+   * `word` is a boolean, an enum or an empty container. `time` is a timestamp that was encoded as an array or object,
+   * converted to ISO format.
+   */
   readonly type: 'text' | 'number' | 'word' | 'time';
   /** The column that holds the leaf; null outside tables. */
   readonly column: Column | null;
@@ -35,7 +38,7 @@ type Position = Pick<Leaf, 'path' | 'field' | 'name' | 'column'>;
 export const placeKey = ({ kind, name }: Place): string => `${kind} ${name}`;
 export const fieldKey = ({ place }: Entry, { field }: Leaf): string => `${placeKey(place)} ${field}`;
 
-/** The words of a name in any style, in lower case: `lastErrorAt`, `last_error_at`, `X-Last-Error`. */
+/** Splits a name in any style, such as `lastErrorAt`, `last_error_at` or `X-Last-Error`, into lowercase words. */
 export function wordsOf(name: string): string[] {
   return name
     .replace(/([\p{Ll}\d])(\p{Lu})/gu, '$1 $2')
@@ -108,7 +111,7 @@ function withNumbers(text: string | null): string | null {
   return bytes.length === text.length ? String(Number.parseInt(bytes.toString('hex'), 16)) : text;
 }
 
-/** Of the headers, only those that `isKey` picks are kept. */
+/** Converts a call to an entry, keeping only the headers that `isKey` accepts. */
 export function callEntry(call: Call, isKey: (name: string) => boolean): Entry {
   const [path = '', ...query] = call.path.split('?');
   const leaves = [leafAt(root('request'), `${call.method.toUpperCase()} ${path}`, 'text')];
@@ -134,7 +137,7 @@ export function leavesOfText(name: string, text: string | null): Leaf[] {
   return leaves;
 }
 
-/** Of a text that may stand for bytes. */
+/** Like `flattenText`, but the text may also encode binary data. */
 export function leavesOfValue(name: string, text: string | null): Leaf[] {
   const leaves: Leaf[] = [];
   addValue(leaves, root(name), text);
@@ -147,7 +150,7 @@ function addForm(leaves: Leaf[], at: Position, text: string): void {
   for (const [name, value] of form) addText(leaves, child(at, name), value, 0);
 }
 
-/** A part of a record or the body of a call, in which bytes that are not UTF-8 are hexadecimal. */
+/** Adds the leaves of a record key, value or header, or of a call body. Data that is not UTF-8 arrives hex-encoded. */
 function addValue(leaves: Leaf[], at: Position, text: string | null): void {
   const isContent = at.path === 'value' || at.path === 'body';
   if (text !== null && /^\\x(?:[\da-f]{2})+$/.test(text))
@@ -216,7 +219,7 @@ function addJson(leaves: Leaf[], at: Position, value: unknown, depth: number): v
 const numberOf = (value: unknown): number =>
   typeof value === 'string' ? Number(value.replace(NUMBER, '')) : Number.NaN;
 
-/** Jackson writes `[2026, 10, 3, 9, 0, 5, 120000000]`, and leaves out the zeros at the end. */
+/** Parses Jackson's format, `[2026, 10, 3, 9, 0, 5, 120000000]`, in which trailing zeros are omitted. */
 function timeOfArray(array: readonly unknown[]): string | null {
   const ranges = [
     [1970, 2200],
@@ -238,7 +241,7 @@ function timeOfArray(array: readonly unknown[]): string | null {
   return new Date(Date.UTC(year, month - 1, day, hour, minute, second, nanos / 1e6)).toISOString();
 }
 
-/** Protobuf's `Timestamp`, and Java's `Instant` as a bean. */
+/** Parses a Protobuf `Timestamp`, or a Java `Instant` serialized as a bean. */
 function timeOfObject(object: object): string | null {
   const { seconds, epochSecond, nanos, nano, ...others } = object as Record<string, unknown>;
   const whole = numberOf(seconds ?? epochSecond);

@@ -1,6 +1,9 @@
 import { type Entry, type Leaf, placeKey } from './entries.js';
 
-/** A piece of a value. Two pieces match if their shapes are equal and their ids map to each other in the whole state. */
+/**
+ * A segment of a value. `shape` is its text, or a placeholder if it is generated. Two parts match if their shapes are
+ * equal and their ids map to each other consistently across the whole state.
+ */
 export interface Part {
   readonly kind: 'text' | 'id' | 'sequence' | 'offset' | 'time' | 'varies';
   readonly text: string;
@@ -15,7 +18,7 @@ export interface Cell {
   readonly parts: readonly Part[];
 }
 
-/** An entry as it is compared. */
+/** An entry (a row, record or call), normalized for comparison. */
 export interface Fact {
   readonly entry: Entry;
   readonly cells: readonly Cell[];
@@ -23,7 +26,7 @@ export interface Fact {
   readonly copies: number;
 }
 
-/** Starts the shape of a generated value, so that it cannot equal a literal text. */
+/** The prefix of the placeholder for a generated value, so that it cannot equal literal text. */
 const MARK = '\u0000';
 
 export const literal = (text: string): Part => ({ kind: 'text', text, shape: text, id: null });

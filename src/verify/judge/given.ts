@@ -15,11 +15,14 @@ export interface Message {
   readonly isRepeat: boolean;
 }
 
-/** Values such as 0, 1 and true are often equal by chance, so they do not show where a value comes from. */
+/** Whether the value is too common to reveal its origin. Values such as 0, 1 and true are often equal by chance. */
 export const isBlank = (text: string | null): boolean =>
   text === null || /^(?:[01]|0\.0+|[tf]|true|false|\{\}|\[\]|)$/.test(text);
 
-/** Of a command, only the words that the file gives it are known. */
+/**
+ * Returns an input's payload and envelope. For a command, only the arguments and variables in the service file are
+ * known.
+ */
 function textsOf(input: Input): [content: string | null, envelope: (readonly [string, string | null])[]] {
   if (input.kind === 'send') return [input.value, [['key', input.key], ...input.headers]];
   if (input.kind === 'http') return [input.body, [['', input.path], ...Object.entries(input.headers)]];
@@ -39,10 +42,10 @@ function messagesOf(input: readonly Input[]): Message[] {
   });
 }
 
-/** Drops the zeros of a fraction, so that `30.00` in a column equals the input's `30`. */
+/** Drops trailing fractional zeros, so that `30.00` in a column equals `30` in the input. */
 const plain = (text: string): string => (/^-?\d+\.\d+$/.test(text) ? text.replace(/\.?0+$/, '') : text);
 
-/** The values that the input, the stubs' answers and the seed rows have given to the service. */
+/** The values that the service did not generate, because they come from the input, stub responses or seed rows. */
 export class Given {
   readonly messages: readonly Message[];
   private readonly routes: ReadonlySet<string>;
@@ -78,7 +81,7 @@ export class Given {
         this.seeded.add(text);
         for (const token of scan(text)) {
           if (token.kind === 'id') this.seeded.add(token.id);
-          // A seed row's `now()` is a reading of the clock, which two runs may share by chance.
+          // Skip recent times: they come from `now()` in a seed row, and two runs may share one by chance.
           if (token.kind === 'time' && Math.abs(token.instant - now) > DAY) this.instants.add(token.instant);
         }
       }
@@ -94,27 +97,27 @@ export class Given {
     return this.input.has(plain(text));
   }
 
-  /** Whether the text is the topic or the path of an input. A path may follow its method. */
+  /** Whether the text is the topic or path of an input. A path may be prefixed with its HTTP method. */
   isRoute(text: string | null): boolean {
     return text !== null && this.routes.has(text.replace(/^[A-Z]+ (?=\/)/, ''));
   }
 
-  /** Whether the value is in an answer of a stub. `isInput` is true for such a value too. */
+  /** Whether the value occurs in a stub response. `isInput` is also true for such a value. */
   isAnswer(text: string): boolean {
     return this.answers.has(text);
   }
 
-  /** Whether the input has the value in a field of this name, in any style of writing. */
+  /** Whether the input has the value in a field with this name, in any naming style. */
   isInputAs(name: string, text: string): boolean {
     return this.inputByName.has(`${wordsOf(name).join('')} ${plain(text)}`);
   }
 
-  /** Whether the value comes from the input. A value such as 0 or 1 must also have the name of the input's field. */
+  /** Whether the value comes from the input. For a trivial value such as 0 or 1, the field name must match too. */
   isFromInput({ name, text }: Leaf): boolean {
     return text !== null && (isBlank(text) ? this.isInputAs(name, text) : this.isInput(text));
   }
 
-  /** Whether the time is a whole number of minutes away from a given one, or from midnight. */
+  /** Whether the time is a whole number of minutes away from a known time or from midnight. */
   hasSecondOf(instant: number): boolean {
     return this.seconds.has(instant % 60_000);
   }

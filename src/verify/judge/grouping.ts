@@ -8,13 +8,13 @@ export interface Batching {
   /** The values in the bodies of the backlog's inputs. */
   readonly values: readonly string[];
   readonly inputs: number;
-  /** The tables that fewer commits have written than in the clean run. */
+  /** The tables written by fewer commits than in the baseline. */
   readonly rarelyWritten: ReadonlySet<string>;
 }
 
 /**
- * The questions for a backlog whose differences may all come from batching: one summary row for each fetch, one call
- * for a whole batch, a counter of batches. Null if batching cannot explain one of the differences.
+ * Returns the questions for a backlog whose differences could all result from batching, such as one summary row per
+ * fetch, one call per batch or a batch counter. Returns null if batching cannot explain every difference.
  */
 export function groupingQuestions(differences: readonly Difference[], batching: Batching): Question[] | null {
   const places = [...groupBy(differences, ({ place }) => placeKey(place)).values()];
@@ -31,11 +31,14 @@ const wordsOf = (texts: readonly string[]): string[] =>
   texts.flatMap((text) => [text, ...text.split(/[\s"',:=&[\]{}]+/)]);
 const sum = (texts: readonly string[]): number => texts.reduce((total, text) => total + Number(text), 0);
 
-/** Whether several items have become fewer ones that still hold every value of the inputs, or the sum of those values. */
+/**
+ * Whether several items were merged into fewer items that still contain every input value, or the sum of those values.
+ */
 function isMerged(group: readonly Difference[], { values, inputs }: Batching): boolean {
   const [{ count } = { count: { found: 0, expected: 0 } }] = group;
   if (count.found === 0 || count.found >= count.expected) return false;
-  // If events or calls are only missing, they may be lost: an id or binary data may be all that made them different.
+  // If events or calls are missing and nothing replaces them, they may be lost. They may have differed from the rest
+  // only in an id or in binary data.
   if (group.every(({ kind, place }) => kind === 'missing' && place.kind !== 'table')) return false;
   const sideOf = (side: 'expected' | 'found', kind: Difference['kind']): Item =>
     group.flatMap((each) =>
@@ -49,7 +52,7 @@ function isMerged(group: readonly Difference[], { values, inputs }: Batching): b
   const kept = new Set(
     wordsOf([...textsOf(come), ...group.flatMap((each) => (each.kind === 'changed' ? textsOf(each.item) : []))]),
   );
-  // A number as small as the backlog may be an id or a size.
+  // A number no larger than the backlog size may be an id or a batch size.
   const isOfInput = (word: string) =>
     !(Number(word) <= inputs) && values.some((value) => value === word || Number(value) === Number(word));
   return [...groupBy(gone, ([field]) => field)].every(([field, cells]) => {
@@ -58,10 +61,7 @@ function isMerged(group: readonly Difference[], { values, inputs }: Batching): b
   });
 }
 
-/**
- * Whether the difference is an id or a count of batches, in a table that fewer commits have written than in the clean
- * run.
- */
+/** Whether the difference is a batch id or a batch count, in a table written by fewer commits than in the baseline. */
 function countsBatches(difference: Difference, { inputs, rarelyWritten }: Batching): boolean {
   const isId = (text: string | null) => scan(text ?? '').some(({ kind }) => kind === 'id');
   const isNear = (one: string | null, other: string | null) =>

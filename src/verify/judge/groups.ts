@@ -10,7 +10,6 @@ export function groupBy<K, V>(values: Iterable<V>, keyOf: (value: V) => K): Map<
   return groups;
 }
 
-/** Whether both lists have the same values equally often. */
 export function isSameBag(one: readonly (string | number)[], other: readonly (string | number)[]): boolean {
   if (one.length !== other.length) return false;
   const sorted = other.toSorted();

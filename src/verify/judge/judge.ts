@@ -19,35 +19,38 @@ import { Seed } from './seed.js';
 
 export interface JudgeOptions extends Observations {
   readonly input: readonly Input[];
-  /** The bodies with which the stubs answer. */
+  /** The response bodies of the stubs. */
   readonly answers: readonly string[];
   readonly ignore: readonly string[];
   readonly compare: readonly string[];
-  /** Milliseconds since 1970. It tells a recent epoch from an amount, and whether midnight has passed. */
+  /**
+   * Returns Unix time in milliseconds. Used to distinguish a recent timestamp from an amount, and to detect that
+   * midnight has passed.
+   */
   readonly clock?: () => number;
 }
 
-/** If a service loads more rows than this at its start, fingerprints use that state as their origin, to stay fast. */
+/** If a service loads more rows than this at startup, fingerprints are computed relative to that state, for speed. */
 const LARGE_TABLE = 1000;
 const KINDS: readonly Place['kind'][] = ['table', 'topic', 'stub'];
 const comparePlaces = (one: Place, other: Place): number =>
   KINDS.indexOf(one.kind) - KINDS.indexOf(other.kind) || compareStrings(one.name, other.name);
 
 /**
- * Says whether a service has ended where it ends without a fault, and names the difference. It compares twice: by
- * evidence alone, and with the advice of names. What differs in both is a difference. What differs only in the first is
- * a question.
+ * Checks whether a state matches the fault-free state, and classifies any difference. It compares twice: strictly,
+ * using only evidence, and leniently, also using heuristics such as column names. A mismatch in both comparisons is a
+ * difference. A mismatch in only the strict one is a question for the user.
  */
 export class Judge {
   readonly roles: Roles;
   private readonly runs: JudgeOptions['runs'];
   private readonly seed: Seed;
   private readonly noted = new Map<string, SetAside>();
-  /** The topics on which the clean runs themselves disagree about the order. */
+  /** The topics whose event order differs even between the baseline runs. */
   private unordered: ReadonlySet<string> | null = null;
   /**
-   * The state that fingerprints are relative to: the seed or, before the clean runs, the first state that got a
-   * fingerprint.
+   * The state that fingerprints are relative to: the seed or, before the baseline exists, the first state
+   * fingerprinted.
    */
   private origin: Seed | null;
   private origins = 0;
@@ -61,14 +64,14 @@ export class Judge {
     this.roles = new Roles(new Observed(options, this.seed, given), options, clock);
   }
 
-  /** Empty if the states are the same, or differ only in what {@link questions} returns. */
+  /** Returns the differences between two states, excluding those that {@link questions} reports. */
   compare(expected: State, found: State): Difference[] {
     return differencesOf(this.lenient(expected, found), expected);
   }
 
   /**
-   * For two states that {@link compare} finds the same: the differences that it left out only because of a name or a
-   * shape.
+   * For two states that {@link compare} considers equal, returns the differences that it ignored only because of a
+   * heuristic.
    */
   questions(expected: State, found: State): Question[] {
     const { comparison, advice } = this.strict(expected, found);
@@ -82,12 +85,12 @@ export class Judge {
     });
     const needed = questions.filter(({ differences }) => differences.length > 0);
     if (needed.length > 0) return needed;
-    // Two roles each hide the difference, so neither is the cause. The question then names the place itself.
+    // Two roles hide the difference independently, so neither is the sole cause. Ask about the place itself instead.
     const differences = differencesOf(comparison, expected);
     return [...new Set(differences.flatMap(ignoreEntriesFor))].map((entry) => ({ entry, isByName: true, differences }));
   }
 
-  /** For two states that are otherwise the same: the events of one key that have changed places. */
+  /** For two otherwise equal states, returns the events that are out of order within their key. */
   reorderings(expected: State, found: State): Difference[] {
     const between = (one: State, other: State) => {
       const comparison = this.lenient(one, other);
@@ -98,14 +101,14 @@ export class Judge {
     return between(expected, found).filter(({ place }) => !this.unordered?.has(place.name));
   }
 
-  /** Whether the tables are the same even in their bookkeeping, so that no attempt or lease can be pending. */
+  /** Whether the tables are equal including their bookkeeping columns, so that no retry or lease can be pending. */
   hasSameRows(one: State, other: State): boolean {
     const tablesOf = (state: State): State => ({ ...state, records: [], calls: [] });
     const comparer = this.comparer((role) => role.kind !== 'bookkeeping' && role.kind !== 'stamp' && !isAdvice(role));
     return comparer.compare(tablesOf(one), tablesOf(other)).mismatches.length === 0;
   }
 
-  /** A hash of the state that does not change with the values that the judge leaves out. */
+  /** Returns a hash of the state that does not depend on ignored values. */
   fingerprint(whole: State): string {
     const comparer = new Comparer(this.roles, this.seed, () => true);
     const state = comparer.withCleanedRows(whole);
@@ -129,7 +132,10 @@ export class Judge {
       .digest('hex');
   }
 
-  /** `before` is the checkpoint before the input that met the fault, from the same clean run as `expected`. */
+  /**
+   * Classifies the difference. `before` is the checkpoint before the faulted input, from the same baseline run as
+   * `expected`.
+   */
   diagnose({ before, expected, found }: { before: State; expected: State; found: State }): Diagnosis {
     const run = this.runs.find((each) => each.includes(before));
     const next = run?.[run.indexOf(before) + 1];
@@ -137,20 +143,23 @@ export class Judge {
     const after = next !== undefined && changesUpTo(next).length > 0 ? next : expected;
     const touched = [...new Map(changesUpTo(after).map((place) => [placeKey(place), place])).values()];
     const entries = this.seed.entries(found, [], this.comparer(() => true).isCompared);
-    // A failed request should have left nothing. If it has left a part, compare with its full result to name what is
-    // missing.
+    // A failed request should have no effect. If it had a partial effect, compare with its full result to identify what
+    // is missing.
     const whole = before === expected ? after : expected;
     return diagnose({ ...this.lenient(whole, found), roles: this.roles, entries, before, after, touched });
   }
 
-  /** Whether the input changes the place in the clean run. */
+  /** Whether the input changes the place in the baseline. */
   isTouched(place: Place): boolean {
     const [first, last] = [this.runs[0]?.[0], this.runs[0]?.at(-1)];
     const changes = first && last ? this.lenient(first, last).mismatches : [];
     return changes.some(({ fact }) => placeKey(fact.entry.place) === placeKey(place));
   }
 
-  /** The entries of `ignore` to suggest, if the states differ only in fields that no input fills. Otherwise empty. */
+  /**
+   * Returns `ignore` entries to suggest if the states differ only in fields that no input sets, and an empty list
+   * otherwise.
+   */
   mayIgnore(expected: State, found: State): string[] {
     const comparison = this.lenient(expected, found);
     const isUnset = comparison.mismatches.every(
@@ -163,14 +172,17 @@ export class Judge {
     return isUnset ? [...new Set(differencesOf(comparison, expected).flatMap(ignoreEntriesFor))] : [];
   }
 
-  /** The places and fields that any comparison so far has renamed or left out on evidence. */
+  /** Returns the places and fields that comparisons so far have normalized or ignored based on evidence. */
   setAside(): SetAside[] {
     return [...this.noted.values()].sort(
       (one, other) => comparePlaces(one.place, other.place) || compareStrings(one.field ?? '', other.field ?? ''),
     );
   }
 
-  /** Compares by evidence alone. Also returns the roles of advice that it has not applied, by their entries. */
+  /**
+   * Compares using evidence only. Also returns the heuristic roles that were not applied, keyed by their `ignore`
+   * entry.
+   */
   private strict(expected: State, found: State) {
     const advice = new Map<string, Role>();
     const comparer = this.comparer((role) => {

@@ -4,9 +4,9 @@ import { addTo, groupBy, isSameBag } from './groups.js';
 interface Node {
   readonly fact: Fact;
   readonly ids: readonly string[];
-  /** Equal at index n if the facts look alike up to n steps along shared ids. */
+  /** Two nodes have the same color at index n if their neighborhoods match up to n hops along shared ids. */
   readonly colours: number[];
-  /** How many of its ids are not its own primary key. */
+  /** The number of ids in the fact other than its primary key. Records and calls count one more. */
   readonly dependence: number;
   partner: Node | null;
 }
@@ -20,17 +20,20 @@ export interface Matching {
   readonly pairs: readonly (readonly [expected: Fact, found: Fact])[];
   readonly missing: readonly Fact[];
   readonly extra: readonly Fact[];
-  /** The id in the found state of each id in the expected one. */
+  /** Maps each id in the expected state to its counterpart in the found state. */
   readonly renames: ReadonlyMap<string, string>;
 }
 
 const MAX_ROUNDS = 6;
-/** How many alike facts are tried for one; it keeps the time linear where the states differ widely. */
+/**
+ * The maximum number of candidates tried per fact. This keeps the running time linear when the states differ widely.
+ */
 const MAX_TRIES = 64;
 
 /**
- * Pairs as many facts as it can under one renaming of ids. It colours the facts by their surroundings, pairs the
- * surest first, and follows their ids. So a missing row leaves only itself unpaired.
+ * Pairs as many facts as possible under one consistent mapping of generated ids. It applies color refinement to the
+ * graph of shared ids, pairs the least ambiguous facts first, and then follows their ids. A missing row therefore
+ * leaves only itself unpaired.
  */
 export function match(expected: readonly Fact[], found: readonly Fact[]): Matching {
   const graphs = [graphOf(expected), graphOf(found)] as const;
@@ -39,7 +42,7 @@ export function match(expected: readonly Fact[], found: readonly Fact[]): Matchi
   for (let level = depth; level >= 0; level--) matcher.pairAt(level);
   const [left, right] = graphs;
   const unpaired = ({ nodes }: Graph) => nodes.filter(({ partner }) => partner === null).map(({ fact }) => fact);
-  // Among facts that no colour tells apart, an unlucky first pair must not count as a difference.
+  // If colors cannot distinguish some facts, an unlucky choice of the first pair must not count as a difference.
   const isAlike = isSameBag(
     ...(graphs.map(({ nodes }) => nodes.map(({ colours }) => colours[depth] ?? 0)) as [number[], number[]]),
   );
@@ -70,7 +73,7 @@ function graphOf(facts: readonly Fact[]): Graph {
   return { nodes, byId };
 }
 
-/** Returns the index of the last colour. */
+/** Runs color refinement on the graphs, and returns the index of the last color. */
 function colour(graphs: readonly Graph[]): number {
   const palette = new Map<string, number>();
   const numberOf = (text: string): number => {
@@ -97,7 +100,7 @@ function colour(graphs: readonly Graph[]): number {
       return ({ ids, colours }) => `${colours.at(-1)} ${ids.map((id) => ofId.get(id))}`;
     });
   }
-  // Two events that have swapped their ids look right from nearby, but they join two groups of facts into one.
+  // Two events with swapped ids look correct locally, but they merge two connected components into one.
   paint((graph) => {
     const sizes = componentSizes(graph);
     return (node) => `${node.colours.at(-1)} ${sizes.get(node)}`;
@@ -125,7 +128,7 @@ function componentSizes({ nodes, byId }: Graph): Map<Node, number> {
 class Matcher {
   readonly forward = new Map<string, string>();
   private readonly backward = new Map<string, string>();
-  /** Renamed ids whose other facts are still to be paired. */
+  /** Mapped ids whose remaining facts are not paired yet. */
   private readonly pending: string[] = [];
 
   constructor(
@@ -138,13 +141,16 @@ class Matcher {
       for (let id = this.pending.pop(); id !== undefined; id = this.pending.pop()) {
         const left = this.graphs[0].byId.get(id) ?? [];
         const right = this.graphs[1].byId.get(this.forward.get(id) ?? '') ?? [];
-        // Around an id that many facts share, alike facts are told apart later, by their other ids.
+        // If many similar facts share this id, they are distinguished later by their other ids.
         for (let each = this.depth; each >= 0; each--) this.pairAmong(left, right, each, null);
       }
     });
   }
 
-  /** Without `follow`, it pairs only the facts that have no rival, or that bring no new id. */
+  /**
+   * Pairs nodes of the same color. Without `follow`, it pairs only facts that have a single candidate or introduce no
+   * new id.
+   */
   private pairAmong(left: readonly Node[], right: readonly Node[], level: number, follow: (() => void) | null): void {
     const classesOf = (nodes: readonly Node[]) =>
       groupBy(
@@ -154,7 +160,7 @@ class Matcher {
     const theirs = classesOf(right);
     if (theirs.size === 0) return;
     const rivals = (nodes: readonly Node[]) => nodes.length + (theirs.get(nodes[0]?.colours[level])?.length ?? 0);
-    // A parent row comes before its children, which say too little to be told apart by themselves.
+    // Pair parent rows first, because child rows often have too little data to be distinguished on their own.
     const weight = (nodes: readonly Node[]) => (level === 0 ? (nodes[0]?.dependence ?? 0) : 0);
     const classes = [...classesOf(left).values()].sort(
       (one, other) => weight(one) - weight(other) || rivals(one) - rivals(other),
@@ -177,7 +183,7 @@ class Matcher {
     }
   }
 
-  /** Pairs the facts whose neighbours differ least. */
+  /** Pairs the facts whose neighbors differ least. */
   private pairClosest(nodes: readonly Node[], candidates: readonly Node[], follow: () => void): void {
     const around = ({ ids }: Node, { byId }: Graph) =>
       ids.flatMap((id) => (byId.get(id) ?? []).slice(0, MAX_TRIES).map(({ colours }) => colours[0] ?? 0));

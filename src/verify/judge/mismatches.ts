@@ -21,10 +21,10 @@ export type Mismatch =
       readonly changes: readonly ChangedField[];
     };
 
-/** The most candidates that are tried as the counterpart of one unpaired fact. */
+/** The maximum number of candidates tried for one unpaired fact. */
 const MAX_TRIES = 50;
 
-/** Pairs the facts that the matching has left over, first by primary key and then by similarity. */
+/** Converts unpaired facts to mismatches. Changed items are recognized first by primary key, then by similarity. */
 export function mismatchesOf({ pairs, missing, extra, renames }: Matching, expected: readonly Fact[]): Mismatch[] {
   const mismatches: Mismatch[] = pairs.flatMap(([ours, theirs]) =>
     Array.from({ length: ours.copies - theirs.copies }, () => ({ kind: 'missing', fact: ours }) as const),
@@ -70,8 +70,8 @@ export function mismatchesOf({ pairs, missing, extra, renames }: Matching, expec
 }
 
 /**
- * If an extra event is a duplicate that differs in the field that `isField` picks, returns a change of that field
- * instead.
+ * If an extra event is a duplicate that differs in a field that `isField` accepts, returns it as a change to that
+ * field.
  */
 export function asChangedCopy(mismatch: Mismatch, found: readonly Fact[], isField: (cell: Cell) => boolean): Mismatch {
   const { fact } = mismatch;
@@ -94,7 +94,7 @@ const isOtherKey = ({ expected, found }: ChangedField): boolean =>
   found !== undefined &&
   shapeOfCell(expected) !== shapeOfCell(found);
 
-/** Null without a primary key, or if it has an id whose counterpart is unknown. */
+/** Returns null if the fact has no primary key, or if the key contains an id with no known counterpart. */
 function keyOf({ entry, cells }: Fact, rename: (id: string) => string | undefined): string | null {
   const keys = cells.filter(({ leaf }) => leaf.column?.isKey);
   const ids = keys.flatMap(idsOfCell).map(rename);

@@ -4,8 +4,8 @@ import { groupBy } from './groups.js';
 import type { Matching } from './matching.js';
 
 /**
- * Finds the keys whose events have come in another order. Kafka promises no order between keys, or without a key.
- * `expected` and `found` list each event at its first delivery.
+ * Finds the keys whose events arrived in a different order. Kafka guarantees no order across keys or for records
+ * without a key. `expected` and `found` list each event at its first delivery.
  */
 export function reorderingsOf(expected: readonly Fact[], found: readonly Fact[], { pairs }: Matching): Difference[] {
   const partners = new Map(pairs);
@@ -15,7 +15,7 @@ export function reorderingsOf(expected: readonly Fact[], found: readonly Fact[],
   const keyed = expected.filter((fact) => keyOf(fact) !== null && partners.has(fact));
   return [...groupBy(keyed, (fact) => `${fact.entry.place.name} ${keyOf(fact)}`).values()].flatMap(
     (due): Difference[] => {
-      // Events that differ only in generated ids may have been paired either way, so their shapes are compared.
+      // Events that differ only in generated ids may have been paired either way, so compare their normalized content.
       const came = due.toSorted((one, other) => positionOf(one) - positionOf(other));
       const at = came.findIndex((fact, index) => shapeOf(fact) !== shapeOf(due[index] ?? fact));
       const [early, late] = [came[at], due[at]].map((fact) => fact && partners.get(fact)?.entry);

@@ -1,4 +1,4 @@
-// Protobuf's wire format tells fields apart without a schema: https://protobuf.dev/programming-guides/encoding/
+// Splits Protobuf data into fields without a schema: https://protobuf.dev/programming-guides/encoding/
 
 export interface ProtobufField {
   readonly number: number;
@@ -9,7 +9,7 @@ export interface ProtobufField {
 /** Real field numbers are small. Requiring that keeps most other bytes from being read as a message. */
 const MAX_FIELD = 2047;
 
-/** Null if the bytes are no message. */
+/** Returns null if the bytes are not a valid message. */
 export function protobufFields(bytes: Buffer): ProtobufField[] | null {
   const fields: ProtobufField[] = [];
   const tags = new Map<number, number>();
@@ -39,7 +39,7 @@ export function protobufFields(bytes: Buffer): ProtobufField[] | null {
       const tag = Number(varint());
       const [number, read] = [Math.floor(tag / 8), readers[tag % 8]];
       if (!read || number < 1 || number > MAX_FIELD) return null;
-      // An encoder writes the items of a repeated field in a row, and all in one way.
+      // Encoders write the items of a repeated field consecutively and with the same wire type.
       if (number === fields.at(-1)?.number ? tag !== tags.get(number) : tags.has(number)) return null;
       tags.set(number, tag);
       fields.push({ number, value: read() });

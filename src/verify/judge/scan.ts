@@ -1,4 +1,4 @@
-/** A piece of a text. `id` is in lower case and has no dashes. */
+/** A segment of a string. `id` is lowercase and has no dashes. */
 export type Token =
   | { readonly kind: 'text' | 'digits'; readonly text: string }
   | { readonly kind: 'id'; readonly text: string; readonly id: string }
@@ -21,8 +21,8 @@ const FORMS = {
   compact: String.raw`(?<![\da-fA-F])20\d\d[01]\d[0-3]\d[T_-][0-2]\d[0-5]\d[0-5]\d(?![\da-fA-F])`,
   clock: String.raw`(?<![\d:])\d\d:\d\d:\d\d(?:\.\d{1,9})?(?![\d:])`,
   hex: alone('(?:0x)?(?=\\d*[a-fA-F])[\\da-fA-F]{16,}'),
-  // A ULID in either case, a cuid or a KSUID. An id of another form is recognised because it differs between the clean
-  // runs.
+  // A ULID in either case, a cuid or a KSUID. Ids in other formats are recognized because they differ between the
+  // baseline runs.
   token: alone(
     '0[\\dA-HJKMNP-TV-Z]{25}|0[\\da-hjkmnp-tv-z]{25}|c(?=[a-z]*\\d)[a-z\\d]{24}|[1-4](?=\\d*[A-Za-z])[A-Za-z\\d]{26}',
   ),
@@ -33,7 +33,7 @@ const PATTERN = new RegExp(NAMES.map((name) => `(${FORMS[name]})`).join('|'), 'g
 
 export const spellingOf = (id: string): string => id.replaceAll('-', '').toLowerCase();
 
-/** Splits a text into ids, times, numbers and the rest, by their form alone. */
+/** Splits a string into ids, times, numbers and other text, based only on format. */
 export function scan(text: string): Token[] {
   const tokens: Token[] = [];
   let end = 0;
@@ -85,7 +85,10 @@ function clockOf(text: string): { time: number; offset: number } | null {
   };
 }
 
-/** The instant that a number would be as seconds, milliseconds, microseconds or nanoseconds since 1970. */
+/**
+ * Interprets a number as Unix time in seconds, milliseconds, microseconds or nanoseconds. Returns milliseconds, or null
+ * if no unit gives a plausible date.
+ */
 export function epochOf(digits: string): number | null {
   const number = Number(digits);
   const unit = [1e-3, 1, 1e3, 1e6].find((each) => number / each >= 1e12 && number / each < 4e12);

@@ -2,7 +2,7 @@ import type { State, Table } from '../state.js';
 import { callEntry, type Entry, type Row, recordEntry, rowEntry } from './entries.js';
 import { isKeyOfCall } from './roles/libraries.js';
 
-/** How a table differs from the seed. `gone` counts rows by their text. */
+/** How a table differs from the seed. `removed` maps each serialized row to its count. */
 interface Delta {
   readonly added: readonly Row[];
   readonly gone: ReadonlyMap<string, number>;

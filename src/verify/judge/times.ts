@@ -1,5 +1,5 @@
-// Two times match if they are equal, or equally far from some moment of their own runs. So "in 2 hours" matches "in 2
-// hours" of a later run, but not "in 4 hours".
+// Two times match if they are equal, or at the same distance from some moment in their respective runs. So "now + 2
+// hours" matches "now + 2 hours" in a later run, but not "now + 4 hours".
 
 import type { Period } from '../state.js';
 import type { Part } from './facts.js';
@@ -30,7 +30,7 @@ function distanceOf(part: Part, instant: number, { from, to }: Period): Distance
   return { part, instant, least: instant - to - (unit === undefined ? SLACK : 0), most: instant - earliest };
 }
 
-/** Returns a function that gives the times of a field the same shape if they match. */
+/** Returns a function that labels time parts, so that matching times in a field get the same `shape`. */
 export function matchTimes(all: Iterable<TimedParts>): (part: Part) => Part {
   const byField = new Map<string, Distance[]>();
   for (const { field, parts, period } of all)
@@ -41,7 +41,10 @@ export function matchTimes(all: Iterable<TimedParts>): (part: Part) => Part {
 }
 
 function labelsOf(distances: Distance[]): [Part, number][] {
-  /** For each group of overlapping distances, an earlier group that has an equal time, or itself. */
+  /**
+   * Union-find parents. Each group of overlapping distances points to an earlier group with an equal time, or to
+   * itself.
+   */
   const joined: number[] = [];
   const rootOf = (group: number): number => {
     let root = group;

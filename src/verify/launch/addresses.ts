@@ -7,20 +7,23 @@ import {
   type STUB_PARTS,
 } from '../service-file/template.js';
 
-/** Where one copy of the service finds its servers. */
+/** The server addresses for one service instance. */
 export interface Addresses {
   readonly postgres: Address | null;
   readonly kafka: Address;
-  /** The same Kafka for helpers and the commands of the input, where no fault reaches them. */
+  /** A fault-free port to the same Kafka cluster, for helpers and input commands. */
   readonly clientKafka?: Address;
   readonly stubs: Readonly<Record<string, Address>>;
-  /** For a second copy: the port of each helper of the first, and with isolation the address that leads there. */
+  /** For a second instance, the ports of the first instance's helpers and, with isolation, their bridge addresses. */
   readonly helpers?: Readonly<Record<string, { readonly port: number; readonly outside: Address | null }>>;
 }
 
 type Parts<Names extends readonly string[]> = Readonly<Record<Names[number], string>>;
 
-/** The user, the password and the name of an only database. The proxy accepts any, and the user's own server does not know these. */
+/**
+ * Used as the user name, the password and the default database name. The proxy accepts any credentials, while these
+ * would not work on the user's real server.
+ */
 const login = 'inbox_sim';
 
 function hostAndPort({ host, port }: Address): string {
@@ -51,7 +54,7 @@ function httpParts(peer: Address): Parts<typeof STUB_PARTS> & Parts<typeof PROCE
   return { url: `http://${hostAndPort(peer)}`, host: peer.host, port: String(peer.port) };
 }
 
-/** The values of the templates that name an address, such as `postgres.url`. `ports` are those of the processes. */
+/** Returns the values of address templates such as `postgres.url`. `ports` maps process names to ports. */
 export function addressValues(
   { postgres, kafka, clientKafka = kafka, stubs }: Addresses,
   ports: ReadonlyMap<string, number>,
@@ -69,7 +72,7 @@ export function addressValues(
   ]);
 }
 
-/** The value of a template for a command with this `database`, which its `${postgres.url}` and the like stand for. */
+/** Resolves a template name for a command. `${postgres.url}` and similar names refer to the command's `database`. */
 export function valueFor(name: string, database: string | null | undefined, values: ReadonlyMap<string, string>) {
   const part = DATABASE_PARTS.find((each) => name === `postgres.${each}`);
   if (part === undefined || database === undefined) return values.get(name);

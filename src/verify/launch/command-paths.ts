@@ -3,16 +3,16 @@ import { resolve } from 'node:path';
 import type { Service } from '../service-file/service.js';
 import { fillTemplate } from '../service-file/template.js';
 
-/** Stands for a value that exists only in a schedule. No path contains it. */
+/** A placeholder for values that are known only while a schedule runs. No path can contain it. */
 const unknown = '\0';
 
-/** A quoted text, which may be a path with blanks, or the command of a second shell. */
+/** Matches a quoted string, which may be a path with spaces or a nested shell command. */
 const quoted = /(?<=")[^"]+(?=")|(?<=')[^']+(?=')/g;
 const bare = /[^\s"'`;&|()<>=,]+/g;
 
 /**
- * The folders in which the commands of a service may work, and the files that they name. Any word of a command counts if
- * it is an existing path, so no list of forms such as `cd api` or `make -C api` is needed.
+ * Returns the possible working directories of the service's commands, and the files that they mention. Any word that is
+ * an existing path counts, so forms such as `cd api` or `make -C api` need no special handling.
  */
 export function pathsOfCommands(service: Service): { folders: string[]; files: string[] } {
   const { folder, setup, processes, helpers, input } = service;
@@ -25,14 +25,14 @@ export function pathsOfCommands(service: Service): { folders: string[]; files: s
   for (const { run, cwd, env } of [...steps, ...processes, ...helpers]) {
     const start = resolve(folder, fillTemplate(cwd, lookup));
     const bases = new Set([kindOf(start) === 'folder' ? start : folder]);
-    // The words are found before the templates are filled in, because a value stays one word.
+    // Split into words before filling in templates, because a substituted value always stays one word.
     for (const word of [...(run.match(bare) ?? []), ...(run.match(quoted) ?? [])]) {
       for (const path of [...bases].map((base) => resolve(base, fillWord(word, lookup)))) {
         if (kindOf(path) === 'folder' && path !== '/') bases.add(path);
         if (kindOf(path) === 'file') files.add(path);
       }
     }
-    // A variable such as HOME names a folder in which the service does not work, so only files count.
+    // Only files count here, because a variable such as HOME names a directory that the service does not work in.
     for (const value of Object.values({ ...service.env, ...env })) {
       const paths = [...bases].map((base) => resolve(base, fillTemplate(value, lookup)));
       for (const path of paths) if (kindOf(path) === 'file') files.add(path);
@@ -42,7 +42,7 @@ export function pathsOfCommands(service: Service): { folders: string[]; files: s
   return { folders: [...folders], files: [...files] };
 }
 
-/** A word may be a part of a template, which `fillTemplate` would refuse. */
+/** Fills in templates leniently. A word may contain an incomplete template, which `fillTemplate` would reject. */
 function fillWord(word: string, lookup: (name: string) => string): string {
   return word.replace(/\$\{([^}]*)\}/g, (_, name: string) => lookup(name));
 }

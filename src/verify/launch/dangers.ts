@@ -5,25 +5,25 @@ import type { Service } from '../service-file/service.js';
 import { pathsOfCommands } from './command-paths.js';
 import { isListenedOn } from './ports.js';
 
-/** Something that could lead the service to the user's real data. */
+/** Something that could make the service connect to the user's real data. */
 export type Danger =
   /** A library such as dotenv may take addresses from this file. The path is absolute. */
   | { readonly kind: 'env-file'; readonly path: string }
-  /** The search for such files has ended before it has seen all of this folder. */
+  /** This folder was too large to search completely for env files. */
   | { readonly kind: 'too-large'; readonly path: string }
   /** A service that ignores our addresses would reach this program. */
   | { readonly kind: 'listener'; readonly server: 'postgres' | 'kafka'; readonly port: number };
 
 /** `.env`, `.env.local`, `.env.production`, `app.env` and `.flaskenv`. */
 const envFile = /^\.env(?:[.-].+)?$|\.env$|^\.flaskenv$/;
-/** No program reads these. */
+/** Sample and backup files, which no program reads. */
 const sample = /(?:^|[._-])(?:examples?|sample|template|tmpl|tpl|dist|schema|bak|orig)(?:$|[._-])/i;
 
-/** These hold other people's code, or what a tool has made. */
+/** Folders with third-party or generated code. */
 const foreignFolder = /^(?:node_modules|vendor|site-packages|__pycache__|\.git|\.hg)$/;
 const foreignMark = /^(?:pyvenv\.cfg|CACHEDIR\.TAG)$/;
 
-/** Reads no file and connects to nothing. */
+/** Looks for env files and for listeners on the default ports, without reading those files or opening connections. */
 export async function findDangers(
   service: Service,
   ports: Readonly<Record<'postgres' | 'kafka', number>> = { postgres: 5432, kafka: 9092 },
@@ -42,7 +42,7 @@ export async function findDangers(
   return dangers;
 }
 
-/** Nearest first. A symbolic link counts as a folder, but the search does not go on below it. */
+/** Lists folders breadth-first. A symbolic link is listed, but the search does not descend into it. */
 function foldersBelow(root: string, most: number): { found: string[]; isComplete: boolean } {
   const [queue, found] = [[root], [] as string[]];
   for (const folder of queue) {
@@ -61,7 +61,10 @@ function foldersBelow(root: string, most: number): { found: string[]; isComplete
 const projectFiles =
   /^(?:go\.(?:mod|work)|package\.json|pom\.xml|(?:settings|build)\.gradle(?:\.kts)?|pyproject\.toml|requirements\.txt|Cargo\.toml|.*\.sln|(?:docker-)?compose\.ya?ml)$/;
 
-/** The root is the nearest folder with `.git`, or else the farthest one below the home folder with a project's file. */
+/**
+ * Returns the folder and its ancestors up to the project root. The root is the nearest folder with `.git`, or else the
+ * topmost one below the home folder that has a project file.
+ */
 function upToProjectRoot(folder: string): string[] {
   const chain = [folder];
   for (let at = folder; dirname(at) !== at; at = dirname(at)) chain.push(dirname(at));
@@ -79,7 +82,10 @@ function envFilesIn(folder: string): string[] {
     .filter(hasContent);
 }
 
-/** A Python virtual environment is often a folder named `.env`. A password manager may put a pipe there. */
+/**
+ * Whether the path is a non-empty file or a named pipe, which password managers use. A `.env` directory is usually a
+ * Python virtual environment.
+ */
 function hasContent(path: string): boolean {
   try {
     const stats = statSync(path);

@@ -1,6 +1,9 @@
 import type { Lookup } from '../service-file/template.js';
 
-/** The user's variables that a process inherits. None of them names a server of the service or holds a key. */
+/**
+ * The environment variables that a process inherits from the user. None contains a secret or the address of a server
+ * that the service uses.
+ */
 const inheritedNames = new RegExp(
   `^(?:${[
     'PATH|HOME|USER|LOGNAME|SHELL|LANG|LANGUAGE|LC_[A-Z]+|TZ|TZDIR|LOCALE_ARCHIVE|XDG_(?:CACHE|CONFIG|DATA)_HOME',
@@ -18,10 +21,10 @@ const inheritedNames = new RegExp(
   ].join('|')})$`,
 );
 
-/** A URL with a login, as GOPROXY may have. */
+/** Matches a URL with credentials, for example in GOPROXY. */
 const hasLogin = /:\/\/[^/\s]*@/;
 
-/** Each variable with the template that gives its value. */
+/** Maps each variable to the template that supplies its value. */
 const addressVariables = {
   DATABASE_URL: 'postgres.url',
   PGHOST: 'postgres.host',
@@ -33,7 +36,10 @@ const addressVariables = {
   PORT: 'port',
 };
 
-/** The whole environment of a command. `own` is what the service file sets, and `temporary` a folder that we remove. */
+/**
+ * Builds a command's complete environment. `overrides` come from the service file, and `temporary` is a folder that we
+ * delete afterwards.
+ */
 export function environmentOf(
   user: NodeJS.ProcessEnv,
   own: Readonly<Record<string, string>>,
@@ -54,13 +60,13 @@ export function environmentOf(
     ...env,
     ...('PGHOST' in env && { PGSSLMODE: 'disable' }),
     TMPDIR: temporary,
-    // A killed process would lose the last lines of its log.
+    // With buffering, a killed process would lose the last lines of its log.
     PYTHONUNBUFFERED: '1',
-    // A build daemon would be shared by the copies of the service, and killed with one of them.
+    // A build daemon would be shared by the service instances, and killed along with one of them.
     MSBUILDDISABLENODEREUSE: '1',
     ...own,
     ...before('GRADLE_OPTS', '-Dorg.gradle.daemon=false'),
-    // The JVM ignores TMPDIR, and a killed one leaves its counters in /tmp.
+    // The JVM ignores TMPDIR, and leaves its performance counter files in /tmp when killed.
     ...before('JAVA_TOOL_OPTIONS', `-Djava.io.tmpdir=${quote}${temporary}${quote} -XX:+PerfDisableSharedMem`),
   };
 }

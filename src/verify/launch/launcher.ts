@@ -6,21 +6,24 @@ import { PortPool, type PortRange, quietRange } from './ports.js';
 import { openRunFolder } from './run-folder.js';
 import { type CopyListener, ServiceCopy } from './service-copy.js';
 
-/** Starts the copies of a service. After {@link close}, or the death of this process, no process or file is left. */
+/** Creates service instances. No process or file is left behind after {@link close}, or if this process dies. */
 export interface Launcher {
-  /** Chooses the ports and writes the files of a copy, but starts nothing. @throws CannotVerify */
+  /**
+   * Allocates ports and writes the files for an instance, but does not start it.
+   * @throws CannotVerify
+   */
   prepare(service: Service, addresses: Addresses, listener: CopyListener): Promise<ServiceCopy>;
   close(): Promise<void>;
 }
 
 export interface LauncherOptions {
-  /** Where `${port}` comes from. */
+  /** The range from which `${port}` is allocated. */
   readonly ports?: PortRange;
   /** The user's environment. */
   readonly env?: NodeJS.ProcessEnv;
 }
 
-/** @throws CannotVerify if there is no temporary folder. */
+/** @throws CannotVerify if the temporary folder cannot be created. */
 export async function openLauncher({
   ports = quietRange(),
   env = process.env,

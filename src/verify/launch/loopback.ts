@@ -1,10 +1,10 @@
 import { connect, type Socket } from 'node:net';
 import { timing } from '../timing.js';
 
-/** A server that listens on `localhost` may have either. */
+/** A server that listens on `localhost` may be bound to either address. */
 const loopbacks = ['127.0.0.1', '::1'];
 
-/** Null if no program accepts the connection. */
+/** Returns null if nothing accepts the connection. */
 export async function connectToLoopback(port: number): Promise<Socket | null> {
   for (const host of loopbacks) {
     const socket = connect({ host, port, timeout: timing.reread });

@@ -1,6 +1,9 @@
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
 
-/** At most so many bytes from the start or the end of what a command has printed. Empty if there is no such file. */
+/**
+ * Reads up to `bytes` bytes from the start or end of a command's output file. Returns an empty string if the file is
+ * missing.
+ */
 export function readOutput(path: string, part: 'start' | 'end', bytes: number): string {
   let file: number;
   try {

@@ -17,7 +17,10 @@ export interface ReservedPort {
 const loopback = ['127.0.0.1', '::1'];
 const wildcards = ['0.0.0.0', '::'];
 
-/** The error of an attempt to listen; null if it works. This sends nothing to a program that has the port. */
+/**
+ * Tries to listen on the port, and returns the error code, or null on success. Nothing is sent to a program that is
+ * using the port.
+ */
 function bindError(port: number, host: string): Promise<string | null> {
   return new Promise((resolve) => {
     const server = createServer((socket) => socket.destroy());
@@ -35,7 +38,7 @@ async function isInUse(port: number, hosts: readonly string[]): Promise<boolean>
 
 /** Whether a connection to `localhost` at this port would reach a program. */
 export function isListenedOn(port: number): Promise<boolean> {
-  // Only Linux refuses a loopback address while a program listens on all addresses.
+  // Only on Linux does binding a loopback address fail while another program listens on the wildcard address.
   return isInUse(port, process.platform === 'linux' ? loopback : [...loopback, ...wildcards]);
 }
 
@@ -44,7 +47,7 @@ export async function requireFree(port: number): Promise<void> {
   if (await isInUse(port, [...loopback, ...wildcards])) throw new CannotVerify({ kind: 'port-taken', port });
 }
 
-/** Ports that the system does not give to outgoing connections or to a listener on port 0. */
+/** Returns a port range that the OS does not assign to outgoing connections or to listeners on port 0. */
 export function quietRange(systemRange = readSystemRange()): PortRange {
   const usual = { first: 12_000, last: 19_999 };
   const size = ({ first, last }: PortRange) => last - first + 1;
@@ -67,8 +70,8 @@ function readSystemRange(): PortRange {
 }
 
 /**
- * Hands out the ports of a range in turn. A port is free while its process is down, so a UDP socket with the same number
- * reserves it, also against other runs of inbox-sim on this machine.
+ * Allocates ports from a range, round-robin. A TCP port is free while its process is down, so a UDP socket with the
+ * same number acts as a lock, which other inbox-sim processes also respect.
  */
 export class PortPool {
   readonly #range: PortRange;

@@ -5,7 +5,10 @@ import { resolve } from 'node:path';
 import { Keeper } from '../../common/processes/keeper.js';
 import { CannotVerify } from '../result.js';
 
-/** A temporary folder, and the keeper that removes it. @throws CannotVerify if the folder cannot be made. */
+/**
+ * Creates a temporary folder and the process reaper that deletes it.
+ * @throws CannotVerify if the folder cannot be created.
+ */
 export function openRunFolder(): { readonly folder: string; readonly keeper: Keeper } {
   const folder = resolve(tmpdir(), `inbox-sim-run-${randomBytes(4).toString('hex')}`);
   try {

@@ -7,18 +7,20 @@ export interface ShellCommand {
   readonly command: string;
   readonly cwd: string;
   readonly env: Readonly<Record<string, string>>;
-  /** The path that gets standard output and standard error. */
+  /** The path to which stdout and stderr are redirected. */
   readonly output: string;
-  /** The words before the shell that lead it into a namespace; none without isolation. */
+  /** The prefix that runs the shell in a namespace. Empty without isolation. */
   readonly entry: readonly string[];
 }
 
-/** The command starts only after a line of input, which comes when the keeper knows the process. */
+/** Delays the command until a line arrives on stdin. We send it once the process reaper has registered the process. */
 const gate = 'read -r line || exit; exec </dev/null >"$1" 2>&1; shift; exec "$@"';
-/** Entering a namespace changes the working folder, so this comes after it. */
+/** Changes to the working directory. This must run after entering a namespace, which resets the directory. */
 const inFolder = 'cd "$2" && exec /bin/sh -c "$1" sh';
 
-/** A shell command with all that it starts. As in a container, the other processes end when the first one does. */
+/**
+ * A shell command and all its descendants. As in a container, the descendants are killed when the main process exits.
+ */
 export class RunningCommand {
   /** Resolves when all processes are gone: to `exit 1` or `SIGSEGV`, or to null after {@link kill} or {@link stop}. */
   readonly ended: Promise<string | null>;
@@ -63,13 +65,16 @@ export class RunningCommand {
     return this.#tree?.processorTime() ?? 0;
   }
 
-  /** Has sent SIGKILL when it returns. */
+  /** Sends SIGKILL synchronously, and resolves when all processes have exited. */
   async kill(): Promise<void> {
     this.#status = null;
     await this.#end();
   }
 
-  /** A shell dies of SIGTERM at once, so the grace time lasts until its last child has ended. */
+  /**
+   * Sends SIGTERM, and SIGKILL after the grace period. The shell itself exits immediately, so this waits for its last
+   * child.
+   */
   async stop(graceMilliseconds: number): Promise<void> {
     if (this.#state === 'running') {
       this.#state = 'stopping';

@@ -17,13 +17,13 @@ import { RunningCommand } from './running-command.js';
 import { ServiceLog } from './service-log.js';
 
 export interface CopyListener {
-  /** The process has ended by itself, and its children are gone. `status` is `exit 1` or a signal such as `SIGSEGV`. */
+  /** Called when a process exited on its own and its children are gone. `status` is like `exit 1` or `SIGSEGV`. */
   onExit(process: string, status: string): void;
 }
 
-/** What the launcher gives to each copy. */
+/** The resources that the launcher provides to each instance. */
 export interface CopyHome {
-  /** Does not exist yet. */
+  /** The instance's folder, which the instance must create. */
   readonly folder: string;
   readonly keeper: Keeper;
   readonly pool: PortPool;
@@ -31,11 +31,11 @@ export interface CopyHome {
   onClosed(): void;
 }
 
-/** Stands for a setup command among the names of the processes, which are never empty. */
+/** The process name used for setup commands. Real process names are never empty. */
 const setup = '';
 const setupLogLines = 20;
 
-/** One copy of a service: its ports, its files, its processes and their log. */
+/** One instance of a service: its ports, files, processes and log. */
 export class ServiceCopy {
   readonly #service: Service;
   readonly #listener: CopyListener;
@@ -43,7 +43,7 @@ export class ServiceCopy {
   readonly #ports = new Map<string, number>();
   readonly #reserved: ReservedPort[] = [];
   readonly #running = new Map<string, RunningCommand>();
-  /** Helpers and commands of the input. */
+  /** The running helpers and input commands. */
   readonly #beside = new Set<RunningCommand>();
   readonly #log = new ServiceLog();
   #values = new Map<string, string>();
@@ -92,7 +92,7 @@ export class ServiceCopy {
     );
   }
 
-  /** Returns the addresses that the servers have inside. */
+  /** Creates the namespace, and returns the server addresses as seen from inside it. */
   async #isolate(servers: Addresses): Promise<Addresses> {
     const { routes, inside } = routesOf(this.#service, servers);
     mkdirSync(this.#home.folder, { recursive: true });
@@ -129,8 +129,9 @@ export class ServiceCopy {
   }
 
   /**
-   * Starts a helper or a command of the input, which only {@link close} ends for it. `values` add to the templates.
-   * Its output goes to the file `output`, and with `isApart` its standard output to that name plus `.out`.
+   * Starts a helper or an input command, which survives service restarts and is killed by {@link close}. `values`
+   * supplies additional template values. Output goes to the returned `output` file. With `separatesStdout`, stdout goes
+   * to that path plus `.out`.
    */
   runBeside(step: Command, port: number, values: Lookup, isApart = false) {
     if (this.#closed) return null;
@@ -154,14 +155,17 @@ export class ServiceCopy {
     return present(this.#ports.get(name), `port of ${name}`);
   }
 
-  /** A new connection to the port of a process; null if it does not listen. @throws CannotVerify */
+  /**
+   * Opens a connection to a process. Returns null if it is not listening.
+   * @throws CannotVerify
+   */
   async connect(name: string): Promise<Socket | null> {
     if (this.#closed) return null;
     const port = this.portOf(name);
     return this.#namespace ? this.#namespace.connect(port).catch(asObstacle) : connectToLoopback(port);
   }
 
-  /** What the running processes have used of the processor, in milliseconds. */
+  /** Returns the CPU time used by the running processes, in milliseconds. */
   processorTime(): number {
     return [...this.#running.values()].reduce((sum, running) => sum + running.processorTime(), 0);
   }
@@ -174,22 +178,22 @@ export class ServiceCopy {
     for (const running of this.#running.values()) running.signal('SIGCONT');
   }
 
-  /** Has sent SIGKILL when it returns, and resolves when the ports are free again. */
+  /** Sends SIGKILL synchronously, and resolves when the ports are free again. */
   async kill(only?: string): Promise<void> {
     await Promise.all([...this.#running].map(([name, running]) => (only ?? name) === name && running.kill()));
   }
 
-  /** Sends SIGTERM, and SIGKILL to the processes that are left after the grace time. */
+  /** Sends SIGTERM, and then SIGKILL to any process still running after the grace period. */
   async stop(graceMilliseconds: number): Promise<void> {
     await Promise.all([...this.#running.values()].map((running) => running.stop(graceMilliseconds)));
   }
 
-  /** The last lines of all processes, over all their starts. */
+  /** Returns the last log lines of all processes, across restarts. */
   log(lines: number): string[] {
     return this.#log.last(lines);
   }
 
-  /** Returns a function that gives the first lines since this call. */
+  /** Returns a function that reads the first lines logged after this call. */
   followLog(): () => string[] {
     return this.#log.follow();
   }
@@ -265,7 +269,10 @@ export class ServiceCopy {
   }
 }
 
-/** The command line has tried isolation before, so the system has run out of something, or has killed the holder. */
+/**
+ * The CLI already checked that isolation works, so a failure here means that the OS ran out of resources or killed the
+ * holder process.
+ */
 function asObstacle(error: unknown): never {
   if (!(error instanceof CannotIsolate)) throw error;
   throw new CannotVerify({ kind: 'setup-failed', step: 'isolate', detail: error.message });

@@ -8,7 +8,7 @@ import { CannotVerify } from '../result.js';
 const keptLines = 500;
 const lineChars = 1000;
 
-/** The JVM's echo of a variable that we have set. */
+/** The notice that the JVM prints because we set this variable. */
 const javaNotice = 'Picked up JAVA_TOOL_OPTIONS:';
 
 interface Source {
@@ -16,20 +16,23 @@ interface Source {
   readonly descriptor: number;
   readonly socket: Socket;
   readonly decoder: StringDecoder;
-  /** The line that has no end yet. */
+  /** The current line, until its newline arrives. */
   rest: string;
 }
 
 /**
- * The last lines that some processes have written, in the order of their arrival. They write to named pipes: Node's own
- * "pipes" are sockets, and on Linux a program that opens `/dev/stdout` fails on a socket.
+ * Collects the latest output lines of several processes in arrival order. It uses named pipes, because Node's "pipes"
+ * are sockets, and on Linux opening `/dev/stdout` fails if it is a socket.
  */
 export class ServiceLog {
   readonly #sources = new Map<string, Source>();
   #lines: string[] = [];
   #followed: string[] | null = null;
 
-  /** Makes a pipe at each path. Its lines begin with `prefix`. @throws CannotVerify */
+  /**
+   * Creates a named pipe at each path. Lines read from a pipe get its `prefix`.
+   * @throws CannotVerify
+   */
   async open(pipes: readonly { readonly path: string; readonly prefix: string }[]): Promise<void> {
     await promisify(execFile)(
       'mkfifo',
@@ -39,7 +42,7 @@ export class ServiceLog {
       throw new CannotVerify({ kind: 'setup-failed', step: 'mkfifo', detail: message });
     });
     for (const { path, prefix } of pipes) {
-      // As a writer too, so that the pipe does not end between two starts of the process.
+      // Open for writing too, so that the pipe does not reach EOF while the process restarts.
       const descriptor = openSync(path, constants.O_RDWR | constants.O_NONBLOCK);
       const socket = new Socket({ fd: descriptor, readable: true, writable: false });
       const source = { prefix, descriptor, socket, decoder: new StringDecoder(), rest: '' };
@@ -49,7 +52,7 @@ export class ServiceLog {
     }
   }
 
-  /** Call this when the writer of a pipe has ended, so that the next one starts a new line. */
+  /** Call this after a pipe's writer exits, so that the next writer starts on a new line. */
   endLine(path: string): void {
     const source = this.#sources.get(path);
     if (!source) return;
@@ -57,7 +60,7 @@ export class ServiceLog {
     this.#add(source, Buffer.from('\n'));
   }
 
-  /** Without empty lines and colours. */
+  /** Returns the last lines, without empty lines and color codes. */
   last(count: number): string[] {
     const sources = [...this.#sources.values()];
     for (const source of sources) this.#drain(source);
@@ -65,7 +68,10 @@ export class ServiceLog {
     return lines.slice(Math.max(0, lines.length - Math.min(count, keptLines)));
   }
 
-  /** Keeps the next lines, however many follow them. The function that it returns gives those so far. */
+  /**
+   * Starts capturing the next lines, which later output never evicts. The returned function reads the lines captured so
+   * far.
+   */
   follow(): () => string[] {
     this.last(0);
     const lines: string[] = [];
@@ -76,7 +82,7 @@ export class ServiceLog {
     };
   }
 
-  /** The lines stay readable. */
+  /** Closes the pipes. The collected lines remain readable. */
   close(): void {
     for (const [path, { socket }] of this.#sources) {
       this.endLine(path);

@@ -26,7 +26,7 @@ export function backlogOf({ reference }: Planning, inputs: readonly number[]): O
   return { way: 'backlog', inputs, copies: 1, interleaves: interleaves(reference, inputs) };
 }
 
-/** The plans that use a backlog, by the kind of schedule that they become. */
+/** Plans the schedules that use a backlog, grouped by schedule kind. */
 export function backlogPlans(planning: Planning): Record<'backlog' | 'race' | 'deploy' | 'rebalance', Plan[]> {
   const { service, reference, mayCopy } = planning;
   const { judge, subscriptions } = reference;
@@ -53,14 +53,17 @@ export function backlogPlans(planning: Planning): Record<'backlog' | 'race' | 'd
     if (begin) plans.deploy.push(at('sigterm', begin));
     if (handled && mayCopy && subscriptions.readers.length > 0)
       plans.rebalance.push(at('join', handled.site), at('leave', handled.site, 2));
-    // Only a consumer that works on several records of a partition at once can race with itself there.
+    // Within one partition, only a consumer that processes records concurrently can race with itself.
     if (handled && inputs.slice(1).some((input) => sharePartition(service, head, input)))
       plans.race.push(at('delay', handled.site));
   }
   return plans;
 }
 
-/** The changes that an input causes once the backlog is released. A request's own COMMIT comes earlier, and is left out. */
+/**
+ * Returns the fault points that an input reaches after the backlog is released. A request's own COMMIT happens earlier
+ * and is excluded.
+ */
 function queuedSites({ service, sites }: Planning, input: number): Site[] {
   const found = (sites.byInput[input] ?? []).filter(({ site }) => isWork(site.change));
   const own = isRequest(service.input[input]) ? found.findIndex(({ site }) => site.change.kind === 'commit') : -1;

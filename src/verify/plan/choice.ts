@@ -1,4 +1,4 @@
-// Which schedules of the plan are played, and in which order.
+// Selects which of the planned schedules to run, and in what order.
 
 import { keyOf } from '../change.js';
 import { isRequest } from '../inputs.js';
@@ -10,7 +10,7 @@ import { isWork } from './sites.js';
 
 export type Choice = Pick<VerifyOptions, 'replay' | 'shard' | 'isQuick' | 'picks'>;
 
-/** For each kind of fault, the sites where it most often reveals a mistake. */
+/** For each kind of fault, the fault points where it is most likely to reveal a bug. */
 const favourites: Partial<Record<Schedule['kind'], (site: Site, isRequest: boolean, schedule: Schedule) => boolean>> = {
   kill: ({ change, next }) => change.kind === 'commit' && next !== null,
   'lost-request': ({ change }) => change.kind === 'produce' || change.kind === 'call',
@@ -21,8 +21,7 @@ const favourites: Partial<Record<Schedule['kind'], (site: Site, isRequest: boole
 };
 
 /**
- * Orders the schedules in rounds, with one of each kind in a round. Within a kind, the change with the fewest faults so
- * far goes first.
+ * Orders the schedules round-robin by kind. Within a kind, the side effect with the fewest faults so far goes first.
  */
 export function mostTellingFirst(schedules: readonly Schedule[], { sites }: CleanRun, { input }: Service): Schedule[] {
   const [rest, ordered, counts] = [new Set(schedules), [] as Schedule[], new Map<string, number>()];
@@ -55,12 +54,17 @@ export function mostTellingFirst(schedules: readonly Schedule[], { sites }: Clea
   return ordered;
 }
 
-/** Whether the user has asked for the schedule. A replay of a recovery also plays its parent schedule, unasked. */
+/**
+ * Whether the user requested the schedule. Replaying a recovery schedule also runs its parent, which was not requested.
+ */
 export function isAsked({ id, kind }: Schedule, { replay }: Choice): boolean {
   return replay === null || replay.includes(id) || replay.includes(kind);
 }
 
-/** The schedules to play, in the order of the plan. @throws UnknownSchedule */
+/**
+ * Returns the schedules to run, in plan order.
+ * @throws UnknownSchedule
+ */
 export function chosen(plan: readonly Schedule[], telling: readonly Schedule[], choice: Choice): Schedule[] {
   const { replay, shard, isQuick, picks } = choice;
   if (replay === null) {
@@ -74,7 +78,10 @@ export function chosen(plan: readonly Schedule[], telling: readonly Schedule[], 
   return plan.filter((each) => replay.some((name) => names(each).includes(parentOf(name))));
 }
 
-/** The recoveries to play, among those that the played schedules have revealed. @throws UnknownSchedule */
+/**
+ * Selects which of the discovered recovery schedules to run.
+ * @throws UnknownSchedule
+ */
 export function chosenRecoveries(found: readonly Schedule[], plan: readonly Schedule[], choice: Choice): Schedule[] {
   const { replay, isQuick, picks } = choice;
   const unknown = replay?.find((name) => parentOf(name) !== name && !found.some(({ id }) => id === name));

@@ -1,4 +1,4 @@
-// What an input reads and writes in the clean run, apart from an inbox, an outbox and the position of its relay.
+// Computes what each input reads and writes in the baseline, excluding the inbox, the outbox and the relay's position.
 
 import { present } from '../../common/base/assert.js';
 import { valuesOf } from '../inputs.js';
@@ -6,13 +6,13 @@ import type { Reference } from '../reference.js';
 import type { LastingChange } from '../schedule.js';
 import { tablesNamed, textOf } from '../statement.js';
 
-/** One transaction of an input that writes business tables. */
+/** The reads and writes of one transaction that changes business tables. */
 export interface Step {
   readonly change: LastingChange;
   readonly writes: readonly string[];
-  /** The rows that it writes, each as its table and key. */
+  /** The written rows, each identified by table and key. */
   readonly rows: readonly string[];
-  /** The tables that the statements since the previous step name. A plain INSERT does not count. */
+  /** The tables referenced by statements since the previous such transaction. A plain INSERT does not count. */
   readonly reads: readonly string[];
 }
 
@@ -40,7 +40,7 @@ export function stepsOf({ plays: [{ checkpoints }], judge, idleWrites, resources
   });
 }
 
-/** Whether an early step of one input reads a table that a later step of another input writes. */
+/** Whether an earlier transaction of one input reads a table that a later transaction of another input writes. */
 export function interleaves(reference: Reference, inputs: readonly number[]): boolean {
   const all = inputs.map((input) => stepsOf(reference, input));
   const seesTooEarly = (reader: readonly Step[], writer: readonly Step[]) =>

@@ -11,8 +11,8 @@ import type { Site } from '../schedule.js';
 import type { Service } from '../service-file/service.js';
 
 /**
- * The tables whose commits get no fault, because the idle service writes them too or the two clean runs commit
- * differently.
+ * Returns a hint for each table whose commits get no faults, because it also has background writes or the two baseline
+ * runs commit differently.
  */
 export function unbroken(sites: readonly Site[], { plays: [{ checkpoints }], judge, idleWrites }: Reference): Hint[] {
   const states = checkpoints.map(({ state }) => state);
@@ -25,7 +25,10 @@ export function unbroken(sites: readonly Site[], { plays: [{ checkpoints }], jud
     .map((table) => ({ kind: 'commit-without-fault', table }));
 }
 
-/** @throws CannotVerify if the input has changed nothing. */
+/**
+ * Returns hints about inputs that had no effect and topics with too few records.
+ * @throws CannotVerify if no input changed anything.
+ */
 export function hintsOf({ input }: Service, { plays: [{ checkpoints, recordCounts, log }], judge }: Reference): Hint[] {
   const idle = checkpoints.slice(1).flatMap(({ state, status }, index): Hint[] => {
     const changedNothing = judge.compare(checkpoints[index]?.state ?? state, state).length === 0;
@@ -40,17 +43,17 @@ export function hintsOf({ input }: Service, { plays: [{ checkpoints, recordCount
     const most = Math.max(0, ...counts);
     return most > 1 ? [] : [{ kind: most === 0 ? 'topic-without-input' : 'no-second-record', topic }];
   });
-  // A login changes nothing, and is there for its reply.
+  // An input such as a login changes nothing, and exists only for the values saved from its reply.
   const saves = (hint: Hint) => 'input' in hint && 'saves' in (input[hint.input] ?? {});
   return [...idle.filter((hint) => !saves(hint)), ...topics];
 }
 
-/** The topics whose values the judge cannot take apart. */
+/** Returns a hint for each topic whose values the checker cannot decode. */
 export function opaqueTopics({ plays, judge }: Reference): Hint[] {
   const isOpaque = (record: LogRecord) =>
     recordEntry(record).leaves.some(({ field, text }) => field === 'value' && text !== null && isBinary(text));
   const topics = new Set(plays[0].end.records.flatMap((record) => (isOpaque(record) ? record.topic : [])));
-  // The judge notes what it leaves out while it compares.
+  // Run a comparison so that the checker records which fields it ignores.
   if (topics.size > 0) judge.compare(plays[0].end, plays[1].end);
   return [...topics].map((topic) => {
     const isLeftOut = ({ place, field, why }: SetAside) =>

@@ -16,13 +16,13 @@ import { statementPlans } from './statements.js';
 
 const singleFaults = { a: 'kill', b: 'lost-request', c: 'lost-reply', d: 'error' } as const;
 
-/** For each database, the most changes at which a deployment, or the kill of each process, is tried. */
+/** The maximum number of fault points per database at which a deployment or a single-process kill is tested. */
 const mostSites = 4;
 
 /**
- * Lists the lasting changes of the clean runs, and the schedules. A new schedule of a kind goes to its end, so that the
- * ids of the others stay.
- * @throws CannotVerify if the input has changed nothing.
+ * Summarizes the baseline's side effects and plans the schedules. Add any new schedule after the others of its kind, so
+ * that existing ids do not change.
+ * @throws CannotVerify if no input changed anything.
  */
 export function planOf(service: Service, reference: Reference): { clean: CleanRun; schedules: Schedule[] } {
   const sites = sitesOf(service, reference);
@@ -74,7 +74,9 @@ function numbered(kind: Schedule['kind'], plans: readonly Plan[]): Schedule[] {
   return plans.map((plan, at) => ({ id: `${kind}-${at + 1}`, kind, ...plan }));
 }
 
-/** It is not known which process makes a change, so each process is killed at each change. */
+/**
+ * We cannot tell which process causes a side effect, so each process gets a schedule that kills it at this fault point.
+ */
 function deathsAt(site: Site, { processes }: Service): Plan[] {
   return processes.map(({ name }) => alone({ kind: 'kill-process', site, process: name }));
 }

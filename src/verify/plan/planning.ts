@@ -3,12 +3,12 @@ import type { Schedule } from '../schedule.js';
 import type { Service } from '../service-file/service.js';
 import type { Sites } from './sites.js';
 
-/** The data from which all parts of the plan are made. */
+/** The data shared by all planning functions. */
 export interface Planning {
   readonly service: Service;
   readonly reference: Reference;
   readonly sites: Sites;
-  /** Whether a second copy may run beside the first. */
+  /** Whether a second instance may run alongside the first. */
   readonly mayCopy: boolean;
 }
 

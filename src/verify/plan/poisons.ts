@@ -7,7 +7,10 @@ import type { Plan, Planning } from './planning.js';
 /** A smaller number may be the id or the offset of another record. */
 const leastNumber = 20;
 
-/** Two backlogs for each topic of the input: with a record that does not parse, and with one that PostgreSQL refuses. */
+/**
+ * Plans two backlogs for each input topic: one with a malformed record, and one with a record whose write PostgreSQL
+ * rejects.
+ */
 export function poisonPlans(planning: Planning): Plan[] {
   const { service } = planning;
   const topics = service.input.map((input) => (input.kind === 'send' ? input.topic : null));
@@ -15,8 +18,8 @@ export function poisonPlans(planning: Planning): Plan[] {
     inputs.flatMap((first) => {
       if (topics[first] === null || topics.indexOf(topics[first] ?? null) !== first) return [];
       const partition = inputs.filter((input) => sharePartition(service, first, input));
-      // Not the last record: only the offset of a later one shows whether the consumer has skipped the record or is
-      // blocked by it.
+      // Exclude the last record. Only a later record's offset shows whether the consumer skipped the poison record or
+      // is blocked by it.
       const refusals = partition.slice(0, -1).flatMap((input) => refusalOf(planning, input) ?? []);
       const faults: Poison[] = [{ kind: 'garbage', input: partition[1] ?? first }, ...refusals.slice(0, 2).slice(-1)];
       return faults.map((fault) => ({ feed: backlogOf(planning, inputs), faults: [fault] }));
@@ -24,7 +27,7 @@ export function poisonPlans(planning: Planning): Plan[] {
   );
 }
 
-/** Picks a write to refuse, by a value that only this input writes. A write to the inbox is the last choice. */
+/** Picks a write to reject, identified by a value that only this input writes. An inbox write is the last resort. */
 function refusalOf({ service, reference: { plays, judge } }: Planning, input: number): Poison | null {
   const byInput = plays[0].checkpoints.slice(1).map(({ statements }) => statements);
   const values = ownValuesOf(service, input).filter((value) => !(Math.abs(Number(value)) < leastNumber));

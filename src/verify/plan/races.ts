@@ -1,4 +1,4 @@
-// Picks the pairs of inputs that race, by what they read and write in the clean run.
+// Selects pairs of inputs to race, based on what they read and write in the baseline.
 
 import { keyOf } from '../change.js';
 import { isRequest, keepOrder, kindOf } from '../inputs.js';
@@ -9,13 +9,13 @@ import type { Plan, Planning } from './planning.js';
 const most = { inputs: 20, pairs: 4 };
 
 /**
- * The most promising comes first: both inputs change one row, one writes a table that the other reads, both add to one
- * outbox.
+ * The conflict kinds, most likely to reveal a bug first: both inputs change the same row, one writes a table that the
+ * other reads, or both insert into an outbox.
  */
 const conflicts = ['row', 'table', 'outbox'] as const;
 
 interface Pair {
-  /** The COMMIT that is held. Its input comes first. */
+  /** The COMMIT to hold. Its input is sent first. */
   readonly held: Site;
   readonly other: number;
   readonly conflict: (typeof conflicts)[number];
@@ -32,8 +32,8 @@ export function racePlans(planning: Planning): Plan[] {
   };
   const widest = mayCopy ? 2 : 1;
   const ofPairs = pairsOf(planning).flatMap((pair, at) => {
-    // One consumer handles records in turn, so they race only in two copies. Requests are tried in one copy, where they
-    // share memory, and in two, where a lock in memory does not help.
+    // A consumer handles records sequentially, so records race only across two instances. Requests are tested on one
+    // instance, where they share memory, and on two, where an in-memory lock does not help.
     const areRecords = [pair.held.input, pair.other].every((input) => service.input[input]?.kind === 'send');
     if (areRecords || !mayCopy) return planOf(pair, widest);
     return at === 0 || pair.conflict === 'row' ? [planOf(pair, 1), planOf(pair, 2)] : planOf(pair, 1);
@@ -44,13 +44,16 @@ export function racePlans(planning: Planning): Plan[] {
     const [held] = isFirst ? commitsOf(planning, index) : [];
     return held ? planOf({ held, other: index }, widest) : [];
   });
-  // A worker that is busy with the end of one input may miss the signal of the next.
+  // A worker that is finishing one input may miss the wake-up signal for the next.
   const last = service.input.length > 1 ? planning.sites.byInput[0]?.at(-1)?.site : undefined;
   const hasFollowUp = last && !service.input[1]?.uses && (planning.sites.byInput[0]?.length ?? 0) > 1;
   return [...ofPairs, ...ofRepeats.slice(0, most.pairs), ...(hasFollowUp ? [planOf({ held: last, other: 1 }, 1)] : [])];
 }
 
-/** The outboxes whose relay marks no rows, if no race adds to them. Such a relay may skip a row that commits late. */
+/**
+ * Returns the outboxes whose relay marks no rows, if no planned race inserts into them. Such a relay may skip a row
+ * that commits late.
+ */
 export function unracedOutboxes(planning: Planning): string[] {
   const { reference, sites } = planning;
   const writes = sites.byInput
@@ -58,7 +61,7 @@ export function unracedOutboxes(planning: Planning): string[] {
     .flatMap(({ site: { change } }) => (change.kind === 'commit' ? change.writes : []));
   const isTailed = (name: string) => writes.every(({ table, kind }) => table !== name || kind === 'insert');
   const isRaced = pairsOf(planning).some(({ conflict }) => conflict !== 'row');
-  // A slot sends rows in the order of their commits.
+  // A replication slot delivers rows in commit order, so it cannot skip one.
   return isRaced || reference.subscriptions.slots.length > 0
     ? []
     : reference.judge.roles.tablesOf('outbox').filter(isTailed);
@@ -76,7 +79,7 @@ function pairsOf(planning: Planning): Pair[] {
   const isPair = (one: number, other: number) =>
     !keepOrder(service, one, other) &&
     (one < other || kindOf(service.input[one]) !== kindOf(service.input[other])) &&
-    // The inputs between the two come first, so they must not have to follow either.
+    // Inputs between the two are sent before the race, so they must not depend on either.
     [one, other].every(
       (each) => !inputs.slice(each + 1, Math.max(one, other)).some((later) => keepOrder(service, each, later)),
     );
@@ -93,7 +96,7 @@ function pairsOf(planning: Planning): Pair[] {
   return ranked.filter((_, at) => shapes.indexOf(shapes[at] ?? '') === at).slice(0, most.pairs);
 }
 
-/** For each COMMIT of `one`, its most promising conflict with `other`. */
+/** Returns the highest-ranked conflict with input `other` for each COMMIT of input `one`. */
 function conflictsOf(planning: Planning, one: number, other: number, steps: readonly (readonly Step[])[]): Pair[] {
   const [ours = [], theirs = []] = [steps[one], steps[other]];
   const meets = (mine: 'rows' | 'writes' | 'reads', yours: typeof mine) =>

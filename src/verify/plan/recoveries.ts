@@ -1,4 +1,4 @@
-// Plans second faults, at the changes that the service makes only after a first fault.
+// Plans recovery schedules, which inject a second fault at a side effect that occurs only after a first fault.
 
 import { changeOf, keyOf } from '../change.js';
 import type { Reference } from '../reference.js';
@@ -9,14 +9,14 @@ import { isBackground, isWork } from './sites.js';
 const secondFaults = { a: 'kill', d: 'error' } as const;
 const mostChanges = 3;
 
-/** The id of the schedule that a recovery has been found in, or the id itself. */
+/** Returns the id of the schedule that a recovery schedule extends. Other ids are returned unchanged. */
 export const parentOf = (id: string): string => id.replace(/\+\d+[a-z]$/, '');
 
 export const mayRecover = ({ kind }: Schedule): boolean => ['error', 'outage', 'statement', 'poison'].includes(kind);
 
 /**
- * `3d+1a` is `3d` with a kill at the first change of its recovery. Unless `inEach` is set, a change gets second faults
- * only in the first schedule that has it.
+ * Plans schedules such as `3d+1a`, which is `3d` plus a kill at the first side effect of its recovery. Unless
+ * `inEverySchedule` is set, a side effect gets second faults only in the first schedule where it occurs.
  */
 export function recoveriesOf(
   played: readonly Played[],
@@ -41,7 +41,10 @@ export function recoveriesOf(
   });
 }
 
-/** The changes that the clean run never makes, and what a relay writes to its outbox between a failed send and the next. */
+/**
+ * Returns the side effects that never occur in the baseline, and the relay's outbox writes between a failed send and
+ * its retry.
+ */
 function recoveryOf({ schedule, outcome, happenings }: Played, { sites, outboxes }: CleanRun): LastingChange[] {
   const isParked = outcome.kind === 'finding' && outcome.finding.diagnosis.name === 'parked';
   if (!mayRecover(schedule) || !(isParked || outcome.kind === 'same' || outcome.kind === 'poison')) return [];

@@ -1,4 +1,4 @@
-// Where faults can go: the lasting changes that both clean runs make.
+// Finds the fault points: the side effects that occur in both baseline runs.
 
 import { keyOf } from '../change.js';
 import type { Checkpoint } from '../checkpoint.js';
@@ -7,7 +7,10 @@ import type { Reference } from '../reference.js';
 import type { LastingChange, Site } from '../schedule.js';
 import type { Service } from '../service-file/service.js';
 
-/** Faults go to at most this many inputs with the same changes, and to this many equal changes of one input. */
+/**
+ * Faults are injected into at most this many inputs with the same side effects, and this many identical side effects
+ * per input.
+ */
 const alike = { inputs: 2, changes: 3 };
 
 export interface FoundSite {
@@ -16,9 +19,9 @@ export interface FoundSite {
 }
 
 export interface Sites {
-  /** In the order of the first clean run. */
+  /** The fault points of each input, in the order of the first baseline run. */
   readonly byInput: readonly (readonly FoundSite[])[];
-  /** The sites that get a number. Their order does not depend on the timing of a relay and a consumer. */
+  /** The fault points that get numbered schedules. Their order does not depend on relay or consumer timing. */
   readonly chosen: readonly FoundSite[];
 }
 
@@ -42,13 +45,16 @@ export function sortedSites(found: readonly FoundSite[]): FoundSite[] {
   return found.toSorted((one, other) => (nameOf(one.site) < nameOf(other.site) ? -1 : 1));
 }
 
-/** The first site of each change. */
+/** Returns the first fault point of each distinct side effect. */
 export function distinct(found: readonly FoundSite[]): Site[] {
   const keys = found.map(({ site }) => keyOf(site.change));
   return found.flatMap(({ site }, at) => (keys.indexOf(keyOf(site.change)) === at ? site : []));
 }
 
-/** Whether the change is the work itself, unlike the commit of an offset or of a Kafka transaction. */
+/**
+ * Whether the side effect is a database commit, a produce or a call, as opposed to an offset or Kafka transaction
+ * commit.
+ */
 export const isWork = ({ kind }: LastingChange): boolean => kind === 'commit' || kind === 'produce' || kind === 'call';
 
 export function isBackground(change: LastingChange, { idleWrites }: Pick<Reference, 'idleWrites'>): boolean {

@@ -5,12 +5,12 @@ import { type StatementFault, serial } from '../schedule.js';
 import { tablesNamed, textOf } from '../statement.js';
 import type { Plan, Planning } from './planning.js';
 
-/** For each database. */
+/** The maximum number of statement faults per database. */
 const mostFaults = 24;
 
 /**
- * Each statement fails in the first input that sends it in both clean runs. A write outside a transaction block counts
- * as a commit instead.
+ * Plans failures for each statement, at the first input that executes it in both baseline runs. A write outside a
+ * transaction block is treated as a commit instead.
  */
 export function statementPlans({ service, reference: { plays, idleWrites } }: Planning): Plan[] {
   const tables = plays[0].end.tables.flatMap(({ name }) => (idleWrites.includes(name) ? [] : name));
@@ -38,8 +38,8 @@ export function statementPlans({ service, reference: { plays, idleWrites } }: Pl
 }
 
 /**
- * The errors that fit a statement. A replica refuses the first write of a transaction, and only a later write can
- * deadlock.
+ * Returns the errors that are realistic for a statement. A read-only replica rejects the first write of a transaction,
+ * and only a later write can deadlock.
  */
 function troublesOf({ kind, writesBefore }: JournalStatement, deepest: number): StatementFault['trouble'][] {
   if (kind === 'begin') return ['dead-connection'];

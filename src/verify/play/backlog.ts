@@ -20,7 +20,7 @@ export class Backlog {
     harness.servers.watchers.push({
       statement: async (statement) => {
         const { text, verb, kind } = statement;
-        // With a slot, a request may delete the row that it has just inserted.
+        // With a replication slot, a request may delete the outbox row that it just inserted.
         const adds = verb === 'INSERT' || kind === 'other' || (hasSlot && verb === 'DELETE');
         const reads = !adds && tablesNamed(textOf(statement), outboxes).length > 0;
         if (reads || /\bpg_logical_slot_/i.test(text)) await this.#outbox.pass();

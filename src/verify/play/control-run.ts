@@ -4,12 +4,12 @@ import { Backlog } from './backlog.js';
 import type { RunningCopies } from './running-copies.js';
 import { comeToRest, feedInOrder } from './without-fault.js';
 
-/** A service that never stops changing would fill the memory. */
+/** Bounds memory use if the state never stops changing. */
 const mostStates = 200;
 
 /**
- * The states that the service goes through after an input, without any fault. A schedule that has waited may end in one
- * of them, because a clean-up has run or an order has expired.
+ * Returns the states that the idle service passes through after an input, without faults. After a long wait, a schedule
+ * may legitimately end in one of them, for example because a cleanup job ran or an order expired.
  */
 export function playControl(copies: RunningCopies, turn: Turn, input: number, milliseconds: number) {
   const { reference } = copies;
@@ -26,13 +26,13 @@ export function playControl(copies: RunningCopies, turn: Turn, input: number, mi
   });
 }
 
-/** The inputs that come one at a time, and those that then wait as a backlog. */
+/** The `inputs` are sent one at a time, and the `backlog` inputs are then queued and released together. */
 export interface Order {
   readonly inputs: readonly number[];
   readonly backlog?: readonly number[];
 }
 
-/** The end state without faults when the inputs come in another order, or when some are left out. */
+/** Returns the fault-free final state for a different order or a subset of the inputs. */
 export function playOrder(copies: RunningCopies, turn: Turn, { inputs, backlog }: Order) {
   const { reference } = copies;
   return copies.useOnce(turn, async (harness): Promise<State> => {

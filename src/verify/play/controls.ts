@@ -5,7 +5,10 @@ import type { Priority, Turns } from '../turns.js';
 import { type Order, playControl, playOrder } from './control-run.js';
 import type { RunningCopies } from './running-copies.js';
 
-/** The control runs: runs without faults, with which a difference is compared. Each is played once, on first use. */
+/**
+ * Caches control runs: additional fault-free runs that a differing state is compared with. Each runs once, on first
+ * use.
+ */
 export class Controls {
   readonly #runs = new Map<string, Promise<unknown>>();
   readonly #ends = new Map<string, State>();
@@ -17,8 +20,8 @@ export class Controls {
   ) {}
 
   /**
-   * The states that the service goes through when it is idle after the input. With `isLong`, the run waits the whole
-   * patience.
+   * Returns the states that the idle service passes through after the input. With `isLong`, the run waits for the full
+   * recovery timeout.
    */
   after(input: number, isLong: boolean): Promise<State[]> {
     const { reference, copies } = this;

@@ -7,10 +7,16 @@ import type { Reference } from '../reference.js';
 import type { State } from '../state.js';
 import { timing } from '../timing.js';
 
-/** `handled` and `undone` are correct ends. `stalled` means that the service has reached neither so far. */
+/**
+ * `handled` (the input took effect) and `undone` (a failed request had no effect) are both correct. `stalled` means
+ * that the service has reached neither state yet.
+ */
 export type Arrival = 'handled' | 'undone' | 'stalled';
 
-/** A reused copy has missed its goal. The reuse may be the cause, so the schedule must be played on a fresh copy. */
+/**
+ * Thrown when a reused instance misses its goal. Reuse may be the cause, so the schedule must run again on a fresh
+ * instance.
+ */
 export class NeedsFreshStart extends Error {}
 
 /** The state that the service must reach after an input. */
@@ -19,14 +25,14 @@ export class Goal {
   readonly before: Checkpoint;
   /** How long the service may be idle without reaching this goal before it counts as stalled. */
   readonly stall: number;
-  /** Set if the input is a request that has failed. The state before it is then correct too. */
+  /** Set if the input is a request that failed. The state before the input is then correct too. */
   mayBeUndone = false;
-  /** For inputs that overlap: the end states of their other orders. */
+  /** For overlapping inputs, the final states of their other orders, which are also correct. */
   otherEnds: readonly State[] = [];
   #accepts: (state: State) => boolean = () => false;
   #judged: { readonly state: State; readonly match: Arrival } | null = null;
 
-  /** `input` is -1 for the state before the first. */
+  /** `input` is -1 for the state before the first input. */
   constructor(
     readonly harness: Harness,
     readonly reference: Reference,
@@ -62,8 +68,8 @@ export class Goal {
   }
 
   /**
-   * Waits for evidence: the right state, a service that is up, every record committed, and then `quiet` without any
-   * progress. Gives up after `stall` without progress, which counts only while the service is up.
+   * Waits until the state is correct, the service is ready, every record is committed, and there has been no activity
+   * for `quiet` milliseconds. Gives up after `stallTimeout` without progress, counted only while the service is ready.
    */
   async reach(quiet: number, isBusy: () => boolean = () => false): Promise<Arrival> {
     const { harness } = this;
@@ -88,7 +94,10 @@ export class Goal {
   }
 }
 
-/** Any 2xx is as good as another: a repeated request often gets 200 in place of 201. */
+/**
+ * Whether the reply is as successful as in the baseline. All 2xx statuses are equivalent, because a repeated request
+ * often gets 200 instead of 201.
+ */
 export function succeeded(reply: Reply | null, { after: { status, hasError } }: Goal): boolean {
   if (reply === null) return true;
   if (hasError) return hasGoodStatus(reply);

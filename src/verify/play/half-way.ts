@@ -1,4 +1,4 @@
-// A command may send several requests. If it fails between them, the service is right to have done only the first.
+// An input command may send several requests. If it fails between them, a partial result is not a bug in the service.
 
 import { keyOf } from '../change.js';
 import type { Harness } from '../harness/harness.js';
@@ -14,8 +14,8 @@ const countOf = (steps: readonly InputStep[], step: InputStep): number =>
   steps.filter((each) => keyOfStep(each) === keyOfStep(step)).length;
 
 /**
- * Null unless one of the `failed` inputs is a command that has stopped between its changes, and that may explain the
- * finding. Otherwise the questions about it, which are none if the file allows that.
+ * If a partially completed command among the `failed` inputs could explain the finding, returns the questions to ask
+ * about it (none with `atomic: false`). Otherwise returns null.
  */
 export function halfWayQuestions(
   harness: Harness,
@@ -40,20 +40,24 @@ function explains({ journal }: Harness, reference: Reference, index: number, fin
     change?.kind === 'commit' ? change.writes.map(({ table }) => table) : [],
   );
   const lacksOwnWork = finding.differences.some(({ place }) => place.kind === 'table' && written.includes(place.name));
-  // A relay sends the events of the requests that were made, whatever has become of the command.
+  // A relay must publish the events of completed requests, even if the command failed later.
   if (name === 'half-done' && hasRelay(reference) && !lacksOwnWork) return false;
   const { steps: made, hasOtherInputs } = stepsSince(journal.happenings, index);
-  // The changes of other inputs hide how far the command has come.
+  // With side effects from other inputs mixed in, we cannot tell how far the command got.
   if (hasOtherInputs) return true;
   const usual = reference.plays[0].checkpoints[index + 1]?.changes ?? [];
-  // A deposit without the withdrawal after it looks doubled too, but then no COMMIT has come more often than usual.
+  // A deposit without its subsequent withdrawal also looks duplicated, but then no COMMIT occurred more often than in
+  // the baseline.
   const isRepeat = (step: InputStep) =>
     step.change?.kind === 'commit' && !isMark(step.change, reference) && countOf(made, step) > countOf(usual, step);
   if (name === 'doubled' && (!lacksOwnWork || made.some(isRepeat))) return false;
   return own.some((step) => countOf(made, step) > 0) && own.some((step) => countOf(made, step) < countOf(own, step));
 }
 
-/** What the command may do itself: it has come before the command's end in both clean runs, and is no relay's or consumer's. */
+/**
+ * Returns the steps that the command may cause directly: those that precede its exit in both baseline runs and do not
+ * belong to a relay or a consumer.
+ */
 function ownSteps(reference: Reference, index: number): InputStep[] {
   const [first = [], second = []] = reference.plays.map(({ checkpoints }) => checkpoints[index + 1]?.beforeReply ?? []);
   const inboxes = reference.judge.roles.tablesOf('inbox');

@@ -6,32 +6,32 @@ import { repeatedErrors } from '../timing.js';
 import type { Order } from './control-run.js';
 import type { Arrival, Goal } from './goal.js';
 
-/** A difference that has not gone away. It becomes a finding when a second play shows it too. */
+/** A persistent difference. It becomes a finding when a confirmation run reproduces it. */
 export interface UnconfirmedFinding {
   readonly finding: Finding;
   readonly state: State;
-  /** Whether the whole patience has passed. Otherwise the service has shown that nothing is pending. */
+  /** True if the full recovery timeout elapsed. False if the wait was skipped because nothing could be pending. */
   readonly hasWaited: boolean;
-  /** The input is a request that has failed. */
+  /** Whether the input is a request that failed. */
   readonly mayBeUndone: boolean;
-  /** Set if the play has ended early, because control runs must first play these other orders of its inputs. */
+  /** Set if the run ended early because it first needs control runs with these input orders. */
   readonly asksFor?: readonly Order[];
 }
 
 export interface Waiting {
   /**
-   * The signatures of the differences after which the service has sent no SQL for a whole patience. They need no second
-   * wait.
+   * The signatures of differences after which the service sent no SQL for a full recovery timeout. Later runs skip the
+   * wait for them.
    */
   readonly silent: Set<string>;
-  /** Call it when the long wait begins. `end()` gives the time at which the wait will end. */
+  /** Call this when the long wait starts. `end()` returns its current deadline. */
   rests(end: () => number): void;
 }
 
-/** A service that never stops writing is given this many times the patience. */
+/** Activity extends the wait for recovery, but by at most this many recovery timeouts. */
 export const mostPatiences = 3;
 
-/** Equal for findings that look alike. */
+/** Returns a key that is equal for findings with the same diagnosis, places and fields. */
 export function signatureOf({ diagnosis, differences }: Finding): string {
   const shapeOf = (each: Difference) =>
     JSON.stringify([each.place, each.kind, each.kind === 'changed' && each.fields.map(({ field }) => field)]);
@@ -39,7 +39,7 @@ export function signatureOf({ diagnosis, differences }: Finding): string {
   return JSON.stringify([name, [...new Set(differences.map(shapeOf))].sort()]);
 }
 
-/** Waits the patience, to see whether a stalled service recovers without a restart. */
+/** Waits up to the recovery timeout for a stalled service to recover without a restart. */
 export async function outwait(goal: Goal, waiting: Waiting): Promise<Arrival> {
   const { harness, reference } = goal;
   const { patience } = harness.service;
@@ -51,7 +51,10 @@ export async function outwait(goal: Goal, waiting: Waiting): Promise<Arrival> {
   return 'stalled';
 }
 
-/** Reports doubled work at once, because no wait can undo it. A second row in an inbox or outbox may still be deleted. */
+/**
+ * Reports duplicated work immediately, because waiting cannot undo it. An extra inbox or outbox row does not count,
+ * because it may still be deleted.
+ */
 export async function doubledWork(goal: Goal, before: State): Promise<UnconfirmedFinding | null> {
   const { harness, reference, mayBeUndone } = goal;
   const state = await harness.state();
@@ -65,7 +68,7 @@ export async function doubledWork(goal: Goal, before: State): Promise<Unconfirme
   return isFinal && (await goal.match()) === 'stalled' ? { finding, state, hasWaited: false, mayBeUndone } : null;
 }
 
-/** Restarts a stalled service, and then waits the patience so that its leases and back-offs can expire. */
+/** Restarts a stalled service, and waits up to the recovery timeout so that its leases and backoffs can expire. */
 export async function lastChance(
   goal: Goal,
   before: State,
@@ -105,8 +108,8 @@ export async function lastChance(
 }
 
 /**
- * After a restart, with every record committed, pending work can only be in the tables. If they equal those of the idle
- * clean run, there is none. That does not hold for a service that may keep work or a lease elsewhere, as in Redis.
+ * After a restart with every record committed, pending work can only be in the tables. So there is none if they equal a
+ * baseline checkpoint. This does not hold if the service may keep work or leases elsewhere, such as in Redis.
  */
 function holdsNoWork({ harness, reference, after }: Goal, before: State, state: State): boolean {
   const equals = (clean: State) => reference.judge.hasSameRows(clean, state);
@@ -126,7 +129,8 @@ export function findingOf(goal: Goal, before: State, found: State, isDown: boole
   else if (isDown) stuck = { name: 'stuck', how: 'no-start' };
   else if (lag?.isOfSlot) stuck = { name: 'stuck', how: 'slot', source: lag.topic, transactions: lag.records };
   else if (lag) stuck = { name: 'stuck', how: 'lag', group: lag.group, topic: lag.topic, records: lag.records };
-  // Missing work may only be a result of being stuck, so `stuck` wins. Doubled work is final, so it wins over `stuck`.
+  // Missing work may just be a symptom of being stuck, so `stuck` takes precedence. Duplicated work is permanent, so it
+  // takes precedence over `stuck`.
   const plain = (named?.name === 'doubled' ? named : (stuck ?? named)) ?? { name: 'different' };
   const { startsAtLatest, hasReadAborted } = harness.journal.kafka;
   const isPhantom = hasReadAborted && (plain.name === 'doubled' || plain.name === 'different');

@@ -18,21 +18,23 @@ import { feedInOrder } from './without-fault.js';
 
 const mostOrders = 48;
 
-/** The inputs that come one at a time, before those that overlap. */
+/** Returns the inputs that are sent one at a time before the overlapping ones. */
 function earlierOf({ inputs }: Overlap): number[] {
   return [...Array(Math.max(...inputs)).keys()].filter((input) => !inputs.includes(input));
 }
 
-/** The control run for a play with a refused record: the same inputs without that record. */
+/** Returns the input order for the control run of a rejected record: the same inputs without that record. */
 export function orderWithout(feed: Overlap, refused: number): Order {
   return { inputs: [...earlierOf(feed), ...feed.inputs.filter((input) => input !== refused)] };
 }
 
-/** Feeds a backlog or a race. The service must end in the state that some order of these inputs gives without faults. */
+/**
+ * Sends inputs as a backlog or a race. The final state must match a fault-free run of the same inputs in some order.
+ */
 export class OverlapPlayer extends Player {
   readonly #goal: Goal;
   readonly #before: State;
-  /** The requests that have failed. */
+  /** The indexes of the requests that failed. */
   readonly #failed = new Set<number>();
 
   constructor(
@@ -50,7 +52,8 @@ export class OverlapPlayer extends Player {
     const { harness, feed, context } = this;
     const { reference } = context;
     const goal = this.#goal;
-    // `isReady` is false if an earlier input stays unhandled, as when it waits for an input of the race.
+    // `isReady` is false if an earlier input remains unhandled, for example because it depends on one of the racing
+    // inputs.
     const isReady = await feedInOrder(harness, reference, earlierOf(feed));
     if (isReady && feed.copies === 2) await addSecondCopy(harness, reference, goal.stall, 'is-in');
     harness.journal.news.begin(harness.first.copy);
@@ -92,7 +95,7 @@ export class OverlapPlayer extends Player {
     return this.reordered ?? 'same';
   }
 
-  /** Returns whether the inputs have overlapped, as `#race` does. */
+  /** Like `#feedRace`, returns whether the inputs actually overlapped. */
   async #backlog(): Promise<boolean> {
     const { harness, feed } = this;
     const [fault] = this.schedule.faults;
@@ -113,7 +116,7 @@ export class OverlapPlayer extends Player {
     await this.arm(this.#goal);
     this.isFeeding = true;
     const held = this.#feed(first);
-    // A failure of the run ends the waits below as well.
+    // The rejection can be ignored here, because a failed run also interrupts the waits below.
     held.catch(() => {});
     const mayCome = async () => (await harness.state()) && harness.journal.idleFor < this.#goalOf(first).stall;
     await harness.waitWhile(
@@ -139,8 +142,8 @@ export class OverlapPlayer extends Player {
   }
 
   /**
-   * The orders of the inputs other than the clean run's. A failed request may have taken effect or not, so both cases
-   * count.
+   * Returns the input orders other than the baseline's. A failed request may or may not have taken effect, so both
+   * cases are included.
    */
   #otherOrders(): Order[] {
     const { feed, harness } = this;
@@ -154,19 +157,19 @@ export class OverlapPlayer extends Player {
       .sort(([one], [other]) => one - other)
       .map(([, order]) => ({ inputs: [...earlier, ...order] }))
       .filter((order) => order.inputs.join() !== [...Array(this.#goal.input + 1).keys()].join());
-    // The backlog without a fault is a correct end too: its own schedule reports what that does.
+    // Also accept the result of the same backlog without faults. A separate schedule reports any problem with that.
     const plain = feed.interleaves && !this.#isPlain ? [{ inputs: earlier, backlog: feed.inputs }] : [];
     return [...plain, ...orders].slice(0, mostOrders);
   }
 
-  /** Whether the schedule only makes inputs overlap, and breaks nothing. */
+  /** Whether the schedule only makes inputs overlap, without injecting any failure. */
   get #isPlain(): boolean {
     return this.schedule.faults.every(({ kind }) => kind === 'delay');
   }
 
   /**
-   * If the transactions of several inputs interleave, the end may match no order of whole inputs, and is named
-   * `interleaved`. That does not excuse an event that was never sent.
+   * If the transactions of several inputs interleave, the final state may match no serial order, and the diagnosis
+   * becomes `interleaved`. This does not apply to an event that was never published.
    */
   protected override named(candidate: UnconfirmedFinding): UnconfirmedFinding {
     const { finding } = candidate;
@@ -182,8 +185,8 @@ export class OverlapPlayer extends Player {
   }
 
   /**
-   * Whether the order of events must be kept. It need not be if the inputs have no order, or if one of their events
-   * causes another.
+   * Whether the event order must be preserved. It need not be if the inputs are unordered, or if one of their events
+   * triggers another.
    */
   #keepsOrder(): boolean {
     const { harness, feed } = this;
@@ -201,7 +204,10 @@ export class OverlapPlayer extends Player {
     return isQueue && !hasStages;
   }
 
-  /** The questions for a state that differs from the clean run's only as batching would. Otherwise null. */
+  /**
+   * Returns the questions for a state whose differences from the baseline could all result from batching. Otherwise
+   * returns null.
+   */
   #groupingOf(state: State): Question[] | null {
     const { harness, feed } = this;
     const { judge, plays } = this.context.reference;

@@ -15,19 +15,19 @@ import { FedTooEarly, SerialPlayer } from './serial-player.js';
 export interface ScheduleContext extends PlayContext {
   readonly copies: RunningCopies;
   readonly turn: Turn;
-  /** Set if the play needs a fresh start. */
+  /** The resources for a fresh instance, or null if the run may reuse one. */
   readonly fresh: SharedResources | null;
-  /** The entries of the questions that plays on a fresh copy have raised. */
+  /** The entries of the questions already raised by runs on fresh instances. */
   readonly asked: ReadonlySet<string>;
-  /** Is called when the state still differs after the restart, and the patience begins. */
+  /** Called when the state still differs after the restart and the recovery timeout starts. */
   onUnconfirmed(play: Play): void;
 }
 
 export interface Play {
   readonly end: 'same' | UnconfirmedFinding;
-  /** False if the play has ended before it did anything that the clean run does not. */
+  /** False if the run ended before it injected a fault or varied the input. */
   readonly hasFired: boolean;
-  /** How many faults of the schedule have fired. */
+  /** How many of the schedule's faults fired. */
   readonly faults: number;
   /** A difference that went away only when we restarted the service. */
   readonly revived: Finding | null;
@@ -37,7 +37,7 @@ export interface Play {
   readonly happenings: readonly Happening[];
 }
 
-/** Feeds the service the input in the schedule's way, and injects the schedule's faults. */
+/** Runs a schedule once: sends the inputs as it specifies, and injects its faults. */
 export async function playSchedule(schedule: Schedule, context: ScheduleContext, feedsAhead = true): Promise<Play> {
   const { reference, copies, turn, fresh } = context;
   const play = async (harness: Harness, start: State) => {
@@ -54,7 +54,7 @@ export async function playSchedule(schedule: Schedule, context: ScheduleContext,
     !revived &&
     fate?.name !== 'blocks' &&
     questions.every(({ entry }) => context.asked.has(entry));
-  // A play with a poison record never reaches its goal directly, so it always needs a fresh copy.
+  // A run with a poison record never reaches its goal directly, so it always needs a fresh instance.
   const own = fresh ?? (isPoison(schedule.faults[0]) ? reference.resources : null);
   try {
     return await copies.use(turn, { play, isPlainPass }, own);

@@ -15,17 +15,17 @@ import { reachPatiently } from './without-fault.js';
 
 export interface PlayContext {
   readonly reference: Reference;
-  /** Whether a service that misses its goal also gets the patience before it is restarted. */
+  /** Whether to also wait for the recovery timeout before restarting a service that missed its goal. */
   readonly restartsLate: boolean;
-  /** Gets the index of the input whose goal the service has missed. */
+  /** Returns the recovery wait hooks for the input whose goal the service missed. */
   waitingAt(input: number): Waiting;
-  /** Undefined until a control run has played that order. */
+  /** Returns the final state of the control run with this order, or undefined if it has not run yet. */
   endOf(order: Order): State | undefined;
 }
 
 type End = Exclude<Arrival, 'stalled'> | UnconfirmedFinding;
 
-/** What the ways to feed the input have in common. */
+/** The base class for drivers, which send a schedule's inputs, arm its faults and check the resulting state. */
 export abstract class Player {
   revived: Finding | null = null;
   fate: Fate | null = null;
@@ -33,7 +33,7 @@ export abstract class Player {
   faults: Faults | null = null;
   onUnconfirmed: (candidate: UnconfirmedFinding) => void = () => {};
   protected reordered: UnconfirmedFinding | null = null;
-  /** Set once the input has been fed in another way than in the clean run. */
+  /** Set once the input has been sent differently than in the baseline. */
   protected hasFedOtherwise = false;
   protected isFeeding = false;
 
@@ -66,14 +66,17 @@ export abstract class Player {
   }
 
   /**
-   * After a server's restart, a client reconnects with its own back-off. So the service gets the patience before we
-   * restart it.
+   * After a server restart, a client reconnects with its own backoff, so the service gets the recovery timeout before
+   * we restart it.
    */
   protected get restartsLate(): boolean {
     return this.context.restartsLate || this.schedule.kind === 'restart' || this.schedule.kind === 'process';
   }
 
-  /** `failed` are the inputs without a success. A command among them that has stopped half-way ends as `undone`. */
+  /**
+   * Gives a stalled service a last chance to recover. `failed` lists the failed inputs. If a partially completed
+   * command among them explains the difference, the result is `undone`.
+   */
   protected async lastChance(goal: Goal, before: State, failed: readonly number[]): Promise<End> {
     const questionsOn = ({ finding }: UnconfirmedFinding) =>
       this.hasFired ? halfWayQuestions(this.harness, goal.reference, failed, finding) : null;
@@ -104,12 +107,12 @@ export abstract class Player {
     return typeof end === 'object' ? this.named(end) : end;
   }
 
-  /** A subclass may give a difference a better diagnosis. */
+  /** A hook that lets a subclass provide a more specific diagnosis. */
   protected named(candidate: UnconfirmedFinding): UnconfirmedFinding {
     return candidate;
   }
 
-  /** Checks a correct state for questions, and for events in another order. */
+  /** Checks an otherwise correct state for questions and reordered events. */
   protected async lookCloser(goal: Goal, expected: State, mindsOrder = true): Promise<void> {
     const { harness } = this;
     const { judge } = goal.reference;
@@ -132,8 +135,7 @@ export abstract class Player {
   }
 
   /**
-   * Repeats an idempotent request until it succeeds, as a client would, and no other request. Returns whether it has
-   * succeeded.
+   * Retries an idempotent request as a client would, and returns whether it succeeded. Other requests are not retried.
    */
   protected async repeatIfMay(goal: Goal): Promise<boolean> {
     const input = this.harness.service.input[goal.input];
@@ -148,7 +150,7 @@ export abstract class Player {
     return false;
   }
 
-  /** Waits until the service is up. It does not wait for an outage to end, because only further attempts end one. */
+  /** Waits until the service is ready. It does not wait for an outage to end, because that takes further attempts. */
   protected async awaitService(): Promise<void> {
     const { harness } = this;
     const isOutage = this.schedule.faults[0]?.kind === 'outage';

@@ -1,4 +1,4 @@
-// Plays a schedule once, and compares a difference with the control runs.
+// Runs a schedule once, and checks any difference against the control runs.
 
 import type { Reference } from '../reference.js';
 import { overlaps, type Schedule } from '../schedule.js';
@@ -11,22 +11,22 @@ import type { RunningCopies } from './running-copies.js';
 
 export type TimedPlay = Play & { readonly milliseconds: number };
 
-/** Only a `usual` play may get a copy that runs already. */
+/** The options for one run. Only a run with `usual` priority may reuse a running instance. */
 export interface How extends Wish {
   readonly priority: Priority;
   readonly restartsLate?: boolean;
-  /** Is called as soon as the play differs, before the patience and the control runs. */
+  /** Called as soon as the run shows a difference, before the recovery timeout and the control runs. */
   onUnconfirmed?(play: TimedPlay): void;
 }
 
 /**
- * How often a play may end early to ask for control runs. The orders that it needs depend on which of its requests
+ * How many times a run may end early to request control runs. The orders that it needs depend on which of its requests
  * fail.
  */
 const mostAsks = 4;
 
 export class Plays {
-  /** When each long wait will end. */
+  /** The deadlines of the recovery waits in progress. */
   readonly waits = new Set<() => number>();
   readonly #silent = new Set<string>();
   readonly #asked = new Set<string>();
@@ -41,7 +41,10 @@ export class Plays {
     this.#controls = new Controls(reference, turns, copies);
   }
 
-  /** Call it after the signal is aborted. A control run may still be running for a schedule that has passed meanwhile. */
+  /**
+   * Waits for all runs and closes the pool. Abort the signal first, because a control run may still be in progress for
+   * a schedule that has since passed.
+   */
   async end(): Promise<void> {
     await Promise.all([this.#controls.end(), ...this.#begun]);
     await this.copies.close();
@@ -51,7 +54,7 @@ export class Plays {
     const { feed, faults } = schedule;
     const { judge } = this.reference;
     const control = overlaps(feed) && faults[0]?.kind === 'refusal' ? orderWithout(feed, faults[0].input) : null;
-    // A play that has waited for a control run does not queue again.
+    // A run that already waited for a control run skips the queue.
     const next: How = { ...how, priority: how.priority === 'usual' ? 'first' : how.priority };
     if (control) await this.#controls.play(control, how.priority);
     let play = await this.#playOnce(schedule, control ? next : how);
@@ -107,7 +110,9 @@ export class Plays {
     return play;
   }
 
-  /** Whether a run without faults reaches this state if it waits as long. A failed request may count as never sent. */
+  /**
+   * Whether a fault-free run reaches this state after waiting equally long. A failed request may count as never sent.
+   */
   async #needsNoFault({ finding: { input }, state, hasWaited, mayBeUndone }: UnconfirmedFinding): Promise<boolean> {
     const controls = [
       this.#controls.after(input, hasWaited),

@@ -1,4 +1,4 @@
-// Judges what the service does with a record that it cannot handle, and with the other records of the backlog.
+// Checks what the service does with a poison record (one that it cannot handle) and with the rest of the backlog.
 
 import { ownValuesOf } from '../inputs.js';
 import type { Diagnosis, Difference } from '../judge/difference.js';
@@ -16,15 +16,18 @@ export interface Poisoned {
   readonly goal: Goal;
   readonly feed: Overlap;
   readonly poison: Poison;
-  /** The end state of the other records without the poison record. */
+  /** The final state of a run without the poison record. */
   readonly expected: State;
   readonly before: State;
   isBusy(): boolean;
-  /** When the record has last been refused. */
+  /** When the record's write was last rejected. */
   lastHitAt(): number;
 }
 
-/** Waits the patience, unless the service has moved past the record and has handled all the others. */
+/**
+ * Waits until the service moves past the poison record and handles all the others, or until the recovery timeout
+ * expires.
+ */
 export async function fateOf(poisoned: Poisoned, waiting: Waiting): Promise<Fate | UnconfirmedFinding> {
   const { goal, isBusy } = poisoned;
   const { harness } = goal;
@@ -43,7 +46,7 @@ export async function fateOf(poisoned: Poisoned, waiting: Waiting): Promise<Fate
   }
 }
 
-/** Removes the dead letters from the state. With them, the diagnosis would call any missing work parked. */
+/** Removes dead letters from the state. Otherwise any missing work would be diagnosed as `parked`. */
 function withoutParked(judge: Judge, state: State, expected: State): State {
   const topics = [...new Set(state.records.map(({ topic }) => topic))];
   const usual = topics.filter((name) => judge.isTouched({ kind: 'topic', name }));
@@ -66,8 +69,8 @@ function judged(
   const differences = judge.compare(expected, state);
   const inboxes = judge.roles.tablesOf('inbox');
   const isInInbox = ({ place }: Difference) => place.kind === 'table' && inboxes.includes(place.name);
-  // The refused record may have written other tables first. So only the refused table shows what happened to the other
-  // records.
+  // The rejected record may have written other tables first, so only the table of the rejected write shows what
+  // happened to the other records.
   const isOfOthers = (each: Difference) =>
     !isInInbox(each) && (poison.kind === 'garbage' || tablesNamed(poison.shape, [each.place.name]).length > 0);
   const changed = differences.filter((each) => each.kind === 'changed' && isOfOthers(each));
@@ -82,7 +85,8 @@ function judged(
   if (copies.length > 0 || (way === 'doubled' && poison.kind === 'refusal'))
     return candidate({ name: 'doubled' }, [...copies, ...changed]);
   const lacksWork = missing.length > 0 || way === 'lost';
-  // The offsets may be ahead of the work, or may be kept elsewhere, so that the group always has a lag.
+  // Lag alone is unreliable: offsets may be committed ahead of the work, or stored elsewhere so that the group always
+  // lags.
   const isWaiting = lastHitAt() > harness.journal.activeAt + goal.stall || harness.journal.kafka.lags().length > 0;
   if (harness.crashLoop() || goal.lags().length > 0 || (lacksWork && isWaiting)) return { name: 'blocks' };
   const kept = differences.filter((each) => each.kind === 'extra' || (each.kind === 'changed' && isInInbox(each)));

@@ -1,4 +1,4 @@
-// Starting a JVM takes longer than a whole schedule, so a copy that has passed one schedule is reused for the next.
+// Starting a JVM takes longer than a whole schedule, so an instance that passed one schedule is reused for the next.
 
 import type { KeptRows } from '../database/kept-rows.js';
 import { Harness } from '../harness/harness.js';
@@ -14,15 +14,18 @@ import { startLikeCleanRun } from './without-fault.js';
 
 interface Running {
   readonly harness: Harness;
-  /** The rows of the tables before the copy's first input. */
+  /** The table contents before the instance's first input. */
   readonly rows: readonly KeptRows[];
   readonly hadCommitted: (group: string, topic: string) => boolean;
 }
 
-/** How a schedule uses a copy that is in the start state of the clean run. */
+/** A task to run on an instance that is in the baseline's initial state. */
 export interface Use<Result> {
   play(harness: Harness, start: State): Promise<Result>;
-  /** Only a plain pass counts from a reused copy, and a copy is kept only after a plain pass. */
+  /**
+   * Whether the result is an unqualified pass. Only then is a reused instance's result trusted, or an instance kept for
+   * reuse.
+   */
   isPlainPass(result: Result): boolean;
 }
 
@@ -30,8 +33,9 @@ export interface Use<Result> {
 const mostMisses = 6;
 
 /**
- * A reused copy has higher sequence values and offsets, so the shifted clean run must have matched the first one. A
- * service with state outside our servers cannot be reset, and a replication slot would publish the restored rows.
+ * Whether instances may be reused. A reused instance has higher sequence values and offsets, so the shifted baseline
+ * run must have matched the first. External state cannot be reset, and a replication slot would publish the restored
+ * rows.
  */
 export function mayReuse(
   { resources, plays, mayShift, subscriptions }: Reference,
@@ -43,14 +47,14 @@ export function mayReuse(
   return isWanted && mayShift && canRewind && resources.realKafka === null;
 }
 
-/** Hands out copies of the service: one that runs already if there is one, and else a fresh one. */
+/** Provides service instances, reusing an idle one if possible and otherwise starting a new one. */
 export class RunningCopies {
-  /** How many plays have passed on a reused copy. */
+  /** How many runs passed on a reused instance. */
   reuses = 0;
   #misses = 0;
   readonly #idle: Running[] = [];
   /**
-   * Whether a reused copy handles all inputs again as in the clean run. A service that remembers them in memory would
+   * Whether a reset instance handles all inputs again as in the baseline. A service that deduplicates in memory would
    * skip them.
    */
   #forgets: Promise<boolean> | null = null;
@@ -61,14 +65,14 @@ export class RunningCopies {
   ) {}
 
   /**
-   * With `fresh`, starts a new copy. If `fresh` is not the run's own resources, the copy can be aborted separately, and
-   * is not kept.
+   * Runs a task on an instance. Passing `fresh` forces a new one. If `fresh` is not the baseline's resources object,
+   * the instance can be aborted separately and is not kept.
    */
   async use<Result>(turn: Turn, use: Use<Result>, fresh: SharedResources | null): Promise<Result> {
     const running = fresh ? undefined : this.#idle.shift();
     const result = running && (await this.#again(running, turn, use));
     if (result) return result.value;
-    // Fixed ports leave room for only one copy.
+    // With fixed ports, only one instance can exist at a time.
     if (turn.isSole) await this.close();
     const { resources, judge, subscriptions } = this.reference;
     const harness = new Harness(fresh ?? resources, judge, subscriptions);
@@ -87,7 +91,7 @@ export class RunningCopies {
     }
   }
 
-  /** For a control run: it starts a fresh copy, and does not keep it. */
+  /** Runs a task on a fresh instance and then discards it. Used for control runs. */
   useOnce<Result>(turn: Turn, play: Use<Result>['play']): Promise<Result> {
     return this.use(turn, { play, isPlainPass: () => false }, this.reference.resources);
   }
@@ -101,7 +105,10 @@ export class RunningCopies {
     else await running.harness.close();
   }
 
-  /** Plays on a reused copy. Null unless that gives a plain pass: a real problem will show again on a fresh copy. */
+  /**
+   * Runs the task on a reused instance. Returns null unless it passes outright: a real problem will recur on a fresh
+   * instance.
+   */
   async #again<Result>(running: Running, turn: Turn, use: Use<Result>): Promise<{ value: Result } | null> {
     await turn.starting(async () => {});
     this.#forgets ??= this.#rehearse(running).catch(() => false);
@@ -129,8 +136,8 @@ export class RunningCopies {
   }
 
   /**
-   * Resets the copy to its start state. A group that began without a committed offset loses its offsets, so that a kill
-   * still shows where it starts reading.
+   * Resets the instance to its initial state. A group that started without committed offsets loses them, so that a kill
+   * still reveals where it starts reading.
    * @throws NeedsFreshStart
    */
   async #rewind({ harness, rows, hadCommitted }: Running): Promise<State> {

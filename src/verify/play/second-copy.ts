@@ -4,8 +4,9 @@ import { receiversOf } from '../inputs.js';
 import type { Reference } from '../reference.js';
 
 /**
- * Starts a second copy beside the first, and waits until it listens and `is-in` its groups, or only `has-asked` to join
- * them. A copy that waits to become the leader does neither, and stays. One that exits is removed.
+ * Starts a second instance. With `is-in`, waits until it listens and has joined its groups. With `has-asked`, waits
+ * only for its join request. A standby that waits for leadership does neither and is left running. An instance that
+ * exits is removed.
  */
 export async function addSecondCopy(
   harness: Harness,

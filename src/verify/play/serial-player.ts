@@ -5,10 +5,13 @@ import { type Arrival, Goal, succeeded } from './goal.js';
 import { findingOf, type UnconfirmedFinding } from './last-chance.js';
 import { type PlayContext, Player } from './player.js';
 
-/** An input that was fed early has got another response, so the order of the inputs matters to this service. */
+/**
+ * Thrown when an input that was sent early gets a different response, which means that input order matters to this
+ * service.
+ */
 export class FedTooEarly extends Error {}
 
-/** Feeds one input at a time. The service must reach each checkpoint of the clean run. */
+/** Sends one input at a time. The service must reach each baseline checkpoint. */
 export class SerialPlayer extends Player {
   constructor(
     harness: Harness,
@@ -26,7 +29,7 @@ export class SerialPlayer extends Player {
     for (let index = 0; index < harness.service.input.length; index++) {
       let goal = new Goal(harness, reference, index);
       const input = harness.service.input[index];
-      // A request may have been carried out although its reply, which this input needs, was lost.
+      // This input needs a value from a lost reply, even though that request may have taken effect.
       if (input && !harness.client.canSend(input)) break;
       const repeats = schedule.feed.way === 'twice' && input !== undefined && mayRepeat(input);
       const isFaulted = fault !== undefined && inputOf(fault) === index;
@@ -34,7 +37,7 @@ export class SerialPlayer extends Player {
       if (this.hasFired && schedule.kind === 'restart') await this.#awaitListener();
       goal.mayBeUndone = !succeeded(await harness.feed(index), goal) && !(await this.repeatIfMay(goal));
       const isLast = index === harness.service.input.length - 1;
-      // A restart that cuts off the reply to the last COMMIT sets off a retry, which may hide a dead connection.
+      // If the restart cuts off the reply to the last COMMIT, it triggers a retry, which may hide a dead connection.
       const mustRest = schedule.kind === 'restart' && fault !== undefined && inputOf(fault) === index + 1;
       let arrival = await this.reach(goal, isFaulted || isLast || mustRest);
       if (repeats && arrival === 'handled') {
@@ -73,8 +76,8 @@ export class SerialPlayer extends Player {
   }
 
   /**
-   * Repeats a request that had no effect, to see whether the service has recovered from the fault. If it recovers only
-   * after we restart it, `revived` records that.
+   * Retries a request that had no effect, to check whether the service recovered from the fault. If it recovers only
+   * after we restart it, sets `fixedByRestart`.
    */
   async #repeatUntilHandled(goal: Goal): Promise<Arrival> {
     const { harness } = this;

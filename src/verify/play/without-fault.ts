@@ -1,4 +1,4 @@
-// The part of a play before its fault.
+// The fault-free part of a run.
 
 import { disagreement } from '../clean-verdict.js';
 import type { Harness } from '../harness/harness.js';
@@ -9,7 +9,7 @@ import { timing } from '../timing.js';
 import type { Turn } from '../turns.js';
 import { type Arrival, Goal } from './goal.js';
 
-/** Starts the service, and waits until it is in the start state of the clean run. */
+/** Starts the service, and waits until it reaches the baseline's initial state. */
 export async function startLikeCleanRun(harness: Harness, reference: Reference, turn: Turn): Promise<State> {
   await turn.starting(() => startService(harness));
   await reachWithoutFault(new Goal(harness, reference, -1));
@@ -17,7 +17,7 @@ export async function startLikeCleanRun(harness: Harness, reference: Reference, 
   return harness.state();
 }
 
-/** @throws CannotVerify if the service, without any fault so far, does not do what it did in the clean run. */
+/** @throws CannotVerify if the service deviates from the baseline before any fault is injected. */
 async function reachWithoutFault(goal: Goal): Promise<void> {
   const { harness, reference, after } = goal;
   // A second group on a topic may get its position a moment after the first.
@@ -28,7 +28,10 @@ async function reachWithoutFault(goal: Goal): Promise<void> {
   throw disagreement(reference.judge, { before, expected: after.state, found: await harness.state() });
 }
 
-/** Before any fault, a stalled service is only slow, as on a busy machine. So it gets the patience without a restart. */
+/**
+ * Before any fault, a stalled service is assumed to be slow, as on a busy machine. So this waits for the recovery
+ * timeout without restarting it.
+ */
 export async function reachPatiently(
   goal: Goal,
   reach: () => Promise<Arrival>,
@@ -56,8 +59,8 @@ export async function feedInOrder(harness: Harness, reference: Reference, inputs
 }
 
 /**
- * Waits until the service is idle. In an order that the clean run has not played, nothing else shows that an input is
- * handled.
+ * Waits until the service is idle. If the input order differs from the baseline, this is the only sign that an input
+ * was handled.
  */
 export async function comeToRest(harness: Harness, reference: Reference, input: number, how: 'for-now' | 'for-good') {
   const goal = new Goal(harness, reference, input);

@@ -1,4 +1,4 @@
-// The rest of verify holds bytes as text, in the way that it holds the records of the service.
+// Converts between bytes and the text form that verify uses for binary data, including the service's records.
 
 import { bytesOf, textOf } from '../../servers/kafka/protocol/record-text.js';
 import type { Template } from './service.js';
@@ -6,7 +6,7 @@ import { asTemplate } from './template.js';
 
 export interface Content {
   readonly text: Template;
-  /** The text is `\x` and hexadecimal digits, because the bytes are not UTF-8. */
+  /** Set if the bytes are not UTF-8, in which case `text` is `\x` followed by hexadecimal digits. */
   readonly isBinary: boolean;
 }
 
@@ -19,7 +19,10 @@ export function bytesOfContent(text: string, isBinary = false): Uint8Array {
   return isBinary ? Buffer.from(text.slice(2), 'hex') : bytesOf(text);
 }
 
-/** Takes both alphabets, and line breaks. Null if it is not Base64, which `Buffer` alone would not notice. */
+/**
+ * Decodes standard or URL-safe Base64, ignoring line breaks. Returns null for invalid input, which `Buffer` would
+ * silently accept.
+ */
 export function fromBase64(written: string): Uint8Array | null {
   const text = written.replace(/\s+/g, '').replace(/={1,2}$/, '');
   return /^[\w+/-]*$/.test(text) && text.length % 4 !== 1 ? Buffer.from(text, 'base64') : null;

@@ -4,7 +4,7 @@ import { serviceLimits } from './limits.js';
 
 const expect = (en: string, ru: string): Expected => ({ is: 'described', text: { en, ru } });
 
-/** Each text follows the word "expected". */
+/** Error message fragments that follow the word "expected". */
 export const databaseProblems = {
   name: expect(
     'a database name: up to 63 Latin letters, digits, "_" and "-"',

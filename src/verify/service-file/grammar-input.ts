@@ -1,4 +1,4 @@
-// The records and the requests of the input.
+// The grammar for input records and requests.
 
 import { limits } from '../../common/base/limits.js';
 import { entries, located, mapping, oneOrMore, scalarOr } from '../../common/yaml/collections.js';
@@ -24,7 +24,7 @@ const savedParts = {
   output: matching(/^(?:output|json(?:\.[^.\s[\]]+)*)$/, expected.partOfOutput),
 };
 
-/** `whole` is the word for the whole reply. */
+/** The rule for `save`. `whole` is the keyword that selects the entire reply. */
 export const save = (whole: keyof typeof savedParts) =>
   located(entries(matching(/^[A-Za-z_][\w-]{0,99}$/, expected.savedName), savedParts[whole], expected.saved));
 

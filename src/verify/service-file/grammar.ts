@@ -19,12 +19,13 @@ import { knownOutcomes, outcomeAliases, triggers } from './service.js';
 import { expected } from './texts.js';
 import { anyText, wait } from './values.js';
 
-// The grammar checks only the shape of a service file. `link.ts` checks the names and reads the files afterwards.
+// The grammar checks only the structure of a service file. `link.ts` then resolves names and reads the referenced
+// files.
 
-/** No dots, because a template names a part as `processes.api.port`. */
+/** Names cannot contain dots, because templates use them as separators, as in `processes.api.port`. */
 const name = matching(/^[\p{L}\p{N}][\p{L}\p{N}_-]{0,99}$/u, 'actor-name');
 
-/** A shell drops a variable with any other name. */
+/** Names must be valid shell identifiers, because the shell drops other variables. */
 const variables = entries(matching(/^[A-Za-z_]\w*$/, expected.variable), anyText, expected.variables);
 
 const command = {

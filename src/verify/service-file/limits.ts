@@ -1,15 +1,15 @@
 /** The limits of a service file. The file itself, and each file that it names, has the size limit of a scenario. */
 export const serviceLimits = {
-  /** With the lines of JSONL files. Each input is waited for in every schedule. */
+  /** Includes the lines of JSONL files. Every schedule waits for each input. */
   inputs: 200,
-  /** Each schedule starts all of them. */
+  /** Every schedule starts all processes. */
   processes: 20,
   stubs: 20,
-  /** Each schedule gets a copy of each. */
+  /** Every schedule clones all databases. */
   databases: 10,
-  /** All files that are read, together. */
+  /** The total size of all referenced files. */
   filesChars: 32 * 1024 * 1024,
-  /** For `patience` and `start-timeout`. */
+  /** The maximum for `recovery-timeout` and `start-timeout`. */
   waitMilliseconds: 3_600_000,
 } as const;
 

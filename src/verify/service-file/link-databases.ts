@@ -8,9 +8,9 @@ type ReadSetup = NonNullable<ReadService['setup']>;
 /** The value of `database` for a command that has none. */
 const none = 'none';
 
-/** Checks the key `databases`, and gives each command its database. */
+/** Validates the `databases` key, and assigns a database to each command. */
 export class DatabaseLinker {
-  /** Empty if the file has no such key. */
+  /** The database names. Empty if the file has no `databases` key. */
   readonly names: readonly string[];
   readonly #read: ReadService;
   readonly #reader: Reader;
@@ -21,7 +21,7 @@ export class DatabaseLinker {
     this.names = (read.databases?.value ?? []).map(({ name }) => name.value);
   }
 
-  /** Each step with the database in whose setup it stands. */
+  /** Returns each setup step with the database that it belongs to. */
   setup(): { step: ReadSetup[number]; database: string | undefined }[] {
     const { databases, setup = [], postgres } = this.#read;
     const reader = this.#reader;
@@ -38,7 +38,10 @@ export class DatabaseLinker {
     });
   }
 
-  /** Null if the command has none, and undefined if the file has no `databases`. `usual` holds unless it names one. */
+  /**
+   * Returns the command's database: null if it has none, or undefined if the file has no `databases`. `fallback`
+   * applies if the command names no database.
+   */
   ofCommand(database: Located<string> | undefined, usual?: string): string | null | undefined {
     const [only, second] = this.names;
     if (!database) return usual ?? (second === undefined ? only : null);
@@ -47,11 +50,11 @@ export class DatabaseLinker {
     if (only !== undefined) this.#reader.unknownName('database', database, this.names);
     else if (!this.#read.databases && !this.#reader.isBroken(database.value))
       this.#reader.wrongValue(database.span, databaseProblems.undeclared(database.value));
-    // Its templates cause no further errors.
+    // Fall back to the first database, so that the command's templates cause no follow-up errors.
     return only;
   }
 
-  /** Among several, a process must say which is its own, unless its templates do. */
+  /** With several databases, a process must specify one, unless its templates refer to databases by name. */
   ofProcess(name: Located<string>, process: ReadCommand): string | null | undefined {
     const { database, run, env = [], span } = process;
     const texts = [run, ...env.map(({ value }) => value)];

@@ -15,11 +15,11 @@ import { expected, templateProblems } from './texts.js';
 export interface InputScope extends Pick<Service, 'topics' | 'processes' | 'helpers' | 'env'> {
   readonly files: ServiceFiles;
   readonly reader: Reader;
-  /** Checks its templates, apart from those of saved values. */
+  /** Links a command and validates its templates, except references to saved values. */
   command(read: ReadCommand): Command;
 }
 
-/** With the names that the inputs so far have saved. */
+/** The input scope plus the names saved by earlier inputs. */
 type Scope = InputScope & { readonly saved: Set<string> };
 
 const commandKeys = ['cwd', 'env', 'database', 'save', 'idempotent', 'atomic'] as const;
@@ -43,7 +43,7 @@ export function linkInput(items: Located<readonly ReadInput[]>, given: InputScop
   return all;
 }
 
-/** The saved values that the texts name. */
+/** Returns the names of the saved values that the templates use, and reports undefined ones. */
 function usesOf(
   texts: readonly (Template | null)[],
   read: Pick<ReadInput, 'span'>,
@@ -66,7 +66,7 @@ function savesOf(save: ReadSave | undefined, { saved, reader }: Scope): Pick<Htt
   return saves.length > 0 ? { saves } : {};
 }
 
-/** An input that needs no saved value gets its final texts now. */
+/** Fills in an input's templates immediately if it uses no saved values. */
 function settled<Linked extends SendInput | HttpInput>(input: Linked, uses: string[], syntax?: 'json' | 'form') {
   return uses.length === 0 ? withSaved(input, new Map()) : { ...input, uses, ...(syntax && { syntax }) };
 }
@@ -111,7 +111,7 @@ function linkSend(send: ReadSend, scope: Scope): SendInput[] {
   return records;
 }
 
-/** A line of a file has no templates, so its texts are escaped. */
+/** Reads a JSONL file. Templates are not supported there, so all text is escaped. */
 function linesOf(path: Located<string>, files: ServiceFiles, reader: Reader): readonly RecordLine[] {
   const text = files.text(path);
   const lines = text === undefined ? [] : recordLines(text, serviceLimits.inputs);
@@ -156,7 +156,7 @@ function linkHttp(http: ReadHttp, scope: Scope): HttpInput[] {
   return [settled(request, uses, kind === 'json' || kind === 'form' ? kind : undefined)];
 }
 
-/** A helper gets a request only by its name, as a token issuer does for a login. */
+/** Returns the process that receives a request. A helper, such as a token issuer, must be named explicitly. */
 function receiverOf({ to, span }: ReadHttp, { processes, helpers, reader }: Scope): string {
   const names = [...processes, ...helpers].map(({ name }) => name);
   if (to && names.length > 0 && !names.includes(to.value)) reader.unknownName('process', to, names);

@@ -1,4 +1,4 @@
-// What the input and the stubs have in common.
+// Linking code shared by inputs and stubs.
 
 import type { Span } from '../../common/model/diagnostic.js';
 import type { LocalText } from '../../common/model/text.js';
@@ -15,7 +15,9 @@ export const contentTypes = {
   bytes: 'application/octet-stream',
 } as const;
 
-/** A key with a wrong name or value reads as missing, and already has its error. */
+/**
+ * Checks that exactly one of the keys is present. An invalid key also looks missing, but is not reported a second time.
+ */
 export function hasOneOf<T extends { readonly span: Span }>(
   read: T,
   keys: readonly (keyof T & string)[],
@@ -27,7 +29,7 @@ export function hasOneOf<T extends { readonly span: Span }>(
   return count === 1;
 }
 
-/** Null after an error. */
+/** Returns null after reporting an error. */
 export function linkBytes(read: ReadBytes, files: ServiceFiles, reader: Reader): Content | null {
   if (!hasOneOf(read, ['base64', 'file'], reader)) return null;
   const bytes = read.file ? files.bytes(read.file) : fromBase64(read.base64?.value ?? '');
@@ -35,7 +37,7 @@ export function linkBytes(read: ReadBytes, files: ServiceFiles, reader: Reader):
   return bytes ? contentOf(bytes) : null;
 }
 
-/** Points at the template with this name inside `span`, which may be a whole mapping. */
+/** Reports an error at the named template within `span`, which may cover a whole mapping. */
 export function reportTemplate(name: string, why: LocalText, span: Span, reader: Reader): void {
   const found = `\${${name}}`;
   const at = reader.text.slice(span.start, span.end).indexOf(found);

@@ -16,7 +16,7 @@ interface StubScope {
 
 const bodyKeys = ['json', 'body', 'file'] as const;
 
-/** The answer of the stub itself is its last route. A stub without routes has one even if the file gives none. */
+/** The stub's top-level response becomes a final catch-all route. A stub without routes always gets one. */
 export function linkRoutes(stub: ReadStub | null, scope: StubScope): Route[] {
   const routes = (stub?.routes ?? []).map(({ name, value }) => {
     const [path = '', method = null] = name.value.split(' ').reverse();

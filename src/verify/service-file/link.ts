@@ -10,7 +10,10 @@ import { namesOf } from './template.js';
 import { problemsIn, type TemplatePlace, type TemplateScope } from './template-check.js';
 import { expected } from './texts.js';
 
-/** Checks the names and the templates of a service, and reads its files. The result counts only without errors. */
+/**
+ * Validates a service's names and templates, and reads the referenced files. The result is valid only if no error was
+ * reported.
+ */
 export class ServiceLinker {
   readonly #read: ReadService;
   readonly #reader: Reader;
@@ -84,13 +87,13 @@ export class ServiceLinker {
       kafka: { port: this.#port(read.kafka?.port) },
       patience: read['recovery-timeout'] ?? serviceDefaults.patience,
       startTimeout: read['start-timeout'] ?? serviceDefaults.startTimeout,
-      // Last, when all files have been read.
+      // This must be evaluated after all files have been read.
       sources: this.#files.sources,
       parallel: read.parallel?.value ?? true,
     };
   }
 
-  /** The parts that may name each other's addresses. */
+  /** Links the sections that can refer to each other's addresses. */
   #parts(topics: Service['topics']) {
     const [read, scope] = [this.#read, { files: this.#files, reader: this.#reader }];
     const [setup, env, files] = [this.#setup(), this.#variables(read.env), this.#configFiles()];

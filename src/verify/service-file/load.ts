@@ -12,7 +12,10 @@ export type LoadedService =
   | { readonly kind: 'service'; readonly service: Service; readonly warnings: readonly Diagnostic[] }
   | { readonly kind: 'diagnostics'; readonly diagnostics: readonly Diagnostic[] };
 
-/** Checks a service file, and runs nothing. Does not throw on a bad one, but returns its diagnostics in source order. */
+/**
+ * Parses and validates a service file without running anything. For an invalid file, returns diagnostics in source
+ * order instead of throwing.
+ */
 export function loadService(file: string, source: string, surroundings: Surroundings): LoadedService {
   const text = normalizeSource(source);
   const opened = openDocument(source);
@@ -33,7 +36,7 @@ export function resultOf(service: Service | undefined, reader: Reader): LoadedSe
     : { kind: 'diagnostics', diagnostics };
 }
 
-/** Rewords the parser's errors that a service file can explain better. */
+/** Replaces generic parser errors with more helpful ones for service files. */
 function explained(diagnostic: Diagnostic, text: string): Diagnostic {
   const { code, span } = diagnostic;
   if (code === 'empty') return { code: 'wrong-type', span, args: { expected: expected.service, found: null } };

@@ -9,11 +9,11 @@ export interface CommandOptions {
   readonly send: readonly { readonly topic: string; readonly path: string }[];
   /** SQL files and folders of migrations. */
   readonly setup?: readonly string[];
-  /** In milliseconds. */
+  /** The recovery timeout in milliseconds. */
   readonly patience?: number | undefined;
 }
 
-/** The service of one process that a command line describes. The spans of the diagnostics refer to `text`. */
+/** Builds a single-process service from command-line arguments. Diagnostic spans refer to the returned `text`. */
 export function serviceOfCommand(
   command: string,
   { send, setup = [], patience }: CommandOptions,

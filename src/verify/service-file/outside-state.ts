@@ -1,6 +1,9 @@
 import type { Service } from './service.js';
 
-/** False if the service may keep state that verify can neither read nor reset: in a helper, or in whatever makes it run alone. */
+/**
+ * Returns false if the service may keep state that verify cannot read or reset: in a helper, or in whatever resource
+ * requires `parallel: false`.
+ */
 export function hasOnlyOurState({ parallel, helpers }: Service): boolean {
   return parallel && helpers.length === 0;
 }

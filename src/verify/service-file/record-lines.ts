@@ -3,7 +3,7 @@ import type { Headers } from '../../common/model/record.js';
 import type { LocalText } from '../../common/model/text.js';
 import { otherFileProblems } from './texts.js';
 
-/** What a line says of its record. */
+/** The record fields from one JSONL line. */
 export interface RecordLine {
   readonly value: string | null;
   readonly key?: string | null;
@@ -13,7 +13,7 @@ export interface RecordLine {
 
 const envelopeNames = ['$key', '$headers', '$partition', '$value'];
 
-/** The records of a JSONL file, or why it has none. Stops after `most` + 1 records. */
+/** Returns the records of a JSONL file, or an error message. Stops after `maxRecords` + 1 records. */
 export function recordLines(text: string, most: number): RecordLine[] | LocalText {
   const records: RecordLine[] = [];
   for (const [index, line] of text.split('\n').entries()) {
@@ -27,12 +27,15 @@ export function recordLines(text: string, most: number): RecordLine[] | LocalTex
   return records.length > 0 ? records : otherFileProblems.noLines;
 }
 
-/** Whether the whole text is one JSON array. On one line it is a record, because a service may take batches. */
+/**
+ * Whether the whole text is one JSON array. A single-line array is a valid record, because a service may accept
+ * batches.
+ */
 export function isArray(text: string): boolean {
   return text.trimStart().startsWith('[') && Array.isArray(parseExactly(text));
 }
 
-/** Beside other names, `$value` is no envelope: Json.NET writes it next to `$type`. */
+/** `$value` alongside unrelated keys does not indicate an envelope, because Json.NET writes it next to `$type`. */
 function isEnvelope(names: readonly string[]): boolean {
   return names.some((name) => envelopeNames.includes(name) && (name !== '$value' || names.length === 1));
 }
@@ -54,12 +57,12 @@ function fromEnvelope(line: string): RecordLine | null {
   };
 }
 
-/** A string gives its content, null stays null, and any other value stays as it is written. */
+/** Unquotes a JSON string and parses null. Any other value is returned as written. */
 function textOf(json: string): string | null {
   return json === 'null' || json.startsWith('"') ? JSON.parse(json) : json;
 }
 
-/** The members of a valid JSON object, each value as it is written. */
+/** Returns the members of a valid JSON object, with each value as source text. */
 function membersOf(object: string): [name: string, json: string][] {
   const members: [string, string][] = [];
   let [depth, start] = [0, 0];

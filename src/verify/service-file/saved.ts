@@ -1,4 +1,4 @@
-// A part of a reply that a later input uses.
+// Saved values: parts of a reply that later inputs use.
 
 import { present } from '../../common/base/assert.js';
 import { parseTemplate } from '../../common/yaml/template.js';
@@ -6,7 +6,7 @@ import type { HttpInput, SavedPart, SendInput, Template } from './service.js';
 
 export interface SavedValue {
   readonly text: string;
-  /** False for a number or a boolean of JSON. */
+  /** False for a JSON number or boolean. */
   readonly isString: boolean;
 }
 
@@ -15,7 +15,7 @@ export type SavedValues = ReadonlyMap<string, SavedValue>;
 /** Marks a number that is parsed as a string, because a double would round a 64-bit id. */
 const numberMark = '\u0000#';
 
-/** Null if the reply has no such part, or has an object, a list, null or an empty text there. */
+/** Returns null if the value is missing from the reply, or is an object, an array, null or an empty string. */
 export function partOf(
   { from }: SavedPart,
   body: string,
@@ -45,7 +45,7 @@ function parseKeepingNumbers(text: string): unknown {
   }
 }
 
-/** Fills in the templates of a record or a request. A value stays one value, whatever characters it has. */
+/** Fills in the templates of a record or request, escaping each value for its context. */
 export function withSaved<Filled extends SendInput | HttpInput>(input: Filled, values: SavedValues): Filled;
 export function withSaved(input: SendInput | HttpInput, values: SavedValues): SendInput | HttpInput {
   const text = (template: Template) => fill(template, values, 'text');
@@ -71,7 +71,7 @@ function fill(template: Template, values: SavedValues, syntax: 'text' | 'json' |
     const { text, isString } = present(values.get(part.path.join('.')), 'saved value');
     const [before = '', after = ''] = [texts[at - 1], texts[at + 1]];
     if (syntax === 'text') texts[at] = text;
-    // At the start of a path it is a whole address, as in the header Location.
+    // At the start of a path, the value is a whole path or URL, such as a Location header.
     else if (syntax === 'path' && at === 0) texts[at] = text.replace(/^(?:https?:\/\/[^/]*)?\/?/, '/');
     else if (syntax !== 'json') texts[at] = encodeText(text);
     else if (isString || !/(?<!\\)"$/.test(before) || !/^"(?!\s*:)/.test(after))

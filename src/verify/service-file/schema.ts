@@ -2,7 +2,10 @@ import { type JsonSchema, sqlValue, text } from '../../common/yaml/rules.js';
 import { schemaDocument } from '../../common/yaml/schema-document.js';
 import { serviceFile } from './grammar.js';
 
-/** The JSON Schema (draft-07) of a service file, for editors. It checks the shape, but no names, templates or files. */
+/**
+ * Returns the JSON Schema (draft-07) of a service file, for editors. It validates the structure, but not names,
+ * templates or files.
+ */
 export function serviceSchema(): JsonSchema {
   return schemaDocument('An inbox-sim service file', serviceFile.schema, {
     text: text.schema,

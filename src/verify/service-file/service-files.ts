@@ -8,7 +8,7 @@ import { serviceLimits } from './limits.js';
 import type { SetupStep } from './service.js';
 import { fileProblems, otherFileProblems, skipAdvice } from './texts.js';
 
-/** What the loader needs from the machine. Names are relative to the service's folder, or absolute. */
+/** The loader's access to files and the environment. Paths are absolute or relative to the service's folder. */
 export interface Surroundings {
   readonly readFile: ReadFile;
   readBytes(name: string): { readonly bytes: Uint8Array } | { readonly problem: FileProblem };
@@ -29,7 +29,7 @@ export class ServiceFiles {
     this.#reader = reader;
   }
 
-  /** Absolute paths. */
+  /** The absolute paths of the service's source files. */
   get sources(): string[] {
     return [...new Set([...this.#sources].map((name) => this.#surroundings.absolutePath(name)))];
   }
@@ -39,7 +39,7 @@ export class ServiceFiles {
     return this.#reader.report('unusable-file', span, { file: value, why: own ?? why });
   }
 
-  /** `ifMissing` replaces the usual reason. */
+  /** Reads a text file. `ifMissing` overrides the error message for a missing file. */
   text(path: Located<string>, ifMissing?: LocalText): string | undefined {
     return this.#read(path, (name) => this.#surroundings.readFile(name), ifMissing)?.text;
   }
@@ -53,7 +53,7 @@ export class ServiceFiles {
     read: (name: string) => File | { readonly problem: FileProblem },
     ifMissing?: LocalText,
   ): File | undefined {
-    // The file that exceeded the limit has the error.
+    // The error was already reported for the file that exceeded the limit.
     if (this.#chars > serviceLimits.filesChars) return undefined;
     const file = read(path.value);
     if ('problem' in file) return this.refuse(path, (file.problem === 'missing' && ifMissing) || file.problem);
@@ -62,7 +62,7 @@ export class ServiceFiles {
     return this.#chars > serviceLimits.filesChars ? this.refuse(path, otherFileProblems.tooMuch) : file;
   }
 
-  /** A file, or a folder of migrations. `listed` are all paths of the setup. */
+  /** Reads an SQL file or a migrations folder. `listed` contains all paths in the setup. */
   sql(path: Located<string>, listed: readonly string[]): SetupStep | undefined {
     const { value, span } = path;
     const plan = filesAt(value, this.#surroundings.readFile);
@@ -72,7 +72,7 @@ export class ServiceFiles {
       if (!isListed) this.#reader.report('skipped-migration', span, { file, why, advice: skipAdvice[why] });
     }
     if (plan.applied.length === 0) return this.refuse(path, 'no-migrations');
-    // Down migrations do not run, but a report must not replace them either.
+    // Down migrations do not run, but list them as sources so that a report cannot overwrite them.
     const beside = this.#surroundings.readFile.list?.(value);
     for (const name of beside && 'names' in beside ? beside.names.toSorted() : [])
       this.#sources.add(`${value}/${name}`);

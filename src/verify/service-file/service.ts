@@ -1,68 +1,77 @@
 import type { Headers } from '../../common/model/record.js';
 
-/** A text in which `${...}` stands for an address or a path of the schedule. `src/verify/service-file/template.ts` fills it in. */
+/**
+ * A string with `${...}` placeholders for a schedule's addresses and paths. `src/verify/service-file/template.ts` fills
+ * them in.
+ */
 export type Template = string;
 
-/** A checked service file, or what the command line says in its place. Paths are absolute. */
+/** A validated service definition, from a service file or the command line. Paths are absolute. */
 export interface Service {
-  /** As the user has named it; null if the service is a command on the command line. */
+  /** The service file path as the user typed it; null if the service was defined on the command line. */
   readonly file: string | null;
-  /** The folder of the file, or the current one. It is `${folder}`, and a relative `cwd` starts there. */
+  /**
+   * The service file's folder, or else the current directory. It is the value of `${folder}` and the base for a
+   * relative `cwd`.
+   */
   readonly folder: string;
-  /** The files that the loader has read for it, and the others in its folders of migrations. */
+  /** The files that the loader read, plus all other files in the migrations folders. */
   readonly sources: readonly string[];
   /** The names in `databases`, if the file has that key. */
   readonly databases?: readonly string[];
-  /** Of all databases, one after another. */
+  /** The setup steps of all databases, in order. */
   readonly setup: readonly SetupStep[];
   readonly topics: readonly { readonly name: string; readonly partitions: number }[];
-  /** For the setup commands and every process. */
+  /** Environment variables for the setup commands and every process. */
   readonly env: Readonly<Record<string, Template>>;
   /** Config files, rendered into the temporary folder `${files}`. */
   readonly files: readonly { readonly path: string; readonly text: Template }[];
-  /** In the order in which they start. */
+  /** The processes under test, in startup order. */
   readonly processes: readonly ServiceProcess[];
-  /** The processes that are not under test, such as Redis. They start first, and no fault reaches them. */
+  /** The processes that are not under test, such as Redis. They start first, and faults do not affect them. */
   readonly helpers: readonly Helper[];
-  /** HTTP peers that answer every call and count it. */
+  /** HTTP stubs that respond to the service's calls and record them. */
   readonly stubs: readonly Stub[];
   readonly input: readonly Input[];
   /** Tables, columns, topics and fields that are not compared, as written: `outbox.note`. */
   readonly ignore: readonly string[];
-  /** Written like `ignore`. They are compared even if a rule would leave them out. */
+  /** Entries that are compared even if a rule would ignore them. The syntax is the same as for `ignore`. */
   readonly compare: readonly string[];
-  /** The topics on which events of one key must keep their order. */
+  /** The topics where events with the same key must stay in order. */
   readonly ordered: readonly string[];
-  /** What the user says happens outside the processes and Kafka: sending the outbox, and keeping offsets. */
+  /**
+   * Whether the user declared that the outbox relay runs outside these processes, or that offsets are stored outside
+   * Kafka.
+   */
   readonly elsewhere: { readonly relay: boolean; readonly offsets: boolean };
-  /** Whether two copies may run at once. `copies: 1` says that they never do. */
+  /** Whether two instances may run at once. False with `instances: 1`. */
   readonly hasCopies: boolean;
-  /** What the user says is meant to become of a record that cannot be handled. */
+  /** The intended handling of a poison record, as declared by the user. */
   readonly poison: 'blocks' | 'drops' | null;
-  /** The bugs that the team lives with. */
+  /** Known bugs, which do not fail the verification. */
   readonly known: readonly KnownBug[];
-  /** Each copy runs in a network namespace of its own. */
+  /** Whether each instance runs in a separate network namespace. */
   readonly isolate: boolean;
-  /** `port` is set if the service has it written into its code. */
+  /** `port` is set if the service hard-codes it. */
   readonly postgres: { readonly port: number | null; readonly connects: 'at-start' | 'later' | 'never' };
   readonly kafka: { readonly port: number | null };
-  /** How long a difference must last before it counts, in milliseconds. */
+  /** How long a difference must persist before it is reported, in milliseconds. */
   readonly patience: number;
-  /** How long a start may take, in milliseconds. */
+  /** How long startup may take, in milliseconds. */
   readonly startTimeout: number;
   readonly parallel: boolean;
 }
 
-/** The outcomes that a line of `known` may name. */
+/** The outcomes allowed in a `known` entry. */
 export const knownOutcomes = [
   ...(['lost', 'doubled', 'half-done', 'stuck', 'different'] as const),
   ...(['reordered', 'parked', 'interleaved', 'needs-restart'] as const),
 ];
 
-/** What sets a bug off. */
+/** The categories of events that can trigger a bug. */
 export const triggers = ['kill', 'error', 'repeat', 'overlap', 'poison'] as const;
 
-/** It describes one bug by facts alone, which neither the ids of schedules nor a guess of the cause can change. */
+/** Describes a bug only by observable facts, so that it does not depend on schedule ids or on the inferred cause. */
 export interface KnownBug {
   readonly is: readonly (typeof knownOutcomes)[number][];
   /** The tables, topics and stubs that may differ. */
@@ -71,12 +80,12 @@ export interface KnownBug {
 }
 
 export interface Command {
-  /** For the shell. */
+  /** The shell command. */
   readonly run: Template;
-  /** Absolute once it is filled in, or else relative to the service's folder. */
+  /** The working directory. After substitution, a relative path is resolved against the service's folder. */
   readonly cwd: Template;
   readonly env: Readonly<Record<string, Template>>;
-  /** In a file with `databases`, the one that `${postgres.url}` stands for; null if the command has none. */
+  /** If the file has `databases`, the database that `${postgres.url}` refers to; null if the command has none. */
   readonly database?: string | null;
 }
 
@@ -91,57 +100,59 @@ export type SetupStep =
 
 export interface ServiceProcess extends Command {
   readonly name: string;
-  /** Set if the process has it written into its code. Otherwise `${port}` is a free one. */
+  /** Set if the process hard-codes its port. Otherwise `${port}` is a free port. */
   readonly port: number | null;
 }
 
 export interface Helper extends ServiceProcess {
-  /** Whether the file names its port, so that the service must wait until it listens. */
+  /**
+   * Whether the file refers to the helper's port, in which case the service starts only after the helper is listening.
+   */
   readonly listens: boolean;
 }
 
 export interface Stub {
   readonly name: string;
   readonly port: number | null;
-  /** The first that fits a call answers it. A call that fits none gets 404. */
+  /** The first matching route handles a call. A call that matches none gets 404. */
   readonly routes: readonly Route[];
 }
 
 export interface Route {
-  /** Null for any. */
+  /** Null matches any method. */
   readonly method: string | null;
-  /** `*` stands for any text within one part of the path, and `**` for any text. */
+  /** `*` matches any text within one path segment, and `**` also matches across segments. */
   readonly path: string;
   readonly status: number;
   readonly contentType: string;
-  /** It may name the addresses of stubs. */
+  /** The response body, which may refer to stub addresses. */
   readonly body: Template;
-  /** The body is `\x` and the hexadecimal digits of bytes that are not UTF-8. */
+  /** Set if the body is not UTF-8, in which case it is `\x` followed by hexadecimal digits. */
   readonly isBinary: boolean;
 }
 
 export type Input = SendInput | HttpInput | RunInput;
 
 interface Message {
-  /** The saved values that it needs. If there are any, its texts are templates. */
+  /** The saved values that this input uses. If there are any, its strings are still templates. */
   readonly uses?: readonly string[];
-  /** How a saved value is written into the value or the body; as it is, unless given. */
+  /** How saved values are escaped in the value or body. By default they are inserted verbatim. */
   readonly syntax?: 'json' | 'form';
-  /** The texts that are `\x` and the hexadecimal digits of bytes that are not UTF-8. A number is a header's index. */
+  /** The parts that are not UTF-8 and are stored as `\x` followed by hexadecimal digits. A number is a header index. */
   readonly binary?: readonly ('key' | 'content' | number)[];
 }
 
-/** A part of a reply that later inputs name as `${saved.NAME}`. */
+/** A part of a reply that later inputs refer to as `${saved.NAME}`. */
 export interface SavedPart {
   readonly name: string;
-  /** As written: `body`, `output`, `json.order.id` or `header.Location`. */
+  /** Where to find the value, such as `body`, `output`, `json.order.id` or `header.Location`. */
   readonly from: string;
 }
 
 export interface SendInput extends Message {
   readonly kind: 'send';
   readonly topic: string;
-  /** Null leaves it to the key, as in the Java client; a record without a key goes to partition 0. */
+  /** If null, the key determines the partition, as in the Java client. A record without a key goes to partition 0. */
   readonly partition: number | null;
   readonly key: string | null;
   readonly value: string | null;
@@ -150,25 +161,25 @@ export interface SendInput extends Message {
 
 export interface HttpInput extends Message {
   readonly kind: 'http';
-  /** The name of a process. */
+  /** The name of the process that receives the request. */
   readonly to: string;
   readonly method: string;
   readonly path: string;
-  /** With the content type of the body. */
+  /** The request headers, including the content type. */
   readonly headers: Readonly<Record<string, string>>;
   readonly body: string | null;
-  /** The service promises that sending it again does no harm. */
+  /** Whether the request is safe to repeat. */
   readonly idempotent: boolean;
   readonly saves?: readonly SavedPart[];
 }
 
-/** A client of the service. It has succeeded if it exits with 0. */
+/** A command that acts as a client of the service. It succeeds if it exits with 0. */
 export interface RunInput extends Command {
   readonly kind: 'run';
-  /** The processes whose ports it is given. */
+  /** The processes whose ports the command receives. */
   readonly to: readonly string[];
   readonly idempotent: boolean;
-  /** Whether it must happen wholly or not at all. Null if the file does not say. */
+  /** Whether the command must take effect completely or not at all. Null if unspecified. */
   readonly atomic: boolean | null;
   readonly uses?: readonly string[];
   readonly saves?: readonly SavedPart[];

@@ -6,26 +6,26 @@ import { databaseTemplateProblems } from './database-texts.js';
 import { DATABASE_PARTS, KAFKA_PARTS, POSTGRES_PARTS, PROCESS_PARTS, STUB_PARTS } from './template.js';
 import { templateProblems } from './texts.js';
 
-/** What the templates of a service can name. */
+/** The names available to a service's templates. */
 export interface TemplateScope {
   readonly processes: readonly string[];
-  /** Those of the processes that are not under test. */
+  /** The subset of `processes` that is not under test. */
   readonly helpers: readonly string[];
   readonly stubs: readonly string[];
   readonly hasPostgres: boolean;
   readonly databases: readonly string[];
-  /** The text belongs to none of `databases`. */
+  /** Set if no database is selected for this template. */
   readonly lacksDatabase?: boolean;
   hasVariable(name: string): boolean;
-  /** Whether the definition of a process or a stub has an error of its own. */
+  /** Whether an error was already reported for the definition of this process or stub. */
   isBroken(name: string): boolean;
 }
 
-/** A config file and a command of the input belong to no process. */
+/** Where a template appears. Config files and input commands do not belong to any process. */
 export type TemplatePlace = 'command' | 'file' | 'input';
 
 export interface TemplateProblem {
-  /** Within the text. */
+  /** The position within the checked text. */
   readonly span: Span;
   readonly found: string;
   readonly why: LocalText;

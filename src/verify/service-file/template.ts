@@ -16,13 +16,13 @@ export const POSTGRES_PARTS = [
   'password',
   'database',
 ] as const;
-/** The other parts are the same for all databases of a schedule. */
+/** The parts that differ between the databases of a schedule. */
 export const DATABASE_PARTS: readonly string[] = ['url', 'jdbc', 'dsn', 'database'];
 export const KAFKA_PARTS = ['brokers', 'host', 'port'] as const;
 export const PROCESS_PARTS = ['url', 'port'] as const;
 export const STUB_PARTS = ['url', 'host', 'port'] as const;
 
-/** The template that gives exactly this text. */
+/** Escapes text so that it is treated literally in a template. */
 export function asTemplate(text: string): Template {
   return text.replaceAll('${', () => '$${');
 }
@@ -35,7 +35,7 @@ export function namesOf(template: Template): string[] {
     : referencesOf(parsed.template).map(({ name, path }) => [name, ...path].join('.'));
 }
 
-/** Literal texts and filled-in values, in order. The loader has checked the template. */
+/** Returns the literal text and substituted values, in order. The loader has already validated the template. */
 function piecesOf(template: Template, lookup: Lookup): (string | { readonly value: string })[] {
   const parsed = parseTemplate(template);
   if (parsed.kind === 'wrong') throw new Bug(`${parsed.text} is not an expression`);
@@ -77,7 +77,7 @@ export function fillCommand(
       const name = `INBOX_SIM_VALUE_${Object.keys(variables).length + 1}`;
       variables[name] = piece.value;
       const { quote, isEscaped } = quotingAtEnd(command);
-      // With a line break, a backslash before the expression escapes nothing.
+      // Turn a backslash before the expression into a line continuation, so that it escapes nothing.
       if (isEscaped) command += '\n';
       command += quote === '"' ? `\${${name}}` : `${quote}"\${${name}}"${quote}`;
     }
@@ -85,7 +85,7 @@ export function fillCommand(
   return { command, variables };
 }
 
-/** The quote that is open at the end of a command. `$(` and a backquote begin anew, without one. */
+/** Returns the quote that is open at the end of a command. `$(` and a backquote start a new, unquoted context. */
 function quotingAtEnd(command: string): { readonly quote: '' | '"' | "'"; readonly isEscaped: boolean } {
   const open: string[] = [];
   let at = 0;

@@ -7,7 +7,7 @@ import { serviceLimits } from './limits.js';
 const text = (en: string, ru: string): LocalText => ({ en, ru });
 const expect = (en: string, ru: string): Expected => ({ is: 'described', text: { en, ru } });
 
-/** Each text follows the word "expected". */
+/** Error message fragments that follow the word "expected". */
 export const expected = {
   service: expect('a service with "processes" and "input"', 'описание сервиса с ключами "processes" и "input"'),
   variable: expect(
@@ -154,7 +154,7 @@ export const templateProblems = {
 
 const mebibytes = (bytes: number) => bytes / 2 ** 20;
 
-/** These replace the texts that speak of a scenario. */
+/** Overrides for the default messages, which refer to a scenario. */
 export const fileProblems: Partial<Record<FileProblem, LocalText>> = {
   missing: text('there is no such file; check the path', 'такого файла нет; проверьте путь'),
   'too-large': text(

@@ -26,7 +26,7 @@ export const anyText: Rule<Located<string>> = {
 type Text = Rule<Located<string>>;
 type TextOrNull = Rule<Located<string | null>>;
 
-/** The rules for texts that may have only templates that begin with `root`. They return the templates unfilled. */
+/** Returns the rules for values whose templates must start with `root`. The rules leave the templates unfilled. */
 export function dataRules(root: 'saved' | 'stubs') {
   const data: Text = {
     ...anyText,
@@ -70,7 +70,10 @@ export function dataRules(root: 'saved' | 'stubs') {
 
 const jsonLiteral = /^(?:true|false|-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?)$/;
 
-/** A number keeps its digits, however many. One that JSON cannot spell, such as 0900, becomes a string. */
+/**
+ * Converts a YAML node to JSON without losing numeric precision. A number that is invalid in JSON, such as 0900,
+ * becomes a string.
+ */
 function jsonOf(node: Node, reader: Reader, data: Text): string {
   if (isSeq(node)) return `[${node.items.map((item) => jsonOf(item as Node, reader, data)).join(',')}]`;
   if (isMap(node)) {
@@ -85,7 +88,10 @@ function jsonOf(node: Node, reader: Reader, data: Text): string {
   return isScalar(node) && node.value === null ? 'null' : JSON.stringify(data.read(node, reader)?.value ?? null);
 }
 
-/** `patience` or `start-timeout` in milliseconds; null if it is not a duration within the limit. */
+/**
+ * Parses `recovery-timeout` or `start-timeout` into milliseconds. Returns null if it is not a duration within the
+ * limit.
+ */
 export function parseWait(written: string): number | null {
   const milliseconds = parseDuration(written);
   return milliseconds && milliseconds <= serviceLimits.waitMilliseconds ? milliseconds : null;

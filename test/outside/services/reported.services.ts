@@ -25,7 +25,7 @@ const folders = globSync('[0-9]*', { cwd: root, onlyDirectories: true, expandDir
   .filter(isChosen)
   .sort();
 
-/** verify does not name these, or stops at an obstacle. docs/verify.md names their kinds. */
+/** verify does not name these, or stops at an obstacle. docs/reference/verify.md names their kinds. */
 const missed = ['01', '02', '04', '13', '16', '18', '20', '22', '23', '28', '29', '31', '33'];
 
 beforeAll(() => {

@@ -4,13 +4,13 @@ import type { Term } from '../../../output/explain/term.js';
 
 const termsByLanguage: Partial<Record<Language, ReadonlyMap<string, readonly Term[]>>> = {};
 
-/** What `explain` says about a word. Of several meanings, takes the one whose place is most like `keys`. */
+/** Returns the `explain` text for a word. If it has several meanings, picks the one whose path best matches `keys`. */
 export function describeWord(word: string, keys: readonly string[], lang: Language): string {
   termsByLanguage[lang] ??= termsByName(lang);
   const path = [...keys, word];
   const score = ({ places = [] }: Term) => Math.max(0, ...places.map((place) => likeness(place, path)));
   const [best] = [...(termsByLanguage[lang].get(word) ?? [])].sort((a, b) => score(b) - score(a));
-  // The further paragraphs of a setting give its default. Those of other terms list what completion offers next.
+  // A setting's later paragraphs give its default. For other terms, they only list what completion will offer next.
   return best?.paragraphs.slice(0, best.kind === 'setting' ? undefined : 1).join(' ') ?? '';
 }
 
@@ -21,7 +21,7 @@ function termsByName(lang: Language): Map<string, Term[]> {
   return terms;
 }
 
-/** Compares a place such as `steps.<actor>.produce` with a path, from the end. */
+/** Scores how well a pattern such as `steps.<actor>.produce` matches a path, comparing from the end. */
 function likeness(place: string, path: readonly string[]): number {
   const parts = place.split(/\.|: /).reverse();
   let score = 0;

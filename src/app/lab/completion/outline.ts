@@ -59,7 +59,7 @@ export class Outline {
       this.#open.push({ column: column(), node: addChild(this.#current, key) });
       rest = rest.slice(written.length);
     };
-    // The dashes of a list may stand in the column of its key.
+    // List dashes may have the same indentation as their parent key.
     const isListOfKey = () => this.#column === column() && dash() && this.#current.key !== ITEM;
     while (this.#column >= column() && !isListOfKey()) this.#open.pop();
     for (let written = dash(); written; written = dash()) enter(ITEM, written);
@@ -88,7 +88,7 @@ export class Outline {
   #readFlow(text: string): void {
     const tokens = (text.match(flowToken) ?? []).filter((token) => !token.startsWith('#'));
     const open: { readonly node: OutlineNode; readonly isList: boolean }[] = [];
-    /** The key that waits for its value. */
+    /** The key whose value comes next. */
     let waiting: OutlineNode | null = this.#current;
     for (const [index, token] of tokens.entries()) {
       if (token === ':') continue;

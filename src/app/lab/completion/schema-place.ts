@@ -8,7 +8,7 @@ export interface SchemaPlace {
   readonly forms: readonly JsonSchema[];
   /** The keys from the top of the file, without list items. */
   readonly keys: readonly string[];
-  /** The same keys, each after a slash, with `*` for one that the author chooses. Any step is under `/steps`. */
+  /** The same keys as a slash-separated path, with `*` for user-defined names. All steps are under `/steps`. */
   readonly shape: string;
 }
 

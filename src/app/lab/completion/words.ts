@@ -1,4 +1,4 @@
-// The words that fit a place: those of the JSON Schema, and the names that only the linker checks.
+// The words that are valid at a position: those in the JSON Schema, and names that only the linker checks.
 
 import { limits } from '../../../common/base/limits.js';
 import { DELAY_KINDS } from '../../../common/model/fault.js';
@@ -15,7 +15,7 @@ import { keysOf, type SchemaPlace, valuesOf } from './schema-place.js';
 
 export interface Word {
   readonly label: string;
-  /** The key under which the scenario declares this name; absent for a word of the language. */
+  /** The key under which the scenario declares this name. Absent for a keyword. */
   readonly declaredIn?: string;
 }
 
@@ -49,7 +49,7 @@ const sessions: FindWords = ({ root }) =>
     nodesAt(actor, 'sessions', '*').map(({ key }) => ({ label: `${actor.key}.${key}`, declaredIn: 'sessions' })),
   );
 
-/** A name that only produces needs no declaration. */
+/** An actor that only produces records needs no declaration. */
 const senders: FindWords = ({ root }) => {
   const used = [['steps'], ['branches', '*', 'steps']]
     .flatMap((list) => nodesAt(root, ...list, '*', '*'))
@@ -177,7 +177,9 @@ export function valuesAt(at: Surroundings): Word[] {
   return wordsAt(at, valueRules, valuesOf(at.place));
 }
 
-/** The schema allows the keys and operations of all programs, and the loader only those of the chosen one. */
+/**
+ * The schema allows the keys and operations of all programs, but the loader accepts only those of the selected program.
+ */
 function schemaKeysAt(at: Surroundings): string[] {
   const { place } = at;
   const rule = place.shape === '/processes/*' && ruleByProgram.get(programAround(at)?.name ?? '');

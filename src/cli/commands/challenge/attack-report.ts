@@ -48,7 +48,7 @@ async function showLoss(
   const { lost, otherInput } = screen.texts.attack;
   const { scenario } = loadFile({ ...loaded.file, text: end.source }, loaded.lang);
   const branch = present(scenario.branches.find(({ name }) => name === end.branch) ?? scenario.branches[0], 'branch');
-  // `violates` describes the start.
+  // `violates` describes the starter code, so it does not apply here.
   const played = { ...branch, end: { ...branch.end, violates: null } };
   const run = await runBranch(scenario, played, await server(), { withPicture: true });
   screen.show([format.paint.heading(lost(end.faults)), ...storyLines(scenario, run, 'start', format)]);

@@ -18,7 +18,7 @@ import type { Game, GameContext } from './game.js';
 import { Hints } from './hints.js';
 import type { Action } from './screen.js';
 
-/** "Break it": the student puts faults on operations. */
+/** A break challenge, in which the student injects faults into operations. */
 export class BreakGame implements Game {
   isWon = false;
   readonly #hints: Hints;

@@ -23,7 +23,9 @@ import { Screen } from './screen.js';
 
 type Command = ScenarioCommand<RunFlags>;
 
-/** `run` of a scenario with a challenge. Returns the exit code, which is inconclusive if the student leaves without a win. */
+/**
+ * Implements `run` for a challenge. Returns the exit code, which is inconclusive if the student quits without winning.
+ */
 export function playChallenge(command: Command, loaded: LoadedScenario): Promise<number> {
   const { flags, lang } = command;
   const { stdin, stdout, env } = process;
@@ -61,7 +63,7 @@ function newGame(context: GameContext, keepsDraft: boolean): Game {
   return new MendGame(context, challenge, keepsDraft ? draftPath(scenario.id, challenge.parts) : null);
 }
 
-/** Esc, `q` and the end of the input are ways to quit. Ctrl-C is passed on. */
+/** Esc, `q` and end of input quit normally. Ctrl-C is rethrown. */
 function unlessQuit(error: unknown): void {
   if (!(error instanceof PromptCancelled) || error.exitCode !== exitCodes.success) throw error;
 }

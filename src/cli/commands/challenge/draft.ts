@@ -6,7 +6,10 @@ import { isObject } from '../../../simulator/course/progress.js';
 import type { Part } from '../../../simulator/scenario/challenge.js';
 import { statePath, writeState } from '../../files/state-folder.js';
 
-/** Challenges of two courses may share an id, and an author may change the start, so the name includes the start. */
+/**
+ * The file name includes a hash of the starter code, because two courses may share a challenge id and an author may
+ * change that code.
+ */
 export function draftPath(id: string, parts: readonly Part[]): string | null {
   const hash = createHash('sha256').update(JSON.stringify([id, parts.map(({ id, start }) => [id, start])]));
   return statePath(
@@ -16,9 +19,11 @@ export function draftPath(id: string, parts: readonly Part[]): string | null {
   );
 }
 
-/** A student's texts. Each change is written at once, so Ctrl-C loses nothing. A null path keeps them in memory. */
+/**
+ * A student's edits. Each change is saved immediately, so Ctrl-C loses nothing. With a null path, they stay in memory.
+ */
 export class Draft {
-  /** Only those that differ from the start. */
+  /** The parts that differ from the starter code. */
   texts: Texts = {};
   /** Whether the texts were changed after the solution had been shown. */
   followsSolution = false;
@@ -35,7 +40,7 @@ export class Draft {
       this.followsSolution = this.isChanged && stored.followsSolution === true;
       this.isSaved = true;
     } catch {
-      // An unreadable file counts as none.
+      // Treat an unreadable file as no draft.
     }
   }
 

@@ -6,23 +6,26 @@ import type { Action, Screen } from './screen.js';
 export interface GameContext {
   readonly loaded: LoadedScenario;
   readonly screen: Screen;
-  /** The goal is shown while PostgreSQL starts. */
+  /** Waits for PostgreSQL, which starts in the background while the goal is shown. */
   server(): Promise<DatabaseServer>;
 }
 
-/** One kind of challenge. */
+/** The terminal interface for one kind of challenge. */
 export interface Game {
   readonly isWon: boolean;
-  /** False if the student has had the solution. */
+  /** False if the student was shown the solution. */
   readonly isOwnWork: boolean;
   showStart(): void;
   /** Shows the main menu. @throws PromptCancelled */
   chooseAction(): Promise<Action>;
-  /** For a student who leaves without a win. */
+  /** Called if the student quits without winning. */
   showFarewell?(): void;
 }
 
-/** Until the student wins or quits. @throws PromptCancelled */
+/**
+ * Runs the menu loop until the student wins or quits.
+ * @throws PromptCancelled
+ */
 export async function playToEnd(game: Game): Promise<void> {
   while (!game.isWon) {
     const action = await game.chooseAction();

@@ -2,7 +2,7 @@ import type { Challenge } from '../../../simulator/scenario/challenge.js';
 import type { Choice } from '../../terminal/prompter.js';
 import type { Action, Screen } from './screen.js';
 
-/** Gives the hints one at a time, and then the solution. */
+/** Reveals the hints one at a time, and then the solution. */
 export class Hints {
   hasShownSolution = false;
   #given = 0;

@@ -6,7 +6,7 @@ export function indented(lines: readonly string[]): string[] {
   let depth = 0;
   return lines.map((line, index) => {
     const words = starts.get(index + 1);
-    // The rest of a statement may be inside a string.
+    // Leave continuation lines alone, because they may be inside a string literal.
     if (words === undefined) return line;
     if (/^on /.test(words)) depth = 0;
     if (/^(?:else|end)\b/.test(words)) depth = Math.max(0, depth - 1);

@@ -9,7 +9,7 @@ import { indented } from './indentation.js';
 
 type Pick = number | 'append' | 'done' | 'explain';
 
-/** Changes one part with menus. The first menu is the text itself. */
+/** A menu-driven editor for one part of a challenge. The first menu lists the lines of the text. */
 export class LineEditor {
   #lines: readonly string[];
   #cursor = 0;

@@ -15,7 +15,7 @@ import { LineEditor } from './line-editor.js';
 import { editInFile, ownEditor } from './own-editor.js';
 import type { Action } from './screen.js';
 
-/** "Mend it": the student changes the code, and the explorer attacks it. */
+/** A fix challenge: the student edits the code, and the explorer searches for a schedule that breaks it. */
 export class MendGame implements Game {
   isWon = false;
   readonly #hints: Hints;
@@ -41,7 +41,7 @@ export class MendGame implements Game {
     return !this.#hints.hasShownSolution && !this.#draft.followsSolution;
   }
 
-  /** Only the open parts and the tables that their code uses, so that the first screen holds it all. */
+  /** Shows only the editable parts and the tables that they use, so that everything fits on the first screen. */
   showStart(): void {
     const { screen, loaded } = this.context;
     const isOpen = (process: string) => this.#open.some(({ kind, of }) => kind === 'code' && of === process);

@@ -1,4 +1,4 @@
-// The student's own editor, on a file that has only the parts to change.
+// Opens the student's text editor on a file that contains only the editable parts.
 
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
@@ -17,7 +17,7 @@ export function ownEditor(): string | undefined {
   return (stdin.isTTY && (env.VISUAL || env.EDITOR)) || undefined;
 }
 
-/** Null if the editor fails. It blocks, so that no prompt reads the editor's keys. */
+/** Returns null if the editor fails. The call is synchronous, so that no prompt consumes the editor's keystrokes. */
 export function editInFile(editor: string, notes: readonly string[], texts: Texts): Texts | null {
   let folder: string | undefined;
   try {
@@ -36,7 +36,7 @@ export function editInFile(editor: string, notes: readonly string[], texts: Text
   }
 }
 
-/** Lines above every heading belong to the first part, so a deleted heading loses nothing. */
+/** Lines before the first heading belong to the first part, so deleting a heading loses nothing. */
 function partsOf(file: string, ids: readonly string[]): Texts {
   const found = new Map<string, string[]>();
   let [current = ''] = ids;

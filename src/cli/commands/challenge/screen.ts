@@ -15,7 +15,7 @@ export type Action = () => Promise<boolean | undefined> | boolean | undefined;
 const rowsAroundMenu = 4;
 const menuMargin = 3;
 
-/** Holds text back until the next prompt, and pauses if that prompt would push it off the screen unread. */
+/** Buffers text until the next prompt, and pauses if that prompt would scroll unread text off the screen. */
 export class Screen {
   readonly texts: ChallengeWording;
   #blocks: string[] = [];
@@ -40,7 +40,10 @@ export class Screen {
     this.show(this.format.item(text, 0).map(paint));
   }
 
-  /** `freeRows` are needed below the text. @throws PromptCancelled */
+  /**
+   * Prints the buffered text, leaving `freeRows` rows below it.
+   * @throws PromptCancelled
+   */
   async flush(freeRows = 1): Promise<void> {
     const blocks = this.#blocks.splice(0);
     const height = blocks.join('').split('\n').length - 1;

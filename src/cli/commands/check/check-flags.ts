@@ -17,7 +17,7 @@ export interface CheckFlags
   readonly progress: boolean;
 }
 
-/** Adds the command `check`, still without its action. */
+/** Defines the `check` command. The caller attaches its action. */
 export function defineCheck(program: Command): Command {
   const { help, grade } = words();
   return addEngineOptions(

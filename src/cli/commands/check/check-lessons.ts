@@ -38,7 +38,7 @@ import { notWritten, unwrittenHandler } from './unwritten-handler.js';
 interface CheckRequest {
   readonly command: string;
   readonly lessons: readonly string[];
-  /** False if the user has named the lessons. */
+  /** False if the user selected specific lessons. */
   readonly isWhole: boolean;
   readonly flags: CheckFlags;
   readonly lang: Language;
@@ -105,13 +105,13 @@ export async function checkLessons(
   }
 }
 
-/** A failure of the first lesson that every other one would only repeat. */
+/** Detects a failure in the first lesson that would repeat in every other lesson. */
 function obstacleIn(first: LessonResult | undefined): 'no-start' | 'not-written' | null {
   if (first?.cannotStart) return 'no-start';
   return first?.findings[0]?.causeKey === notWritten ? 'not-written' : null;
 }
 
-/** @throws UsageError if one command cannot stand in for the scenario's consumers. */
+/** @throws UsageError if a single command cannot replace the scenario's consumers. */
 function withConsumer(loaded: LoadedScenario): LoadedScenario {
   if (replacedProgram(loaded.scenario.processes) !== null) return loaded;
   throw new UsageError(words().grade.noConsumer(loaded.file.name));

@@ -8,7 +8,7 @@ import { writeStderr } from '../../stderr.js';
 import { isInCi } from '../../terminal/terminal.js';
 import type { CheckFlags } from './check-flags.js';
 
-/** Keeps the result of a whole `check` with the student's progress. */
+/** Saves the result of a full `check` in the student's progress. */
 export function recordCheck(results: readonly CaseResult[], { progress, course, lang }: CheckFlags): void {
   if (!progress || isInCi(process.env)) return;
   const score = { passed: results.filter(({ status }) => status === 'passed').length, total: results.length };

@@ -48,7 +48,8 @@ function targetsOf(word: string, command: string, named: readonly string[], flag
   if (isYaml(word) || (existsSync(word) && statSync(word).isDirectory())) return expandTargets([word]);
   const { notGraded, misspelt, unquoted } = words().grade;
   if (isLesson(word)) throw new UsageError([notGraded(word), ...bundled].join('\n  '));
-  // A word of an unquoted command, such as `run`, is also part of a trial's name.
+  // A word from an unquoted command, such as `run`, could match part of a trial name, so suggest trials only for
+  // hyphenated words.
   const near = nearest(word, word.includes('-') ? bundled : gradedLessons);
   if (near.length > 0) throw new UsageError(misspelt(visible(word), near.join(', ')));
   const whole = quoteHandlerCommand([command, ...named.filter((each) => !isLesson(each)).map(quoteArgument)].join(' '));

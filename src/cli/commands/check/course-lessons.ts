@@ -10,8 +10,9 @@ import { replacedProgram } from '../../../simulator/scenario/own-programs.js';
 import { writeStderr } from '../../stderr.js';
 
 /**
- * The lessons that `check --course` grades, own ones by their paths. One program can stand in for only one built-in
- * consumer, so it is that of the first lesson that has one. @throws UsageError if no lesson has.
+ * Returns the lessons that `check --course` grades, with custom lessons as paths. An external handler can replace only
+ * one built-in consumer, so the first lesson with a consumer determines which.
+ * @throws UsageError if no lesson has a consumer.
  */
 export function lessonsToCheck({ course, lessonPaths }: OwnCourse): string[] {
   const all = lessonsOf(course);

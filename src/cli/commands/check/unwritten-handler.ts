@@ -4,10 +4,15 @@ import type { Finding } from '../../../output/report/reporters/result.js';
 import type { LessonGrade } from '../../../simulator/grade/grade.js';
 import { eventsOf } from '../../../simulator/trace/steps.js';
 
-/** A homework template answers `unknown` with this and its file. It is ASCII, so no console encoding can spoil it. */
+/**
+ * A homework template answers `unknown` with this prefix and its file name. It is ASCII, so no console encoding can
+ * corrupt it.
+ */
 export const notWritten = 'not written yet in ';
 
-/** Replaces the findings of a lesson if the handler is still the template's: its violations would explain nothing. */
+/**
+ * Replaces a lesson's findings if the handler is still the template stub, whose violations would not help the student.
+ */
 export function unwrittenHandler({ failure }: LessonGrade): { readonly findings: Finding[] } | null {
   const [first] = eventsOf(failure?.run.trace ?? [], 'concluded').filter(({ reason }) =>
     reason?.startsWith(notWritten),

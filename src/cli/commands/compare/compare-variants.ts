@@ -25,7 +25,10 @@ interface Side {
   readonly variant?: string;
 }
 
-/** Two variants, or a variant and the own program. @throws UsageError */
+/**
+ * Returns the two sides to compare: two variants, or a variant and an external handler.
+ * @throws UsageError
+ */
 function sidesOf(
   loaded: LoadedScenario,
   [name, other]: readonly [string, string | undefined],
@@ -43,7 +46,7 @@ function sidesOf(
   return [sideOf(findScenarioVariant(loaded.scenario, name)), own];
 }
 
-/** Plays both sides and writes the comparison. Returns 0 even if they violate invariants. */
+/** Runs both sides and writes the comparison. Returns 0 even if they violate invariants. */
 export async function compareVariants(
   command: ScenarioCommand<CompareFlags>,
   names: readonly [string, string | undefined],

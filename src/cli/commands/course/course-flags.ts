@@ -29,7 +29,7 @@ export interface ResultsFlags extends CourseFlags, ForceFlag {
   readonly name?: string;
 }
 
-/** Those that take the id of a lesson, or work on the whole course. */
+/** The commands that take a lesson id or operate on the whole course. */
 const commandsWithCourse = 'menu run open list show compare explore play check site results test'.split(' ');
 
 /** Call this after all commands are defined. */
@@ -58,7 +58,7 @@ async function noteOverlookedCourse(command: Command): Promise<void> {
   if (overlooksCourse()) writeStderr(`${courseWords().notChosen}\n`);
 }
 
-/** Adds the command `list`, still without its action. */
+/** Defines the `list` command. The caller attaches its action. */
 export function defineList(program: Command): Command {
   const [{ help }, own] = [words(), courseWords().help];
   return program
@@ -71,7 +71,7 @@ export function defineList(program: Command): Command {
     .addOption(languageOption());
 }
 
-/** Adds the command `results`, still without its action. */
+/** Defines the `results` command. The caller attaches its action. */
 export function defineResults(program: Command): Command {
   const { help } = courseWords();
   return program

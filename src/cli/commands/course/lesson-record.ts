@@ -9,11 +9,11 @@ import type { RunFlags } from '../run/run-flags.js';
 /** Remembers what a student does in one lesson. */
 export interface LessonRecord {
   markRead(): void;
-  /** `given` counts from 1. */
+  /** `given` is the 1-based number of the chosen answer. */
   addAnswer(question: WrittenQuestion, given: number): void;
 }
 
-/** Null unless a person takes a lesson of the course as it is written. A script that runs one leaves no trace. */
+/** Returns null unless a person is taking an unmodified course lesson. Scripted runs do not record progress. */
 export function lessonRecordOf(target: string, flags: RunFlags): LessonRecord | null {
   const isChanged = flags.variant !== undefined || flags.program !== undefined || flags.replay !== undefined;
   const isRead = flags.predict || (process.stdout.isTTY && flags.format === 'text' && flags.out === undefined);

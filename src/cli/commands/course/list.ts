@@ -25,7 +25,10 @@ import type { CourseFlags, ListFlags } from './course-flags.js';
 
 type Part = Chapter | 'path' | 'deeper' | 'homework';
 
-/** Prints the lessons in course order: on a terminal as much as fits the screen, and into a pipe all of them. */
+/**
+ * Prints the lessons in course order. On a terminal the list is shortened to fit the screen, while a pipe gets all of
+ * it.
+ */
 export async function list(name: string | undefined, flags: ListFlags): Promise<number> {
   const course = currentCourse();
   const part = name === undefined ? null : partOf(course, name);
@@ -40,7 +43,7 @@ export async function list(name: string | undefined, flags: ListFlags): Promise<
 
 function textOf(course: Course, part: Part | null, flags: ListFlags): string {
   const { isTTY, rows } = process.stdout;
-  // A script gets the same bytes, whatever its user has read.
+  // Piped output must not depend on the user's progress.
   const { done, wins }: CourseProgress = isTTY
     ? progressIn(openProgressFile(process.env).read(), course.id)
     : { done: [] };
@@ -79,7 +82,7 @@ function partOf({ path, chapters, homework }: Course, name: string): Part {
   throw new UsageError(courseWords().list.noChapter(visible(name), chapters.length, parts));
 }
 
-/** In JSON, the path is a chapter without its challenges. */
+/** In JSON, the learning path is listed as a chapter, without its challenges. */
 function chaptersOf({ path = [], chapters }: Course, part: Part | null): readonly Pick<Chapter, 'id' | 'lessons'>[] {
   const ofPath = { id: 'path', lessons: path.map(({ lesson }) => lesson) };
   if (part === null) return [ofPath, ...chapters];

@@ -1,4 +1,4 @@
-// How the menu names the lessons, challenges and chapters of a course.
+// The menu labels for a course's lessons, challenges and chapters.
 
 import { type Language, type LocalText, toOneLine } from '../../../common/model/text.js';
 import { visible } from '../../../common/text/visible.js';

@@ -20,7 +20,10 @@ import { displayOf, isInCi } from '../../terminal/terminal.js';
 import type { ResultsFlags } from './course-flags.js';
 import { readResults } from './results-folder.js';
 
-/** Shows what the user has done on the terminal, and with `--save` writes it to a file. Returns the exit code. */
+/**
+ * Shows the user's progress in the terminal version of the course, and with `--save` writes it to a file. Returns the
+ * exit code.
+ */
 export async function ownResults(flags: ResultsFlags): Promise<number> {
   const texts = courseWords().results;
   const forClass = (['out', 'format', 'separator'] as const).find((flag) => flags[flag] !== undefined);
@@ -59,7 +62,10 @@ export async function ownResults(flags: ResultsFlags): Promise<number> {
   return exitCodes.success;
 }
 
-/** The homework of an own course usually shows `check` without `--course`, and that result goes to the bundled one. */
+/**
+ * A custom course's homework usually runs `check` without `--course`, which stores the result under the bundled course.
+ * So include that result too.
+ */
 function progressToHandIn({ id, homework }: Course): CourseProgress {
   const all = openProgressFile(process.env).read();
   return { ...(homework.length > 0 && all.check && { check: all.check }), ...progressIn(all, id) };

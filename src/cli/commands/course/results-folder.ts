@@ -12,13 +12,13 @@ import { expandWindowsWildcards } from '../../files/wildcards.js';
 
 export interface ResultsFolder {
   readonly handedIn: readonly HandedIn[];
-  /** Every file with results, also of other courses. */
+  /** All results files, including those for other courses. */
   readonly inputs: readonly string[];
-  /** One for each skipped file, ready to print. */
+  /** One formatted warning per skipped file. */
   readonly warnings: readonly string[];
 }
 
-/** Reads the results of `course`. One bad file must not cost the teacher the table, so it is only skipped. */
+/** Reads the results for `course`. An invalid file is skipped, so that the teacher still gets the table. */
 export function readResultsFolder(paths: readonly string[], course: string): ResultsFolder {
   const texts = courseWords().results;
   const [handedIn, inputs, warnings]: [HandedIn[], string[], string[]] = [[], [], []];
@@ -33,7 +33,10 @@ export function readResultsFolder(paths: readonly string[], course: string): Res
   return { handedIn, inputs, warnings };
 }
 
-/** The reason if the file is skipped; null if it is plainly something else, such as a picture or our own table. */
+/**
+ * Returns the results, or the reason for skipping the file. Returns null for a clearly unrelated file, such as an image
+ * or our own table.
+ */
 export function readResults(file: string): Results | string | null {
   const { problems } = courseWords().results;
   if (/\.(?:zip|rar|7z|tgz|gz|tar)$/i.test(file)) return problems.archive;
@@ -42,7 +45,7 @@ export function readResults(file: string): Results | string | null {
     const text = stats.isFile() && stats.size <= courseLimits.resultsBytes ? decode(readFileSync(file)) : '';
     const parsed = parseResultsFile(text);
     if (typeof parsed !== 'string') return parsed;
-    // Mail and messengers rename files, so the content decides. The name only tells what was meant.
+    // Email and chat apps rename files, so detect results by content. The name only decides whether to warn.
     const isMeant = /\.json\b/i.test(file.replace(/^.*[/\\]/, '')) || text.includes('"inbox-sim/results"');
     if (parsed === 'not-results' && (!isMeant || text.includes('"format": "inbox-sim/class"'))) return null;
     return problems[parsed];
@@ -56,7 +59,10 @@ function decode(bytes: Uint8Array): string {
   return decodeText(bytes) ?? new TextDecoder('windows-1251').decode(bytes);
 }
 
-/** In path order, each file once. Learning platforms export a folder for each student. @throws UsageError */
+/**
+ * Lists files recursively, sorted and without duplicates. Learning platforms export one folder per student.
+ * @throws UsageError
+ */
 function filesIn(paths: readonly string[]): string[] {
   const found = new Map<string, string>();
   let seen = 0;

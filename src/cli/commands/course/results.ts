@@ -29,7 +29,7 @@ import type { ResultsFlags } from './course-flags.js';
 import { ownResults } from './own-results.js';
 import { readResultsFolder } from './results-folder.js';
 
-/** Makes the table of a class from `paths`. Without paths, shows or saves the user's own results. */
+/** Builds a class results table from `paths`. Without paths, shows or saves the user's own results. */
 export async function results(paths: readonly string[], flags: ResultsFlags): Promise<number> {
   const texts = courseWords().results;
   if (flags.name !== undefined && flags.save === undefined) throw new UsageError(texts.nameNeedsSave);
@@ -80,7 +80,7 @@ export async function results(paths: readonly string[], flags: ResultsFlags): Pr
   return exitCodes.success;
 }
 
-/** The endings that promise a format: spreadsheets, documents and data. */
+/** The file extensions that imply a format: spreadsheets, documents and data. */
 const formatEndings =
   /^(?:csv|json|tsv|xl[st][xmb]?|f?od[st]|numbers|gsheet|doc[xm]?|pages|rtf|pdf|html?|md|xml|ya?ml|zip)$/;
 

@@ -141,10 +141,10 @@ async function exploreVariant(
   return { name, exploration, token, replay, warnings: holds ? [...mistakes] : [] };
 }
 
-/** A counterexample may have more or fewer processes than the user named, so named programs are listed anew. */
+/** Rebuilds the `--program` flags, because a counterexample may have more or fewer processes than the user named. */
 function runCommand(args: string, { scenario }: Counterexample, flags: ExploreFlags): string {
   const { program = [] } = flags;
-  // `explore` has replaced that timeout with its budget.
+  // `explore` replaces the scenario timeout with its budget.
   const repeated = { ...flags, scenarioTimeout: undefined };
   const programs = [...ownProgramsOf(scenario)];
   if (programs.length === 0) return advisedCommand(`run ${args}`, { ...repeated, program: [] });

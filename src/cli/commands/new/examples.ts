@@ -11,7 +11,7 @@ interface Example {
   readonly files: readonly string[];
   /** The file with the code that the user will change. */
   readonly handler: string;
-  /** Go builds by itself, and Python needs no build. */
+  /** False for Go, which builds automatically, and for Python, which needs no build. */
   readonly needsRebuild: boolean;
   commands(place: Place): { readonly setup: readonly string[]; readonly start: string };
 }
@@ -23,10 +23,12 @@ interface Place {
   readonly isInGoModule: boolean;
 }
 
-/** They go next to the program's folder, because `go run ./history` looks for a module in the current one. */
+/**
+ * These files go next to the program's folder, because `go run ./history` looks for a module in the current directory.
+ */
 export const goModuleFiles = ['go.mod', 'go.sum'];
 
-/** The files of `examples/service-go`, which is a module of its own. */
+/** The files of `examples/service-go`, which is a separate Go module. */
 export const serviceFiles = [
   'go.mod',
   'go.sum',
@@ -45,7 +47,7 @@ export const examples: Readonly<Record<ExampleName, Example>> = {
     needsRebuild: false,
     commands: ({ id, folder, isInGoModule }) => {
       const go = (verb: string, args: string) => goCommand(dirname(folder), verb, args);
-      // The first build can take longer than a program may stay silent.
+      // Build in advance, because the first build can exceed the handler's startup timeout.
       const build = go('build', `-o ${platform.isWindows() ? 'NUL' : '/dev/null'} ./${id}`);
       return { setup: isInGoModule ? [go('get', `./${id}`), build] : [build], start: go('run', `./${id}`) };
     },

@@ -44,7 +44,7 @@ export function createFiles(files: readonly NewFile[]): () => void {
   return remove;
 }
 
-/** A dangling symbolic link takes a name too. */
+/** Whether the path exists, even as a dangling symbolic link. */
 export function isTaken(path: string): boolean {
   return withWriteError(path, () => lstatSync(path, { throwIfNoEntry: false }) !== undefined);
 }

@@ -36,7 +36,7 @@ const templates: Readonly<Record<ScenarioTemplateName, Template>> = {
   program: programTemplate,
 };
 
-/** Creates a scenario file, a course, an own program or a service from a template. Returns the exit code. */
+/** Creates a scenario file, a course, an external handler or a service from a template. Returns the exit code. */
 export async function newScenario(id: string | undefined, flags: NewFlags): Promise<number> {
   const lang = languageOf(flags.lang, process.stdout, process.env);
   if (id !== undefined) checkId(id);

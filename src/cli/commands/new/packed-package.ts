@@ -1,4 +1,5 @@
-// A course carries the inbox-sim that made it, so that its workflow and its students need no other source.
+// A course includes the inbox-sim package that created it, so that its CI workflow and its students can install it from
+// there.
 
 import { readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
@@ -17,7 +18,7 @@ interface Manifest {
 /** This package as a tarball that npm installs. `npm pack` would try to build it, which an installed copy cannot do. */
 export function packedPackage(): Promise<Uint8Array> {
   const root = platform.files.packagePath('.');
-  // npm warns of the script `prepare`, although it would not run it.
+  // npm warns about the `prepare` script, even though it would not run it.
   const { scripts: _, ...manifest } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as Manifest;
   const paths = globSync(['package.json', 'README.md', 'LICENSE', ...manifest.files], { cwd: root }).sort();
   const entries = paths.flatMap((path) => {
@@ -28,7 +29,7 @@ export function packedPackage(): Promise<Uint8Array> {
   return promisify(gzip)(Buffer.concat([...entries, Buffer.alloc(2 * block)]));
 }
 
-/** In the ustar format of POSIX, without an owner or a time. */
+/** Builds a POSIX ustar header without an owner or a timestamp. */
 function tarHeader(path: string, size: number): Buffer {
   const header = Buffer.alloc(block);
   const writeOctal = (value: number, at: number, length: number) =>

@@ -12,7 +12,7 @@ export function openBrowser(address: string, onFailure: () => void): void {
     .unref();
 }
 
-/** BROWSER is a path, or a command with arguments where `%s` stands for the address. `none` gives no command. */
+/** BROWSER is a path, or a command in which `%s` stands for the URL. For `none`, returns an empty command. */
 export function browserCommand(address: string, environment: NodeJS.ProcessEnv, system: NodeJS.Platform): string[] {
   const chosen = environment.BROWSER?.trim();
   if (chosen === 'none') return [];

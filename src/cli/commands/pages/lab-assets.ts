@@ -1,4 +1,4 @@
-// The files of the laboratory: our bundles, the lessons, and PostgreSQL from the installed PGlite package.
+// The playground's files: our bundles, the lessons, and PostgreSQL from the installed PGlite package.
 
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
@@ -32,7 +32,8 @@ export function labAssets(): LabAssets {
     sizes: Object.fromEntries(paths.map(([name, path]) => [name, statSync(path).size])),
     files: Object.fromEntries(texts.map((name) => [name, readFileSync(packagePath(name), 'utf8')])),
   });
-  // The manifest has the version of PGlite and the hash in the archive's name, so their bytes need no hashing.
+  // The manifest already contains the PGlite version and the archive's hashed name, so their contents need not be
+  // hashed.
   const hash = createHash('sha256').update(manifest);
   for (const [, path] of bundles) hash.update(readFileSync(path));
   const files = new Map<string, () => Promise<Uint8Array>>([['files.json.gz', () => compress(manifest)]]);
@@ -43,7 +44,10 @@ export function labAssets(): LabAssets {
   return { folder: `assets/lab-${hash.digest('hex').slice(0, 12)}/`, files };
 }
 
-/** The name in the site and the path on the disk. The large files are compressed, because many hosts would not do it. */
+/**
+ * Returns each PGlite file's name in the site and its path on disk. Large files are precompressed, because many hosts
+ * do not compress them.
+ */
 function pglitePaths(): (readonly [string, string])[] {
   const file = (name: string, source = name) => [`pglite/${name}`, join(pglite, source)] as const;
   return [

@@ -12,7 +12,7 @@ export interface OpenFlags extends EngineOptions {
   readonly open: boolean;
 }
 
-/** Adds the command `open`, still without its action. */
+/** Defines the `open` command. The caller attaches its action. */
 export function defineOpen(program: Command): Command {
   const { help } = words().pages;
   return addEngineOptions(
@@ -27,7 +27,7 @@ export function defineOpen(program: Command): Command {
   );
 }
 
-/** Adds the command `site`, still without its action. */
+/** Defines the `site` command. The caller attaches its action. */
 export function defineSite(program: Command): Command {
   const { help } = words().pages;
   return program

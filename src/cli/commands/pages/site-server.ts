@@ -8,7 +8,7 @@ import { type Content, indexAddress, type Site } from '../../../output/report/ht
 import { writeStderr } from '../../stderr.js';
 import { bugText } from '../../version.js';
 
-/** A browser's cache belongs to one port, so the same port spares it the next download. */
+/** The browser cache is per port, so reusing a port avoids downloading everything again. */
 const defaultPorts = [24_900, 24_901, 24_902, 0];
 
 const plainText = 'text/plain; charset=utf-8';
@@ -20,7 +20,10 @@ const contentTypes: Readonly<Record<string, string>> = {
   '.js': 'text/javascript; charset=utf-8',
 };
 
-/** Another name means that a foreign site has pointed its DNS here. Any port will do, because a tunnel may change it. */
+/**
+ * Protects against DNS rebinding by accepting only loopback host names. Any port is allowed, because a tunnel may
+ * change it.
+ */
 const loopbackHost = /^(?:127\.0\.0\.1|localhost|\[::1\])(?::\d+)?$/i;
 
 interface Reply {

@@ -14,7 +14,7 @@ import { packedPackage } from '../new/packed-package.js';
 import { labAssets } from './lab-assets.js';
 import { writeSite } from './site-folder.js';
 
-/** Plays the whole course and writes its pages. Returns the exit code. */
+/** Runs the whole course and writes its pages. Returns the exit code. */
 export async function site(folder: string, flags: ForceFlag): Promise<number> {
   const options = { lang: currentLanguage(), assets: labAssets(), storesAllLessons: true, pack: packedPackage };
   const files = currentCourseSite(startEngine({}), options, writeStderr);

@@ -3,7 +3,7 @@ import { words } from '../../../app/words.js';
 import { parseMemoryLimit, parseTimeout } from '../../flag-parsers.js';
 import { languageOption, postgresOption } from '../../shared-options.js';
 
-/** Adds the command `play`, still without its action. */
+/** Defines the `play` command. The caller attaches its action. */
 export function definePlay(program: Command): Command {
   const { help } = words();
   return program

@@ -21,7 +21,7 @@ export interface PlayFlags extends EngineOptions {
   readonly plain?: boolean;
 }
 
-/** Plays the steps that the user types, with the setup of the given or the default scenario. Returns the exit code. */
+/** Runs the steps that the user types, with the setup of the given or default scenario. Returns the exit code. */
 export async function play(target: string | undefined, flags: PlayFlags): Promise<number> {
   const lang = languageOf(flags.lang, process.stdout, process.env);
   const file = target === undefined ? defaultScenario(lang) : readScenario(target);

@@ -5,8 +5,8 @@ import { eventsOf, stepsOf } from '../../../simulator/trace/steps.js';
 import { WorldState } from '../../../simulator/trace/world-state.js';
 
 /**
- * What to type to get a record again, if step `number` has left it with the outcome `unknown`. The consumer has read
- * past it, so the next poll would not return it.
+ * Suggests how to redeliver a record that step `number` left with the outcome `unknown`. The consumer has read past it,
+ * so the next poll would not return it.
  */
 export function redeliveryHints(trace: readonly TraceEvent[], number: number): string[] {
   const events = stepsOf(trace).find(({ began }) => began.step === number)?.events ?? [];

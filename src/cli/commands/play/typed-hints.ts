@@ -50,7 +50,7 @@ export function examplesOf(scenario: Scenario, line = ''): Examples {
   };
 }
 
-/** Why a typed line was refused, and what to type instead. */
+/** Explains why a typed line was rejected, and what to type instead. */
 export function explainRefusal(
   line: string,
   verb: Verb | null,

@@ -86,7 +86,10 @@ export function readStep(typed: string, scenario: Scenario, partitionOf: Default
   return step(`${name}: { ${verb}: ${operandYaml(verb, object, scenario, partitionOf(name))} }`);
 }
 
-/** `pause history` and `history: pause` freeze the process. An actor's `pause`, and that of a partition, is Kafka's. */
+/**
+ * `pause history` and `history: pause` freeze the process. For an actor or a partition, `pause` is the Kafka consumer
+ * operation.
+ */
 function meansProcess(verb: Verb | null, actor: string | null, object: string, { processes }: Scenario): boolean {
   const isActor = actor !== null && !processes.some(({ name }) => name === actor);
   return (verb === 'pause' || verb === 'resume') && !isActor && !/^(?:\{|partition\b|topic\b)/.test(object);

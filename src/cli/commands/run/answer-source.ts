@@ -30,7 +30,7 @@ function terminalAnswers(plain: boolean): AnswerSource {
         question,
         options.map(({ code, words }) => ({ value: code, name: words })),
         null,
-        // A tick would say that the answer is right.
+        // A check mark would suggest that the answer is correct.
         '›',
       ),
     close: () => {},

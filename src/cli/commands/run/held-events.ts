@@ -6,12 +6,18 @@ import type { Scenario } from '../../../simulator/scenario/scenario.js';
 import type { TraceEvent } from '../../../simulator/trace/event.js';
 import { WorldState } from '../../../simulator/trace/world-state.js';
 
-/** A longer branch prints its earlier steps while it plays. Only the end of the report names their violations. */
+/**
+ * A longer branch prints its earlier steps while it is still running. Their violations then appear only at the end of
+ * the report.
+ */
 const maxHeldSteps = 500;
 
-/** Holds back the steps of a branch until its verdicts are known, so that a step can say that it breaks an invariant. */
+/**
+ * Buffers a branch's steps until its verdicts are known, so that each violation can be shown at the step that caused
+ * it.
+ */
 export class HeldEvents {
-  /** A list for each step, the unfinished one last. */
+  /** The events of each step. The last step is still in progress. */
   #steps: TraceEvent[][] = [[]];
   #world = new WorldState();
   readonly #limit: number;
@@ -28,7 +34,7 @@ export class HeldEvents {
     if (event.kind === 'step-ended' && this.#steps.push([]) > this.#limit + 1) this.#tell(this.#steps.shift() ?? []);
   }
 
-  /** Prints what is held. `run` is absent if the branch has stopped without verdicts. */
+  /** Prints the buffered steps. `run` is absent if the branch stopped without verdicts. */
   release(run?: Run): void {
     const events = this.#steps.flat();
     this.#steps = [[]];
@@ -46,7 +52,10 @@ export class HeldEvents {
   }
 }
 
-/** Whether the end of a run can change what its steps say: by a verdict, or by a topic whose replicas go unused. */
+/**
+ * Whether the end of a run can affect how its steps are printed, through a verdict or a topic whose replicas are never
+ * used.
+ */
 function needsForesight(scenario: Scenario): boolean {
   return (
     ownProgramsOf(scenario).size > 0 ||

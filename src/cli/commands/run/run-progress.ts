@@ -1,8 +1,10 @@
 import { hasStatusLine, StatusLine } from '../../terminal/status-line.js';
 
-/** Says on stderr which step is playing while the report is silent. `text` is null before the first step. */
+/**
+ * Shows the current step on stderr while the report has nothing to print. `text` returns null before the first step.
+ */
 export function followSteps(text: () => string | null, hasOwnProgram: boolean): StatusLine {
   const status = new StatusLine({ logMilliseconds: 10_000 });
-  // An own program has a status line of its own, which the timer would overwrite.
+  // An external handler has its own status line, which the timer would overwrite.
   return hasOwnProgram && hasStatusLine() ? status : status.follow(text);
 }

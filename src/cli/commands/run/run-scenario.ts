@@ -49,7 +49,7 @@ interface RunContext {
   readonly output: Output;
 }
 
-/** Plays the scenario and writes its report. Returns the exit code. */
+/** Runs the scenario and writes its report. Returns the exit code. */
 export async function runScenario(command: ScenarioCommand<RunFlags>): Promise<number> {
   const { file, flags, lang } = command;
   const original = await loadAndWarn(file, lang, flags);
@@ -110,7 +110,7 @@ function textOptionsOf(scenario: Scenario, flags: RunFlags, lang: Language): Tex
   };
 }
 
-/** Only a command that plays a scenario takes a server and limits. */
+/** Returns the flags to repeat in a suggested command. Only commands that run a scenario accept a server and limits. */
 function repeatedFlags(args: string, flags: RunFlags) {
   if (args.startsWith('list ')) return { lang: flags.lang, course: flags.course };
   return /^(?:new|explain) /.test(args) ? { lang: flags.lang } : flags;
@@ -175,7 +175,7 @@ async function stepThrough({ loaded, server, flags, options, textOptions, output
   }
 }
 
-/** Runs `--predict`: plays the whole scenario first, then shows it with questions. */
+/** Implements `--predict`: runs the whole scenario first, then shows it with questions. */
 async function runQuiz({ loaded, server, flags, options, textOptions, output }: RunContext): Promise<number> {
   const { scenario, lang } = loaded;
   const { answers, plain = false } = flags;
@@ -202,7 +202,7 @@ async function runQuiz({ loaded, server, flags, options, textOptions, output }: 
   }
 }
 
-/** Plays every branch, and prints the steps of the selected ones as early as it can. */
+/** Runs every branch, and prints the steps of the selected ones as early as possible. */
 async function streamReport(context: RunContext): Promise<PlayedBranches & { readonly wasReadToEnd: boolean }> {
   const { loaded, server, flags, options, textOptions, output } = context;
   const { scenario, file, lang } = loaded;
@@ -216,7 +216,7 @@ async function streamReport(context: RunContext): Promise<PlayedBranches & { rea
   };
   const pager = new Pager(write, pagerPrompt(flags, lang));
   const held = new HeldEvents(story, (text, isQuestion) => pager.add(text, isQuestion));
-  // An interrupted run still shows how far it has come. A file is written whole or not at all.
+  // An interrupted run still prints its completed steps. A file is written completely or not at all.
   onInterrupt(() => {
     progress.end();
     if (flags.out === undefined) held.release();
@@ -249,7 +249,7 @@ async function streamReport(context: RunContext): Promise<PlayedBranches & { rea
       onBranchRefused: (next, refused) => {
         held.release();
         const reason = refusalSentence(refused, wordings[lang]);
-        // Branches may share the refused step.
+        // Several branches may share the rejected step.
         const key = `${refused.line} ${reason}`;
         if (story.shows(next) || !told.has(key)) addEnding(reason, scenario.branches.length > 1);
         told.add(key);

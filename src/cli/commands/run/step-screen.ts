@@ -35,7 +35,7 @@ export class StepScreen {
     readonly options: ReportOptions,
     readonly textOptions: TextOptions,
     readonly output: Output,
-    /** Plays the unmodified branch, for the verdict if the user changed nothing. */
+    /** Runs the unmodified branch, which provides the verdict if the user changed nothing. */
     readonly runOriginal: () => Promise<Run>,
   ) {
     this.lang = options.lang;

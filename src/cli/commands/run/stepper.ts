@@ -56,8 +56,8 @@ const marginColumns = 4;
 type MenuAction = () => Promise<boolean | undefined> | boolean | undefined;
 
 /**
- * The session of `run --step`. The whole branch is played in advance, so going forward or back only moves through its
- * trace. A change, such as a new fault, replays the branch with the modified steps.
+ * The session of `run --step`. The whole branch runs in advance, so going forward or back only moves through its trace.
+ * A change, such as a new fault, reruns the branch with the modified steps.
  */
 export class Stepper {
   readonly #saver: ScenarioSaver;

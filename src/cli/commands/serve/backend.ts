@@ -1,18 +1,21 @@
 import type { Address, Cleanup, Cluster } from '../../../servers/wire/kafka/cluster.js';
 import type { PortEvent } from '../../../servers/wire/kafka/port-event.js';
 
-/** The Kafka behind the port, and what `serve` does differently for a simulated and a real one. */
+/** The Kafka cluster behind the port. This interface hides the differences between a simulated and a real one. */
 export interface Backend {
   readonly cluster: Cluster;
-  /** For the opening lines. */
+  /** A description for the startup banner. */
   readonly about: string;
-  /** What has become of the scenario's settings; null if it has none. */
+  /** A note on how the scenario's settings were applied; null if it has none. */
   readonly settingsNote: string | null;
-  /** Sees every event of the port. */
+  /** Called for every port event. */
   observe(event: PortEvent): void;
-  /** Completes the set-up once the port is open. @throws UsageError */
+  /**
+   * Completes the setup once the port is open.
+   * @throws UsageError
+   */
   fill(port: Address): Promise<void>;
-  /** What a clean-up would have to remove now; null if the end needs no clean-up. */
+  /** Returns the topics and groups to remove at shutdown, or null if no cleanup is needed. */
   created(): Cleanup['left'] | null;
 }
 

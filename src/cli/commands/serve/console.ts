@@ -10,16 +10,19 @@ import { pipeSink } from './pipe-sink.js';
 /** The standard streams as `serve` uses them. */
 export interface ServeConsole {
   readonly sink: LineSink;
-  /** What the user can do, for the opening lines. Null if the legend says it. */
+  /** A usage hint for the startup banner. Null if the legend already provides it. */
   readonly hint: string | null;
-  /** Starts to take commands. Returns the function that ends this and restores the terminal. */
+  /** Starts accepting commands. Returns a function that stops and restores the terminal. */
   listen(controls: Controls, stop: (exitCode: number) => void): () => void;
 }
 
-/** Keys and a legend on a terminal; lines otherwise. Only a terminal loads the code that measures text. */
+/**
+ * Uses single keys and a legend on a terminal, and line commands otherwise. The text measurement code is loaded only
+ * for a terminal.
+ */
 export async function openConsole(isPlain: boolean, words: ServeWording): Promise<ServeConsole> {
   const { stdin, stdout, env } = process;
-  // `nohup` leaves an input that cannot be read, and a closed terminal one whose mode cannot be restored.
+  // Under `nohup`, stdin cannot be read. After the terminal closes, its mode cannot be restored.
   stdin.on('error', () => {});
   const paint = paintFor(displayOf(stdout, env, false).color);
   const screen = stdout.isTTY ? new (await import('./screen.js')).Screen(stdout, paint) : null;
@@ -48,7 +51,10 @@ export async function openConsole(isPlain: boolean, words: ServeWording): Promis
   };
 }
 
-/** Returns a function that starts reading, and in turn returns the one that pauses. The end of the input stops nothing. */
+/**
+ * Returns a function that starts reading commands, which in turn returns a function that pauses. End of input does not
+ * stop the server.
+ */
 function lineInput(controls: Controls): () => () => void {
   const { stdin } = process;
   let reader: LineReader | null = null;

@@ -22,7 +22,7 @@ export interface NamedMember extends GroupMember {
   readonly name: string;
 }
 
-/** What a key or a line of the standard input can do to the port. A line confirms each action. */
+/** The actions that a keypress or a stdin command can perform on the port. Each prints a confirmation line. */
 export class Controls {
   /** `faults.armed()` returns the same object until a rule fires for the first time. */
   readonly #asArmed = new WeakSet<ServeRule>();
@@ -34,7 +34,7 @@ export class Controls {
     private readonly feed: Pick<LineFeed, 'add'>,
   ) {}
 
-  /** Carries out one line of the standard input. */
+  /** Executes one command line from stdin. */
   execute(line: string): void {
     const { words } = this.narrator;
     const [first, ...rest] = wordsOf(line);
@@ -75,7 +75,7 @@ export class Controls {
     this.faults.release();
   }
 
-  /** For the end of the run. */
+  /** Lists the rules that are still armed, for printing at shutdown. */
   unfiredLines(): ServeLine[] {
     const { neverFired, firedInPart } = this.narrator.words;
     return this.faults.armed().map((rule) => ({
@@ -88,7 +88,7 @@ export class Controls {
     return this.cluster.members().map((member) => ({ ...member, name: this.narrator.names.of(member) }));
   }
 
-  /** Says so if `members` is empty, or if they have left meanwhile. */
+  /** Expires the members. Prints a notice if there are none, or if they have already left. */
   expire(members: readonly NamedMember[]): void {
     const { words } = this.narrator;
     const live = this.members().filter(({ group, memberId }) =>
@@ -101,7 +101,7 @@ export class Controls {
     }
   }
 
-  /** A client id stands for all members that have it. */
+  /** A client id selects all members with that id. */
   #expireByName(wanted: string): void {
     const all = this.members();
     const found = all.filter(({ name, clientId, memberId }) => [name, clientId, memberId].includes(wanted));

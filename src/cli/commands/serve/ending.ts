@@ -17,7 +17,7 @@ interface Ending {
 
 const unreadMilliseconds = 300;
 
-/** Frees the port and cleans up a real cluster. Returns false if something may be left there. */
+/** Closes the port and cleans up a real cluster. Returns false if the cleanup may be incomplete. */
 export async function closePort({ port, backend, feed, words, signal }: Ending): Promise<boolean> {
   const namesOf = ({ topics, groups }: Cleanup['left']) =>
     [
@@ -44,7 +44,7 @@ export async function closePort({ port, backend, feed, words, signal }: Ending):
   return left === '';
 }
 
-/** The process waits for its output to be read before it exits. A reader that has stopped must not keep it alive. */
+/** Forces an exit shortly if output is still unread. Otherwise a stalled reader would keep the process alive. */
 export function leaveUnreadOutput(exitCode: number): void {
   if (process.stdout.writableLength > 0) setTimeout(() => process.exit(exitCode), unreadMilliseconds).unref();
 }

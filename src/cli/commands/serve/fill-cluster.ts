@@ -1,4 +1,5 @@
-// Puts a scenario's topics, records and offsets into a real cluster. They go through the port, which removes them again.
+// Loads a scenario's topics, records and offsets into a real cluster. They go through our port, so that it can remove
+// them at shutdown.
 
 import { UsageError } from '../../../app/errors.js';
 import type { LogRecord } from '../../../common/model/record.js';
@@ -9,7 +10,7 @@ import { NotStored, type OwnClient } from '../../../servers/wire/kafka/own-clien
 import type { KafkaContents } from '../../../simulator/engine/kafka-contents.js';
 import { StatusLine } from '../../terminal/status-line.js';
 
-/** UTF-8 may take three times as many bytes, and Kafka takes batches of up to 1 MB. */
+/** A character may take up to three bytes in UTF-8, and Kafka accepts batches of up to 1 MB. */
 const batchCharacters = 256 * 1024;
 
 /** @throws UsageError */
@@ -35,7 +36,7 @@ export async function fillCluster(
   }
 }
 
-/** Few large batches, each of one partition. */
+/** Groups records into large batches, each for one partition. */
 function batchesOf(records: readonly LogRecord[]): { topic: string; partition: number; batch: RecordBatch }[] {
   const batches: { first: LogRecord; all: LogRecord[]; characters: number }[] = [];
   const open = new Map<string, (typeof batches)[number]>();

@@ -6,7 +6,7 @@ import type { Screen } from './screen.js';
 
 const [russianKeys, latinKeys] = ['фывапячсмиукгй', 'asdfgzxcvberuq'];
 
-/** Turns single keys into actions, and shows the legend while it does. */
+/** Maps keypresses to actions, and shows the legend while attached. */
 export class Keyboard {
   /** Null unless the user is choosing a member to expire. */
   #choices: readonly NamedMember[] | null = null;
@@ -18,7 +18,7 @@ export class Keyboard {
     private readonly commands: { stop(exitCode: number): void; suspend(): void },
   ) {}
 
-  /** Takes the terminal, and returns the function that restores it. */
+  /** Takes over the terminal, and returns a function that restores it. */
   attach(): () => void {
     const { stdin, stdout } = process;
     const { controls, screen, legend } = this;

@@ -10,7 +10,7 @@ import type { NamedMember } from './controls.js';
 import { LINK_FAULTS } from './rule-parser.js';
 import type { LegendRow } from './screen.js';
 
-/** A row of the keyboard for each operation, with a key for each of `LINK_FAULTS`. A client may retry each error. */
+/** One keyboard row per operation, with one key for each of `LINK_FAULTS`. All of these errors are retriable. */
 const faultRows = [
   { operation: 'produce', keys: '12345', error: 'NOT_ENOUGH_REPLICAS' },
   { operation: 'commit-offset', keys: 'asdfg', error: 'COORDINATOR_NOT_AVAILABLE' },
@@ -42,14 +42,14 @@ function faultOf<Code>(kind: (typeof LINK_FAULTS)[number], code: Code): WireFaul
 export interface LegendState {
   readonly armed: readonly ServeRule[];
   readonly held: number;
-  /** While the user chooses a member to expire: those of this page and of the later ones. */
+  /** While the user is choosing a member to expire, the members on the current and later pages. */
   readonly members: readonly NamedMember[] | null;
 }
 
 /** A key and what it does. A label without a key heads a row. */
 type Item = readonly [key: string, label: string];
 
-/** Draws the rows below the lines. */
+/** Draws the key legend below the event log. */
 export class Legend {
   constructor(
     private readonly words: ServeWording['legend'],

@@ -4,14 +4,14 @@ import type { PortEvent } from '../../../servers/wire/kafka/port-event.js';
 
 /** Where the lines go: a pipe, a file or a terminal. */
 export interface LineSink {
-  /** How many lines a second are worth writing. */
+  /** The rate limit for output lines. */
   readonly linesPerSecond: number;
   /** The bytes that are written but not yet read. */
   readonly backlog: number;
   write(lines: readonly ServeLine[]): void;
 }
 
-/** What a call of {@link LineFeed.add} tells. Records and commits may come in floods. */
+/** The kind and number of events behind a {@link LineFeed.add} call. Records and commits may arrive in floods. */
 export interface Subject {
   readonly kind: keyof LeftOut;
   readonly count: number;
@@ -29,12 +29,12 @@ export function subjectOf(portEvent: PortEvent): Subject {
     : otherNews;
 }
 
-/** Records and commits stop at this backlog, and all other lines at twice as much. */
+/** Record and commit lines are dropped once this much output is unread. Other lines are dropped at twice this size. */
 export const backlogBytes = 1024 * 1024;
 
 /**
- * Keeps the lines from slowing the broker or filling the memory. It counts what it leaves out and says so once a second.
- * Records and commits have their own allowance, so that a flood of them hides no fault.
+ * Rate-limits output so that it cannot slow down the broker or exhaust memory, and reports the dropped lines once a
+ * second. Records and commits have a separate limit, so that a flood of them cannot hide a fault.
  */
 export class LineFeed {
   readonly #timer = setInterval(() => this.#nextSecond(), 1000).unref();
@@ -79,7 +79,7 @@ export class LineFeed {
     return this.sink.backlog >= (allowance === 'flood' ? backlogBytes : 2 * backlogBytes);
   }
 
-  /** One write for each turn of the event loop, after the replies to the clients. */
+  /** Batches output into one write per event loop iteration, after the replies to clients. */
   #enqueue(lines: readonly ServeLine[]): void {
     if (this.#queue.length === 0) setImmediate(() => this.#flush());
     this.#queue.push(...lines);

@@ -3,7 +3,7 @@ import { escapeCiCommands } from '../../../common/text/visible.js';
 import { paintedLine, type ServeLine } from '../../../output/report/serve/serve-line.js';
 import type { LineSink } from './line-feed.js';
 
-/** Writes each line whole, so that a script can read it. */
+/** Writes lines without wrapping, so that a script can parse them. */
 export function pipeSink(stream: NodeJS.WriteStream, paint: Paint): LineSink {
   return {
     linesPerSecond: 1000,

@@ -2,7 +2,7 @@ import type { ServeRule } from '../../../output/report/serve/rule-text.js';
 import type { KafkaFaults } from '../../../servers/wire/kafka/faults/fault-rule.js';
 import type { CommitFaults } from '../../../servers/wire/postgres-proxy/commit-rule.js';
 
-/** The faults of both ports as one. */
+/** A single interface to the faults of the Kafka and PostgreSQL ports. */
 export class PortFaults {
   constructor(
     private readonly kafka: KafkaFaults,

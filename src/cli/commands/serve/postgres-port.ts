@@ -24,10 +24,10 @@ import type { LineFeed } from './line-feed.js';
 
 export interface PostgresPort {
   readonly url: string;
-  /** For the opening lines. */
+  /** A description for the startup banner. */
   readonly about: string;
   readonly faults: CommitFaults;
-  /** Returns false, and says so, if the database is left on the user's server. */
+  /** Prints a warning and returns false if the database could not be removed from the user's server. */
   close(): Promise<boolean>;
 }
 
@@ -41,7 +41,10 @@ interface PortOptions {
   reportBug(error: unknown): void;
 }
 
-/** A new database behind a proxy. @throws UsageError */
+/**
+ * Creates a database and opens a proxy to it.
+ * @throws UsageError
+ */
 export async function openPostgresPort(options: PortOptions): Promise<PostgresPort> {
   const { words } = options.narrator;
   const databases = await openServiceDatabases(options.postgres).catch((error: unknown) => {
@@ -78,7 +81,7 @@ export async function openPostgresPort(options: PortOptions): Promise<PostgresPo
   }
 }
 
-/** The first database of the scenario gets the schema `public`, and each other one a schema of its name. */
+/** The scenario's first database maps to the `public` schema. Each other database maps to a schema with its name. */
 async function createTables(scenario: Scenario, database: Database, words: ServeWording): Promise<string[]> {
   const { definitionsOf } = await import('../../../simulator/engine/world/databases.js');
   const primaries = { ...scenario, databases: scenario.databases.filter(({ replica }) => replica === null) };

@@ -9,7 +9,7 @@ import type { KafkaContents } from '../../../simulator/engine/kafka-contents.js'
 import { type Backend, settingsText } from './backend.js';
 import { fillCluster } from './fill-cluster.js';
 
-/** Kafka 4 refuses smaller segments, which lessons use to show retention. */
+/** Kafka 4 rejects smaller segments, which lessons use to demonstrate retention. */
 const smallestSegment = 1024 * 1024;
 
 /** @throws UsageError if the cluster cannot be used. */

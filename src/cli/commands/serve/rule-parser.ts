@@ -37,7 +37,7 @@ const ofOffsets = {
   clientId: 'client ID',
 };
 
-/** The conditions that a request of each operation can meet, and how to write them. */
+/** The conditions that each operation supports, with their syntax. */
 const conditionForms: Readonly<Record<PortOperation, Partial<Record<Condition, string>>>> = {
   produce: { topic: 'to TOPIC', partition: 'partition N', clientId: 'client ID' },
   fetch: { topic: 'from TOPIC', partition: 'partition N', pastOffset: 'past OFFSET', clientId: 'client ID' },
@@ -50,7 +50,7 @@ const conditionForms: Readonly<Record<PortOperation, Partial<Record<Condition, s
   'abort-transaction': { clientId: 'client ID' },
 };
 
-/** Splits at spaces and round a colon. A name in double quotes stays one word. */
+/** Splits at spaces and around colons. A double-quoted name is one token. */
 export function wordsOf(text: string): string[] {
   return text.match(/"(?:[^"\\]|\\.)*"|:|[^\s:]+/g) ?? [];
 }
@@ -59,7 +59,7 @@ export function unquoted(word: string): string {
   return /^".*"$/s.test(word) ? word.slice(1, -1).replace(/\\(["\\])/g, '$1') : word;
 }
 
-/** @throws UsageError that says what is wrong and shows the right form. The caller escapes it. */
+/** @throws UsageError that explains the problem and shows the correct syntax. The caller must escape the message. */
 export function parseRule(text: string, words: Words): ServeRule {
   const [first = '', ...rest] = wordsOf(text);
   const operation = OPERATIONS.find((each) => each === first);
@@ -114,7 +114,7 @@ function parseTable([word, name, extra]: readonly string[], words: Words): { tab
   throw new UsageError(extra === word ? words.twice(word, form) : words.condition('commit', extra, form));
 }
 
-/** The classes 00 to 02 are no errors. */
+/** Validates an SQLSTATE. Classes 00 to 02 are rejected, because they are not errors. */
 function sqlState(code: string | undefined, words: Words): string {
   if (code !== undefined && /^(?!0[0-2])[0-9A-Z]{5}$/.test(code)) return code;
   throw new UsageError(words.sqlState);

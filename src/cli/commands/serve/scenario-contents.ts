@@ -9,7 +9,10 @@ import { withoutSignalHandlers } from '../../interrupt.js';
 import { StatusLine } from '../../terminal/status-line.js';
 import { loadAndWarn } from '../load.js';
 
-/** What the scenario puts into Kafka, and the sentences that say so. @throws UsageError */
+/**
+ * Returns the scenario's Kafka contents and a description of them.
+ * @throws UsageError
+ */
 export async function scenarioContents(
   target: string,
   wantedBranch: string | undefined,

@@ -12,7 +12,7 @@ export interface LegendRow {
 
 /** Wraps the lines to the terminal's width, and keeps a legend below them. The lines stay in the scrollback. */
 export class Screen implements LineSink {
-  /** Node waits for a terminal, and a reader takes in no more. */
+  /** Terminal writes block Node, and nobody can read faster than this anyway. */
   readonly linesPerSecond = 50;
   #legend: ((columns: number, rows: number) => readonly LegendRow[]) | null = null;
   #shown: readonly LegendRow[] = [];
@@ -46,7 +46,7 @@ export class Screen implements LineSink {
   }
 
   #eraseLegend(): string {
-    // A terminal that has become narrower has wrapped the rows.
+    // If the terminal was made narrower, the rows have wrapped.
     const height = this.#shown.reduce(
       (sum, { text }) => sum + Math.max(1, Math.ceil(widthOf(text) / this.#columns)),
       0,

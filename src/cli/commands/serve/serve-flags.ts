@@ -32,7 +32,7 @@ const exampleRules = [
   'fetch from orders: delay 5s',
 ];
 
-/** Adds the command `serve`, still without its action. */
+/** Defines the `serve` command. The caller attaches its action. */
 export function defineServe(program: Command): Command {
   const help = words().help.serve;
   const examples = () => [
@@ -66,7 +66,7 @@ function parseTopic(text: string, earlier: readonly NewTopic[] = []): NewTopic[]
   return [...earlier, { name, partitions }];
 }
 
-/** An IPv6 address stands in brackets. */
+/** Parses `host:port`. An IPv6 address must be in brackets. */
 export function parseAddress(text: string): Address {
   const [, name, ipv6, digits] = /^(?:([\w.-]+)|\[([\da-f:.]+)\]):(\d{1,5})$/i.exec(text) ?? [];
   const [host, port] = [name ?? ipv6, Number(digits)];

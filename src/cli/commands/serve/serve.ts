@@ -21,7 +21,7 @@ import type { PostgresPort } from './postgres-port.js';
 import { parseRule } from './rule-parser.js';
 import type { ServeFlags } from './serve-flags.js';
 
-/** Serves Kafka's protocol until the user quits, a signal comes or the standard output closes. Returns the exit code. */
+/** Serves the Kafka protocol until the user quits, a signal arrives or stdout closes. Returns the exit code. */
 export async function serve(target: string | undefined, flags: ServeFlags): Promise<number> {
   const narrator = new PortNarrator({ lang: currentLanguage(), now: Date.now, bugText });
   const { words } = narrator;
@@ -73,7 +73,7 @@ export async function serve(target: string | undefined, flags: ServeFlags): Prom
     (parts) => parts.filter((part) => part !== null).join(' '),
   );
   const code = await untilStopped(signal, (stop) => {
-    // Scripts read these lines, so they are never wrapped or coloured.
+    // Scripts parse these lines, so they are never wrapped or colored.
     const databaseLine = postgres ? `DATABASE_URL=${postgres.url}\n` : '';
     process.stdout.write(`KAFKA_BROKERS=${port.address.host}:${port.address.port}\n${databaseLine}`);
     feed.start(paragraphs.flatMap((text): ServeLine[] => (text === '' ? [] : [{ text, tone: 'quiet' }])));
@@ -94,7 +94,7 @@ function parseFlagRule(text: string, words: ServeWording): ServeRule {
   }
 }
 
-/** Only a scenario loads the YAML reader and the engine. */
+/** The YAML parser and the engine are loaded only if a scenario is given. */
 async function readContents(target: string | undefined, { topic = [], branch }: ServeFlags, words: ServeWording) {
   if (target === undefined && branch !== undefined) throw new UsageError(words.branchNeedsScenario);
   const empty: KafkaContents = { settings: {}, topics: [], records: [], offsets: [] };
@@ -134,7 +134,10 @@ async function openPort(
   }
 }
 
-/** Calls `begin`, waits for a reason to stop, and calls what `begin` has returned. Resolves to the exit code. */
+/**
+ * Calls `begin`, waits for a reason to stop, and then calls the cleanup function that `begin` returned. Resolves to the
+ * exit code.
+ */
 async function untilStopped(signal: AbortSignal, begin: (stop: (code: number) => void) => () => void): Promise<number> {
   const { stdout } = process;
   let stop: (code: number) => void = () => {};

@@ -8,7 +8,7 @@ import { simulatedCluster } from '../../../servers/wire/kafka/simulated/simulate
 import type { KafkaContents } from '../../../simulator/engine/kafka-contents.js';
 import { type Backend, settingsText } from './backend.js';
 
-/** Fills the broker before the port opens, so that no client can create a topic of the set-up first. */
+/** Populates the broker before the port opens, so that no client can create one of the scenario's topics first. */
 export function simulatedBackend(
   { settings, topics, records, offsets }: KafkaContents,
   words: ServeWording,

@@ -3,7 +3,7 @@ import type { CaseResult } from '../../../output/report/reporters/result.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
 import type { SuiteEntry } from './suite-files.js';
 
-/** A challenge also fails if its start wins, or its author's solution does not. */
+/** Also fails a challenge if its starting state wins, or if the author's solution does not. */
 export async function withFlaws(
   result: CaseResult,
   { source, suiteCase }: SuiteEntry & { readonly kind: 'case' },

@@ -6,7 +6,9 @@ import { kindOfFile } from '../../../simulator/scenario/expand/definitions.js';
 import { scenarioIdIn } from '../../files/scenario-id.js';
 import { isYaml } from '../../scenario-paths.js';
 
-/** Knows which files use an id. A snapshot is named by the id, so a copy of a scenario would take its original's. */
+/**
+ * Detects duplicate scenario ids. Snapshots are named by id, so a copied scenario would share the original's snapshot.
+ */
 export class ScenarioIds {
   readonly #inSuite = new Map<string, string[]>();
   readonly #byFolder = new Map<string, ReadonlyMap<string, readonly string[]>>();
@@ -18,7 +20,7 @@ export class ScenarioIds {
     return first;
   }
 
-  /** Another file with this id: in the suite, or beside `path`, where it may not have been selected. */
+  /** Finds another file with this id, in the suite or among the unselected files next to `path`. */
   twinOf(id: string, path: string): string | undefined {
     const folder = dirname(path);
     const beside = this.#byFolder.get(folder) ?? idsIn(folder);

@@ -31,7 +31,7 @@ export interface SuiteFile {
   findTwin(): string | null;
 }
 
-/** A case to play, or an invalid file with its ready-made result. */
+/** A case to run, or an invalid file with its precomputed result. */
 export type SuiteEntry = {
   readonly name: string;
   readonly file: string;
@@ -66,7 +66,7 @@ export function loadSuite(targets: readonly string[], selection: CaseSelection, 
   return { entries, inputs: files.flatMap(({ inputs }) => inputs) };
 }
 
-/** One case for each scenario in which `--program` replaces a process. Invalid files stay. */
+/** Returns one case for each scenario in which `--program` replaces a process. Invalid files are kept. */
 function ownProgramEntries(all: readonly SuiteEntry[], flags: ProgramFlags): readonly SuiteEntry[] {
   const perFile = all.filter(({ file }, index) => file !== all[index - 1]?.file);
   const scenarios = perFile.flatMap((entry) => (entry.kind === 'case' ? [entry.suiteCase.scenario] : []));

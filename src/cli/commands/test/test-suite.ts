@@ -128,7 +128,7 @@ async function runEntry(
   }
 }
 
-/** Adds the command that tells the story of an own program's failure. */
+/** Adds the `run` command that shows the timeline of an external handler's failure. */
 function withRunCommand(
   result: CaseResult,
   { source, suiteCase }: SuiteEntry & { readonly kind: 'case' },

@@ -127,7 +127,10 @@ class TriggerQueue {
     this.#watch([...folders], []);
   }
 
-  /** Only a new watcher tells when it has read its folders. A file that appears before then causes no event. */
+  /**
+   * Creates a new watcher, because only a new one signals when its initial scan is done. A file created before then
+   * emits no event.
+   */
   #watch(paths: readonly string[], parents: readonly string[]): void {
     const watcher = watch([...paths, ...parents], {
       ignoreInitial: true,

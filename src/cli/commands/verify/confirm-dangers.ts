@@ -14,7 +14,11 @@ const serverNames = { postgres: 'PostgreSQL', kafka: 'Kafka' };
 
 const shownDangers = 8;
 
-/** Returns only if the service may start: it is isolated, or the user trusts it. @throws UsageError, PromptCancelled */
+/**
+ * Protects the user's real data. Returns only if the service is isolated, no risk was found, or the user accepts the
+ * risks.
+ * @throws UsageError, PromptCancelled
+ */
 export async function guardRealData(view: View, isTrusted: boolean): Promise<void> {
   const { service } = view;
   if (service.isolate) return requireIsolation(view);
@@ -34,7 +38,10 @@ async function requireIsolation({ lang }: View): Promise<void> {
   });
 }
 
-/** Returns only if there is no danger, or the user has said yes. @throws UsageError, PromptCancelled */
+/**
+ * Asks the user to confirm the risks, if there are any, and throws unless the answer is yes.
+ * @throws UsageError, PromptCancelled
+ */
 export async function confirmDangers(dangers: readonly Danger[], view: View): Promise<void> {
   if (dangers.length === 0) return;
   const words = safetyWordings[view.lang].dangers;
@@ -55,7 +62,7 @@ export async function confirmDangers(dangers: readonly Danger[], view: View): Pr
   const answer = await createPrompter(false)
     .input(words.question)
     .catch((error: unknown) => {
-      // The end of the input is a no, and must not look like a pass.
+      // Treat end of input as "no". Exiting with 0 would look like a pass.
       if (error instanceof PromptCancelled && error.exitCode === 0) return '';
       throw error;
     });

@@ -1,4 +1,5 @@
-// What `--failed` plays. An edit may renumber the changes, so a schedule is remembered by what it does.
+// Remembers failed schedules for `--failed`. They are identified by content, because editing the service may change
+// their ids.
 
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
@@ -11,11 +12,11 @@ import { parentOf } from '../../../verify/plan/recoveries.js';
 import type { Schedule } from '../../../verify/schedule.js';
 import { statePath, writeState } from '../../files/state-folder.js';
 
-/** Hashes only, because a schedule may name a value of the input. */
+/** Only hashes are stored, because a schedule may contain input values. */
 interface Stored {
-  /** Each begins with its kind. */
+  /** The keys of the failed schedules. Each starts with the schedule kind. */
   readonly failed: readonly string[];
-  /** Those of the plan that have not failed. */
+  /** The keys of the planned schedules that did not fail. */
   readonly others: readonly string[];
 }
 
@@ -27,7 +28,7 @@ const hashOf = (data: unknown): string =>
 
 const keyOf = ({ kind, feed, faults }: Schedule): string => `${kind} ${hashOf([feed, faults])}`;
 
-/** A file that cannot be read counts as empty, and one that cannot be written is no reason to fail. */
+/** The failures of the previous verification. An unreadable file counts as empty, and write errors are ignored. */
 export class LastFailures {
   readonly #path: string | null;
   readonly #stored: Stored;
@@ -46,7 +47,10 @@ export class LastFailures {
     return this.#stored.failed.length === 0;
   }
 
-  /** A mend may have replaced the change at which a schedule has failed, so a new one of its kind is played too. */
+  /**
+   * Selects failed schedules and new schedules of the same kind, because a fix may have replaced the side effect where
+   * one failed.
+   */
   picks(schedule: Schedule): boolean {
     const { failed, others } = this.#stored;
     const key = keyOf(schedule);
@@ -55,13 +59,13 @@ export class LastFailures {
     );
   }
 
-  /** What this run has not played stays as it was. */
+  /** Saves the failures. Schedules that did not run this time keep their previous status. */
   remember({ clean, schedules, played }: Ending, plan: readonly Schedule[]): void {
     if (!clean || this.#path === null) return;
     const bugs = bugsOf(played, clean, this.subject);
     const ended = played.filter((each) => nameOf(each) !== 'out-of-time');
     const failing = ['failed', 'inconclusive', ...(this.subject.isStrict ? ['warning'] : [])];
-    // A recovery is found only by playing its first fault.
+    // Include the parent, because a recovery schedule is discovered only by running its parent.
     const ids = ended.flatMap((each) =>
       failing.includes(weightAmong(bugs, each)) ? [each.schedule.id, parentOf(each.schedule.id)] : [],
     );
@@ -72,7 +76,7 @@ export class LastFailures {
     try {
       writeState(this.#path, { version: 1, failed, others });
     } catch {
-      // The next run then plays all.
+      // Without the file, the next verification runs all schedules.
     }
   }
 }

@@ -6,7 +6,7 @@ import { unplayed } from '../../../verify/schedule-runner.js';
 import type { VerifyOutputs } from './verify-outputs.js';
 import type { VerifyProgress } from './verify-progress.js';
 
-/** Prints what a verification tells, and keeps it for a run that ends early. */
+/** Prints verification events as they arrive, and collects the results in case the run ends early. */
 export class RunListener {
   isOver = false;
   plan: readonly Schedule[] = [];

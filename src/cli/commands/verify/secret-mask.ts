@@ -1,16 +1,20 @@
-// The reports wrap, cut and escape their texts, after which a secret could not be found. So it is masked in their data.
+// Secrets are masked in the report data rather than in the output, where wrapping, truncation and escaping would hide
+// them from a search.
 
 import type { Service } from '../../../verify/service-file/service.js';
 
-/** Returns plain data with `${env.NAME}` for each secret in it. What has no secret stays the same object. */
+/** Replaces each secret in plain data with `${env.NAME}`. Objects without secrets keep their identity. */
 export type SecretMask = <Data>(data: Data) => Data;
 
-/** A shorter value, such as `1` or `dev`, would be found everywhere. */
+/** A shorter value, such as `1` or `dev`, would match everywhere. */
 const shortestSecret = 4;
-/** A text this long does not occur by chance, so it is masked inside a word too, and so is such a part of a secret. */
+/** A string of this length does not occur by chance, so it is masked even inside a word or as part of a secret. */
 const distinctChars = 8;
 
-/** These keys hold our own words, which a report looks up. A password such as `postgres` must not change `no-postgres`. */
+/**
+ * These keys hold our enum values, which reports use for lookups. A password such as `postgres` must not alter
+ * `no-postgres`.
+ */
 const ownKeys = /^(?:kind|name|how|what|why|fault|event|reason|stoppedBy|server|way|trouble)$/;
 const ownWord = /^[a-z]+(?:-[a-z]+)*$/;
 
@@ -53,7 +57,10 @@ export function secretMask({ env, files, processes, setup }: Service, user = pro
   return mask as SecretMask;
 }
 
-/** A value as a service may print or store it: whole or line by line, as the password of a URL, escaped or encoded. */
+/**
+ * Returns the forms in which a service may print or store a secret: whole, line by line, as a URL password, escaped or
+ * encoded.
+ */
 function formsOf(value: string): string[] {
   const password = /:\/\/[^:/@\s]*:([^\s/]+)@/.exec(value)?.[1] ?? '';
   const lines = value.split('\n').map((line) => line.trim());
@@ -74,7 +81,7 @@ function textMask(labels: ReadonlyMap<string, string>): (text: string) => string
   });
   const anyForm = new RegExp(patterns.join('|'), 'g');
   const long = forms.filter((form) => form.length > distinctChars);
-  // A log line or a response is cut before it comes here, perhaps in the middle of a secret.
+  // A log line or response may already have been truncated in the middle of a secret.
   const maskCutEnd = (text: string) => {
     const kept = text.replace(/(?:…|\.{3})$/, '');
     for (const form of long) {

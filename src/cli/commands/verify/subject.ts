@@ -8,7 +8,10 @@ export function invocationOf(target: string, { send = [], setup = [] }: VerifyFl
   return { target, send, setup };
 }
 
-/** It leaves out `--yes`, because a command from a CI log may be pasted on a machine with real data. */
+/**
+ * Builds a command that repeats this verification. It omits `--yes`, because a command from a CI log may be pasted on a
+ * machine with real data.
+ */
 export function verifyCommand({ target, send, setup }: Invocation, flags: VerifyFlags, replay?: string): string {
   const args = [
     'verify',

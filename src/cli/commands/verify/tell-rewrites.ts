@@ -4,10 +4,10 @@ import type { Rewrite } from '../../../servers/wire/postgres-proxy/rewrites.js';
 import { writeStderr } from '../../stderr.js';
 import { secretMask } from './secret-mask.js';
 
-/** A dump changes the owner of every table. */
+/** The lists are truncated because they can be long. For example, a dump sets the owner of every table. */
 const shownOfKind = { usual: 3, skipped: 20 };
 
-/** Lists the statements that have not run as they were written. */
+/** Prints the statements that did not run as written. */
 export function tellRewrites(rewrites: readonly Rewrite[], view: View): void {
   if (rewrites.length === 0) return;
   const words = safetyWordings[view.lang].rewrites;

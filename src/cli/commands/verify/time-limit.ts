@@ -1,9 +1,11 @@
 import { unlessAborted } from '../../interrupt.js';
 
-/** So that the verification, whose own timer has the same end, is the first to learn that its budget has ended. */
+/** Delays our timer slightly, so that the verification's own budget timer fires first. */
 const marginMilliseconds = 50;
 
-/** The end of a run, by its budget or by Ctrl-C. The budget counts from now. */
+/**
+ * Signals the end of a run when the time budget expires or the user presses Ctrl-C. The budget starts at construction.
+ */
 export class TimeLimit {
   readonly #reached = new AbortController();
   readonly #end: number;
@@ -27,12 +29,12 @@ export class TimeLimit {
     return this.#reached.signal;
   }
 
-  /** The rest of the budget. */
+  /** The remaining budget, in milliseconds. */
   get left(): number {
     return Math.max(0, this.#end - performance.now());
   }
 
-  /** Null if `work` is still going `grace` milliseconds after the end. */
+  /** Returns null if `work` is still running `grace` milliseconds after the limit is reached. */
   async awaitWork<Result>(work: Promise<Result>, grace: number): Promise<Result | null> {
     const result = await unlessAborted(work, this.signal);
     return result === null ? within(work, Math.max(0, this.#reachedAt + grace - performance.now())) : result;
@@ -44,7 +46,7 @@ export class TimeLimit {
   }
 }
 
-/** Null if `work` takes longer. It then goes on, and its failure is ignored. */
+/** Returns null if `work` times out. The work is not canceled, and a later failure is ignored. */
 export async function within<Result>(work: Promise<Result>, milliseconds: number): Promise<Result | null> {
   const late = new AbortController();
   const timer = setTimeout(() => late.abort(), milliseconds);

@@ -14,16 +14,16 @@ export interface VerifyFlags extends Pick<TestFlags, 'reporter' | 'force' | 'lan
   readonly send?: readonly string[];
   readonly setup?: readonly string[];
   readonly kafka?: Address;
-  /** As it was typed. The loader checks it, like that of a service file. */
+  /** The recovery timeout as typed. The loader validates it like the value in a service file. */
   readonly recoveryTimeout?: string;
-  /** In milliseconds. */
+  /** The total time limit, in milliseconds. */
   readonly budget: number;
   readonly workers?: number;
   readonly shard?: { readonly index: number; readonly count: number };
   readonly list?: boolean;
   readonly quick?: boolean;
   readonly failed?: boolean;
-  /** Ids and kinds. */
+  /** The ids or kinds of the schedules to replay. */
   readonly replay?: readonly string[];
   readonly verbose?: boolean;
   readonly fresh?: boolean;
@@ -37,7 +37,7 @@ export interface VerifyFlags extends Pick<TestFlags, 'reporter' | 'force' | 'lan
 const defaultBudget = 30 * 60_000;
 const most = { budget: 24 * 3_600_000, workers: 64, shards: 1000 };
 
-/** Adds the command `verify`, still without its action. */
+/** Defines the `verify` command. The caller attaches its action. */
 export function defineVerify(program: Command): Command {
   const { help } = words();
   const own = help.verify;

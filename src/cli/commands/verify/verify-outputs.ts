@@ -13,14 +13,17 @@ import { type SecretMask, secretMask } from './secret-mask.js';
 import type { VerifyFlags } from './verify-flags.js';
 
 export interface VerifyOutputs {
-  /** Writes the next piece of each report for people. */
+  /** Writes the next section of each text report. */
   print(piece: (report: TextReport) => string): void;
-  /** Writes the end of all reports, and flushes them. A list has no end. @throws UsageError if writing fails. */
+  /**
+   * Completes and flushes all reports. Pass null for `--list`, which has no summary.
+   * @throws UsageError if writing fails.
+   */
   finish(ending: Ending | null): Promise<void>;
   abandon(): void;
 }
 
-/** Masks the arguments of every method, so that a new piece of the report cannot forget it. */
+/** Masks the arguments of every method, so that a newly added report method cannot leak secrets. */
 function masking(report: TextReport, mask: SecretMask): TextReport {
   return new Proxy(report, {
     get(target, name) {
@@ -30,7 +33,10 @@ function masking(report: TextReport, mask: SecretMask): TextReport {
   });
 }
 
-/** All that the run has seen reaches the reports through here, with its secrets masked. @throws UsageError if a file cannot be written, or must not be replaced. */
+/**
+ * Opens the report outputs. All run data passes through them, and secrets are masked on the way.
+ * @throws UsageError if a file cannot be written or must not be replaced.
+ */
 export function openVerifyOutputs(subject: Subject, flags: VerifyFlags, lang: Language): VerifyOutputs {
   const { given, service } = subject;
   const inputs = [given.target, ...service.sources, ...pathsOfCommands(service).files];

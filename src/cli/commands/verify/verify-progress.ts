@@ -7,7 +7,7 @@ import { StatusLine } from '../../terminal/status-line.js';
 /** A shorter wait needs no explanation. */
 const longWaitMilliseconds = 15_000;
 
-/** Words what a verification is doing, for the status line. */
+/** Shows the progress of a verification in the status line. */
 export class VerifyProgress {
   readonly #status = new StatusLine({ silenceMilliseconds: 0, logMilliseconds: 30_000 }).follow(() => this.#line());
   readonly #begun = performance.now();

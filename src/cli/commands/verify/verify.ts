@@ -26,11 +26,14 @@ import type { VerifyFlags } from './verify-flags.js';
 import { openVerifyOutputs, type VerifyOutputs } from './verify-outputs.js';
 import { VerifyProgress } from './verify-progress.js';
 
-/** Such as `3c`, `race-1`, `3d+1a` or `race`. */
+/** Whether an argument is a schedule id or kind, such as `3c`, `race-1`, `3d+1a` or `race`. */
 const isId = (word: string) =>
   new RegExp(`^(?:\\d+[a-d]|(?:${scheduleKinds.join('|')})(?:-\\w+)?)(?:\\+\\d+[a-z])?,?$`).test(word);
 
-/** `all` is a service file or a command, further ids of `--replay`, and by mistake the words of a command. Returns the exit code. */
+/**
+ * Runs `verify` and returns the exit code. `all` has the positional arguments: the service file or command, additional
+ * `--replay` ids, and possibly the words of a command that the user forgot to quote.
+ */
 export async function verify(all: readonly string[], typed: VerifyFlags): Promise<number> {
   const ids = typed.replay && !all.every(isId) ? all.filter(isId) : [];
   const args = all.filter((each) => !ids.includes(each));
@@ -50,7 +53,8 @@ export async function verify(all: readonly string[], typed: VerifyFlags): Promis
   const onStderr = new View(subject, lang, { ...displayOf(process.stderr, process.env, false), color: 0 });
   const outputs = openVerifyOutputs(subject, flags, lang);
   try {
-    // On a busy machine, loading the program takes many seconds of the budget. A question to the user takes none.
+    // Startup, which can take many seconds on a busy machine, counts toward the budget. Waiting for the user's answer
+    // does not.
     const budget = Math.max(0, subject.budget - (ownsProcess() ? performance.now() : 0));
     await guardRealData(onStderr, flags.yes === true);
     if (flags.failed && last.isEmpty) writeStderr(`${onStderr.prose(words.noFailures, 0).join('\n')}\n`);
@@ -71,20 +75,26 @@ export async function verify(all: readonly string[], typed: VerifyFlags): Promis
   }
 }
 
-/** How long the schedules may take to end. A server that hangs would keep them for ever; the exit kills their processes. */
+/**
+ * How long to wait for the schedules to stop. A hung server could block them forever, and exiting kills their processes
+ * anyway.
+ */
 const windDownMilliseconds = 2500;
-/** How long the databases may take to go. The next run drops those that are left on the user's server. */
+/** How long to wait for the databases to be dropped. The next run drops any that remain on the user's server. */
 const dropMilliseconds = 120_000;
 
 interface Run {
   readonly ending: Ending;
-  /** All schedules, whether they were asked for or not. */
+  /** All planned schedules, including those that were not requested. */
   readonly plan: readonly Schedule[];
-  /** The error that has ended the run or its clean-up. It is told after the summary of what was played. */
+  /** The error that ended the run or its cleanup. It is reported after the summary of the completed schedules. */
   readonly failure?: unknown;
 }
 
-/** Prints the findings as they come. When it settles, all that it has started is gone, or goes with this process. */
+/**
+ * Runs the verification and prints findings as they arrive. Everything that it started is gone when it settles, or at
+ * the latest when this process exits.
+ */
 async function playAll(
   flags: VerifyFlags,
   budget: number,
@@ -100,14 +110,14 @@ async function playAll(
   const seen = new RunListener(outputs, progress, signal, flags.list === true);
   let databases: Databases | null = null;
   let closing: Promise<unknown> | null = null;
-  /** Resolves to the error, if there is one. */
+  /** Closes the databases once. Resolves to the error, if there is one. */
   const close = () => (closing ??= Promise.resolve(databases?.close()).catch((error: unknown) => error));
   let run: Omit<Run, 'plan'>;
   try {
     if (service.postgres.connects !== 'never') databases = await openServiceDatabases(postgres, limit.signal);
     limit.signal.throwIfAborted();
     onInterrupt(async () => void (await close()));
-    // This ends every wait for the server, and spares each schedule the drop of its own database.
+    // Closing interrupts every wait for the server, and saves each schedule from dropping its own database.
     limit.signal.addEventListener('abort', close);
     const verifying = verifyService(service, databases, {
       ...{ replay, shard, isQuick: part === 'quick', onlyLists: flags.list === true },
@@ -127,7 +137,8 @@ async function playAll(
   }
   seen.isOver = true;
   progress.cleansUp();
-  // The keeper of a throw-away server removes its files without us, so the budget need not wait for that.
+  // The process reaper deletes a temporary server's files even after we exit, so there is no need to wait beyond the
+  // budget.
   const mayLeave = postgres === localServer && !signal.aborted;
   const leftBehind = await (mayLeave
     ? limit.awaitWork(close(), windDownMilliseconds)

@@ -59,8 +59,8 @@ function startThread(file: URL, data: unknown, listener: ThreadListener): Thread
 const v8FlagsKey = 'inbox-sim:v8-flags';
 
 /**
- * Has each new thread set these flags, for the whole process, once it has loaded its modules. A changed flag invalidates
- * the code cache of Node's built-in modules, so setting it earlier would slow down the thread's start.
+ * Makes each new thread set these flags, for the whole process, once it has loaded its modules. A changed flag
+ * invalidates the code cache of Node's built-in modules, so setting it earlier would slow down the thread's start.
  */
 export function setV8FlagsInThreads(flags: string): void {
   threads().setEnvironmentData(v8FlagsKey, flags);

@@ -4,7 +4,7 @@ import { KAFKA_OPERATIONS } from '../../../common/model/names.js';
 import type { CastMember } from '../../picture/picture.js';
 import type { BranchDocument, OperationDocument } from '../document.js';
 
-/** Gets the statements of a participant if the trace does not show which of several databases it uses. */
+/** A placeholder target for statements when the trace does not show which of several databases a participant uses. */
 const someDatabase: CastMember = { kind: 'database', id: 'db:?', name: '?', replicaOf: null, tables: [] };
 
 export interface OldCast {
@@ -35,7 +35,7 @@ export function oldCast(branch: BranchDocument): OldCast {
   return { cast, serverOf };
 }
 
-/** Null for a request to a database. */
+/** Returns the server id for a Kafka request or an external call, and null for a database request. */
 function fixedServer({ name }: OperationDocument): string | null {
   if (name === 'effect') return ':outside';
   return KAFKA_OPERATIONS.some((operation) => operation === name) ? ':kafka' : null;
@@ -45,7 +45,9 @@ function only<T>(values: readonly T[]): T | undefined {
   return new Set(values).size === 1 ? values[0] : undefined;
 }
 
-/** The only database, or the one that the actor changed, or the one whose tables it names. */
+/**
+ * Infers an actor's database: the only database, the one that the actor changed, or the one whose tables it references.
+ */
 function databaseOf({ steps, final }: BranchDocument, actor: string): string | undefined {
   const all = Object.keys(final.tables);
   const requests = steps.map(({ operations }) => operations.filter((operation) => !fixedServer(operation)));

@@ -1,4 +1,4 @@
-// Derives a picture from a trace that has none, such as one of release 229c51d.
+// Derives a picture from a trace that has none, such as a trace written by release 229c51d.
 
 import { isSqlOperation } from '../../../common/model/names.js';
 import type { Moment, ParticipantState, Picture, PictureChange, PictureEnd } from '../../picture/picture.js';
@@ -72,7 +72,7 @@ function stepMoments(branch: BranchDocument, step: StepDocument, serverOf: OldCa
   return moments;
 }
 
-/** The changes of a step by the operation that made them, or under `undefined` if several could have. */
+/** Groups a step's changes by the operation that made them. Ambiguous changes go under the key `undefined`. */
 function placeChanges(branch: BranchDocument, { operations, changes }: StepDocument) {
   const placed = new Map<OperationDocument | undefined, PictureChange[]>();
   const add = (operation: OperationDocument | undefined, change: PictureChange) => {
@@ -103,7 +103,7 @@ function placeChanges(branch: BranchDocument, { operations, changes }: StepDocum
   return placed;
 }
 
-/** The operation that committed the rows of a step, if only one can have. */
+/** Finds the operation that committed a step's rows, if there is exactly one candidate. */
 function onlyWriter(done: readonly OperationDocument[]): OperationDocument | undefined {
   const inTransaction = new Set<string>();
   const writers = done.filter(({ actor, name }) => {
@@ -148,7 +148,7 @@ function isExpected({ verdict, announced }: BranchDocument['invariants'][number]
   return (verdict === 'violated') === announced;
 }
 
-/** The document's verdict covers all branches, and the first branch has none of its own. */
+/** Infers the first branch's verdict, which is not stored: the top-level verdict covers all branches. */
 function firstVerdict({ verdict, branches, problems, invariants }: TraceDocument): DocumentVerdict {
   if (branches.every((branch) => branch.verdict === 'as-announced')) return verdict;
   return problems.length === 0 && invariants.every(isExpected) ? 'as-announced' : verdict;

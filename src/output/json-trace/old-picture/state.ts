@@ -1,4 +1,5 @@
-// A trace without a picture has the final state and the changes of each step. Undoing them gives the initial state.
+// A trace without a picture stores the final state and each step's changes. Undoing the changes yields the initial
+// state.
 
 import type { Row } from '../../../common/model/sql.js';
 import type { PictureChange } from '../../picture/picture.js';
@@ -17,7 +18,7 @@ export function rowChange({
   return { ...rest, kind: 'row', before: before && Object.values(before), after: after && Object.values(after) };
 }
 
-/** Offsets may have gaps, so they are no indices of a log. */
+/** Record keys by offset, for each log. Offsets may have gaps, so they cannot be used as array indices. */
 const keysByLog = new WeakMap<object, ReadonlyMap<number, string | null>>();
 
 /** The key of a record is known only if the record is still in the log at the end. */
@@ -29,7 +30,9 @@ export function recordChange({ final }: BranchDocument, record: RecordRefDocumen
   return { kind: 'record', topic, partition, offset, event, key: keys.get(offset) ?? null };
 }
 
-/** An initial row that only a TRUNCATE touched is not in the trace. */
+/**
+ * Reconstructs the initial rows. A row that was touched only by TRUNCATE is not in the trace and cannot be recovered.
+ */
 function initialRows({ steps, final }: BranchDocument): PictureChange[] {
   const newestFirst = steps.flatMap(({ changes }) => changes.rows.map(rowChange)).reverse();
   return Object.entries(final.tables).flatMap(([database, tables]) =>
@@ -97,8 +100,8 @@ function initialOffsets({ steps, final }: BranchDocument): PictureChange[] {
 }
 
 /**
- * The records that a failing broker lost, by step. The trace shows a loss only as an offset that is used again or
- * missing at the end, so the loss goes to the first `broker` step after the record.
+ * Finds the records lost in broker failures. The trace shows a loss only as a reused or missing offset, so each loss is
+ * attributed to the first `broker` step after the record was appended.
  */
 export function lostRecords({ steps, final }: BranchDocument): { step: number; change: PictureChange }[] {
   const deletions = steps.flatMap(({ changes }) => changes.log);

@@ -1,4 +1,5 @@
-// The sentences of a derived picture. A page needs them without the reports, so they are not in `src/output/wording`.
+// Messages for derived pictures. They are kept out of `src/output/wording` so that the page can bundle them without the
+// report messages.
 
 import type { InvariantVerdict, Outcome } from '../../../common/model/names.js';
 import type { Language, LocalText } from '../../../common/model/text.js';

@@ -1,4 +1,4 @@
-// What a student may write in code.
+// Help on the keywords and values that a student can use in challenge code.
 
 import type { CodeRole } from '../../../simulator/programs/written/code.js';
 import { challengeWordings } from '../../wording/challenge-wordings.js';

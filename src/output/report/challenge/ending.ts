@@ -1,4 +1,4 @@
-// How a run of a challenge has ended: its tables, and the harm in one sentence.
+// The result of a challenge run: the final tables and a one-sentence summary of the impact.
 
 import { limits } from '../../../common/base/limits.js';
 import { padEnd, widthOf } from '../../../common/text/layout.js';
@@ -9,7 +9,7 @@ import { challengeWordings } from '../../wording/challenge-wordings.js';
 import type { Formatter } from '../formatter.js';
 import { type NamedTable, namedTables } from '../story/tables.js';
 
-/** Tables stand side by side where they fit, to leave the screen to the story. */
+/** Renders the final tables, next to each other if they fit, to leave more room for the timeline. */
 export function endTableLines({ world }: Run, format: Formatter): string[] {
   const tables = namedTables(world, null);
   const rows: string[][] = [];
@@ -42,7 +42,10 @@ function tableLines({ name, table }: NamedTable, format: Formatter): string[] {
   ];
 }
 
-/** Several invariants tend to see the same harm, and the shortest sentence is the plainest. Null if there is none. */
+/**
+ * Describes the impact, or returns null if there is none. Several invariants often report the same problem, so this
+ * picks the shortest message.
+ */
 export function harmOf({ invariants, trace }: Run, format: Formatter): string | null {
   const { lacksWork, nothing } = challengeWordings[format.language].story;
   const [shortest] = invariants
@@ -55,7 +58,7 @@ export function harmOf({ invariants, trace }: Run, format: Formatter): string | 
   return shortest ?? (unmet ? lacksWork(unmet.subject, list(unmet.expected), list(unmet.found)) : null);
 }
 
-/** What a run that misses the goal has done instead. `calm` is the run without faults. */
+/** Describes what happened in a run that missed the goal. `baseline` is the run without faults. */
 export function insteadOf(run: Run, calm: Run, format: Formatter): string {
   const { otherHarm, otherTable, sameTables } = challengeWordings[format.language].moves;
   const harm = harmOf({ ...run, trace: [] }, format);

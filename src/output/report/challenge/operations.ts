@@ -1,4 +1,4 @@
-// The operations of a run as a student chooses among them.
+// Labels for the operations from which a student picks a fault target.
 
 import type { OperationDone } from '../../../simulator/trace/event.js';
 import { fetchedRecords } from '../../../simulator/trace/fetched-records.js';
@@ -18,7 +18,7 @@ export function operationLabel(operation: OperationDone, format: Formatter): str
   return operations.other(actor, sql ? sqlText(sql) : operationName(operation));
 }
 
-/** With the record that is being handled, which tells one COMMIT from another. */
+/** Labels an operation with the record being handled, to distinguish one COMMIT from another. */
 export function placedLabel(operation: OperationDone, all: readonly OperationDone[], format: Formatter): string {
   const label = operationLabel(operation, format);
   const fetch = all.find((each) => each.name === 'fetch' && isSameUnit(each, operation));

@@ -1,4 +1,4 @@
-// The goal of a challenge and its texts, without the YAML around them.
+// Renders a challenge's goal and source text without the surrounding YAML.
 
 import { wrapValue } from '../../../common/text/layout.js';
 import { visible } from '../../../common/text/visible.js';
@@ -28,7 +28,7 @@ export function splitLines(text: string): string[] {
   return text.trim() === '' ? [] : text.trimEnd().split('\n');
 }
 
-/** `marked` counts from 1. */
+/** Renders a part with line numbers. `marked` is the 1-based line to highlight. */
 export function partLines(part: Part, text: string, scenario: Scenario, format: Formatter, marked?: number): string[] {
   const { paint, columns } = format;
   const numbered = splitLines(text).flatMap((line, index) => {

@@ -1,4 +1,4 @@
-// A run in a few lines: the sentences of its picture, without what changes nothing.
+// A short timeline of a run: the sentences from its picture, except those about work that changes nothing.
 
 import { present } from '../../../common/base/assert.js';
 import { faultTexts } from '../../../common/model/fault-descriptions.js';
@@ -23,7 +23,7 @@ interface Told {
 
 const mostMoments = 40;
 
-/** The run must have been played with a picture. */
+/** Renders the short timeline. The run must have been recorded with a picture. */
 export function storyLines(scenario: Scenario, run: Run, from: 'start' | 'fault', format: Formatter): string[] {
   const told = withoutIdle(toldOf(scenario, run, format));
   const first = from === 'fault' ? told.findIndex(({ operation }) => operation?.fault) : 0;
@@ -56,7 +56,7 @@ function toldOf(scenario: Scenario, run: Run, { language }: Formatter): Told[] {
   });
 }
 
-/** Drops the units that look for work and find none. */
+/** Drops the units of work that poll and find nothing to do. */
 function withoutIdle(told: readonly Told[]): Told[] {
   const doesWork = (operation: OperationDone) => {
     const { name, result, fault } = operation;
@@ -68,7 +68,7 @@ function withoutIdle(told: readonly Told[]): Told[] {
   return told.filter(({ unit }) => unit === '' || busy.has(unit));
 }
 
-/** Drops a failing unit that only repeats the one before it, as a record that always fails does. */
+/** Drops a failing unit of work that repeats the previous one, as happens with a poison message. */
 function withoutRepeats(told: readonly Told[]): { shown: Told[]; repeaters: Set<string> } {
   const [repeats, repeaters] = [new Set<string>(), new Set<string>()];
   const latest = new Map<string, string>();
@@ -86,7 +86,10 @@ function withoutRepeats(told: readonly Told[]): { shown: Told[]; repeaters: Set<
   return { shown: told.filter(({ unit }) => !repeats.has(unit)), repeaters };
 }
 
-/** Every process restarts at the end. That matters only if it then has work. */
+/**
+ * Whether the process does work after this entry. Every process restarts at the end of a run, which is worth showing
+ * only in that case.
+ */
 function isNews({ moment }: Told, later: readonly Told[]): boolean {
   return Boolean(later.find((each) => each.moment.actor === moment.actor)?.unit);
 }
@@ -95,7 +98,7 @@ function linesOf({ moment: { text, notes = [] }, operation }: Told, format: Form
   const { language, paint } = format;
   if (!operation || (!operation.fault && isImmediateSuccess(operation))) return format.item(text[language], 2);
   const { fault, actor, client } = operation;
-  // The client library has hidden this fault by a retry of its own.
+  // The client library masked this fault with an internal retry.
   const hidden =
     fault && isImmediateSuccess(operation) && faultTexts[fault.kind].sentence(actor, operationName(operation));
   const texts = [...(hidden ? [`${hidden[language]}.`] : []), ...[text, ...notes].map((each) => each[language])];

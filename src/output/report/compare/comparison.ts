@@ -14,7 +14,7 @@ import { type NarratedStep, Narrator, withoutAuthor } from '../narration/narrato
 import { foresightOf } from '../narration/violation.js';
 import { endFacts, type Fact } from './final-state.js';
 
-/** One scenario, played with two variants of a program. */
+/** One scenario, run with two variants of a program. */
 export interface Comparison {
   readonly scenario: Scenario;
   readonly variants: Both<Pick<ProgramVariant, 'name' | 'correct' | 'summary'>>;
@@ -42,7 +42,7 @@ export interface ComparedBranch {
 
 /** A side is null if that run has no such step. */
 export interface ComparedStep extends Pair<StepEvents> {
-  /** Counts the rows of the comparison. Each run has its own step numbers. */
+  /** The row number in the comparison. Each run has its own step numbers. */
   readonly index: number;
   readonly differs: boolean;
 }
@@ -52,7 +52,10 @@ export interface ComparedInvariant extends Both<CheckedInvariant | null> {
   readonly differs: boolean;
 }
 
-/** Each side of `runs` is in the scenario's order. A branch that one side lacks is left out. */
+/**
+ * Compares two variants. Each side of `runs` must be in the scenario's branch order. A branch missing from either side
+ * is omitted.
+ */
 export function compare(
   scenario: Scenario,
   variants: Comparison['variants'],
@@ -67,7 +70,10 @@ export function compare(
   return { scenario, variants, branches, lang, server };
 }
 
-/** The narrated steps of a run, each with the world after it. The author's texts and expectations fit one variant only. */
+/**
+ * Yields each narrated step with the world state after it. The author's remarks and expectations apply to only one
+ * variant.
+ */
 export function* narratedSteps(scenario: Scenario, run: Run): Generator<[NarratedStep, WorldState]> {
   const narrator = new Narrator(scenario, run.variant, undefined, { ...foresightOf(run), questions: [] });
   const [world, steps] = [new WorldState(), new StepCollector()];
@@ -80,7 +86,7 @@ export function* narratedSteps(scenario: Scenario, run: Run): Generator<[Narrate
 
 const plain = new Formatter('en', { columns: 80, color: 0, tables: 'none' });
 
-/** By step number: what the narration says about the step, and what it changes. Equal steps have equal summaries. */
+/** Summarizes each step's narration and changes, keyed by step number. Equivalent steps have equal summaries. */
 function summariesOf(scenario: Scenario, run: Run): Map<number, string> {
   const summaries = new Map<number, string>();
   for (const [step, world] of narratedSteps(scenario, run)) {
@@ -93,7 +99,7 @@ function summariesOf(scenario: Scenario, run: Run): Map<number, string> {
   return summaries;
 }
 
-/** The scores of an alignment. */
+/** Scores for sequence alignment. */
 const [same, alike, unrelated] = [2, 1, -1];
 
 function compareBranch(scenario: Scenario, runs: Both<Run>): ComparedBranch {
@@ -123,7 +129,7 @@ function compareBranch(scenario: Scenario, runs: Both<Run>): ComparedBranch {
   };
 }
 
-/** Two runs share most of their items, so only what lies between their common ends needs a search. */
+/** Aligns two lists. They are mostly equal, so only the part between their common prefix and suffix is searched. */
 function pairUp<T>(left: readonly T[], right: readonly T[], score: (one: T, other: T) => number): Pair<T>[] {
   const [start, end] = commonEnds(left, right, (one, other) => score(one, other) === same);
   const parts = (list: readonly T[]) => [

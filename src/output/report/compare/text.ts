@@ -23,7 +23,7 @@ import { marked, sideFormat, twoSides } from './two-sides.js';
 
 const sides = ['left', 'right'] as const;
 
-/** Prints two variants as `run` prints one. What they do alike appears once, and without its tables. */
+/** Renders two variants in the format of `run`. Steps that are the same in both appear once, without tables. */
 export function renderComparison(comparison: Comparison, display: Pick<TextOptions, 'columns' | 'color'>): string {
   const { scenario, variants, branches, lang, server } = comparison;
   const format = new Formatter(lang, { ...display, tables: 'changed' });
@@ -56,7 +56,10 @@ function comparedProcesses({ processes }: Scenario, { runs }: ComparedBranch): P
   return processes.filter(({ name }) => variantIn(runs.left, name) !== variantIn(runs.right, name));
 }
 
-/** If the branches run different variants, a branch's title and its processes' names describe a variant that is replaced here. */
+/**
+ * Returns notes for branches that normally run different variants: their titles and process names describe a variant
+ * that the comparison overrides.
+ */
 function branchNotes(
   { scenario, variants, branches }: Comparison,
   compared: ComparedBranch,
@@ -76,7 +79,7 @@ function branchNotes(
     .map(format.paint.warning);
 }
 
-/** Equal steps in a row share a block. */
+/** Renders the steps. Consecutive steps that are the same in both variants share a block. */
 function stepBlocks({ scenario, variants }: Comparison, compared: ComparedBranch, format: Formatter): string[][] {
   const { comparison: words } = format.wording;
   const [left, right] = sides.map((side) => stepsAsLines(scenario, compared, side, format));
@@ -93,7 +96,10 @@ function stepBlocks({ scenario, variants }: Comparison, compared: ComparedBranch
   return blocks;
 }
 
-/** By step number. Of a step that both variants take alike, only the left side has lines. */
+/**
+ * Renders one side's steps, keyed by step number. A step that is the same in both variants is rendered only on the left
+ * side.
+ */
 function stepsAsLines(scenario: Scenario, { steps, runs }: ComparedBranch, side: 'left' | 'right', full: Formatter) {
   const run = runs[side];
   // A step that is the same in both variants may break an invariant in only one of them.
@@ -118,7 +124,7 @@ function stepsAsLines(scenario: Scenario, { steps, runs }: ComparedBranch, side:
   return lines;
 }
 
-/** For each variant: how its final state differs, and its verdicts. */
+/** Renders each variant's verdicts and the differences in its final state. */
 function endLines(
   { scenario, variants }: Comparison,
   { runs, end, firstDifference }: ComparedBranch,
@@ -147,12 +153,15 @@ function endLines(
   ];
 }
 
-/** The label of a record or of a group's offset ends with a partition's name. */
+/** Localizes the partition name at the end of a record or offset label. */
 function labelText(label: string, { language }: Formatter): string {
   return label.replace(/\S+$/, (name) => placeText(name, language, 'alone'));
 }
 
-/** A step or a fault that did not happen comes first: without it, invariants that hold prove little. */
+/**
+ * Renders a run's verdicts. Skipped steps and untriggered faults come first, because they make passing invariants weak
+ * evidence.
+ */
 function verdictLines(run: Run, format: Formatter): string[] {
   const { wording, paint, columns } = format;
   const problems = problemsOf(run, wording, limits.report).filter(({ event }) => event && event.kind !== 'expectation');

@@ -4,9 +4,9 @@ import { Formatter } from '../formatter.js';
 import type { Comparison } from './comparison.js';
 
 const separator = ' │ ';
-/** In a narrower column the tables of a step wrap too much, so one side goes below the other. */
+/** Below this width, tables wrap too much, so the two sides are stacked vertically. */
 const minSideColumns = 58;
-/** A side is as wide as the report of `run` is by default, at most. */
+/** Matches the default width of the `run` report. */
 const maxSideColumns = 80;
 
 /** The formatter for the lines of one side. It is `format` itself unless two sides fit next to each other. */

@@ -8,7 +8,7 @@ export interface DiagnosticPlace {
   readonly span: Span;
 }
 
-/** Where to show a diagnostic: in the scenario `file`, or in a file that it includes. */
+/** Locates a diagnostic in the scenario `file` or in a file that it includes. */
 export function placeOf({ span, included }: Diagnostic, file: string, lines: LineIndex): DiagnosticPlace {
   if (!included) return { file, lines, span };
   const folder = file.slice(0, Math.max(file.lastIndexOf('/'), file.lastIndexOf('\\')) + 1);

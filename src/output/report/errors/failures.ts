@@ -20,7 +20,7 @@ import { placePrefix } from './included-place.js';
 const frameIndent = '  ';
 const frameColumns = 80;
 
-/** A definition that PostgreSQL rejects: `file:line: subject: message`, then the position in the statement. */
+/** Formats a definition that PostgreSQL rejected: `file:line: subject: message`, then the position in the statement. */
 export function scenarioFailedText(
   failed: ScenarioFailed,
   file: string,

@@ -5,12 +5,14 @@ import { ScenarioFailed } from '../../../simulator/engine/scenario-failed.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
 import { branchInVariant } from '../../../simulator/scenario/variants.js';
 
-/** Where a step's SQL is written, if the scenario `file` includes it. */
+/** Returns the source location of a step's SQL if it comes from a file that the scenario includes. */
 export function includedStatement({ branch, variant }: Run, step: number, file: string): FileLine | undefined {
   return beside(file, branchInVariant(branch, variant).steps[step - 1]?.included);
 }
 
-/** Where a rejected database or invariant is written, if the scenario `file` includes it. */
+/**
+ * Returns the source location of a rejected database or invariant if it comes from a file that the scenario includes.
+ */
 export function includedEntry(error: unknown, { sharedSetup }: Scenario, file: string): FileLine | undefined {
   if (!(error instanceof ScenarioFailed)) return undefined;
   return beside(file, sharedSetup?.places.get(error.subject.split(': ', 2).join(': ')));

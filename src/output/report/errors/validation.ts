@@ -19,7 +19,7 @@ export interface ValidatedFile {
   readonly diagnostics: readonly Diagnostic[];
   /** The error message if the file is unreadable or is not text. */
   readonly problem: string | null;
-  /** A service file or a course. */
+  /** Whether the file is a service file or a course rather than a scenario. */
   readonly isOtherKind?: boolean;
 }
 

@@ -31,7 +31,7 @@ export function shortestTitle({ run, faults, schedule: { steps } }: Counterexamp
     : exploration.shortest(faults, steps.length);
 }
 
-/** A `crash` step of the scenario is not counted as a fault, but it is one to the reader. */
+/** Whether a process crashed. The search does not count a scenario's `crash` step as a fault, but a reader would. */
 function hasCrash({ trace }: Counterexample['run']): boolean {
   return eventsOf(trace, 'process').some(({ state }) => state === 'crashed');
 }
@@ -73,8 +73,8 @@ export function summarizeSteps(
 }
 
 /**
- * One sentence of evidence per violation that `ends` count, the harm first. Then a note if no fault was needed, and an
- * own program's mistakes.
+ * Returns one sentence of evidence for each violation counted in `ends`, starting with the impact. Appends a note if no
+ * fault was needed, and any bugs detected in an external handler.
  */
 export function violationTexts(
   { run, schedule, faults }: Counterexample,

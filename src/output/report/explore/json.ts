@@ -29,12 +29,12 @@ interface VariantDocument {
   readonly states: number;
   /** The number of schedules that were actually run. */
   readonly played: number;
-  /** Misses of the reply cache, which had to query PostgreSQL. */
+  /** The number of reply cache misses, each of which queried PostgreSQL. */
   readonly misses: number;
   readonly ends: readonly { readonly violated: readonly string[]; readonly count: bigint }[];
-  /** What Kafka's retention and expired offsets violate. `ends` and the cells leave it out. */
+  /** Violations caused by Kafka's retention or offset expiration. They are excluded from `ends` and the matrix. */
   readonly unavoidable: Unavoidable;
-  /** The scenario's steps that no schedule takes, in the scenario language. */
+  /** The scenario steps that no schedule runs, in scenario syntax. */
   readonly skippedSteps: readonly string[];
   /** One cell per operation name and fault. */
   readonly matrix: readonly CellDocument[];
@@ -43,13 +43,13 @@ interface VariantDocument {
   readonly counterexample: {
     readonly violated: readonly string[];
     readonly faults: number;
-    /** In the scenario language. */
+    /** The steps, in scenario syntax. */
     readonly steps: readonly string[];
-    /** For `inbox-sim run <scenario> --replay`. */
+    /** The token for `inbox-sim run <scenario> --replay`. */
     readonly token: string;
     /** A YAML scenario that reproduces the violation. */
     readonly scenario: string;
-    /** These two are present with `--program`. */
+    /** This field and the next are present only with `--program`. */
     readonly mistakes?: readonly Mistake[];
     readonly programFailure?: ProgramFailed | null;
   } | null;

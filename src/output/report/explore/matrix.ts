@@ -12,7 +12,7 @@ export interface Matrix {
     readonly cells: readonly string[];
     /** Null in a row that only names the program of the rows below. */
     readonly isViolated: boolean | null;
-    /** One per fault; null where the search has not injected it. */
+    /** One verdict per fault; null if the search did not inject that fault here. */
     readonly verdicts: readonly (Cell['verdict'] | null)[];
   }[];
   /** The legend: number N in a cell refers to `invariants[N - 1]`. */
@@ -22,8 +22,8 @@ export interface Matrix {
 }
 
 /**
- * Rows are operations, and columns are faults. Each operation has one row per exploration. If every cell is masked, a
- * note stands in for the rows.
+ * Builds the fault matrix, with one row per operation and exploration, and one column per fault. If every cell is
+ * masked, a note replaces the rows.
  */
 export function matrixOf(
   explorations: readonly { readonly name: string; readonly exploration: Exploration }[],
@@ -85,15 +85,15 @@ export function matrixOf(
   };
 }
 
-/** The legend of the numbers, then the notes. */
+/** Returns the legend for the invariant numbers, followed by the notes. */
 export function footnotesOf({ invariants, notes }: Matrix, { exploration }: Wording): string[] {
   const legend = invariants.map((invariant, index) => `${index + 1} ${invariant}`).join(', ');
   return [...(legend === '' ? [] : [`✗ ${exploration.violated}: ${legend}`]), ...notes];
 }
 
 /**
- * The names of the faults wrap first. If that is not enough, a dot marks the start of each row, because a wrapped name
- * such as `INSERT orders` looks like two rows.
+ * Fits the matrix to the width by wrapping the fault names first. If that is not enough, a dot marks the start of each
+ * row, because a wrapped name such as `INSERT orders` looks like two rows.
  */
 export function fitMatrix(rows: readonly GridRow[], indent: number, columns: number): readonly GridRow[] {
   const [heading, ...body] = rows;
@@ -119,12 +119,17 @@ function hasSameName(one: CallSite, other: CallSite): boolean {
   return ownerOf(one) === ownerOf(other) && one.operation === other.operation && one.step?.label === other.step?.label;
 }
 
-/** An actor may have the name of a program. */
+/**
+ * Identifies the program or actor of a call site. Actors get a prefix, because an actor and a program may share a name.
+ */
 function ownerOf(site: CallSite | undefined): string | undefined {
   return site?.step ? `actor ${site.program}` : site?.program;
 }
 
-/** Grouped by program. The variant with the most operations sets the order, so that `begin 2` does not come last. */
+/**
+ * Orders call sites, grouped by program. The variant with the most operations sets the order, so that `begin 2` does
+ * not come last.
+ */
 function sitesInOrder(variants: readonly (readonly CallSite[])[]): CallSite[] {
   const all = variants.toSorted((one, other) => other.length - one.length).flat();
   const sites = all.filter((site, index) => all.findIndex((each) => isSameSite(each, site)) === index);

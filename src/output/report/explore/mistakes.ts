@@ -7,7 +7,7 @@ export function ownMistakesOf(run: Pick<Run, 'trace' | 'world'>): Mistake[] {
   return mistakesOf(run).filter(({ process }) => runsOwnProgram(process, run.world));
 }
 
-/** `mistake` explains a violation, and `warning` is for a mistake that has violated nothing. */
+/** Describes a bug pattern. Pass `mistake` if it explains a violation, or `warning` if it caused none. */
 export function describeMistake(kind: MistakeKind, as: 'mistake' | 'warning', wording: Wording): string {
   const { name, what, advice } = wording.programReport.mistakes[kind];
   return `${wording.exploration.stateless[as](name)} ${what} ${advice}`;

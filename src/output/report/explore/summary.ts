@@ -6,7 +6,9 @@ import { programFailed } from '../../../simulator/explore/stateless/stateless-se
 import type { Wording } from '../../wording/wordings.js';
 import { stepText } from '../listing/step-text.js';
 
-/** Whether the result is as expected: correct variants keep the invariants, and wrong ones violate some. */
+/**
+ * Whether the result is as expected: correct variants satisfy the invariants, and buggy variants violate at least one.
+ */
 export type ExplorationVerdict = 'as-expected' | 'not-as-expected' | 'inconclusive';
 
 export function verdictOf(exploration: Exploration): ExplorationVerdict {
@@ -23,7 +25,7 @@ export function violatedInvariants({ ends, expected, notGuaranteed }: Exploratio
   return expected === 'holds' ? all.filter((name) => !notGuaranteed.some((each) => each === name)) : all;
 }
 
-/** The first lines of a report: the result, and everything that it does not cover. The statistics are far below. */
+/** Returns the opening lines of the report: the result and all its caveats. The statistics appear much later. */
 export function verdictText(exploration: Exploration, { exploration: wording, evidence }: Wording): string {
   const { ends, omittedSteps, unavoidable, scenario, base, stateless } = exploration;
   const skipped = [...new Set(omittedSteps.map((step) => stepText(step, scenario.events)))].join('; ');
@@ -91,7 +93,10 @@ function resultTexts(exploration: Exploration, { outcome, hints: hintTexts }: Wo
   return [expected === null && exploration.fired.length === 0 ? outcome.actorsHold : outcome.holds];
 }
 
-/** The result if something is violated beside an own program, or if it does not repeat itself; otherwise null. */
+/**
+ * Describes the result if a run with an external handler violated an invariant or was not reproducible. Otherwise
+ * returns null.
+ */
 function ownProgramTexts(
   exploration: Exploration,
   { stateless: texts, outcome }: Wording['exploration'],
@@ -138,7 +143,7 @@ function recoveryTexts({ actors }: Exploration, { exploration: { recovery } }: W
   });
 }
 
-/** What a stateless search played and left out. Null for the cached search. */
+/** Describes what a stateless search ran and skipped. Returns null for the cached search. */
 function statelessTexts(exploration: Exploration, wording: Wording, language: Language): string[] | null {
   const { stateless, complete, played, scenario } = exploration;
   if (!stateless) return null;

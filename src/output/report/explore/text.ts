@@ -19,7 +19,7 @@ export interface NamedExploration {
   readonly exploration: Exploration;
   /** The command that replays the counterexample, if there is one. */
   readonly replay: string | null;
-  /** The mistakes of an own program that has violated nothing. */
+  /** Bug patterns detected in an external handler that violated no invariant. */
   readonly warnings?: readonly MistakeKind[];
 }
 

@@ -7,27 +7,33 @@ import { type Symptom, symptomsOf } from './symptoms.js';
 
 export interface LinkedFinding<Code extends string = string> {
   readonly code: Code;
-  /** The line of the scenario, from 1; null if the finding has no location. */
+  /** The 1-based scenario line; null if the finding has no location. */
   readonly line: number | null;
-  /** Where the rejected SQL is written, if that is an included file. */
+  /** The location of the rejected SQL, if it is in an included file. */
   readonly included?: FileLine;
   /** A one-line message, optionally followed by a diff. */
   readonly text: string;
-  /** Findings of one file with the same key have one cause. Without a key, only equal findings do. */
+  /**
+   * Findings in the same file with the same key share a cause. Findings without a key are grouped only if they are
+   * equal.
+   */
   readonly causeKey?: string;
-  /** Replaces `text` below the cause. It omits the branch, so that a repeated finding is said once. */
+  /**
+   * Replaces `text` when the finding is listed under its cause. It omits the branch, so that repeats can be
+   * deduplicated.
+   */
   readonly brief?: string;
 }
 
 export interface Cause<F extends LinkedFinding> {
   readonly finding: F;
-  /** The texts of the other findings, each once. */
+  /** The deduplicated messages of the other findings. */
   readonly consequences: readonly string[];
   /** All findings of this cause, including `finding`. */
   readonly findings: readonly F[];
 }
 
-/** `runFindings` plus PostgreSQL's messages. Those come first, and each cause precedes its consequences. */
+/** Returns PostgreSQL's errors, followed by `runFindings`. Each cause precedes its consequences. */
 export function linkedFindings(runs: readonly Run[], file: string, wording: Wording): LinkedFinding<Symptom['code']>[] {
   const findings = runs.flatMap((run) => {
     const causes: Symptom[] = [];
@@ -69,7 +75,7 @@ function canExplain(cause: Symptom, symptom: Symptom): boolean {
     case 'off-plan':
       return symptom.kind !== 'off-plan' || symptom.code === 'step-skipped';
     case 'invariant':
-      // Without a line, no step broke the invariant, so it says nothing about other values.
+      // A violation without a line was not caused by a step, so it cannot explain other unexpected values.
       return symptom.kind === 'violates' || (symptom.kind === 'value' && cause.line !== null);
     case 'violates':
     case 'value':
@@ -94,7 +100,7 @@ export function groupByCause<F extends LinkedFinding>(all: readonly F[]): Cause<
     .sort(postgresFirst);
 }
 
-/** A comparator. `refused` is a schema, a row or a step that the database did not accept. */
+/** Sorts database errors first. The code `refused` means that the database rejected a schema, a row or a step. */
 export function postgresFirst(one: Cause<LinkedFinding>, other: Cause<LinkedFinding>): number {
   const rank = ({ finding: { code } }: Cause<LinkedFinding>) => (code === 'postgres' || code === 'refused' ? 0 : 1);
   return rank(one) - rank(other);

@@ -1,7 +1,7 @@
 import type { Run } from '../../../simulator/engine/run.js';
 import { wordings } from '../../wording/wordings.js';
 
-/** What the `problems` of `runScenario()` cannot say about an unexpected violation, one line for each note. */
+/** Returns details of unexpected violations that `runScenario()` cannot include in `problems`, one note per line. */
 export function evidenceNotes(runs: readonly Run[], file: string): string {
   const { evidence: sentences, atEnd } = wordings.en;
   return runs

@@ -24,7 +24,7 @@ export function comparisonNotes(invariants: Run['invariants'], { evidence }: Pic
   );
 }
 
-/** Names the mistakes of the own programs in a run that did not pass. */
+/** Describes the bugs detected in external handlers if the run did not pass. */
 export function mistakeTexts(run: Run, { programReport: texts }: Words): string[] {
   return ownMistakes(run).map(({ kind, step }) => {
     const { name, what, advice } = texts.mistakes[kind];
@@ -41,7 +41,7 @@ function ownMistakes(run: Run): ReturnType<typeof mistakesOf> {
   return mistakesOf(run).filter(({ process }) => runsOwnProgram(process, run.world));
 }
 
-/** The log of each own program in a run that did not pass: a heading, then lines indented by two spaces. */
+/** Renders each external handler's log if the run did not pass: a heading, then lines indented by two spaces. */
 export function logLines(run: Run, { programReport: texts }: Words): string[] {
   return [...logsOf(run)].flatMap(([process, lines]) => listed(texts.log(process), lines));
 }
@@ -63,13 +63,19 @@ function logsOf({ trace, verdict }: Run): ReadonlyMap<string, readonly string[]>
   return logs;
 }
 
-/** The mistakes, one step and the log, for a report that tells no story. Empty unless an own program did not pass. */
+/**
+ * Renders the detected bugs, the most relevant step and the log, for reports without a timeline. Empty unless an
+ * external handler did not pass.
+ */
 export function programDetails(run: Run, wording: Words): string[] {
   if (!hasFailedProgram(run)) return [];
   return [...mistakeTexts(run, wording), ...tellingStepLines(run, wording), ...logLines(run, wording)];
 }
 
-/** The statements and answers in the step of the first mistake or violation, or else in the last step that has any. */
+/**
+ * Renders the statements and handler responses from the step with the first bug or violation, or else from the last
+ * step that has any.
+ */
 function tellingStepLines(run: Run, { programReport: texts }: Words): string[] {
   const lineOf = (event: TraceEvent): string | [] => {
     if (event.kind === 'concluded' && runsOwnProgram(event.process, run.world))
@@ -87,7 +93,7 @@ function tellingStepLines(run: Run, { programReport: texts }: Words): string[] {
   return telling ? listed(texts.statements(telling.step), telling.lines.slice(-maxLines)) : [];
 }
 
-/** Marks a statement that an own program sent while another of its connections was in a transaction. */
+/** Labels a statement that an external handler sent while another of its connections was in a transaction. */
 export function sessionLabel({ actor, ofProgram }: OperationDone): string {
   return ofProgram && ofProgram.session !== actor ? `[${ofProgram.session}] ` : '';
 }

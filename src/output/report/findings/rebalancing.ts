@@ -3,7 +3,10 @@ import { eventsOf } from '../../../simulator/trace/steps.js';
 import { rebalancingText } from '../../stored/problems/difference.js';
 import type { TraceWords } from '../../stored/words/trace-en.js';
 
-/** One line for each `assignment` that is unmet during a rebalance. Branches that share a step share its line. */
+/**
+ * Returns one line for each `assignment` expectation that failed during a rebalance. A step shared by several branches
+ * is reported once.
+ */
 export function rebalancingNotes(runs: readonly Run[], file: string, wording: TraceWords): string {
   const notes = runs
     .flatMap(({ trace }) => eventsOf(trace, 'expectation'))

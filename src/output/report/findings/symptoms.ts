@@ -21,9 +21,9 @@ export interface Symptom extends Omit<RunFinding, 'code'> {
    * - `value`: any other failed expectation.
    */
   readonly kind: 'sql-error' | 'aborted' | 'off-plan' | 'invariant' | 'violates' | 'value';
-  /** The same in every branch and variant. */
+  /** Identifies the symptom across branches and variants. */
   readonly key: string;
-  /** Infinity at the end of the run. */
+  /** The step number; Infinity for the end of the run. */
   readonly step: number;
   /** Set for SQL errors. */
   readonly session?: string;
@@ -33,7 +33,10 @@ export interface Symptom extends Omit<RunFinding, 'code'> {
 }
 
 const inFailedTransaction = '25P02';
-/** An undefined table, column, function, object or schema is one mistake, however many statements meet it. */
+/**
+ * SQLSTATEs for an undefined table, column, function, object or schema. Each such error is one cause, however many
+ * statements hit it.
+ */
 const undefinedName = ['42P01', '42703', '42883', '42704', '3F000'];
 
 /** Everything that went wrong in a run, in step order. Within a step, possible causes come first. */
@@ -100,7 +103,7 @@ function sqlErrors(run: Run, file: string, steps: Steps, { failure }: Wording): 
   });
 }
 
-/** An error counts for the step that sent the operation, even if it arrives later. */
+/** Groups error codes by the step that sent the operation, even if the error arrives later. */
 function errorCodesByStep(trace: Run['trace']): Map<number, string[]> {
   const byStep = new Map<number, string[]>();
   const byOperation = new Map<number, string[]>();
@@ -117,7 +120,10 @@ function errorCodesByStep(trace: Run['trace']): Map<number, string[]> {
   return byStep;
 }
 
-/** Finds the database of an expected table, or else of a step. Topics and replicas carry data between databases. */
+/**
+ * Returns a function that finds the database of an expected table or a step. It finds none if topics or replicas can
+ * carry data between databases.
+ */
 function databaseFinder({ trace }: Run, steps: Steps): (step: number, subject: string | null) => string | undefined {
   const [world] = eventsOf(trace, 'world-began');
   if (!world || world.topics.length > 0 || world.databases.some(({ replica }) => replica)) return () => undefined;

@@ -7,7 +7,7 @@ import type { FormatWords } from './words.js';
 
 const MAX_ROWS = 20;
 
-/** What a step did: `changes`, in the moments after `since`. */
+/** The changes that a step made. Its moments start after `since`. */
 export interface StepChanges {
   readonly since: number;
   readonly changes: readonly PictureChange[];
@@ -22,7 +22,7 @@ interface Line {
   readonly isDeleted?: boolean;
 }
 
-/** The tables, topics and effects that a step changed; all of them without `step`. */
+/** Renders the tables, topics and effects that a step changed, or all of them if `step` is omitted. */
 export function stateBlocks({ cast }: Picture, scene: Scene, words: FormatWords, step?: StepChanges): string[] {
   const since = step?.since ?? scene.at;
   const shows = (test: (change: PictureChange) => boolean) => !step || step.changes.some(test);
@@ -70,7 +70,7 @@ function deletedLines(rows: readonly SceneRow[], since: number): Line[] {
   return rows.filter(({ at }) => at > since).map(({ values, at }) => ({ values, at, isDeleted: true }));
 }
 
-/** A long table shows only its changed rows. */
+/** Renders a table. For a long table, only the changed rows are shown. */
 function gridOf(columns: readonly string[], lines: readonly Line[], since: number, words: FormatWords): string[] {
   if (lines.length === 0) return [words.noRows];
   const changed = lines.filter(({ at }) => at > since);

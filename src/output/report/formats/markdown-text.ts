@@ -1,7 +1,9 @@
 import { toOneLine } from '../../../common/model/text.js';
 import { visible, visibleLines } from '../../../common/text/visible.js';
 
-/** Makes a text one line without markup, whether it starts a paragraph or fills a cell. */
+/**
+ * Collapses text to one line and escapes Markdown, so that it is safe at the start of a paragraph or in a table cell.
+ */
 export function plain(text: string): string {
   return visible(toOneLine(text))
     .replace(/[\\`*[\]|#~$]|(?<![\p{L}\d])_|_(?![\p{L}\d])|^[-+=]|(?<=^\d+)[.)](?= |$)|:(?=\/\/)|(?<=www)\./gu, '\\$&')
@@ -17,7 +19,7 @@ export function codeBlock(language: string, code: string): string {
   return `${fence}${language}\n${code.trim().split('\t').map(visibleLines).join('\t')}\n${fence}`;
 }
 
-/** The cells are Markdown already. */
+/** Renders a table. The cells must already be escaped as Markdown. */
 export function table(heading: readonly string[], rows: readonly (readonly string[])[]): string {
   return [heading, heading.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`).join('\n');
 }

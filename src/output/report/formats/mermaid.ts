@@ -10,7 +10,9 @@ import { formatWords } from './words.js';
 
 interface Diagram {
   readonly lang: Language;
-  /** By the id in the cast. Names cannot serve as ids, because a process may be called `end` or `a-x`. */
+  /**
+   * Mermaid ids, keyed by picture node id. Names cannot serve as ids, because a process may be called `end` or `a-x`.
+   */
   readonly ids: ReadonlyMap<string, string>;
 }
 
@@ -104,7 +106,10 @@ function crashNotes({ changes }: Moment, { ids, lang }: Diagram): string[] {
   });
 }
 
-/** Transactions as activation bars. Updates `open`, the sessions with a transaction in each database. */
+/**
+ * Renders transactions as activation bars. Updates `open`, which tracks each database's sessions with an open
+ * transaction.
+ */
 function activations({ changes }: Moment, open: Map<string, Set<string>>, { ids }: Diagram): string[] {
   return changes.flatMap((change) => {
     if (change.kind !== 'transaction') return [];

@@ -33,7 +33,10 @@ interface Block {
   readonly markup: string;
 }
 
-/** The timelines of all branches as one image. The light colours are attributes, for viewers without CSS. */
+/**
+ * Renders the timelines of all branches as one image. Light theme colors are set as attributes, for viewers without
+ * CSS.
+ */
 export function renderSvg(pictures: readonly Picture[], lang: Language): string {
   const branches = pictures.map((picture) => {
     const layout = layOut(inHindsight(picture), lang);
@@ -82,7 +85,7 @@ function descriptionOf(pictures: readonly Picture[], lang: Language): string {
 
 type Range = readonly [left: number, right: number];
 
-/** Breaks between steps, and inside a step only if it is longer than a row. */
+/** Splits a timeline into rows at step boundaries. A step is split only if it is longer than a row. */
 function rowsOf({ brackets, columns, width }: Layout): Range[] {
   const rows: Range[] = [];
   let start = 0;
@@ -106,7 +109,7 @@ function rowBlock(layout: Layout, [left, right]: Range, indent: number): Block {
   return { height: layout.height + 16, markup: `${markupOf(names)}\n${drawing}` };
 }
 
-/** A text above the normal size is a heading. */
+/** Renders wrapped text. Text larger than the normal size is styled as a heading. */
 function paragraph(text: string | undefined, size: number, width: number): Block[] {
   if (!text) return [];
   const lines = wrapText(text, (width * 12) / size / BOLD_WIDENING).map((line, index) => {

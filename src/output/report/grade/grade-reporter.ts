@@ -69,7 +69,10 @@ function causeLines({ results }: SuiteSummary, layout: Layout): string[] {
   return [layout.paint.heading(results.some(({ status }) => status === 'failed') ? toChange : noVerdict), ...lines];
 }
 
-/** The mistakes that no lesson failed on. Beside a failure they would only distract. */
+/**
+ * Renders warnings about bugs that failed no lesson. They are omitted if any lesson failed, to keep the focus on the
+ * failure.
+ */
 function remarkLines({ results }: SuiteSummary, layout: Layout): string[] {
   if (results.some(({ status }) => status === 'failed')) return [];
   const findings = results.flatMap((result) => result.findings).filter(({ code }) => code === 'mistake');
@@ -101,7 +104,7 @@ function textLines(text: string, indent: number, { paint, columns }: Layout): st
   return text.split('\n').flatMap((line) => {
     // Never wrap a command, so that the user can copy it.
     if (line.startsWith('$ ')) return [paint.code(' '.repeat(indent) + line)];
-    // A long line of the log breaks between its words.
+    // Wrap long log lines at word boundaries.
     if (line.startsWith('  ') && indent + line.length > columns) return hanging(line.trim(), indent + 2, columns);
     return (/^[-+ ] /.test(line) ? differenceLine : paragraph)(line, indent, columns);
   });

@@ -20,7 +20,7 @@ import type { CaseResult, Finding } from '../reporters/result.js';
 import { gradeWords } from './grade-words.js';
 import { mistakeText } from './mistake-text.js';
 
-/** A graded lesson as a case for the reporters of `test`. */
+/** A graded lesson, in the form that the `test` reporters accept. */
 export interface LessonResult extends CaseResult {
   readonly title?: string;
   readonly schedules?: number;
@@ -28,7 +28,7 @@ export interface LessonResult extends CaseResult {
   readonly cannotStart?: boolean;
 }
 
-/** Few, because one mistake can fail every lesson. `run` shows more. */
+/** Kept small, because one bug can fail every lesson. `run` shows more of the log. */
 const violationLogLines = 5;
 
 const codes = {
@@ -39,7 +39,7 @@ const codes = {
   'not-judged': 'invariant',
 } as const;
 
-/** `commandOf` gives the shell command that shows a schedule. */
+/** Converts a grade to a test case result. `commandFor` returns the shell command that shows a schedule. */
 export function toLessonResult(
   lesson: Pick<LessonResult, 'name' | 'file' | 'title'>,
   { failure, mistakes, seenIn, schedules, notCompared }: LessonGrade,
@@ -76,7 +76,10 @@ export function toLessonResult(
   };
 }
 
-/** A violation or an exit without a known mistake gets advice too. The other failures have it in their reason. */
+/**
+ * Returns advice for the detected bugs, or for a violation or exit that matches no known bug. Other failures include
+ * advice in their reason.
+ */
 function adviceOf(mistakes: readonly MistakeKind[], failure: Failure | null, lang: Language): string[] {
   const invariant = failure && mainViolation(failure);
   if (mistakes.length === 0 && invariant) {
@@ -90,7 +93,10 @@ function adviceOf(mistakes: readonly MistakeKind[], failure: Failure | null, lan
   });
 }
 
-/** A wrong row or a false answer points at the program more directly than the loss that follows from it. */
+/**
+ * Picks the violation to report. A wrong row or an incorrect response identifies the bug more directly than the
+ * resulting data loss.
+ */
 function mainViolation({ violated }: Failure): CheckedInvariant | undefined {
   const named = (wanted: string) => violated.find(({ name }) => name === wanted);
   const match = named(matchesBuiltIn);
@@ -129,7 +135,7 @@ function addedFaultLines({ variation: { added, earlier }, run }: Failure, lang: 
   });
 }
 
-/** The program's last complaint, if the evidence does not quote it, and its log. */
+/** Renders the handler's last error, unless the evidence already quotes it, and its log. */
 function outputLines(failure: Failure, lang: Language): string[] {
   const { trace } = failure.run;
   const words = gradeWords[lang];

@@ -28,7 +28,7 @@ const labels = {
   language: { en: 'English', ru: 'Русский' },
 } satisfies Record<string, LocalText>;
 
-/** Each opens a panel of the laboratory. */
+/** Labels of the links that open playground panels. */
 const invitations = {
   break: { en: 'Cause a failure yourself', ru: 'Устроить свой сбой' },
   write: { en: 'Edit a scenario', ru: 'Изменить сценарий' },
@@ -36,8 +36,8 @@ const invitations = {
 } satisfies Record<string, LocalText>;
 
 /**
- * The course's table of contents. It holds both languages; `src/page/course` shows one of them, and fills in the
- * reader's progress. It shows neither what a lesson teaches nor its id, because they may answer its questions.
+ * Renders the course's table of contents in both languages. `src/page/course` shows one language and fills in the
+ * reader's progress. Lesson summaries and ids are not shown, because they may reveal quiz answers.
  */
 export function renderCourseIndex(course: Course, lang: Language, code: PageCode, install = ''): string {
   const { id, title, about, chapters, homework } = course;
@@ -50,9 +50,9 @@ export function renderCourseIndex(course: Course, lang: Language, code: PageCode
       `<li><a href="#${chapter.id}">${inBoth(chapter.title)} <small data-chapter="${chapter.id}"></small></a></li>`,
   );
   const first = lessonsOf(course)[0]?.id ?? '';
-  // A fault or a search shows little in a lesson that has only written steps.
+  // Pick a lesson with a program: fault injection and exploration show little when all steps are scripted.
   const withProgram = lessonsOf(course).find(({ variants }) => variants.length > 0)?.id;
-  // The page's own ids have an underscore, which the id of a chapter cannot have.
+  // Fixed element ids contain an underscore, so they cannot collide with chapter ids.
   const body = `<header><b>inbox-sim</b>${buttons.join('')}</header>
 <main data-course="${id}"${path ? ' class="with-path"' : ''}>
 <div class="intro">

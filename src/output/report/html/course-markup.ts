@@ -1,4 +1,4 @@
-// What the parts of the contents share.
+// Markup helpers shared by the sections of the table of contents.
 
 import { LANGUAGES, type LocalText, toOneLine } from '../../../common/model/text.js';
 import type { CatalogueEntry } from '../../../simulator/course/course.js';
@@ -8,7 +8,7 @@ export function lessonAddress(id: string): string {
   return `${id}.html`;
 }
 
-/** By these attributes, `src/page/course` finds a lesson's progress. */
+/** Returns the attributes that `src/page/course` uses to look up a lesson's progress. */
 export function lessonAttributes({ id, questions }: CatalogueEntry): string {
   return `data-id="${id}" data-questions="${questions.map(({ key }) => key).join(' ')}"`;
 }

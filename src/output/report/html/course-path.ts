@@ -1,4 +1,4 @@
-// The path in the contents of a site.
+// Renders the learning path in a site's table of contents.
 
 import type { Language } from '../../../common/model/text.js';
 import { type Course, lessonsOf, type PathStop } from '../../../simulator/course/course.js';
@@ -15,7 +15,10 @@ function say(text: (words: (typeof pathWordings)[Language], lang: Language) => s
   return inBoth({ en: text(pathWordings.en, 'en'), ru: text(pathWordings.ru, 'ru') });
 }
 
-/** What stands before the chapters, in the sidebar and in the page. Null for a course without a path. */
+/**
+ * Renders the learning path for the sidebar and the page body, above the chapters. Returns null if the course has no
+ * path.
+ */
 export function pathParts(course: Course): { navigation: string; sections: string } | null {
   const { path, chapters } = course;
   if (!path) return null;
@@ -54,7 +57,7 @@ ${[...goals, ...tasks].join('\n')}
 </li>`;
 }
 
-/** Under a task of the path, the link to the lesson after it. */
+/** Renders the link from a homework task to the next lesson on the learning path. */
 export function backToPath({ path = [] }: Course, task: number): string {
   const stop = path.findIndex(({ homework }) => homework.includes(task));
   const next = stop < 0 ? undefined : path[stop + 1];

@@ -1,7 +1,7 @@
 import { LANGUAGES, type LocalText } from '../../../common/model/text.js';
 import { escapeHtml } from './markup.js';
 
-/** The packed inbox-sim, beside the pages of a site. */
+/** The inbox-sim package tarball, stored next to the site's pages. */
 export const packageAddress = 'inbox-sim.tgz';
 
 const labels = {
@@ -18,7 +18,7 @@ const labels = {
   },
 } satisfies Record<string, LocalText>;
 
-/** A section of the contents, in both languages. It looks like a task of the homework. */
+/** Renders the installation section of the table of contents in both languages, styled like a homework task. */
 export function installSection(): string {
   const label = (name: keyof typeof labels) =>
     LANGUAGES.map((lang) => `<span lang="${lang}">${escapeHtml(labels[name][lang])}</span>`).join('');

@@ -7,17 +7,19 @@ export function escapeHtml(text: string): string {
   return visible(text).replace(/[&<>"'[]/g, (character) => `&#${character.charCodeAt(0)};`);
 }
 
-/** A script or a style sheet: either its text, or the relative address of its file. */
+/** A script or style sheet, as inline text or a relative URL. */
 export type Asset = { readonly text: string } | { readonly address: string };
 
-/** How a document gets its code: the rules of its Content-Security-Policy, and the end of its head and of its body. */
+/**
+ * A document's Content-Security-Policy rules, and the markup that loads its code at the end of the head and the body.
+ */
 export interface PageCode {
   readonly rules: readonly string[];
   readonly head: string;
   readonly tail: string;
 }
 
-/** Allows only this script and this style sheet. */
+/** Loads one script and one style sheet, with a policy that allows nothing else. */
 export function plainCode({ style, script }: { readonly style: Asset; readonly script: Asset }): PageCode {
   return {
     rules: [`script-src ${policySource(script)}`, `style-src ${policySource(style)}`],
@@ -26,14 +28,14 @@ export function plainCode({ style, script }: { readonly style: Asset; readonly s
   };
 }
 
-/** The loader chooses between the laboratory in `folder` and the player. It is inline, which saves a round trip. */
+/** Embeds the loader, which starts either the playground in `folder` or the player. Inlining it saves a round trip. */
 export function labCode(
   loader: string,
   folder: string,
   player: Record<'style' | 'script', { address: string }>,
 ): PageCode {
   return {
-    // The workers start from data: and blob: addresses, and so inherit this policy.
+    // Workers are started from data: and blob: URLs, so they inherit this policy.
     rules: [
       `script-src 'self' blob: 'wasm-unsafe-eval' ${policySource({ text: loader })}`,
       "worker-src 'self' data: blob:",

@@ -1,15 +1,18 @@
-// What a site and its service worker agree on.
+// The contract between a site and its service worker.
 
-/** Beside the pages, because a service worker serves only its own folder. Browsers know earlier releases by this name. */
+/**
+ * Must be next to the pages, because a service worker's scope is its own directory. Do not rename it: browsers
+ * registered earlier releases under this name.
+ */
 export const serviceWorkerAddress = 'inbox-sim-offline.js';
 
-/** The relative addresses of the only files that the service worker handles. */
+/** The relative URLs that the service worker handles. It ignores all others. */
 export interface OfflineFiles {
-  /** The folder of the laboratory, whose name differs between releases. */
+  /** The playground directory, whose name differs between releases. */
   readonly release: string;
-  /** Each address has a hash, so its content never changes. */
+  /** Immutable assets: each URL contains a content hash. */
   readonly assets: readonly string[];
   readonly pages: readonly string[];
-  /** The pages to store before the reader opens them. */
+  /** The pages to precache. */
   readonly pagesAhead: readonly string[];
 }

@@ -11,7 +11,7 @@ export function readBundle(name: string): string {
   return new TextDecoder().decode(files.read(files.packagePath(`dist/${name}`)));
 }
 
-/** The script and the style sheet of a bundle in `dist/page`, inside the document. */
+/** Inlines the script and style sheet of a bundle in `dist/page`. */
 export function inlineCode(bundle: string): PageCode {
   return plainCode({
     style: { text: readBundle(`page/${bundle}.css`) },
@@ -19,7 +19,7 @@ export function inlineCode(bundle: string): PageCode {
   });
 }
 
-/** One file that holds the runs and the player. */
+/** Renders a self-contained page with the runs and the player. */
 export function renderHtml(data: PageData): string {
   return renderPage(data, inlineCode('player'));
 }
@@ -33,7 +33,8 @@ ${dataElement(data)}`;
 }
 
 export function dataElement(data: unknown): string {
-  // `<` could end the element. `##[` is a command in a CI log, and the escape that stdout gives it is not JSON.
+  // `<` could close the element. `##[` starts a CI log command, and our stdout escaping for it would produce invalid
+  // JSON.
   const json = escapedJson(packJson(data)).replaceAll('<', '\\u003c').replaceAll('##[', '##\\u005b');
   return `<script type="application/json" id="data">${json}</script>`;
 }

@@ -19,27 +19,30 @@ export type Content = string | Uint8Array;
 export type Site = ReadonlyMap<string, () => Content | Promise<Content>>;
 
 export interface LabAssets {
-  /** Ends with a hash of the files and a slash. */
+  /** The directory name, which ends with a content hash and a slash. */
   readonly folder: string;
-  /** By their paths in the folder, in the order in which a browser stores them. */
+  /** The files, keyed by path within the directory, in the order in which the browser caches them. */
   readonly files: Site;
 }
 
-/** The part of a laboratory's page that depends on the scenario. */
+/** The scenario-specific data of a playground page. */
 export type LabScenario = Pick<PageData, 'traces'> & Omit<NonNullable<PageData['lab']>, 'assets'>;
 
 export interface CourseOptions {
   readonly lang: Language;
   readonly assets: LabAssets;
-  /** Whether a browser downloads all lessons for offline use. Otherwise it keeps those that the reader opens. */
+  /**
+   * Whether the browser precaches all lessons for offline use. Otherwise it caches only the lessons that the reader
+   * opens.
+   */
   readonly storesAllLessons: boolean;
-  /** Makes the package that the contents offer to install. A browser does not store it for offline use. */
+  /** Builds the installable package linked from the table of contents. It is not cached for offline use. */
   readonly pack?: () => Promise<Uint8Array>;
 }
 
 export const indexAddress = 'index.html';
 
-/** The index and a page for each lesson and challenge. A lesson is played only when its page is asked for. */
+/** Builds the index and a page for each lesson and challenge. A lesson is run only when its page is requested. */
 export function courseSite(
   contents: Course,
   { lang, assets, storesAllLessons, pack }: CourseOptions,
@@ -84,7 +87,7 @@ function whatFollows(course: Course, id: string): PageCourse['next'] {
   }));
 }
 
-/** The laboratory for one scenario. */
+/** Builds a playground site for one scenario. */
 export function scenarioSite(scenario: LabScenario, lang: Language, assets: LabAssets): Site {
   const { files, addresses, render } = laboratory(assets);
   const offline = { release: assets.folder, assets: addresses, pages: [indexAddress], pagesAhead: [] };
@@ -93,7 +96,7 @@ export function scenarioSite(scenario: LabScenario, lang: Language, assets: LabA
     .set(serviceWorkerAddress, () => serviceWorker(offline));
 }
 
-/** The plain player, for traces without their scenario. */
+/** Builds a site with only the player, for traces whose scenario is not available. */
 export function playerSite(data: PageData): Site {
   const { files, code } = sharedCode('player');
   const page = renderPage(data, plainCode(code));

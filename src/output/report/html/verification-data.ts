@@ -1,9 +1,9 @@
 import type { Language } from '../../../common/model/text.js';
 import type { Picture } from '../../picture/picture.js';
 
-/** What the page of a verification holds for its script, packed in the element `#data`. */
+/** The data embedded in a `verify` report page, packed in the `#data` element. */
 export interface VerificationData {
   readonly lang: Language;
-  /** `id` is that of the schedule. */
+  /** The timelines, each with its schedule id. */
   readonly stories: readonly { readonly id: string; readonly picture: Picture }[];
 }

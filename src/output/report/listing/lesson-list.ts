@@ -1,4 +1,4 @@
-// The output of `list`. Only `isLong` shows what a lesson teaches, because that answers its questions.
+// The output of `list`. Lesson summaries are shown only with `isLong`, because they reveal quiz answers.
 
 import { type Language, toOneLine } from '../../../common/model/text.js';
 import { hanging, paragraph } from '../../../common/text/layout.js';
@@ -25,7 +25,7 @@ export function renderCatalogueJson(chapters: readonly Pick<Chapter, 'id' | 'les
   return `${JSON.stringify(list, null, 2)}\n`;
 }
 
-/** Every lesson, and then the homework. */
+/** Renders every lesson, then the homework. */
 export function renderCatalogue(course: Course, options: ListOptions): string {
   const parts = [
     ...(course.path ? [renderPath(course, options)] : []),
@@ -47,7 +47,7 @@ export function renderChapter(course: Course, chapter: Chapter, options: ListOpt
   ]);
 }
 
-/** The chapters with the sentences on who needs them, and without their lessons. */
+/** Renders the chapters with their intended audience, without their lessons. */
 export function renderDeeper(course: Course, options: ListOptions): string {
   const { language, columns, color } = options;
   const { heading, quiet } = paintFor(color);
@@ -80,8 +80,8 @@ export function renderHomework({ homework }: Course, { language, columns, color,
 }
 
 /**
- * The course in at most `rows` lines, if its chapters fit at all. Lists the lessons of all chapters if there is room,
- * or else those of the chapter with the next lesson. Until a path is finished, it takes their place.
+ * Renders the course in at most `rows` lines, if possible. Lists all lessons if there is room, or else only those in
+ * the next lesson's chapter. An unfinished learning path is shown instead of the chapters.
  */
 export function renderOverview(course: Course, options: ListOptions, rows: number): string {
   const ofPath = pathOverviews(course, options);

@@ -1,4 +1,4 @@
-// What the parts of `list` share.
+// Layout helpers shared by the sections of `list`.
 
 import { type Language, toOneLine } from '../../../common/model/text.js';
 import { graphemesOf, hanging, padEnd, paragraph, widthOf } from '../../../common/text/layout.js';
@@ -12,12 +12,12 @@ export interface ListOptions {
   readonly color: ColourLevel;
   /** The ids of the lessons to mark as read. */
   readonly done: readonly string[];
-  /** The ids of the challenges to mark as won. */
+  /** The ids of the challenges to mark as solved. */
   readonly wins?: readonly string[] | undefined;
   readonly isLong?: boolean | undefined;
   /** Turns arguments into a command for this course. */
   toCommand(args: string): string;
-  /** Starts a command of the homework as the user starts inbox-sim. */
+  /** The command with which the user started inbox-sim. Used as the prefix of homework commands. */
   readonly launcher: string;
 }
 
@@ -36,7 +36,7 @@ export function hintLines(hints: readonly Hint[], { color, toCommand }: ListOpti
   return hints.map(([label, args]) => `${padEnd(label, width)} ${paintFor(color).code(toCommand(args))}`);
 }
 
-/** The first layout that fits, if need be without its empty lines; otherwise the last. */
+/** Returns the first layout that fits, dropping blank lines if necessary. Falls back to the last layout. */
 export function firstThatFits(layouts: readonly (readonly string[])[], rows: number): string {
   const all = layouts.flatMap((lines) => [lines, lines.filter((line) => line !== '')]);
   return toText(all.find((lines) => lines.length <= rows) ?? all.at(-1) ?? []);

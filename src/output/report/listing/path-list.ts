@@ -1,4 +1,4 @@
-// The path in the output of `list`.
+// Renders the learning path for `list`.
 
 import { toOneLine } from '../../../common/model/text.js';
 import { hanging, padEnd, paragraph, widthOf } from '../../../common/text/layout.js';
@@ -9,10 +9,10 @@ import { courseWordings } from '../../wording/course-wordings.js';
 import { pathWordings } from '../../wording/path-wordings.js';
 import { type Hint, hintLines, type ListOptions, lessonLines, shorten, toText } from './list-layout.js';
 
-/** On a wider screen, the minutes would stand far from their titles. */
+/** Caps the width to keep lesson durations close to their titles. */
 const widestOverview = 100;
 
-/** Every lesson and challenge of the path, with its id. */
+/** Renders every lesson and challenge on the learning path, with its id. */
 export function renderPath(course: Course, options: ListOptions): string {
   const { language, columns, color, wins = [] } = options;
   const [paint, texts] = [paintFor(color), pathWordings[language]];
@@ -36,7 +36,9 @@ export function deeperLines({ chapters }: Course, { language, columns, color }: 
   return paragraph(text, 0, columns).map(paintFor(color).heading);
 }
 
-/** Layouts of the overview, from the longest to the shortest. Null if the chapters should take the path's place. */
+/**
+ * Returns the overview layouts from longest to shortest, or null if the chapters should be shown instead of the path.
+ */
 export function pathOverviews(course: Course, options: ListOptions): string[][] | null {
   const { path, chapters, homework } = course;
   if (!path) return null;
@@ -71,7 +73,7 @@ export function pathOverviews(course: Course, options: ListOptions): string[][] 
   return [layout(stops.flat(), titles), ...windows.map((shown) => layout(shown, []))];
 }
 
-/** The lines of `count` stops around one of them, with a sign for those that are left out. */
+/** Returns the lines of `count` path entries around index `at`, with an ellipsis for omitted entries. */
 function around(stops: readonly (readonly string[])[], at: number, count: number): string[] {
   const start = Math.max(0, Math.min(at - Math.floor((count - 1) / 2), stops.length - count));
   const gap = (isThere: boolean) => (isThere ? ['    …'] : []);

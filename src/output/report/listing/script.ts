@@ -38,7 +38,9 @@ export function renderScript(scenario: Scenario, language: Language, columns: nu
   return `${lines.join('\n')}\n`;
 }
 
-/** A written program has nothing to choose: the setup lists its code. */
+/**
+ * Returns the programs that have variants or options. Inline programs have neither; the setup section lists their code.
+ */
 function programsWithChoices(processes: Scenario['processes']) {
   return programs.filter(({ name }) => !isWritten(name) && processes.some(({ program }) => program === name));
 }
@@ -59,7 +61,7 @@ function variantLines({ processes }: Scenario, language: Language, columns: numb
   });
 }
 
-/** The knobs of each program in the scenario, with their possible values. */
+/** Lists the options of each program in the scenario, with their possible values. */
 function knobLines({ processes }: Scenario, language: Language, columns: number): string[] {
   const used = programsWithChoices(processes);
   const lines = used.flatMap(({ name, knobs }) =>

@@ -1,8 +1,11 @@
 import type { OperationDone, StepBegan } from '../../../simulator/trace/event.js';
 
-/** The first missing `seq`, if a relay with `gap-timeout` ends its unit of work with `last` to wait for it. */
+/**
+ * Returns the first missing `seq` if a relay with `gap-timeout` ended its unit of work at `last` in order to wait for
+ * that row.
+ */
 export function awaitedGap(last: OperationDone, unit: readonly OperationDone[], began: StepBegan): string | null {
-  // A paused relay may yet skip the gap.
+  // A paused relay may still skip the gap later.
   if (last.unit === 0 || (began.subject.until ?? 'idle') !== 'idle') return null;
   if (unit.at(-1) !== last || last.client !== 'ok') return null;
   const polled = unit.findLast(({ name }) => name === 'poll')?.result;

@@ -10,7 +10,7 @@ export function alone(event: TraceEvent, actor: string | null, label: Write<stri
   return { kind: 'background', event, actor, label, sentences: (format) => [sentence(format)], brief: () => [] };
 }
 
-/** The activity of a server or a client library. Both forms have the same words. */
+/** Creates a moment for server or client library activity. Its full and brief forms use the same text. */
 export function background(
   event: TraceEvent,
   actor: string,

@@ -1,4 +1,4 @@
-// The moments of all events but operations.
+// Converts trace events other than operations to moments.
 
 import { limits } from '../../../common/base/limits.js';
 import { sessionName } from '../../../common/model/session-name.js';
@@ -26,7 +26,10 @@ import { logName } from './places.js';
 type OtherEvent = Exclude<TraceEvent, OperationDone | ClockAdvanced>;
 type Teller<Event> = (event: Event, context: StepContext) => Moment | null;
 
-/** Null for the events that a heading, an operation, a table or the end of the report tells. */
+/**
+ * The moment builder for each event kind. Null if a heading, an operation, a table or the summary already reports the
+ * event.
+ */
 const tellers: { readonly [Event in OtherEvent as Event['kind']]: Teller<Event> | null } = {
   concluded: outcomeMoment,
   process: (event) => processMoment(event, event.state),
@@ -110,7 +113,7 @@ const tellers: { readonly [Event in OtherEvent as Event['kind']]: Teller<Event> 
 };
 
 export function eventMoment(event: OtherEvent, context: StepContext): Moment | null {
-  // The teller always matches the kind, but TypeScript cannot prove it after the lookup.
+  // The builder always matches the kind, but TypeScript cannot prove it after the lookup.
   return (tellers[event.kind] as Teller<OtherEvent> | null)?.(event, context) ?? null;
 }
 
@@ -124,7 +127,10 @@ export function timeMoment(event: ClockAdvanced, milliseconds: number): Moment {
   return alone(event, null, label, (format) => format.wording.moments.world.timePasses(duration(format)));
 }
 
-/** A session has ended with an open transaction. No event says so: only a {@link TransactionChange} does. */
+/**
+ * Creates the moment for a session that ended with an open transaction. This is recorded only as a
+ * {@link TransactionChange}, not as a trace event.
+ */
 export function rollbackMoment(event: TraceEvent, { database, session }: TransactionChange): Moment {
   return alone(event, databaseId(database), named('rollback'), ({ wording }) =>
     wording.moments.world.rollsBack(session),

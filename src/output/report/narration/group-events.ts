@@ -1,4 +1,4 @@
-// The moments of consumer groups and of a consumer's position.
+// Converts consumer group and read position events to moments.
 
 import {
   type AssignmentChanged,
@@ -79,7 +79,7 @@ export function positionMoment(event: PositionMoved, { world, abortedBefore }: S
       const hasAborted = abortedBefore(event).length > 0;
       return [kafka.movesPast(offset, note, hasAborted ? 'aborted' : isMarker ? 'marker' : 'gap')];
     }
-    // The position in a partition that has never had a record says nothing.
+    // Omit the position in a partition that never had a record.
     if (log.end === 0 && cause !== 'truncated') return [];
     return [step.position(note, offset, cause, world.groups.get(group)?.reset ?? '')];
   };

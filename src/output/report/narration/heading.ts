@@ -25,7 +25,7 @@ export function stepHeading(step: StepEvents, wording: Wording, language: Langua
 
 const brokerSteps = ['broker', 'rebalance', 'add-partitions', 'delete-records'];
 
-/** Whether only the heading says what the step does, so that it comes before the step's moments. */
+/** Whether the heading is the only description of the step's action, and must therefore precede its moments. */
 export function needsHeading({ action }: StepBegan): boolean {
   return [...brokerSteps, 'freeze', 'thaw', 'recreate-slot', 'enqueue'].includes(action);
 }

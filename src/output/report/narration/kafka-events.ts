@@ -1,4 +1,4 @@
-// The moments of Kafka's transactions, pauses, compaction and replicas.
+// Converts Kafka transaction, pause, compaction and replication events to moments.
 
 import { TRANSACTION_OPERATIONS } from '../../../common/model/names.js';
 import type { ClockAdvanced, OperationDone, TraceEvent } from '../../../simulator/trace/event.js';
@@ -33,7 +33,10 @@ function told(
   };
 }
 
-/** The step's own heading or operation tells when a producer opens, commits or aborts its transaction. */
+/**
+ * Describes a transaction state change. A producer's own begin, commit or abort is already reported by the step's
+ * heading or operation.
+ */
 export function transactionMoment(event: TransactionChanged): Moment | null {
   const { transactionalId: id, state, cause, epoch, previous } = event;
   const owner = event.process ?? id;
@@ -50,7 +53,7 @@ export function markerMoment(event: MarkerAppended, { world }: StepContext): Mom
   );
 }
 
-/** The end of a transaction delivers its remaining records, which then have no operation of their own in the step. */
+/** Describes a record flushed at the end of a transaction. Such a record has no operation of its own in the step. */
 export function flushMoment(event: RecordAppended, { world }: StepContext): Moment {
   return told(event, brokerId, 'offset', 'plain', (words, format) =>
     words.flushed(event.event, event.record.offset, partitionNote(event.record, world, format)),
@@ -109,8 +112,8 @@ export function replicasMoment(event: ReplicasChanged, { scenario, world }: Step
 }
 
 /**
- * The trace has the broker's reaction to a transactional call before the call. Returns the events of each reaction, so
- * that the call's moment can tell them.
+ * Maps each transactional call to the broker events that it caused, so that they can be reported with the call. In the
+ * trace, these events precede the call.
  */
 export function reactionsOf(events: readonly TraceEvent[]): ReadonlyMap<OperationDone, readonly Reaction[]> {
   const reactions = new Map<OperationDone, Reaction[]>();
@@ -124,7 +127,7 @@ export function reactionsOf(events: readonly TraceEvent[]): ReadonlyMap<Operatio
   return reactions;
 }
 
-/** The trace has the loss of records before the election that causes it. */
+/** Moves each leader election before the record loss that it causes. The trace has them in the opposite order. */
 export function withElectionsFirst(events: readonly TraceEvent[]): TraceEvent[] {
   const isPair = (at: number) => events[at]?.kind === 'log-truncated' && events[at + 1]?.kind === 'replicas-changed';
   return events.map((event, at) => events[isPair(at) ? at + 1 : isPair(at - 1) ? at - 1 : at] ?? event);

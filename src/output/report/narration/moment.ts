@@ -5,10 +5,15 @@ import type { RecordAppended } from '../../../simulator/trace/store-event.js';
 import type { WorldState } from '../../../simulator/trace/world-state.js';
 import type { Formatter } from '../formatter.js';
 
-/** Words in the formatter's language. They are written on demand, from the state that the world has at that time. */
+/**
+ * Produces text in the formatter's language. It is evaluated lazily, against the world state at the time of the call.
+ */
 export type Write<T> = (format: Formatter) => T;
 
-/** One thing that happens in a run. The terminal, `compare`, the page and the drawings only lay out these words. */
+/**
+ * The description of one event in a run. The terminal report, `compare`, the page and the diagrams all use this text
+ * and only lay it out.
+ */
 export interface Moment {
   readonly kind: 'operation' | 'outcome' | 'background' | 'failure';
   readonly event: TraceEvent;
@@ -16,9 +21,12 @@ export interface Moment {
   readonly actor: string | null;
   /** A word or two, for a timeline. */
   readonly label: Write<string>;
-  /** The moment on its own, as the page shows it. Empty entries are skipped. */
+  /** The full form, which the page shows without other context. Empty entries are skipped. */
   readonly sentences: Write<readonly (string | null | false)[]>;
-  /** The moment under its step's heading, as the terminal shows it. Empty if the heading or the tables say it. */
+  /**
+   * The brief form, which the terminal shows under the step heading. Empty if the heading or the tables already cover
+   * it.
+   */
   readonly brief: Write<readonly Line[]>;
   /** Remarks that follow either form. */
   readonly notes?: Write<readonly Line[]>;
@@ -27,33 +35,33 @@ export interface Moment {
 
 export interface Line {
   readonly text: string;
-  /** `done` is a success, short enough to share a line. `frame` and `difference` keep their spaces. */
+  /** `done` is a success, short enough to share a line. `frame` and `difference` preserve whitespace. */
   readonly tone: 'done' | 'plain' | 'quiet' | 'warning' | 'bad' | 'alarm' | 'frame' | 'difference';
-  /** The text leaves out who acts, so a view puts the name first if the heading names another participant. */
+  /** Set if the text omits the actor. Renderers then prefix the name if the heading names a different participant. */
   readonly lacksActor?: true;
   readonly sign?: '✗' | '…';
 }
 
-/** An operation, with the facts that other events have about it. */
+/** An operation, with related data from other trace events. */
 export interface Request {
   readonly operation: OperationDone;
   readonly world: WorldState;
   readonly session: string;
-  /** Whether an earlier moment has shown the execution, so that only the reply is left. */
+  /** Whether an earlier moment showed the execution, so that only the reply is left. */
   readonly wasExecuted: boolean;
-  /** The record that a log gets in this moment. */
+  /** The record appended to a log in this moment. */
   readonly appended: RecordAppended | null;
 }
 
-/** What surrounds an event in its step. */
+/** The context of the step that contains an event. */
 export interface StepContext {
   readonly scenario: Scenario;
   readonly began: StepBegan;
   readonly events: readonly TraceEvent[];
   readonly world: WorldState;
-  /** The aborted records that a fetch or a move of the position has passed. */
+  /** Returns the aborted records that a fetch or a position change skipped. */
   abortedBefore(event: TraceEvent): readonly PartitionOffset[];
-  /** The operations that the step itself has sent. */
+  /** The operations that the step itself sent. */
   readonly own: readonly OperationDone[];
   /** The step's operations in one unit of work. An actor has only unit 0. */
   unit(actor: string, unit: number): readonly OperationDone[];

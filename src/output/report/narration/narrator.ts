@@ -16,14 +16,14 @@ import { ReadPositions } from './read-positions.js';
 import { isImmediateSuccess } from './reply.js';
 import { type Foresight, type Violation, ViolationQueue } from './violation.js';
 
-/** A step with its moments. `began` has only those texts of the author that are still true. */
+/** A step with its moments. `began` keeps the author's text only if it still applies to this run. */
 export interface NarratedStep extends StepEvents {
   readonly moments: readonly Moment[];
-  /** To tell at the end of the step. Empty unless the narrator has the run's {@link Foresight}. */
+  /** The violations to report at the end of the step. Empty unless the narrator has the run's {@link Lookahead}. */
   readonly violations: readonly Violation[];
 }
 
-/** Turns the steps of one run, in order, into the moments that every view of the run takes its words from. */
+/** Converts a run's steps, in order, into moments. Every report format takes its text from these moments. */
 export class Narrator {
   /** The processes whose variant `--variant` changed. The author's texts describe the original variant. */
   readonly #overridden: ReadonlySet<string>;
@@ -32,7 +32,7 @@ export class Narrator {
   /** After a failure, the answers of a quiz may no longer be true. */
   #hasFailed = false;
   #clock = scenarioStart;
-  /** The operations that are executed and whose reply is still on its way. */
+  /** The ids of executed operations whose reply is still in flight. */
   readonly #executed = new Set<number>();
   readonly #positions = new ReadPositions();
   #violations: ViolationQueue | undefined;
@@ -50,7 +50,7 @@ export class Narrator {
     this.#hidesAuthor = isOwnVariant(scenario, variant) || ownProgramsOf(scenario).size > 0;
   }
 
-  /** For a caller that learns the verdicts after the first steps. */
+  /** Sets the lookahead. Use it if the verdicts become available only after narration has started. */
   foresee(foresight: Foresight | undefined): void {
     this.#violations = foresight && new ViolationQueue(foresight);
     this.#asksAlways = foresight?.isQuiz === true;
@@ -117,7 +117,10 @@ function contextOf(scenario: Scenario, step: StepEvents, world: WorldState, posi
   };
 }
 
-/** A `say` step is empty without its remark, so it shows the state instead, as `check` does. */
+/**
+ * Removes the author's question and remark. A `say` step would then be empty, so it becomes a `check`, which shows the
+ * state.
+ */
 export function withoutAuthor({ began: { quiz, ...began }, events }: StepEvents): StepEvents {
   return { began: { ...began, action: began.action === 'say' ? 'check' : began.action, ask: null, say: null }, events };
 }

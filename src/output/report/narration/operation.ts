@@ -15,7 +15,7 @@ import { bothSides, isOneWay } from './sides.js';
 import { sqlText, sqlValue } from './sql.js';
 import { runsWrittenCode } from './written.js';
 
-/** `caused` is the broker's reaction to a transactional call. */
+/** Creates the moment for an operation. `caused` holds the broker events that a transactional call triggered. */
 export function operationMoment(request: Request, context: StepContext, caused: readonly Moment[]): Moment {
   const { began, own, unit, abortedBefore } = context;
   const { operation, world, session } = request;
@@ -34,7 +34,7 @@ export function operationMoment(request: Request, context: StepContext, caused: 
       return [(isImmediateSuccess(operation) ? successSentence : failureSentence)(request, format)];
     },
     brief: (format) => {
-      // With `each`, the statement stands once under the heading, and its values tell the operations apart.
+      // With `each`, the statement is printed once under the heading, and each operation is identified by its values.
       const isRepeated = operation.unit === 0 && !operation.arrived && own.length > 1;
       const values = isRepeated ? sql?.values.map((value, index) => `$${index + 1} = ${sqlValue(value)}`) : [];
       return operationBrief(operation, world, format, values?.join(', '));
@@ -56,7 +56,7 @@ export function operationMoment(request: Request, context: StepContext, caused: 
   };
 }
 
-/** An operation under its step's heading. `values` replaces its name. */
+/** Returns an operation's brief form, shown under the step heading. `values`, if given, replaces its name. */
 export function operationBrief(operation: OperationDone, world: WorldState, format: Formatter, values = ''): Line[] {
   if (!isImmediateSuccess(operation)) return failureBrief(operation, values || operationName(operation), world, format);
   const text = values ? `${values}: ${replyText(operation, world, format)}` : successBrief(operation, world, format);
@@ -113,13 +113,15 @@ function failureBrief(operation: OperationDone, name: string, world: WorldState,
   ];
 }
 
-/** For a consumer, the moment of its retry says so. */
+/**
+ * Whether a failed operation aborts an inline program. False for a consumer, whose retry moment already reports this.
+ */
 function endsCode({ operation: { actor, name, client }, world }: Request): boolean {
   const hasFailed = (client === 'error' || client === 'no-reply') && name !== 'rollback';
   return hasFailed && runsWrittenCode(actor, world) && world.processes.get(actor)?.group === null;
 }
 
-/** The reader of written code knows a statement by its text. */
+/** Names an operation. Statements of an inline program are identified by their SQL text. */
 function fullName({ operation, world }: Request): string {
   const { actor, sql } = operation;
   return sql && runsWrittenCode(actor, world) ? sqlText(sql) : operationName(operation);
@@ -174,7 +176,7 @@ function failureSentence(request: Request, format: Formatter): string {
   }
   if (fate === 'delayed') return does.delay(session, name);
   const isUnsent = fate === 'unsent' || fate === 'lost';
-  // The sentences of the other faults say that the server has executed the request.
+  // The messages for the other faults already say that the server executed the request.
   if (fault && !('connection' in fault) && (isUnsent || (server === 'done' && fate !== 'refused')))
     return faultTexts[fault.kind].sentence(session, name)[format.language];
   return `${does.send(session, name)}: ${causeOf(operation, format)}`;
@@ -185,7 +187,7 @@ function recordNotes({ operation, appended, world }: Request, { words, options }
   if (!appended || appended.event !== operation.subject) return [];
   const { record, event } = appended;
   const copies = event === null ? [] : world.recordsOf(event);
-  // A record of an aborted transaction is no earlier copy.
+  // A record from an aborted transaction does not count as a duplicate.
   const first = copies.find(
     (copy) => copy.topic === record.topic && copy.partition === record.partition && !isAborted(world.stored(copy)),
   );

@@ -6,7 +6,7 @@ import type { Line, Moment, StepContext, Write } from './moment.js';
 import { errorText, operationName } from './reply.js';
 import { runsWrittenCode } from './written.js';
 
-/** What a consumer concludes about a record, and what that means for the committed offset. */
+/** Describes a consumer's outcome for a record, and its effect on the committed offset. */
 export function outcomeMoment(event: RecordConcluded, { began, world, own, unit }: StepContext): Moment | null {
   if (runsWrittenCode(event.process, world)) return retryMoment(event);
   const { process, outcome, record, reason, errorFrom } = event;
@@ -43,7 +43,7 @@ export function outcomeMoment(event: RecordConcluded, { began, world, own, unit 
     brief: (format) => [brief(format)],
     notes: ({ words, wording }) => {
       const status = checkpointStatus(event, operations, world);
-      // A paused process may yet commit, and the offset of a rejected record depends on the send that follows.
+      // A paused process may still commit, and the offset of a rejected record depends on the send that follows.
       if (status === 'stays' && began.subject.until !== 'commit-offset' && outcome !== 'rejected') {
         const hasSentCommit = operations.some(({ name, client }) => name === 'commit' && client !== 'not-sent');
         return [{ text: outcome === 'unknown' ? words.comesAgain(hasSentCommit) : words.offsetStays, tone: 'warning' }];
@@ -54,7 +54,7 @@ export function outcomeMoment(event: RecordConcluded, { began, world, own, unit 
   };
 }
 
-/** Written code returns nothing, so only its retry is news. */
+/** An inline program returns no outcome, so only its retries are reported. */
 function retryMoment(event: RecordConcluded): Moment | null {
   if (event.outcome !== 'unknown') return null;
   const text: Write<string> = (format) =>

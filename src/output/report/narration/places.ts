@@ -6,7 +6,7 @@ import type { PartitionOffset } from '../../../common/model/record.js';
 import type { WorldState } from '../../../simulator/trace/world-state.js';
 import type { Formatter } from '../formatter.js';
 
-/** Only the topic, if it has one partition. */
+/** Names a partition, or just the topic if it has only one partition. */
 export function logName(place: PartitionPlace, world: WorldState, format: Formatter, form: PlaceForm): string {
   return isPartitioned(place, world) ? format.partition(place, form) : format.wording.kafka.topic(place.topic, form);
 }
@@ -15,7 +15,7 @@ export function isPartitioned({ topic }: PartitionPlace, world: WorldState): boo
   return (world.partitions.get(topic)?.length ?? 0) > 1;
 }
 
-/** Names the partition after a space, but only if another partition has records too. */
+/** Returns the partition name with a leading space, or nothing if no other partition has records. */
 export function partitionNote(place: PartitionPlace, world: WorldState, format: Formatter): string {
   const { words } = format;
   const { topic, partition } = place;
@@ -27,13 +27,13 @@ export function partitionNote(place: PartitionPlace, world: WorldState, format: 
   return ` ${isPartitioned(place, world) ? words.inLog(format.partition(place)) : words.inTopic(topic)}`;
 }
 
-/** Follows the place of a record whose transaction is open or aborted. */
+/** Returns the suffix for a record whose transaction is open or aborted. */
 export function transactionNote(place: PartitionOffset, world: WorldState, { wording }: Formatter): string {
   const state = world.stored(place)?.transaction?.state ?? 'committed';
   return state === 'committed' ? '' : wording.kafka.recordIn[state];
 }
 
-/** What a record carries: its event, or the deletion of its key. Null if it has neither. */
+/** Describes a record's content: its event, or a tombstone for its key. Returns null if it is neither. */
 export function contentOf(place: PartitionOffset, world: WorldState, format: Formatter): string | null {
   const stored = world.stored(place);
   if (!stored || stored.event !== null) return stored?.event ?? null;
@@ -41,7 +41,7 @@ export function contentOf(place: PartitionOffset, world: WorldState, format: For
   return value === null && key !== null ? format.wording.kafka.tombstone(format.value(key)) : null;
 }
 
-/** Records of a partition that the sentence has named already. */
+/** Lists records without their partition, which the surrounding sentence already names. */
 export function recordList(places: readonly PartitionOffset[], world: WorldState, format: Formatter): string {
   const { words, wording } = format;
   const textOf = (place: PartitionOffset) =>

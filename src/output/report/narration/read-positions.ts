@@ -9,7 +9,7 @@ interface Jump extends PartitionOffset {
   readonly from: number;
 }
 
-/** Follows each consumer's position, to find what it passes without getting it. */
+/** Tracks each consumer's position to find the records that it skips. */
 export class ReadPositions {
   readonly #positions = new Map<string, number>();
   readonly #jumps = new WeakMap<TraceEvent, Jump[]>();
@@ -20,7 +20,7 @@ export class ReadPositions {
       for (const record of fetchedRecords(event)) this.#move(event, event.actor, record, 1, true);
   }
 
-  /** The aborted records that a fetch or a move of the position has passed. */
+  /** Returns the aborted records that a fetch or a position change skipped. */
   abortedBefore(event: TraceEvent, world: WorldState): PartitionOffset[] {
     return (this.#jumps.get(event) ?? []).flatMap(({ topic, partition, from, offset }) =>
       world

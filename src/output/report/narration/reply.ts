@@ -23,7 +23,7 @@ export function isImmediateSuccess({ client, error, arrived, name, result }: Ope
   return client === 'ok' && error === null && !arrived && !isRolledBack;
 }
 
-/** The client ends a transaction without records or offsets by itself. */
+/** Whether a Kafka transaction has no records or offsets. The client ends such a transaction locally. */
 export function isEmptyTransaction({ result, client, server }: OperationDone): boolean {
   return result?.kind === 'transaction' && client === 'ok' && server === 'nothing';
 }
@@ -93,7 +93,7 @@ function obstacleText(obstacle: FetchObstacle, world: WorldState, format: Format
     case 'replication':
       return words.awaitsReplication(wording.reply.offset(obstacle.offset) + partitionNote(obstacle, world, format));
     case 'transaction': {
-      // A consumer may have sought past the last stable offset.
+      // A seek may have moved the consumer past the last stable offset.
       const { lastStableOffset } = world.partition(obstacle.topic, obstacle.partition);
       return obstacles.transaction(Math.min(lastStableOffset, obstacle.offset), partitionNote(obstacle, world, format));
     }
@@ -134,7 +134,7 @@ export function errorText({ error }: OperationDone): string {
   return [code, name, constraint && `(${constraint})`].filter(Boolean).join(' ');
 }
 
-/** The error of a Kafka client that has sent nothing, and the reason for it. */
+/** Describes an error that the Kafka client raised without sending a request, and its reason. */
 export function clientRefusalText(operation: OperationDone, { wording: { kafka } }: Formatter): string {
   const { name, error } = operation;
   const state = error?.producerState;

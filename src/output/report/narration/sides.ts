@@ -1,4 +1,4 @@
-// What the client knows about an operation, and what the server has.
+// Describes an operation from the client's and the server's point of view.
 
 import { requestUnder } from '../../../common/model/fault.js';
 import { isKafkaOperation, isLocalCall, TRANSACTION_OPERATIONS } from '../../../common/model/names.js';
@@ -25,13 +25,16 @@ export function isOneWay({ name, client, server, result }: OperationDone): boole
   return name === 'produce' && client === 'ok' && (server === 'refused' || hasNoOffset);
 }
 
-/** The trace of a one-way send does not say whether the broker has stored the record. */
+/**
+ * Returns the server's view. For `acks=0` it must be inferred, because the operation does not record whether the broker
+ * stored the record.
+ */
 export function serverView({ operation, appended, wasExecuted }: Request): ServerView {
   if (!isOneWay(operation)) return operation.server;
   return appended || wasExecuted ? 'done' : 'refused';
 }
 
-/** Both sides of an operation that went wrong, in one line. */
+/** Describes the client's and the server's view of a failed operation in one line. */
 export function bothSides(operation: OperationDone, format: Formatter): string {
   return `${clientSide(operation, format)}; ${serverSide(operation, format)}`;
 }
@@ -55,7 +58,9 @@ function serverSide({ name, server, result }: OperationDone, { words }: Formatte
     : words.server.done(serverName, name);
 }
 
-/** A client that has not sent a request, or has the server's reply, is in no doubt. */
+/**
+ * Whether the client's and the server's views differ. They agree if the request was never sent or the reply arrived.
+ */
 export function viewsDiffer(operation: OperationDone): boolean {
   const { client, server, fault, error } = operation;
   if (client === 'not-sent' || isLocalCall(operation.name) || isEmptyTransaction(operation)) return false;

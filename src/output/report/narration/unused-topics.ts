@@ -2,11 +2,11 @@ import type { Run } from '../../../simulator/engine/run.js';
 import { eventsOf } from '../../../simulator/trace/steps.js';
 import { topicsOf } from '../../../simulator/trace/world-event.js';
 
-/** The topics that the run leaves alone while it uses others, such as those of other branches. */
+/** Finds the topics that the run does not use, such as those of other branches, provided that it uses some topic. */
 export function unusedTopicsOf({ trace, world }: Pick<Run, 'trace' | 'world'>): string[] {
   const [appended, operations] = [eventsOf(trace, 'record-appended'), eventsOf(trace, 'operation')];
   const stored = new Set(appended.map(({ event }) => event));
-  // A send that never succeeds does not say which topic it was for.
+  // The trace does not record the topic of a send that never succeeded.
   const isUnplaced = operations.some(
     ({ name, server, subject }) => name === 'produce' && server !== 'done' && !stored.has(subject),
   );

@@ -1,4 +1,4 @@
-// The violations that a step tells about. Only the verdicts at the end of a run know them.
+// Decides which violations each step reports. They are known only from the verdicts at the end of the run.
 
 import { present } from '../../../common/base/assert.js';
 import { placeText } from '../../../common/model/place-text.js';
@@ -9,31 +9,31 @@ import type { Formatter } from '../formatter.js';
 import type { Write } from './moment.js';
 import { unusedTopicsOf } from './unused-topics.js';
 
-/** An invariant that one step has broken. */
+/** An invariant violation caused by one step. */
 export interface Violation {
   readonly invariant: string;
-  /** The step that broke it. A later step may be the one to tell it. */
+  /** The step that caused the violation. It may be reported in a later step. */
   readonly step: number;
   readonly breaches: readonly Breach[];
   /** A sentence that names the invariant. */
   readonly text: Write<string>;
 }
 
-/** What the end of a run knows, for telling its steps. */
+/** Facts from the finished run that are needed to narrate its earlier steps. */
 export interface Foresight {
   readonly breaches: readonly Breach[];
   /** The steps that begin with a question to the reader. */
   readonly questions: readonly number[];
-  /** The topics that the run leaves alone while it uses others. Their replicas are not worth a line. */
+  /** The topics that the run does not use. Their replicas are omitted from the report. */
   readonly unusedTopics?: readonly string[];
-  /** The questions are asked even where the author's texts are hidden. */
+  /** Set to ask questions even where the author's remarks are hidden. */
   readonly isQuiz?: true;
-  /** The first step that the reader sees. It also tells what earlier steps have broken. */
+  /** The first step that is shown. It also reports the violations from earlier steps. */
   readonly from?: number;
 }
 
 export function foresightOf(run: Run): Foresight {
-  // `drained` judges what is left at the end, so no step breaks it.
+  // `drained` checks only the final state, so no single step violates it.
   const judged = new Set(run.invariants.flatMap(({ name, applies }) => (applies && name !== 'drained' ? name : [])));
   return {
     breaches: breachesOf(run).filter(({ invariant, step }) => step > 0 && judged.has(invariant)),
@@ -42,10 +42,10 @@ export function foresightOf(run: Run): Foresight {
   };
 }
 
-/** That an event is lost says that no later step will save it, which is what a later question tends to ask. */
+/** Reporting a lost event reveals that no later step recovers it, which is often the answer to a later question. */
 const knownInHindsight = 'no-lost-event';
 
-/** Hands out each violation once: at its own step, or with the last question that it could give away. */
+/** Releases each violation once: at its own step, or with the last question whose answer it could reveal. */
 export class ViolationQueue {
   #waiting: readonly Breach[];
   readonly #lastQuestion: number;
@@ -80,7 +80,10 @@ function violationOf(breaches: readonly Breach[], toldAt: number): Violation {
   return { invariant, step, breaches, text };
 }
 
-/** The evidence describes the end of the run. Its offsets and counts may not be true yet at the breach. */
+/**
+ * Describes a violation at the time it occurs. The evidence describes the final state, so its offsets and counts may
+ * not apply yet.
+ */
 export function breachText({ invariant, evidence, rows }: Breach, { words, wording, language }: Formatter): string {
   const { code, args, shownArgs } = evidence;
   if (invariant === knownInHindsight && code !== 'lost-tombstone' && code !== 'lost-part') {

@@ -1,4 +1,4 @@
-// A program whose code is in the scenario has no names for its statements, no variants, and no result to return.
+// An inline program has its code in the scenario. It has no statement names, variants or return value.
 
 import { writtenPrograms } from '../../../simulator/programs/written/programs.js';
 import type { WorldState } from '../../../simulator/trace/world-state.js';

@@ -20,7 +20,7 @@ export function withAuthor(moments: readonly Moment[], { ask, quiz, say, action 
   }));
 }
 
-/** In doubt the question comes first, where nothing has given the answer away. */
+/** Finds the moment that answers a question. Defaults to the first moment, before anything can reveal the answer. */
 function answeringMoment(moments: readonly Moment[], question: string): number {
   const answers = answeringOperations.find(([pattern]) => pattern.test(question))?.[1];
   const find = (test: (message: Message) => boolean | undefined) =>

@@ -10,7 +10,7 @@ import { verdictText } from './verdict-text.js';
 
 const shownPieces = 2;
 
-/** The trace has these before the operation that causes them. */
+/** Event kinds that precede the operation that causes them in the trace. */
 const early: readonly TraceEvent['kind'][] = [
   'rows-committed',
   'record-appended',
@@ -26,7 +26,10 @@ export interface DrawnStep {
   readonly origins: readonly TraceEvent[];
 }
 
-/** The moments of all steps. Each violation is on the moment that causes it, or on the question that it waits for. */
+/**
+ * Returns the moments of all steps. Each violation is attached to the moment that caused it, or to the question until
+ * which it is deferred.
+ */
 export function withBreaches(steps: readonly DrawnStep[], run: Run): Moment[] {
   const { trace } = run;
   const moments = steps.flatMap((each) => each.moments);
@@ -53,7 +56,7 @@ export function withBreaches(steps: readonly DrawnStep[], run: Run): Moment[] {
   });
 }
 
-/** The index of the moment within its step. `starts` has the place of each moment in the trace. */
+/** Finds the index of a violation's moment within its step. `starts` holds each moment's position in the trace. */
 function momentOf({ at }: Breach, starts: readonly number[], trace: readonly TraceEvent[]): number {
   const next = early.some((kind) => kind === trace[at]?.kind) ? starts.findIndex((start) => start >= at) : -1;
   return Math.max(0, next >= 0 ? next : starts.findLastIndex((start) => start <= at));

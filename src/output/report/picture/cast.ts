@@ -6,7 +6,7 @@ import { brokerId, databaseId, outsideId } from '../../picture/cast.js';
 import type { CastMember, Moment } from '../../picture/picture.js';
 import { unusedTopicsOf } from '../narration/unused-topics.js';
 
-/** Omits the participants that do nothing in this branch. */
+/** Lists the participants and servers, omitting participants that do nothing in this branch. */
 export function castOf({ world, trace }: Pick<Run, 'world' | 'trace'>, moments: readonly Moment[]): CastMember[] {
   const servers = new Map<string, Set<string>>();
   for (const { actor, message } of moments) {

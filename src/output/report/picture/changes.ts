@@ -47,7 +47,7 @@ function lastStableOffset(event: TraceEvent, world: WorldState): PictureChange[]
   return [{ kind: 'last-stable', topic, partition, offset: hasTransactions ? log.lastStableOffset : null }];
 }
 
-/** A picture repeats a value in its record and in each message about it. */
+/** Truncates a value, because a picture repeats it in the record and in every message about that record. */
 export function shownValue(value: string | null): string | null {
   return value && formats.en.truncate(value);
 }

@@ -57,7 +57,7 @@ function verdictOf(invariant: CheckedInvariant, run: Run, hasOwnProgram: boolean
   return { name, verdict, expected: (verdict === 'violated') === announced, text, evidence };
 }
 
-/** A page holds every branch, so it needs no command for another one. */
+/** Builds the suggested commands. A page contains every branch, so none of them switches branches. */
 function suggestionsOf({ scenario, runs, options }: Report): PictureEnd['next'] {
   // The trace must not depend on the platform, or on the folder that the file is in.
   const report = { scenario, runs, options: { ...options, target: options.target.replace(/^.*[\\/]/, '') } };

@@ -2,12 +2,12 @@ import type { TraceEvent } from '../../../simulator/trace/event.js';
 import type { WorldState } from '../../../simulator/trace/world-state.js';
 import type { PictureChange } from '../../picture/picture.js';
 
-/** Follows the live consumers that are out of their group although their code never asked to leave. */
+/** Tracks live consumers that were removed from their group although the application never asked to leave. */
 export class Evictions {
   readonly #evicted = new Set<string>();
   /** The consumers whose client sends LeaveGroup because they polled too late. */
   readonly #late = new Set<string>();
-  /** A crashed process leaves its member behind. That member's timeout says nothing about the restarted process. */
+  /** Group members left behind by crashed processes. Their session timeouts do not affect the restarted process. */
   readonly #formerMembers = new Set<string>();
 
   changesOf(event: TraceEvent, world: WorldState): PictureChange[] {

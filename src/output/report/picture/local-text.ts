@@ -11,7 +11,10 @@ export function localText(write: Write<string>): LocalText {
   return { en: write(formats.en), ru: write(formats.ru) };
 }
 
-/** A text of several lines ends with a row of a diff or with the author's own words, so it gets no full stop. */
+/**
+ * Formats text as a sentence. Multi-line text gets no final period, because it ends with a diff row or the author's own
+ * text.
+ */
 export function sentence(write: Write<string>): LocalText {
   return localText((format) => {
     const text = format.truncate(write(format));

@@ -9,8 +9,8 @@ const lockingClause =
   /\bFOR\s+(?:UPDATE|NO\s+KEY\s+UPDATE|SHARE|KEY\s+SHARE)(?:\s+(?:NOWAIT|SKIP\s+LOCKED))?(?:\s+LIMIT\s+\S+)?[\s;]*$/i;
 
 /**
- * The stored rows that a statement has locked. The trace has only its result, so this gives nothing unless the result
- * names the rows beyond doubt.
+ * Infers the rows that a statement locked. The trace has only the query result, so this returns undefined unless the
+ * result identifies the rows unambiguously.
  */
 export function locksOf({ operation: { sql, result }, session, world }: Request, database: string): Message['locks'] {
   if (!sql || result?.kind !== 'sql' || !lockingClause.test(sql.text)) return undefined;

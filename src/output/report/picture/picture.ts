@@ -56,7 +56,7 @@ export function pictureOf(report: Report, run: Run, sessions: SessionHistory): P
   return { ...picture, terms: termsOf(picture), variants: variantInfos(report.scenario) };
 }
 
-/** A drain that finds no work is one moment. */
+/** Collapses a drain that found no work into a single moment. */
 function idleMoment({ began }: StepEvents, moments: readonly Moment[]): Moment {
   return {
     step: began.step,

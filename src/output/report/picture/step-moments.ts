@@ -16,7 +16,7 @@ import { localText, sentences } from './local-text.js';
 import { messageOf, returnedRows } from './message.js';
 import type { OpenTransactions } from './open-transactions.js';
 
-/** The state that lasts from step to step. */
+/** The state carried from step to step. */
 export interface RunState {
   readonly world: WorldState;
   readonly sessions: SessionHistory;
@@ -32,10 +32,10 @@ interface Draft extends Pick<PictureMoment, 'actor' | 'label' | 'message' | 'out
   readonly changes: PictureChange[];
 }
 
-/** Adds to a step's moments what each one changes, and joins those that belong in one frame of the picture. */
+/** Attaches state changes to a step's moments, and merges moments that belong in the same frame of the picture. */
 export class StepMoments {
   readonly #drafts: Draft[] = [];
-  /** The trace reports changes before the operation that made them. They wait here for its moment. */
+  /** Changes buffered until their operation's moment, because they precede the operation in the trace. */
   #pending: PictureChange[] = [];
   /** The clock before the latest moment in which time passes. */
   #clockBefore = 0;
@@ -109,7 +109,7 @@ export class StepMoments {
     if (last) for (const change of lost) this.#noteRollback(last, change);
   }
 
-  /** `isExplained` means that the event itself is the reason why the session has ended. */
+  /** `isExplained` is true if the event itself explains why the session ended. */
   #addTransaction(change: TransactionChange, event: TraceEvent, isExplained: boolean): void {
     this.state.transactions.add(change);
     const shown = transactionChange(change);
@@ -147,7 +147,7 @@ export class StepMoments {
     const target = sessions.targets.get(id);
     const database = target?.database ?? world.processes.get(actor)?.database ?? '';
     const transaction = transactions.after(operation, target?.session ?? '', lost.length > 0 && target !== undefined);
-    // The trace has the group's reaction before the request that causes it.
+    // In the trace, the group change precedes the request that causes it.
     const isMembership = name === 'join' || name === 'leave';
     const reaction = isMembership && this.#drafts.at(-1)?.actor === brokerId ? this.#drafts.pop() : undefined;
     if (reaction) this.#pending = [...reaction.changes, ...this.#pending];
@@ -156,7 +156,7 @@ export class StepMoments {
     if (transaction === 'lost') texts.push(...lost.flatMap((change) => textsOf(rollbackMoment(operation, change))));
   }
 
-  /** A crash joins the operation that it interrupts, and a start joins the stop before it. */
+  /** Merges a crash into the operation that it interrupts, and a start into the preceding stop. */
   #addProcess(moment: Moment, event: ProcessChanged): void {
     const last = this.#drafts.at(-1);
     const isSame = last?.actor === event.name;
@@ -180,7 +180,7 @@ export class StepMoments {
     }
   }
 
-  /** Related events in a row, such as those of one rebalance, share a moment. */
+  /** Merges consecutive related events, such as those of one rebalance, into one moment. */
   #addBackground(event: TraceEvent, moment?: Moment): void {
     // The sentence about the group's settled state already lists the assignments.
     const isAssigned = event.kind === 'assignment-changed' && event.cause === 'assigned' && this.#hasGroupChanged;

@@ -4,7 +4,7 @@ import { GLOSSARY_TERMS, type GlossaryTerm, glossaries, termsInSentence } from '
 
 type Role = Extract<CastMember, { kind: 'participant' }>['role'];
 
-/** The terms in the labels with which the page draws a change or a cast member. */
+/** The glossary terms in the page's labels for each change kind and participant role. */
 const drawnTerms: Partial<Record<PictureChange['kind'] | Role, readonly GlossaryTerm[]>> = {
   partitions: ['broker', 'topic', 'partition', 'offset'],
   position: ['position'],

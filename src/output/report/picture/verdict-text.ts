@@ -5,7 +5,7 @@ import { type DataInvariantSpec, tableName } from '../../../simulator/invariants
 import type { Formatter } from '../formatter.js';
 import { sentence } from './local-text.js';
 
-/** Says in words what an invariant has found. Of a custom one, only the name is known. */
+/** Describes an invariant's verdict. For a custom invariant, only the name is available. */
 export function verdictText(name: string, verdict: 'holds' | 'violated', { branch }: Run): LocalText {
   const builtIn = INVARIANTS.find((each) => each === name);
   const data = branch.dataInvariants.find((each) => each.name === name);

@@ -5,7 +5,10 @@ import { ownOperations, type StepEvents } from '../../../simulator/trace/steps.j
 import type { WorldState } from '../../../simulator/trace/world-state.js';
 import { numberOptions } from './number-options.js';
 
-/** Asks how many records an actor's fetch returns, if that depends on its isolation level. `world` is after the step. */
+/**
+ * Asks how many records an actor's fetch returns, if that depends on its isolation level. `world` is the state after
+ * the step.
+ */
 export function fetchedQuestion(step: StepEvents, world: WorldState) {
   const [fetch] = ownOperations(step);
   if (fetch?.client !== 'ok' || fetch.fault) return [];
@@ -15,7 +18,7 @@ export function fetchedQuestion(step: StepEvents, world: WorldState) {
     records.some(({ topic, partition, offset }) => {
       const log = world.partition(topic, partition);
       const stored = log.at(offset);
-      // An abort marker stands between an aborted record and the next one.
+      // An abort marker occupies the offset between an aborted record and the next record.
       return (stored && !isCommitted(stored)) || isAborted(log.at(offset - 2));
     });
   if (!dependsOnLevel) return [];

@@ -23,7 +23,7 @@ export interface Question {
   readonly subject: string;
   /** The record, or the group's partition. */
   readonly place?: RecordRef | PartitionPlace;
-  /** The possible answers: keys of the wording, or numbers. */
+  /** The possible answers, as message keys or numbers. */
   readonly options: readonly string[];
   readonly right: string;
   /** Whether this question rephrases the step's `ask`. */
@@ -33,7 +33,7 @@ export interface Question {
 /** Row counts, the record count and the committed offset before a step. */
 interface StateBefore {
   readonly rows: ReadonlyMap<string, number>;
-  /** In all topics. */
+  /** The total record count across all topics. */
   readonly records: number;
   readonly committed: number | null;
   /** Whether any session had uncommitted writes. */
@@ -41,8 +41,9 @@ interface StateBefore {
 }
 
 /**
- * Picks one question per decisive step: a step with an `ask`, a fault, a blocked statement, or a fetch that meets an open
- * or aborted Kafka transaction. A run without such steps uses its `run` steps. Prefers a question that matches the `ask`, then the kind used least so far.
+ * Picks one question per key step: a step with an `ask`, a fault, a blocked statement, or a fetch that encounters an
+ * open or aborted Kafka transaction. A run without such steps uses its `run` steps. Prefers a question that matches the
+ * `ask`, then the kind used least so far.
  */
 export function questionsOf(runs: readonly Run[]): Question[][] {
   const timesAsked = new Map<QuestionKind, number>();
@@ -58,7 +59,7 @@ export function questionsOf(runs: readonly Run[]): Question[][] {
   );
 }
 
-/** All possible questions for each decisive step, in order of priority. */
+/** Returns all possible questions for each key step, in priority order. */
 function candidatesByStep(trace: readonly TraceEvent[]): Question[][] {
   const steps = stepsOf(trace).filter(({ began }) => began.line !== null);
   const decisive = steps.filter(isDecisive);

@@ -41,7 +41,7 @@ function caseLine({ name, status, snapshot }: CaseResult, { suite }: Wording, pa
   return colourOf(status, paint)(line) + (word === '' ? '' : paint.quiet(` · ${word}`));
 }
 
-/** The notes of a case that did not pass follow with its failure. */
+/** Renders the notes of a passed case. For other cases, the notes are printed with the failure. */
 function noteLines({ status, findings }: CaseResult, { paint, columns }: Layout): string[] {
   return status === 'passed' ? findings.flatMap(({ text }) => paragraph(text, 4, columns).map(paint.warning)) : [];
 }

@@ -5,10 +5,10 @@ import type { SuiteReporter } from './reporter.js';
 import type { CaseResult, Finding } from './result.js';
 
 /**
- * GitHub Actions annotations: workflow commands that mark the failing line of the scenario
- * (https://docs.github.com/actions/reference/workflow-commands-for-github-actions).
- * GitHub shows only ten errors of a step, so there is one for each cause, and PostgreSQL's errors come first.
- * `toRepositoryPath` makes a file's name relative to the root of the repository.
+ * Prints GitHub Actions annotations that mark the failing scenario line
+ * (https://docs.github.com/actions/reference/workflow-commands-for-github-actions). GitHub shows only ten errors per
+ * step, so there is one annotation per cause, and PostgreSQL errors come first. `toRepositoryPath` makes a path
+ * relative to the repository root.
  */
 export function githubReporter(wording: Wording, toRepositoryPath = (file: string) => file): SuiteReporter {
   const { suite } = wording;
@@ -39,7 +39,7 @@ export function githubReporter(wording: Wording, toRepositoryPath = (file: strin
 
 type CaseCause = Cause<Finding & { readonly result: CaseResult }>;
 
-/** An error in an included file is one cause for all scenarios. Each consequence then names its scenario. */
+/** Merges an error in an included file into one cause for all scenarios. Each consequence then names its scenario. */
 function mergeIncluded(causes: readonly CaseCause[]): CaseCause[] {
   const merged = new Map<string | CaseCause, CaseCause>();
   for (const cause of causes) {

@@ -4,8 +4,8 @@ import { type SuiteReporter, type SuiteSummary, statusCounts, totalDurationMs } 
 import type { CaseResult } from './result.js';
 
 /**
- * JUnit XML in the Ant format that CI servers read, with one suite per file. A failed case is a `failure`; a case that
- * cannot be judged (inconclusive, invalid, a bug) is an `error`.
+ * Prints JUnit XML in the Ant format that CI servers read, with one suite per file. A failed case is a `failure`; a
+ * case without a verdict (inconclusive, invalid or an internal error) is an `error`.
  */
 export function junitReporter({ suite }: Wording): SuiteReporter {
   return {

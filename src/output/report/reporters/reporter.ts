@@ -22,7 +22,7 @@ export interface SuiteSummary {
   /** Cases skipped because the suite ended early; `endedBy` says why. */
   readonly notRun: readonly Pick<CaseResult, 'name' | 'file'>[];
   readonly endedBy: 'interrupted' | 'bail' | 'no-start' | 'not-written' | 'obstacle' | null;
-  /** Only `verify` has them. They are among the planned cases, and not among the results. */
+  /** Used only by `verify`. Skipped cases count as planned, but are not in `results`. */
   readonly skipped?: readonly SkippedCase[];
   /** Snapshot files that belong to no scenario. */
   readonly obsolete: readonly string[];
@@ -46,7 +46,7 @@ export function worstStatus(results: readonly CaseResult[]): CaseStatus {
   return CASE_STATUSES.find((status) => results.some((result) => result.status === status)) ?? 'passed';
 }
 
-/** The sum over the cases. With several workers, it exceeds the elapsed time. */
+/** Sums the case durations. With several workers, the sum exceeds the elapsed time. */
 export function totalDurationMs(results: readonly CaseResult[]): number {
   return results.reduce((sum, { durationMs = 0 }) => sum + durationMs, 0);
 }

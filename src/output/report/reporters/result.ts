@@ -24,7 +24,7 @@ export interface CaseResult {
   /** Null if no snapshot was compared: the case failed before that, or snapshots are off. */
   readonly snapshot: SnapshotResult['kind'] | null;
   readonly findings: readonly Finding[];
-  /** Advice on a failed case, which only the reports for people show. */
+  /** Advice for a failed case, shown only in human-readable reports. */
   readonly hint?: string;
   /** Wall-clock time; absent if nothing ran. */
   readonly durationMs?: number;
@@ -95,7 +95,10 @@ export function toCaseResult(source: CaseSource, played: PlayedCase, wording: Wo
   };
 }
 
-/** An own program must mend its violations, so it gets no hint on how to expect them. */
+/**
+ * Suggests how to declare violations as expected. External handlers get no hint, because their violations must be
+ * fixed.
+ */
 function violatesHint({ scenario, variant }: SuiteCase, { runs }: PlayedCase, { suite }: Wording): string | null {
   const violated = runs
     .map(({ invariants }) => invariants.filter(({ verdict }) => verdict === 'violated'))

@@ -7,7 +7,7 @@ import { percent } from './tables.js';
 
 export type Separator = 'comma' | 'semicolon';
 
-/** Null is an empty cell. Numbers are whole, because Excel reads fractions by its locale, and 2/3 as a date. */
+/** Null is an empty cell. Numbers must be integers, because Excel parses decimals by locale and reads 2/3 as a date. */
 type Cell = string | number | null;
 
 /** One row for each student. Without the BOM, Excel would not read UTF-8; a `sep=` line would make it ignore the BOM. */
@@ -57,10 +57,13 @@ export function renderResultsCsv(
   return `\ufeff${lines.join('\r\n')}\r\n`;
 }
 
-/** Also after a separator, where a cell begins if the spreadsheet expects the other one. Includes full-width signs. */
+/**
+ * Matches the start of a formula, including full-width signs. Also matches after a comma or semicolon, where a cell
+ * begins if the spreadsheet expects the other separator.
+ */
 const formulaStart = /(^|[,;])(?=[\s"]*[=+\-@＝＋－＠])/g;
 
-/** What a spreadsheet would turn into a date or another number, such as 007 or 12-05. */
+/** Matches text that a spreadsheet would convert to a date or a different number, such as 007 or 12-05. */
 const numberLike = /^(?![1-9]\d{0,10}$)\d[\d\s.,:/e%+-]*$/i;
 
 function cellText(cell: Cell): string {

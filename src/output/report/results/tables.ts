@@ -18,7 +18,7 @@ export function percent(part: number, whole: number): number | null {
   return whole === 0 ? null : Math.floor((100 * part) / whole);
 }
 
-/** The students, and then every lesson of the course, with its most common wrong answer below it. */
+/** Renders the students, then every lesson with its most common wrong answer. */
 export function renderClassTable(
   course: Course,
   students: readonly StudentResult[],
@@ -111,7 +111,10 @@ function titleLines({ title }: Course, language: Language, { columns, color }: D
   return paragraph(toOneLine(title[language]), 0, columns).map(paintFor(color).heading);
 }
 
-/** The first column is text and wraps. The others are aligned to the right. A note goes below the row with its index. */
+/**
+ * Renders a table whose first column wraps and whose other columns are right-aligned. Each note goes below the row with
+ * the same index.
+ */
 function table(
   heading: readonly string[],
   rows: readonly (readonly (string | number | null)[])[],

@@ -17,11 +17,13 @@ export type { Told };
 
 type EventOf<Kind> = Extract<BrokerEvent, { kind: Kind }>;
 
-/** A batch with more records gets one line. */
+/** A batch with more records than this is summarized in one line. */
 const linesPerBatch = 5;
 const shownBytes = { key: 64, value: 160 };
 
-/** Returns null if the event is no news, and otherwise a function that words it. Keeps `names` up to date either way. */
+/**
+ * Returns a function that formats the event, or null if the event is not worth logging. Updates `names` in both cases.
+ */
 export function tellBrokerEvent(event: BrokerEvent, names: MemberNames, words: ServeWording): (() => Told[]) | null {
   const { facts, places } = words;
   const logOf = (place: PartitionPlace, form: PlaceForm = 'alone') => places.partition(placeOf(place), form);
@@ -45,7 +47,7 @@ export function tellBrokerEvent(event: BrokerEvent, names: MemberNames, words: S
       return one('-', 'removed', () => facts.truncated(logOf(event), event.to));
     case 'offset-committed': {
       const { group, offset, previous } = event;
-      // A client's timer commits the same offset again and again.
+      // Auto-commit repeatedly commits the same offset.
       if (offset === previous) return null;
       const backFrom = previous !== null && previous > offset ? previous : null;
       return one('✓', backFrom === null ? 'plain' : 'warning', () =>
@@ -93,7 +95,7 @@ function countsOf(removed: EventOf<'log-compacted'>['removed']): [CompactionCaus
   return [...counts];
 }
 
-/** The set-up has no client id. */
+/** Returns null for records written during setup, which have no client id. */
 function senderOf({ clientId }: { readonly clientId: string }): string | null {
   return clientId === '' ? null : nameText(clientId);
 }

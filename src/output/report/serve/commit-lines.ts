@@ -1,4 +1,4 @@
-// The lines of the PostgreSQL port: what a commit wrote, and both sides of its fault.
+// Log lines for the PostgreSQL port: what a commit wrote, and the client's and the server's view of an injected fault.
 
 import { builtInOperations } from '../../../common/model/operations.js';
 import type { RowChange } from '../../../common/model/sql.js';

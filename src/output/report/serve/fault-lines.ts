@@ -1,4 +1,4 @@
-// Both sides of a fault: what the client knows, and what the broker has.
+// Log lines for an injected fault, with the client's and the broker's view.
 
 import { faultTexts } from '../../../common/model/fault-descriptions.js';
 import { builtInOperations } from '../../../common/model/operations.js';

@@ -8,13 +8,13 @@ interface Named {
   readonly number: number;
   /** Whether another member has had the same client id. */
   isShared: boolean;
-  /** What it had after the last rebalance. */
+  /** The member's assignment after the last rebalance. */
   assignment?: Uint8Array;
 }
 
 /** Names a member by its client id. Many clients have the same id by default; such members become `id#1`, `id#2`. */
 export class MemberNames {
-  /** By group, then by member id. */
+  /** Members, keyed by group and then by member id. */
   readonly #groups = new Map<string, Map<string, Named>>();
 
   of(member: GroupMember): string {
@@ -22,7 +22,7 @@ export class MemberNames {
     return nameText(clientId) + (isShared ? `#${number}` : '');
   }
 
-  /** Returns the name that the member had. */
+  /** Removes a member and returns its display name. */
   remove(member: GroupMember): string {
     const name = this.of(member);
     const members = this.#groups.get(member.group);
@@ -31,7 +31,10 @@ export class MemberNames {
     return name;
   }
 
-  /** Takes a Stable group. Returns the partitions that a cooperative rebalance has taken away and given to nobody yet. */
+  /**
+   * Records the assignments of a Stable group. Returns the partitions that a cooperative rebalance revoked and has not
+   * reassigned yet.
+   */
   noteAssignments({ group, members, protocolName }: GroupView): Assignment {
     const handedOver = new Map<string, number[]>();
     if (protocolName !== 'cooperative-sticky') return handedOver;

@@ -12,7 +12,7 @@ import { nameText } from './shown-text.js';
 
 export const serveWordings: Readonly<Record<Language, ServeWording>> = { en, ru };
 
-/** A client retries for ever, so the same complaint comes at most once in this time. */
+/** Clients retry forever, so each warning is logged at most once per interval. */
 const silenceMilliseconds = 60_000;
 const rememberedComplaints = 1000;
 
@@ -22,18 +22,21 @@ export interface NarratorOptions {
   bugText(error: unknown): string;
 }
 
-/** Turns the events of the Kafka port into the lines of `serve`. */
+/** Converts Kafka port events to `serve` log lines. */
 export class PortNarrator {
   readonly words: ServeWording;
   readonly names = new MemberNames();
-  /** When each complaint was last shown, oldest first. */
+  /** When each warning was last logged, oldest first. */
   readonly #complaints = new Map<string, Instant>();
 
   constructor(private readonly options: NarratorOptions) {
     this.words = serveWordings[options.lang];
   }
 
-  /** Call it for every event. Returns null if the event is no news; words cost nothing until the result is called. */
+  /**
+   * Must be called for every event. Returns a function that formats the lines lazily, or null if the event is not worth
+   * logging.
+   */
   tell(event: PortEvent): (() => ServeLine[]) | null {
     const told = this.#tell(event);
     return told && (() => this.lines(told()));
@@ -58,7 +61,7 @@ export class PortNarrator {
       case 'refused': {
         const client = event.clientId === null ? null : nameText(event.clientId);
         const text = words.refused(client, refusalText(event.refusal, words));
-        // The details of a broken request may change from retry to retry.
+        // The details of a malformed request may change between retries.
         return this.complain(text, 'detail' in event.refusal ? `${client} ${event.refusal.reason}` : text);
       }
       case 'cluster-unreachable':
@@ -68,7 +71,7 @@ export class PortNarrator {
     }
   }
 
-  /** Null if the same complaint has been shown lately. */
+  /** Returns a warning, or null if the same warning was logged recently. */
   complain(text: string, key = text): (() => Told[]) | null {
     const now = this.options.now();
     if (now - (this.#complaints.get(key) ?? -Infinity) < silenceMilliseconds) return null;
@@ -98,7 +101,7 @@ export function refusalText(refusal: Refusal, { refusals }: ServeWording): strin
   }
 }
 
-/** Bytes as MiB, and milliseconds as seconds. */
+/** Converts bytes to MiB and milliseconds to seconds. */
 function inUsualUnit(limit: keyof typeof portLimits): number {
   if (limit.endsWith('Bytes')) return portLimits[limit] / 1024 / 1024;
   return limit.endsWith('Milliseconds') ? portLimits[limit] / 1000 : portLimits[limit];

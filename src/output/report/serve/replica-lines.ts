@@ -3,7 +3,7 @@ import type { ServeWording } from '../../wording/en/serve.js';
 import type { Told } from './serve-line.js';
 import { placeOf } from './shown-text.js';
 
-/** Null unless the leader or the in-sync set has changed. */
+/** Returns null unless the leader or the in-sync replica set changed. */
 export function replicaLine(
   event: Extract<BrokerEvent, { kind: 'replicas-changed' }>,
   words: ServeWording,

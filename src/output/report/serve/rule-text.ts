@@ -5,7 +5,7 @@ import type { CommitRule } from '../../../servers/wire/postgres-proxy/commit-rul
 
 export type ServeRule = FaultRule | CommitRule;
 
-/** A rule as `--fault` takes it. */
+/** Formats a rule in `--fault` syntax. */
 export function ruleText(rule: ServeRule): string {
   const { operation, fault, times = 1 } = rule;
   const conditions = conditionsOf(rule).flatMap(([word, value]) =>

@@ -3,18 +3,18 @@ import { visible } from '../../../common/text/visible.js';
 
 export type Tone = 'plain' | keyof Paint;
 
-/** One line of `serve`. */
+/** One line of `serve` output. */
 export interface ServeLine {
-  /** The time of day, and the sign that says what kind of line it is. Absent in the opening and closing lines. */
+  /** The time of day, and a symbol for the kind of line. Absent from startup and shutdown lines. */
   readonly stamp?: { readonly time: string; readonly sign: string };
-  /** May quote clients, so only {@link paintedLine} may print it. */
+  /** May contain untrusted client input, so print it only through {@link renderServeLine}. */
   readonly text: string;
   readonly tone: Tone;
 }
 
 const longestLine = 2000;
 
-/** Escapes and colours a line. `wrap` splits it into rows that follow `indent` columns. */
+/** Escapes and colors a line. `wrap` splits it into rows that start after `indent` columns. */
 export function paintedLine(
   { stamp, text, tone }: ServeLine,
   paint: Paint,
@@ -29,5 +29,5 @@ export function paintedLine(
   );
 }
 
-/** A line without its time. */
+/** A log line without its timestamp. */
 export type Told = readonly [sign: string, text: string, tone: Tone];

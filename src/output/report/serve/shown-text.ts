@@ -1,9 +1,9 @@
-// Short forms of what clients send. Each takes constant time, however long its input.
+// Truncates client input for display. Each function takes constant time regardless of input length.
 
 import type { PartitionPlace } from '../../../common/model/place-text.js';
 import { hexOf } from '../../../servers/kafka/protocol/record-text.js';
 
-/** Kafka's limit for a topic. Client ids and groups may be much longer. */
+/** Kafka's maximum topic name length. Client and group ids may be much longer. */
 const longestName = 249;
 
 export function nameText(name: string): string {
@@ -12,8 +12,8 @@ export function nameText(name: string): string {
 }
 
 /**
- * The first `limit` bytes of a key or value. Bytes that are not text become `\x` and hexadecimal digits.
- * `size` words the length of one that is cut.
+ * Formats the first `limit` bytes of a key or value. Binary data is shown as `\x` and hex digits. `size` formats the
+ * full length of a truncated value.
  */
 export function bytesText(bytes: Uint8Array, limit: number, size: (bytes: number) => string): string {
   if (bytes.length === 0) return '""';
@@ -28,7 +28,7 @@ function textAtStart(bytes: Uint8Array, limit: number): string | null {
   const start = bytes.subarray(0, limit);
   if (start.some((byte) => byte < 9)) return null;
   try {
-    // A stream keeps back a character that the cut has split.
+    // Streaming mode holds back a character that was split by the truncation.
     return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(start, { stream: bytes.length > limit });
   } catch {
     return null;

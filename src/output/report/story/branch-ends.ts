@@ -10,7 +10,7 @@ import { databasesOf, namedTables } from './tables.js';
 const maxFacts = 4;
 const maxValueLength = 16;
 
-/** Short descriptions of a run's final state, keyed by subject. An empty one differs from others, but is not shown. */
+/** Short descriptions of a run's final state, keyed by subject. An empty description is compared but not shown. */
 type Facts = ReadonlyMap<string, string>;
 
 /** For each run, the facts that distinguish its final state. If no fact differs, compares the last outcomes. */
@@ -31,8 +31,8 @@ export function differingStores(scenario: Scenario, runs: readonly Run[], format
 }
 
 /**
- * For each run, the topics that other runs use instead of its own. A topic that they use as well, such as a dead-letter
- * topic, is worth naming when it stays empty.
+ * Returns, for each run, the topics that other runs use instead of this run's topics. A topic that they use in
+ * addition, such as a dead-letter topic, is excluded, because it is worth showing that it stayed empty.
  */
 function foreignTopics(runs: readonly Run[]): string[][] {
   const unused = runs.map(unusedTopicsOf);

@@ -8,7 +8,7 @@ import { differingEnds } from './branch-ends.js';
 /** Table cells do not wrap at this space. */
 const noBreakSpace = '\u00a0';
 
-/** 1-based. */
+/** Returns the branch's 1-based number. */
 export function branchNumber({ branches }: Scenario, { name }: BranchSpec): number {
   return branches.findIndex((branch) => branch.name === name) + 1;
 }
@@ -26,7 +26,10 @@ export function branchHeading(scenario: Scenario, branch: BranchSpec, format: Fo
   return format.prose(text, 0).map(format.paint.heading);
 }
 
-/** A row for each branch: its title, what differs at the end, and the invariants that it violates. A refused branch has no run. */
+/**
+ * Renders a row for each branch: its title, how its final state differs, and the invariants that it violates. A branch
+ * that the engine rejected has no run.
+ */
 export function branchTable(scenario: Scenario, runs: readonly Run[], format: Formatter): string[] {
   const { words, paint, columns } = format;
   const ends = differingEnds(scenario, runs, format);

@@ -1,4 +1,4 @@
-// What follows a lesson or a challenge in its course.
+// Suggests what to do after a lesson or challenge in a course.
 
 import type { Language } from '../../../common/model/text.js';
 import { type Course, lessonsOf } from '../../../simulator/course/course.js';
@@ -7,12 +7,15 @@ import { pathWordings } from '../../wording/path-wordings.js';
 import { wordings } from '../../wording/wordings.js';
 
 export interface Suggestion {
-  /** Without the leading `inbox-sim`. */
+  /** The command without the leading `inbox-sim`. */
   readonly command: string;
   readonly why: string;
 }
 
-/** What follows a lesson or a challenge of the path, the main suggestion first. Empty for any other id. */
+/**
+ * Returns suggestions after a lesson or challenge on the learning path, with the main one first. Empty for any other
+ * id.
+ */
 export function nextOnPath(course: Course, id: string, language: Language): Suggestion[] {
   const { path = [] } = course;
   const texts = pathWordings[language].next;
@@ -28,7 +31,7 @@ export function nextOnPath(course: Course, id: string, language: Language): Sugg
   return homework.length > 0 ? homework : [afterCourse(course, language)];
 }
 
-/** A lesson's twin and, in a chapter, what follows the lesson. */
+/** Suggests a lesson's companion lesson and, if the lesson is in a chapter, what comes next. */
 export function nextInChapters(course: Course, id: string, language: Language): Suggestion[] {
   const { suggestions } = wordings[language].story;
   const lessons = lessonsOf({ chapters: course.chapters }).map((lesson) => lesson.id);

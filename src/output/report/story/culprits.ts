@@ -2,7 +2,7 @@ import type { PartitionPlace } from '../../../common/model/place-text.js';
 import type { Row } from '../../../common/model/sql.js';
 import type { Violation } from '../narration/violation.js';
 
-/** The rows, records and outside actions that the violations of a step are about. */
+/** The rows, records and external calls involved in a step's violations. */
 export class Culprits {
   readonly #keys: ReadonlySet<string>;
 
@@ -25,7 +25,7 @@ export class Culprits {
     return this.#has([topic, partition, offset]);
   }
 
-  /** `index` is the place in the world's ledger. */
+  /** `index` is the call's position in the world's ledger. */
   hasCall(index: number): boolean {
     return this.#has(index);
   }

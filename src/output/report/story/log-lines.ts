@@ -13,7 +13,7 @@ import { logName } from '../narration/places.js';
 import type { Culprits } from './culprits.js';
 import { drawTable, omittedNote, type ShownRow } from './store-grid.js';
 
-/** Whether the number of its records would hide what the log is like. */
+/** Whether a record count alone would hide important details, such as transactions, compaction or lagging replicas. */
 export function needsTable({ markers, records, compacted, replicas, end }: PartitionState): boolean {
   if (replicas) return end > 0 && replicas.replicas.some(({ inSync, logEnd }) => !inSync || logEnd < end);
   return markers.length > 0 || compacted.length > 0 || records.some(({ transaction }) => transaction);

@@ -97,7 +97,10 @@ class MomentWriter {
     return count <= shownCounts.positions;
   }
 
-  /** Empty while only the step's own participant acts. After another one acts, every line starts with a name. */
+  /**
+   * Returns the actor name prefix. It is empty until a participant other than the step's own acts; after that, every
+   * line has one.
+   */
   #prefix(actor: string | null): string {
     this.#showsNames ||= actor !== this.stepActor;
     return this.#showsNames ? `${actor}: ` : '';
@@ -128,7 +131,10 @@ function layOut({ text, tone, sign }: Line, prefix: string, format: Formatter): 
   return tone === 'done' || tone === 'plain' ? lines : lines.map(paint[tone]);
 }
 
-/** `--sql` shows a program's statements, except one-word ones such as COMMIT. Own and written code needs no flag. */
+/**
+ * Renders a program's statements for `--sql`, except one-word statements such as COMMIT. They are always shown for
+ * external handlers and inline programs.
+ */
 function sqlLines({ operation: { actor, unit, sql, arrived }, world }: Request, format: Formatter): string[] {
   const isWanted = format.options.sql || runsOwnProgram(actor, world) || runsWrittenCode(actor, world);
   return isWanted && unit > 0 && sql?.text.includes(' ') && !arrived ? format.sql(sqlText(sql), indent + 2) : [];

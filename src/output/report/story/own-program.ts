@@ -15,7 +15,7 @@ export function commandNotes(scenario: Scenario, { wording }: Formatter): string
   return [...byCommand].map(([command, processes]) => wording.programReport.runs(processes.join(', '), command));
 }
 
-/** The violations and the unused faults that do not count against an own program. */
+/** Lists the violations and untriggered faults that do not count against an external handler. */
 export function excuseLines({ invariants, trace, world }: Run, format: Formatter): string[] {
   if (ownProcesses(world).length === 0) return [];
   const { unavoidable, faultUnused } = format.wording.programReport;
@@ -28,7 +28,7 @@ export function excuseLines({ invariants, trace, world }: Run, format: Formatter
   ].flatMap((text) => format.item(text).map(format.paint.warning));
 }
 
-/** The first log of a run that did not pass, then the mistakes of all such runs. */
+/** Renders the first handler log from the runs that did not pass, then the bugs detected in all of them. */
 export function diagnosisLines(runs: readonly Run[], format: Formatter): string[] {
   const { wording, paint, columns } = format;
   const log = runs.map((run) => logLines(run, wording)).find((lines) => lines.length > 0) ?? [];

@@ -5,7 +5,7 @@ import { topicsOf } from '../../../simulator/trace/world-event.js';
 import type { WorldState } from '../../../simulator/trace/world-state.js';
 import type { Formatter } from '../formatter.js';
 
-/** A sentence for each record that waits in a dead-letter topic. */
+/** Returns a sentence for each record in a dead-letter topic. */
 export function parkedTexts(world: WorldState, format: Formatter): string[] {
   const { words, wording } = format;
   const all = parkedRecords(world);
@@ -17,7 +17,7 @@ export function parkedTexts(world: WorldState, format: Formatter): string[] {
   return all.length > texts.length ? [...texts, wording.furtherItems(all.length - texts.length)] : texts;
 }
 
-/** Names the key `dead-letter` if an event that counts as lost, against expectation, has gone on to another topic. */
+/** Suggests the `dead-letter` key if an unexpectedly lost event was actually forwarded to another topic. */
 export function deadLetterAdvice({ invariants, world }: Run, { words }: Formatter): string[] {
   const losses = invariants.flatMap(({ evidence, announced }) => (announced ? [] : evidence));
   const advice = losses.flatMap(({ code, args: { event = '', group: name = '' } }) => {

@@ -1,7 +1,10 @@
 import { overallVerdict, type Run } from '../../../simulator/engine/run.js';
 import type { Wording } from '../../wording/wordings.js';
 
-/** The last word on the runs of a scenario without own programs. Beside a violation, it must not sound like "all is well". */
+/**
+ * Returns the final verdict for a scenario without external handlers. If an invariant was violated, even as expected,
+ * the text must not imply success.
+ */
 export function runVerdictText(runs: readonly Run[], wording: Wording): string {
   const verdict = overallVerdict(runs);
   const isBroken = runs.some(({ invariants }) =>

@@ -43,7 +43,7 @@ export function stepLines(step: NarratedStep, world: WorldState, format: Formatt
   };
 }
 
-/** The number of a step and what it does. */
+/** Renders a step's number and description. */
 export function headingLines(step: StepEvents, format: Formatter): string[] {
   const number = `${step.began.step} `.padEnd(indent);
   const heading = stepHeading(step, format.wording, format.language);
@@ -64,7 +64,7 @@ export function statementLines(step: StepEvents, format: Formatter): string[] {
   return /^\w+;?$/.test(text) && summarizeSql(text).verb !== 'other' ? [] : format.sql(text);
 }
 
-/** The variable that left the step's `each` with nothing to send. */
+/** Returns the name of the step's `each` variable if it was empty, so that nothing was sent. */
 function emptyVariableOf(step: StepEvents): string | undefined {
   // A late reply may fill the variable after the step begins.
   return ownOperations(step).length === 0 ? step.began.subject.emptyEach : undefined;

@@ -9,10 +9,10 @@ import { namedTables } from './tables.js';
 export interface StoreCount {
   /** The partition that the count belongs to. Null for a table, and empty for a topic without records. */
   readonly log: string | null;
-  /** Tells the count from the others of a run. */
+  /** Uniquely identifies the count within a run. */
   readonly key: string;
   readonly text: string;
-  /** Null if the group has no offset, and absent if the text is no count. */
+  /** Null if the group has no offset; absent if the text is not a count. */
   readonly value?: number | null;
 }
 
@@ -25,7 +25,7 @@ export function tableCounts(world: WorldState, { words }: Formatter): StoreCount
   }));
 }
 
-/** Each log that has had a record, followed by the offsets of its groups. */
+/** Returns a count for each partition that ever had a record, followed by its groups' offsets. */
 export function kafkaCounts(world: WorldState, format: Formatter): StoreCount[] {
   return [...world.partitions].flatMap(([topic, logs]) => {
     const used = logs.filter(({ end }) => end > 0);
@@ -66,7 +66,7 @@ function logCounts(state: PartitionState, name: string, world: WorldState, forma
   ];
 }
 
-/** Follows a number of records, if some are in an open or aborted transaction. */
+/** Returns the suffix for a record count if some records are in an open or aborted transaction. */
 export function uncommittedNote(logs: readonly PartitionState[], { wording }: Formatter): string {
   const count = (wanted: string) =>
     logs.reduce(

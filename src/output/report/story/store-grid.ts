@@ -4,7 +4,7 @@ import type { StoreRow } from '../../stored/state-rows.js';
 import { type Formatter, indent } from '../formatter.js';
 
 export interface ShownRow extends StoreRow {
-  /** The row or record breaks an invariant in this step. */
+  /** Whether the row or record violates an invariant in this step. */
   readonly isCulprit?: boolean;
 }
 

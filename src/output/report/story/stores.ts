@@ -36,8 +36,9 @@ function tableName({ databases }: WorldState, database: string, table: string): 
 }
 
 /**
- * The state after a step: the rows of each changed table, and the row counts of the other tables in `databases`.
- * `remarks` stand right below the rows. Only a `check` counts an empty table whose name is in `unused`.
+ * Renders the state after a step: the rows of each changed table, and the row counts of the other tables in
+ * `databases`. `remarks` go directly below the rows. An empty table listed in `unused` is shown only for a `check`
+ * step.
  */
 export function storeLines(
   step: NarratedStep,
@@ -97,13 +98,13 @@ function rebalancingFacts({ memberships }: WorldState, { words }: Formatter): st
   return [...memberships.values()].filter(isRebalancing).map(({ group }) => words.rebalancing(group));
 }
 
-/** The status of `--step`. */
+/** Renders the status lines for `--step`. */
 export function countLines(counts: readonly StoreCount[], format: Formatter): string[] {
   const tables = counts.flatMap(({ log, text }) => (log === null ? text : []));
   return [...labelledList(format.words.tables, tables, format), ...kafkaLines('Kafka', counts, [], format)];
 }
 
-/** A list for each log that has records. The empty topics and `others` follow the last one. */
+/** Renders a list for each partition that has records. Empty topics and `others` follow the last list. */
 function kafkaLines(
   label: string,
   counts: readonly StoreCount[],

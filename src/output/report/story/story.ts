@@ -48,7 +48,7 @@ export class Story {
   readonly #offers: TermOffers | null;
   /** Whether the previous step was only a heading. Such steps get no empty line between them. */
   #wasHeadingOnly = false;
-  /** Taken when the first step begins, and printed above it. */
+  /** The Kafka state, captured when the first step begins and printed above it. */
   #initialKafka: string[] = [];
   readonly #shared = new SharedSteps();
   /** The databases that the current branch uses; null in a scenario without branches. */
@@ -65,7 +65,7 @@ export class Story {
     this.#offers = textOptions.offersTerms ? new TermOffers(scenario, this.format) : null;
   }
 
-  /** Lets the steps from here on say which invariants they break. */
+  /** Sets the lookahead, so that subsequent steps can report the invariants that they violate. */
   foresee(foresight: Foresight | undefined): void {
     this.#foresight = foresight;
     this.#narrator.foresee(foresight);
@@ -77,7 +77,7 @@ export class Story {
     return wanted === 'all' || this.scenario.branches[wanted - 1]?.name === branch.name;
   }
 
-  /** The title, the data-flow diagram, and a note on each variant that is wrong on purpose or chosen by the user. */
+  /** Renders the title, the data flow diagram, and a note for each deliberately buggy or user-selected variant. */
   header(world: WorldState): string {
     const { scenario, options, format } = this;
     const variants = runningVariants(scenario, options.variant)
@@ -168,7 +168,7 @@ export class Story {
     return this.scenario.branches.length > 1 ? this.verdicts(run) : '';
   }
 
-  /** The end of the report if the run is aborted, or the end of a refused branch if `othersGoOn`. */
+  /** Renders the end of an aborted report, or the end of a rejected branch if `othersContinue` is set. */
   abortedEnding(reason: string, othersGoOn = false): string {
     const { format } = this;
     const step = this.#steps.current;
@@ -192,7 +192,7 @@ export class Story {
     const { words, wording, paint } = format;
     const verdict = overallVerdict(runs);
     const isExpected = verdict === 'as-announced';
-    // The refusal of a branch is the last word.
+    // If a branch was rejected, that error ends the report.
     if (isExpected && runs.length < scenario.branches.length) return '';
     const verdictText = this.#hasOwnProgram ? wording.programReport.verdict[verdict] : runVerdictText(runs, wording);
     const conclusion = [
@@ -231,7 +231,10 @@ export class Story {
     return ownProgramsOf(this.scenario).size > 0;
   }
 
-  /** A step that is only a heading may have no empty line below it, so its terms wait for the next one. */
+  /**
+   * Adds `explain` hints. A heading-only step may have no blank line below it, so its hints are deferred to the next
+   * step.
+   */
   #withTerms(text: string, isHeadingOnly = false): string {
     const offers = this.#offers;
     if (!offers || text === '') return text;

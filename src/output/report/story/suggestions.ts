@@ -22,13 +22,13 @@ export function suggestionsFor(
     command: `${rerun} --branch ${branchNumber(scenario, run.branch)}`,
     why: branchTitle(run.branch, format),
   });
-  // `--step` takes no replay token, so it would play other steps.
+  // `--step` accepts no replay token, so it would run different steps.
   const stepping = format.options.isReplay ? [] : [{ command: `${rerun} --step`, why: suggestions.step }];
   const failed = runs.find(({ verdict }) => verdict !== 'as-announced');
   const replaced = scenario.processes.find(({ ownProgram }) => ownProgram);
   if (replaced) {
     if (format.options.isReplay) return [];
-    // Any other command would meet the same failure.
+    // Any other command would hit the same failure.
     if (shown.some(({ trace }) => trace.some(({ kind }) => kind === 'program-failed'))) return [];
     const { defaultVariant } = programOf(replaced);
     const why = format.wording.programReport.compare(defaultVariant);
@@ -47,8 +47,8 @@ export function suggestionsFor(
 }
 
 /**
- * Suggests comparing a wrong variant with a correct one. If a wrong variant runs, pairs it with the program's default.
- * If a correct one runs, pairs it with the first variant that is expected to violate an invariant.
+ * Suggests comparing a buggy variant with a correct one. A buggy variant is paired with the program's default. A
+ * correct variant is paired with the first variant that is expected to violate an invariant.
  */
 function suggestComparison(
   scenario: Scenario,

@@ -19,7 +19,9 @@ export function databasesOf({ processes, actors }: Scenario, { steps }: BranchSp
   ]);
 }
 
-/** The names in the SQL of other branches that this branch never uses, such as the inbox that only the cure has. */
+/**
+ * Returns the SQL identifiers that only other branches use, such as an inbox table that only the fixed branch needs.
+ */
 export function namesOfOtherBranches({ processes, branches }: Scenario, branch: BranchSpec): ReadonlySet<string> {
   // The SQL of a process is not in the steps.
   if (processes.length > 0) return new Set();

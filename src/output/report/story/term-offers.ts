@@ -5,10 +5,10 @@ import type { Scenario } from '../../../simulator/scenario/scenario.js';
 import { type GlossaryTerm, glossaries, termsInSentence } from '../../wording/glossary.js';
 import { type Formatter, indent } from '../formatter.js';
 
-/** A backend developer knows these, or the sentence around them says enough. */
+/** Terms that get no hint, because backend developers know them or the context explains them. */
 const everydayTerms = ['kafka', 'event', 'record', 'log', 'duplicate', 'transaction', 'commit', 'rollback'] as const;
 
-/** The first chapter of a course brings these in, and nearly every later lesson mentions them. */
+/** Terms that the first chapter introduces and nearly every later lesson mentions. */
 const basicTerms = [
   'broker',
   'topic',
@@ -22,7 +22,7 @@ const basicTerms = [
   'inbox',
 ] as const;
 
-/** The lessons that explain terms in their own text. The lessons after them in a course do not offer these again. */
+/** The terms that each lesson explains in its own text. Later lessons in the course show no hints for them. */
 const explainedIn: Readonly<Record<string, readonly GlossaryTerm[]>> = {
   'kafka-from-zero': [...basicTerms, 'committed offset', 'marker', 'invariant'],
   'order-without-event': ['dual write'],
@@ -45,21 +45,21 @@ function termsMetBefore(id: string): GlossaryTerm[] {
   ];
 }
 
-/** The line ends in this column at most, like the results of steps. */
+/** The right margin for hints, the same as for step results. */
 const lastColumn = 80;
 
 // biome-ignore lint/suspicious/noControlCharactersInRegex: it matches the escape sequences of colours.
 const colours = /\u001b\[[\d;]*m/g;
 
 /**
- * Offers `explain` below the block of a lesson in which a term first appears. The line stands at the right, in place of
- * the empty line before the next block, so the report does not grow. Pass every block through {@link next}, in order.
+ * Adds an `explain` hint below the lesson block in which a term first appears. The hint is right-aligned and replaces
+ * the blank line before the next block, so the report gets no longer. Pass every block through {@link next}, in order.
  */
 export class TermOffers {
   readonly #known: Set<GlossaryTerm>;
-  /** A participant may be called `publisher` or `consumer`. */
+  /** Names that must not be mistaken for terms: a participant may be called `publisher` or `consumer`. */
   readonly #names: ReadonlySet<string>;
-  /** The terms that have appeared and are not offered yet. */
+  /** The terms that have appeared but have no hint yet. */
   readonly #waiting: GlossaryTerm[] = [];
   #endsWithOffer = false;
 
@@ -71,7 +71,7 @@ export class TermOffers {
     this.#names = new Set([...processes, ...actors].map(({ name }) => name));
   }
 
-  /** Puts an offer in place of the empty line that starts the block. */
+  /** Replaces the block's leading blank line with a hint. */
   next(block: string): string {
     if (block === '') return '';
     const isReplaced = this.#endsWithOffer;
@@ -80,7 +80,7 @@ export class TermOffers {
     return (isReplaced ? '' : this.#offerLine() || '\n') + block.slice(1);
   }
 
-  /** Notes the terms of a block. Call it after {@link next}. */
+  /** Collects the terms in a block. Call it after {@link next}. */
   read(block: string): void {
     const plain = block.replace(colours, '');
     for (const { term, start, end } of termsInSentence(plain, this.format.language)) {
@@ -90,14 +90,17 @@ export class TermOffers {
     }
   }
 
-  /** The offer at once, for a block that an empty line always follows. */
+  /** Returns the hint immediately. Use it after a block that is always followed by a blank line. */
   now(): string {
     const line = this.#offerLine();
     this.#endsWithOffer = line !== '';
     return line;
   }
 
-  /** Takes as many terms as fit. Empty if there is none, or if the screen is too narrow for the command. */
+  /**
+   * Builds a hint with as many pending terms as fit. Empty if there are none, or if the screen is too narrow for the
+   * command.
+   */
   #offerLine(): string {
     const { words, options, language, columns, paint } = this.format;
     for (let count = this.#waiting.length; count > 0; count--) {

@@ -17,7 +17,10 @@ import { deadLetterAdvice, parkedTexts } from './parked.js';
 
 const shownCounts = limits.report;
 
-/** Lists the verdicts, with evidence for violations. If over two invariants hold, only `--tables all` names them. */
+/**
+ * Lists the verdicts, with evidence for violations. If more than two invariants hold, they are named only with
+ * `--tables all`.
+ */
 export function invariantLines(run: Run, format: Formatter): string[] {
   const { invariants, trace } = run;
   const { wording, words, paint } = format;
@@ -56,7 +59,10 @@ export function violationLines(violations: readonly Violation[], format: Formatt
   return violations.flatMap(({ text }) => format.item(`✗ ${text(format)}`).map(format.paint.bad));
 }
 
-/** A misspelt column of a copy is skipped, so "holds" alone would mislead. */
+/**
+ * Reports which columns were compared. A misspelled column in a copied table is skipped, so "holds" alone would
+ * mislead.
+ */
 function columnLines({ name, columns }: CheckedInvariant, format: Formatter): string[] {
   if (!columns) return [];
   const { words, paint } = format;
@@ -83,7 +89,7 @@ export function evidenceTexts(
   return omitted > 0 ? [...texts, wording.furtherItems(omitted)] : texts;
 }
 
-/** The step that broke the invariant, as the report has named it; 0 if none did. */
+/** Returns the step that the report identified as violating the invariant, or 0 if there is none. */
 export function stepOf(name: string, piece: CheckedInvariant['evidence'][number], run: Run): number {
   return name === 'drained'
     ? piece.step

@@ -1,6 +1,6 @@
 import { arrow, type Mark, mark, type Point, type Shape, type Stroke } from './shapes.js';
 
-/** The room of one moment. Column 0 is the start, before any moment. */
+/** The horizontal space for one moment. Column 0 is the start, before any moment. */
 export interface Column {
   readonly at: number;
   readonly left: number;
@@ -58,7 +58,7 @@ export class Canvas {
     this.add(stroke);
   }
 
-  /** Returns the span's end, if it was open. */
+  /** Ends a span and returns its end point, if it was open. */
   close(key: string, x: number): Point | undefined {
     const span = this.openSpans.get(key);
     if (!span) return undefined;

@@ -11,7 +11,7 @@ import { drawMessage, LEG_WIDTH, messageKey } from './messages.js';
 import { label, line, type Tone } from './shapes.js';
 import { laneTitle, type Sign, signWords } from './words.js';
 
-/** The height of the row with the steps. */
+/** The height of the step header row. */
 export const HEADER = 26;
 const LANE_GAP = { least: 32, most: 44 };
 const MIN_COLUMN = 52;
@@ -29,7 +29,7 @@ export interface Layout {
   readonly columns: readonly Column[];
   readonly spans: readonly Span[];
   readonly brackets: readonly Bracket[];
-  /** The signs that occur, each with its first column. */
+  /** The symbols used, each with the column where it first appears. */
   readonly legend: readonly { readonly sign: Sign; readonly at: number }[];
 }
 
@@ -37,13 +37,19 @@ export interface Layout {
 interface Bracket {
   readonly step: number;
   readonly heading: string;
-  /** The heading sums up the step, so it waits for the column that answers the step's last question. */
+  /**
+   * The column from which the heading is visible. The heading summarizes the step, so it is hidden until the step's
+   * last question is answered.
+   */
   headingFrom: number;
   readonly first: Column;
   last: Column;
 }
 
-/** The lanes move closer together, as far as their labels allow, to stay within `depth` from first to last. */
+/**
+ * Lays out a timeline. Lane spacing shrinks, as far as the labels allow, to keep the first and last lanes within
+ * `depth` of each other.
+ */
 export function layOut(picture: Picture, lang: Language, depth = Infinity): Layout {
   const cast = activeCast(picture);
   const gap = Math.max(LANE_GAP.least, Math.min(LANE_GAP.most, Math.floor(depth / (cast.length - 1))));
@@ -107,14 +113,14 @@ export function layOut(picture: Picture, lang: Language, depth = Infinity): Layo
   return { width: canvas.column.right, height, lanes, columns: canvas.columns, spans: canvas.spans, brackets, legend };
 }
 
-/** The id of the server that has the first row, record or call that the moment breaks. */
+/** Returns the id of the server that holds the first row, record or call in the moment's violations. */
 function brokenServerOf({ breaches }: Moment): string {
   const subject = breaches?.[0]?.subjects[0];
   if (subject?.kind === 'row') return databaseId(subject.database);
   return subject ? { record: brokerId, call: outsideId }[subject.kind] : '';
 }
 
-/** The blocked statements that never get a result, by the moment in which their client gives up or dies. */
+/** Finds blocked statements that never get a result, keyed by the moment in which their client gives up or crashes. */
 function abandonedWaits(moments: readonly Moment[]): Map<Moment, Message[]> {
   const waits = new Map<Moment, Message[]>();
   const seen = new Set<number>();

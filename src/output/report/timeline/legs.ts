@@ -2,7 +2,7 @@ import { isCrash, requestUnder } from '../../../common/model/fault.js';
 import { isLocalCall } from '../../picture/cast.js';
 import type { Message } from '../../picture/picture.js';
 
-/** What the request and the reply of an operation do in one moment; null if one does not move. */
+/** What happens to an operation's request and reply in one moment. A leg is null if nothing happens to it. */
 export interface Legs {
   readonly request: 'unsent' | 'arrives' | 'lost' | 'delayed' | null;
   readonly reply: 'arrives' | 'error' | 'lost' | 'delayed' | null;

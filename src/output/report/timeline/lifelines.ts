@@ -65,7 +65,7 @@ function drawState(
     return;
   }
   if (state === 'running' && canvas.openSpans.get(key)?.stroke !== 'frozen' && canvas.column.at > 0) {
-    // The restart of a running process ends its old line too.
+    // Restarting a running process also ends its previous lifeline.
     const end = canvas.close(key, x - 18);
     if (end) canvas.mark('stopped', end);
     canvas.mark('restart', [x, y]);

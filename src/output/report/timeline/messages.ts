@@ -21,7 +21,8 @@ export function drawMessage(
   const down = Math.sign(serverY - clientY);
   const server: Point = [middle, serverY];
   const receiver: Point = [middle + LEG_WIDTH, clientY];
-  // A message stops in the last gap before its goal. The exact middle could lie on another lane.
+  // An undelivered message stops in the last gap before its destination, because the exact midpoint could lie on
+  // another lane.
   const beforeServer: Point = [middle - 7, serverY - (down * canvas.laneGap) / 2];
   const beforeClient: Point = [middle + 10, clientY + (down * canvas.laneGap) / 2];
   const stop = (how: 'lost' | 'delayed', from: Point, [x, y]: Point) => {

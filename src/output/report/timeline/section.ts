@@ -14,7 +14,7 @@ export function sectionOf(layout: Layout, left: number, right: number, reached =
     .filter(({ first, last }) => last.right > left && first.left < right)
     .flatMap(({ step, heading, headingFrom, first, last }) => {
       const [from, to] = [Math.max(left, first.left) + 3, Math.min(right, last.right) - 3];
-      // A few letters of a heading say less than the label below them.
+      // Omit a heading that would be truncated to a few letters.
       const hasHeading = headingFrom <= reached && to - from > 100;
       const text = hasHeading ? fitText(`${step} · ${heading}`, to - from) : String(step);
       return [

@@ -1,8 +1,8 @@
-// How each sign of the timeline looks. No sign differs from another by colour alone.
+// The shapes of the timeline symbols. No two symbols differ by color alone.
 
 import type { Sign } from './words.js';
 
-/** The names of the page's colour tokens. */
+/** The names of the page's color tokens. */
 export type Tone = 'ink' | 'soft' | 'line' | 'card' | 'done' | 'lost' | 'unknown' | 'changed';
 
 export type Point = readonly [x: number, y: number];
@@ -72,7 +72,7 @@ export function label(text: string, [x, y]: Point, tone: Tone, style: Shape['att
 
 const circle = (r: number) => `m${-r} 0a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0 ${-2 * r} 0z`;
 
-/** Each takes a path that moves to the mark's centre. */
+/** Mark renderers. Each takes an SVG path that moves to the mark's center. */
 const marks = {
   done: (at) => [filled(at + circle(4), 'done')],
   error: (at) => [filled(`${at}m-4-4h8v8h-8z`, 'lost')],

@@ -1,9 +1,9 @@
-// The page bundles these words, so they are not part of the large tables in ../wording.
+// The page bundles these labels, so they are kept out of the large message tables in ../wording.
 
 import type { Language, LocalText } from '../../../common/model/text.js';
 import type { CastMember } from '../../picture/picture.js';
 
-/** In the order of the legend. */
+/** Symbol labels, in legend order. */
 export const signWords = {
   request: { en: 'request', ru: 'запрос' },
   reply: { en: 'reply', ru: 'ответ' },

@@ -1,11 +1,11 @@
-// What the user can add: lines of the service file, or the same in a command line.
+// Formats suggested configuration changes, as service file lines or as an equivalent command line.
 
 import type { Invocation, View } from './view.js';
 
 export interface Addition {
-  /** Lines of the service file, from the top level. */
+  /** The lines to add at the top level of the service file. */
   readonly lines: readonly string[];
-  /** The same addition as a change of the command line. If it is absent, the user needs a service file. */
+  /** Applies the same change to the command line. If absent, the change requires a service file. */
   readonly inCommand?: (given: Invocation) => Invocation;
 }
 
@@ -17,7 +17,10 @@ export function additionLines({ lines, inCommand }: Addition, view: View): strin
   return [...view.prose(advice.needsFile), ...view.code([...fileOf(given), ...lines])];
 }
 
-/** `name` is an example of the service's own name for our variable `ours`, whose template is `template`. */
+/**
+ * Suggests passing one of our variables under the `name` that the service expects. `template` is the variable's
+ * equivalent in a service file.
+ */
 export function variableAddition(name: string, ours: string, template: string): Addition {
   return {
     lines: [`env: { ${name}: "${template}" }`],
@@ -25,7 +28,7 @@ export function variableAddition(name: string, ours: string, template: string): 
   };
 }
 
-/** The whole line, with the entries that the list has already. */
+/** Returns the complete YAML line, including the list's existing entries. */
 export function listLine(list: 'ignore' | 'compare', entries: readonly string[], { service }: View): string {
   return `${list}: [${[...new Set([...service[list], ...entries])].map(yamlText).join(', ')}]`;
 }

@@ -10,7 +10,10 @@ import type { View } from './view.js';
 
 const mostLinks = { untilFault: 5, afterFault: 8, ofOverlap: 14 };
 
-/** What the service has done after the fault, as a short chain. Inputs that overlap get their whole story. */
+/**
+ * Summarizes what the service did after the fault as a chain of events. For overlapping inputs, the chain covers the
+ * whole overlap.
+ */
 export function storyOf(played: Played, lastInput: number, view: View): string {
   const { schedule, happenings } = played;
   const { words } = view;
@@ -27,7 +30,7 @@ export function storyOf(played: Played, lastInput: number, view: View): string {
 function overlapChainOf({ schedule, happenings }: Played, feed: Overlap, view: View): string[] {
   const told = happenings.slice(Math.max(0, happenings.findIndex(isInputAt(feed.inputs[0] ?? 0, false))));
   const links = told.flatMap((each) => overlapLinkOf(each, feed, view) ?? []);
-  // If there is only one COMMIT, the heading has already named it in full.
+  // If there is only one kind of COMMIT, the heading already describes it in full.
   const commits = new Set(
     told.flatMap((each) => (each.kind === 'commit' ? changeText(commitOf(each.rows), view) : [])),
   );
@@ -40,7 +43,7 @@ function overlapChainOf({ schedule, happenings }: Played, feed: Overlap, view: V
   return chainOf(links, mostLinks.ofOverlap, view);
 }
 
-/** The same from the faulted input on, as one chain. */
+/** Summarizes the events from the faulted input onward as one chain. */
 export function shortStoryOf(played: Played, lastInput: number, view: View): string {
   const { schedule, happenings } = played;
   if (overlaps(schedule.feed)) return overlapChainOf(played, schedule.feed, view).join(' → ');
@@ -130,7 +133,7 @@ function linkOf(happening: Happening, read: Set<string>, view: View): string | n
   }
 }
 
-/** A retry repeats up to three links: `(a → b) ×11`. */
+/** Collapses a repeated sequence of up to three events, such as a retry loop, into `(a → b) ×11`. */
 function withoutRepeats(links: readonly string[]): string[] {
   const chain: string[] = [];
   for (let at = 0; at < links.length; ) {

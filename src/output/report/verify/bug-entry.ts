@@ -1,4 +1,4 @@
-// What the report says of one bug, for a terminal and for a page. No text is escaped yet.
+// The content of one bug's report entry, shared by the text and HTML reports. The text is not escaped yet.
 
 import type { Difference, Item } from '../../../verify/judge/difference.js';
 import type { CleanRun, Finding, Played } from '../../../verify/result.js';
@@ -17,7 +17,7 @@ import { findingIn, harmOf } from './symptoms.js';
 import { cut, type View } from './view.js';
 
 export interface BugEntry {
-  /** Such as "Doubled in accounts". */
+  /** The bug's title, such as "Duplicated in accounts". */
   readonly name: string;
   readonly sentence: string;
   readonly facts: readonly BugFact[];
@@ -25,7 +25,7 @@ export interface BugEntry {
 
 export interface BugFact {
   readonly key: keyof View['words']['bug']['labels'];
-  /** `prose` wraps, `data` is the service's own text, and `code` is there to be copied. */
+  /** `prose` is word-wrapped, `data` is text from the service, and `code` is meant to be copied. */
   readonly form: 'prose' | 'data' | 'code';
   readonly lines: readonly string[];
 }
@@ -75,7 +75,7 @@ export function entryOf(bug: FoundBug, clean: CleanRun, view: View): BugEntry {
   };
 }
 
-/** The statement or request that the fault has hit, and the service's response and log at that time. */
+/** Returns the statement or request that the fault hit, with the service's response and log lines. */
 export function evidenceOf(played: Played, clean: CleanRun, view: View): BugFact[] {
   const finding = findingIn(played);
   if (!finding) return [];
@@ -90,7 +90,7 @@ export function evidenceOf(played: Played, clean: CleanRun, view: View): BugFact
   return facts.filter(({ lines }) => lines.length > 0);
 }
 
-/** A remark for what the bug's name and sentence leave out. */
+/** Returns an additional explanation if the bug's name and sentence are not enough. */
 function remarkOf(played: Played, view: View): string | null {
   const { outcome } = played;
   if (outcome.kind === 'finding')
@@ -105,8 +105,8 @@ function offerOf({ weight, shown: schedules }: FoundBug, { subject }: View): str
 }
 
 /**
- * Sorts the differences by how much they tell: changed amounts, other changed values, business rows, events and calls,
- * and last the rows of an inbox or outbox.
+ * Sorts the most informative differences first: changed amounts, other changed values, business rows, events and calls,
+ * and finally inbox and outbox rows.
  */
 function clearestFirst(differences: readonly Difference[], { inboxes, outboxes }: CleanRun): Difference[] {
   const rankOf = (each: Difference) => {
@@ -137,7 +137,9 @@ function differenceTexts([first, ...rest]: readonly Difference[], view: View): s
   return [differenceText(withoutOpaque(first), view), ...also];
 }
 
-/** The statement to show: the one that has failed, or else a write of the faulted COMMIT or of the table that differs. */
+/**
+ * Picks the statement to show: the one that failed, or else a write in the faulted COMMIT or to the differing table.
+ */
 function statementOf({ schedule }: Played, finding: Finding, clean: CleanRun): string | undefined {
   const [fault] = schedule.faults;
   if (fault && 'shape' in fault && fault.shape !== null) return fault.shape;

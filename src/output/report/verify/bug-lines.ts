@@ -1,4 +1,4 @@
-// The bugs on a terminal.
+// Formats bugs for the terminal.
 
 import { padEnd, widthOf, wrap, wrapValue } from '../../../common/text/layout.js';
 import { visible } from '../../../common/text/visible.js';
@@ -35,7 +35,7 @@ export function bugParagraphs(bugs: readonly FoundBug[], clean: CleanRun, view: 
   });
 }
 
-/** A column of labels, and the texts beside it. */
+/** Formats the facts in two columns: label and text. */
 export function factLines(facts: readonly BugFact[], { words, paint, columns }: View): string[] {
   const { labels } = words.bug;
   const width = Math.max(0, ...facts.map(({ key }) => widthOf(labels[key])), widthOf(labels.difference));

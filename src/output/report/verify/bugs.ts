@@ -1,4 +1,4 @@
-// Groups the schedules that show the same mistake into one bug.
+// Groups schedules that appear to have the same root cause into one bug.
 
 import { present } from '../../../common/base/assert.js';
 import { groupBy } from '../../../verify/judge/groups.js';
@@ -13,15 +13,15 @@ import { type Weight, weightOf } from './outcome.js';
 import { findingIn, harmOf, placesOf } from './symptoms.js';
 import type { Subject } from './view.js';
 
-/** One entry of the report: a failure, a warning about a difference, a suspicion, or a bug that is known. */
+/** One report entry: a failure, a warning about a difference, a suspected bug or a known bug. */
 export interface FoundBug {
-  /** The schedules that show the bug, in the order of the plan. */
+  /** The schedules that reproduce the bug, in plan order. */
   readonly shown: readonly Played[];
-  /** The schedule with the shortest story. */
+  /** The schedule that demonstrates the bug most simply. */
   readonly clearest: Played;
   readonly cure: Cure | null;
   readonly weight: Exclude<Weight, 'passed'>;
-  /** The line of the service file that accepts it. */
+  /** The `known` entry in the service file that accepts this bug. */
   readonly known: KnownBug | null;
 }
 
@@ -30,18 +30,18 @@ interface Symptom {
   readonly harm: string;
   readonly cure: Cure | null;
   readonly trigger: ReturnType<typeof triggerOf>;
-  /** `places` are those that differ, and `met` those that the fault has hit. */
+  /** The tables, topics and stubs that differ. `faultedPlaces` are those that the fault hit. */
   readonly places: readonly string[];
   readonly met: readonly string[];
 }
 
 const order: readonly FoundBug['weight'][] = ['failed', 'inconclusive', 'warning', 'known'];
 
-/** The failures come first. */
+/** Groups schedule results into bugs, failures first. */
 export function bugsOf(played: readonly Played[], clean: CleanRun | null, subject: Subject): FoundBug[] {
   if (!clean) return [];
   const symptoms = played.flatMap((each) => symptomOf(each, clean, subject) ?? []);
-  // A warning and a failure are never one bug.
+  // A warning and a failure are never grouped together.
   const groups = [
     ...groupBy(symptoms, ({ played: each, harm }) => (wouldFail(each) ? 'failed' : harm)).values(),
   ].flatMap(groupsOf);
@@ -55,7 +55,7 @@ export function bugsOf(played: readonly Played[], clean: CleanRun | null, subjec
   return order.flatMap((weight) => bugs.filter((bug) => bug.weight === weight));
 }
 
-/** The weight of the schedule, or `known` if the service file accepts its bug. */
+/** Returns the schedule's severity, or `known` if the service file accepts its bug. */
 export function weightAmong(bugs: readonly FoundBug[], played: Played): Weight {
   const isKnown = bugs.some(({ known, shown }) => known && shown.includes(played));
   return isKnown && weightOf(played) !== 'inconclusive' ? 'known' : weightOf(played);
@@ -103,8 +103,8 @@ const differAlike = (one: Symptom, other: Symptom): boolean =>
   shared(one.places, other.places) > 0 || one.places.length === 0 || other.places.length === 0;
 
 /**
- * Two findings are one mistake if they have the same cure, or the same outcome from one kind of fault at one place.
- * Work that a plain repeat doubles is the same mistake under any fault.
+ * Two findings are the same bug if they have the same suggested fix, or the same outcome from the same kind of fault at
+ * the same place. If merely repeating an input duplicates work, that duplication under any fault is the same bug.
  */
 function isOneMistake(one: Symptom, other: Symptom): boolean {
   if (!differAlike(one, other)) return false;
@@ -123,7 +123,7 @@ function groupsOf(symptoms: readonly Symptom[]): Symptom[][] {
     groups =
       joined.length > 0 ? groups.filter((group) => group === first || !joined.includes(group)) : [...groups, first];
   }
-  // A finding without a cure joins the most similar group, and never merges two groups.
+  // A finding without a suggested fix joins the most similar group, and never merges two groups.
   for (const symptom of symptoms.filter(({ cure }) => cure === null)) {
     const likenesses = groups.map((group) => Math.max(...group.map((other) => likenessOf(symptom, other))));
     const best = Math.max(0, ...likenesses);
@@ -134,8 +134,8 @@ function groupsOf(symptoms: readonly Symptom[]): Symptom[][] {
 }
 
 /**
- * How similar two findings are; 0 if they cannot be one bug. A finding from a plain overlap has another cause than one
- * from a fault.
+ * Scores how similar two findings are; 0 if they cannot be the same bug. A finding caused by overlap alone is never
+ * grouped with one caused by a fault.
  */
 function likenessOf(one: Symptom, other: Symptom): number {
   const isPlain = ({ trigger, played }: Symptom) =>
@@ -148,8 +148,8 @@ function likenessOf(one: Symptom, other: Symptom): number {
 }
 
 /**
- * Picks the schedule to show. It prefers a confirmed one, without an overlap, with the most common cure, and with one
- * input and one fault.
+ * Picks the schedule to show. In order of priority, it prefers one that is confirmed, has no overlap, has the most
+ * common suggested fix, and involves one input and one fault.
  */
 function clearestOf(group: readonly Symptom[]): Symptom {
   const costsOf = ({ played, cure, trigger }: Symptom) => [

@@ -1,4 +1,4 @@
-// A verification as the cases of a suite, for the reporters of `test`.
+// Converts a verification to test cases for the reporters of the `test` command.
 
 import { visible } from '../../../common/text/visible.js';
 import type { Schedule } from '../../../verify/schedule.js';
@@ -13,7 +13,10 @@ import { type Ending, shortfallOf, statusOf } from './verdict.js';
 import type { View } from './view.js';
 import { cleanWarning, lateWarnings, questionDetails } from './warnings.js';
 
-/** One case for each schedule, and one for the whole run if it has failed outside them. `view` has no colours. */
+/**
+ * Creates one case per schedule, plus one for the whole run if it failed outside any schedule. `view` must have colors
+ * disabled.
+ */
 export function summaryOf(ending: Ending, view: View): SuiteSummary {
   const { clean, schedules, played, stoppedBy } = ending;
   const file = view.subject.given.target;

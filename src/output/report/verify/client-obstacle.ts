@@ -1,4 +1,5 @@
-// The obstacles that are not the service's: a helper, a command of the input, a part of a reply that is missing.
+// Explains setup errors that originate outside the service: a failed helper, a failed input command or a missing saved
+// value.
 
 import type { Obstacle } from '../../../verify/result.js';
 import { inputText } from './phrases.js';

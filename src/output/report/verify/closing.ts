@@ -1,4 +1,4 @@
-// The end of the report: what was set aside, what was tried, the bugs, and the count.
+// The end of the report: what was ignored, what was tested, the bugs and the totals.
 
 import type { SetAside } from '../../../verify/judge/difference.js';
 import { groupBy } from '../../../verify/judge/groups.js';
@@ -53,7 +53,7 @@ function totalLines(ending: Ending, bugs: readonly FoundBug[], view: View): stri
   return view.item(`${sign} ${text}`, 0).map(colour);
 }
 
-/** The verdict of the whole run. Each number has its word beside it, and the failures come first. */
+/** Returns the verdict of the whole run with labeled counts, failures first. */
 export function totalOf(ending: Ending, bugs: readonly FoundBug[], view: View): { weight: Weight; text: string } {
   const { schedules, played } = ending;
   const { words, subject } = view;
@@ -84,7 +84,7 @@ export function totalOf(ending: Ending, bugs: readonly FoundBug[], view: View): 
   };
 }
 
-/** Lists everything that was set aside, because any of it could hide a mistake. The fields of one place are grouped. */
+/** Lists everything that was ignored or normalized, because any of it could hide a bug. Fields are grouped by place. */
 export function setAsideLines(setAside: readonly SetAside[], view: View): string[] {
   const { words } = view;
   const section = (heading: string, isRenamed: boolean) => {

@@ -1,4 +1,4 @@
-// Guesses the usual mistake behind a finding. Each guess needs evidence in the timeline, because a wrong cure is worse
+// Infers the likely bug behind a finding. Each suggestion needs evidence in the timeline, because a wrong one is worse
 // than none.
 
 import { changeOf } from '../../../verify/change.js';
@@ -16,17 +16,17 @@ interface Case {
   /** The kind of the first fault. Faults that look the same to the service count as one kind. */
   readonly how: Fault['kind'] | Schedule['feed']['way'];
   readonly clean: CleanRun;
-  /** Whether the fault has hit the handling of a request, and not the consumer of that request's event. */
+  /** Whether the fault hit the handling of a request, rather than the consumer of that request's event. */
   readonly isRequest: boolean;
-  /** The changes of the faulted input in the run without faults. */
+  /** The side effects of the faulted input in the baseline. */
   readonly usual: readonly LastingChange[];
-  /** The changes that had taken effect before the fault. */
+  /** The side effects that were applied before the fault. */
   readonly lasted: readonly LastingChange[];
   readonly before: readonly Happening[];
   readonly after: readonly Happening[];
 }
 
-/** Null if the timeline fits none of the usual mistakes. */
+/** Returns null if the timeline matches no known bug pattern. */
 export function cureOf(
   { schedule, happenings, outcome }: Played,
   finding: Finding,
@@ -40,7 +40,7 @@ export function cureOf(
   const [before = [], after = []] = [around.before, around.after].map((some) =>
     some.filter((each) => isOwn(changeOf(each))),
   );
-  // The difference has appeared before the fault, so the timeline says nothing about its cause.
+  // The difference appeared before the fault, so the timeline says nothing about its cause.
   if (before.length === 0 && after.length === 0) return null;
   if (outcome.kind === 'needs-restart') return ofNeededRestart(schedule);
   const usual = clean.sites.flatMap((site) => (site.input === input && isOwn(site.change) ? site.change : []));
@@ -61,7 +61,7 @@ export function cureOf(
     overlaps(feed) && feed.way === 'backlog' ? happenings.flatMap((each) => ownerOf(each, feed, service) ?? []) : [];
   const firsts = [...new Set(owners)];
   if (diagnosis.name === 'different' && firsts.some((owner, at) => owner < (firsts[at - 1] ?? 0))) return 'unordered';
-  // The inbox has every record, so the fault has lost none of them.
+  // The inbox has every record, so the fault did not lose any.
   const isAllHandled = clean.inboxes.length > 0 && finding.differences.every(({ kind }) => kind === 'changed');
   if (how === 'delay' || how === 'backlog' || (overlaps(schedule.feed) && diagnosis.name === 'lost' && isAllHandled))
     return ofOverlap(found);
@@ -94,7 +94,7 @@ export function cureOf(
   }
 }
 
-/** The fault has met a produce or the broker, and records of a topic with acks=0 are missing. */
+/** Whether the fault hit a produce request or the broker, and only records produced with acks=0 are missing. */
 function losesWithoutAcks({ schedule, finding, clean }: Case): boolean {
   const isUnacked = (name: string) => clean.hints.some((hint) => hint.kind === 'no-acks' && hint.topic === name);
   const meetsKafka = siteOf(schedule)?.change.kind === 'produce' || schedule.id === 'restart-kafka';
@@ -102,7 +102,7 @@ function losesWithoutAcks({ schedule, finding, clean }: Case): boolean {
   return meetsKafka && finding.differences.length > 0 && isLost;
 }
 
-/** The service has a relay on a slot, and its transaction has lasted, but the event is missing. */
+/** Whether the relay reads a replication slot, and the transaction committed but its event is missing. */
 function losesInSlot({ finding: { differences }, usual, clean }: Case): boolean {
   const written = usual.find(isCommit)?.writes.map(({ table }) => table) ?? [];
   return (
@@ -112,7 +112,10 @@ function losesInSlot({ finding: { differences }, usual, clean }: Case): boolean 
   );
 }
 
-/** After a restart, a relay that has begun too far ahead confirms what it has never got. */
+/**
+ * Distinguishes a relay that confirms before publishing from one that resumes too far ahead and confirms changes that
+ * it never received.
+ */
 function ofSlot({ lasted, after }: Case): Cure | null {
   const restart = after.findIndex((each) => each.kind === 'service' && each.what === 'restarted');
   const early = [...lasted, ...changesIn(restart < 0 ? after : after.slice(0, restart))];
@@ -120,7 +123,7 @@ function ofSlot({ lasted, after }: Case): Cure | null {
   return restart >= 0 && !after.slice(restart).some(({ kind }) => kind === 'decoded') ? 'starts-ahead' : null;
 }
 
-/** Whether two copies run, and the held COMMIT marks an inbox row that an earlier commit has inserted. */
+/** Whether two instances are running, and the held COMMIT marks an inbox row inserted by an earlier commit. */
 function holdsWorker({ schedule, how, clean }: Case): boolean {
   const change = siteOf(schedule)?.change;
   const hasCopies = how === 'takeover' || how === 'join' || (overlaps(schedule.feed) && schedule.feed.copies === 2);
@@ -135,14 +138,14 @@ function ofNeededRestart({ kind, faults: [first] }: Schedule): Cure | null {
   return kind === 'rebalance' || kind === 'process' ? null : 'stops-trying';
 }
 
-/** The cure for the fate of a poison record; null if the service file expects that fate. */
+/** Suggests a fix for how a poison record was handled. Returns null if that handling is intended. */
 export function cureOfFate({ schedule, outcome }: Played): Cure | null {
   if (outcome.kind !== 'poison' || outcome.isMeant) return null;
   if (outcome.fate.name === 'blocks') return 'poison-blocks';
   return schedule.kind === 'recovery' ? 'dead-letter-write' : 'poison-drops';
 }
 
-/** In a backlog the changes of several inputs are mixed, so the clean run shows which belong to the faulted input. */
+/** A backlog mixes the side effects of several inputs, so use the baseline to find those of the faulted input. */
 function lastedInBacklog(
   schedule: Schedule,
   usual: readonly LastingChange[],
@@ -153,7 +156,7 @@ function lastedInBacklog(
   return own.filter((change) => changesIn(before).some((each) => isSameChange(each, change)));
 }
 
-/** The cure for a finding that comes from overlapping inputs alone, without a failure. */
+/** Suggests a fix for a finding caused by overlapping inputs alone, without any failure. */
 function ofOverlap(found: Case): Cure | null {
   const { finding, clean, how } = found;
   const { diagnosis, differences } = finding;
@@ -184,22 +187,21 @@ const writesAny = (change: LastingChange, tables: readonly string[]) =>
   isCommit(change) && change.writes.some(({ table }) => tables.includes(table));
 const usesOutbox = ({ usual, clean }: Case) => usual.some((change) => writesAny(change, clean.outboxes));
 
-/** The tables that differ, apart from an inbox. */
+/** Returns the tables that differ, excluding inboxes. */
 function tablesOfWork({ finding, clean }: Case): string[] {
   return finding.differences.flatMap(({ place }) =>
     place.kind === 'table' && !clean.inboxes.includes(place.name) ? place.name : [],
   );
 }
 
-/** Whether the change writes to a place that differs. */
 function makesDifference(change: LastingChange, found: Case): boolean {
   const name = change.kind === 'call' ? change.stub : change.kind === 'produce' ? change.topic : null;
   return writesAny(change, tablesOfWork(found)) || found.finding.differences.some(({ place }) => place.name === name);
 }
 
 /**
- * Whether the difference arises in the service's consumer of its own event: the tables of the input's first commit are
- * right.
+ * Whether the difference arises where the service consumes its own event: the tables of the input's first commit are
+ * correct.
  */
 function differsDownstream({ differences }: Finding, usual: readonly LastingChange[], { groups }: CleanRun): boolean {
   const isRead = (change: LastingChange) =>
@@ -234,7 +236,7 @@ function ofLost(found: Case): Cure | null {
   if (!isRequest && goesOn && hasRetried) return 'gives-up';
   if (lasted.some(isCommit)) {
     const rest = usual.slice(lasted.length).filter((change) => makesDifference(change, found));
-    // If the relay marks its row after the failure, it has not marked too early: it has missed the failure.
+    // If the relay marked its row after the failure, it did not mark too early. It ignored the failure.
     const isMarkedAfter = changesIn(after).some((change) => writesAny(change, found.clean.outboxes));
     if (rest.some(isCommit) && offset < 0) return isMarkedAfter && how !== 'kill' ? null : 'marker-first';
     return rest.length > 0 && !rest.some(isCommit) && !usesOutbox(found) ? 'dual-write' : null;
@@ -246,7 +248,7 @@ function ofLost(found: Case): Cure | null {
   const isReadAgain = readsAgain(found);
   if (!isReadAgain && exit >= 0 && !changesIn(after.slice(0, exit)).some(isOffset) && offset < 0)
     return 'starts-at-latest';
-  // The record has come again, and the service has passed it over without a COMMIT.
+  // The record was redelivered, and the service skipped it without a COMMIT.
   if (found.clean.hasHelpers && isReadAgain) return 'marker-outside';
   return ['error', 'outage', 'lost-request', 'lost-reply'].includes(how) ? 'skipped' : 'in-memory';
 }
@@ -265,7 +267,7 @@ function ofLostEvent(found: Case): Cure | null {
   const { finding, schedule, how, usual, clean, lasted, after } = found;
   const hitsSend = ['produce', 'call'].includes(siteOf(schedule)?.change.kind ?? '');
   if (!usesOutbox(found) && hitsSend && how === 'hold' && commitsOffsetInHold(after)) return 'sends-in-background';
-  // The service has gone on to its next change, although the send had failed.
+  // Check whether the service moved on to its next side effect although the send failed.
   if (!usesOutbox(found))
     return hitsSend && !['kill', 'hold', 'sigterm'].includes(how) && changesIn(after).length > 0
       ? 'skipped'
@@ -275,11 +277,12 @@ function ofLostEvent(found: Case): Cure | null {
   const inOutbox = finding.differences.filter(
     ({ place }) => place.kind === 'table' && clean.outboxes.includes(place.name),
   );
-  // The row has never been written, so it was in a transaction of its own.
+  // The outbox row was never written, so it must be in a separate transaction.
   if (inOutbox.some(({ kind }) => kind === 'missing')) return ofLost(found);
   if (inOutbox.length > 0) return [...lasted, ...changesIn(after)].some(isMark) ? 'claim-stays' : null;
   const sentAt = usual.findLastIndex(({ kind }) => kind === 'produce' || kind === 'call');
-  // A row that is deleted in the transaction that inserts it is meant for CDC, and no relay has marked it.
+  // A row that is inserted and deleted in the same transaction is meant for CDC. That delete is not a relay marking it
+  // as sent.
   const isAdded = (change: LastingChange) =>
     isCommit(change) && change.writes.some(({ table, kind }) => kind === 'insert' && clean.outboxes.includes(table));
   const lastMark = usual.findLastIndex((change) => isMark(change) && !isAdded(change));

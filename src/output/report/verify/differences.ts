@@ -73,7 +73,10 @@ export function itemText(item: Item): string {
   );
 }
 
-/** Protobuf becomes `{1: 5f0c2d1e…, 2: paid, 3.1: 70}`, with UUIDs cut short to leave room for the rest. */
+/**
+ * Formats a Protobuf value as `{1: 5f0c2d1e…, 2: paid, 3.1: 70}`, shortening UUIDs to save space. Other values are
+ * unchanged.
+ */
 function withFields(value: string): string {
   const leaves = /^\s*[[{"]/.test(value) ? [] : leavesOfValue('', value);
   if (!/^\.\d/.test(leaves[0]?.path ?? '')) return value;

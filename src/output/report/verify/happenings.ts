@@ -1,4 +1,4 @@
-// The whole story of one schedule.
+// Formats the full timeline of one schedule.
 
 import { faultTexts } from '../../../common/model/fault-descriptions.js';
 import { recordText } from '../../../common/model/place-text.js';
@@ -18,7 +18,7 @@ import { cut, type View } from './view.js';
 
 const shown = { lines: 400, rows: 6, call: 160 };
 
-/** Describes the happenings of one schedule. It must get them in order. */
+/** Describes the timeline events of one schedule. Events must be passed in order. */
 export class HappeningNarrator {
   readonly #names = new MemberNames();
   readonly #read = new Set<string>();
@@ -28,7 +28,9 @@ export class HappeningNarrator {
     readonly view: View,
   ) {}
 
-  /** The first line describes the happening, and the others add details. Empty if the happening is not worth a line. */
+  /**
+   * Returns a line that describes the event, followed by any detail lines. Returns nothing for an unimportant event.
+   */
   tell(happening: Happening): Told[] {
     const { view } = this;
     const { story } = view.words;
@@ -63,7 +65,7 @@ export class HappeningNarrator {
         ];
       case 'broker': {
         const { event } = happening;
-        // verify removes a dead member at once, so its session has not really ended.
+        // verify removes dead members immediately, so do not report a session timeout.
         if (event.kind === 'member-removed' && event.cause === 'session-timeout')
           return [['-', story.removed(this.#names.remove(event), event.group), 'plain']];
         const told = event.kind === 'batch-appended' && isInput(event) ? { ...event, clientId: '' } : event;
@@ -118,7 +120,7 @@ export class HappeningNarrator {
     return told('✗', faultTexts[happening.fault].note?.[view.lang]);
   }
 
-  /** An update shows its key and what has changed. */
+  /** Formats a row change. An update shows only the key and the changed columns. */
   #rowText({ table, kind, before, after }: RowChange): string {
     const columns = this.start?.tables.find(({ name }) => name === table)?.columns ?? [];
     const fields = (after ?? before ?? []).flatMap((value, at) => {

@@ -1,4 +1,4 @@
-// The lines of `known` in a service file, and the bugs that they accept.
+// Matches the `known` entries of a service file against the bugs that were found.
 
 import type { Played } from '../../../verify/result.js';
 import { triggerOf } from '../../../verify/schedule.js';
@@ -6,7 +6,7 @@ import { type KnownBug, knownOutcomes, outcomeAliases, triggers } from '../../..
 import { yamlText } from './addition.js';
 import { harmOf, placesOf } from './symptoms.js';
 
-/** The narrowest line that accepts these schedules; null if no line can. */
+/** Returns the narrowest `known` entry that accepts these schedules, or null if none can. */
 export function knownOf(shown: readonly Played[]): KnownBug | null {
   const is = knownOutcomes.filter((name) => shown.some((each) => harmOf(each) === name));
   const after = triggers.filter((name) => shown.some(({ schedule }) => triggerOf(schedule) === name));
@@ -20,7 +20,10 @@ export function knownText(known: KnownBug): string {
   return `{ ${[`is: ${listed(outcomes)}`, ...places, `after: ${listed(known.after)}`].join(', ')} }`;
 }
 
-/** 0 unless the line covers everything that the schedules show. Otherwise, the share of the line that they need. */
+/**
+ * Returns 0 unless the entry covers all symptoms of the schedules. Otherwise returns the fraction of the entry that
+ * they use.
+ */
 export function fitOf(line: KnownBug, shown: readonly Played[]): number {
   const needed = knownOf(shown);
   const keys = ['is', 'in', 'after'] as const;
@@ -30,7 +33,10 @@ export function fitOf(line: KnownBug, shown: readonly Played[]): number {
   return needed && keys.every(covers) ? size(needed) / size(line) : 0;
 }
 
-/** For each bug, given as its schedules, the line that accepts it. A line accepts only the bug that fits it best. */
+/**
+ * Returns the `known` entry that accepts each bug, given as a list of its schedules. An entry accepts only its best
+ * match.
+ */
 export function acceptedBy(lines: readonly KnownBug[], bugs: readonly (readonly Played[])[]): (KnownBug | null)[] {
   const accepted: (KnownBug | null)[] = bugs.map(() => null);
   const pairs = lines.flatMap((line) => bugs.map((shown, at) => ({ line, at, fit: fitOf(line, shown) })));

@@ -1,4 +1,4 @@
-// The happenings of a schedule as the moments of a picture.
+// Converts a schedule's timeline into the moments of a picture.
 
 import type { Language, LocalText } from '../../../common/model/text.js';
 import { changeOf, isInput } from '../../../verify/change.js';
@@ -45,20 +45,20 @@ export function momentsOf(played: Played, views: Readonly<Record<Language, View>
   return drawer.moments;
 }
 
-/** A name keeps its case. */
+/** Adds a period and capitalizes the first word, unless it is a name. */
 function sentence(text: string): string {
   return `${text.replace(/^(?:[а-я]|(?:the|a|input|group|topic) )/, (start) => start.charAt(0).toUpperCase() + start.slice(1))}.`;
 }
 
 class Drawer {
   readonly moments: Moment[] = [];
-  /** The change that each moment shows. */
+  /** The side effect that each moment shows. */
   readonly #changes: (LastingChange | null)[] = [];
   /** The consumer's positions since the service last started. */
   readonly #positions: Extract<PictureChange, { kind: 'position' }>[] = [];
   #step = 1;
   #service: string = actors.first;
-  /** For each request, the copy that has received it. */
+  /** The instance that received each request, by input index. */
   readonly #asked = new Map<number, string>();
   #messages = 0;
   #held: {
@@ -98,7 +98,7 @@ class Drawer {
     if (moment) this.moments[at] = { ...moment, notes: [...(moment.notes ?? []), note] };
   }
 
-  /** Redraws the reply in the moment that already shows the change. Returns the index of that moment. */
+  /** Updates the reply in the moment that already shows this side effect. Returns the index of that moment. */
   #spoilReply(change: LastingChange, client: Client, fault: string): number {
     const at = this.#changes.findLastIndex((each) => isSameChange(each, change));
     const moment = this.moments[at];
@@ -224,7 +224,7 @@ class Drawer {
     } as const;
     const state = what in states ? states[what as keyof typeof states] : 'running';
     const actor = what === 'second-copy' || what === 'second-leaves' ? actors.second : actors.first;
-    // Only after a takeover is it known that the second copy does the work.
+    // Only after a takeover do we know that the second instance is doing the work.
     this.#service = what === 'second-copy' && this.played.schedule.kind === 'two-copies' ? actor : actors.first;
     const hasSecond = what === 'stopped' && this.moments.some((each) => each.actor === actors.second);
     const names: string[] = [actor, ...(hasSecond ? [actors.second] : [])];

@@ -1,4 +1,4 @@
-// Explains why the run without faults has failed, and what the user can add to the service file.
+// Explains why the baseline failed, and suggests changes to the service file.
 
 import { durationText } from '../../../common/text/duration.js';
 import type { Difference } from '../../../verify/judge/difference.js';
@@ -18,7 +18,7 @@ interface Explanation {
   readonly evidence?: readonly string[];
   /** The likeliest cause comes first. */
   readonly advice: readonly Advice[];
-  /** The service has not run, or its output says nothing about this. */
+  /** Set if the service did not run, or its output is irrelevant. */
   readonly hasNoLog?: boolean;
 }
 
@@ -29,7 +29,7 @@ const shown = { text: 300, ignores: 6 };
 const postgresName = /\b(?!DATABASE_URL\b)[A-Z_]{0,40}(?:DB|DATABASE|POSTGRES|PG)_(?:URL|URI|DSN)\b/;
 const kafkaName = /\b(?!KAFKA_BROKERS\b)[A-Z_]{0,40}(?:BROKERS?|BROKER_LIST|BOOTSTRAP_SERVERS?)\b/;
 
-/** A service that misses a variable usually names it. */
+/** Guesses the variable names that the service expects. A service usually logs the name of a missing variable. */
 function variablesFor(log: readonly string[]) {
   const nameOf = (pattern: RegExp, usual: string) => pattern.exec(log.join('\n'))?.[0] ?? usual;
   return {
@@ -38,7 +38,7 @@ function variablesFor(log: readonly string[]) {
   };
 }
 
-/** Whether the obstacle is a bug of the service, and not a problem of the verification's setup. */
+/** Whether the error is a bug in the service, rather than a problem with the verification setup. */
 export const isFinding = ({ kind }: Obstacle): boolean => ['unhandled', 'work-varies', 'work-repeats'].includes(kind);
 
 export function obstacleSentence({ obstacle, log }: CannotVerify, view: View): string {
@@ -82,7 +82,7 @@ function isOfStart(obstacle: Obstacle): obstacle is OfStart {
   return startKinds.some((kind) => kind === obstacle.kind);
 }
 
-/** `tables` is the advice to add migrations, if the log asks for it. */
+/** `tables` has the advice to add migrations if the log mentions a missing table, and is empty otherwise. */
 function explainStart(obstacle: OfStart, log: readonly string[], tables: Advice[], view: View): Explanation {
   const { service, lang } = view;
   const words = view.words.advice;

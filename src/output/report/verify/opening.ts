@@ -1,4 +1,4 @@
-// What the run without faults has shown.
+// The start of the report: the baseline results and the plan.
 
 import { groupBy } from '../../../verify/judge/groups.js';
 import type { CleanRun, Hint } from '../../../verify/result.js';
@@ -59,7 +59,7 @@ function remarkLines({ warnings, hints }: CleanRun, view: View): string[] {
   ];
 }
 
-/** Each change has the number with which the ids of its schedules begin. */
+/** Lists the side effects, each with the number that its schedule ids start with. */
 function changeLines({ sites, numbered }: CleanRun, view: View): string[] {
   const { words, service } = view;
   const width = String(numbered.length).length;

@@ -1,4 +1,5 @@
-// With several databases, a mistake in one service shows in all that follow it. This finds where a difference begins.
+// With several databases, a bug in one service also affects all downstream services. This module finds where a
+// difference originates.
 
 import { keyOf } from '../../../verify/change.js';
 import { severalDatabases, splitTable } from '../../../verify/database-names.js';
@@ -9,17 +10,17 @@ import type { Service } from '../../../verify/service-file/service.js';
 
 export interface Origin {
   readonly database: string;
-  /** The first of the differences, in the order of the clean run. */
+  /** The earliest differences, in baseline order. */
   readonly differences: readonly Difference[];
-  /** The input has come to another database first. */
+  /** Whether the input reached another database first. */
   readonly isDownstream: boolean;
-  /** The clean run with only the inboxes and outboxes of this database. */
+  /** The baseline, restricted to this database's inboxes and outboxes. */
   readonly clean: CleanRun;
-  /** Whether the change belongs to another database. */
+  /** Whether the side effect belongs to another database. */
   isForeign(change: LastingChange): boolean;
 }
 
-/** Null with one database, or if no change of the clean run makes anything that differs. */
+/** Returns null if there is only one database, or if no baseline side effect writes to a place that differs. */
 export function originOf({ input, differences }: Finding, clean: CleanRun, service: Service): Origin | null {
   if (severalDatabases(service).length === 0) return null;
   const changes = clean.sites.flatMap((site) => (site.input === input ? site.change : []));
@@ -37,7 +38,10 @@ export function originOf({ input, differences }: Finding, clean: CleanRun, servi
   };
 }
 
-/** The database of each change. A record or a call that no outbox holds follows from the last new row. */
+/**
+ * Maps each side effect to its database. A record or call without an outbox is attributed to the database of the latest
+ * insert.
+ */
 function ownersOf(changes: readonly LastingChange[], { senders = [] }: CleanRun): Map<string, string> {
   const owners = new Map<string, string>();
   let lastInsert: string | undefined;
@@ -46,14 +50,17 @@ function ownersOf(changes: readonly LastingChange[], { senders = [] }: CleanRun)
     lastInsert = writes.find(({ kind }) => kind === 'insert')?.table ?? lastInsert;
     const target = change.kind === 'produce' ? change.topic : change.kind === 'call' ? change.stub : null;
     const sender = target === null ? undefined : (senders.find(({ to }) => to === target)?.outbox ?? lastInsert);
-    // The source of a slot is named like a table.
+    // A slot's source has a database prefix, like a table name.
     const table = change.kind === 'confirm' ? change.source : (writes[0]?.table ?? sender);
     if (table !== undefined && !owners.has(keyOf(change))) owners.set(keyOf(change), splitTable(table).database);
   }
   return owners;
 }
 
-/** A row that a later change updates, as when the payment comes back, gets its values there. */
+/**
+ * Whether the side effect writes the differing data. If a row is updated later, for example when a payment result
+ * arrives, changed values are attributed to that update.
+ */
 function makes(change: LastingChange, { place, kind }: Difference, all: readonly LastingChange[]): boolean {
   if (change.kind === 'produce') return place.kind === 'topic' && place.name === change.topic;
   if (change.kind === 'call') return place.kind === 'stub' && place.name === change.stub;

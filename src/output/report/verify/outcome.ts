@@ -1,4 +1,4 @@
-// Tells how one schedule has ended.
+// Names and describes the outcome of one schedule.
 
 import type { Fate, Finding, Played } from '../../../verify/result.js';
 import type { VerifyWording } from '../../wording/en/verify.js';
@@ -8,8 +8,8 @@ import type { View } from './view.js';
 export type OutcomeName = keyof VerifyWording['names'] | 'same';
 
 /**
- * A `warning` has neither passed nor failed, and nor has a schedule of a `known` bug. Only the whole run shows which
- * bugs are known.
+ * `warning` and `known` count as neither passed nor failed. `known` can be assigned only after the schedules are
+ * grouped into bugs.
  */
 export type Weight = 'passed' | 'failed' | 'warning' | 'inconclusive' | 'known';
 
@@ -57,7 +57,7 @@ export function styleOf(weight: Weight, { paint }: View) {
   return { sign: { passed: '✓', failed: '✗', warning: '!', known: '!', inconclusive: '○' }[weight], colour };
 }
 
-/** `like` is the id of an earlier schedule with the same bug. */
+/** `sameAsId` is the id of an earlier schedule with the same bug. */
 export function outcomeSentence(played: Played, view: View, like?: string): string {
   const { schedule, happenings } = played;
   const { words } = view;

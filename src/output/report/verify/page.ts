@@ -1,4 +1,4 @@
-// Shows one schedule on the page that lessons have.
+// Renders one schedule with the same HTML player as the lessons.
 
 import type { Language, LocalText } from '../../../common/model/text.js';
 import type { CleanRun, Played } from '../../../verify/result.js';
@@ -77,7 +77,7 @@ export function schedulePicture(played: Played, clean: CleanRun, subject: Subjec
   };
 }
 
-/** The tables that the service writes, with their first rows and those that it changes. */
+/** Returns the tables that the service writes, with their first few rows and all changed rows. */
 function tablesOf({ start, happenings }: Played, { sites }: CleanRun): Table[] {
   const changes = happenings.flatMap((each) => (each.kind === 'commit' ? each.rows : []));
   const writes = sites.flatMap(({ change }) => (change.kind === 'commit' ? change.writes : []));
@@ -89,7 +89,7 @@ function tablesOf({ start, happenings }: Played, { sites }: CleanRun): Table[] {
         ...table,
         rows: table.rows.filter((row, at) => at < seedRows || changed.has(JSON.stringify([name, row]))),
       };
-    // The service has created it after its first input.
+    // The service created this table after the first input, so its columns are unknown.
     const row = changes.find((each) => each.table === name)?.after ?? [];
     const columns = row.map((_, at) => ({
       name: String(at + 1),

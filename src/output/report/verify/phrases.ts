@@ -1,4 +1,4 @@
-// Short phrases for a change, an input and a schedule.
+// Short descriptions of side effects, inputs and schedules.
 
 import { present } from '../../../common/base/assert.js';
 import { changeOf, keyOf } from '../../../verify/change.js';
@@ -38,7 +38,7 @@ export function siteText({ change, occurrence }: Pick<Site, 'change' | 'occurren
   return changeText(change, view) + (occurrence > 1 ? ` #${occurrence}` : '');
 }
 
-/** Without `withKey`, the text fits any record of the topic. */
+/** Describes an input. Without `withKey`, the description applies to any record of the topic. */
 export function inputContent(index: number, view: View, withKey = true): string {
   const input = present(view.service.input[index], 'input');
   if (input.kind === 'run') return cut(input.run.replace(/\s+/g, ' ').trim(), shown.name);
@@ -67,8 +67,8 @@ export const isInputAt = (index: number, isRepeat: boolean) => (each: Happening)
   each.kind === 'input' && each.index === index && each.isRepeat === isRepeat;
 
 /**
- * The happenings from the faulted input up to the first fault, and those after it. In a schedule without faults, the
- * repeat or the release of the backlog counts as the fault.
+ * Splits the timeline into the events from the faulted input up to the first fault, and those after it. In a schedule
+ * without faults, the repeated input or the backlog release counts as the fault.
  */
 export function aroundFault(
   { feed, faults: [fault] }: Schedule,
@@ -88,7 +88,7 @@ export function aroundFault(
   };
 }
 
-/** The input whose unique values the commit has written; null unless there is exactly one. */
+/** Returns the input whose unique values the commit wrote, or null unless there is exactly one. */
 export function ownerOf(happening: Happening, { inputs }: Overlap, service: Service): number | null {
   if (happening.kind !== 'commit') return null;
   const written = new Set(happening.rows.flatMap(({ after }) => after ?? []));
@@ -99,13 +99,13 @@ export function ownerOf(happening: Happening, { inputs }: Overlap, service: Serv
   return owners.length === 1 ? (owners[0] ?? null) : null;
 }
 
-/** Whether an offset was committed while the change was held. */
+/** Whether an offset was committed while the side effect was held. */
 export function commitsOffsetInHold(after: readonly Happening[]): boolean {
   const first = after.find((each) => each.kind === 'service' || changeOf(each)?.kind === 'offset-commit');
   return first?.kind === 'broker';
 }
 
-/** Describes a schedule. Without `happenings`, the text is the same in every run. */
+/** Describes a schedule. If no timeline is passed, the text is the same in every run. */
 export function scheduleText(schedule: Schedule, view: View, happenings: readonly Happening[] = []): string {
   const { story } = view.words;
   const { feed } = schedule;
@@ -152,7 +152,7 @@ function faultText(fault: Fault, schedule: Schedule, view: View, happenings: rea
   );
   switch (fault.kind) {
     case 'kill': {
-      // The order of a relay and a consumer varies between runs, so the next change may have happened already.
+      // Relay and consumer timing varies between runs, so the next side effect may have happened already.
       const isAhead = before.length > 0 && !before.some((each) => isSameChange(changeOf(each), site.next));
       return story.kill(change, site.next && isAhead && !isOfItem ? changeText(site.next, view) : null);
     }

@@ -14,7 +14,7 @@ export function picturedTable(name: string, service: Service): { database: strin
   return severalDatabases(service).length > 0 ? splitTable(name) : { database: only, table: name };
 }
 
-/** A login, whose shape is null, goes to the first. */
+/** A login, which has no statement, is attributed to the first database. */
 export function databaseOfStatement(shape: string | null, service: Service): string {
   return splitStatement(shape ?? '').database ?? picturedDatabases(service)[0] ?? only;
 }

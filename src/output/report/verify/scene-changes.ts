@@ -1,4 +1,4 @@
-// Where a lasting change goes in a picture, and what it changes there.
+// Maps a side effect to its target server in a picture, and to the changes shown there.
 
 import { eventIdOf, guessEventIdPlace } from '../../../common/model/event-id.js';
 import type { Row } from '../../../common/model/sql.js';

@@ -1,4 +1,4 @@
-// The facts by which findings are told apart.
+// The properties that distinguish one finding from another.
 
 import type { Finding, Played } from '../../../verify/result.js';
 import { nameOf, type OutcomeName } from './outcome.js';
@@ -8,7 +8,7 @@ export function findingIn({ outcome }: Played): Finding | null {
   return 'finding' in outcome ? outcome.finding : outcome.kind === 'out-of-time' ? (outcome.unconfirmed ?? null) : null;
 }
 
-/** The name of the outcome, and for a suspicion the one that it would have. */
+/** Returns the outcome name. For a suspected finding, returns the name that it would have if confirmed. */
 export function harmOf(played: Played): OutcomeName {
   const { outcome } = played;
   return outcome.kind === 'out-of-time' && outcome.unconfirmed ? outcome.unconfirmed.diagnosis.name : nameOf(played);

@@ -13,12 +13,12 @@ import type { Ending } from './verdict.js';
 import { cut, type View } from './view.js';
 import { cleanWarning, lateWarnings, questionDetails, warningLines } from './warnings.js';
 
-/** The report for people, piece by piece. Each method returns the next text to print. */
+/** Builds the text report incrementally. Each method returns the next text to print. */
 export class TextReport {
   #wasShort = false;
-  /** The schedules that have differed so far, by id. */
+  /** The schedule results received so far, by id. */
   readonly #seen = new Map<string, Played>();
-  /** The ids that have been printed as suspected, and as found. */
+  /** The ids of the schedules reported as suspected. `#found` has those with a final result. */
   readonly #suspects = new Set<string>();
   readonly #found = new Set<string>();
   readonly #asked = new Set<string>();
@@ -46,7 +46,7 @@ export class TextReport {
     return replay === null && isVerbose ? textOf(['', ...view.prose(view.words.followUps(schedules.length), 0)]) : '';
   }
 
-  /** Announces a schedule that has differed but is not confirmed yet. Only the first schedule of each bug is announced. */
+  /** Reports a schedule whose difference is not confirmed yet. Only the first schedule of each bug is reported. */
   suspected(played: Played, clean: CleanRun): string {
     const { view } = this;
     const bug = this.#bugOf(played, clean);
@@ -85,7 +85,7 @@ export class TextReport {
     return gap;
   }
 
-  /** `like` is the id of an earlier schedule with the same bug. */
+  /** `sameAsId` is the id of an earlier schedule with the same bug. */
   #inFull(played: Played, clean: CleanRun, like: string | undefined): string {
     const { view } = this;
     const { schedule } = played;

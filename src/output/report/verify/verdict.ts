@@ -7,12 +7,12 @@ import { bugsOf, weightAmong } from './bugs.js';
 import { isFinding } from './obstacle.js';
 import type { Subject, View } from './view.js';
 
-/** All that is known when a verification ends, in whatever way. */
+/** The result of a verification, whether it completed or was stopped. */
 export interface Ending extends Compared {
-  /** Null if the run without faults has not ended. */
+  /** Null if the baseline did not finish. */
   readonly clean: CleanRun | null;
   readonly schedules: readonly Schedule[];
-  /** In the order of `schedules`. */
+  /** The results, in the order of `schedules`. */
   readonly played: readonly Played[];
   readonly stoppedBy: CannotVerify | 'interrupt' | null;
 }
@@ -21,13 +21,13 @@ export function hasFired({ outcome }: Played): boolean {
   return outcome.kind === 'same' || outcome.kind === 'poison' || 'finding' in outcome;
 }
 
-/** The number of warnings that belong to no schedule. */
+/** Counts the warnings that are not tied to a schedule. */
 export function otherWarningsOf(ending: Ending, subject: Subject): number {
   const { clean, refused, unusedEntries } = ending;
   return (clean?.warnings.length ?? 0) + refused.length + unusedEntries.length + staleLinesOf(ending, subject).length;
 }
 
-/** The lines of `known` that match no bug. This is known only after a run of all schedules. */
+/** Returns the `known` entries that match no bug. Empty unless all schedules ran. */
 export function staleLinesOf({ clean, played, stoppedBy }: Ending, subject: Subject): KnownBug[] {
   const isPart = subject.replay !== null || subject.part !== null || (subject.shard?.count ?? 1) > 1;
   if (isPart || !clean || stoppedBy !== null || played.some(({ outcome }) => outcome.kind === 'out-of-time')) return [];
@@ -35,7 +35,7 @@ export function staleLinesOf({ clean, played, stoppedBy }: Ending, subject: Subj
   return subject.service.known.filter((line) => !bugs.some(({ known }) => known === line));
 }
 
-/** A finding fails the run even if the budget has run out. A run in which no fault has fired does not pass. */
+/** A finding fails the run even if the time budget ran out. A run in which no fault fired does not pass. */
 export function statusOf(ending: Ending, subject: Subject): CaseStatus {
   const { clean, played, stoppedBy } = ending;
   if (stoppedBy !== null && stoppedBy !== 'interrupt') return isFinding(stoppedBy.obstacle) ? 'failed' : 'invalid';
@@ -47,7 +47,7 @@ export function statusOf(ending: Ending, subject: Subject): CaseStatus {
   return played.some(hasFired) ? 'passed' : 'invalid';
 }
 
-/** Why a run that no obstacle has stopped is incomplete; null if it is complete. */
+/** Explains why a run without a setup error is incomplete. Returns null if it is complete. */
 export function shortfallOf(
   { clean, schedules, played, stoppedBy }: Ending,
   { words, subject, lang }: View,

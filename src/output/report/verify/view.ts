@@ -10,31 +10,31 @@ import type { TextOptions } from '../formatter.js';
 
 export const verifyWordings: Readonly<Record<Language, VerifyWording>> = { en, ru };
 
-/** What the command line says of the service. */
+/** The command-line arguments that define the service. */
 export interface Invocation {
   /** A service file or a command. */
   readonly target: string;
-  /** Each is `topic=path`. */
+  /** The `--send` values, each as `topic=path`. */
   readonly send: readonly string[];
   readonly setup: readonly string[];
 }
 
-/** What a report is about. */
+/** The service and the options that a report describes. */
 export interface Subject {
   readonly service: Service;
   readonly given: Invocation;
   /** The ids and kinds of the schedules to replay. */
   readonly replay: readonly string[] | null;
-  /** Set if only this part of the schedules is played. */
+  /** Set if only this subset of the schedules runs. */
   readonly part: 'quick' | 'failed' | null;
   readonly isVerbose: boolean;
   readonly shard: { readonly index: number; readonly count: number } | null;
-  /** In milliseconds. */
+  /** The total time limit, in milliseconds. */
   readonly budget: number;
-  /** Whether warnings fail. */
+  /** Whether warnings fail the run. */
   readonly isStrict: boolean;
   readonly hasRealKafka: boolean;
-  /** The shell command that verifies `given` with the user's servers and patience. */
+  /** Returns the shell command that verifies `invocation` with the user's servers and recovery timeout. */
   verifyCommand(given: Invocation, replay?: string): string;
   lessonCommand(lesson: string): string;
 }
@@ -43,7 +43,7 @@ export interface Subject {
 const mostLogRows = 16;
 const longestLogLine = 300;
 
-/** The language, width and colours of one report. Its methods escape the texts that they get. */
+/** Formats text with the language, width and colors of one report. Its methods escape the text passed to them. */
 export class View {
   readonly words: VerifyWording;
   readonly paint: Paint;
@@ -92,7 +92,7 @@ export class View {
     return [...this.prose(this.words.log), ...rows.map((row) => this.paint.quiet(`    │ ${row}`.trimEnd()))];
   }
 
-  /** The first few, and how many more there are. */
+  /** Returns the first few items, followed by a count of the rest. */
   few(items: readonly string[], most: number): string[] {
     return items.length <= most + 1 ? [...items] : [...items.slice(0, most), this.words.more(items.length - most)];
   }

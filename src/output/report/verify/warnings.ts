@@ -1,4 +1,4 @@
-// The warnings that belong to no schedule, and the questions.
+// Formats questions, and warnings that are not tied to a schedule.
 
 import { severalDatabases, tableIn } from '../../../verify/database-names.js';
 import type { Question } from '../../../verify/judge/difference.js';
@@ -107,7 +107,7 @@ export function questionDetails(asked: Question, view: View): string[] {
   ];
 }
 
-/** How to settle the question, in one sentence. */
+/** Explains in one sentence how to answer the question. */
 export function settlingText({ entry, command }: Question, { words: { question } }: Pick<View, 'words'>): string {
   return command === undefined ? question.onPage(entry) : question.atomicOnPage(command + 1);
 }

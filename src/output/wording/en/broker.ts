@@ -1,9 +1,9 @@
-// The words that `run` and `serve` share. Import only types here: `serve` must start quickly.
+// Messages shared by `run` and `serve`. Import only types here: `serve` must start quickly.
 
 import type { MemberRemoved } from '../../../simulator/trace/group-event.js';
 import type { LogStartMoved } from '../../../simulator/trace/store-event.js';
 
-/** What the broker does by itself. */
+/** Messages about the broker's background activity. */
 export const brokerFacts = {
   groupRebalancing: (group: string, members: string) =>
     `group ${group} is rebalancing${members && ` (members: ${members})`}`,
@@ -33,7 +33,7 @@ export const brokerFacts = {
     `group ${group}: its committed offset ${offset} of ${partition} has expired (offsets.retention.minutes)`,
 };
 
-/** What the client knows after a fault, and what the server has. */
+/** Messages for the client's and the server's view after a fault. */
 export const sides = {
   endsLate: (operation: string) => `${operation} finally arrives`,
   client: {

@@ -1,7 +1,7 @@
 import { faultMoves } from '../fault-names.js';
 import { pluralize } from './pluralize.js';
 
-/** A challenge in the terminal. */
+/** Messages for challenges in the terminal. */
 export const challenge = {
   kinds: { break: 'Break it', mend: 'Fix it' },
   parts: {

@@ -52,7 +52,7 @@ export const en = {
     project: 'looks like a source file of your project',
     results: "holds a student's results that would be lost",
   },
-  /** These two follow "the snapshot cannot be written:". */
+  /** This message and the next are appended to the error about an unwritable snapshot. */
   snapshotIsReadOnly: 'it is read-only; add --force to overwrite it',
   snapshotHasTwin: (other: string) =>
     `${other} has the same id, which names the snapshot; change the id in one of the files`,

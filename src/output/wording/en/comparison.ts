@@ -1,6 +1,6 @@
-/** The texts that `compare` adds to those of `run`. */
+/** Messages that `compare` adds to those of `run`. */
 export const comparison = {
-  /** Above the step in which two variants begin to differ. */
+  /** Shown above the first step in which the variants differ. */
   firstDifference: 'The first difference',
   noDifference: 'Both variants behave the same in every step.',
   sameFinalState: 'The final state is the same.',

@@ -1,6 +1,8 @@
 import { pluralize } from './pluralize.js';
 
-/** The texts of `--course`, `list`, `results` and `new --template course`. Callers escape the names that they pass. */
+/**
+ * Messages for `--course`, `list`, `results` and `new --template course`. Callers must escape the names that they pass.
+ */
 export const en = {
   help: {
     course: 'use this course file instead of the bundled course',

@@ -1,7 +1,7 @@
 import type { OddCharacter, YamlProblem } from '../../../common/model/diagnostic.js';
 import { codePoint } from '../../../common/text/code-point.js';
 
-/** The fragments of the messages about a text that is not valid YAML. */
+/** Message fragments for YAML syntax errors. */
 export const yamlParts = {
   /** These replace the parser's messages, which do not say how to fix the problem. */
   yaml: {

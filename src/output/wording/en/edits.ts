@@ -1,7 +1,7 @@
 import type { FaultKind } from '../../../common/model/fault.js';
 import { faultNames } from '../fault-names.js';
 
-/** Texts about a run that the reader has changed in the page. */
+/** Messages about a run that the reader modified in the browser. */
 export const edits = {
   unfitExpectation: 'The run continues without this expectation.',
   fault: (fault: FaultKind, operation: string) => `${operation}: ${faultNames.en[fault].toLowerCase()}`,

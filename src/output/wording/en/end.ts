@@ -13,7 +13,7 @@ export const subjects = {
   violatesFor: (variant: string) => `violates, ${variant}`,
 };
 
-/** Texts at the end of a report, other than the verdicts. */
+/** Messages at the end of a report, other than the verdicts. */
 export const end = {
   /** A failed step expectation; `branch` is null in a scenario without branches. */
   unmetInStep: (branch: string | null, step: number, line: number, problem: string) =>

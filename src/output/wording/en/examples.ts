@@ -1,4 +1,4 @@
-/** Texts of `inbox-sim new` for the example programs. */
+/** `inbox-sim new` messages for the example programs. */
 export const examples = {
   choices: {
     go: 'go: your own consumer in Go',

@@ -1,4 +1,4 @@
-/** How a schedule of `verify` can end, and the kinds of schedule. */
+/** Descriptions of `verify` outcomes and schedule kinds. */
 export const verify = {
   concepts: {
     baseline:

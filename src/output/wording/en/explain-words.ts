@@ -3,7 +3,7 @@ import { basics } from './explain-basics.js';
 import { patterns } from './explain-patterns.js';
 import { glossary } from './glossary.js';
 
-/** Terms of messaging and of the simulator, in the order in which `explain` lists them. */
+/** Messaging and simulator terms, in the order in which `explain` lists them. */
 export const words = {
   ...glossary,
   process: {

@@ -33,7 +33,7 @@ const kinds: Readonly<Record<TermKind, { readonly one: string; readonly many: st
   'verify-schedule': { one: 'verify schedule type', many: 'verify schedule types' },
 };
 
-/** Texts of `explain`. */
+/** Messages for `explain`. */
 export const en = {
   /** `one` follows the name of a term; `many` is a heading in the list. */
   kinds,
@@ -42,7 +42,7 @@ export const en = {
   example: 'Example:',
   /** Follows an example that is not a complete scenario. */
   restLeftOut: '(The rest of the scenario is omitted.)',
-  /** Points to the scenario that demonstrates the term. */
+  /** Shows how to look up the YAML key with the same name. */
   asKey: (name: string) => `As a key in a file: inbox-sim explain ${name}:`,
   shownBy: (scenario: string) => `Watch it: inbox-sim run ${scenario}`,
   mentionedIn: 'It also comes up in these lessons:',
@@ -57,13 +57,13 @@ export const en = {
     'It also explains every scenario key (until), service file key (recovery-timeout), value (earliest), variant (no-inbox) and Kafka setting (session.timeout.ms).',
   where: 'Where to write it:',
   topLevel: 'at the top level of the file',
-  /** Stand for the parts of a path that the author chooses. */
+  /** Placeholders for user-defined parts of a key path. */
   placeholders: { name: '<name>', actor: '<actor>', operation: '<operation>' },
   innerKeys: (names: string) => `Its keys: ${names}.`,
   values: (names: string) => `Values: ${names}.`,
   sentBy: (programs: string) => `Programs that send it: ${programs}.`,
   kafkaDefault: (value: string) => `Default in Kafka: ${value}.`,
-  /** Words of `${...}` expressions. */
+  /** Selectors in `${...}` expressions. */
   selectors: {
     first: `In an expression, the first row or record of a variable: \${batch.first.seq}.`,
     last: `In an expression, the last row or record of a variable: \${batch.last.offset}.`,
@@ -75,7 +75,7 @@ export const en = {
       'In a service file, a placeholder for an address or a path in the current run. It works in "run", "cwd", "env" and "files".',
     otherTemplates: `\${port} is the port on which this process should listen, \${files} the folder with the config files, \${folder} the folder of the service file, and \${env.NAME} an environment variable. In the input, \${saved.NAME} is a value saved from an earlier reply. Write $\${ for a literal \${.`,
     restLeftOut: '(The rest of the service file is omitted.)',
-    /** The grammar has the English texts. */
+    /** Empty, because the English descriptions are in the grammar. */
     keys: {} as Readonly<Record<string, string>>,
   },
   oneWordSql: "A one-word SQL statement. In an actor's step it is read as SQL, not as a misspelled operation.",

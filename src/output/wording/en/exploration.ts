@@ -2,7 +2,7 @@ import type { EngineRefusal } from '../../../servers/postgres/database.js';
 import { pluralize } from './pluralize.js';
 import { statelessSearch } from './stateless-search.js';
 
-/** Texts of `explore`. Callers format the numbers that they pass as strings. */
+/** Messages for `explore`. Callers format the numbers that they pass as strings. */
 export const exploration = {
   /** The limits of the search. `crashes` is null unless it is lower than `faults`. */
   bound: (faults: number, kinds: string, crashes: number | null) =>
@@ -40,7 +40,7 @@ export const exploration = {
     consumer: (names: string) => `After a fault, a consumer (${names}) restarts and fetches again.`,
     none: (names: string) => `Actors without faults: ${names}.`,
   },
-  /** Steps that fit only the author's own schedule. */
+  /** Hints about steps that work only in the order that the author wrote. */
   hints: {
     fixedOffset: (line: number) =>
       `Line ${line} commits a fixed offset regardless of what was fetched; \${batch.last.next} works for any batch.`,
@@ -55,7 +55,7 @@ export const exploration = {
   violated: 'violated',
   nothing: 'nothing',
 
-  /** Above the matrix of operations and faults. */
+  /** The heading of the fault matrix. */
   oneFault: 'Effect of a single fault at each operation',
   operation: 'operation',
   /** Explains the number in a row such as `begin 2`. */
@@ -71,7 +71,7 @@ export const exploration = {
 
   shortest: (faults: number, steps: number) =>
     `Shortest counterexample: ${faults === 0 ? 'no fault' : pluralize(faults, 'fault')}, ${pluralize(steps, 'step')}`,
-  /** These two stand instead of `shortest` and `noFault` if the scenario's own steps have a crash. */
+  /** This message and the next replace `shortest` and `noFault` if the scenario's own steps include a crash. */
   shortestWithCrash: (steps: number) =>
     `Shortest counterexample: the scenario's own crash, ${pluralize(steps, 'step')}`,
   ownCrash: 'The crash in the scenario is enough: the search injected no fault.',
@@ -83,11 +83,11 @@ export const exploration = {
 
   outcome: {
     holds: 'No schedule within the limits below violates an invariant.',
-    /** The first lines go on to say what was not tried. */
+    /** Followed by a description of what the search did not cover. */
     holdsInPart: 'No violations in the schedules that were tried.',
     onlyUnavoidable: 'No preventable violations within the limits below.',
     holdsSoFar: 'No violations so far.',
-    /** Only invariants that no variant of the program can keep are violated. */
+    /** Used if the only violated invariants are those that no variant of the program can guarantee. */
     holdsBut: (invariants: string) =>
       `All invariants hold except ${invariants}: no transaction can roll back an external call.`,
     onlyExempt: (invariants: string) =>
@@ -100,11 +100,11 @@ export const exploration = {
     actorsHold: "No violations in any order of the actors' steps.",
     actorsBreak: "Violation found in at least one order of the actors' steps.",
     actorFaultBreaks: "Violation found when a fault is injected into an actor's step.",
-    /** These two follow one of the sentences above. */
+    /** This message and the next are appended to one of the messages above. */
     violated: (invariants: string) => `Violated: ${invariants}.`,
     incomplete: 'The search is incomplete; a larger --budget may find more.',
   },
-  /** A page shows these instead of the sentences that name a flag. */
+  /** Browser replacements for the messages that mention a command-line flag. */
   inPage: {
     notFound: 'The search found no short example of the violation.',
     holdsThoughWrong:

@@ -1,10 +1,10 @@
 export interface GlossaryEntry {
   readonly name: string;
-  /** How the term is written in a sentence. `*` stands for the ending of a noun or an adjective. */
+  /** The word forms of the term. `*` matches a noun or adjective ending. */
   readonly forms: readonly string[];
-  /** For a beginner, who may know none of the other terms. */
+  /** A definition for a beginner, who may know none of the other terms. */
   readonly text: string;
-  /** What `explain` adds. */
+  /** Additional text that only `explain` shows. */
   readonly more?: string;
 }
 

@@ -5,7 +5,7 @@ export interface Count {
   readonly all: number;
 }
 
-/** Texts of `check`. */
+/** Messages for `check`. */
 export const grade = {
   help: {
     about: 'test your handler against the course lessons',

@@ -40,7 +40,7 @@ export const kafka = {
     `group ${group} gets offset ${offset}${note} only if the transaction commits`,
   offsetCommitted: (group: string, offset: number, note: string) =>
     `group ${group} now has the committed offset ${offset}${note}`,
-  /** Follows the place of a record. */
+  /** Appended to a record's position. */
   recordIn: { open: ' (transaction open)', aborted: ' (aborted)' },
   tombstone: (key: string) => `the tombstone of ${key}`,
   skipsAborted: (records: string, count: number) =>
@@ -56,7 +56,7 @@ export const kafka = {
     paused: (partition: string) => `${partition} is paused`,
     'no-leader': (partition: string) => `${partition} has no leader`,
   },
-  /** Why the client refuses a call. */
+  /** Why the client rejects a call. */
   producerIs: {
     uninitialized: 'init-transactions must be called first',
     initializing: mustRepeat('init-transactions'),
@@ -69,7 +69,7 @@ export const kafka = {
   } satisfies Record<ProducerState, string>,
   initializedTwice: 'the producer is already initialized',
   notAssigned: 'the partition is not assigned to this consumer',
-  /** What an error of the broker means. */
+  /** Explanations of broker errors. */
   errors: {
     PRODUCER_FENCED: 'the producer is fenced',
     INVALID_PRODUCER_EPOCH: 'the epoch is out of date, so the producer is fenced',

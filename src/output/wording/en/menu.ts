@@ -1,4 +1,4 @@
-/** Texts of the main menu. */
+/** Messages for the main menu. */
 export const menu = {
   mainPrompt: 'What would you like to do?',
   next: (lesson: string) => `next lesson: ${lesson}`,

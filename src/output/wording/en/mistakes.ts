@@ -1,7 +1,7 @@
 import type { MistakeKind } from '../../../simulator/grade/mistakes.js';
 
 export interface MistakeText {
-  /** A heading, without a full stop. */
+  /** A heading, without a final period. */
   readonly name: string;
   readonly what: string;
   readonly advice: string;

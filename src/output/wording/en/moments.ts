@@ -1,7 +1,7 @@
 import type { InvariantName } from '../../../common/model/names.js';
 import { pluralize } from './pluralize.js';
 
-/** Labels and whole sentences, for the views that show a moment on its own: the page and the drawings. */
+/** Labels and full sentences for the page and the diagrams, which show one moment at a time. */
 export const moments = {
   labels: {
     started: 'start',
@@ -170,7 +170,7 @@ export const moments = {
     drained: { holds: 'No work is left at the end', violated: 'Some work is unfinished at the end' },
   } satisfies Record<InvariantName, object>,
   dataInvariants: {
-    /** These three are places, and follow "in". */
+    /** This phrase and the next two are locations that follow the word "in". */
     table: (name: string) => `the table ${name}`,
     topic: (name: string) => `the topic ${name}`,
     calls: (effect: string) => `the calls to ${effect}`,

@@ -1,6 +1,6 @@
 import { pluralize } from './pluralize.js';
 
-/** The texts of `open`, `site` and `run --format html`. */
+/** Messages for `open`, `site` and `run --format html`. */
 export const pages = {
   help: {
     open: 'show the course, a scenario or a stored trace in the browser',

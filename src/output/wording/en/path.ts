@@ -1,6 +1,6 @@
 import { pluralize } from './pluralize.js';
 
-/** The texts of a course's path, in the terminal and in the contents. */
+/** Messages for the learning path, in the terminal and in the table of contents. */
 export const path = {
   title: 'Learning path',
   size: (lessons: number, minutes: number) => `${pluralize(lessons, 'lesson')}, about ${pluralize(minutes, 'minute')}`,

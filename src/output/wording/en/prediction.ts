@@ -50,7 +50,7 @@ const because: Readonly<Record<string, string>> = {
   offset: 'The offset moves only when a consumer commits it, and points to the next record to read',
 };
 
-/** Texts of `run --predict`. */
+/** Messages for `run --predict`. */
 export const prediction = {
   title: 'Quiz: what happens next?',
   branch: (number: number, of: number) => `Branch ${number} of ${of}${number > 1 ? ': the scenario starts over' : ''}`,

@@ -5,7 +5,7 @@ const answers = 'Answer each record with one line: applied, already-applied or u
 const noMigrations =
   'The scenario has already created the tables, so turn off Flyway, Liquibase or any other migration at the start.';
 
-/** What reports say about an own program. */
+/** Report messages about an external handler. */
 export const programReport = {
   runs: (processes: string, command: string) => `Your handler runs as ${processes}: ${command}`,
   answersUnknown: (process: string, reason: string) => `${process} answers "unknown: ${reason}"`,

@@ -19,7 +19,7 @@ import { step } from './step.js';
 import { story } from './story.js';
 import { suite } from './suite.js';
 
-/** Every text of a report. */
+/** All report messages. */
 export const en = {
   wrongOnPurpose: 'deliberate bug',
   branch: (name: string, number: number, of: number) => `Branch ${number} of ${of}: ${name}`,
@@ -93,7 +93,7 @@ export const en = {
     'not-as-announced': 'The run did not end as expected.',
     inconclusive: 'The run is inconclusive.',
   } satisfies Record<RunVerdict, string>,
-  /** Stands instead of the verdict beside a violation that the scenario expects. */
+  /** Replaces the verdict when the scenario expects the violation. */
   brokenOnPurpose: 'The scenario is designed to show this failure.',
   unmetInRebalance: (group: string, expected: string, owners: string) =>
     `group ${group} is still rebalancing (expected ${expected}${owners && `; not yet revoked from ${owners}`}). Use "advance" to let it finish; each member must poll to rejoin.`,

@@ -1,4 +1,4 @@
-/** Texts of `play`. */
+/** Messages for `play`. */
 export const sandbox = {
   welcome: 'Nothing has happened yet. Type a step, or "help"; Tab completes.',
   /** Help for the commands that are not steps. */

@@ -5,13 +5,13 @@ import type { UnavailableReason } from '../../../servers/wire/kafka/forward/clus
 import { brokerFacts, sides } from './broker.js';
 import { pluralize } from './pluralize.js';
 
-/** How much `serve` has not shown. */
+/** Counts of the events that `serve` did not print. */
 export type LeftOut = Readonly<Record<'records' | 'commits' | 'transactions' | 'other', number>>;
 
 const by = (client: string | null) => (client === null ? '' : ` by ${client}`);
 const example = '"commit-offset past 1: lost-reply"';
 
-/** The lines of `serve`. The line as a whole is escaped, so callers pass names as they are. */
+/** Messages for `serve`. Each line is escaped as a whole, so callers pass names unescaped. */
 export const serve = {
   facts: brokerFacts,
   sides,
@@ -225,7 +225,7 @@ export const serve = {
   neverFired: (rule: string) => `This fault never fired: ${rule}`,
   firedInPart: (rest: string) => `This fault fired fewer times than you asked for. Still armed: ${rest}`,
   cleaningUp: 'Removing the topics and groups that this run created. Press Ctrl-C to skip.',
-  /** These two follow a colon. */
+  /** This message and the next follow a colon. */
   topics: (names: string, count: number) => `${count === 1 ? 'topic' : 'topics'} ${names}`,
   groups: (names: string, count: number) => `${count === 1 ? 'group' : 'groups'} ${names}`,
   removed: (what: string) => `Removed from the cluster: ${what || 'nothing, because this run created nothing'}.`,

@@ -26,10 +26,10 @@ export const server = {
     gone: 'the connection to the server was lost',
     other: 'the server cannot be used',
   } satisfies Record<UnavailableReason, string>,
-  /** Whole messages about `--postgres local`. */
+  /** Standalone messages about `--postgres local`. */
   local: {
     starting: 'Starting PostgreSQL…',
-    /** `command` installs it with the system's package manager. */
+    /** `command` installs PostgreSQL with the system's package manager. */
     notFound: (command: string | null, npm: string) =>
       [
         `--postgres local found no PostgreSQL server of version ${oldestVersion} or newer.`,

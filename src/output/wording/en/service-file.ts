@@ -1,8 +1,8 @@
-/** Errors about what `verify` is given. Callers escape the names that they pass. */
+/** Errors in the input to `verify`. Callers must escape the names that they pass. */
 export const en = {
   invalidFile: (file: string, errors: string) => `${file} is not a valid service file (${errors}):`,
   invalidCommand: (errors: string) => `the command line does not describe a valid service (${errors}):`,
-  /** Stands in the place of a file's name in a diagnostic. */
+  /** Replaces the file name in a diagnostic. */
   commandLine: 'command line',
   isScenario: (name: string) => `${name} is a scenario, not a service; run it with "inbox-sim run ${name}"`,
   notFile: (name: string) => `${name} is not a regular file; a service file is a YAML file`,

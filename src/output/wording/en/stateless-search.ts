@@ -1,4 +1,4 @@
-/** Texts of `explore` with `--program` or `--postgres`. */
+/** Messages for `explore` with `--program` or `--postgres`. */
 export const statelessSearch = {
   breaks: 'Your handler fails.',
   passes: 'Your handler passes.',

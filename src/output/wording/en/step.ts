@@ -1,7 +1,7 @@
 import type { PositionMoved } from '../../../simulator/trace/group-event.js';
 import { skipped } from './skipped.js';
 
-/** Texts around steps. The heading of each step word is in its module, in `src/simulator/scenario/steps`. */
+/** Messages shared by steps. Each step type defines its own heading in `src/simulator/scenario/steps`. */
 export const step = {
   drain: 'every process finishes, restarts once and runs until idle',
   /** Replaces `drain` in a scenario without processes. */

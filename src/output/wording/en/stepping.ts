@@ -4,7 +4,7 @@ const actions: Readonly<Record<'run' | 'crash' | 'restart', (process: string) =>
   restart: (process) => `restart ${process}`,
 };
 
-/** Texts of `run --step`. */
+/** Messages for `run --step`. */
 export const stepping = {
   /** The prompt in the middle of a step. */
   next: (actor: string | null, operation: string) => `Next: ${actor} · ${operation}`,

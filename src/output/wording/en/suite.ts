@@ -20,7 +20,7 @@ const notRun: Readonly<
   bail: (count) => `Stopped at the first case that did not pass (--bail): ${count} did not run.`,
 };
 
-/** Texts of `test`. Callers escape the names that they pass. */
+/** Messages for `test`. Callers must escape the names that they pass. */
 export const suite = {
   status,
   written: 'snapshot written',
@@ -42,7 +42,7 @@ export const suite = {
   sameId: (id: string, other: string) =>
     `the id "${id}" is already used by ${other}; change one of them, because results are named by id`,
 
-  /** Between a cause and the findings that are grouped with it. */
+  /** Printed between a cause and the findings grouped with it. */
   consequences: 'Probably for the same reason:',
   violatesHint: (yaml: string) =>
     `If the scenario is meant to show this violation, list it in end.violates, as in "${yaml}".`,
@@ -59,7 +59,7 @@ export const suite = {
     const parts = [...(written > 0 ? [`${written} written`] : []), ...(updated > 0 ? [`${updated} updated`] : [])];
     return `snapshots: ${parts.join(', ')}`;
   },
-  /** Above the names of unused snapshots. */
+  /** Printed above the names of unused snapshots. */
   obsolete: (count: number) =>
     `${count === 1 ? 'an unused snapshot' : `${count} unused snapshots`}; --prune removes ${count === 1 ? 'it' : 'them'}:`,
   pruned: (count: number) => `removed ${count === 1 ? 'an unused snapshot' : `${count} unused snapshots`}:`,

@@ -12,7 +12,7 @@ export const usage = {
   /** Commander has no translations, so we replace its English texts. A text without a match stays English. */
   commander,
 
-  /** These follow commander's sentence that the value of an option is invalid. */
+  /** These messages are appended to commander's error about an invalid option value. */
   duration: (max: string) => `Expected a duration such as 500ms, 20s or 5m, at most ${max}.`,
   wholeNumber: (min: number, max: number) => `Expected a whole number from ${min} to ${max}.`,
   regularExpression: (reason: string) => `Expected a regular expression. ${reason}.`,

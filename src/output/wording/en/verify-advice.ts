@@ -1,4 +1,4 @@
-/** Why a service cannot be verified, or not fully, and what to add. */
+/** Messages that explain why a service cannot be fully verified, and what to add. */
 export const advice = {
   cannotVerify: (why: string) => `Cannot verify: ${why}`,
   inFile: (file: string) => `In ${file}:`,

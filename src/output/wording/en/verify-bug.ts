@@ -1,6 +1,6 @@
 import { pluralize } from './pluralize.js';
 
-/** The entry of one bug. */
+/** Messages for one bug in the report. */
 export const bug = {
   count: (count: number) => pluralize(count, 'bug'),
   numbered: (number: number, count: number, name: string) => (count === 1 ? `Bug: ${name}` : `Bug ${number}: ${name}`),

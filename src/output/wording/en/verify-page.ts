@@ -1,6 +1,6 @@
 import { pluralize } from './pluralize.js';
 
-/** The texts that only the page of a whole verification has. */
+/** Messages used only by the HTML report of `verify`. */
 export const verifyPage = {
   languageName: 'English',
   title: (target: string) => `Verification of ${target}`,
@@ -36,7 +36,7 @@ export const verifyPage = {
     about:
       'Each row is a side effect from the baseline run, and each column is a fault type. Each mark is one schedule; select it for details. Empty cells were not tested.',
     change: 'Side effect',
-    /** Short enough for all kinds to fit a laptop. */
+    /** Column headings, short enough for all schedule kinds to fit on a laptop screen. */
     columns: {
       kill: 'kill',
       'lost-request': 'lost request',

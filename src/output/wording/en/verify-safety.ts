@@ -1,6 +1,6 @@
 import type { Rewrite } from '../../../servers/wire/postgres-proxy/rewrites.js';
 
-/** The texts about keeping a service away from the user's real data. */
+/** Messages about isolating the service from the user's real data. */
 export const safety = {
   dangers: {
     heading: 'The service could reach your real data:',

@@ -1,4 +1,4 @@
-/** What a schedule does to a service, and what happens in it. A `change` is a phrase such as `produce to orders`. */
+/** Messages for a schedule's faults and timeline. A `change` is a side effect, such as `produce to orders`. */
 export const story = {
   produce: (topic: string) => `produce to ${topic}`,
   offsetCommit: (topic: string) => `offset commit (${topic})`,
@@ -48,7 +48,7 @@ export const story = {
   refusal: (input: number, statement: string) => `PostgreSQL always rejects input ${input} at ${statement}`,
   twice: 'each input is delivered twice',
 
-  /** The links of a chain. */
+  /** Short event labels for the condensed timeline. */
   brief: {
     input: (number: number, isRepeat: boolean) => `input ${number}${isRepeat ? ' again' : ''}`,
     response: (status: number | null) => (status === null ? 'no response' : `response ${status}`),
@@ -115,7 +115,7 @@ export const story = {
   exited: (process: string, status: string) => `the process ${process} exits unexpectedly (${status}) and is restarted`,
   leftOut: (count: number) => `${count} more events are not shown`,
 
-  /** What only the page says. */
+  /** Messages used only by the HTML report. */
   page: {
     summary: 'This schedule ran against the real service. The diagram shows what the servers observed.',
     bothCopies:

@@ -10,7 +10,7 @@ const items: Readonly<Record<Place['kind'], string>> = { table: 'row', topic: 'e
 
 type Counts = Readonly<Record<'all' | 'failed' | 'warned' | 'passed' | 'known' | 'suspected' | 'unplayed', number>>;
 
-/** The texts of `verify`. Each line as a whole is escaped, so callers pass names as they are. */
+/** Messages for `verify`. Each line is escaped as a whole, so callers pass names unescaped. */
 export const verify = {
   advice,
   bug,
@@ -202,7 +202,7 @@ export const verify = {
   outOfTimeEarly: (budget: string) =>
     `The time budget of ${budget} ran out during the baseline run, so nothing was verified. Increase --budget.`,
   interrupted: (left: number) => (left > 0 ? `Interrupted: ${schedules(left)} did not finish.` : 'Interrupted.'),
-  /** The name of the case that stands for the whole run in a reporter. */
+  /** The test case name that represents the whole run in a reporter. */
   wholeRun: 'overall verification',
 
   progress: {

@@ -1,7 +1,7 @@
 import { codePoint } from '../../../common/text/code-point.js';
 import type * as en from '../en/diagnostic-yaml.js';
 
-/** The fragments of the messages about a text that is not valid YAML. */
+/** Message fragments for YAML syntax errors. */
 export const yamlParts = {
   yaml: {
     'key-does-not-fit': 'здесь не может быть ключа; проверьте отступ и возьмите в кавычки текст, в котором есть ": "',

@@ -2,7 +2,7 @@ import type * as en from '../en/step.js';
 import { afterColon } from './after-colon.js';
 import { skipped } from './skipped.js';
 
-/** Texts around steps. The heading of each step word is in its module, in `src/simulator/scenario/steps`. */
+/** Messages shared by steps. Each step type defines its own heading in `src/simulator/scenario/steps`. */
 export const step = {
   drain: 'все процессы доделывают работу, перезапускаются и разбирают остаток',
   nothingToDrain: 'шаги закончились',

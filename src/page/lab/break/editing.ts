@@ -11,10 +11,10 @@ export function choicesIn(played: Played | null, { spec }: Lab): Choices | undef
   return played?.choices.find(({ branch }) => branch === spec.branch) ?? played?.choices[0];
 }
 
-/** What the parts of the panel share. */
+/** Creates the state and actions shared by the panel's components. */
 export function editingOf(lab: Lab, choices: Choices) {
   const { playback, spec, lang } = lab;
-  /** Goes to the moment of `edit`, or to its point if it is gone. */
+  /** Jumps to the moment of `edit`, or to its point if the edit was removed. */
   const show = (edits: readonly Edit[], edit: Edit | undefined) => {
     // The points in the panel belong to the run that is about to be replaced.
     if (lab.isPlaying || !edit || edits.length > maxEdits) return;

@@ -2,7 +2,7 @@ import type { Gap } from '../../../app/lab/choices.js';
 import type { Editing } from './editing.js';
 import { gapAfter } from './selection.js';
 
-/** The actions of each participant at a gap. A crashed one can only restart. */
+/** Groups the actions available between two operations by participant. A crashed participant can only restart. */
 function byProcess({ actions }: Gap) {
   const named = actions.filter((action) => action.kind !== 'wait');
   return [...new Set(named.map(({ process }) => process))].map((process) => ({

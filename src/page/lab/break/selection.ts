@@ -1,21 +1,26 @@
-// Which request and which gap the panel offers on a screen.
+// Selects the request and the insertion point (gap) that the panel offers on each screen.
 
 import type { Choices, Gap, Target } from '../../../app/lab/choices.js';
 import type { Picture } from '../../../output/picture/picture.js';
 import { type Edit, pointKey } from '../../../simulator/stepping/edit.js';
 import type { Screen } from '../../player/screens.js';
 
-/** A failure of these leaves the client in doubt, which makes the best first fault. */
+/** The best operations for a first fault, because their failure leaves the client unsure of the result. */
 const suggested = ['commit', 'commit-transaction', 'effect', 'commit-offset', 'produce'];
 
-/** A program comes before a scripted actor, which does not retry: its failure often leaves nothing to check. */
+/**
+ * Suggests a fault target. Prefers programs to scripted actors, which do not retry and so often leave nothing to check.
+ */
 function suggestedTarget(targets: readonly Target[], cast: Picture['cast']): Target | undefined {
   const programs = cast.filter((member) => member.kind === 'participant' && member.variant !== null);
   const ranked = suggested.flatMap((name) => targets.filter(({ at }) => at.operation === name));
   return ranked.find(({ at }) => programs.some(({ id }) => id === at.actor)) ?? ranked[0] ?? targets[0];
 }
 
-/** The request in the picture, or else the next one. The start and the end get the last changed one, or a suggestion. */
+/**
+ * Returns the request shown in the diagram, or else the next one. On the start and end screens, returns the last edited
+ * request or a suggestion.
+ */
 export function targetOn(
   { kind, at: [at = 0] }: Screen,
   { targets, changes }: Choices,
@@ -36,7 +41,10 @@ export function gapAfter(at: number, { gaps }: Choices): Gap | undefined {
   return gaps.find(({ moment }) => moment > at) ?? gaps.at(-1);
 }
 
-/** Trying one fault after another on a request is one change, and none if the request gets its earlier fault back. */
+/**
+ * Appends an edit. Consecutive fault edits on the same request collapse into one, or into none if the earlier fault is
+ * restored.
+ */
 export function addEdit(edits: readonly Edit[], edit: Edit, { changes }: Choices): Edit[] {
   const last = edits.at(-1);
   if (edit.kind !== 'fault' || last?.kind !== 'fault' || pointKey(last.at) !== pointKey(edit.at))

@@ -8,12 +8,12 @@ interface Props {
   readonly part: PagePart;
   readonly text: string;
   readonly words: Words;
-  /** `line` counts from 1. */
+  /** The error to show. `line` is 1-based. */
   readonly mistake: { readonly line: number | null; readonly why: string } | null;
   onChange(text: string): void;
 }
 
-/** A plain textarea over a hidden copy of its lines, which gives it its height, line numbers and marks. */
+/** A plain textarea over a hidden copy of its text. The copy provides the height, line numbers and highlights. */
 export function Editor({ part, text, words, mistake, onChange }: Props) {
   const { field, line, follow, choose, move } = useCurrentLine(text, onChange);
   const id = `part-${part.id}`;
@@ -76,7 +76,7 @@ function useCurrentLine(text: string, onChange: Props['onChange']) {
     if (current && document.activeElement === current) choose(lineAt(current.value, current.selectionStart));
   };
   useLayoutEffect(() => {
-    // As a property, Safari takes "off" for true.
+    // Set the attribute, because Safari treats the property value "off" as true.
     field.current?.setAttribute('autocorrect', 'off');
     document.addEventListener('selectionchange', follow);
     return () => document.removeEventListener('selectionchange', follow);
@@ -101,7 +101,7 @@ interface ButtonProps extends Pick<Props, 'words' | 'text'> {
   move(by: -1 | 1): void;
 }
 
-/** They leave the focus where it is, so a phone neither opens nor closes its keyboard. */
+/** Buttons that move the current line. They do not take the focus, so a phone's keyboard neither opens nor closes. */
 function LineButtons({ words, text, line, move }: ButtonProps) {
   return (
     <>

@@ -5,7 +5,7 @@ import { pathLinks } from '../../course/lesson-page.js';
 import { Prose } from '../../popup/terms.js';
 import type { Game } from './use-challenge.js';
 
-/** One hint at a time, and after them the solution, which is `children`. */
+/** Reveals the hints one at a time, followed by the solution in `children`. */
 export function Hints({ game, children }: { game: Game; children: ComponentChildren }) {
   const { challenge, course, words, lang, work, record, changeWork, openSolution } = game;
   const { hints } = challenge;
@@ -76,7 +76,7 @@ export function Listing({ text }: { text: string }) {
   );
 }
 
-/** The words of the code that the student may change. */
+/** A syntax reference for the code that the student can edit. */
 export function Reminder({ game: { words }, parts }: { game: Game; parts: readonly PagePart[] }) {
   const programs = [...new Set(parts.flatMap(({ program }) => program ?? []))];
   const fields = [...new Set(parts.flatMap((part) => part.fields))];

@@ -9,7 +9,7 @@ import { BreakTask } from './break-task.js';
 import { MendTask } from './mend-task.js';
 import { type Game, useChallenge } from './use-challenge.js';
 
-/** The task beside the player. A narrow window shows one of them at a time. */
+/** Shows the task next to the player. A narrow window shows one at a time. */
 export function ChallengePage({ data, challenge }: { data: LabData; challenge: PageChallenge }) {
   const game = useChallenge(data, challenge);
   const { words, lang, playback, view, setView, record } = game;
@@ -37,7 +37,10 @@ export function ChallengePage({ data, challenge }: { data: LabData; challenge: P
   );
 }
 
-/** The task comes back as the student has left it. The button that changes the view goes away, so the focus moves. */
+/**
+ * Restores the task view as the student left it. Also moves the focus, because the button that switches views
+ * disappears.
+ */
 function useViewChange(view: Game['view']): void {
   const left = useRef<{ top: number; focused: Element | null } | null>(null);
   if (view === 'picture') left.current ??= { top: scrollY, focused: document.activeElement };

@@ -7,22 +7,24 @@ export type Caption = keyof Words['shows'];
 
 let count = 0;
 
-/** The end of a run says nothing that the author has written for a win, or that is meant for an author. */
+/**
+ * Prepares a run for display in a challenge. Removes end-of-run text that is meant for a win or for scenario authors.
+ */
 export function shownRun(picture: Picture, caption: Caption, start = picture): Run {
   const summary = { en: labels.en.shows[caption], ru: labels.ru.shows[caption] };
   const invariants = picture.end.invariants.map((each) => ({ ...each, expected: false }));
   const end = { summary, invariants, problems: [], teaches: null, next: [] };
-  // The goal must keep its terms.
+  // Keep the glossary terms that the goal uses.
   const terms = [...(start.terms ?? []), ...(picture.terms ?? [])];
   return {
     ...{ id: String(++count), lesson: '', variant: '', branch: '' },
     picture: { ...picture, variantSummary: null, end, terms },
-    // As in any changed run, all participants are there from the start.
+    // As in any edited run, show all participants from the start.
     original: { id: '' },
   };
 }
 
-/** The moments with a fault, from 1. */
+/** Returns the 1-based numbers of the moments that have a fault. */
 export function faultsIn({ moments }: Picture): number[] {
   return moments.flatMap(({ message }, index) => (message?.fault && !message.late ? index + 1 : []));
 }

@@ -1,21 +1,21 @@
 import { isObject } from '../../../simulator/course/progress.js';
 
 export interface Work {
-  /** By the id of a part. One that is missing is as at the start. */
+  /** The edited texts, by part id. A missing part still has its starter text. */
   readonly texts: Readonly<Record<string, string>>;
-  /** How many are open. */
+  /** The number of hints revealed. */
   readonly hints: number;
 }
 
-/** What a student has done in one challenge. */
+/** A student's saved work on one challenge. */
 export class StoredWork {
-  /** `storage` is a function, because a browser that forbids storage throws at the mere mention of it. */
+  /** `storage` is a function because accessing `localStorage` throws if the browser blocks storage. */
   constructor(
     private readonly key: string,
     private readonly storage: () => Pick<Storage, 'getItem' | 'setItem'> = () => localStorage,
   ) {}
 
-  /** Empty if the storage is forbidden or damaged. */
+  /** Returns empty work if the storage is blocked or corrupted. */
   read(): Work {
     try {
       const { texts, hints } = JSON.parse(this.storage().getItem(this.key) ?? '{}');
@@ -28,7 +28,7 @@ export class StoredWork {
     }
   }
 
-  /** False if the browser refuses. */
+  /** Returns false if the browser rejects the write. */
   write(work: Work): boolean {
     try {
       this.storage().setItem(this.key, JSON.stringify(work));

@@ -6,13 +6,13 @@ import type { Work } from './stored-work.js';
 import type { Game } from './use-challenge.js';
 
 export interface AttackResult extends CodeAttacked {
-  /** Those that were attacked. */
+  /** The texts that this attack tested. */
   readonly texts: Work['texts'];
 }
 
 export function useAttack({ client, source, lang, start: first, work: { texts }, show, win }: Game) {
   const running = useRef<AbortController | null>(null);
-  /** In schedules; null while no attack runs. */
+  /** The number of schedules run so far; null if no attack is running. */
   const [played, setPlayed] = useState<number | null>(null);
   const [result, setResult] = useState<AttackResult | null>(null);
   const cancel = () => {

@@ -11,7 +11,7 @@ import { labels } from './labels.js';
 import { type Caption, shownRun } from './shown.js';
 import { StoredWork, type Work } from './stored-work.js';
 
-/** What the parts of a challenge's page know and can do. */
+/** The state and actions shared by the components of a challenge page. */
 export type Game = ReturnType<typeof useChallenge>;
 
 export function useChallenge(data: LabData, challenge: PageChallenge) {
@@ -26,9 +26,9 @@ export function useChallenge(data: LabData, challenge: PageChallenge) {
   const [run, setRun] = useState(() => shownRun(start, first));
   const [at, setAt] = useState('0');
   const [view, setView] = useState<'task' | 'picture'>('task');
-  // Only the language is in the address: no link holds the run in the picture.
+  // The URL stores only the language, so the displayed run cannot be linked to.
   const [address, update] = useAddress();
-  // Without the course, the end of a run does not lead away from a challenge that is not won.
+  // Omit the course, so that the end of a run does not link away from an unsolved challenge.
   const playback = usePlayback(
     { traces, lang },
     {

@@ -9,7 +9,7 @@ export interface Turn {
   readonly played: MovesPlayed;
 }
 
-/** Keeps the run after each move, so an undo needs no simulator. */
+/** Stores the run after each move, so that undo does not need the simulator. */
 export function useMoves({ client, source, lang, start, show, win }: Game) {
   const [turns, setTurns] = useState<readonly Turn[]>([]);
   const [isPlaying, setPlaying] = useState(false);

@@ -1,4 +1,4 @@
-// The pieces of a result that both kinds of challenge share.
+// Result components shared by both kinds of challenge.
 
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
@@ -22,7 +22,7 @@ const nameOf = ({ label, title }: PathLink) => (title === label ? label : `${lab
 interface VerdictProps {
   readonly end: keyof typeof looks;
   readonly title: string;
-  /** The result comes into view whenever this changes; null leaves the page where it is. */
+  /** The result scrolls into view whenever this value changes; null disables scrolling. */
   readonly result: unknown;
   readonly children?: ComponentChildren;
 }
@@ -43,7 +43,7 @@ export function Verdict({ end, title, result, children }: VerdictProps) {
   );
 }
 
-/** What the challenge teaches, and the way on. */
+/** Shows what the challenge teaches, and links to the next steps. */
 export function AfterWin({ game: { challenge, course, record, words, lang } }: { game: Game }) {
   const [main, ...others] = pathLinks(course, lang);
   return (
@@ -68,7 +68,7 @@ export function AfterWin({ game: { challenge, course, record, words, lang } }: {
   );
 }
 
-/** The rows with which the run ends. */
+/** Shows the rows in the run's final state. */
 export function FinalRows({ game: { words }, picture }: { game: Game; picture: Picture }) {
   const { tables } = sceneAt(picture, picture.moments.length);
   return (
@@ -90,7 +90,7 @@ export function FinalRows({ game: { words }, picture }: { game: Game; picture: P
   );
 }
 
-/** Leads to the places of the run in the picture. */
+/** Buttons that jump to the run's start, first fault and end in the diagram. */
 export function Watch({ game: { words, playback, goTo, setView } }: { game: Game }) {
   const [fault] = faultsIn(playback.run.picture);
   const places = [['start', '0'], ...(fault ? [['fault', String(fault)] as const] : []), ['end', 'end']] as const;
@@ -110,7 +110,7 @@ export function Watch({ game: { words, playback, goTo, setView } }: { game: Game
   );
 }
 
-/** A wide window shows the picture anyway. */
+/** A button that switches to the diagram. It is not needed in a wide window, which always shows the diagram. */
 export function WatchRun({ game: { words, setView } }: { game: Game }) {
   return (
     <button type="button" class="link challenge-watch" data-action="picture" onClick={() => setView('picture')}>

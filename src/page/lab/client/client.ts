@@ -7,7 +7,7 @@ import { Downloads } from './downloads.js';
 import { type LabError, labError } from './lab-error.js';
 
 export type LabStatus =
-  /** `busy` means that calls have given neither a result nor progress for some seconds. */
+  /** `busy` means that pending calls have reported no result or progress for several seconds. */
   | { readonly kind: 'idle' | 'ready' | 'busy' }
   /** At 100 percent, PostgreSQL is starting. */
   | { readonly kind: 'loading'; readonly percent: number }
@@ -15,7 +15,10 @@ export type LabStatus =
 
 export interface CallOptions<Progress> {
   readonly lang: Language;
-  /** Asks the method to return early. If it waits for PostgreSQL or keeps it for long, the call fails as `cancelled`. */
+  /**
+   * Asks the method to return early. The call fails as `cancelled` if it is still waiting for PostgreSQL or holds it
+   * for too long.
+   */
   readonly signal?: AbortSignal | undefined;
   onProgress?(progress: Progress): void;
 }
@@ -27,7 +30,10 @@ interface PendingCall extends CallOptions<unknown> {
 
 const busySeconds = 3;
 
-/** The page's way to the simulator. The worker holds no state, so a call after any failure starts a new one. */
+/**
+ * The page's client for the simulator worker. The worker is stateless, so the first call after a failure starts a new
+ * one.
+ */
 export class LabClient {
   #status: LabStatus = { kind: 'idle' };
   #connection: Connection | null = null;
@@ -39,7 +45,7 @@ export class LabClient {
     if (this.#status.kind === 'ready') this.#setStatus({ kind: 'busy' });
   });
 
-  /** `assets` is the address of a folder, with its final slash. */
+  /** `assets` is a directory URL with a trailing slash. */
   constructor(assets: URL) {
     this.#downloads = new Downloads(assets, () => {
       if (this.#status.kind === 'loading') this.#showState('loading');

@@ -12,7 +12,7 @@ interface Listener {
   onFailure(reason: EndReason): void;
 }
 
-/** One simulator worker, from its download to its end. After `close()` the listener hears nothing. */
+/** Manages one simulator worker, from download to termination. The listener receives no events after `close()`. */
 export class Connection {
   #worker: Worker | null = null;
   #listener: Listener | null;

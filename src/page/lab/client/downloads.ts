@@ -1,12 +1,12 @@
 import { Countdown } from '../worker/countdown.js';
 import { type Bytes, Ended, type Manifest, postgresAssets, reasonOf } from '../worker/messages.js';
 
-/** Downloads fail if none of them gets a byte for this long. */
+/** Downloads time out if none of them receives data for this long. */
 const silentSeconds = 30;
 
-/** Fetches and unzips the workers' files. It keeps them, so a new worker starts without the network. */
+/** Fetches and decompresses the workers' files, and caches them so that a new worker can start offline. */
 export class Downloads {
-  /** Blobs, because a browser may keep those outside the tab's memory. */
+  /** Stored as blobs, which a browser may keep outside the tab's memory. */
   readonly #files = new Map<string, Promise<Blob>>();
   readonly #received = new Map<string, number>();
   readonly #running = new Set<AbortController>();
@@ -20,7 +20,7 @@ export class Downloads {
     readonly onProgress: () => void,
   ) {}
 
-  /** How much of PostgreSQL has arrived. */
+  /** The PostgreSQL download progress. */
   get percent(): number {
     const sum = (sizeOf: (name: string) => number | undefined) =>
       postgresAssets.reduce((total, name) => total + (sizeOf(name) ?? 0), 0);
@@ -34,7 +34,11 @@ export class Downloads {
     return manifest;
   }
 
-  /** For names from a worker, which must not be able to make the page fetch another address. @throws Ended */
+  /**
+   * Reads a file that a worker requested. Only names in the manifest are allowed, so a worker cannot make the page
+   * fetch other URLs.
+   * @throws SimulatorStopped
+   */
   async readForWorker(name: string): Promise<Bytes> {
     if (!Object.hasOwn(this.#sizes, name)) throw new Ended('download');
     return this.read(name);
@@ -59,7 +63,7 @@ export class Downloads {
     this.#silence.restart();
     try {
       const { ok, body, headers } = await fetch(new URL(name, this.folder), { signal: controller.signal });
-      // Some hosts and Wi-Fi login pages answer every address with a page of their own.
+      // Some hosts and captive portals return an HTML page for every URL.
       if (!ok || !body || headers.get('Content-Type')?.startsWith('text/html')) throw new Ended('download');
       const reader = (await unzipped(body)).getReader();
       const chunks: Bytes[] = [];
@@ -77,7 +81,10 @@ export class Downloads {
   }
 }
 
-/** The name does not tell: if a host serves `.gz` with a Content-Encoding, the browser has already unzipped it. */
+/**
+ * Decompresses the body if it is gzipped. The file name is not reliable: if a host serves `.gz` with a
+ * Content-Encoding, the browser has already decompressed it.
+ */
 async function unzipped(body: ReadableStream<Bytes>): Promise<ReadableStream<Bytes>> {
   const [start, whole] = body.tee();
   const reader = start.getReader();

@@ -13,14 +13,14 @@ export function useLabStatus(client: LabClient): LabStatus {
   return status;
 }
 
-/** One line about PostgreSQL, with a button to stop it or to start it again. */
+/** PostgreSQL's status line, with a button to stop or restart it. */
 export function EngineStatus({ client, lang }: { readonly client: LabClient; readonly lang: Language }) {
   const status = useLabStatus(client);
   const line = useRef<HTMLDivElement>(null);
   const words = engineLabels[lang];
   const canStart = status.kind === 'ended' && status.reason !== 'file' && status.reason !== 'unsupported';
   const start = () => {
-    // The button goes away, and the keyboard must not lose its place.
+    // The button is about to disappear, so move the keyboard focus to the status line.
     line.current?.focus({ preventScroll: true });
     client.start();
   };

@@ -1,8 +1,8 @@
 import { useState } from 'preact/hooks';
 
 /**
- * Creates a `useState` hook for one component, whose value lasts as long as the page. The browser's Back and Forward
- * buttons remove the panels while the page plays the run in the address.
+ * Creates a `useState` hook for one component, whose value survives unmounting. The browser's Back and Forward buttons
+ * unmount the panels while the page loads the run from the URL.
  */
 export function createPageState<Value>(initial: Value): () => [Value, (value: Value) => void] {
   let current = initial;

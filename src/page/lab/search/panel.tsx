@@ -30,7 +30,7 @@ export function SearchPanel({ lab }: { readonly lab: Lab }) {
     void start(wanted, options);
   };
   const searchVariant = async (variant: string) => {
-    // The pressed button goes away with the old result.
+    // Move the focus, because the pressed button disappears with the old result.
     startButton.current?.focus();
     if ((await example.leave({ variant })) && lab.store.state.address.panel === 'search') begin({ ...target, variant });
   };

@@ -5,12 +5,12 @@ import type { Running, Search } from './use-search.js';
 
 interface Props {
   readonly search: Search | null;
-  /** Whether the search is about the scenario, variant and branch that the reader has chosen now. */
+  /** Whether the search is for the currently selected scenario, variant and branch. */
   readonly isCurrent: boolean;
   readonly lang: Language;
 }
 
-/** The counts stand outside the live region, or a screen reader would read them without end. */
+/** The counters are outside the live region, or a screen reader would announce them continuously. */
 export function SearchStatus({ search, isCurrent, lang }: Props) {
   const labels = searchLabels[lang];
   const progress = search?.kind === 'running' ? search.progress : null;

@@ -8,22 +8,25 @@ interface Before {
   readonly state: LabState;
 }
 
-/** By the text of each counterexample that was shown. The browser's Back button may return to any of them. */
+/**
+ * The previous state for each counterexample shown, keyed by its text. The browser's Back button may return to any of
+ * them.
+ */
 const visits = new Map<string | null, Before>();
 
 const foundText: TextState = { origin: 'search', draft: null, isOutdated: false };
 
 export type Example = ReturnType<typeof useExample>;
 
-/** Puts a counterexample into the picture, and remembers what the picture showed before. */
+/** Shows a counterexample in the diagram, and remembers what was displayed before. */
 export function useExample(lab: Lab) {
   const shownText = textOf(lab.spec.source);
   const before = visits.get(shownText);
   const spec = before?.spec ?? lab.spec;
   return {
-    /** Null unless the picture shows a counterexample. */
+    /** Null unless the diagram shows a counterexample. */
     shownText: before ? shownText : null,
-    /** What a new search explores: the scenario that a counterexample came from, and not its few steps. */
+    /** A new search explores the original scenario, not the shortened counterexample. */
     target: { ...spec, variant: lab.spec.variant ?? spec.variant },
     show(text: string): void {
       lab.setPanelLarge(false);

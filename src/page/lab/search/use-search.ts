@@ -21,7 +21,10 @@ export type Search = Stage & { readonly target: SearchTarget };
 const useLatestSearch = createPageState<Search | null>(null);
 let latest: AbortController | null = null;
 
-/** The latest search. It holds PostgreSQL, so it stops when the reader leaves the panel or plays something else. */
+/**
+ * Manages the latest search. A search occupies PostgreSQL, so it stops when the user leaves the panel or runs something
+ * else.
+ */
 export function useSearch({ client, lang, panel, isPlaying }: Lab) {
   const [search, setSearch] = useLatestSearch();
   const stop = () => {

@@ -1,11 +1,14 @@
-/** Who can open an address with this host; null if anyone can. */
+/** Returns whether a URL is reachable only from this computer or only from the local network; null if it is public. */
 export function reachOf({ hostname }: URL): 'computer' | 'network' | null {
   if (/(^|\.)localhost$|^(127(\.\d+){3}|0\.0\.0\.0|\[::1?])$/.test(hostname)) return 'computer';
   const isPrivate = /^(10\.\d+|192\.168|172\.(1[6-9]|2\d|3[01]))\.\d+\.\d+$|^\[f[cd]\w\w:/.test(hostname);
   return isPrivate || /^[\w-]+$|\.(local|lan|internal)$/.test(hostname) ? 'network' : null;
 }
 
-/** The title may come from a stranger's scenario, and the code goes into the reader's own site. */
+/**
+ * Builds the iframe embed code. The title may come from an untrusted scenario, and the user pastes this code into their
+ * site.
+ */
 export function frameCode(link: URL, title: string): string {
   const url = new URL(link);
   url.search += url.search ? '&embed' : 'embed';

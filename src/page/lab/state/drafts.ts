@@ -5,14 +5,14 @@ export interface Draft {
 
 const MAX_DRAFTS = 20;
 
-/** The texts that the reader has written for one lesson, the last edited first. All tabs share the list. */
+/** The user's drafts for one lesson, most recently edited first. All tabs share the list. */
 export class Drafts {
-  /** False if the browser has refused the last text, which then lives only in this tab. */
+  /** False if the browser rejected the last write. That draft then exists only in this tab. */
   isStored = true;
   private known: readonly Draft[] = [];
   private lastRead: readonly Draft[] = [];
 
-  /** `storage` is a function, because a browser that forbids storage throws at the mere mention of it. */
+  /** `storage` is a function because accessing `localStorage` throws if the browser blocks storage. */
   constructor(
     private readonly key: string,
     private readonly storage: () => Pick<Storage, 'getItem' | 'setItem'>,
@@ -26,12 +26,15 @@ export class Drafts {
       else this.addFromOtherTabs(valid);
       this.lastRead = valid;
     } catch {
-      // The storage is forbidden or damaged. The texts of this tab remain.
+      // The storage is blocked or corrupted. Keep this tab's drafts.
     }
     return this.known;
   }
 
-  /** Replaces `previous`, but keeps both texts if another tab has changed it, or if most of it is gone at once. */
+  /**
+   * Saves a draft, replacing `previous`. Keeps both if another tab changed `previous`, or if this edit removes most of
+   * its text.
+   */
   save(text: string, previous: Draft | null): Draft {
     const all = this.list();
     const isSameDraft = previous !== null && !removesMost(previous.text, text);
@@ -47,7 +50,7 @@ export class Drafts {
     this.write(this.list().filter((each) => each.id !== id));
   }
 
-  /** The next write that fits replaces the whole list, so it must have their texts too. */
+  /** Merges in drafts from other tabs, because the next successful write replaces the whole list. */
   private addFromOtherTabs(stored: readonly Draft[]): void {
     for (const { id, text } of stored) {
       const before = this.lastRead.find((each) => each.id === id);
@@ -72,7 +75,10 @@ function nextId(drafts: readonly Draft[]): number {
   return Math.max(0, ...drafts.map(({ id }) => id)) + 1;
 }
 
-/** As after opening a file, or typing over a selection by mistake. Undo would not survive a reload. */
+/**
+ * Whether an edit removes most lines, as when the user opens a file or accidentally types over a selection. Undo would
+ * not survive a reload.
+ */
 function removesMost(before: string, after: string): boolean {
   const [lines, kept] = [before.split('\n'), new Set(after.split('\n'))];
   return lines.filter((line) => !kept.has(line)).length > Math.max(3, lines.length / 2);

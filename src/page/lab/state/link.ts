@@ -1,16 +1,16 @@
-// The key `own` behind `#`: a text or edits that the page does not hold, as JSON, deflated, in base64url.
-// The browser's streams verify zlib's checksum, so a cut or mistyped link never gives another run.
+// Encodes the `own` key of the URL fragment: a scenario text or edits that are not part of the page, as deflated JSON
+// in base64url. The browser verifies the zlib checksum, so a truncated or mistyped link never produces a different run.
 
 import type { RunSpec, Source } from '../../../app/lab/run-spec.js';
 import { readEdits } from '../../../simulator/stepping/edit.js';
 
 export const linkLimits = { chars: 32_000, bytes: 256 * 1024 };
 
-/** Stands in the address for a run that no link can hold. */
+/** The URL placeholder for a run that is too large for a link. */
 export const TOO_LONG = 'too-long';
 
 export interface LinkedRun extends Omit<RunSpec, 'source'> {
-  /** Absent for the page's own scenario. */
+  /** The scenario source; absent for the scenario embedded in the page. */
   readonly source?: Source;
 }
 

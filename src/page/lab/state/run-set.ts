@@ -11,11 +11,11 @@ export interface LabRun extends Run {
   readonly spec: RunSpec;
 }
 
-/** The runs of one source that the page has: whole variants, and at most one run with edits. */
+/** The loaded runs of one scenario source: complete variants, and at most one edited run. */
 export interface RunSet {
   readonly source: Source;
   readonly runs: readonly LabRun[];
-  /** Also those that have not been played. */
+  /** All variant names, including those not run yet. */
   readonly variants: readonly string[];
 }
 
@@ -28,7 +28,9 @@ export function storedRuns({ traces, lab: { source, variants, asWritten } }: Lab
   return { source, variants, runs: withoutRepeats(runs) };
 }
 
-/** Plays `spec`, and adds it to `known` if that has the same source. A run with edits comes with its original. */
+/**
+ * Runs `spec`, and adds the result to `known` if the source is the same. For an edited run, the original is added too.
+ */
 export async function addRun(known: RunSet, spec: RunSpec, play: Play) {
   const played = await play(spec);
   const added = labRuns(played.trace, spec);
@@ -45,7 +47,7 @@ export function withoutChange(set: RunSet): RunSet {
   return { ...set, runs: set.runs.filter(({ original }) => !original) };
 }
 
-/** The first run stands in for an unknown id, as in the player. */
+/** Finds a run by id. As in the player, an unknown id falls back to the first run. */
 export function runOf({ runs }: RunSet, id?: string): LabRun {
   return runs.find((run) => run.id === id) ?? (runs[0] as LabRun);
 }
@@ -54,14 +56,20 @@ export function hasRun({ runs }: RunSet, id?: string): boolean {
   return runs.some((run) => run.id === id);
 }
 
-/** The unplayed variants to which the runs `ids` may belong. A name may have dots, so several can fit one id. */
+/**
+ * Returns the variants not run yet that the run `ids` may belong to. Variant names can contain dots, so several may
+ * match one id.
+ */
 export function missingVariants({ runs, variants }: RunSet, ids: readonly string[]): string[] {
   return variants.filter(
     (name) => ids.some((id) => `${id}.`.startsWith(`${name}.`)) && !runs.some(({ variant }) => variant === name),
   );
 }
 
-/** A branch may be called `changed` too, so the suffix alone does not tell. */
+/**
+ * Whether `ids` refers to an edited run that is not loaded. The suffix alone is not enough, because a branch may be
+ * named `changed`.
+ */
 export function lacksChangedRun(set: RunSet, ids: readonly string[]): boolean {
   return ids.some((id) => id.endsWith(CHANGED) && !hasRun(set, id));
 }

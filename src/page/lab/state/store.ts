@@ -22,19 +22,19 @@ import {
 } from './run-set.js';
 import type { Origin, Tab } from './tab.js';
 
-/** Where the text in the picture comes from, and what the reader has typed since. */
+/** The origin of the displayed scenario, and the user's edits since it was run. */
 export interface TextState {
   readonly origin: Origin;
-  /** The text in the editor, if the reader has changed it. It may have errors. */
+  /** The text in the editor, if the user has changed it. It may have errors. */
   readonly draft: Draft | null;
-  /** Whether the picture shows an earlier text than the editor. */
+  /** Whether the diagram shows an older version of the text than the editor. */
   readonly isOutdated: boolean;
 }
 
 export interface LabState extends TextState {
   readonly address: Address;
   readonly set: RunSet;
-  /** Set while the address names a run that the page does not have. The page then shows no run at all. */
+  /** Set while the URL refers to a run that is not loaded. The page then shows no run. */
   readonly opening: { readonly source?: Source } | null;
   readonly isPlaying: boolean;
   readonly error: Error | null;
@@ -43,7 +43,7 @@ export interface LabState extends TextState {
 /** A screen's id, or a function that finds it in the new run. */
 export type Target = string | ((played: Played) => string | undefined);
 
-/** Keeps the runs in the picture, the address and the reader's text in agreement. */
+/** Keeps the displayed runs, the URL and the user's draft in sync. */
 export class LabStore {
   state: LabState;
   readonly drafts: Drafts;
@@ -51,7 +51,7 @@ export class LabStore {
   onChange = () => {};
   private readonly stored: RunSet;
   private request = new AbortController();
-  /** The editor may ask to play a text that the reader has changed again since. */
+  /** Recently typed texts. The editor may ask to run a text that the user has since changed again. */
   private typed: readonly string[] = [];
 
   constructor(
@@ -69,7 +69,7 @@ export class LabStore {
     return runOf(this.state.set, this.state.address.run);
   }
 
-  /** Shows what the tab's address names: at the start, after Back, and for a pasted link. */
+  /** Loads the run that the URL refers to: on page load, after Back, and for a pasted link. */
   async open(): Promise<void> {
     const { address, state } = this.tab.read();
     const draft = this.drafts.list().find(({ id }) => id === state.draft) ?? null;
@@ -88,7 +88,7 @@ export class LabStore {
         ({ set } = await this.add(set, { source: set.source, variant, branch: null, edits: [] }, play));
       signal.throwIfAborted();
       if (lacksChangedRun(set, ids) && !spec?.edits.length) throw new LinkError('damaged');
-      // A link that is cut inside `run` still names its run in `own`.
+      // A link truncated inside `run` still identifies its run through `own`.
       const isNamed = address.at !== undefined && hasRun(set, address.run);
       const named = { ...this.state.address, ...(run && !isNamed && { run: run.id }) };
       const origin = this.isLesson(set.source) ? 'page' : (state.origin ?? 'link');
@@ -98,8 +98,8 @@ export class LabStore {
   }
 
   /**
-   * Plays a run, then puts it into the picture and the address. False if it fails, or a newer call replaces it.
-   * Without `textState`, a new text counts as the reader's own.
+   * Executes a run, then displays it and updates the URL. Returns false if it fails or a newer call supersedes it.
+   * Without `textState`, a new text is treated as written by the user.
    */
   show(change: Partial<RunSpec>, target?: Target, textState?: TextState): Promise<boolean> {
     const before = this.run;
@@ -113,7 +113,7 @@ export class LabStore {
     return this.attempt(async (play, signal) => {
       const known = withoutChange(isNewSource ? this.stored : this.state.set);
       const { set, run, played } = await this.add(known, spec, play).catch((error) => {
-        // A new text may have lost the variant or the branch.
+        // The new text may no longer have the variant or branch.
         if (!isTyped || error.kind !== 'scenario' || (spec.variant ?? spec.branch) === null) throw error;
         return this.add(known, { ...spec, variant: null, branch: null }, play).catch(() => Promise.reject(error));
       });
@@ -136,7 +136,7 @@ export class LabStore {
     });
   }
 
-  /** The player's moves. Leaving a changed run drops it, and the browser's Back button returns to it. */
+  /** Handles navigation in the player. Leaving an edited run discards it, but the browser's Back button restores it. */
   update(change: Address): void {
     const address = { ...this.state.address, ...change };
     const changed = changedRun(this.state.set);
@@ -148,7 +148,7 @@ export class LabStore {
     }
   }
 
-  /** Plays the current branch of another variant, without showing it. */
+  /** Runs the current branch with another variant, without displaying it. */
   async loadVariant(variant: string): Promise<LabRun | undefined> {
     let loaded: LabRun | undefined;
     await this.attempt(async (play, signal) => {
@@ -160,13 +160,13 @@ export class LabStore {
     return loaded;
   }
 
-  /** A stored trace lacks what the panels need, such as the places for a fault. */
+  /** Reruns the current run, because a stored trace lacks data that the panels need, such as fault targets. */
   async replay(): Promise<void> {
     const { run } = this;
     await this.attempt(async (play) => void this.played.set(run, await play(run.spec)));
   }
 
-  /** Returns to the page's own scenario. The reader's text stays in `drafts`. */
+  /** Returns to the page's original scenario. The user's text remains in `drafts`. */
   reset(): void {
     const { run, state } = this;
     const set = state.origin === 'page' ? withoutChange(state.set) : this.stored;
@@ -181,7 +181,8 @@ export class LabStore {
   setDraft(text: string): void {
     const { draft: previous, set } = this.state;
     const dropsEdits = changedRun(set) !== undefined && previous?.text === textOf(set.source);
-    // Back must return to the edits. If their entry named the draft, the editor would play it and drop them again.
+    // Back must restore the edits. If their history entry referred to the draft, the editor would run it and discard
+    // them again.
     if (dropsEdits) this.save(false, null);
     this.typed = [text, ...this.typed.slice(0, 50)];
     const draft = this.drafts.save(text, previous);
@@ -248,7 +249,7 @@ export class LabStore {
     return added;
   }
 
-  /** The last screen up to the reader's that `run` shares with the current run. */
+  /** Returns the last screen, up to the current one, that `run` shares with the current run. */
   private placeIn({ picture }: LabRun): string {
     const { at = '0' } = this.state.address;
     const shared = sharedLength(this.run.picture.moments, picture.moments);

@@ -1,18 +1,20 @@
 import type { RunSpec } from '../../../app/lab/run-spec.js';
 import { type Address, readAddress, writeAddress } from '../../player/use-address.js';
 
-/** Where the scenario in the picture comes from. */
+/** The origin of the displayed scenario. */
 export type Origin = 'page' | 'own' | 'search' | 'link';
 
-/** What a history entry holds besides its address. It survives a reload and Back, and no link can set it. */
+/**
+ * The state stored in a history entry in addition to its URL. It survives reload and Back, and a link cannot set it.
+ */
 export interface EntryState {
   readonly origin?: Origin;
   readonly draft?: number | undefined;
-  /** A run that is too long for the address. */
+  /** A run that is too long for the URL. */
   readonly spec?: RunSpec | undefined;
 }
 
-/** The browser's tab, as far as the laboratory keeps its state there. */
+/** The browser APIs in which the playground stores its state. */
 export interface Tab {
   read(): { readonly address: Address; readonly state: EntryState };
   write(address: Address, state: EntryState, isNewEntry: boolean): void;

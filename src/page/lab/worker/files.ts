@@ -1,4 +1,4 @@
-// The files of a worker. They are all in memory: the page downloads them.
+// A worker's in-memory file system. The page downloads the files.
 
 import { present } from '../../../common/base/assert.js';
 import type { Files } from '../../../common/platform/platform.js';
@@ -13,7 +13,7 @@ export function asset(name: string): Bytes {
   return present(assets.get(name), `file ${name}`);
 }
 
-/** For a large file that is read once: its memory is freed after use. */
+/** Returns an asset and removes it to free memory. Use this for a large file that is read once. */
 export function takeAsset(name: string): Bytes {
   const bytes = asset(name);
   assets.delete(name);

@@ -21,7 +21,7 @@ export const browserHost: Host = {
     const timer = self.setTimeout(callback, milliseconds);
     return () => self.clearTimeout(timer);
   },
-  // A browser does not report it. PostgreSQL's worker limits its own memory instead.
+  // Browsers do not report memory use. The PostgreSQL worker enforces its own limit instead.
   residentBytes: () => 0,
   // Browsers delay timers, but not messages.
   nextTurn: () =>

@@ -1,16 +1,16 @@
-// What the page and the simulator's worker send to each other.
+// The messages exchanged between the page and the simulator worker.
 
 import type { Language } from '../../../common/model/text.js';
 
 export type Bytes = Uint8Array<ArrayBuffer>;
 
-/** Unzipped files by their names in the folder of assets. */
+/** Decompressed files, keyed by their names in the assets directory. */
 export type Assets = Map<string, Bytes>;
 
 /** The content of `files.json.gz`. */
 export interface Manifest {
   readonly pgliteVersion: string;
-  /** The size of each asset. The three large files of PostgreSQL count unzipped. */
+  /** The size of each asset. For PostgreSQL's three large files, this is the decompressed size. */
   readonly sizes: Readonly<Record<string, number>>;
   /** The text files of this package, by path. */
   readonly files: Readonly<Record<string, string>>;
@@ -27,7 +27,7 @@ export const postgresAssets: readonly string[] = [
   'postgres.js',
 ];
 
-/** Why the simulator or its PostgreSQL does not run. */
+/** Why the simulator or its PostgreSQL is not running. */
 export type EndReason =
   | 'stopped'
   | 'download'
@@ -39,10 +39,10 @@ export type EndReason =
   | 'stuck'
   | 'crashed';
 
-/** `scenario` is a mistake in the scenario or in the arguments of a call. */
+/** `scenario` means an error in the scenario or in the call's arguments. */
 export type FailureKind = EndReason | 'scenario' | 'cancelled' | 'bug';
 
-/** Carries a reason to the place that knows the reader's language. */
+/** Carries a stop reason to the code that can localize it. */
 export class Ended extends Error {
   constructor(readonly reason: EndReason) {
     super(reason);

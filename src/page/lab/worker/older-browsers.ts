@@ -1,5 +1,5 @@
-// The layout of the text report needs two features that Firefox 121 and Safari 16.4 lack. With these substitutes, only
-// the width of rare emoji and of scripts with joined letters can differ from the command line.
+// The text report layout needs two features that Firefox 121 and Safari 16.4 lack. With these polyfills, only the width
+// of rare emoji and of scripts with joined letters can differ from the command line.
 
 const emojiPart = String.raw`(?:\p{Emoji_Modifier_Base}\p{Emoji_Modifier}|\p{Emoji}\uFE0F\u20E3?|\p{Emoji_Presentation})`;
 const emoji = String.raw`(?:\p{Regional_Indicator}{2}|${emojiPart}(?:\u200D${emojiPart})*)`;
@@ -12,10 +12,11 @@ class GraphemeSegmenter {
   }
 }
 
-// Firefox has it since 125.
+// Firefox supports `Intl.Segmenter` since version 125.
 if (!('Segmenter' in Intl)) Object.assign(Intl, { Segmenter: GraphemeSegmenter });
 
-// Safari has the flag `v` since 17. `string-width` uses it, and the bundler turns its literals into constructor calls.
+// Safari supports the `v` flag since version 17. `string-width` uses it, and the bundler turns its literals into
+// constructor calls.
 if (!('unicodeSets' in RegExp.prototype)) {
   self.RegExp = new Proxy(RegExp, {
     construct: (Native, [pattern, flags]) =>

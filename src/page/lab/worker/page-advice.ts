@@ -9,7 +9,7 @@ const serverCommand = {
 
 type Sentence = (...args: never[]) => string;
 
-/** A page takes no flags, so this rewords the messages that advise one. It affects the whole worker. */
+/** Rewords the messages that suggest a command-line flag, because a page has no flags. Affects the whole worker. */
 export function adaptAdviceToPage(): void {
   for (const lang of LANGUAGES) {
     const { failure } = wordings[lang];

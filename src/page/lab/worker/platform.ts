@@ -16,13 +16,13 @@ export const platform: Platform = {
   isWindows: () => false,
   stringWidth,
   preloadStringWidth: async () => {},
-  // The core starts no other thread.
+  // The PostgreSQL thread is the only one that the simulator starts.
   startThread: (_file, data, listener) => startPostgresThread(data, listener),
   parentThread: async () => connectToSimulator(),
   // Each worker has its own origin.
   canShareWasm: false,
   variable: () => undefined,
-  // The laboratory does not call the library.
+  // The playground does not call the library.
   warn: () => {},
   pgliteVersion: () => manifest.pgliteVersion,
   pgliteBundle: (name) => asset(`pglite/${name}.tar.gz`),

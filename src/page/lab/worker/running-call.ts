@@ -8,15 +8,18 @@ import { Countdown } from './countdown.js';
 import { type Call, Ended, type FailureKind, type FromSimulator, reasonOf } from './messages.js';
 import type { SharedPostgres } from './shared-postgres.js';
 
-/** How long an aborted call may keep PostgreSQL. A search needs longer, because it still returns what it has found. */
+/**
+ * How long an aborted call may keep using PostgreSQL. A search gets longer, because it still returns its partial
+ * result.
+ */
 const graceSeconds = { run: 1, search: 10 };
 
-/** One call of a method, from its message to its reply. */
+/** One method call, from request to reply. */
 export class RunningCall {
   readonly #controller = new AbortController();
   #engine: Promise<PostgresEngine> | null = null;
   #endTurn = () => {};
-  /** Null until the call gets PostgreSQL. */
+  /** The grace period timer; null until the call acquires PostgreSQL. */
   #grace: Countdown | null = null;
   #isCancelled = false;
 
@@ -30,7 +33,7 @@ export class RunningCall {
     const { id, name, args, lang } = this.call;
     try {
       setLanguage(lang);
-      // The types of LabClient have checked the name and the arguments.
+      // The types of `PlaygroundClient` guarantee a valid name and arguments.
       const method = labMethods[name as MethodName] as (args: unknown, context: LabContext<unknown>) => unknown;
       const value = await method(args, {
         lang,
@@ -67,15 +70,19 @@ export class RunningCall {
     this.#grace = new Countdown(isSearch ? graceSeconds.search : graceSeconds.run, () => {
       this.#isCancelled = true;
       this.postgres.discard();
-      // The call may be far from its next statement, and it cannot reach the next PostgreSQL.
+      // Release PostgreSQL now. The call may not send another statement for a while, and it cannot access the
+      // replacement server.
       this.#endTurn();
     });
-    // Another call may have changed it meanwhile.
+    // Another call may have changed the language in the meantime.
     setLanguage(this.call.lang);
     return engine;
   }
 
-  /** The core takes these for a crash of PostgreSQL, so its result or message would name a wrong cause. */
+  /**
+   * Returns why the call was interrupted, if it was. The simulator treats an interruption as a PostgreSQL crash, so it
+   * would report the wrong cause.
+   */
   #interruption(): FailureKind | null {
     if (this.#isCancelled) return 'cancelled';
     const failure = this.#grace && this.postgres.failure;

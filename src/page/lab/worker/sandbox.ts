@@ -1,6 +1,6 @@
-// Workers play texts from strangers, so they start from a `data:` URL. Such a worker has an opaque origin, which closes
-// the site's storage and caches to it, and it inherits the page's Content-Security-Policy, which closes other hosts.
-// A worker from the site's own URL would need response headers for that, and a static host sets none.
+// Workers run untrusted scenarios, so they start from a `data:` URL. Such a worker has an opaque origin, which blocks
+// access to the site's storage and caches. It also inherits the page's Content-Security-Policy, which blocks other
+// hosts. A worker loaded from the site's URL would need response headers for this, and a static host sets none.
 
 import { type Bytes, type EndReason, reasonOf } from './messages.js';
 
@@ -44,7 +44,10 @@ export function startSandboxed(script: Bytes, startData: unknown, onFailure: (re
   return worker;
 }
 
-/** The page's policy still allows requests to the site itself. A worker needs none: the page hands it every file. */
+/**
+ * Removes the network APIs, because the Content-Security-Policy still allows requests to the site itself. A worker
+ * needs none: the page supplies every file.
+ */
 export function removeNetwork(): void {
   const names = ['fetch', 'XMLHttpRequest', 'WebSocket', 'WebSocketStream', 'WebTransport', 'EventSource'];
   for (let owner: object | null = self; owner; owner = Object.getPrototypeOf(owner)) {

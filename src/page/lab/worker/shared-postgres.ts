@@ -30,7 +30,7 @@ class BrowserServer extends PgliteServer {
   }
 }
 
-/** The worker's one PostgreSQL. Calls use it in turns, and it is replaced after any failure. */
+/** The worker's single PostgreSQL instance. Calls take turns using it, and it is replaced after any failure. */
 export class SharedPostgres {
   #server: Promise<PgliteServer> | null = null;
   #queue: Promise<unknown> = Promise.resolve();
@@ -42,7 +42,10 @@ export class SharedPostgres {
     readonly onState: (state: PostgresState) => void,
   ) {}
 
-  /** Waits for the earlier turns and for the start. The turn lasts until `finished` resolves. @throws Ended */
+  /**
+   * Waits for earlier calls and for PostgreSQL to start. The caller has exclusive use until `finished` resolves.
+   * @throws SimulatorStopped
+   */
   takeTurn(limits: Partial<EngineLimits>, finished: Promise<void>): Promise<PostgresEngine> {
     // Calls that wait for the same start share its failure, instead of each trying again.
     const turn = Promise.all([this.#started(), this.#queue]).then(async () => {

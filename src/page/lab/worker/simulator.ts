@@ -43,7 +43,7 @@ scope.onmessage = ({ data: message }: MessageEvent<ToSimulator>) => {
     case 'downloaded':
       return downloads.get(message.id)?.(message.assets);
     case 'start':
-      // The page learns of a failure from PostgreSQL's state.
+      // A failure reaches the page through the PostgreSQL state message.
       return postgres.takeTurn({}, Promise.resolve()).catch(() => {});
     case 'ping':
       return send({ kind: 'pong' });

@@ -5,7 +5,7 @@ import { asset, assets, manifest } from './files.js';
 import { type Assets, Ended, type EndReason } from './messages.js';
 import { scope, startSandboxed } from './sandbox.js';
 
-/** Each message brings the assets that the worker does not have yet. */
+/** Each message carries the assets that the worker does not have yet. */
 interface ToPostgres {
   readonly message: unknown;
   readonly added: Assets | null;

@@ -21,7 +21,7 @@ import { translationsIn } from './translations.js';
 
 export interface EditorOptions {
   readonly complete: Complete;
-  /** Called for the reader's changes only. */
+  /** Called for the user's changes only. */
   onChange(text: string): void;
   onNotice(notice: Notice): void;
   onFile(file: File): void;
@@ -29,14 +29,15 @@ export interface EditorOptions {
 
 const language = new Compartment();
 
-/** CodeMirror for a scenario. Its text never has a BOM or CR, so the loader's offsets fit it. */
+/** The CodeMirror scenario editor. Its text never contains a BOM or CR, so the loader's offsets apply directly. */
 export class Editor {
   readonly view: EditorView;
   #lang: Language | null = null;
   readonly #save = () => saveHistory(this.view.state);
 
   constructor(host: HTMLElement, text: string, options: EditorOptions) {
-    // In a shadow root, CodeMirror uses a constructed style sheet. The page's policy forbids a <style> element.
+    // In a shadow root, CodeMirror uses a constructed style sheet. The Content-Security-Policy forbids a <style>
+    // element.
     const root = host.attachShadow({ mode: 'open' });
     const extensions = extensionsFor(options);
     const state = restoreHistory(extensions) ?? EditorState.create({ doc: normalizeSource(text), extensions });
@@ -50,7 +51,7 @@ export class Editor {
     return this.view.state.doc.toString();
   }
 
-  /** Where the marked step is after the reader's changes. */
+  /** The current line of the highlighted step, after the user's edits. */
   get markedLine(): number | null {
     const offset = this.view.state.field(shownStep);
     return offset === null ? null : this.lineAt(offset);
@@ -60,7 +61,7 @@ export class Editor {
     return this.view.state.doc.lineAt(this.#clamp(offset)).number;
   }
 
-  /** One Undo brings the old text back. */
+  /** Replaces the text as a single undoable change. */
   replace(text: string, by: 'reader' | 'page'): void {
     const changes = changedPart(this.text, normalizeSource(text));
     if (!changes) return;
@@ -89,7 +90,7 @@ export class Editor {
     this.view.dispatch({ effects: markStep.of(line === null || line > doc.lines ? null : doc.line(line).from) });
   }
 
-  /** Scrolls to a line, unless the lines that follow it are in sight already. */
+  /** Scrolls to a line, unless the lines after it are already visible. */
   reveal(line: number): void {
     const { view } = this;
     const { from } = view.state.doc.line(Math.min(line, view.state.doc.lines));
@@ -98,7 +99,7 @@ export class Editor {
     view.dispatch({ effects: EditorView.scrollIntoView(from, { y: 'start', yMargin: 30 }) });
   }
 
-  /** For a change of the editor's height while the reader types. */
+  /** Call this when the editor's height changes while the user is typing. */
   keepCursorInSight(): void {
     if (this.view.hasFocus) this.view.dispatch({ scrollIntoView: true });
   }
@@ -116,7 +117,7 @@ export class Editor {
     this.view.destroy();
   }
 
-  /** A click or the cursor opens a folded text. */
+  /** Folds long texts in the other language. Clicking a fold or moving the cursor into it expands it. */
   #foldTranslations(): void {
     if (!this.#lang) return;
     unfoldAll(this.view);
@@ -152,7 +153,8 @@ function extensionsFor({ complete, onChange, onNotice, onFile }: EditorOptions):
         onChange(state.doc.toString());
     }),
     EditorView.domEventHandlers({
-      // Chromium would keep the colour of the replaced text in an inline style, which the page's policy forbids.
+      // Chromium would keep the color of the replaced text in an inline style, which the Content-Security-Policy
+      // forbids.
       beforeinput({ inputType, data, cancelable }, view) {
         const { from, to } = view.state.selection.main;
         if (inputType !== 'insertText' || !data || !cancelable || from === to) return false;

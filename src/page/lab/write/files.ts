@@ -19,6 +19,6 @@ export function downloadScenario(text: string): void {
   link.download = `${/^id: *["']?([a-z0-9][a-z0-9-]{0,63})/m.exec(text)?.[1] ?? 'scenario'}.yaml`;
   link.href = URL.createObjectURL(new Blob([text], { type: 'application/yaml' }));
   link.click();
-  // Safari reads the address only after the reader confirms the download.
+  // Safari reads the URL only after the user confirms the download.
   window.setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
 }

@@ -30,7 +30,7 @@ const en = {
     unreadable: 'Cannot read this file.',
     noSuggestions: 'No suggestions here. Try after "key: " or on a new line.',
   },
-  /** CodeMirror's own texts, by their English wording. */
+  /** Translations of CodeMirror's built-in texts, keyed by the English text. */
   phrases: {} as Readonly<Record<string, string>>,
 };
 

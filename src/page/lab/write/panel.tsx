@@ -21,7 +21,7 @@ function Workspace({ lab, texts }: { lab: Lab; texts: Texts }) {
   const { lang, playback, played, spec } = lab;
   const words = labels[lang];
   const { host, editor, notice, openFile } = useEditor(lab, texts.inEditor);
-  // A run that was changed by hand has other steps than the text.
+  // The steps of a manually edited run do not match the text.
   const lines = played && spec.edits.length === 0 ? branchOf(played, spec.branch).lines : [];
   const shown = { moments: playback.run.picture.moments, lines };
   const { status, problems, retry } = useLiveRun(lab, texts, (next) =>
@@ -83,7 +83,10 @@ function useEditor(lab: Lab, text: string) {
   return { host, editor, notice, openFile };
 }
 
-/** `line` is a line of the picture's text. While the editor's text differs, the mark only moves with the changes. */
+/**
+ * Highlights the current step. `line` refers to the text shown in the diagram. While the editor's text differs, the
+ * highlight only follows the edits.
+ */
 function useStepMark(editor: Editor | null, line: number | null, texts: Texts, isOpen: boolean): void {
   const isCurrent = texts.inEditor === texts.inPicture;
   const last = useRef({ line, text: texts.inPicture });
@@ -97,7 +100,7 @@ function useStepMark(editor: Editor | null, line: number | null, texts: Texts, i
   }, [editor, line, isOpen]);
 }
 
-/** A text begins with titles and declarations, but the reader has come for the steps. */
+/** Scrolls past the titles and declarations to the steps when the editor first opens. */
 function useFirstScroll(editor: Editor | null, line: number | null): void {
   const isDone = useRef(false);
   useLayoutEffect(() => {
@@ -107,7 +110,7 @@ function useFirstScroll(editor: Editor | null, line: number | null): void {
   }, [editor, line]);
 }
 
-/** The first branch stands in for one that the text no longer has. */
+/** Finds a branch by name. Falls back to the first branch if the text no longer has it. */
 function branchOf({ trace, marks }: Played, name: string | null): RunWithLines {
   const index = Math.max(
     0,

@@ -7,7 +7,7 @@ import { labels } from './labels.js';
 
 interface Props {
   readonly editor: Editor;
-  /** Null keeps the earlier problems, so that the list does not flicker while the reader types. */
+  /** The problems to show. Null keeps the previous list, so that it does not flicker while the user types. */
   readonly problems: readonly TextProblem[] | null;
   readonly lang: Language;
 }

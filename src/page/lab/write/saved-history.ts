@@ -1,4 +1,4 @@
-// The undo history and the cursor survive a reload. Each tab has its own.
+// Saves the undo history and cursor position across reloads, separately for each tab.
 
 import { historyField } from '@codemirror/commands';
 import { EditorState, type Extension } from '@codemirror/state';
@@ -6,7 +6,7 @@ import { EditorState, type Extension } from '@codemirror/state';
 const fields = { history: historyField };
 const key = () => `inbox-sim:history:${location.pathname}`;
 
-/** Leaves most of the storage to the drafts. */
+/** Limits the history size, to leave most of the storage for drafts. */
 const MAX_CHARS = 500_000;
 
 export function saveHistory(state: EditorState): void {
@@ -15,7 +15,7 @@ export function saveHistory(state: EditorState): void {
     const json = JSON.stringify(state.toJSON(fields));
     if (json.length <= MAX_CHARS) sessionStorage.setItem(key(), json);
   } catch {
-    // Storage is forbidden or full, and the editor works without it.
+    // Storage is blocked or full. The editor works without it.
   }
 }
 

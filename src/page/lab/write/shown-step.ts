@@ -6,7 +6,7 @@ export const markStep = StateEffect.define<number | null>();
 
 const mark = Decoration.line({ class: 'cm-shown-step' });
 
-/** Marks the line of the step that the picture shows. The mark moves with the text. */
+/** Marks the line of the step that the diagram shows. The mark moves with the text. */
 export const shownStep = StateField.define<number | null>({
   create: () => null,
   update(offset, { effects, changes }) {

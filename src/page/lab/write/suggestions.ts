@@ -9,17 +9,17 @@ import type { Completion, Suggestion } from '../../../app/lab/complete.js';
 
 export type Complete = (text: string, offset: number) => Promise<Completion>;
 
-/** `onNone` is called if the reader asks for suggestions and there are none. */
+/** `onNone` is called if the user asks for suggestions and there are none. */
 export function suggestions(complete: Complete, onNone: () => void): Extension {
   const source: CompletionSource = async (context) => {
     const { state, pos, explicit } = context;
     if (!explicit && !context.matchBefore(/[\p{L}\p{N}_.]-?$|[-:{,] $|[[{]$/u)) return null;
-    // The engine's status tells the reader why a call failed.
+    // The engine's status tells the user why a call failed.
     const found = await complete(state.doc.toString(), pos).catch(() => null);
     if (!found) return null;
     if (explicit && found.suggestions.length === 0) onNone();
     const typed = state.sliceDoc(found.from, found.to);
-    // Enter must still start a new line after a whole value, and after a key that opens a block.
+    // Enter must still start a new line after a complete value, and after a key that opens a block.
     const isWhole = found.suggestions.some(({ insert }) => insert[0].toLowerCase() === typed.toLowerCase());
     const opensBlock = context.matchBefore(/: $/) && found.suggestions.every(({ insert }) => insert[1] !== '');
     if (!explicit && (isWhole || opensBlock)) return null;
@@ -28,13 +28,13 @@ export function suggestions(complete: Complete, onNone: () => void): Extension {
   return autocompletion({
     override: [source],
     icons: false,
-    // Beside the list, a description would cover the picture or, on a phone, the other suggestions.
+    // Beside the list, a description would cover the diagram or, on a phone, the other suggestions.
     positionInfo: () => ({ style: 'position: static' }),
     activateOnCompletion: ({ type }) => type === 'key',
   });
 }
 
-/** `restLength` is the length of the word's part after the cursor. */
+/** `restLength` is the number of characters in the word after the cursor. */
 function toOption(
   { label, kind, declaredIn, description, insert }: Suggestion,
   index: number,

@@ -3,7 +3,7 @@ import { indentLess, indentMore } from '@codemirror/commands';
 import type { Extension } from '@codemirror/state';
 import { EditorView, keymap } from '@codemirror/view';
 
-/** Tab indents once the reader clicks or types in the editor. Before that, and after Escape, it moves the focus. */
+/** Tab indents once the user clicks or types in the editor. Before that, and after Escape, it moves the focus. */
 export function tabKey(): Extension {
   let isEditing = false;
   return [

@@ -27,7 +27,7 @@ export function Toolbar({ lab, editor, onFile }: { lab: Lab; editor: Editor; onF
       title={words[action]}
       aria-label={words[action]}
       aria-disabled={!isEnabled}
-      // Keeps the focus in the text, and with it a phone's keyboard open.
+      // Keep the focus in the editor, so that a phone's keyboard stays open.
       onMouseDown={(event) => event.preventDefault()}
       onClick={() => isEnabled && act()}
     >
@@ -56,7 +56,7 @@ export function Toolbar({ lab, editor, onFile }: { lab: Lab; editor: Editor; onF
         onChange={({ currentTarget }) => {
           const file = currentTarget.files?.[0];
           if (file) onFile(file);
-          // The reader may choose the same file again.
+          // Reset the input, so that the user can choose the same file again.
           currentTarget.value = '';
         }}
       />

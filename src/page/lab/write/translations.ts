@@ -1,9 +1,9 @@
 import { LANGUAGES, type Language } from '../../../common/model/text.js';
 
-/** A shorter text takes no more room than its placeholder does. */
+/** Shorter texts are not folded, because the placeholder would take as much space. */
 const minLength = 60;
 
-/** The long texts in the other languages than `lang`, each from the colon of its key to its end. */
+/** Finds the long texts in languages other than `lang`. Each range runs from the key's colon to the end of the text. */
 export function translationsIn(text: string, lang: Language): { from: number; to: number }[] {
   const keys = LANGUAGES.filter((each) => each !== lang).join('|');
   const entry = new RegExp(`^(( +)(?:${keys}): )(.*(?:\\n\\2 +\\S.*)*)`, 'gm');

@@ -11,7 +11,7 @@ const TYPING_PAUSE_MS = 350;
 interface Check {
   readonly text: string;
   readonly problems: readonly TextProblem[];
-  /** `broken` means that the simulator failed, and `displaced` that the reader asked for another run meanwhile. */
+  /** `broken` means that the simulator failed, and `displaced` that the user asked for another run meanwhile. */
   readonly result: 'played' | 'wrong' | 'broken' | 'displaced';
 }
 
@@ -28,7 +28,7 @@ export interface LiveRun {
   readonly retry: (() => void) | null;
 }
 
-/** Checks and plays the editor's text whenever the reader pauses. */
+/** Validates and runs the editor's text whenever the user stops typing. */
 export function useLiveRun(lab: Lab, texts: Texts, placeIn: Latest['placeIn']): LiveRun {
   const latest = useRef({ lab, texts, placeIn });
   latest.current = { lab, texts, placeIn };
@@ -59,13 +59,14 @@ export function useLiveRun(lab: Lab, texts: Texts, placeIn: Latest['placeIn']): 
     else if (check || isShown) lab.setOutdated(!isShown);
   });
   useEffect(() => {
-    // In another panel, the text that ended PostgreSQL would cancel the reader's run and end PostgreSQL again.
+    // Retry only in the editor panel. Elsewhere, the text that crashed PostgreSQL would cancel the user's run and crash
+    // it again.
     if (check?.result !== 'broken' || lab.panel !== 'write') return undefined;
     return lab.client.subscribe(({ kind }) => kind === 'ready' && retry());
   }, [check, lab.panel]);
 
   const ofRun = isShown ? lab.played?.marks.problems : undefined;
-  // For example, the reader has chosen a variant that cannot be played.
+  // For example, the user chose a variant that cannot run.
   const error = check?.result === 'played' && lab.error?.kind === 'scenario' ? lab.error : null;
   const problems = useMemo(
     () => check && [...(error ? [problemOf(error)] : []), ...check.problems, ...(ofRun ?? [])],
@@ -88,10 +89,10 @@ async function checkAndPlay(latest: { readonly current: Latest }, signal: AbortS
     signal.throwIfAborted();
     if (problems.some(({ severity }) => severity === 'error')) return { text, problems, result: 'wrong' };
     const { lab, texts } = latest.current;
-    // After Undo the picture may have this text already, while the undone one is still playing or has failed.
+    // After Undo, the diagram may already show this text while the undone text is still running or has failed.
     if (lab.draft === null || (text === texts.inPicture && !lab.isPlaying && !lab.error))
       return { text, problems, result: 'played' };
-    // A draft from a link may have CRLF, and the laboratory knows a draft by its text.
+    // A draft from a link may contain CRLF, and the playground identifies a draft by its text.
     if (lab.draft !== text) lab.setDraft(text);
     if (await lab.show({ source }, (played) => latest.current.placeIn(played)))
       return { text, problems, result: 'played' };

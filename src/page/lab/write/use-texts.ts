@@ -8,7 +8,7 @@ export interface Texts {
   readonly inPicture: string;
 }
 
-/** Null while a lesson's text is on its way from the worker. */
+/** Returns null while the lesson's text is loading from the worker. */
 export function useTexts({ client, lang, lesson, spec: { source }, draft }: Lab): Texts | null {
   const [lessonText, setLessonText] = useState<string | null>(null);
   const hasEnded = useLabStatus(client).kind === 'ended';

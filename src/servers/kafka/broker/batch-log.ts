@@ -15,15 +15,15 @@ export interface StoredBatch {
   readonly transaction?: TransactionName | undefined;
 }
 
-/** A batch with what a lookup needs, so that none has to read records or walk the log. */
+/** A batch with precomputed index fields, so that lookups do not have to read records or scan the log. */
 export interface Entry extends StoredBatch, SegmentEntry {
-  /** The bytes of the batches before it, from any origin. */
+  /** The total size of the preceding batches. The origin is arbitrary, so only differences are meaningful. */
   readonly position: number;
-  /** No timestamp up to here is larger. */
+  /** An upper bound for all timestamps up to and including this batch. */
   readonly newest: Instant;
 }
 
-/** The batches of a partition, and the ways to read them. */
+/** Stores a partition's batches, with lookups by offset and timestamp. */
 export class BatchLog extends OffsetLog<Entry> {
   constructor() {
     super(({ offset }) => offset, lastOffsetIn);
@@ -34,12 +34,12 @@ export class BatchLog extends OffsetLog<Entry> {
     return { batches: entries.length, bytes: endPositionOf(entries.at(-1)) - (entries[0]?.position ?? 0) };
   }
 
-  /** The entry that `stored` would be at the end of the log. */
+  /** Builds the entry for appending `stored` to the log. */
   nextEntry(stored: StoredBatch): Entry {
     return entryOf(stored, this.entries.at(-1));
   }
 
-  /** Puts `kept` in place of the batches below `offset`. */
+  /** Replaces the batches below `offset` with `kept`. */
   replaceBelow(offset: number, kept: readonly StoredBatch[]): void {
     const entries: Entry[] = [];
     for (const stored of [...kept, ...this.between(offset)]) entries.push(entryOf(stored, entries.at(-1)));

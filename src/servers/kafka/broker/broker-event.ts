@@ -38,7 +38,7 @@ export interface TransactionName {
   readonly transaction: number;
 }
 
-/** A transaction's own producer, with the epoch in which it has written. */
+/** The producer that owns a transaction, with the epoch in which it wrote. */
 interface ProducerName {
   readonly clientId: string;
   readonly producerId: number;
@@ -48,15 +48,18 @@ interface ProducerName {
 /** The coordinator aborts a transaction after `transaction.timeout.ms`, or when a new producer takes its id. */
 export type TransactionEndCause = 'producer' | 'timeout' | 'fenced';
 
-/** Why compaction has removed what was at an offset. `superseded` means that the key has a later record. */
+/** Why compaction removed an entry. `superseded` means that the key has a later record. */
 export type CompactionCause = 'superseded' | 'tombstone' | 'aborted' | 'marker';
 
 export interface ReplicaView {
   readonly node: number;
-  /** Its log end; null while it copies every record at once, as the leader's own replica does. */
+  /** The replica's log end offset. Null for the leader, and for a follower that replicates every record immediately. */
   readonly end: number | null;
   readonly isInSync: boolean;
-  /** Out of the in-sync set, but known to have all below the high watermark, so it may become leader (KIP-966). */
+  /**
+   * Whether this is an eligible leader replica (KIP-966): out of the in-sync set, but known to have every record below
+   * the high watermark.
+   */
   readonly isEligible: boolean;
   readonly state: 'running' | 'stalled' | 'stopped';
 }
@@ -80,9 +83,9 @@ type TransactionChange =
       readonly producerId: number;
       readonly producerEpoch: number;
     }
-  /** The coordinator has learnt of the transaction's first partition or group. */
+  /** The transaction's first partition or group was registered with the coordinator. */
   | ({ readonly kind: 'transaction-began' } & TransactionName & ProducerName)
-  /** The decision. Its markers and committed offsets follow. */
+  /** The commit or abort decision. Events for the markers and committed offsets follow. */
   | ({
       readonly kind: 'transaction-ended';
       readonly outcome: TransactionOutcome;
@@ -95,7 +98,7 @@ type TransactionChange =
       readonly outcome: TransactionOutcome;
     } & TransactionName &
       PartitionName)
-  /** An offset in an open transaction. If that commits, `offset-committed` follows. */
+  /** An offset was added to an open transaction. If the transaction commits, `offset-committed` follows. */
   | ({
       readonly kind: 'offset-sent';
       readonly clientId: string;
@@ -107,7 +110,7 @@ type TransactionChange =
 
 type ReplicaChange =
   | { readonly kind: 'node-changed'; readonly node: number; readonly state: ReplicaView['state'] }
-  /** `election` is set if the partition has got a new leader. An unclean one may lack acknowledged records. */
+  /** `election` is set if the partition has a new leader. An unclean election may lose acknowledged records. */
   | ({
       readonly kind: 'replicas-changed';
       readonly previous: ReplicationView;
@@ -118,7 +121,7 @@ type ReplicaChange =
 type UntimedEvent =
   | TransactionChange
   | ReplicaChange
-  /** The batch of a transaction has the fields of `TransactionName`. */
+  /** For a transactional batch, the event also has the `TransactionName` fields. */
   | ({
       readonly kind: 'batch-appended';
       readonly clientId: string;
@@ -129,7 +132,7 @@ type UntimedEvent =
       readonly kind: 'log-compacted';
       readonly removed: readonly { readonly offset: number; readonly cause: CompactionCause }[];
     } & PartitionName)
-  /** An idempotent producer has sent a batch again, and the broker has kept only the first copy. */
+  /** An idempotent producer resent a batch, and the broker deduplicated it. */
   | ({ readonly kind: 'batch-repeated'; readonly clientId: string; readonly baseOffset: number } & PartitionName)
   | { readonly kind: 'topic-created'; readonly clientId: string; readonly topic: string; readonly partitions: number }
   | { readonly kind: 'topic-deleted'; readonly clientId: string; readonly topic: string }
@@ -145,7 +148,10 @@ type UntimedEvent =
   | ({ readonly kind: 'group-changed' } & GroupView)
   | ({ readonly kind: 'member-joined'; readonly group: string } & MemberName)
   | ({ readonly kind: 'member-removed'; readonly group: string; readonly cause: RemovalCause } & MemberName)
-  /** Every accepted commit, even one that repeats the offset. A transaction's has the fields of `TransactionName`. */
+  /**
+   * Emitted for every accepted commit, even if the offset is unchanged. A transactional commit also has the
+   * `TransactionName` fields.
+   */
   | ({
       readonly kind: 'offset-committed';
       readonly clientId: string;
@@ -156,7 +162,7 @@ type UntimedEvent =
       PartitionName)
   | ({ readonly kind: 'offset-expired'; readonly group: string; readonly offset: number } & PartitionName);
 
-/** A fact that the broker reports, whichever client has caused it. The engine turns these into trace events. */
+/** An event that the broker emits, regardless of which client caused it. The engine converts these to trace events. */
 export type BrokerEvent = UntimedEvent & { readonly at: Instant };
 
 export type Emit = (change: UntimedEvent, at: Instant) => void;

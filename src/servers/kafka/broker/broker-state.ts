@@ -8,7 +8,7 @@ import type { Replies } from './replies.js';
 import type { Topics } from './topics.js';
 import type { TransactionCoordinator } from './transactions/transaction-coordinator.js';
 
-/** What the requests work on. */
+/** The state that request handlers operate on. */
 export interface BrokerState {
   readonly config: BrokerConfig;
   readonly topics: Topics;

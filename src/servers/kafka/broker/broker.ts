@@ -28,9 +28,9 @@ import { transactionChecks } from './transactions/timeouts.js';
 import { TransactionCoordinator } from './transactions/transaction-coordinator.js';
 
 /**
- * The simulated broker. Clients reach it only through `handle`; the other methods let its owner set it up, break it
- * and inspect it. It is synchronous and has no clock: each request and each `tick` brings the time.
- * Comments cite the rules of docs/kafka-rules.md; class names in parentheses refer to Apache Kafka's source.
+ * The simulated broker. Clients use only `handle`; the other methods are for setup, fault injection and inspection. It
+ * is synchronous and has no clock: the time is passed in with each request and `tick`. Comments cite the rules in
+ * docs/kafka-rules.md; class names in parentheses refer to Apache Kafka's source.
  */
 export class Broker implements Endpoint {
   readonly outages: Outages;
@@ -75,7 +75,7 @@ export class Broker implements Endpoint {
     this.#state.replies.flush(request.now);
   }
 
-  /** Drops the waiting Fetch or Produce that was to be answered through `respond`, because its client has gone. */
+  /** Cancels the delayed Fetch or Produce with this `respond` callback. Call it when the client disconnects. */
   abandon<A extends Api>(respond: Respond<A>): void {
     this.#state.replies.abandon(respond);
   }
@@ -90,7 +90,10 @@ export class Broker implements Endpoint {
     ]);
   }
 
-  /** Fires the timers that are due at `now`. On a virtual clock, skip no `nextInstant`; `Network.tick` shows how. */
+  /**
+   * Fires the timers that are due at `now`. On a virtual clock, call it for every `nextInstant`, as `Network.tick`
+   * does.
+   */
   tick(now: Instant): void {
     const { coordinator, replies } = this.#state;
     coordinator.tick(now);
@@ -104,7 +107,9 @@ export class Broker implements Endpoint {
     return this.#events.splice(0);
   }
 
-  /** Takes only the report of the latest commit, so that its sender can order it among its own events. */
+  /**
+   * Removes and returns only the latest commit event, so that the committing client can order it among its own events.
+   */
   takeLastCommit(): BrokerEvent & { readonly kind: 'offset-committed' } {
     const commit = present(
       this.#events.findLast((event) => event.kind === 'offset-committed'),
@@ -125,12 +130,12 @@ export class Broker implements Endpoint {
     this.#state.topics.create(topic, partitions, scenarioSetup(config), now, replicas);
   }
 
-  /** From now on, a request that would take the state past `bytes` of memory fails and calls `onRefusal`. */
+  /** Sets a memory limit. A request that would exceed it fails and calls `onRefusal`. */
   limitMemory(bytes: number, onRefusal: () => void): void {
     this.#state.memory.limit(bytes, onRefusal);
   }
 
-  /** An estimate, from above, of the memory that the state takes. */
+  /** Returns an upper estimate of the state's memory usage. */
   storedBytes(): number {
     const { topics, coordinator, offsets, transactions } = this.#state;
     return (
@@ -138,7 +143,7 @@ export class Broker implements Endpoint {
     );
   }
 
-  /** Removes the member, if it is there, as the end of its session would (rule G4). */
+  /** Removes the member, if present, as a session timeout would (rule G4). */
   expireMember(groupId: string, memberId: string, now: Instant): void {
     const { coordinator, replies } = this.#state;
     const group = coordinator.group(groupId);
@@ -157,8 +162,8 @@ export class Broker implements Endpoint {
   }
 
   /**
-   * Empties all partitions, whose offsets go on, and removes the committed offsets that `keeps` does not pick. No real
-   * broker does the latter for a group with members.
+   * Empties all partitions without resetting their offsets, and deletes the committed offsets for which `keeps` returns
+   * false. A real broker would not delete the offsets of a group that has members.
    */
   forget(keeps: (group: string, topic: string) => boolean): void {
     const { topics, offsets, coordinator } = this.#state;
@@ -167,7 +172,7 @@ export class Broker implements Endpoint {
       for (const committed of offsets.of(group)) if (!keeps(group, committed.topic)) offsets.delete(group, committed);
   }
 
-  /** The transactions that have begun and are not decided. */
+  /** Returns the transactions in the `Ongoing` state. */
   openTransactions(): readonly { readonly transactionalId: string; readonly clientId: string }[] {
     const open = this.#state.transactions.all().filter(({ state }) => state === 'Ongoing');
     return open.map(({ transactionalId, clientId }) => ({ transactionalId, clientId }));
@@ -182,9 +187,8 @@ export class Broker implements Endpoint {
   }
 
   /**
-   * Appends a batch as compaction or a transaction marker leaves it: with offsets that have no record. Produce refuses
-   * such a batch.
-   * @throws KafkaRefusal an error of `PartitionLog.append`.
+   * Appends a batch with offset gaps, such as those left by compaction or transaction markers. Produce would reject it.
+   * @throws KafkaRefusal an error from `PartitionLog.append`.
    */
   loadBatch(topic: string, partition: number, batch: RecordBatch, now: Instant): void {
     const { stored } = this.partition(topic, partition).append(batch, now);
@@ -218,8 +222,8 @@ export class Broker implements Endpoint {
   }
 
   /**
-   * Changes a node for all topics that declare their replicas. A `stalled` node stops fetching as a follower, a
-   * `stopped` one also gives up its leadership, and a `running` one catches up at once.
+   * Sets a node's state for all topics that declare replicas. A `stalled` node stops fetching as a follower, a
+   * `stopped` node also gives up leadership, and a `running` node catches up immediately.
    */
   setNode(node: number, state: NodeState, now: Instant): void {
     const { topics, emit, replies } = this.#state;

@@ -6,7 +6,7 @@ import type { PartitionLog } from './partition-log.js';
 import type { ReplicaSet } from './replicas/replica-set.js';
 import type { Transactional } from './transactions/transactional.js';
 
-/** The parts of the state that matter only in some runs. Each of them tells more states apart. */
+/** Optional parts of the fingerprint that matter only in some runs. Including one makes more states distinct. */
 export interface FingerprintScope {
   /** The timestamps of records, and the segments that they fill. */
   readonly timestamps: boolean;
@@ -18,11 +18,11 @@ export interface FingerprintScope {
   readonly retryingProducers: readonly string[];
 }
 
-/** Leaves out producer ids, which only tell producers apart, and the waits of Fetch and Produce. */
+/** Excludes producer ids, whose values are arbitrary, and delayed Fetch and Produce requests. */
 export function fingerprintOf(state: BrokerState, scope: FingerprintScope): unknown {
   const { topics, coordinator, offsets, outages } = state;
   const groups = coordinator.groups().map((group) => {
-    // The offsets of a group that has had members age from the moment at which it became empty.
+    // If a group ever had members, its offset retention starts when it becomes empty, not at commit time.
     const isAgeing = scope.commitTimes && group.protocolType === null;
     const committed = offsets
       .of(group.id)
@@ -87,7 +87,7 @@ function ofReplicas(replicas: ReplicaSet, { timers }: FingerprintScope): unknown
   return [replicas.view(), hidden];
 }
 
-/** A stored batch never changes, and the explorer asks for it after every move. */
+/** Cached because stored batches are immutable, and `explore` fingerprints them after every move. */
 const contents = new WeakMap<RecordBatch, string>();
 
 function contentOf(batch: RecordBatch): string {

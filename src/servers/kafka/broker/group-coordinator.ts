@@ -6,8 +6,8 @@ import { Rebalancer } from './rebalancer.js';
 import type { Replies } from './replies.js';
 
 /**
- * The groups of the classic protocol and their timers (`GroupMetadataManager`). The members' metadata and assignments
- * are opaque bytes, which the coordinator passes to the leader and back.
+ * Manages classic protocol groups and their timers (`GroupMetadataManager`). Member metadata and assignments are opaque
+ * bytes, which the coordinator passes to the leader and back.
  */
 export class GroupCoordinator {
   readonly rebalancer: Rebalancer;
@@ -18,12 +18,12 @@ export class GroupCoordinator {
     this.rebalancer = new Rebalancer(config, emit, replies);
   }
 
-  /** How many member ids have been given out. */
+  /** The number of member ids issued so far. */
   get memberCount(): number {
     return this.#memberCount;
   }
 
-  /** A counter replaces Kafka's UUID, so that runs are repeatable. The id must fit in a string of the protocol. */
+  /** Uses a counter instead of Kafka's UUID, so that runs are deterministic. The id must fit in a protocol string. */
   newMemberId(prefix: string): string {
     return `${prefix.slice(0, 10_000)}-${++this.#memberCount}`;
   }

@@ -40,8 +40,9 @@ export function areEqualProtocols(one: readonly GroupProtocol[], other: readonly
 }
 
 /**
- * The one look into the metadata, which Kafka takes only to let unused offsets expire (rule C14,
- * `ClassicGroup.computeSubscribedTopics`). Null unless all members are consumers with a valid subscription.
+ * Returns the subscribed topics, or null unless all members are consumers with a valid subscription. This is the only
+ * place where the coordinator parses member metadata; Kafka does it to expire unused offsets (rule C14,
+ * `ClassicGroup.computeSubscribedTopics`).
  */
 export function subscribedTopicsOf(group: Group): ReadonlySet<string> | null {
   if (group.protocolType !== consumerProtocolType) return null;
@@ -49,7 +50,7 @@ export function subscribedTopicsOf(group: Group): ReadonlySet<string> | null {
   return topics.every((each) => each !== null) ? new Set(topics.flat()) : null;
 }
 
-/** A test of whether all members support a protocol. */
+/** Returns a predicate that checks whether all members support a protocol. */
 function sharedBy({ members }: Group): (protocol: GroupProtocol) => boolean {
   const supporters = new Map<string, number>();
   for (const { protocols } of members.values())

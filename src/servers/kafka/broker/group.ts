@@ -15,7 +15,7 @@ export interface Member {
   readonly instanceId: string | null;
   sessionTimeout: number;
   rebalanceTimeout: number;
-  /** From its last JoinGroup, in order of preference. */
+  /** The protocols from the member's last JoinGroup, in order of preference. */
   protocols: readonly GroupProtocol[];
   assignment: Uint8Array;
   /** Set while the member waits for a JoinGroup reply; `awaitingSync` is the same for SyncGroup. */
@@ -48,7 +48,7 @@ export class Group {
   syncDeadline: Instant | null = null;
   readonly pendingSync = new Set<string>();
   readonly members = new Map<string, Member>();
-  /** The ids that were given out with MEMBER_ID_REQUIRED and have not joined yet, and when each expires. */
+  /** The expiry time of each member id that was issued with MEMBER_ID_REQUIRED and has not joined yet. */
   readonly pendingMembers = new Map<string, Instant>();
   readonly #staticIds = new Map<string, string>();
 

@@ -3,17 +3,17 @@ import type { EpochEnd } from '../protocol/offset-for-leader-epoch.js';
 
 export const unknownEpoch: EpochEnd = { leaderEpoch: -1, endOffset: -1 };
 
-/** Where each leader of a partition began to write (rule L12, `LeaderEpochFileCache`). */
+/** The start offset of each leader epoch in a partition (rule L12, `LeaderEpochFileCache`). */
 export class LeaderEpochs {
   #starts = [{ epoch: 0, offset: 0 }];
   #current = 0;
 
-  /** The number of changes of the leader. */
+  /** The current epoch, which is the number of leader changes. */
   get current(): number {
     return this.#current;
   }
 
-  /** A new leader writes from `offset` on. An epoch that is left without records is forgotten. */
+  /** Starts a new epoch at `offset`. Epochs left without records are dropped. */
   begin(offset: number): void {
     this.truncate(offset);
     this.#starts.push({ epoch: ++this.#current, offset });
@@ -23,7 +23,7 @@ export class LeaderEpochs {
     this.#starts = this.#starts.filter(({ offset }) => offset < end);
   }
 
-  /** Notes the epoch of a batch that an earlier leader wrote. */
+  /** Records the epoch of a batch that an earlier leader wrote. */
   restore(epoch: number, offset: number): void {
     if (this.#starts.at(-1)?.epoch !== epoch) this.#starts.push({ epoch, offset });
   }
@@ -41,7 +41,7 @@ export class LeaderEpochs {
     return { leaderEpoch, endOffset: Math.max(next.offset, log.start) };
   }
 
-  /** The error for a client that takes `believed` for the current epoch. With -1 it asks for no check. */
+  /** Validates the leader epoch that a client sent. The value -1 skips the check. */
   errorFor(believed = -1): BrokerErrorName | null {
     if (believed === -1 || believed === this.#current) return null;
     return believed < this.#current ? 'FENCED_LEADER_EPOCH' : 'UNKNOWN_LEADER_EPOCH';

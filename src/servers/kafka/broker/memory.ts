@@ -7,7 +7,7 @@ import type { PartitionLog } from './partition-log.js';
 import type { Topic } from './topics.js';
 import type { Transactional } from './transactions/transactional.js';
 
-/** What each thing takes beside its bytes and names, in V8 on 64 bits, rounded up. */
+/** The memory overhead of each object in 64-bit V8, excluding its payload and names, rounded up. */
 export const overhead = {
   topic: 1_500,
   setting: 100,
@@ -19,28 +19,31 @@ export const overhead = {
   member: 2_000,
   pendingMember: 200,
   protocol: 500,
-  /** A subscription is also kept as a set of topics, in which a name of two bytes takes a hundred. */
+  /** A subscription is also stored as a set of topics, in which a two-byte name uses a hundred bytes. */
   byteOfMetadata: 32,
   offset: 400,
   pendingOffset: 500,
   replica: 300,
   transactionalId: 1_500,
-  /** A transaction keeps this room for the marker of each partition, which must never be refused. */
+  /** Reserved for each partition in a transaction, because writing its marker must never fail. */
   marker: 2_200,
 } as const;
 
 export const memoryMessage = 'the simulated broker has reached its memory limit; delete records or topics';
 
-/** Records and topics leave the rest to groups and offsets, so that the consumers of a full broker can go on. */
+/**
+ * The fraction of memory available to records and topics. The rest is reserved for groups and offsets, so that
+ * consumers keep working when the broker is full.
+ */
 const shareOfLogs = 15 / 16;
 
 /**
- * Keeps the broker's state within a number of bytes. It adds up what requests take, and measures the state only when
- * that sum reaches the limit, so nothing has to report what it frees.
+ * Enforces the broker's memory limit. It sums the reservations, and measures the actual state only when the sum reaches
+ * the limit, so callers never have to report freed memory.
  */
 export class Memory {
   #limit: { readonly bytes: number; readonly onRefusal: () => void } | null = null;
-  /** At least what the state takes. */
+  /** An upper bound for the current memory usage. */
   #taken = Number.POSITIVE_INFINITY;
   #isMeasured = false;
 
@@ -50,12 +53,12 @@ export class Memory {
     this.#limit = { bytes, onRefusal };
   }
 
-  /** One measurement serves a whole request. */
+  /** Call this for each request. The state is measured at most once per request. */
   beginRequest(): void {
     this.#isMeasured = false;
   }
 
-  /** Returns false if there is no room. */
+  /** Reserves memory, or returns false if the limit would be exceeded. */
   take(bytes: number, purpose: 'logs' | 'groups'): boolean {
     if (!this.#limit || bytes <= 0) return true;
     const most = this.#limit.bytes * (purpose === 'logs' ? shareOfLogs : 1) - bytes;
@@ -98,7 +101,7 @@ export function memoryOfMember(names: readonly (string | null)[], protocols: rea
   return overhead.member + memoryOfText(...names) + offered;
 }
 
-/** The topic's name is also in the key. */
+/** The topic name counts twice, because it is also part of the key. */
 export function memoryOfOffset(topic: string, metadata: string): number {
   return overhead.offset + memoryOfText(topic, topic, metadata);
 }

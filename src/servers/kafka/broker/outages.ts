@@ -3,7 +3,7 @@ import type { InjectedErrorOf } from '../errors.js';
 import type { RecordBatch } from '../protocol/record-batch.js';
 import { logRecordOf } from '../protocol/record-text.js';
 
-/** The records of one event, by its id, or all records for one topic. The other field is null. */
+/** Selects either the records with one event id or all records for one topic. The other field is null. */
 interface Target {
   readonly event: string | null;
   readonly topic: string | null;
@@ -11,7 +11,7 @@ interface Target {
 
 export type EventIdReader = (record: LogRecord) => string | null;
 
-/** Whether the broker is down, and which records it refuses. */
+/** Whether the broker is down, and which records it rejects. */
 export class Outages {
   /** While this is set, the broker neither applies nor answers new requests. */
   isDown = false;
@@ -27,7 +27,7 @@ export class Outages {
     this.#refusals.delete(keyOf(target));
   }
 
-  /** The error for a batch; null if the broker accepts it. One refused event fails its whole batch. */
+  /** The error for a batch; null if the broker accepts it. One rejected event fails its whole batch. */
   refusalOf(topic: string, partition: number, batch: RecordBatch): InjectedErrorOf<'produce'> | null {
     if (this.#refusals.size === 0) return null;
     for (const record of batch.records) {

@@ -12,7 +12,7 @@ import { type RetentionCause, type Segment, Segments } from './segments.js';
 import { TransactionIndex } from './transactions/transaction-index.js';
 
 export interface AppendResult extends BatchPlace {
-  /** The batch as the log holds it. Null for a retry, which gets the place of the original (rule P5). */
+  /** The stored batch. Null for a retry, which gets the offsets of the original (rule P5). */
   readonly stored: RecordBatch | null;
 }
 
@@ -27,9 +27,9 @@ export class PartitionLog {
   readonly transactions = new TransactionIndex();
   /** Null unless the topic declares its replicas. */
   replicas: ReplicaSet | null = null;
-  /** Compaction has seen everything below this offset. */
+  /** Everything below this offset has been compacted. */
   cleanedUntil = 0;
-  /** Called after each change that a waiting request may see. */
+  /** Called after each change that could complete a delayed request. */
   readonly watchers = new Set<() => void>();
   readonly #log = new BatchLog();
   readonly #segments: Segments;
@@ -64,7 +64,7 @@ export class PartitionLog {
     return Math.min(this.firstUnstable ?? Number.POSITIVE_INFINITY, this.highWatermark);
   }
 
-  /** Where the oldest transaction starts that is open or whose marker is not replicated; null if there is none. */
+  /** The first offset of the oldest transaction that is open or has an unreplicated marker; null if there is none. */
   get firstUnstable(): number | null {
     const first = this.transactions.firstUnstable(this.highWatermark);
     return first === null ? null : Math.max(first, this.#log.at(this.start)?.offset ?? this.start);
@@ -89,7 +89,7 @@ export class PartitionLog {
     return this.#log.size;
   }
 
-  /** Oldest first. The first batch may have records below the log start. */
+  /** Returns the batches, oldest first. The first batch may have records below the log start. */
   batches(): readonly RecordBatch[] {
     return this.#log.entries.map(({ batch }) => batch);
   }
@@ -99,7 +99,7 @@ export class PartitionLog {
     return this.#log.between(from, to);
   }
 
-  /** Oldest first. */
+  /** Returns the segments, oldest first. */
   segments(): readonly Segment[] {
     return this.#segments.list();
   }
@@ -172,14 +172,14 @@ export class PartitionLog {
     return this.#segments.nextDeletion(this);
   }
 
-  /** Puts what compaction has kept in place of the segments below `offset`. */
+  /** Replaces the segments below `offset` with the batches that survived compaction. */
   replaceBelow(offset: number, kept: readonly StoredBatch[]): void {
     this.#log.replaceBelow(offset, kept);
     this.#segments.mergeBelow(offset, (from, to) => this.#log.between(from, to));
     this.cleanedUntil = offset;
   }
 
-  /** Null lets the high watermark follow the log end. */
+  /** Pins the high watermark. Pass null to let it follow the log end. */
   holdHighWatermark(offset: number | null): void {
     this.#log.holdAt(offset);
     this.#changed();
@@ -202,7 +202,7 @@ export class PartitionLog {
     this.holdHighWatermark(null);
   }
 
-  /** Cuts the log at `end`, and returns the lost batches. */
+  /** Truncates the log at `end`, and returns the lost batches. */
   truncate(end: number): readonly StoredBatch[] {
     const lost = this.#log.truncate(end);
     this.#segments.truncate(end, lost, (base) => this.#log.between(base).map(({ timestamp }) => timestamp));
@@ -214,7 +214,7 @@ export class PartitionLog {
     return lost;
   }
 
-  /** Appends a batch that a new leader has kept from an earlier epoch, with the offsets that it had. */
+  /** Appends a batch that a new leader retained from an earlier epoch, at its original offsets. */
   restore(stored: StoredBatch, now: Instant): void {
     this.epochs.restore(stored.batch.leaderEpoch ?? 0, stored.batch.baseOffset);
     this.#write(this.#log.nextEntry(stored), '', now);
@@ -230,7 +230,7 @@ export class PartitionLog {
   }
 
   #write(entry: Entry, clientId: string, now: Instant): void {
-    // Records without a timestamp age from their append (`LogSegment.largestTimestamp`).
+    // Records without a timestamp use their append time for retention (`LogSegment.largestTimestamp`).
     this.#segments.write(entry.timestamp === -1 ? { ...entry, timestamp: now } : entry, now);
     this.#log.append(entry);
     this.producers.addBatch(entry.batch, clientId);

@@ -1,13 +1,13 @@
 import type { Instant } from '../../../common/base/time.js';
 
-/** A check that Kafka runs at multiples of an interval from its start. Only those that have work need a tick. */
+/** A check that Kafka runs at a fixed interval after startup. It needs a tick only when it has work to do. */
 export class PeriodicCheck {
   #checkedUntil: Instant;
 
   constructor(
     readonly startedAt: Instant,
     readonly interval: number,
-    /** From when the check has work, perhaps in the past; null for never. */
+    /** Returns the earliest time at which the check has work, possibly in the past; null for never. */
     readonly dueAt: () => Instant | null,
     readonly run: (now: Instant) => void,
   ) {

@@ -2,7 +2,7 @@ import type { Instant } from '../../../common/base/time.js';
 import { KafkaRefusal } from '../errors.js';
 import { isControl, lastOffsetOf, maxTimestampOf, type RecordBatch } from '../protocol/record-batch.js';
 
-/** What the partition remembers of a batch, even after the batch is deleted. */
+/** The batch metadata that a partition keeps even after the batch is deleted. */
 export interface BatchPlace {
   readonly baseOffset: number;
   readonly lastOffset: number;
@@ -12,12 +12,12 @@ export interface BatchPlace {
 interface KnownProducer {
   readonly clientId: string;
   readonly epoch: number;
-  /** Of its last batch or marker. */
+  /** The last offset of the producer's latest batch or marker. */
   readonly lastOffset: number;
   readonly batches: readonly (BatchPlace & { readonly baseSequence: number; readonly nextSequence: number })[];
 }
 
-/** The broker recognises a retry among this many of a producer's latest batches (`ProducerStateEntry`). */
+/** The broker recognizes a retry among this many of a producer's latest batches (`ProducerStateEntry`). */
 const batchesKept = 5;
 
 /** A partition's state for deduplicating and ordering the batches of idempotent producers (rules P5, P6). */
@@ -29,14 +29,14 @@ export class ProducerState {
     return this.#producers.size;
   }
 
-  /** The length of all the client ids that it has kept. */
+  /** The total length of the stored client ids. */
   get nameLengths(): number {
     return this.#nameLengths;
   }
 
   /**
-   * Returns the original's place for a retry, or null for a new batch in sequence. The first batch of an unknown
-   * producer may have any sequence number (`ProducerAppendInfo.checkSequence`).
+   * Returns the original batch's metadata for a retry, or null for a new batch in sequence. The first batch from an
+   * unknown producer may have any sequence number (`ProducerAppendInfo.checkSequence`).
    * @throws KafkaRefusal OUT_OF_ORDER_SEQUENCE_NUMBER, INVALID_PRODUCER_EPOCH
    */
   checkSequence(batch: RecordBatch): BatchPlace | null {
@@ -97,7 +97,10 @@ export class ProducerState {
     });
   }
 
-  /** Forgets the batches that reach `offset`, which a failover lost. A producer left with none is read from `log`. */
+  /**
+   * Drops the batches at or after `offset`, which a failover lost. If a producer has none left, its state is rebuilt
+   * from `log`.
+   */
   truncate(offset: number, log: readonly RecordBatch[]): void {
     const forgotten = new Map<number, string>();
     for (const [producerId, producer] of this.#producers) {
@@ -128,7 +131,7 @@ function originalOf(batch: RecordBatch, producer: KnownProducer | undefined): Ba
   return producer.batches.find((each) => each.baseSequence === batch.baseSequence && each.nextSequence === next);
 }
 
-/** Sequence numbers start again at 0 after the largest int32. */
+/** Sequence numbers wrap around to 0 after the largest int32. */
 function nextSequenceOf({ baseSequence, lastOffsetDelta }: RecordBatch): number {
   return (baseSequence + lastOffsetDelta + 1) % 2 ** 31;
 }

@@ -151,7 +151,7 @@ export class Rebalancer {
     if (group.state !== 'Empty') this.#rebalanceOrCompleteJoin(group, now);
   }
 
-  /** Forgets a member id that was given out but never used. The join phase may have waited only for it. */
+  /** Drops a member id that was issued but never used. This may complete the join phase. */
   removePending(group: Group, memberId: string, now: Instant): void {
     group.pendingMembers.delete(memberId);
     if (group.state === 'PreparingRebalance') this.#rebalanceOrCompleteJoin(group, now);

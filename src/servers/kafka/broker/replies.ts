@@ -6,16 +6,16 @@ interface Wait {
   /** The callback that came with the request. */
   readonly sender: object;
   readonly deadline: Instant;
-  /** Only a change of one of these can make it ready. */
+  /** The logs whose changes can complete the request. */
   readonly logs: readonly PartitionLog[];
   isReady(): boolean;
   respond(now: Instant): void;
 }
 
-/** The replies that are not sent yet. They go out only after the current request or tick is fully applied. */
+/** Pending replies. They are sent only after the current request or tick is fully applied. */
 export class Replies {
   readonly #queue: (() => void)[] = [];
-  /** Each wait with the watcher that it has on its logs. */
+  /** Maps each delayed operation to the watcher registered on its logs. */
   readonly #waits = new Map<Wait, () => void>();
   readonly #changed = new Set<Wait>();
   #flushing = false;
@@ -43,7 +43,10 @@ export class Replies {
     return earliest([...this.#waits.keys()].map(({ deadline }) => deadline));
   }
 
-  /** A callback may send another request at once. A queued reply to it goes behind the ones already queued. */
+  /**
+   * Sends the replies that are ready. A callback may send another request immediately; its reply goes to the end of the
+   * queue.
+   */
   flush(now: Instant): void {
     for (const [wait, watcher] of this.#waits) {
       if (wait.deadline > now && !(this.#changed.delete(wait) && wait.isReady())) continue;

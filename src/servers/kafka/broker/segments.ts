@@ -52,7 +52,10 @@ export class Segments {
     if (first > 0) this.#list = this.#list.slice(first);
   }
 
-  /** Cuts the log at `end`. `timestampsFrom` gives the timestamp of each remaining batch from an offset on. */
+  /**
+   * Truncates the log at `end`. `timestampsFrom` returns the timestamps of the remaining batches, starting at an
+   * offset.
+   */
   truncate(end: number, lost: readonly SegmentEntry[], timestampsFrom: (base: number) => readonly Instant[]): void {
     const remaining = this.#list.filter(({ base }, index) => base < end || index === 0);
     const last = remaining.at(-1);
@@ -70,8 +73,8 @@ export class Segments {
   }
 
   /**
-   * After compaction: joins the neighbours below `end` that fitted into one segment before it
-   * (`Cleaner.groupSegmentsBySize`). `entriesIn` gives the batches that are left between two offsets.
+   * After compaction, merges adjacent segments below `end` whose combined size before compaction fit in one segment
+   * (`Cleaner.groupSegmentsBySize`). `entriesIn` returns the remaining batches between two offsets.
    */
   mergeBelow(end: number, entriesIn: (from: number, to: number) => readonly SegmentEntry[]): void {
     const firsts: Segment[] = [];

@@ -5,10 +5,10 @@ import { type NodeState, ReplicaSet } from './replicas/replica-set.js';
 
 export interface Topic {
   readonly name: string;
-  /** A uuid as Kafka prints it. A topic that is created again gets another one (rule T3). */
+  /** A UUID in Kafka's string form. A recreated topic gets a new id (rule T3). */
   readonly id: string;
   readonly setup: TopicSetup;
-  /** Null unless the topic declares them. */
+  /** The replica count; null unless the topic declares it. */
   readonly replicas: number | null;
   readonly logs: PartitionLog[];
 }
@@ -21,7 +21,7 @@ export class Topics {
   #created = 0;
   /** The nodes that are not running. */
   readonly nodeStates = new Map<number, NodeState>();
-  /** The nodes are numbered from 1. There are as many as any topic has ever had replicas. */
+  /** The highest replica count that any topic has had. Nodes are numbered from 1. */
   nodeCount = 1;
 
   all(): Topic[] {
@@ -36,7 +36,7 @@ export class Topics {
     return this.#byId.get(id);
   }
 
-  /** The topic whose name differs at most in `.` against `_`, which Kafka's metrics cannot tell apart. */
+  /** Finds a topic whose name is the same if `.` and `_` are treated as equal, as they are in Kafka's metrics. */
   collidingWith(name: string): Topic | undefined {
     return this.#byMetricName.get(metricNameOf(name));
   }
@@ -85,8 +85,8 @@ function metricNameOf(name: string): string {
 }
 
 /**
- * A counter replaces Kafka's random uuid, so that runs are repeatable. The time keeps a client that has outlived an
- * earlier broker from reaching another topic under an old id. The last of the 22 digits holds only two bits.
+ * Uses a counter instead of Kafka's random UUID, so that runs are deterministic. The time is included so that an id
+ * cached from an earlier broker cannot match a different topic. The last of the 22 characters holds only two bits.
  */
 function topicIdOf(number: number, now: Instant): string {
   const digits = (value: number) => Math.abs(Math.trunc(value)).toString(36).padStart(10, '0').slice(-10);

@@ -9,7 +9,7 @@ export interface BackgroundClient {
   tick(now: Instant): void;
 }
 
-/** All that a simulated client can reach: the broker's `handle`, and the virtual clock. */
+/** A simulated client's view of its environment: the broker's `handle` method and the virtual clock. */
 export interface ClientNetwork extends Endpoint {
   /** The time of the latest tick. */
   readonly now: Instant;
@@ -19,8 +19,8 @@ export interface ClientNetwork extends Endpoint {
 }
 
 /**
- * A simulated client's connection. Its requests ignore an outage: the engine fails the application's call before the
- * client sends anything, and the client's background work goes on (see docs/kafka-rules/differences.md).
+ * A simulated client's connection. Its requests ignore outages: the engine fails the application's call before the
+ * client sends anything, and the client's background work continues (see docs/kafka-rules/differences.md).
  */
 export class BrokerLink {
   constructor(
@@ -32,7 +32,7 @@ export class BrokerLink {
     this.network.handle({ api, clientId: this.clientId, now, ignoresOutage: true, body }, respond);
   }
 
-  /** Sends a request that does not wait, and returns its reply. */
+  /** Sends a request that the broker answers immediately, and returns the reply. */
   ask<A extends Api>(api: A, body: Body<A>, now: Instant = this.network.now): Reply<A> {
     let answer: Reply<A> | null = null;
     this.send(api, body, now, (reply) => {
@@ -42,7 +42,7 @@ export class BrokerLink {
   }
 }
 
-/** The simulated clients ask about one topic and one partition at a time. */
+/** Returns the single entry of a reply. Simulated clients request one topic and partition at a time. */
 export function only<Entry>(entries: readonly Entry[]): Entry {
   return present(entries[0], 'entry of a reply');
 }

@@ -21,7 +21,7 @@ export class TopicMetadata {
   constructor(
     readonly link: BrokerLink,
     readonly topic: string,
-    /** Milliseconds. */
+    /** The maximum age in milliseconds. */
     readonly maxAge: number,
   ) {}
 

@@ -5,7 +5,7 @@ export interface TopicPartition {
   readonly partition: number;
 }
 
-/** As Java prints it. Two partitions never share a name, because the number has no hyphen. */
+/** Formats a partition as the Java client does. The name is unique, because the number contains no hyphen. */
 export function partitionName({ topic, partition }: TopicPartition): string {
   return `${topic}-${partition}`;
 }
@@ -14,7 +14,7 @@ export function comparePartitions(one: TopicPartition, other: TopicPartition): n
   return compareStrings(one.topic, other.topic) || one.partition - other.partition;
 }
 
-/** The numbers of those that belong to `topic`. */
+/** Returns the numbers of the partitions that belong to `topic`. */
 export function numbersIn(partitions: readonly TopicPartition[], topic: string): number[] {
   return partitions.filter((each) => each.topic === topic).map(({ partition }) => partition);
 }

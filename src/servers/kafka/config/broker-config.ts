@@ -21,12 +21,12 @@ const topicTable = {
   'message.timestamp.type': { type: 'enum', default: 'CreateTime', values: ['CreateTime', 'LogAppendTime'] },
   /** How far in the future a CreateTime may be (rule L10). */
   'message.timestamp.after.max.ms': { type: 'duration-ms', default: 3_600_000, min: 0, max: unlimited },
-  /** How long a tombstone stays after the first compaction that has seen it (rule R8). */
+  /** How long a tombstone is retained after the first compaction that processes it (rule R8). */
   'delete.retention.ms': { type: 'duration-ms', default: day, min: 0, max: unlimited },
   'min.cleanable.dirty.ratio': { type: 'ratio', default: 0.5, min: 0, max: 1 },
   'min.compaction.lag.ms': { type: 'duration-ms', default: 0, min: 0, max: unlimited },
   'max.compaction.lag.ms': { type: 'duration-ms', default: unlimited, min: 1, max: unlimited },
-  /** This and the next matter only if the topic declares its replicas. */
+  /** This setting and the next apply only if the topic declares replicas. */
   'min.insync.replicas': { type: 'int', default: 1, min: 1, max: int32 },
   'unclean.leader.election.enable': { type: 'bool', default: false },
 } as const satisfies SettingTable;
@@ -50,7 +50,7 @@ export type TopicOverrides = Overrides<typeof topicTable>;
 const brokerTable = {
   /** Whether a real client's Metadata request creates the topics that it names (rule T4). */
   'auto.create.topics.enable': { type: 'bool', default: true },
-  /** For a topic that a real client creates without a number of its own. */
+  /** The default partition count for topics that real clients create. */
   'num.partitions': { type: 'int', default: 1, min: 1, max: limits.partitions },
   /** How long the first rebalance of an empty group waits for more members (rule G2). */
   'group.initial.rebalance.delay.ms': { type: 'duration-ms', default: 3_000, min: 0, max: int32 },

@@ -113,9 +113,9 @@ export type ProducerConfig = ResolvedConfig<typeof producerTable>;
 export type ProducerOverrides = Overrides<typeof producerTable>;
 
 /**
- * Idempotence needs acks=all, retries and at most 5 requests in flight (rule P5). Transactions need idempotence. If it is on
- * only by default, breaking one of the first two conditions is no conflict: it silently turns idempotence off
- * (`ProducerConfig.postProcessAndValidateIdempotenceConfigs`).
+ * Idempotence requires acks=all, retries and at most 5 requests in flight (rule P5), and transactions require
+ * idempotence. If idempotence is enabled only by default, violating one of the first two requirements silently disables
+ * it instead of causing a conflict (`ProducerConfig.postProcessAndValidateIdempotenceConfigs`).
  */
 export function findIdempotenceConflict(overrides: ProducerOverrides): SettingConflict | null {
   const config = configure(producerSettings, overrides);

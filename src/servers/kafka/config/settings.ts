@@ -14,7 +14,7 @@ export type Setting =
       readonly type: 'enum';
       readonly default: string;
       readonly values: readonly string[];
-      /** Takes several of the values, with commas between them. */
+      /** Whether the setting accepts a comma-separated list of values. */
       readonly isList?: true;
       /** Values that are valid in Kafka but not simulated, each with the reason. */
       readonly notSimulated?: Readonly<Record<string, NotSimulated>>;

@@ -1,4 +1,4 @@
-// A topic's settings as real clients give and read them: all that Kafka has, as text (rule T2).
+// Topic settings as real clients set and read them: all of Kafka's settings, as strings (rule T2).
 
 import { KafkaRefusal } from '../errors.js';
 import { configSources, configTypes, type DescribedSetting } from '../protocol/describe-configs.js';
@@ -6,7 +6,7 @@ import { type TopicConfig, type TopicOverrides, topicSettings } from './broker-c
 import { configure } from './settings.js';
 
 export interface TopicSetup {
-  /** The settings that were given for the topic. */
+  /** The settings that were set explicitly. */
   readonly given: ReadonlyMap<string, string>;
   readonly config: TopicConfig;
   /** `max.message.bytes`. */
@@ -100,7 +100,7 @@ const kafkaSettings = new Map<string, KafkaSetting>(
   } satisfies Record<string, KafkaSetting>),
 );
 
-/** Kafka's own tests get segments below 1 MiB with this setting, which it does not describe unless it is set. */
+/** Kafka's own tests use this setting for segments below 1 MiB. DescribeConfigs omits it unless it is set. */
 const smallSegments = { name: 'internal.segment.bytes', setting: whole('int', 0, known['segment.bytes'].min) };
 
 const settingOf = (name: string) => (name === smallSegments.name ? smallSegments.setting : kafkaSettings.get(name));
@@ -132,13 +132,13 @@ export function requestedSetup(configs: readonly { name: string; value: string |
   return setupOf(given);
 }
 
-/** The setting that promises something that the simulation does not do; null if there is none. */
+/** Returns the name of a setting that enables behavior that is not simulated, or null. */
 export function misleadingSetting({ given }: TopicSetup): string | null {
   if (textOf(given, 'remote.storage.enable').toLowerCase() === 'true') return 'remote.storage.enable';
   return numberOf(given, 'max.decompressed.message.bytes') < largestArray ? 'max.decompressed.message.bytes' : null;
 }
 
-/** Every setting, by name. */
+/** Describes every setting, sorted by name. */
 export function describeSetup({ given }: TopicSetup): DescribedSetting[] {
   return [...new Set([...kafkaSettings.keys(), ...given.keys()])].sort().map((name) => ({
     name,

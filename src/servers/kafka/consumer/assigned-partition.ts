@@ -10,7 +10,7 @@ import type { ParsedReset } from './offset-reset.js';
 /** `request.timeout.ms`: how long the client waits before it retries an offset lookup that found nothing. */
 const requestTimeout = 30_000;
 
-/** Why a partition gives no records, although it may have some. */
+/** Why a fetch returns no records from a partition that may have some. */
 export type PartitionObstacle = 'paused' | 'pending-offset' | 'transaction' | 'no-leader';
 
 function hasNoLeader(error: unknown): boolean {
@@ -18,8 +18,8 @@ function hasNoLeader(error: unknown): boolean {
 }
 
 /**
- * What a consumer remembers of a partition while it is assigned (rule C2). The position starts at the committed offset
- * (rule C3). The reset policy applies only if there is none or the position is out of range (rule C4), and it commits
+ * A consumer's state for one assigned partition (rule C2). The position starts at the committed offset (rule C3). The
+ * reset policy applies only if there is no committed offset or the position is out of range (rule C4), and it commits
  * nothing (rule C6).
  */
 export class AssignedPartition implements TopicPartition {
@@ -27,12 +27,12 @@ export class AssignedPartition implements TopicPartition {
   isPaused = false;
   /** The first poll must look the position up again. */
   isProvisional = false;
-  /** What the lookup of the position waits for. */
+  /** What is blocking the position lookup. */
   waitsFor: 'pending-offset' | 'no-leader' | null = null;
-  /** The log has no record for this consumer from here to the next one that it reads. */
+  /** The start of the gap before the next record. The gap contains no records visible to this consumer. */
   gapStart = 0;
   #position: Position | null = null;
-  /** The leader epoch under which the position is known to be right. */
+  /** The leader epoch in which the position was last validated. */
   #leaderEpoch = 0;
   /** The time of the last lookup, if `by_duration` found no recent record. */
   #failedLookup: Instant | null = null;
@@ -72,7 +72,7 @@ export class AssignedPartition implements TopicPartition {
   }
 
   /**
-   * Mends the position if it is missing or wrong, and tells whether there is a record to read.
+   * Resets the position if it is missing or invalid, and returns whether there is a record to read.
    * @throws KafkaRefusal NoOffsetForPartitionException, OffsetOutOfRangeException, LogTruncationException
    */
   isReady(now: Instant): boolean {
@@ -117,7 +117,7 @@ export class AssignedPartition implements TopicPartition {
     try {
       this.#hasRecord();
     } catch (error) {
-      // The next poll meets the error again, and deals with it.
+      // The next poll will hit the same error and handle it.
       if (!(error instanceof KafkaRefusal)) throw error;
     }
   }
@@ -130,7 +130,7 @@ export class AssignedPartition implements TopicPartition {
     this.#move({ offset, epoch: -1 }, 'seek');
   }
 
-  /** When a consumer that waits in poll next finds a position by a lookup; null if never. */
+  /** Returns when an offset lookup will next succeed for a consumer waiting in poll; null if never. */
   nextLookup(now: Instant): Instant | null {
     const since = this.#failedLookup;
     if (since === null && this.waitsFor !== 'no-leader') return null;
@@ -177,7 +177,10 @@ export class AssignedPartition implements TopicPartition {
     }
   }
 
-  /** A new leader may lack records that the consumer has read. It then goes back to where the logs differ (rule L12). */
+  /**
+   * Validates the position after a leader change. If the new leader lacks records that were already read, the consumer
+   * rewinds to where the logs diverge (rule L12).
+   */
   #followLeader(now: Instant): void {
     const { offset = 0, epoch = -1 } = this.#position ?? {};
     const end = epoch < 0 ? null : this.fetcher.endOfEpoch(this.partition, epoch);

@@ -8,15 +8,17 @@ import type { ConsumerEvent } from './consumer-event.js';
 import type { Fetcher } from './fetcher.js';
 import type { ParsedReset } from './offset-reset.js';
 
-/** The partitions that a consumer believes it owns. One that is revoked loses its position and its pause (rule G13). */
+/**
+ * The partitions that a consumer believes it owns. A revoked partition loses its position and paused state (rule G13).
+ */
 export class Assignment {
-  /** By name, in the order of the topics. */
+  /** The partitions, keyed by name, in topic order. */
   #partitions = new Map<string, AssignedPartition>();
   /** Empty unless the consumer discovers partitions. */
   #metadata: readonly TopicMetadata[] = [];
 
   constructor(
-    /** By topic, in the order of the subscription. */
+    /** One fetcher per topic, in subscription order. */
     readonly fetchers: ReadonlyMap<string, Fetcher>,
     readonly reset: ParsedReset,
     readonly emit: (event: ConsumerEvent) => void,
@@ -37,7 +39,7 @@ export class Assignment {
     throw new KafkaRefusal('IllegalStateException', `No current assignment for partition ${partitionName(partition)}`);
   }
 
-  /** Takes what a rebalance has given. The partitions that the member still has keep their state. */
+  /** Applies the assignment from a rebalance. Retained partitions keep their state. */
   assign(
     partitions: readonly TopicPartition[],
     member: { readonly memberId: string; readonly generation: number; readonly cooperative: boolean },
@@ -51,7 +53,7 @@ export class Assignment {
     this.#replace(partitions, now);
   }
 
-  /** Gives up all partitions but `kept`, and tells whether there were any. */
+  /** Revokes all partitions except `kept`, and returns whether any were revoked. */
   revoke(kept: readonly TopicPartition[], how: { readonly lost: boolean; readonly cooperative: boolean }): boolean {
     const names = new Set(kept.map(partitionName));
     const revoked = this.all.filter((each) => !names.has(partitionName(each)));
@@ -137,7 +139,7 @@ export class Assignment {
     );
   }
 
-  /** The client asks for all missing offsets at once, so one that is pending holds back the others (rule X7). */
+  /** The client fetches all missing offsets in one request, so one pending offset delays the others (rule X7). */
   #start(partitions: readonly AssignedPartition[], now: Instant): void {
     const points = startingPoints(partitions);
     const isPending = points.includes('pending');

@@ -8,7 +8,7 @@ export class AsyncCommits {
   #pending: SentCommit[] = [];
 
   constructor(
-    /** Delivers a commit to the broker. No caller waits for one that is `inBackground`. */
+    /** Delivers a commit to the broker. `inBackground` means that no caller is waiting for it. */
     readonly send: (commit: SentCommit, now: Instant, inBackground: boolean) => void,
     readonly emit: (event: ConsumerEvent) => void,
   ) {}

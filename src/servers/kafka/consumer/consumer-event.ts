@@ -1,6 +1,6 @@
 /**
- * The source of a new position: the committed offset, the reset policy or a seek. `skipped` is a step past transaction
- * markers and aborted records, and `truncated` a step back to where a new leader's log differs (rules L7, L12).
+ * The source of a new position: the committed offset, the reset policy or a seek. `skipped` advances past transaction
+ * markers and aborted records, and `truncated` rewinds to where a new leader's log diverges (rules L7, L12).
  */
 export type PositionCause = 'committed' | 'reset' | 'seek' | 'skipped' | 'truncated';
 
@@ -14,7 +14,7 @@ type TopicChange =
       readonly offset: number;
       readonly cause: PositionCause;
     }
-  /** `partitions` is all that the member has now. An eager member had nothing, so all of them are `added`. */
+  /** `partitions` is the full new assignment. An eager member revoked everything first, so all of them are `added`. */
   | {
       readonly kind: 'partitions-assigned';
       readonly partitions: readonly number[];
@@ -31,7 +31,7 @@ type TopicChange =
       readonly cooperative: boolean;
       readonly lost: boolean;
     }
-  /** `partitions` is all that is paused now. */
+  /** `partitions` lists all currently paused partitions. */
   | {
       readonly kind: 'pause-changed';
       readonly partitions: readonly number[];

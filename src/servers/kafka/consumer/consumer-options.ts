@@ -10,6 +10,6 @@ export interface ConsumerOptions {
   /** `auto.offset.reset`. */
   readonly reset: ResetPolicy;
   readonly config?: ConsumerOverrides;
-  /** Called when the broker has accepted a commit. The application does not wait for one that is `inBackground`. */
+  /** Called when the broker accepts a commit. `inBackground` means that the application is not waiting for it. */
   readonly onCommit?: (inBackground: boolean) => void;
 }

@@ -73,13 +73,13 @@ export class Consumer extends RecordReader implements BackgroundClient {
     return this.#membership?.state ?? null;
   }
 
-  /** The identity from the last completed rebalance. A zombie keeps it, so that the group can refuse it (rule X6). */
+  /** The identity from the last completed rebalance. A zombie keeps it, so that the group can reject it (rule X6). */
   groupMetadata(): GroupMetadata {
     const groupInstanceId = this.config['group.instance.id'];
     return { groupId: this.options.group, ...noMember, groupInstanceId, ...this.#membership?.listener.lastJoined };
   }
 
-  /** What the trace does not show and a later step can depend on, as plain data; null if there is nothing. */
+  /** The state that can affect later steps but is not in the trace, as plain data; null if there is none. */
   get fingerprint(): unknown {
     const parts = [...this.readerFingerprint, ...(this.#membership?.fingerprint ?? [])];
     return parts.length > 0 ? parts : null;
@@ -102,7 +102,7 @@ export class Consumer extends RecordReader implements BackgroundClient {
     this.waitInPoll();
   }
 
-  /** @throws KafkaRefusal if the group has refused the member because they share no assignor (rule G16). */
+  /** @throws KafkaRefusal if the group has rejected the member because they share no assignor (rule G16). */
   checkAssignors(): void {
     const failure = this.#membership?.failure;
     if (failure?.code === 'INCONSISTENT_GROUP_PROTOCOL') throw failure;
@@ -115,7 +115,7 @@ export class Consumer extends RecordReader implements BackgroundClient {
     this.#membership?.waitInPoll();
   }
 
-  /** A cooperative member reads on during a rebalance, which then waits for its next poll (rule G15). */
+  /** A cooperative member keeps reading during a rebalance, which then waits for its next poll (rule G15). */
   override read(partition: number, topic = this.firstTopic): LogRecord | null {
     const record = super.read(partition, topic);
     if (record) this.#membership?.leavePoll();

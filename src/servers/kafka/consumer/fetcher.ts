@@ -17,7 +17,9 @@ export interface Position {
 
 export interface Fetched {
   readonly records: LogRecord[];
-  /** Just after the last record if there are as many as were wanted; otherwise after all that can be read. */
+  /**
+   * The position after the last record if `max` records were returned; otherwise the position after all readable data.
+   */
   readonly next: Position;
   /** Whether an open transaction hides more records. */
   readonly isHeldBack: boolean;
@@ -61,7 +63,7 @@ export class Fetcher {
     return this.offsetFor(partition, specialTimestamps.earliest) ?? 0;
   }
 
-  /** Where the leader's log leaves an epoch (rule L12). */
+  /** Returns an epoch's end offset in the leader's log (rule L12). */
   endOfEpoch(partition: number, leaderEpoch: number): EpochEnd {
     const topics = [{ topic: this.topic, partitions: [{ partition, leaderEpoch, currentLeaderEpoch: -1 }] }];
     return only(only(this.link.ask('OffsetForLeaderEpoch', { topics }).topics).partitions);
@@ -80,7 +82,8 @@ export class Fetcher {
     const records: LogRecord[] = [];
     let next = from;
     while (records.length < max) {
-      // Each batch is larger than its header, so this limit brings no more batches than records are wanted.
+      // Every batch is larger than its header, so this limit never returns more batches than the number of records
+      // needed.
       const reply = this.#fetch(partition, next.offset, (max - records.length) * batchHeaderBytes, leaderEpoch);
       if (reply.errorCode)
         throw new KafkaRefusal(reply.errorCode, `cannot fetch offset ${next.offset} of ${this.topic}-${partition}`);
@@ -119,7 +122,7 @@ export class Fetcher {
   }
 }
 
-/** An aborted transaction of the reply lasts from its first offset to its producer's next marker. */
+/** An aborted transaction spans from its first offset to its producer's next marker. */
 function isAborted(batch: RecordBatch, { abortedTransactions, records: batches }: FetchedPartition): boolean {
   if (!batch.isTransactional || !abortedTransactions?.length) return false;
   const { producerId, baseOffset } = batch;

@@ -20,12 +20,12 @@ export interface MembershipOptions {
 
 /** A member's identity, and the requests that it sends to its coordinator under that identity. */
 export class GroupRequests {
-  /** Empty until the broker has given one. */
+  /** Empty until the broker assigns an id. */
   memberId = '';
   generationId = -1;
-  /** Stands for the assignor's user data: a new value changes the member's metadata. */
+  /** A stand-in for the assignor's user data. Changing it changes the member's metadata. */
   userDataVersion = 0;
-  /** The sticky assignor remembers it across a revocation, and even outside the group. */
+  /** The sticky assignor keeps the last assignment after a revocation, and even after leaving the group. */
   lastAssignment: Claim = noClaim;
   readonly assignors: readonly AssignorName[];
 
@@ -80,7 +80,7 @@ export class GroupRequests {
     return this.link.ask('ImpliedHeartbeats', this.#sender()).errorCode;
   }
 
-  /** Starts the regular heartbeats, or with null stops them. */
+  /** Starts the regular heartbeats, or stops them if `schedule` is null. */
   implyHeartbeats(schedule: HeartbeatSchedule | null, now: Instant): void {
     this.link.ask('ImpliedHeartbeats', { ...this.#sender(), schedule }, now);
   }

@@ -26,9 +26,9 @@ export class Membership {
   #closed = false;
   /** While the client waits in poll, `max.poll.interval.ms` does not apply. */
   #waitingInPoll = false;
-  /** The application has left poll with records in the middle of a rebalance. */
+  /** Whether poll returned records to the application in the middle of a rebalance. */
   #isBusy = false;
-  /** An assignment that has arrived meanwhile. */
+  /** An assignment that arrived while the application was outside poll. */
   #pendingAssignment: Uint8Array | null = null;
   #lastPoll: Instant = 0;
   readonly #requests: GroupRequests;
@@ -175,7 +175,7 @@ export class Membership {
     this.#reply.release(now);
   }
 
-  /** The background thread rests during a JoinGroup, so only poll can read the reply. */
+  /** The heartbeat thread is disabled during a JoinGroup, so only poll can read the reply. */
   get #cannotReadReply(): boolean {
     return this.#isBusy && this.#state === 'joining';
   }
@@ -208,7 +208,7 @@ export class Membership {
   }
 
   #join(now: Instant): void {
-    // A member that only repeats its JoinGroup has nothing more to commit or give up.
+    // A member that is only retrying JoinGroup has nothing more to commit or revoke.
     if (this.#state === 'stable' || this.#state === 'unjoined')
       this.listener.beforeJoin(
         { lost: this.generation < 0, cooperative: isCooperative(this.#requests.assignors) },
@@ -244,7 +244,9 @@ export class Membership {
     else this.#take(assignment, now);
   }
 
-  /** A cooperative member that has to give partitions up joins again at once, so that others get them (rule G15). */
+  /**
+   * A cooperative member that must revoke partitions rejoins immediately, so that they can be reassigned (rule G15).
+   */
   #take(assignment: Uint8Array, now: Instant): void {
     const { memberId, generation } = this;
     const partitions = [...decodeAssignment(assignment)].flatMap(([topic, numbers]) =>

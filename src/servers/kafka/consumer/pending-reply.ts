@@ -16,7 +16,7 @@ export class PendingReply {
   }
 
   /**
-   * Starts a request and returns its reply callback, which does nothing once the request is cancelled or replaced.
+   * Starts a request and returns its reply callback, which does nothing once the request is canceled or replaced.
    * `onArrival` runs first, even if the reply is held back.
    */
   expect<Reply>(onReply: ReplyHandler<Reply>, onArrival?: ReplyHandler<Reply>): ReplyHandler<Reply> {
@@ -38,7 +38,7 @@ export class PendingReply {
     this.#request = null;
   }
 
-  /** Delivers the reply that was held back, if somebody reads now. */
+  /** Delivers the held reply if the client is reading the connection again. */
   release(now: Instant): void {
     if (this.isUnread()) return;
     const held = this.#held;

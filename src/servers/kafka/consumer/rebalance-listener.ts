@@ -3,7 +3,7 @@ import type { TopicPartition } from '../client/topic-partition.js';
 import type { Assignment } from './assignment.js';
 import type { AutoCommit } from './auto-commit.js';
 
-/** What a rebalance does to a consumer's partitions and offsets (`ConsumerCoordinator`). */
+/** Applies a rebalance to a consumer's partitions and offsets (`ConsumerCoordinator`). */
 export class RebalanceListener {
   /** Null until the first rebalance is complete. */
   lastJoined: { readonly memberId: string; readonly generationId: number } | null = null;
@@ -23,7 +23,7 @@ export class RebalanceListener {
     if (how.lost || !how.cooperative) this.partitions.revoke([], how);
   }
 
-  /** Returns whether the member has given partitions up. Auto-commit does not cover those (rule G17). */
+  /** Returns whether any partitions were revoked. Auto-commit does not cover them (rule G17). */
   afterSync(
     assigned: readonly TopicPartition[],
     member: { readonly memberId: string; readonly generation: number; readonly cooperative: boolean },

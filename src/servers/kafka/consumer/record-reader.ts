@@ -14,8 +14,8 @@ import { Fetcher } from './fetcher.js';
 import { parseOffsetReset } from './offset-reset.js';
 
 /**
- * The half of `Consumer` that hands out the records of the assigned partitions. Where a method takes a topic, the
- * default is the consumer's first one.
+ * The part of `Consumer` that reads records from the assigned partitions. A `topic` parameter defaults to the
+ * consumer's first topic.
  */
 export abstract class RecordReader {
   readonly config: ConsumerConfig;
@@ -47,7 +47,7 @@ export abstract class RecordReader {
     return this.partitions.all.map(({ topic, partition }) => ({ topic, partition }));
   }
 
-  /** The same for one topic. */
+  /** Returns the assigned partition numbers in one topic. */
   assignment(topic = this.firstTopic): readonly number[] {
     return numbersIn(this.partitions.all, topic);
   }
@@ -57,7 +57,10 @@ export abstract class RecordReader {
     return this.partitions.find({ topic, partition })?.position?.offset ?? null;
   }
 
-  /** Where the consumer began to look for its next record. The position may have passed a gap since. */
+  /**
+   * The offset at which the consumer started looking for its next record. The position may have skipped a gap since
+   * then.
+   */
   gapStart(partition: number, topic = this.firstTopic): number | undefined {
     return this.partitions.find({ topic, partition })?.gapStart;
   }
@@ -72,8 +75,8 @@ export abstract class RecordReader {
   }
 
   /**
-   * Mends the positions and returns the partitions that have a record to read. The list starts after the partition
-   * read last and wraps around, so that no partition starves.
+   * Resets missing or invalid positions, and returns the partitions that have a record to read. The list starts after
+   * the partition read last and wraps around, so that no partition starves.
    * @throws KafkaRefusal NoOffsetForPartitionException, OffsetOutOfRangeException or LogTruncationException if the
    * policy is `none` (rules C5, L12).
    */
@@ -87,12 +90,12 @@ export abstract class RecordReader {
     return inTurn.map(({ topic, partition }) => ({ topic, partition }));
   }
 
-  /** Why a partition that is not ready gives no records; null if it has none, or is not assigned. */
+  /** Returns why a partition that is not ready yields no records; null if it has none or is not assigned. */
   obstacle(partition: number, topic = this.firstTopic): PartitionObstacle | null {
     return this.partitions.find({ topic, partition })?.obstacle ?? null;
   }
 
-  /** Up to `max` records from the position on. The position stays where it is. */
+  /** Returns up to `max` records without advancing the position. */
   peek(partition: number, max: number, topic = this.firstTopic): LogRecord[] {
     return this.partitions.find({ topic, partition })?.peek(max) ?? [];
   }
@@ -104,7 +107,9 @@ export abstract class RecordReader {
     return record;
   }
 
-  /** Ends a poll that has room for more records: the positions pass the markers after the last ones (rule L7). */
+  /**
+   * Advances the positions past trailing transaction markers. Call it at the end of a poll that is not full (rule L7).
+   */
   skipUnreadable(): void {
     for (const each of this.partitions.all) each.skipUnreadable();
   }
@@ -119,8 +124,8 @@ export abstract class RecordReader {
   }
 
   /**
-   * Polls go on, but return no records of these partitions (rule G13).
-   * @throws KafkaRefusal IllegalStateException if one is not assigned.
+   * Stops polls from returning records from these partitions (rule G13).
+   * @throws KafkaRefusal IllegalStateException if a partition is not assigned.
    */
   pause(partitions: readonly TopicPartition[]): void {
     this.partitions.setPaused(partitions, true);
@@ -142,7 +147,7 @@ export abstract class RecordReader {
     return events;
   }
 
-  /** What the trace does not show of the partitions, as plain data. */
+  /** The partition state that is not in the trace, as plain data. */
   protected get readerFingerprint(): unknown[] {
     const { topic } = this.#lastRead;
     const partitions = this.partitions.all.map(({ fingerprint }) => fingerprint);

@@ -49,10 +49,10 @@ export class Producer {
   readonly #link: BrokerLink;
   readonly #producerId: number;
   readonly #sequences = new Sequences();
-  /** By topic. */
+  /** The partitioner for keyless records in each topic. */
   readonly #keyless = new Map<string, KeylessPartitioner>();
   readonly #metadata = new Map<string, TopicMetadata>();
-  /** By partition, the numbers of the sends that have no reply yet, oldest first. */
+  /** The numbers of unacknowledged sends in each partition, oldest first. */
   readonly #inFlight = new Map<string, number[]>();
   /** Empty without a transactional id. */
   readonly #records = new TransactionRecords<EnqueuedRecord, Acknowledgement>();
@@ -175,7 +175,7 @@ export class Producer {
       throw new KafkaRefusal('ClusterAuthorizationException', 'the producer has dropped its queue');
   }
 
-  /** The record is on the network, and so are the earlier ones of its partition. Nothing can call them back (rule X2). */
+  /** Marks the record and all earlier records in its partition as sent. They can no longer be canceled (rule X2). */
   markSent({ record, send }: EnqueuedRecord): void {
     if (this.transactions.id === null) return;
     for (const each of this.#inFlightOf(record)) {
@@ -222,7 +222,10 @@ export class Producer {
     if (sends.includes(send)) sends.splice(sends.indexOf(send), 1);
   }
 
-  /** If the next send is out of order, the log has lost acknowledged records. A new epoch gets past that (rule P6). */
+  /**
+   * If the next send is out of order, the log lost acknowledged records. The producer recovers by bumping its epoch
+   * (rule P6).
+   */
   #deliver(enqueued: EnqueuedRecord, timestamp: Instant, now: Instant): ProducedPartition {
     const reply = this.#produce(enqueued, timestamp, now);
     if (reply.errorCode !== 'OUT_OF_ORDER_SEQUENCE_NUMBER' || this.transactions.id !== null) return reply;

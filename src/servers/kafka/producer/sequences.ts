@@ -13,7 +13,7 @@ interface Numbering {
   readonly producer: ProducerIdentity;
   epoch: number;
   next: number;
-  /** By send number. A send is `settled` once it is appended or abandoned, and is then never renumbered. */
+  /** The sends, keyed by number. A send is `settled` once it is appended or abandoned, and is then never renumbered. */
   readonly sends: Map<number, { epoch: number; sequence: number; settled: boolean }>;
 }
 
@@ -21,7 +21,10 @@ interface Numbering {
 export class Sequences {
   readonly #partitions = new Map<string, Numbering>();
 
-  /** Gives a new send the next number, and a retry its old one. A new epoch from the coordinator starts again at 0. */
+  /**
+   * Assigns the next sequence number to a new send, and the original number to a retry. Numbering restarts at 0 when
+   * the coordinator issues a new epoch.
+   */
   identityOf({ record, send }: Send, producer: ProducerIdentity): BatchIdentity {
     const { producerId, producerEpoch } = producer;
     const known = this.#partitions.get(partitionName(record));
@@ -48,7 +51,9 @@ export class Sequences {
     return [...sends].some(([number, { settled }]) => number > send && settled);
   }
 
-  /** Starts a new epoch for the partition, and renumbers the sends that remain: this one too, unless it is given up. */
+  /**
+   * Starts a new epoch for the partition and renumbers the remaining sends, including this one unless it is abandoned.
+   */
   renumber({ record, send: number }: Send, isGivenUp: boolean): void {
     const numbering = this.#partitions.get(partitionName(record));
     const cause = numbering?.sends.get(number);

@@ -68,7 +68,7 @@ const fatalForRecords = [
   'TRANSACTIONAL_ID_AUTHORIZATION_FAILED',
 ];
 
-/** What a record that has failed for good does to its transaction. */
+/** Returns the effect of a permanently failed record on its transaction. */
 export function failureOfRecord(code: string): TransactionFailure {
   if (fatalForRecords.includes(code)) return fatal(exceptionOf(code));
   const isWrapped = isRetriedSend(code) || code === 'INVALID_TXN_STATE';

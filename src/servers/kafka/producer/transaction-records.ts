@@ -7,7 +7,7 @@ interface Entry<Answer> {
   outcome?: Answer | KafkaRefusal;
 }
 
-/** What a transactional producer remembers of its records, by send number. */
+/** Tracks a transactional producer's records by send number. */
 export class TransactionRecords<Queued extends { readonly send: number }, Answer> {
   readonly #entries = new Map<number, Entry<Answer>>();
   readonly #unanswered = new Map<number, Queued>();
@@ -17,12 +17,12 @@ export class TransactionRecords<Queued extends { readonly send: number }, Answer
     this.#unanswered.set(queued.send, queued);
   }
 
-  /** A record keeps the epoch of its transaction, so the broker can tell that it comes too late (rule X3). */
+  /** A record keeps its transaction's epoch, so that the broker can detect a late arrival (rule X3). */
   identityOf(send: number): BatchIdentity | undefined {
     return this.#entries.get(send)?.identity;
   }
 
-  /** The records that the end of the open transaction waits for, oldest first. */
+  /** Returns the records that need a reply before the open transaction can end, oldest first. */
   unanswered(): Queued[] {
     return [...this.#unanswered.values()];
   }
@@ -31,7 +31,7 @@ export class TransactionRecords<Queued extends { readonly send: number }, Answer
     return this.#unanswered.has(send);
   }
 
-  /** The record has its reply, or the producer has given up on it. */
+  /** Marks a record as answered or abandoned. */
   settle(send: number): void {
     this.#unanswered.delete(send);
   }

@@ -22,13 +22,13 @@ export type TransactionCall = { readonly name: Exclude<TransactionCallName, 'sen
 
 /** A call that has passed the client's checks. */
 export interface TransactionRequest {
-  /** The broker has not heard of the transaction, so its end sends nothing. */
+  /** Whether the transaction never reached the broker, so that ending it sends no request. */
   readonly isLocal: boolean;
   /** @throws KafkaRefusal the broker's error, with the exception that the application gets. */
   send(now: Instant): void;
-  /** The application gets no reply, whether or not the request was sent. */
+  /** Simulates a timeout: the application gets no reply, whether or not the request was sent. */
   timeOut(): void;
-  /** The broker answers with this error instead. Returns the exception that the application gets. */
+  /** Simulates an error reply from the broker, and returns the exception that the application gets. */
   refuse(code: string): string;
 }
 
@@ -36,13 +36,13 @@ export interface TransactionRequest {
 export interface RecordQueue {
   /** Later records belong to a new transaction. */
   begin(): void;
-  /** Delivers them. Returns false if one fails or has to wait. */
+  /** Delivers the queued records. Returns false if one fails or has to wait. */
   flush(now: Instant): boolean;
-  /** Fails those that have not left the buffer. */
+  /** Fails the records that are still in the buffer. */
   dropUnsent(): void;
 }
 
-/** The state during each call that Java makes the application repeat after a timeout. */
+/** The producer's state during each call that the Java client requires the application to retry after a timeout. */
 const statesDuring = {
   'init-transactions': 'initializing',
   'commit-transaction': 'committing',
@@ -58,9 +58,9 @@ export type TransactionState =
 
 interface Memory {
   readonly state: TransactionState;
-  /** The exception that has led to an error state. */
+  /** The exception that caused the error state. */
   readonly error: string | null;
-  /** Null until the coordinator has given an id and an epoch. */
+  /** Null until the coordinator assigns an id and an epoch. */
   readonly producer: ProducerIdentity | null;
   /** Whether the transaction has a record or an offset. */
   readonly isStarted: boolean;
@@ -112,7 +112,7 @@ export class Transactions {
     this.#admit(call);
     const isEnd = call.name === 'commit-transaction' || call.name === 'abort-transaction';
     const isLocal = isEnd && !this.#memory.isStarted;
-    /** What the client would know if the reply were lost. */
+    /** The client's state if the reply is lost. */
     let unanswered: Memory | null = null;
     let hasTimedOut = false;
     const timeOut = () => {
@@ -137,7 +137,7 @@ export class Transactions {
     return { isLocal, send, timeOut, refuse };
   }
 
-  /** A producer that is closed aborts its open transaction, and still sends a call that has timed out (rule X9). */
+  /** Closing a producer aborts its open transaction, and still sends any call that timed out (rule X9). */
   close(now: Instant): void {
     if (!this.#memory.isStarted || this.state === 'fatal-error') return;
     try {
@@ -147,7 +147,7 @@ export class Transactions {
     }
   }
 
-  /** A transactional producer takes a record only inside a transaction. Throws like `begin`. */
+  /** A transactional producer accepts records only inside a transaction. Throws like `begin`. */
   addRecord(): void {
     if (this.id === null) return;
     this.#require('in-transaction', 'send a record');
@@ -160,7 +160,7 @@ export class Transactions {
     this.#throwError();
   }
 
-  /** The producer has given up on a record. */
+  /** Call this when the producer gives up on a record. */
   failRecord(code: string): void {
     if (this.state === 'in-transaction' || this.state === 'committing') this.#fail(failureOfRecord(code));
   }
@@ -194,13 +194,13 @@ export class Transactions {
     throw new KafkaRefusal('IllegalStateException', `cannot ${action}: ${obstacle}`);
   }
 
-  /** What was queued before an error fails with that error. */
+  /** Anything queued before an error fails with that error. */
   #throwError(): void {
     const { error } = this.#memory;
     if (error) throw new KafkaRefusal('KafkaException', `the transaction has failed with ${error}`, error);
   }
 
-  /** Returns false if the client has to retry one. */
+  /** Returns false if the client has to retry a call. */
   #sendLateOffsets(now: Instant): boolean {
     for (let [call] = this.#memory.lateOffsets; call; [call] = this.#memory.lateOffsets) {
       const code = this.#commitOffsets(call, now);
@@ -224,7 +224,7 @@ export class Transactions {
         ? link.ask('InitProducerId', { transactionalId, transactionTimeoutMs: config['transaction.timeout.ms'] }, now)
         : link.ask('EndTxn', { ...this.#sender(), committed: call.name === 'commit-transaction' }, now);
     const first = ask();
-    // The coordinator answers so while it aborts the transaction of an earlier producer.
+    // The coordinator returns this error while it aborts an earlier producer's transaction.
     const { errorCode, producerId, producerEpoch } = first.errorCode === 'CONCURRENT_TRANSACTIONS' ? ask() : first;
     if (!errorCode) this.#update({ state: 'ready', producer: { producerId, producerEpoch }, isStarted: false });
     return errorCode;
@@ -252,7 +252,7 @@ export class Transactions {
   }
 }
 
-/** Why a state allows no other call than its own. */
+/** For each state, the reason given when a call is not allowed in it. */
 const obstacles: Readonly<Record<TransactionState, string>> = {
   uninitialized: 'the producer has not called initTransactions',
   initializing: 'initTransactions has timed out and must be called again',

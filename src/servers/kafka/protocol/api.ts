@@ -80,10 +80,10 @@ export interface Request<A extends Api> {
 /** `now` is the time of the request or tick that has completed the reply. */
 export type Respond<A extends Api> = (reply: Reply<A>, now: Instant) => void;
 
-/** All that a client knows of the broker. */
+/** The broker interface that clients use. */
 export interface Endpoint {
   /**
-   * Calls `respond` at most once: at once, or during a later request or tick if this one has to wait. `respond` may
+   * Calls `respond` at most once: immediately or, for a delayed request, during a later request or tick. `respond` may
    * send the next request.
    */
   handle<A extends Api>(request: Request<A>, respond: Respond<A>): void;

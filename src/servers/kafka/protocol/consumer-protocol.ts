@@ -1,5 +1,6 @@
-// What consumers put into the opaque fields of JoinGroup and SyncGroup (`ConsumerProtocolSubscription` and
-// `ConsumerProtocolAssignment`). Each version starts with the fields of version 0, so the readers take every version.
+// The consumer payloads in the opaque fields of JoinGroup and SyncGroup (`ConsumerProtocolSubscription` and
+// `ConsumerProtocolAssignment`). Every version starts with the fields of version 0, so the decoders accept all
+// versions.
 
 import { bytesOf, textOf } from './record-text.js';
 
@@ -8,14 +9,14 @@ export const consumerProtocolType = 'consumer';
 /** Partitions by topic. */
 export type Assignment = ReadonlyMap<string, readonly number[]>;
 
-/** Version 2. The simulated members name the partitions that they own in the user data. */
+/** Encodes a version 2 subscription. Simulated members list their owned partitions in the user data. */
 export function encodeSubscription(topics: readonly string[], userData: Uint8Array, generationId: number): Uint8Array {
   const [version, ownedPartitions] = [int16(2), int32(0)];
   const data = [...int32(userData.length), ...userData];
   return Uint8Array.from([...version, ...array(topics, string), ...data, ...ownedPartitions, ...int32(generationId)]);
 }
 
-/** Version 0, without user data. */
+/** Encodes a version 0 assignment without user data. */
 export function encodeAssignment(assignment: Assignment): Uint8Array {
   const topics = array([...assignment], ([topic, partitions]) => [...string(topic), ...array(partitions, int32)]);
   return Uint8Array.from([...int16(0), ...topics, ...int32(-1)]);
@@ -26,7 +27,7 @@ export function decodeSubscribedTopics(bytes: Uint8Array): string[] | null {
   return decode(bytes, (reader) => reader.array(() => reader.string()));
 }
 
-/** Reads what `encodeSubscription` has written. */
+/** Decodes the output of `encodeSubscription`. */
 export function decodeSubscription(bytes: Uint8Array) {
   return decode(bytes, (reader) => {
     const topics = reader.array(() => reader.string());

@@ -3,7 +3,7 @@ import type { DescribedSetting } from './describe-configs.js';
 
 export interface NewTopic {
   readonly name: string;
-  /** -1, like `replicationFactor`, for the broker's default or beside `assignments`. */
+  /** -1 to use the broker's default, or if `assignments` is set. The same applies to `replicationFactor`. */
   readonly numPartitions: number;
   readonly replicationFactor: number;
   readonly assignments: readonly { readonly partitionIndex: number; readonly brokerIds?: readonly number[] }[];
@@ -21,9 +21,9 @@ export interface CreatedTopic {
   readonly topicId: string | null;
   readonly errorCode: ErrorCode;
   readonly errorMessage: string | null;
-  /** Not one of Kafka's fields: the setting that Kafka would take and the simulation refuses. */
+  /** Not a Kafka field. Names a setting that Kafka would accept but the simulated broker rejects. */
   readonly notSimulated: string | null;
-  /** Both are -1 after an error. */
+  /** This field and `replicationFactor` are -1 after an error. */
   readonly numPartitions: number;
   readonly replicationFactor: number;
   readonly configs: readonly DescribedSetting[];

@@ -1,7 +1,7 @@
 import type { ErrorCode } from '../errors.js';
 import type { RecordBatch } from './record-batch.js';
 
-/** `read_uncommitted` and `read_committed`, as requests number them. */
+/** The protocol codes for the isolation levels. */
 export const isolationLevels = { read_uncommitted: 0, read_committed: 1 } as const;
 
 export interface FetchPartition {

@@ -8,8 +8,8 @@ export interface HeartbeatSchedule {
 }
 
 /**
- * The one request that Kafka does not have. It stands for a member's regular heartbeats, so that a virtual month does
- * not take a million requests. The reply is the one that a heartbeat would get now.
+ * The only request that real Kafka does not have. It replaces a member's regular heartbeats, so that a month of virtual
+ * time does not need a million requests. Its reply is what a heartbeat would get now.
  */
 export interface ImpliedHeartbeatsRequest extends HeartbeatRequest {
   /** Null stops the heartbeats. Without this field nothing changes. */

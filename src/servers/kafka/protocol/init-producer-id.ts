@@ -5,7 +5,7 @@ export interface InitProducerIdRequest {
   readonly transactionalId: string | null;
   /** The producer's `transaction.timeout.ms`; needed with a transactional id. */
   readonly transactionTimeoutMs?: number;
-  /** What the producer had so far; both are absent or -1 for a new one. */
+  /** The producer's current id. This field and the epoch are absent or -1 for a new producer. */
   readonly producerId?: number;
   readonly producerEpoch?: number;
 }

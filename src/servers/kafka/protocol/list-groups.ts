@@ -1,4 +1,4 @@
-/** An empty filter lets every group pass. Case does not matter. */
+/** An empty filter matches every group. Filters are case-insensitive. */
 export interface ListGroupsRequest {
   readonly statesFilter: readonly string[];
   readonly typesFilter: readonly string[];

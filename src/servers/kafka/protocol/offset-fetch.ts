@@ -2,7 +2,7 @@ import type { ErrorCode } from '../errors.js';
 import type { ByTopic } from './by-topic.js';
 
 export interface OffsetFetchRequest {
-  /** A partition with an offset in an open transaction then gets UNSTABLE_OFFSET_COMMIT. */
+  /** If set, a partition with an offset in an open transaction returns UNSTABLE_OFFSET_COMMIT. */
   readonly requireStable?: boolean;
   readonly groups: readonly {
     readonly groupId: string;

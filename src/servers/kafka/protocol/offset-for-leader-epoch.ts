@@ -5,15 +5,15 @@ export interface OffsetForLeaderEpochRequest {
     readonly topic: string;
     readonly partitions: readonly {
       readonly partition: number;
-      /** The epoch that the client takes for the current one, or -1. */
+      /** The current epoch as known to the client, or -1. */
       readonly currentLeaderEpoch: number;
-      /** The epoch whose end it asks for. */
+      /** The epoch whose end offset is requested. */
       readonly leaderEpoch: number;
     }[];
   }[];
 }
 
-/** Both are -1 for an epoch that the log does not know. */
+/** Both fields are -1 for an unknown epoch. */
 export interface EpochEnd {
   readonly leaderEpoch: number;
   readonly endOffset: number;

@@ -10,7 +10,7 @@ export interface ProduceRequest {
   readonly timeoutMs: number;
   readonly topicData: readonly {
     readonly name: string;
-    /** Kafka takes exactly one batch for each partition. */
+    /** Kafka accepts exactly one batch per partition. */
     readonly partitionData: readonly { readonly index: number; readonly records: readonly RecordBatch[] }[];
   }[];
 }

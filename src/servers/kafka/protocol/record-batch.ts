@@ -19,11 +19,11 @@ export interface BatchIdentity {
 
 export const noProducer: BatchIdentity = { producerId: -1, producerEpoch: -1, baseSequence: -1 };
 
-/** A batch as a real client has sent it, perhaps compressed. */
+/** A batch as a real client encoded it, possibly compressed. */
 export interface EncodedBatch {
   readonly bytes: Uint8Array;
   readRecords(): readonly BatchRecord[];
-  /** Encodes what compaction has left of this batch. */
+  /** Encodes the part of this batch that survived compaction. */
   rewrite(batch: RecordBatch): EncodedBatch;
 }
 
@@ -35,7 +35,7 @@ export interface TransactionMarker {
 
 /** A batch of message format v2. Compaction removes records from it but keeps `lastOffsetDelta`. */
 export interface RecordBatch extends BatchIdentity {
-  /** The broker sets it. */
+  /** Assigned by the broker. */
   readonly baseOffset: number;
   readonly lastOffsetDelta: number;
   readonly timestampType: 'CreateTime' | 'LogAppendTime';
@@ -45,11 +45,11 @@ export interface RecordBatch extends BatchIdentity {
   readonly marker?: TransactionMarker;
   /** Set by compaction: from this time on, it may remove the batch's tombstones or its marker (rule R8). */
   readonly deleteHorizon?: Instant | undefined;
-  /** What the header still says when compaction has removed all else. */
+  /** The header data that remains after compaction removes all records. */
   readonly emptied?: { readonly timestamp: Instant; readonly wasMarker: boolean };
   /** The leader epoch in which the broker appended it; absent for 0. */
   readonly leaderEpoch?: number;
-  /** The log keeps these bytes in place of `records`, which take many times the memory. */
+  /** The log stores these bytes instead of `records`, which would use many times more memory. */
   readonly encoded?: EncodedBatch;
 }
 
@@ -62,12 +62,15 @@ export function isControl({ marker, emptied }: RecordBatch): boolean {
   return marker !== undefined || emptied?.wasMarker === true;
 }
 
-/** The time from which the batch's records count theirs. */
+/** The timestamp to which the records' timestamp deltas are relative. */
 export function baseTimestampOf(batch: RecordBatch): Instant {
   return batch.deleteHorizon ?? batch.marker?.timestamp ?? batch.records[0]?.timestamp ?? -1;
 }
 
-/** The records as they are written. A marker's key has its type, and its value the coordinator's epoch, here 0. */
+/**
+ * Returns the records as encoded on the wire. A marker's key holds its type, and its value holds the coordinator epoch,
+ * which is always 0 here.
+ */
 export function writtenRecordsOf({ marker, records }: RecordBatch): readonly BatchRecord[] {
   if (!marker) return records;
   const key = Uint8Array.of(0, 0, 0, marker.outcome === 'commit' ? 1 : 0);
@@ -83,7 +86,7 @@ export function maxTimestampOf(batch: RecordBatch): Instant {
   return records.reduce((max, { timestamp }) => Math.max(max, timestamp), records[0]?.timestamp ?? -1);
 }
 
-/** A stored batch that parses its records anew for each reader. */
+/** A stored batch that decodes its records on every access. */
 export class LazyBatch implements RecordBatch {
   readonly baseOffset: number;
   readonly lastOffsetDelta: number;

@@ -24,7 +24,7 @@ export function hexOf(bytes: Uint8Array): string {
   return Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
 }
 
-/** A batch with only this record. */
+/** Creates a batch with a single record. */
 export function batchOf(
   { key, value, headers }: Pick<NewRecord, 'key' | 'value' | 'headers'>,
   timestamp: Instant,

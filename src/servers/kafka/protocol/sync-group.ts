@@ -3,7 +3,7 @@ import type { MemberIdentity } from './heartbeat.js';
 
 export interface SyncGroupRequest extends MemberIdentity {
   readonly groupId: string;
-  /** Checked against the group's unless null, like `protocolName`. */
+  /** Unless null, this field and `protocolName` must match the group's. */
   readonly protocolType: string | null;
   readonly protocolName: string | null;
   /** Only the leader fills this in. */
@@ -14,6 +14,6 @@ export interface SyncGroupReply {
   readonly errorCode: ErrorCode;
   readonly protocolType: string | null;
   readonly protocolName: string | null;
-  /** Empty if the leader has given the member nothing. */
+  /** Empty if the leader assigned nothing to the member. */
   readonly assignment: Uint8Array;
 }

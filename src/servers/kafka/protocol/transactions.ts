@@ -1,8 +1,8 @@
-// The requests of a transactional producer, apart from InitProducerId and Produce.
+// The requests of a transactional producer, except InitProducerId and Produce.
 //
-// There are two protocols, and the version of each request chooses one. In the older, the producer announces every
-// partition and group before it writes there. In transaction version 2 (KIP-890), Produce and TxnOffsetCommit do that
-// themselves, and every EndTxn raises the epoch.
+// There are two protocols, selected by each request's version. In the older one, the producer registers every partition
+// and group before writing to it. In transaction version 2 (KIP-890), Produce and TxnOffsetCommit register them
+// implicitly, and every EndTxn bumps the epoch.
 
 import type { ErrorCode } from '../errors.js';
 import type { ByTopic } from './by-topic.js';
@@ -53,7 +53,7 @@ export interface EndTxnRequest extends TransactionalProducer {
   readonly committed: boolean;
 }
 
-/** In transaction version 2 the producer goes on with this id and epoch. Both are -1 after an error. */
+/** In transaction version 2, the producer continues with this id and epoch. Both are -1 after an error. */
 export interface EndTxnReply {
   readonly errorCode: ErrorCode;
   readonly producerId: number;

@@ -28,7 +28,7 @@ export class CaptureReader {
     const statement = this.identity.wrapAsServerSql(`${take} ${captureColumns}${from}`);
     let reply = this.backend.script(statement);
     if (reply.failure?.code === '25006') {
-      // The session has made its transactions read-only by default, which applies to this one too.
+      // The session set `default_transaction_read_only`, which also applies to this internal transaction.
       reply = this.backend.script(`SET LOCAL transaction_read_only = off; ${statement}`);
     }
     // The last three results are the protected settings, the captured rows and the switch back to the session's role.

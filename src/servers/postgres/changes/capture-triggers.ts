@@ -4,7 +4,10 @@ import type { DatabaseRoles } from '../setup-sql.js';
 import { identifier, literal } from '../sql/quote.js';
 import type { Table } from '../table.js';
 
-/** Yields NULL, and therefore no tables, if the definition dropped its schema in a DO block. */
+/**
+ * Returns an SQL expression for the schema's OID. It is NULL, and matches no tables, if the definition dropped its
+ * schema in a DO block.
+ */
 function schemaOf(database: string): string {
   return `to_regnamespace(${literal(identifier(database))})`;
 }

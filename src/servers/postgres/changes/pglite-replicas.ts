@@ -87,7 +87,7 @@ export class PgliteReplicas {
       const position = this.log.position(primary);
       if (position === published) continue;
       this.#published.set(primary, position);
-      // The session may have made its transactions read-only by default, which applies to this one too.
+      // The session may have set `default_transaction_read_only`, which also applies to this internal transaction.
       backend.runInternal(
         `SET LOCAL transaction_read_only = off; ${identity.wrapAsServerSql(setPositionSql(primary, position))}`,
       );

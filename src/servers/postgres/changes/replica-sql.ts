@@ -12,11 +12,14 @@ interface ReplicaTable {
   readonly target: string;
   /** The FROM item for the table's rows. It includes partitions and excludes inheritance children. */
   readonly source: string;
-  /** In `SELECT *` order. */
+  /** The column names in `SELECT *` order. */
   readonly columns: readonly string[];
   /** The columns that are not generated. */
   readonly stored: readonly string[];
-  /** The primary key columns; empty without a key, or if it needs an extension's `=`, which a replay cannot see. */
+  /**
+   * The primary key columns. Empty if there is no key, or if comparing it needs an extension's `=` operator, which is
+   * not visible during replay.
+   */
   readonly key: readonly string[];
 }
 

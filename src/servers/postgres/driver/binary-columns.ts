@@ -1,5 +1,5 @@
-// Lets single columns of a result come in the binary format. The protocol code of `pg` and of PGlite sets one format for
-// all columns, and decodes every value as UTF-8.
+// Supports binary format for individual result columns. The protocol code in `pg` and PGlite uses one format for all
+// columns, and decodes every value as UTF-8.
 
 import { platform } from '#platform';
 import type { BoundValue } from '../backend-reply.js';

@@ -18,7 +18,7 @@ const textTypes = [19, 25, 705, 1042, 1043];
 /** `record_send` finds the send function of any type. Its first 12 bytes are the column count, type and length. */
 const toHexSql = "SELECT pg_catalog.encode(pg_catalog.substr(pg_catalog.record_send(ROW($1)), 13), 'hex')";
 
-/** The conversion may run with the settings of any session. With these, the text means the same in all of them. */
+/** The conversion may run with any session's settings. These overrides make its output unambiguous in every session. */
 const toTextSql = `SELECT $1 FROM pg_catalog.set_config('extra_float_digits', '1', true) digits,
   pg_catalog.set_config('IntervalStyle', 'postgres', true) style`;
 
@@ -48,7 +48,7 @@ export function bytesOf(hex: string): Uint8Array {
   return Uint8Array.from(hex.match(/../g) ?? [], (byte) => Number.parseInt(byte, 16));
 }
 
-/** Gives a result with binary columns text `rows` for the trace. The hexadecimal values stay in `rawRows`. */
+/** Converts a result's binary columns to text in `rows`, for the trace. The hex values are kept in `rawRows`. */
 export async function withTextRows(
   sent: SessionResult,
   binaryColumns: readonly boolean[],

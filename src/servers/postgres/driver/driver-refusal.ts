@@ -5,7 +5,10 @@ import { type Refusal, refusalOf, refusedCallIn } from '../sql/refusal.js';
 import { splitStatements } from '../sql/split.js';
 import { type Assignment, parseSet, setConfigCalls } from './set-command.js';
 
-/** Settings are checked by name below, and a driver gets PostgreSQL's own ids. The embedded engine itself refuses what needs a server. */
+/**
+ * Restrictions that are skipped for drivers: settings are checked by name below, drivers get PostgreSQL's real ids, and
+ * the embedded engine itself rejects server-only features.
+ */
 const allowedCodes: readonly RefusalCode[] = ['session-setting', 'transaction-id', ...SERVER_ONLY];
 
 /** The simulator reads SQL and values in these formats only. */
@@ -17,7 +20,10 @@ const supportedValues = new Map([
 
 type DriverRefusal = Pick<Refusal, 'code' | 'words'>;
 
-/** A driver may send what a scenario's step may, and may also change most settings of its session. */
+/**
+ * Checks a driver's SQL. A driver may send anything that a scenario step may, and may also change most session
+ * settings.
+ */
 export function driverRefusalOf(text: string, parameters: readonly SqlValue[]): DriverRefusal | null {
   for (const statement of splitStatements(text)) {
     const command = refusalOf(statement, 'step');

@@ -20,7 +20,7 @@ export function driverResult({ types, ...result }: TypedResult): SqlResult {
   return { ...result, typedColumns: returnsRows ? columns : null };
 }
 
-/** The result of a `describe` call. Its tag only tells whether the statement returns rows. */
+/** Builds the result of a `describe` call. Its tag only indicates whether the statement returns rows. */
 export function describedResult(
   parameterTypes: readonly number[],
   columns: readonly string[] | null,

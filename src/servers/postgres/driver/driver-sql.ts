@@ -7,18 +7,18 @@ import { literal } from '../sql/quote.js';
 import { driverRefusalOf } from './driver-refusal.js';
 import { skippedTagOf, withoutSkippedSetConfig } from './skipped-statements.js';
 
-/** The catalogue columns and the function that give a schema's name. */
+/** The catalog columns and the function that give a schema's name. */
 const schemaColumn = /\b(?:nspname|schemaname|(?:current|table|constraint|sequence|udt)_schema)\b/i;
 
 /** ORMs list the tables with this call. The simulator's own tables are on the search path too. */
 const visibilityCall = /\b(?:pg_catalog\.)?pg_table_is_visible\(([\w."]+)\)/gi;
 
-/** Stands in for a skipped statement: it fails in an aborted transaction and takes no snapshot. */
+/** Runs in place of a skipped statement. It fails in an aborted transaction and takes no snapshot. */
 const harmlessSql = 'SHOW server_encoding';
 
 /**
- * Checks and adapts the SQL of drivers, as loading a scenario does for the SQL of its steps. To a driver, the schema of
- * the database is called `public`.
+ * Checks and adapts a driver's SQL, as the scenario loader does for steps. The driver sees the database's schema as
+ * `public`.
  */
 export class DriverSql {
   constructor(
@@ -45,7 +45,7 @@ export class DriverSql {
     return mapResult(sent, (result) => this.#withPublicSchema(result, text));
   }
 
-  /** Lets a catalogue query for the schema `public` find the database's tables. */
+  /** Lets a catalog query for the schema `public` find the database's tables. */
   #withRealSchema(call: SessionCall): SessionCall {
     if (!readsSchemaNames(call.text)) return call;
     const text = tokensOf(call.text)

@@ -2,7 +2,7 @@ import type { SqlValue } from '../../../common/model/sql.js';
 import type { Token } from '../sql/lexer.js';
 import { isOperator, isWord } from '../sql/split.js';
 
-/** Both parts are in lower case. */
+/** A setting name and value, both in lowercase. */
 export interface Assignment {
   readonly name: string;
   /** The items of a list are joined by commas. */

@@ -5,8 +5,8 @@ import { isOperator, isWord, splitStatements } from '../sql/split.js';
 import { type Assignment, parseSet, setConfigCalls } from './set-command.js';
 
 /**
- * The command tag of a statement that would change nothing for the program on its own server, but that a session may
- * not run here. Pools and start-up code send these. Null for any other statement.
+ * Returns the command tag to fake for a statement that is not allowed here but would be a no-op on the handler's own
+ * server. Connection pools and startup code send such statements. Returns null for any other statement.
  */
 export function skippedTagOf(text: string, tables: readonly TableRows[]): string | null {
   const [statement, second] = splitStatements(text);
@@ -23,7 +23,7 @@ export function skippedTagOf(text: string, tables: readonly TableRows[]): string
   return createsIfMissing(tokens, 'schema') && tokens[5]?.value === 'public' ? 'CREATE SCHEMA' : null;
 }
 
-/** Makes a lone `SELECT set_config(...)` only return its value if the same SET would be skipped. */
+/** Rewrites a standalone `SELECT set_config(...)` to just return its value, if the equivalent SET would be skipped. */
 export function withoutSkippedSetConfig(text: string, parameters: readonly SqlValue[]): string {
   const [statement, second] = splitStatements(text);
   if (!statement || second) return text;
@@ -42,9 +42,9 @@ function createsIfMissing(tokens: readonly Token[], object: string): boolean {
 }
 
 function changesNothing({ name, value }: Assignment): boolean {
-  // No other schema of the program exists, and PostgreSQL ignores missing ones.
+  // The handler has no other schemas, and PostgreSQL ignores nonexistent ones.
   if (name === 'search_path') return value === 'default' || /(?:^|,)\s*("?)public\1\s*(?:,|$)/.test(value);
   if (name === 'role' || name === 'session_authorization') return value === 'default' || value === 'none';
-  // The program gets no notices, and on a server the engine needs them to detect lock waits.
+  // Notices are never forwarded to the handler, and on a real server the engine needs them to detect lock waits.
   return name === 'client_min_messages';
 }

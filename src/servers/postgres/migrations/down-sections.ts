@@ -4,11 +4,13 @@ import { type Span, tokensOf } from '../sql/lexer.js';
 interface Markers {
   readonly up?: RegExp;
   readonly down: RegExp;
-  /** The `down` marker could be an ordinary remark, so it counts only in a file that has the `up` marker too. */
+  /**
+   * Set if the `down` marker could be an ordinary comment. It then counts only if the file also has the `up` marker.
+   */
   readonly needsUp?: true;
 }
 
-/** The comments with which migration tools begin the two parts of a file. */
+/** The marker comments that migration tools use to start the up and down sections of a file. */
 const tools: readonly Markers[] = [
   // goose, sql-migrate and dbmate
   { up: /^--\s*(?:\+(?:goose|migrate)\s+|migrate:)up\b/i, down: /^--\s*(?:\+(?:goose|migrate)\s+|migrate:)down\b/i },
@@ -18,18 +20,18 @@ const tools: readonly Markers[] = [
   { down: /^--\s*\/\/\s*@undo\b/i },
   // Play evolutions
   { up: /^--[\s-]*!ups\b/i, down: /^--[\s-]*!downs\b/i },
-  // node-pg-migrate, and the plain words of smaller tools
+  // node-pg-migrate, and the plain "up" and "down" markers of smaller tools
   { up: /^--[\s-]*up(?:\s+migration|[\s-]*$)/i, down: /^--[\s-]*down(?:\s+migration|[\s-]*$)/i, needsUp: true },
   { down: /^--[\s-]*down\s+migration[\s-]*$/i },
 ];
 
-/** Blanks the parts of a migration that undo it. Line numbers stay the same. */
+/** Blanks out a migration's down sections, preserving line numbers. */
 export function withoutDownSections(sql: string): string {
   const comments = tokensOf(sql).filter(({ kind }) => kind === 'comment');
   const used = tools.filter(({ up, down, needsUp }) =>
     comments.some(({ text }) => up?.test(text) || (!needsUp && down.test(text))),
   );
-  // A file belongs to one tool. The markers of the others are remarks in it.
+  // A file is written for one tool, so other tools' markers are treated as ordinary comments.
   const [tool] = used;
   if (!tool) return sql;
   const markers = comments.filter(({ text }) => tool.down.test(text) || tool.up?.test(text));

@@ -1,4 +1,4 @@
-// Which files of a folder run, and in which order, by the conventions of migration tools.
+// Decides which files in a migrations directory run, and in what order, following the conventions of migration tools.
 
 import type { SkipReason } from '../../../common/model/diagnostic.js';
 import { isWord, splitStatements } from '../sql/split.js';
@@ -6,11 +6,14 @@ import { isWord, splitStatements } from '../sql/split.js';
 export interface MigrationPlan {
   /** The files that build a new database, in the order in which they run. */
   readonly applied: readonly string[];
-  /** The other files, unless they are certainly not meant to run. */
+  /** The skipped files, except those that are clearly not meant to run. */
   readonly skipped: readonly { readonly file: string; readonly why: SkipReason }[];
 }
 
-/** `paths` start at the folder. `textOf` reads a file whose name does not tell its direction. */
+/**
+ * `paths` are relative to the migrations directory. `readText` is called for a file whose name does not show whether it
+ * is an up or down migration.
+ */
 export function planMigrations(paths: readonly string[], textOf: (path: string) => string): MigrationPlan {
   const sorted = sortBy(paths.toSorted(), padNumbers);
   const sql = sorted.filter((path) => /\.sql$/i.test(path));
@@ -27,7 +30,7 @@ function versionOf(path: string): string | undefined {
   return /(?:^|\/)(V?\d+)[^/]*$/.exec(path)?.[1];
 }
 
-/** Null unless some file has a name of Flyway. */
+/** Returns null unless at least one file follows Flyway's naming convention. */
 function planFlyway(paths: readonly string[]): MigrationPlan | null {
   const flyway = paths.flatMap((path) => {
     const [, kind, version = '', description = ''] = /(?:^|\/)([VBR])(\d[\d._]*?)?__([^/]*)\.sql$/.exec(path) ?? [];
@@ -49,14 +52,14 @@ function planFlyway(paths: readonly string[]): MigrationPlan | null {
   return { applied, skipped: others.map((file) => ({ file, why: isCallback(file) ? 'callback' : 'not-flyway' })) };
 }
 
-/** The names of golang-migrate, Prisma, Diesel, yoyo and Postgrator, which leave no doubt. */
+/** Unambiguous down migration names, as used by golang-migrate, Prisma, Diesel, yoyo and Postgrator. */
 const downName = /(?:^|[./])down\.sql$|\.rollback\.sql$|(?:^|\/)\d+\.undo\.[^/]*$/i;
 const upWords = ['up', 'do', 'apply', 'deploy'];
 const downWords = ['down', 'undo', 'rollback', 'revert'];
 
 /**
- * A word such as `down` may also be part of a description, as in `3_drill_down.sql`. It is the direction if another file
- * has the same name without it. If there is none, the statements decide.
+ * A word such as `down` may just be part of a description, as in `3_drill_down.sql`. It marks a down migration if
+ * another file has the same name without it. Otherwise the file is classified by its statements.
  */
 function planByName(paths: readonly string[], textOf: (path: string) => string): MigrationPlan {
   const named = paths.map((path) => {

@@ -1,21 +1,25 @@
 import type { Instant } from '../../../common/base/time.js';
 
-/** WASI's id of the clock that tells the time of day. The other clocks measure durations, and stay real. */
+/** The WASI id of the wall clock. The other clocks measure durations and are not virtualized. */
 const realtimeClock = 0;
 
 /**
- * The time of day that PGlite's PostgreSQL gets from its operating system. Every clock of SQL derives from it:
- * `now()` is its value at BEGIN, `statement_timestamp()` at the statement.
+ * The wall clock that PGlite's PostgreSQL reads from its operating system. All SQL time functions derive from it:
+ * `now()` is its value at BEGIN, and `statement_timestamp()` its value at the start of the statement.
  */
 export class BackendClock {
-  /** Null while PostgreSQL starts, on the real clock. */
+  /** Null during PostgreSQL startup, which uses the real clock. */
   now: Instant | null = null;
 
-  /** Replaces the clocks among a WebAssembly module's imports. Emscripten keeps those of WASI in the same object. */
+  /**
+   * Replaces the clock functions in a WebAssembly module's imports. Emscripten puts the WASI imports in the same
+   * object.
+   */
   wrapImports(env: Record<string, unknown>, memory: { readonly buffer: ArrayBuffer }): void {
     const { clock_time_get: readClock, emscripten_date_now: readDate, _setitimer_js: setTimer } = env;
     if (typeof readClock !== 'function' || typeof readDate !== 'function' || typeof setTimer !== 'function') return;
-    // PostgreSQL would compute a delay from the virtual time, and wait for it in real time. The engine runs the timeouts.
+    // Disable timers: PostgreSQL would compute a delay in virtual time and wait for it in real time. The simulator
+    // handles timeouts instead.
     env._setitimer_js = (timer: number, delay: number): unknown => setTimer(timer, this.now === null ? delay : 0);
     env.emscripten_date_now = (): unknown => this.now ?? readDate();
     env.clock_time_get = (clock: number, precision: bigint, address: number): unknown => {

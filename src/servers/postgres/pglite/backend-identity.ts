@@ -20,9 +20,9 @@ export interface SessionIdentity {
  * All sessions share PGlite's one backend. This class tracks and switches its role, search path and settings.
  */
 export class BackendIdentity {
-  /** Only these have the schema of the extensions on their search path. */
+  /** The databases whose search path includes the extensions schema. */
   readonly databasesWithExtensions = new Set<string>();
-  /** Null while the backend acts as the server. */
+  /** Null while the backend runs under the server role. */
   #current: SessionIdentity | null = null;
   /** Whether the backend has the role and search path of the current identity. */
   #applied = false;
@@ -59,7 +59,7 @@ export class BackendIdentity {
     this.#dirty = true;
   }
 
-  /** Refuses a session that changed a protected setting. Dynamic SQL can hide that from the checks of the SQL text. */
+  /** Rejects a session that changed a protected setting. Dynamic SQL can hide that from the checks of the SQL text. */
   checkSettings(session: string, found: SqlResult | undefined, status: TransactionStatus): void {
     const changed = findChangedSetting(this.#settings, settingsIn(found), status, this.#current?.isDriver ?? false);
     if (changed !== null) throw new EngineRefusal('setting', [session, changed]);

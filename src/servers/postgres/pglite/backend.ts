@@ -24,7 +24,7 @@ const { serialize } = protocol;
 /** The result of an empty query, which has no command tag. */
 const emptyResult: TypedResult = { tag: '', columns: [], types: [], rows: [] };
 
-/** A Blob that does not copy its bytes. Copying the archive would raise the peak memory use at start-up. */
+/** A Blob that does not copy its bytes. Copying the archive would raise the peak memory use at startup. */
 class ZeroCopyBlob extends Blob {
   readonly #bytes: Uint8Array<ArrayBuffer>;
 
@@ -78,12 +78,12 @@ export class Backend {
     return new Backend(...(await LockWaitDetector.install(start, waitOffset, clock)), clock);
   }
 
-  /** One or more statements without parameters, in the simple query protocol. */
+  /** Runs one or more statements without parameters, using the simple query protocol. */
   script(text: string, limits: ReplyLimits | null = null): PgliteReply {
     return this.#send(platform.concatBytes([serialize.query(text), ...copyFailFor(text)]), limits);
   }
 
-  /** One statement in the extended query protocol, with all values as text. Without `limits` it keeps all rows. */
+  /** Runs one statement using the extended query protocol, with values as text. Without `limits`, all rows are kept. */
   statement(
     text: string,
     values: readonly BoundValue[],

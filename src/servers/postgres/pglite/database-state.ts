@@ -49,8 +49,8 @@ export function newDatabaseState(definition: string, roles: DatabaseRoles, readO
 }
 
 /**
- * Rows are sorted by value, or by their text if a column type, such as json, has no ordering. A column named `t`
- * shadows the alias and becomes the only sort key. That must stay, because snapshots store the order.
+ * Reads the rows sorted by value, or by their text if a column type, such as json, has no ordering. A column named `t`
+ * shadows the alias and becomes the only sort key. Do not fix that: existing snapshots depend on the order.
  */
 export function readTables(backend: Backend, tables: readonly Table[]): TypedTable[] {
   if (tables.length === 0) return [];

@@ -32,8 +32,9 @@ import { createsOnlyTables, ReusableDatabases } from './reusable-databases.js';
 import { SavedRows } from './saved-state.js';
 
 /**
- * The server inside the worker thread: many databases and sessions over PGlite's one backend. Before a session's
- * statement it parks any other open transaction and switches role and search path. See ../sessions/README.md.
+ * The server inside the worker thread, which multiplexes databases and sessions over PGlite's single backend. Before
+ * running a session's statement, it parks (suspends) any other open transaction and switches the role and search path.
+ * See ../sessions/README.md.
  */
 export class Instance {
   readonly #sessions = new Map<number, SessionState>();
@@ -264,7 +265,7 @@ export class Instance {
     if (this.#restartPolicy.needsRestart) return false;
     // A scenario without a database moves the clock too.
     this.#clock = scenarioStart;
-    // An unused server has nothing to remove, and the first catalogue query is slow.
+    // An unused server has nothing to remove, and the first catalog query is slow.
     if (!this.#used) return true;
     this.#scheduler.reset();
     this.#sessions.clear();

@@ -29,7 +29,7 @@ import {
 export interface PgliteOptions {
   /** Replaces the worker's module, for tests. */
   readonly worker?: URL;
-  /** False runs `initdb` even if there is an archive. */
+  /** Set to false to run `initdb` even if there is an archive. */
   readonly useArchive?: boolean;
   /** Enables the time and memory limits; without it only the size of a reply is limited. */
   readonly host?: Host;
@@ -105,7 +105,7 @@ export class PgliteServer implements DatabaseServer {
     this.#request('setClock', now).catch(() => {});
   }
 
-  /** Applies to later requests. Limits that are not given return to their defaults. */
+  /** Applies to later requests. Omitted limits are reset to their defaults. */
   setLimits(overrides: Partial<EngineLimits>): void {
     const before = this.#startOptions.limits;
     const limits = { ...defaultLimits.engine, ...overrides };
@@ -210,7 +210,7 @@ export class PgliteServer implements DatabaseServer {
     if (this.#endReason) return;
     const pending = this.#pending.get(reply.id);
     this.#pending.delete(reply.id);
-    // The next queued request begins now, so start-up does not count as statement time.
+    // The next queued request begins now, so startup does not count as statement time.
     if (this.#pending.size > 0) this.#watchdog?.beginStatement();
     else this.#becomeIdle();
     if (reply.kind === 'done') {

@@ -1,7 +1,7 @@
 import { limits } from '../../../common/base/limits.js';
 import { maySurviveReset } from '../sql/setting-changes.js';
 
-/** Tracks the changes that a reset cannot undo: catalogue bloat and settings that persist. */
+/** Tracks the changes that a reset cannot undo: catalog bloat and settings that persist. */
 export class RestartPolicy {
   #databases = 0;
   #resets = 0;

@@ -74,8 +74,8 @@ export class SavedRows {
     ];
     if (stale.length > 0) statements.push('BEGIN', ...rewrite, 'COMMIT');
     if (statements.length > 0 && this.backend.script(statements.join(';\n')).failure) {
-      // A CHECK that reads the clock may reject a row that it once accepted. PostgreSQL skips the checks of a table
-      // unless their count is positive. Changing that count is slow, so it is only the second attempt.
+      // A CHECK that reads the clock may reject a row that it once accepted. PostgreSQL skips a table's checks unless
+      // `relchecks` is positive. Toggling it is slow, so this is done only if the first attempt fails.
       const toggleChecks = 'UPDATE pg_catalog.pg_class SET relchecks = -relchecks WHERE relchecks <> 0';
       this.backend.runInternalBatch(['ROLLBACK', 'BEGIN', toggleChecks, ...rewrite, toggleChecks, 'COMMIT']);
     }

@@ -46,7 +46,7 @@ export function readAddress(url: string): ServerAddress {
   }
 }
 
-/** The same server and user. `database` must need no escaping. */
+/** Returns the address of another database with the same server and user. `database` is not escaped. */
 export function inDatabase(address: ServerAddress, database: string): ServerAddress {
   return {
     ...address,

@@ -39,10 +39,10 @@ const transactionStates = { I: 'none', T: 'open', E: 'aborted' } as const;
  * finished or is blocked, and reports the statements of other sessions that finished in the meantime.
  */
 export class CallExecutor {
-  /** In the order in which they were opened. */
+  /** The sessions, in the order in which they were opened. */
   readonly sessions: ServerSession[] = [];
   readonly #waitDetector: WaitDetector;
-  /** Conversions run on a separate connection of each database, outside every transaction. */
+  /** Conversions use a separate connection per database, outside any transaction. */
   readonly #converters = new Map<ServerDatabase, ServerSession>();
   #lastBlockOrder = 0;
 

@@ -14,14 +14,14 @@ export const clockFunctions: ReadonlySet<string> = new Set([
   ...['now', 'transaction_timestamp', 'statement_timestamp', 'clock_timestamp', 'timeofday', 'age'],
 ]);
 
-/** The settings that hold the virtual time if it has moved since BEGIN. They end with the transaction. */
+/** Transaction-local settings that hold the virtual time if it advanced after BEGIN. */
 export const statementClock = 'inbox_sim.statement_start';
 export const chainClock = 'inbox_sim.chain_start';
 
 /**
- * Creates functions that read the virtual clock in `schema`, which precedes `pg_catalog` on the search path. A keyword
- * gets a function of its own name, so that a result column keeps its name. The clock is a setting, because functions
- * can read a setting without a table access.
+ * Creates functions in `schema` that read the virtual clock; that schema precedes `pg_catalog` on the search path. Each
+ * clock keyword gets a function with the same name, which preserves result column names. The clock is stored in a
+ * setting, so reading it needs no table access.
  */
 export function clockFunctionsSql(schema: string): string {
   const create = (signature: string, type: string, value: string, volatility = 'STABLE') =>

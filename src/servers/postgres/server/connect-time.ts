@@ -1,8 +1,8 @@
 import type { ServerAddress } from './address.js';
 
-/** A wrong address should show soon. */
+/** A short timeout, so that a wrong address fails quickly. */
 const toUnknownServer = 10_000;
-/** A server that is known to be there is only slow, as on a machine whose processors are all taken. */
+/** A long timeout, because a server that is known to exist is probably just slow, as on an overloaded machine. */
 const toKnownServer = 300_000;
 
 const known = new Set<string>();
@@ -13,7 +13,7 @@ function serverOf({ place }: Place): string {
   return place.replace(/(:\d+)\/.*$/s, '$1');
 }
 
-/** Call it when a server has let a session in, or has been started. */
+/** Call this after starting a server or logging in to it. */
 export function markKnown(address: Place): void {
   known.add(serverOf(address));
 }

@@ -92,7 +92,7 @@ export class ServerConnection {
     }
     markKnown(address);
     const { rows } = await connection.runInternal(
-      // Faster than the view pg_stat_activity, which joins two catalogues that a new connection would have to load.
+      // Faster than the view pg_stat_activity, which joins two catalogs that a new connection would have to load.
       'SELECT pid, backend_start FROM pg_catalog.pg_stat_get_activity(pg_catalog.pg_backend_pid())',
     );
     connection.#process = { pid: Number(rows[0]?.[0]), started: present(rows[0]?.[1], 'start of the process') };
@@ -126,12 +126,12 @@ export class ServerConnection {
     return this.#isStillWaiting;
   }
 
-  /** One or more statements without parameters, in the simple query protocol. */
+  /** Runs one or more statements without parameters, using the simple query protocol. */
   script(text: string, limits: ReplyLimits | null = null): Promise<BackendReply> {
     return this.#send({ kind: 'script', text }, limits);
   }
 
-  /** One statement in the extended query protocol, with values as text. Without `limits`, all rows are kept. */
+  /** Runs one statement using the extended query protocol, with values as text. Without `limits`, all rows are kept. */
   statement(
     text: string,
     values: readonly BoundValue[],

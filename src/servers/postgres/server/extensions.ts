@@ -1,5 +1,5 @@
-// An extension exists once in a database, so concurrent runs share it. Each holds a shared advisory lock while it uses
-// extensions, and the last run drops those that runs have installed.
+// An extension is installed once per database, so concurrent runs share it. Each run holds a shared advisory lock while
+// it uses extensions, and the last run drops the extensions that runs installed.
 
 import { present } from '../../../common/base/assert.js';
 import { DefinitionFailed } from '../definition-failed.js';
@@ -49,7 +49,7 @@ function locationQuery(name: string): string {
     FROM pg_extension WHERE extname = ${literal(name)}`;
 }
 
-/** Call this after dropping the run's schemas. Extensions that another user's run installed stay for that user. */
+/** Call this after dropping the run's schemas. Extensions installed by another user's run are left in place. */
 export async function releaseExtensions(admin: ServerConnection, databases: Iterable<ServerDatabase>): Promise<void> {
   if (![...databases].some(({ extensionSchemas }) => extensionSchemas)) return;
   await admin.runInternal(`SELECT pg_advisory_unlock_all();

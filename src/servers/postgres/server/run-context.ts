@@ -8,7 +8,7 @@ import type { ReplyNormaliser } from './reply-normaliser.js';
 import type { RunNames } from './run-names.js';
 import type { ServerFacts } from './server-facts.js';
 
-/** Call after SQL that uses transaction ids: gives the normaliser the literals of `texts` and the server's next id. */
+/** Call after SQL that uses transaction ids: gives the normalizer the literals of `texts` and the server's next id. */
 export async function trackTransactionIds(
   { aborter, admin, normaliser }: RunContext,
   ...texts: readonly (string | null)[]
@@ -35,6 +35,6 @@ export interface RunContext {
   now(): Instant;
   /** Sleeps briefly between two polls. */
   pause(): Promise<void>;
-  /** Awaits a new connection and registers it, so that clean-up closes it even after an abort. */
+  /** Awaits a new connection and registers it, so that cleanup closes it even after an abort. */
   connect(opening: Promise<ServerConnection>): Promise<ServerConnection>;
 }

@@ -3,7 +3,7 @@ import type { DatabaseRoles } from '../setup-sql.js';
 /** PostgreSQL truncates longer identifiers. */
 const maxNameBytes = 63;
 
-/** Marks a run's schema, so that clean-up never drops a user's schema with a similar name. */
+/** Marks a run's schema, so that cleanup never drops a user's schema with a similar name. */
 export const schemaComment = 'inbox-sim: a run, dropped when it ends';
 
 /** PostgreSQL regular expressions for the shared schema and the roles of any run. The group captures the run's id. */
@@ -42,7 +42,7 @@ export class RunNames {
     return schema;
   }
 
-  /** `number` counts the databases from 1. */
+  /** `number` is the database's 1-based index. */
   roles(number: number): DatabaseRoles {
     return { owner: `inbox_sim_owner_${number}_${this.run}`, session: `inbox_sim_session_${number}_${this.run}` };
   }

@@ -4,7 +4,7 @@ import { literal } from '../sql/quote.js';
 import { clockFunctionsSql } from './clock-functions.js';
 import { schemaComment } from './run-names.js';
 
-/** These create large objects, which belong to no schema and would survive clean-up. */
+/** These create large objects, which belong to no schema and would survive cleanup. */
 const refusedFunctions = ['lo_create(oid)', 'lo_creat(integer)', 'lo_from_bytea(oid, bytea)'];
 
 /**

@@ -35,7 +35,7 @@ export interface ServerDatabase {
 export interface SentCall extends SentStatement {
   readonly call: SessionCall;
   reply: BackendReply | null;
-  /** Why no reply came. */
+  /** The error, if no reply arrived. */
   error: Error | null;
   /** The statement's position in the order of blocking; null if it has not blocked. */
   blockOrder: number | null;

@@ -85,7 +85,7 @@ export async function setLocalClock(
 
 /**
  * Checks the protected settings after a statement. After an explicit SET, RESET or DISCARD, the role and search path
- * are set again. Any remaining change to them, the clock or the output formats, as by dynamic SQL, is refused.
+ * are set again. Any remaining change to them, the clock or the output formats, as by dynamic SQL, is rejected.
  * @throws EngineRefusal naming the changed setting.
  */
 export async function checkSettings(

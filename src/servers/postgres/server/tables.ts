@@ -18,7 +18,7 @@ export class TableLocked extends Error {
 
 /**
  * The fallback if a column type, such as json, has no ordering. A column named `t` shadows the alias and becomes the
- * only sort key. That must stay, because snapshots store the order.
+ * only sort key. Do not fix that: existing snapshots depend on the order.
  */
 const orderByText = 'ORDER BY t::text COLLATE "C"';
 

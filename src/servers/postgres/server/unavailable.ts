@@ -23,7 +23,7 @@ export type UnavailableReason =
   /** The user may not create schemas in the database. */
   | 'no-right'
   | 'no-createdb'
-  /** A service has kept a table locked for a minute, so that it cannot be read. */
+  /** A table cannot be read, because a service kept it locked for a minute. */
   | 'locked'
   /** The connection was lost in the middle of a run. */
   | 'gone'

@@ -1,5 +1,6 @@
-// A server's own clock cannot be set. The search path leads most calls to the functions of clock-functions.ts; this file
-// rewrites the SQL that does not use the search path: keywords, qualified calls and constants such as 'now'.
+// A real server's clock cannot be set. The search path resolves most clock calls to the functions in
+// clock-functions.ts. This file rewrites the SQL that bypasses the search path: keywords, qualified calls and constants
+// such as 'now'.
 
 import { type Instant, isoInstant } from '../../../common/base/time.js';
 import { type SqlFailure, textOffset } from '../../../common/model/sql.js';
@@ -15,7 +16,7 @@ interface Edit extends Span {
 interface Scope {
   /** The schema of the clock functions. */
   readonly schema: string;
-  /** Set if PostgreSQL stores a constant as it reads it now, as in a default or a view. */
+  /** Set if PostgreSQL evaluates a time constant once, at definition time, as in a column default or a view. */
   readonly storedAt: Instant | null;
   /** Whether the code is in a function that has its own search path. */
   readonly hasOwnPath: boolean;
@@ -28,7 +29,7 @@ export interface RewrittenSql {
   restorePosition(failure: SqlFailure): SqlFailure;
 }
 
-/** A quick filter, so that most statements need no tokens. */
+/** A quick filter that lets most statements skip the lexer. */
 const mayReadClock = /current_(?:time|date)|localtime|now|today|tomorrow|yesterday|_timestamp|timeofday|\bage\b/i;
 const clockWords = /\b(?:now|today|tomorrow|yesterday)\b/gi;
 const timeTypes = ['timestamp', 'timestamptz', 'date', 'time', 'timetz'];
@@ -76,7 +77,7 @@ function editsIn(tokens: readonly Token[], scope: Scope): Edit[] {
   });
 }
 
-/** The edits of the code in a string: a body, or dynamic SQL. */
+/** Returns the edits for code inside a string: a function body or dynamic SQL. */
 function editsInString(string: Token, outer: Scope): Edit[] {
   if (outer.depth === maxCodeDepth) return [];
   const offsetOf = offsetsIn(string);
@@ -91,7 +92,7 @@ function editsInString(string: Token, outer: Scope): Edit[] {
 function keywordEdit(tokens: readonly Token[], index: number, { schema }: Scope): Edit | null {
   const [previous, token, next] = [tokens[index - 1], tokens[index], tokens[index + 1]];
   if (token?.kind !== 'word' || !clockKeywords.has(token.value)) return null;
-  // A column may have the name of a keyword.
+  // A column may have the same name as a keyword.
   if (isWord(previous, 'as') || isOperator(previous, '.') || isString(previous) || previous?.kind === 'number')
     return null;
   const { start, end, value } = token;
@@ -125,12 +126,12 @@ function hasOneArgument(tokens: readonly Token[], opening: number): boolean {
   return false;
 }
 
-/** Rewrites `'now'` or `'today 12:00'` if the text names its type. Otherwise it may be an ordinary string. */
+/** Rewrites `'now'` or `'today 12:00'` if it has an explicit type. Otherwise it may be an ordinary string. */
 function constantEdit(tokens: readonly Token[], index: number, { schema, storedAt }: Scope): Edit | null {
   const token = tokens[index];
   if (!token || token.value.search(clockWords) < 0) return null;
   const { start, end } = token;
-  // The cast of a text is not stored: `DEFAULT ('now'::text)::date` reads the clock for each row.
+  // A cast from text is evaluated at run time: `DEFAULT ('now'::text)::date` reads the clock for each row.
   const isText = isOperator(tokens[index + 1], '::') && isWord(tokens[index + 2], 'text');
   const next = isText ? index + (isOperator(tokens[index + 3], ')') ? 4 : 3) : index + 1;
   const type = tokens[next + (tokens[next + 1]?.value === 'pg_catalog' ? 3 : 1)];

@@ -56,7 +56,7 @@ const waitsQuery = `WITH waiting AS MATERIALIZED (
   )
   SELECT pid, since, extract(epoch FROM clock_timestamp() - since) * 1000, array_to_string(by, ' '), checks FROM found`;
 
-/** Tells a blocked statement from a slow one by polling the server's system views. */
+/** Distinguishes a blocked statement from a slow one by polling the server's system views. */
 export class WaitDetector {
   #wake: () => void = () => {};
 

@@ -23,14 +23,14 @@ export interface ClassifiedWait {
   readonly isForeignKeyCheck: boolean;
 }
 
-/** The first CONTEXT line of a statement that was cancelled while it waited for a transaction. */
+/** The first CONTEXT line of a statement that was canceled while it waited for a transaction. */
 const tupleContext = /^while (updating|deleting|locking|inserting index) tuple \((\d+,\d+)\) in relation "(.*)"$/;
 
 /** The second CONTEXT line, if the wait was in a foreign key check. */
 const foreignKeyContext = /^SQL statement "SELECT 1 FROM ONLY .* FOR KEY SHARE OF x"$/;
 
 /**
- * Works out what a cancelled statement waited for, from the lock tag and the error's CONTEXT. Returns null if a retry
+ * Works out what a canceled statement waited for, from the lock tag and the error's CONTEXT. Returns null if a retry
  * could differ from a real wait. `keyAt` reads the key of the row at a ctid.
  */
 export function classifyWait(
@@ -77,7 +77,7 @@ export function classifyWait(
   const targets = withPartitions(table, facts);
   const isTarget = targets.some(({ name }) => name === relation);
   if (action === 'locking' && form.onConflict && isTarget) return waitForRow('NO KEY UPDATE');
-  // Cancelling removes the new row's unique index entries, which on a server would block other sessions. So the wait
+  // Canceling removes the new row's unique index entries, which on a server would block other sessions. So the wait
   // must come before the first entry: in the ON CONFLICT check, or at the first unique index of a plain INSERT.
   const hasNoIndexEntry = form.onConflict
     ? isTarget
@@ -87,8 +87,9 @@ export function classifyWait(
 }
 
 /**
- * A retry would run triggers and rules again. Of a partitioned table, only an INSERT may wait: the row that another
- * statement waits for can move to another partition, which a retry would not notice.
+ * Whether a lock wait on this table is supported. A retry would run triggers and rules again. On a partitioned table,
+ * only an INSERT may wait: for other statements, the awaited row can move to another partition, which a retry would not
+ * notice.
  */
 export function mayWaitOn(table: TableFacts, { kind }: WaitingForm, facts: DatabaseFacts): boolean {
   return kind === 'insert' ? !withPartitions(table, facts).some(({ runsCode }) => runsCode) : table.isPlain;

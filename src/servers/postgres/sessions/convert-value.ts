@@ -7,8 +7,9 @@ import type { SessionState } from './session-state.js';
 const savepoint = '"inbox_sim convert"';
 
 /**
- * Runs a conversion under a savepoint of the active transaction, because not every transaction can be parked. It parks
- * one that is aborted for good, and another session's new one, which may yet set its isolation level.
+ * Runs a conversion under a savepoint in the active transaction, because not every transaction can be parked. It does
+ * park a transaction that is irrecoverably aborted, or another session's new transaction, which may still set its
+ * isolation level.
  */
 export function convertValue(
   scheduler: SessionScheduler,

@@ -9,7 +9,7 @@ import type { SessionState } from './session-state.js';
 import { type InsertForm, withUsedParameters } from './waiting-form.js';
 
 /**
- * The rows that an INSERT wrote before it had to wait. Cancelling it removes them, but on a server they would block
+ * The rows that an INSERT wrote before it had to wait. Canceling it removes them, but on a server they would block
  * other sessions. So they are written again and held in a prepared transaction during the wait.
  */
 export interface HeldRows {
@@ -27,7 +27,7 @@ export interface RetryPlan {
   readonly call: SessionCall;
   /**
    * The state of the sequences at the wait, if later rows of the INSERT still need values from them. The retry
-   * continues from there, so it is refused if another session uses these sequences in the meantime.
+   * continues from there, so it is rejected if another session uses these sequences in the meantime.
    */
   readonly sequencesAfter: readonly SequenceState[];
 }

@@ -19,7 +19,7 @@ const textOid = 25;
 /**
  * Replaces each subquery with its current rows, as VALUES. After a wait, a server rechecks only the row that it waited
  * for and keeps the subquery results; a retry would compute them again. Returns null if a subquery is correlated, locks
- * rows, returns too many, or calls a function not known to be stable. Call it right after the statement was cancelled,
+ * rows, returns too many, or calls a function not known to be stable. Call it right after the statement was canceled,
  * before another session runs.
  */
 export function inlineSubqueries(backend: Backend, call: SessionCall): SessionCall | null {

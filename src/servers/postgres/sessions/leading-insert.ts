@@ -4,8 +4,9 @@ import { isOperator, isWord, splitStatements } from '../sql/split.js';
 import { depthsOf, type InsertForm, parseWaitingForm } from './waiting-form.js';
 
 /**
- * Parses an inbox in one statement: `WITH fresh AS (INSERT of one row) [INSERT INTO other] SELECT ... FROM fresh`. The
- * rest reads no table and writes nothing before the first INSERT ends, so the whole waits as that INSERT does.
+ * Parses a single-statement inbox: `WITH fresh AS (INSERT of one row) [INSERT INTO other] SELECT ... FROM fresh`. The
+ * rest of the statement reads no table and writes nothing until the first INSERT finishes, so it blocks exactly like
+ * that INSERT.
  */
 export function parseLeadingInsert(text: string): InsertForm | null {
   const tokens = splitStatements(text)[0]?.tokens ?? [];
@@ -34,7 +35,7 @@ function readsOnly(tokens: readonly Token[], name: string): boolean {
   return from > 0 && source?.value === name && endsSource && !hasMore && !isLazy && isPlain(query, 0, true);
 }
 
-/** Drops the FROM of `extract(epoch FROM at)` and its like, which names no table. */
+/** Drops the FROM in calls such as `extract(epoch FROM at)`, where it does not introduce a table. */
 function withoutFromOfFunctions(tokens: readonly Token[]): Token[] {
   const callers: (Token | undefined)[] = [];
   return tokens.filter((token, index) => {

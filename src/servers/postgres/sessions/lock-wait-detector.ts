@@ -5,7 +5,7 @@ import type { BackendClock } from '../pglite/backend-clock.js';
 export interface LockTag {
   /** `LockTagType`; see {@link lockKinds}. */
   readonly kind: number;
-  /** Their meaning depends on the kind. For a transaction lock, the first is the transaction id. */
+  /** The meaning of the fields depends on `kind`. For a transaction lock, the first is the transaction id. */
   readonly fields: readonly [number, number, number, number];
   /** `LOCKMODE`, from 1 (AccessShareLock) to 8 (AccessExclusiveLock). */
   readonly mode: number;
@@ -69,8 +69,8 @@ export class LockWaitDetector {
   }
 
   /**
-   * Calls `start`, which must instantiate PostgreSQL's module, and wraps the module's imports, also those of
-   * `clock`. `offset` comes from an earlier {@link selfTest} of the same PGlite build; pass null if it is unknown.
+   * Calls `start`, which must instantiate PostgreSQL's module, and wraps the module's imports, including the clock
+   * imports. `offset` comes from an earlier {@link selfTest} of the same PGlite build; pass null if it is unknown.
    */
   static async install<T>(
     start: () => Promise<T>,

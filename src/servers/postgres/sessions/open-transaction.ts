@@ -32,21 +32,24 @@ const unrestorableTags = ['DECLARE CURSOR', 'SET CONSTRAINTS'];
 /** Tracks a session's open transaction, active or parked, from its statements and their command tags. */
 export class OpenTransaction {
   readonly savepoints: Savepoint[] = [];
-  /** Unparking would lose some of its state, so once parked it can only commit or roll back. */
+  /** Set if unparking would lose state. Once parked, the transaction can then only commit or roll back. */
   canOnlyEnd = false;
-  /** Nothing has run since a plain BEGIN, so a new BEGIN restores it. */
+  /** Whether nothing has run since a plain BEGIN, so that a new BEGIN is enough to restore the transaction. */
   isUntouched: boolean;
   /** The calls since BEGIN, as long as none was a query; null afterwards. */
   callsBeforeQuery: SessionCall[] | null = [];
-  /** It may have changed settings, for example with SET LOCAL. */
+  /** Whether the transaction may have changed settings, for example with SET LOCAL. */
   changesSettings = false;
-  /** It may have locked rows and then changed them. Finding those locks takes a scan of all pages of a table. */
+  /**
+   * Whether the transaction may have locked rows and then changed them. Finding those locks requires scanning every
+   * page of a table.
+   */
   locksRows = false;
-  /** The table locks that it held when it was last parked. */
+  /** The table locks that the transaction held when it was last parked. */
   tableLocks: readonly TableLock[] = [];
   /** Orders transactions by when they were first prepared; null until then. */
   rank: number | null = null;
-  /** Set while it is parked. */
+  /** Set while the transaction is parked. */
   image: TransactionImage | null = null;
 
   constructor(
@@ -70,7 +73,7 @@ export class OpenTransaction {
     if (tag === 'SAVEPOINT') this.savepoints.push({ name: savepointNameOf(text), xid: nextXid });
     if (tag !== 'RELEASE' && tag !== 'ROLLBACK') return;
     const at = this.savepoints.findLastIndex(({ name }) => name === savepointNameOf(text));
-    // The name was not recognised, for example because it has escapes.
+    // The name was not recognized, for example because it has escapes.
     if (at < 0) this.canOnlyEnd = true;
     else this.savepoints.length = tag === 'RELEASE' ? at : at + 1;
   }
@@ -88,7 +91,7 @@ function savepointNameOf(text: string): string {
   return last.value;
 }
 
-/** Tells ROLLBACK TO from other statements with the command tag ROLLBACK. */
+/** Distinguishes ROLLBACK TO from other statements with the command tag ROLLBACK. */
 export function isRollbackToSavepoint(text: string): boolean {
   return (
     splitStatements(text)[0]
@@ -97,7 +100,7 @@ export function isRollbackToSavepoint(text: string): boolean {
   );
 }
 
-/** Recognises a plain COMMIT or ROLLBACK. Null for anything else, including AND CHAIN and ROLLBACK TO. */
+/** Recognizes a plain COMMIT or ROLLBACK. Null for anything else, including AND CHAIN and ROLLBACK TO. */
 export function transactionEndOf({ kind, text }: SessionCall): 'COMMIT' | 'ROLLBACK' | null {
   if (kind === 'commit') return 'COMMIT';
   if (kind === 'rollback') return 'ROLLBACK';

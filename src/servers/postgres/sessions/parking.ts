@@ -45,7 +45,7 @@ export class Parking {
     return this.#preparedCount;
   }
 
-  /** The tables of `database`, read from the catalogue on first use. */
+  /** The tables of `database`, read from the catalog on first use. */
   facts(database: string): DatabaseFacts {
     const facts = this.#facts.get(database) ?? readTableFacts(this.backend, database);
     this.#facts.set(database, facts);
@@ -55,7 +55,7 @@ export class Parking {
   /**
    * Parks the active transaction, which belongs to `session`, and leaves the backend idle. It first saves an image: a
    * copy of the transaction's rows and locks. `writeHeldRows` runs after that, so unparking drops the rows it writes.
-   * @throws EngineRefusal if parking would change behaviour. `requester` names the session that needs the backend.
+   * @throws EngineRefusal if parking would change behavior. `requester` names the session that needs the backend.
    */
   park(session: SessionState, status: TransactionStatus, requester: string, writeHeldRows?: () => void): void {
     const transaction = present(session.transaction, 'open transaction');
@@ -105,7 +105,7 @@ export class Parking {
     if (mustPrepare) session.prepared = this.prepare(session, transaction.firstXid);
     else backend.runInternal(changesSession ? 'COMMIT' : 'ROLLBACK');
     if (!changesSession) return;
-    // Only the end of a transaction shows which values were local: PREPARE and COMMIT keep just the others.
+    // Local settings can be identified only at the end of a transaction, when PREPARE or COMMIT discards them.
     transaction.image = { ...image, sessionSettings: session.settings.read(backend) };
     this.identity.clear();
   }

@@ -14,7 +14,7 @@ const sessionViews =
 /** A quick filter for {@link isServerOnly}, so that most statements need no parsing. */
 const mayNeedSession = /advisory|currval|lastval|prepare|execute|deallocate|\bhold\b/i;
 
-/** Pools send this when they take a connection back. It is harmless, because no session can hold such a lock. */
+/** Pools send this when a connection is returned. It is harmless, because no session can hold such a lock. */
 const unlockAll = /^select (?:pg_catalog \. )?pg_advisory_unlock_all \( \)(?: ;)*$/i;
 
 /** @throws EngineRefusal if the statement's result would show that the sessions share a backend. */
@@ -43,7 +43,7 @@ export function findServerOnlyWords(text: string, isDriver = false): string | nu
   return refusal && isServerOnly(refusal.code) ? refusal.words : null;
 }
 
-/** The reason to refuse a statement while another session has an open transaction; null if it may run. */
+/** The reason to reject a statement while another session has an open transaction; null if it may run. */
 export function concurrencyRefusalOf(text: string): 'views' | null {
   const isView = (token: Token | undefined) => isName(token) && sessionViews.test(token.value);
   return /pg_/i.test(text) && someCode(text, (tokens, index) => isView(tokens[index])) ? 'views' : null;

@@ -96,7 +96,7 @@ function readUint32(page: HexPage, at: number): number {
   return readUint16(page, at) + readUint16(page, at + 2) * 0x10000;
 }
 
-/** Little-endian, as everything in WebAssembly. */
+/** Reads a little-endian value, which is WebAssembly's byte order. */
 function readUint16(page: HexPage, at: number): number {
   assert(2 * (at + 2) <= page.length, 'read past the end of a page');
   return readByte(page, at) | (readByte(page, at + 1) << 8);

@@ -80,7 +80,7 @@ export class SessionScheduler {
     if (!this.#detectsWaits) throw new EngineRefusal('lock-waits', [requester ?? session.name, session.name]);
   }
 
-  /** Whether an internal query for `session` may run inside the active transaction without changing its behaviour. */
+  /** Whether an internal query for `session` may run inside the active transaction without changing its behavior. */
   acceptsQueryOf(session: SessionState): boolean {
     if (this.#status !== 'T') return false;
     return (
@@ -187,7 +187,7 @@ export class SessionScheduler {
     return { result: { answer, changes, transaction: 'none' }, wait: null, releasesLocks: true };
   }
 
-  /** Sends the call. One that might wait runs under a savepoint, so cancelling it does not abort the transaction. */
+  /** Sends the call. One that might wait runs under a savepoint, so canceling it does not abort the transaction. */
   #execute(
     session: SessionState,
     call: SessionCall,
@@ -217,7 +217,7 @@ export class SessionScheduler {
       if (guarded && reply.status === 'T') backend.runInternal(`RELEASE ${guardSavepoint}`);
       return { reply, wait: null };
     }
-    // There is no savepoint to retry from. Cancelling a COMMIT, for example, has already ended the transaction.
+    // There is no savepoint to retry from. Canceling a COMMIT, for example, has already ended the transaction.
     if (!isDataStatement) throw new EngineRefusal('waits', [session.name]);
     if (guarded) backend.runInternal(`ROLLBACK TO ${guardSavepoint}; RELEASE ${guardSavepoint}`);
     return { reply, wait: { tag: wait, context: reply.context, sequences } };
@@ -261,7 +261,7 @@ export class SessionScheduler {
   }
 }
 
-/** Describes a COMMIT or ROLLBACK without unparking the transaction, which may be able only to end. */
+/** Describes a COMMIT or ROLLBACK without unparking the transaction, which may not be possible. */
 function describeEnd(aborted: boolean): Turn {
   const answer = { kind: 'done', result: driverResult(describedResult([], null, [])) } as const;
   return {

@@ -11,7 +11,7 @@ import type { BlockedForm } from './waiting-form.js';
 /** A transaction after PREPARE TRANSACTION: it keeps its rows and locks but no longer occupies the backend. */
 export interface PreparedTransaction {
   readonly gid: string;
-  /** It and its subtransactions have ids from `firstXid` up to, but not including, `endXid`. */
+  /** The ids of the transaction and its subtransactions range from `firstXid` up to, but not including, `endXid`. */
   readonly firstXid: number;
   readonly endXid: number;
 }
@@ -42,17 +42,17 @@ export function newSessionState(
   return { id, name, database, isDriver, settings, transaction: null, prepared: null, blocked: null, retryOrder: null };
 }
 
-/** A statement that was cancelled at a lock and waits for its retry. */
+/** A statement that was canceled at a lock and waits for its retry. */
 export interface BlockedStatement {
   readonly call: SessionCall;
   /** Orders statements by when they first blocked. */
   readonly order: number;
   /** Orders the queue for a row or an advisory lock. An earlier wait for a table lock does not count. */
   readonly queueOrder: number;
-  /** When the session sent it. */
+  /** When the session sent the statement. */
   readonly clock: Instant;
   readonly form: BlockedForm;
-  /** The sequences that it used, in their state before it first used them. */
+  /** The sequences that the statement used, with their state before its first attempt to use them. */
   readonly sequencesBefore: readonly SequenceState[];
   /** See `RetryPlan.sequencesAfter`. */
   readonly sequencesAfter: readonly SequenceState[];
@@ -60,10 +60,10 @@ export interface BlockedStatement {
   readonly rows: TargetRows | null;
   /** Set if an INSERT waits in a foreign key check. */
   readonly parent: ReferencedRow | null;
-  /** Null if it joins no queue and only waits for a transaction to end. */
+  /** Null if the statement joins no queue and only waits for a transaction to end. */
   request: LockRequest | null;
-  /** The sessions that it waits for directly. */
+  /** The sessions that directly block the statement. */
   waitsFor: readonly SessionState[];
-  /** One of those sessions may have released the lock. */
+  /** Set when a blocking session may have released the lock. */
   shouldRetry: boolean;
 }

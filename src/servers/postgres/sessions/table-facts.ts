@@ -2,14 +2,14 @@ import { present } from '../../../common/base/assert.js';
 import type { Backend } from '../pglite/backend.js';
 import { identifier, literal } from '../sql/quote.js';
 
-/** Catalogue data needed to read, write and lock single rows of a table or partition. */
+/** Catalog data needed to read, write and lock single rows of a table or partition. */
 export interface TableFacts {
   readonly name: string;
   /** The schema-qualified, quoted name. */
   readonly target: string;
   /** `ONLY target`, or just `target` for a partitioned table, whose rows are in its partitions. */
   readonly source: string;
-  /** In the order of `SELECT *`. */
+  /** The column names in `SELECT *` order. */
   readonly columns: readonly string[];
   /** All but generated columns. `updatable` also omits GENERATED ALWAYS identity columns. */
   readonly insertable: readonly string[];
@@ -28,11 +28,11 @@ export interface TableFacts {
   readonly partitionOf: string | null;
 }
 
-/** Catalogue data of one database. It can be cached, because sessions cannot change the schema. */
+/** Catalog data of one database. It can be cached, because sessions cannot change the schema. */
 export interface DatabaseFacts {
   readonly byOid: ReadonlyMap<string, TableFacts>;
   readonly byName: ReadonlyMap<string, TableFacts>;
-  /** Names, ready for use in SQL. */
+  /** Sequence names, ready for use in SQL. */
   readonly sequences: readonly string[];
   /** Whether any constraint or trigger is INITIALLY DEFERRED. */
   readonly hasDeferredChecks: boolean;
@@ -45,7 +45,7 @@ interface Column {
   readonly notNull: boolean;
 }
 
-/** Reads the catalogue for the schema named `database`. */
+/** Reads the catalog for the schema named `database`. */
 export function readTableFacts(backend: Backend, database: string): DatabaseFacts {
   const schema = `${literal(identifier(database))}::regnamespace`;
   const columns = readColumns(backend, schema);

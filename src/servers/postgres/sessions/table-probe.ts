@@ -16,7 +16,7 @@ const probeName = '"inbox_sim trial"';
 
 /**
  * Returns the table lock that `call` would wait for, or null. PostgreSQL cannot decide this alone: parking loses the
- * locks of plain reads, and cancelled statements leave its lock queues. So this tries the statement, reads its locks,
+ * locks of plain reads, and canceled statements leave its lock queues. So this tries the statement, reads its locks,
  * rolls back, and compares them with the recorded ones. The backend must be switched to `session`.
  */
 export function probeTableWait(
@@ -31,7 +31,7 @@ export function probeTableWait(
   const facts = parking.facts(session.database);
   const usesPrepare = probeMethodOf(text) === 'prepare';
   const tokens = splitStatements(text)[0]?.tokens ?? [];
-  // PostgreSQL refuses LOCK TABLE outside a transaction.
+  // PostgreSQL rejects LOCK TABLE outside a transaction.
   if (!inTransaction && isWord(tokens[0], 'lock')) return null;
   const readLocks = () => parseTableLocks(backend.runInternal(backendLocksSql).rows, facts);
   backend.runInternal(inTransaction ? `SAVEPOINT ${probeName}` : 'BEGIN');

@@ -94,7 +94,7 @@ export class TargetRows {
 
 /**
  * The parent row that the foreign key check of a blocked INSERT waits for. A server checks with the snapshot from
- * before the wait, so it would miss a new row with the same key. A retry would find that row, and has to be refused.
+ * before the wait, so it would miss a new row with the same key. A retry would find that row, and has to be rejected.
  */
 export class ReferencedRow {
   #isReplaced = false;

@@ -46,7 +46,7 @@ export interface SavepointLevel {
 
 /** Everything needed to rebuild a parked transaction in a new one. */
 export interface TransactionImage {
-  /** One for BEGIN and one for each savepoint. */
+  /** One level for BEGIN and one for each savepoint. */
   readonly levels: readonly SavepointLevel[];
   readonly advisory: readonly AdvisoryLock[];
   /** Changed settings; they are restored as transaction-local. */

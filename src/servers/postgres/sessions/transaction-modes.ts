@@ -1,5 +1,5 @@
-// PostgreSQL accepts SET TRANSACTION only before the transaction's first query. The engine's own queries would count
-// too, so it starts such a transaction anew and repeats the session's few statements.
+// PostgreSQL accepts SET TRANSACTION only before a transaction's first query, and the engine's internal queries count
+// too. The engine therefore restarts such a transaction and replays the few statements that the session sent.
 
 import type { Instant } from '../../../common/base/time.js';
 import type { BackendIdentity } from '../pglite/backend-identity.js';
@@ -26,7 +26,7 @@ export function maySetModes({ kind, text }: SessionCall): boolean {
   return isWord(first, 'set', 'reset') && rest.slice(0, 2).some(({ value }) => /^transaction(?:_|$)/i.test(value));
 }
 
-/** Replaces the active transaction with an equal one, unless its session has run a query in it. */
+/** Replaces the active transaction with an equivalent new one, unless the session already ran a query in it. */
 export function restartBeforeQuery(
   identity: BackendIdentity,
   {

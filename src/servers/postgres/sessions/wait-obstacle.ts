@@ -8,7 +8,7 @@ import type { DatabaseFacts } from './table-facts.js';
 /** FROM comes last: every locking SELECT has one, so it is the least likely cause. */
 const clauses = ['join', 'using', 'union', 'group', 'having', 'distinct', 'from'];
 
-/** Finds the part of a statement to name when its wait is refused. Pass `knownKind` if inlining a subquery failed. */
+/** Finds the part of a statement to name when its wait is rejected. Pass `knownKind` if inlining a subquery failed. */
 export function findObstacle(text: string, facts: DatabaseFacts, knownKind?: 'query'): WaitObstacle | undefined {
   const tokens = splitStatements(text)[0]?.tokens ?? [];
   const [first] = tokens;

@@ -39,7 +39,7 @@ interface BlockResult {
 }
 
 /**
- * Simulates PostgreSQL's lock queues, because cancelling a statement removes it from the real ones. Records which
+ * Simulates PostgreSQL's lock queues, because canceling a statement removes it from the real ones. Records which
  * sessions each blocked statement waits for, detects deadlocks, and retries the statement when locks are released.
  */
 export class WaitQueue {
@@ -55,7 +55,7 @@ export class WaitQueue {
     return this.#block(session, call, wait, clock, null);
   }
 
-  /** Refuses a shared advisory lock while any advisory lock has a waiter, because it could jump the queue. */
+  /** Rejects a shared advisory lock while any advisory lock has a waiter, because it could jump the queue. */
   checkQueueJump(session: SessionState, { text }: SessionCall): void {
     const ahead = this.#waiters().find(({ blocked: { request } }) => request && 'key' in request);
     if (ahead && mayCall(text, /^pg_\w*advisory\w*_shared$/))
@@ -242,7 +242,7 @@ export class WaitQueue {
     return from.blocked?.waitsFor.some((next) => this.#reaches(next, to, seen)) ?? false;
   }
 
-  /** Throws a refusal if the statement waits at any row but its first: cancelling has unlocked the earlier rows. */
+  /** Throws a refusal if the statement waits at any row but its first: canceling has unlocked the earlier rows. */
   #findTargetRows(
     session: SessionState,
     form: RowsForm,

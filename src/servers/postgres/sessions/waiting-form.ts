@@ -5,12 +5,12 @@ import { isOperator, isWord, splitStatements } from '../sql/split.js';
 import { type LockStrength, lockStrengths } from './row-locks.js';
 
 /**
- * The shapes of statements that may wait: for these, cancelling and retrying gives the same result as a real wait. The
- * SQL that a form generates keeps the statement's parameter numbers.
+ * The statement forms for which lock waits are supported: canceling and retrying them gives the same result as a real
+ * wait. The SQL that a form generates keeps the statement's parameter numbers.
  */
 export type WaitingForm = InsertForm | RowsForm | { readonly kind: 'advisory' };
 
-/** A wait for a table lock needs no particular shape, because PostgreSQL takes that lock before it touches a row. */
+/** Any statement can wait for a table lock, because PostgreSQL takes that lock before it touches a row. */
 export type BlockedForm = WaitingForm | { readonly kind: 'table' };
 
 export interface InsertForm {

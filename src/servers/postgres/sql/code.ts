@@ -1,5 +1,5 @@
-// Tells code from data. The body of a function or a DO block is a string to the lexer, but it is code; any other string
-// and every comment is data, whatever words it has.
+// Distinguishes SQL code from data. The body of a function or DO block is a string to the lexer, but it is code. All
+// other strings and all comments are data, regardless of their content.
 
 import { type Token, tokensOf } from './lexer.js';
 import { isOperator, isWord, type StatementTokens, splitStatements } from './split.js';
@@ -31,7 +31,10 @@ export function offsetsIn({ kind, text, value }: Token): (offset: number) => num
   return (offset) => offsets[offset] ?? text.length;
 }
 
-/** The tokens inside the body of a statement, without comments. Their places and texts are those of the statement. */
+/**
+ * Returns the tokens inside a statement's body, without comments. Their offsets and text refer to the enclosing
+ * statement's source.
+ */
 export function blockTokens({ tokens }: Pick<StatementTokens, 'tokens'>): Token[] {
   return bodiesOf(tokens).flatMap((body) => {
     const offsetOf = offsetsIn(body);
@@ -46,17 +49,20 @@ export function codeTokens(text: string): Token[] {
   return tokensOf(text).filter(({ kind }) => kind !== 'comment');
 }
 
-/** Whether the token at `index` of a body starts dynamic SQL, unlike that of `EXECUTE FUNCTION` or `GRANT EXECUTE`. */
+/**
+ * Whether the body token at `index` is an EXECUTE that starts dynamic SQL, as opposed to `EXECUTE FUNCTION` or `GRANT
+ * EXECUTE`.
+ */
 export function isDynamicSql(tokens: readonly Token[], index: number): boolean {
   return isWord(tokens[index], 'execute') && !isWord(tokens[index + 1], 'on', 'function', 'procedure');
 }
 
-/** Bodies and dynamic SQL are followed this deep, which keeps the time linear. */
+/** The maximum nesting depth for scanning bodies and dynamic SQL, which keeps the scan linear. */
 export const maxCodeDepth = 4;
 
 /**
- * Whether `test` holds for a token that `text` may run: one of a statement, of a body, or of any string in a body that
- * has dynamic SQL. `tokens` is the statement or the body.
+ * Whether `test` matches any executable token in `text`: in a statement, in a body, or in any string inside a body that
+ * uses dynamic SQL. `tokens` is the enclosing statement or body.
  */
 export function someCode(
   text: string,
@@ -73,12 +79,12 @@ export function someCode(
   return splitStatements(text).some(({ tokens }) => search(tokens, 0));
 }
 
-/** The name of the function that the token at `index` calls; empty if it is no call. */
+/** Returns the name of the function called at `index`, or an empty string if the token is not a call. */
 export function calledAt(tokens: readonly Token[], index: number): string {
   const token = tokens[index];
   const isName = token?.kind === 'word' || token?.kind === 'identifier';
   if (!isName || !isOperator(tokens[index + 1], '(')) return '';
-  // A list of columns follows the name of a table.
+  // A parenthesis after a table name starts a column list, not a call.
   return isWord(tokens[index - 1], 'into', 'table', 'exists', 'references', 'view') ? '' : token.value;
 }
 

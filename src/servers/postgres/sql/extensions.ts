@@ -4,7 +4,9 @@ import type { Span, Token } from './lexer.js';
 import { identifier } from './quote.js';
 import { isWord, splitStatements } from './split.js';
 
-/** An extension exists once in a real database, so all databases of a scenario find theirs in this schema. */
+/**
+ * An extension is installed once per real database, so all of a scenario's databases share this schema for extensions.
+ */
 export const extensionSchema = 'inbox_sim_extensions';
 
 /** The extensions that PGlite ships, each with the name of its archive. */
@@ -19,7 +21,7 @@ export const extensionBundles: ReadonlyMap<string, string> = new Map([
   ...['autoinc', 'insert_username', 'moddatetime', 'refint'].map((name) => [name, 'spi'] as const),
 ]);
 
-/** An extension, with the place of the statement that asks for it. */
+/** An extension, with the location of its CREATE EXTENSION statement. */
 export interface Extension extends Span {
   readonly name: string;
 }

@@ -28,7 +28,7 @@ export interface Token extends Span {
   /** The source text, including quotes. */
   readonly text: string;
   /**
-   * The normalised text: a word in lower case, a quoted name or constant without its quotes. Escapes in `E'...'` and
+   * The normalized text: a word in lowercase, a quoted name or constant without its quotes. Escapes in `E'...'` and
    * `U&'...'` are not decoded.
    */
   readonly value: string;
@@ -47,7 +47,7 @@ const dollarTag = /\$(?:[A-Za-z_\u0080-\uffff][A-Za-z0-9_\u0080-\uffff]*)?\$/y;
 const quotePrefix = /(?:[eE]|[bBxXnN]|[uU]&)?'|(?:[uU]&)?"/y;
 const operatorCharacters = '+-*/<>=~!@#%^&|`?';
 
-/** Keywords that shape a statement. After a dot they are names, as in `e.offset`. */
+/** Keywords that determine a statement's structure. After a dot they are names, as in `e.offset`. */
 const reservedWords: ReadonlySet<string> = new Set([
   ...[
     'select',
@@ -67,7 +67,7 @@ const reservedWords: ReadonlySet<string> = new Set([
   ...['union', 'intersect', 'except', 'distinct', 'join', 'using', 'on', 'returning', 'values', 'table', 'case', 'end'],
 ]);
 
-/** Tokenises SQL as PostgreSQL's scanner does, but keeps comments as tokens. Never throws, even on invalid SQL. */
+/** Tokenizes SQL as PostgreSQL's scanner does, but keeps comments as tokens. Never throws, even on invalid SQL. */
 export function tokensOf(text: string): Token[] {
   const tokens: Token[] = [];
   let at = 0;

@@ -20,9 +20,9 @@ export interface NameClash {
 export class MergedSchemas {
   readonly names = new Set<string>();
   clash: NameClash | null = null;
-  /** Tells `outbox.messages`, a table in a schema, from `outbox.id`, a column of a table or alias. */
+  /** Used to distinguish `outbox.messages`, a table in a schema, from `outbox.id`, a column of a table or alias. */
   readonly #objects = new Set<string>();
-  /** The definition does not list the objects of these schemas. */
+  /** Schemas that contain extensions, whose objects the definition does not list. */
   readonly #withExtensions = new Set<string>();
   readonly #schemaByObject = new Map<string, string>();
 
@@ -65,7 +65,10 @@ export class MergedSchemas {
     this.#schemaByObject.set(key, schema);
   }
 
-  /** Whether the statement only creates, describes or drops an empty schema of these, or moves an object between them. */
+  /**
+   * Whether the statement only creates, comments on or drops an empty merged schema, or moves an object between merged
+   * schemas.
+   */
   isSetup(tokens: readonly Token[]): boolean {
     if (this.names.size === 0) return false;
     if (isWord(tokens[0], 'comment')) return isWord(tokens[2], 'schema');

@@ -51,10 +51,10 @@ const transactionIdFunctions = [
   ...['txid_current', 'txid_current_if_assigned', 'txid_snapshot_xmin', 'txid_snapshot_xmax', 'txid_snapshot_xip'],
   'txid_current_snapshot',
 ];
-/** These return an id type, which can be renumbered. They are refused only if the result is cast to another type. */
+/** These return an id type, which can be renumbered. They are rejected only if the result is cast to another type. */
 const typedIdFunctions = ['pg_current_xact_id', 'pg_current_xact_id_if_assigned', 'pg_current_snapshot'];
 
-/** Functions that are refused everywhere, including DO blocks and function bodies. */
+/** Functions that are rejected everywhere, including DO blocks and function bodies. */
 const byFunction = new Map<string, RefusalCode>([
   ...[...lockFunctions, 'pg_try_advisory_lock', 'pg_try_advisory_lock_shared'].map(pairWith('session-lock')),
   ...fileFunctions.map(pairWith('server-file')),
@@ -70,12 +70,12 @@ function pairWith(code: RefusalCode): (name: string) => [string, RefusalCode] {
   return (name) => [name, code];
 }
 
-/** Why `statement` is refused at `place`; null if it is allowed. {@link refusedCallIn} checks its function calls. */
+/** Why `statement` is rejected at `place`; null if it is allowed. {@link refusedCallIn} checks its function calls. */
 export function refusalOf(statement: StatementTokens, place: Place): Refusal | null {
   return checkCommand(statement.tokens, place) ?? (place === 'step' ? checkSelectInto(statement.tokens) : null);
 }
 
-/** Finds the first call of a refused function, or the words SESSION AUTHORIZATION, which may be inside a DO block. */
+/** Finds the first call of a rejected function, or the words SESSION AUTHORIZATION, which may be inside a DO block. */
 export function refusedCallIn(tokens: readonly Token[], allowed: readonly RefusalCode[] = []): Refusal | null {
   for (const [index, token] of tokens.entries()) {
     const next = tokens[index + 1];
@@ -87,7 +87,7 @@ export function refusedCallIn(tokens: readonly Token[], allowed: readonly Refusa
   return null;
 }
 
-/** Why the call of the function at `index` is refused, if it is. */
+/** Why the call of the function at `index` is rejected, if it is. */
 function checkCall(name: string, tokens: readonly Token[], index: number): RefusalCode | undefined {
   if (name === 'set_config') return checkSetConfig(tokens.slice(index + 2, index + 2 + maxArgumentTokens));
   if (typedIdFunctions.includes(name) && isOperator(tokens[index + 2], ')') && losesIdType(tokens, index, index + 3)) {
@@ -182,7 +182,7 @@ function checkSelectInto(tokens: readonly Token[]): Refusal | null {
 }
 
 function refuse(code: RefusalCode, tokens: readonly Token[]): Refusal {
-  // Keywords are printed in upper case. A word with an underscore is a name and keeps its spelling.
+  // Keywords are printed in uppercase. A word with an underscore is a name and keeps its spelling.
   const words = tokens.map(({ kind, text }) => (kind === 'word' && !text.includes('_') ? text.toUpperCase() : text));
   return { code, words: words.join(' '), start: tokens[0]?.start ?? 0, end: tokens.at(-1)?.end ?? 0 };
 }

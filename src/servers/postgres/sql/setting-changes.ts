@@ -12,7 +12,10 @@ function startsCommand(tokens: readonly Token[], index: number): boolean {
   return !previous || isOperator(previous, ';') || isWord(previous, 'begin', 'then', 'else', 'loop');
 }
 
-/** The index of the name in a SET or RESET at `index`; -1 for any other token, also for the SET of an UPDATE. */
+/**
+ * Returns the index of the setting name if a SET or RESET starts at `index`. Returns -1 otherwise, including for the
+ * SET clause of an UPDATE.
+ */
 function settingAt(tokens: readonly Token[], index: number): number {
   if (!isWord(tokens[index], 'set', 'reset')) return -1;
   const isClause =

@@ -5,7 +5,7 @@ export interface StatementTokens extends Span {
   readonly tokens: readonly Token[];
 }
 
-/** Caching pays because programs send the same few statements over and over. */
+/** Results are cached, because programs send the same few statements repeatedly. */
 const cache = new Map<string, readonly StatementTokens[]>();
 const maxCacheEntries = 200;
 const maxCachedLength = 2000;
@@ -63,7 +63,7 @@ export function isOperator(token: Token | undefined, value: string): boolean {
   return token?.kind === 'operator' && token.value === value;
 }
 
-/** Whether `token` is an unquoted word among `values`, ignoring its case. Pass `values` in lower case. */
+/** Whether `token` is an unquoted word among `values`, ignoring its case. Pass `values` in lowercase. */
 export function isWord(token: Token | undefined, ...values: readonly string[]): boolean {
   return token?.kind === 'word' && values.includes(token.value);
 }

@@ -34,7 +34,7 @@ export interface StatementDescription {
   readonly unrepeatable: readonly Span[];
 }
 
-/** Analyses the SQL of a step from its tokens alone. Syntax and names are left for PostgreSQL to check. */
+/** Analyzes the SQL of a step from its tokens alone. Syntax and names are left for PostgreSQL to check. */
 export function describeStatement(text: string): StatementDescription {
   return describe(text, 'step');
 }

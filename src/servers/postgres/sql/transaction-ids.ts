@@ -3,7 +3,7 @@ import { isName } from './defined-tables.js';
 import type { Span, Token } from './lexer.js';
 import { isOperator, isWord } from './split.js';
 
-/** The types that are recognised as transaction ids and renumbered for output. */
+/** The types that are recognized as transaction ids and renumbered for output. */
 const idTypes = ['xid', 'xid8', 'pg_snapshot'];
 
 const idFunctions =
@@ -37,7 +37,7 @@ export function usesTransactionIds(text: string): boolean {
   );
 }
 
-/** Tells a type from a column of the same name: `1::xid`, `xid '1'`, `CAST(1 AS xid)`, `(id int, seen xid)`. */
+/** Distinguishes a type from a column of the same name: `1::xid`, `xid '1'`, `CAST(1 AS xid)`, `(id int, seen xid)`. */
 function isTypeAt(tokens: readonly Token[], index: number): boolean {
   const at = tokens[index - 2]?.value === 'pg_catalog' ? index - 2 : index;
   const [before, previous, next] = [tokens[at - 2], tokens[at - 1], tokens[index + 1]];

@@ -20,6 +20,6 @@ export function findUnrepeatable(tokens: readonly Token[]): Span[] {
 function isUnrepeatable(tokens: readonly Token[], index: number): boolean {
   const name = calledAt(tokens, index);
   if (name !== 'gen_random_uuid') return unrepeatableFunctions.has(name);
-  // Only the search path leads to its deterministic replacement.
+  // A qualified call bypasses the search path, and therefore the deterministic replacement.
   return isOperator(tokens[index - 1], '.') && tokens[index - 2]?.value === 'pg_catalog';
 }

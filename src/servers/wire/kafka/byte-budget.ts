@@ -1,10 +1,10 @@
-/** The bytes that all connections together hold in requests and replies. */
+/** Limits the total bytes of requests and replies buffered across all connections. */
 export class ByteBudget {
   #used = 0;
 
   constructor(readonly limit: number) {}
 
-  /** False if the bytes go beyond the limit. They count either way, until they are given back. */
+  /** Reserves bytes, and returns false if that exceeds the limit. The caller must release them in either case. */
   take(bytes: number): boolean {
     this.#used += bytes;
     return this.#used <= this.limit;

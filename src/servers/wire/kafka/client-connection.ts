@@ -11,7 +11,10 @@ import type { Refusal } from './port-event.js';
 import { unsupportedFeature } from './unsupported-features.js';
 import { offers, versionsReply, versionsRetryReply } from './versions.js';
 
-/** How long the port waits for the cluster's reply after the client has gone. Other requests may be behind it. */
+/**
+ * How long to wait for the cluster's reply after the client disconnects. More requests may be queued behind the current
+ * one.
+ */
 const lingerMilliseconds = 1000;
 
 export interface ConnectionHost extends PortHost {
@@ -20,12 +23,15 @@ export interface ConnectionHost extends PortHost {
   readonly budget: ByteBudget;
 }
 
-/** Serves one client, a request at a time and in order, as Kafka does. Whatever goes wrong ends only this connection. */
+/**
+ * Serves one client, processing requests one at a time and in order, as Kafka does. Any error closes only this
+ * connection.
+ */
 export class ClientConnection {
   readonly #client: ClientSocket;
   readonly #upstream: ClusterConnection;
   #clientId: string | null = null;
-  /** Ends the wait for the cluster's reply. */
+  /** Cancels the wait for the cluster's reply. */
   #giveUp: (() => void) | null = null;
   #linger: NodeJS.Timeout | undefined;
   #isAborted = false;
@@ -44,7 +50,7 @@ export class ClientConnection {
     this.#upstream = host.cluster.connect(nodeId, () => this.abort());
   }
 
-  /** Resolves when the connection has ended. */
+  /** Resolves when the connection closes. */
   async serve(): Promise<void> {
     try {
       for (let frame = await this.#client.next(); frame; frame = await this.#client.next()) {
@@ -60,14 +66,14 @@ export class ClientConnection {
     }
   }
 
-  /** Closes the connection at once. No further request reaches the cluster, not even a held one. */
+  /** Closes the connection immediately. No further request reaches the cluster, including a held one. */
   abort(): void {
     this.#isAborted = true;
     this.#client.close();
     this.#giveUp?.();
   }
 
-  /** Null if Kafka sends no reply. */
+  /** Returns the encoded reply, or null if Kafka would send none. */
   async #answer(frame: Uint8Array): Promise<Uint8Array | null> {
     const { cluster, faults, report } = this.host;
     let request: WireRequest;
@@ -94,12 +100,12 @@ export class ClientConnection {
       clientWaits: () => this.#client.isOpen,
     });
     if (request.api !== 'Produce' || request.body.acks !== 0) return encodeReply(request, reply);
-    // Without a reply, closing the connection is Kafka's only way to tell a producer of an error.
+    // With acks=0, Kafka can signal an error to the producer only by closing the connection.
     if (firstErrorOf(reply)) throw new ConnectionLost();
     return null;
   }
 
-  /** A broker may send less than a fetch allows (`fetch.max.bytes`). */
+  /** Caps the size of a fetch. A broker is allowed to return less than `fetch.max.bytes`. */
   #withinLimits(request: WireRequest): WireRequest {
     if (request.api !== 'Fetch') return request;
     const maxBytes = Math.min(request.body.maxBytes, this.host.limits.requestBytes);

@@ -7,26 +7,29 @@ import type { PortLimits } from './port-limits.js';
 /** The fatal TLS alert `handshake_failure`. A client that only sees the connection close would try again. */
 const tlsAlert = Uint8Array.of(0x15, 0x03, 0x03, 0x00, 0x02, 0x02, 0x28);
 
-/** Reading stops while this many requests or bytes wait for their turn. Below that it goes on, to see a client hang up. */
+/**
+ * Reading pauses once this many requests or bytes are queued. Until then it continues, so that a disconnect is
+ * detected.
+ */
 const backlog = { frames: 256, bytes: 1024 * 1024 };
 
-/** The key, the version and the correlation id. */
+/** The size of the API key, the version and the correlation id. */
 const smallestRequest = 8;
 
 export interface SocketOwner {
   readonly limits: PortLimits;
   readonly budget: ByteBudget;
   refused(refusal: Refusal): void;
-  /** The socket has closed, from either side. */
+  /** Called when either side closes the socket. */
   closed(): void;
 }
 
-/** One client's socket as a sequence of frames, within the limits of the port. */
+/** Reads a client socket as a sequence of frames, and enforces the port limits. */
 export class ClientSocket {
   readonly #frames: Buffer[] = [];
   readonly #splitter: FrameSplitter<Refusal>;
   #waitingBytes = 0;
-  /** This socket's share of the budget, and the part of it that the current request has. */
+  /** The bytes that this socket reserved from the budget. `#currentBytes` of them belong to the current request. */
   #taken = 0;
   #currentBytes = 0;
   #deadline: NodeJS.Timeout | null = null;
@@ -43,7 +46,7 @@ export class ClientSocket {
       (frame) => this.#add(frame),
     );
     socket.on('data', (chunk: Buffer) => this.#read(chunk));
-    // A reset is an ordinary way for a client to go, and 'close' follows it.
+    // Connection resets are normal, and are followed by a 'close' event.
     socket.on('error', () => {});
     socket.on('close', () => this.#stop());
   }
@@ -52,7 +55,9 @@ export class ClientSocket {
     return this.#isOpen;
   }
 
-  /** The next request; null if there will be none. Those that had arrived when the client hung up still come. */
+  /**
+   * Returns the next request, or null if there are no more. Requests received before a disconnect are still returned.
+   */
   async next(): Promise<Buffer | null> {
     this.#giveBack(this.#currentBytes);
     while (this.#frames.length === 0 && this.#isOpen) await this.#change();
@@ -63,7 +68,7 @@ export class ClientSocket {
     return frame;
   }
 
-  /** Resolves when the system has taken the reply, so a client that does not read holds only one. */
+  /** Resolves when the OS accepts the reply, so at most one reply is buffered for a client that does not read. */
   async write(reply: Uint8Array): Promise<void> {
     if (!this.#isOpen) return;
     let isWritten = false;
@@ -83,14 +88,14 @@ export class ClientSocket {
     this.close();
   }
 
-  /** Drops the requests that wait. */
+  /** Closes the socket and discards queued requests. */
   close(): void {
     this.#frames.length = 0;
     this.socket.destroy();
     this.#stop();
   }
 
-  /** Call it last. */
+  /** Closes the socket and releases its budget. Must be the last call. */
   dispose(): void {
     this.close();
     this.#giveBack(this.#taken);
@@ -121,7 +126,7 @@ export class ClientSocket {
     this.#wake();
   }
 
-  /** Pauses or resumes reading. The time for a request runs only while the port reads. */
+  /** Pauses or resumes reading. The request timeout runs only while reading is active. */
   #pace(): void {
     if (!this.#isOpen) return;
     const isFull = this.#frames.length >= backlog.frames || this.#waitingBytes >= backlog.bytes;

@@ -9,26 +9,26 @@ export interface Address {
   readonly port: number;
 }
 
-/** What the port does for the cluster behind it. */
+/** The services that the Kafka port provides to its backing cluster. */
 export interface PortHost {
-  /** The listener that clients are given. Its connections have the node id null. */
+  /** The bootstrap address. Connections to it have a null node id. */
   readonly address: Address;
   readonly limits: PortLimits;
-  /** The listener for one broker of the cluster, opened at the first call. */
+  /** Returns the listener for one broker, opening it on first use. */
   listenerFor(nodeId: number): Promise<Address>;
   report(event: PortEvent): void;
 }
 
 export type AnyReply = Draft<ReplyBody<ApiName>>;
 
-/** The cluster's end of one client connection. It gets one request at a time, as a real broker reads them. */
+/** The cluster side of one client connection. Like a real broker, it receives one request at a time. */
 export interface ClusterConnection {
   /**
-   * A Produce with acks=0 gets a reply too, perhaps an empty one, which the port does not send. Rejects with
-   * `ConnectionLost` to close the client's connection.
+   * Always returns a reply. For a Produce with acks=0, the reply may be empty and is not sent to the client. Rejects
+   * with `ConnectionLost` to close the client's connection.
    */
   send(request: WireRequest): Promise<AnyReply>;
-  /** The client has gone. A request that waits need not be answered. */
+  /** Called when the client disconnects. A pending request does not need a reply. */
   close(): void;
 }
 
@@ -52,34 +52,40 @@ export interface Nodes {
   state(node: number): NodeState;
 }
 
-/** What a real cluster still has, or no longer has, of the things that the run created. */
+/** Which of the topics and groups created by the run were removed from a real cluster, and which remain. */
 export interface Cleanup {
   readonly removed: { readonly topics: readonly string[]; readonly groups: readonly string[] };
   readonly left: { readonly topics: readonly string[]; readonly groups: readonly string[] };
 }
 
-/** The Kafka behind the port: the simulated broker or a real cluster. */
+/** The backend of the Kafka port: the simulated broker or a real cluster. */
 export interface Cluster {
   /** Called once, before the first connection. */
   attach(host: PortHost): void;
-  /** The versions that it takes. The port answers ApiVersions from them, and sends no other request. */
+  /** The supported API versions. The port advertises them in ApiVersions and forwards no other versions. */
   readonly versions: ReadonlyMap<ApiName, { readonly min: number; readonly max: number }>;
-  /** Its feature `transaction.version`, from which clients choose their protocol; 0 if it has none. */
+  /**
+   * The `transaction.version` feature level, which selects the clients' transaction protocol; 0 if the feature is
+   * absent.
+   */
   readonly transactionVersion: number;
   /** Null for a real cluster. */
   readonly nodes: Nodes | null;
-  /** `hangUp` closes the client's connection, when the cluster's end closes between two requests. */
+  /**
+   * Opens a connection. The cluster calls `disconnect` to close the client side if its own side closes between
+   * requests.
+   */
   connect(nodeId: number | null, hangUp: () => void): ClusterConnection;
-  /** The name behind a topic id that a reply has given out; null for any other id. */
+  /** Resolves a topic id that appeared in an earlier reply. Returns null for any other id. */
   topicName(topicId: string): string | null;
   members(): readonly GroupMember[];
-  /** Removes a member at once, as the end of its session would. */
+  /** Removes a member immediately, as a session timeout would. */
   expire(member: GroupMember): Promise<void>;
   /** Only the simulated broker can turn session timeouts off. */
   setSessionExpiry?(isOn: boolean): void;
   transactions(): readonly OpenTransaction[];
-  /** Aborts a transaction at once and fences its producer, as the end of `transaction.timeout.ms` would. */
+  /** Aborts a transaction immediately and fences its producer, as if `transaction.timeout.ms` had expired. */
   timeOut(transaction: OpenTransaction): Promise<void>;
-  /** Null if there is nothing to clean up. Ends within a few seconds. */
+  /** Cleans up within a few seconds. Resolves to null if there is nothing to clean up. */
   close(): Promise<Cleanup | null>;
 }

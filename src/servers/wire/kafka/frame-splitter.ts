@@ -1,16 +1,16 @@
 const sizeBytes = 4;
 
-/** Cuts a stream of requests or replies into frames, each of which starts with its size. */
+/** Splits a byte stream into size-prefixed frames. */
 export class FrameSplitter<Problem> {
   readonly #size = Buffer.alloc(sizeBytes);
-  /** The frame that is being filled; `#size` while its size is. */
+  /** The buffer being filled: `#size` while reading the size prefix, and then the frame. */
   #target: Buffer = this.#size;
   #filled = 0;
 
   constructor(
-    /** Called before the memory for a frame is taken. It must refuse a negative size. */
+    /** Validates a frame's size before memory is allocated. Must reject a negative size. */
     readonly problemOf: (size: number, sizeField: Buffer) => Problem | null,
-    /** Gets the frame without its size. */
+    /** Receives each frame without its size prefix. */
     readonly onFrame: (frame: Buffer) => void,
   ) {}
 
@@ -18,7 +18,7 @@ export class FrameSplitter<Problem> {
     return this.#target !== this.#size || this.#filled > 0;
   }
 
-  /** After a problem the stream cannot go on. */
+  /** Consumes a chunk. If it returns a problem, the stream is no longer usable. */
   push(chunk: Buffer): Problem | null {
     for (let at = 0; ; ) {
       const copied = chunk.copy(this.#target, this.#filled, at);
@@ -30,7 +30,7 @@ export class FrameSplitter<Problem> {
         const size = this.#size.readInt32BE();
         const problem = this.problemOf(size, this.#size);
         if (problem !== null) return problem;
-        // Not from Node's pool: a stored record would keep all of it alive.
+        // Avoid Node's buffer pool: a stored record would keep the whole pool slab in memory.
         this.#target = Buffer.allocUnsafeSlow(size);
       } else {
         this.onFrame(this.#target);

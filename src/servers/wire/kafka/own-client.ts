@@ -10,10 +10,10 @@ import { decodeReply, encodeRequest } from './codec/frames.js';
 import type { Draft, ReplyBody, RequestBody } from './codec/messages.js';
 import { FrameSplitter } from './frame-splitter.js';
 
-/** Tells our requests from those of a service. Some clients have an empty id. */
+/** Distinguishes our requests from the service's. An empty id would not, because some clients use one. */
 export const ownClientId = 'inbox-sim-input';
 
-/** The newest versions that name topics and groups as this client does. */
+/** The newest API versions that identify topics and groups the way this client does. */
 const newestVersions = {
   CreateTopics: 7,
   Metadata: 9,
@@ -23,7 +23,7 @@ const newestVersions = {
   OffsetCommit: 8,
 } as const;
 
-/** A new topic or a first group takes a moment to get its leader. None of these errors has stored anything. */
+/** Errors returned while a new topic or the first group waits for a leader. Nothing was stored, so a retry is safe. */
 const passingErrors: readonly ErrorName[] = [
   'COORDINATOR_LOAD_IN_PROGRESS',
   'COORDINATOR_NOT_AVAILABLE',
@@ -41,7 +41,7 @@ interface Result {
   readonly errorMessage?: string | null;
 }
 
-/** The message is Kafka's error, or Node's. */
+/** A failed write. The message is Kafka's or Node's error. */
 export class NotStored extends Error {
   constructor(
     readonly topic: string,
@@ -51,7 +51,10 @@ export class NotStored extends Error {
   }
 }
 
-/** Puts topics, records and offsets into the cluster behind our own port. Its methods throw `NotStored`. */
+/**
+ * A minimal Kafka client that creates topics, produces records and commits offsets through our own port. Its methods
+ * throw `KafkaWriteFailed`.
+ */
 export class OwnClient {
   constructor(
     readonly port: Address,
@@ -89,7 +92,7 @@ export class OwnClient {
     });
   }
 
-  /** Lets an empty partition begin at `offset`, as after its retention. */
+  /** Makes an empty partition start at `offset`, as if retention had deleted the earlier records. */
   async skipOffsets(name: string, partitionIndex: number, offset: number): Promise<void> {
     const batch = batchOf({ key: null, value: '', headers: [] }, Date.now());
     const records = batch.records.flatMap((record) =>
@@ -123,7 +126,7 @@ export class OwnClient {
     });
   }
 
-  /** `attempt` gives undefined while a partition has no leader. */
+  /** Retries until the timeout. `attempt` returns undefined while the partition has no leader. */
   async #insist(topic: string, attempt: () => Promise<Result | undefined>): Promise<void> {
     for (const end = performance.now() + timeoutMs; ; await sleep(retryMilliseconds)) {
       this.signal.throwIfAborted();
@@ -138,7 +141,7 @@ export class OwnClient {
     }
   }
 
-  /** Each request has a connection of its own. */
+  /** Sends one request on a new connection. */
   async #ask<A extends keyof typeof newestVersions>(
     address: Address,
     api: A,

@@ -1,15 +1,15 @@
 const MiB = 1024 * 1024;
 
-/** The limits of the Kafka port. docs/serve.md states them. */
+/** The limits of the Kafka port, as documented in docs/reference/serve.md. */
 export const portLimits = {
-  /** On all listeners together. A further connection is closed at once. */
+  /** The total across all listeners. Additional connections are closed immediately. */
   connections: 500,
   requestBytes: 16 * MiB,
-  /** The requests that have arrived in part or wait for their reply, on all connections together. */
+  /** The total size of partially received and unanswered requests across all connections. */
   bufferedBytes: 128 * MiB,
-  /** The records of one request, after decompression. */
+  /** The decompressed size of the records in one request. */
   unpackedBytes: 64 * MiB,
-  /** The memory that the simulated broker's records, topics, groups and offsets may take. */
+  /** The memory limit for the simulated broker's records, topics, groups and offsets. */
   storedBytes: 512 * MiB,
   /** The time from the first byte of a request to its last. */
   requestMilliseconds: 30_000,

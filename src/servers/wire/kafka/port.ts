@@ -12,7 +12,7 @@ import { type PortLimits, portLimits } from './port-limits.js';
 const loopback = '127.0.0.1';
 
 export interface PortOptions {
-  /** 0 for a free one. */
+  /** Pass 0 to pick a free port. */
   readonly port: number;
   readonly cluster: Cluster;
   onEvent(event: PortEvent): void;
@@ -22,15 +22,15 @@ export interface PortOptions {
 export interface KafkaPort {
   readonly address: Address;
   readonly faults: KafkaFaults;
-  /** As a broker that restarts, it closes all connections and new ones too, until the returned function is called. */
+  /** Simulates a broker restart: closes all existing and new connections until the returned function is called. */
   goAway(): () => void;
-  /** Frees the listeners at once, and then closes the cluster. */
+  /** Closes the listeners immediately, and then the cluster. */
   close(): Promise<Cleanup | null>;
 }
 
 /**
- * Serves Kafka's protocol for a cluster.
- * @throws Node's error if it cannot listen. The cluster is then still open.
+ * Serves a cluster over the Kafka protocol.
+ * @throws Node's error if it cannot listen. The cluster is left open in that case.
  */
 export async function openKafkaPort({ port, cluster, onEvent, limits: changed }: PortOptions): Promise<KafkaPort> {
   const limits = { ...portLimits, ...changed };
@@ -58,7 +58,7 @@ export async function openKafkaPort({ port, cluster, onEvent, limits: changed }:
     servers.push(server);
     await once(server.listen(wanted, loopback), 'listening');
     if (closing) server.close();
-    // The system has no socket left for a new connection.
+    // The OS ran out of sockets.
     server.on('error', () =>
       onEvent({ kind: 'refused', clientId: null, refusal: { reason: 'limit', limit: 'connections' } }),
     );

@@ -5,8 +5,8 @@ import type { WireRequest } from './codec/frames.js';
 import type { Refusal } from './port-event.js';
 
 /**
- * Answers a request that starts a feature which the port lacks. Each error is one that clients do not retry; with a
- * closed connection they would try for ever.
+ * Rejects a request for an unsupported feature with a non-retriable error. If we closed the connection instead, clients
+ * would retry forever.
  */
 export function unsupportedFeature(
   request: WireRequest,

@@ -3,7 +3,10 @@ import { errorNumber } from './codec/error-codes.js';
 import { encodeReply, type RequestHead } from './codec/frames.js';
 import { type ApiName, apiNames, apis, type Draft, type ReplyBody } from './codec/messages.js';
 
-/** The port answers these itself. It offers the last three only to refuse them, or a client would give up without a trace. */
+/**
+ * The port answers these APIs itself. The last three are advertised only so that they can be rejected and reported;
+ * otherwise a client would give up without sending a request.
+ */
 const ownApis: readonly ApiName[] = ['ApiVersions', 'SaslHandshake', 'ConsumerGroupHeartbeat', 'ShareGroupHeartbeat'];
 
 export const transactionFeature = 'transaction.version';

@@ -14,10 +14,13 @@ const encryptionDeclined = Buffer.from('N');
 export type FirstRequest =
   /** `key` is the body of the session's BackendKeyData. */
   | { readonly kind: 'cancel'; readonly key: Buffer }
-  /** `parameters` has names and values, each with a final zero byte. */
+  /** `parameters` contains null-terminated names and values. */
   | { readonly kind: 'session'; readonly version: number; readonly parameters: Buffer };
 
-/** Declines encryption, and reads up to the startup message or a cancel request. Null if the client leaves first. */
+/**
+ * Declines encryption, and reads up to the startup message or a cancel request. Returns null if the client disconnects
+ * first.
+ */
 export async function readFirstRequest(
   reader: MessageReader,
   write: (reply: Buffer) => void,
@@ -39,7 +42,7 @@ export async function readFirstRequest(
   return null;
 }
 
-/** Removes the protocol's extensions from `parameters`, and tells a client that wants more than 3.0 what it gets. */
+/** Removes protocol extensions from `parameters`, and negotiates down to 3.0 if the client asked for more. */
 export function negotiateVersion(
   version: number,
   parameters: Map<string, string>,

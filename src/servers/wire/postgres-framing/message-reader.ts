@@ -6,18 +6,18 @@ export const maxStartupBytes = 10_000;
 /** The length field is a signed integer. */
 const largestSize = 2 ** 31;
 
-/** One side of a connection. Each port has its own way to wait for bytes, and its own errors. */
+/** A source of bytes. Each PostgreSQL port supplies its own reading strategy and error types. */
 export interface MessageSource {
-  /** Null when the connection has ended. */
+  /** Resolves to null when the connection closes. */
   nextChunk(): Promise<Buffer | null>;
-  /** The error for a client whose first bytes are not those of protocol 3. */
+  /** Creates the error for a client that does not speak protocol version 3. */
   notPostgres(code: string, text: string): Error;
   broken(text: string): Error;
   /** `size` and `maxBytes` include the header. */
   tooLarge(size: number, maxBytes: number): Error;
 }
 
-/** Cuts a stream into messages. It asks for bytes only on demand. Its methods give null if the connection ends first. */
+/** Splits a stream into messages, reading only on demand. Its methods return null if the connection closes first. */
 export class MessageReader {
   #buffered: Buffer;
 
@@ -29,7 +29,7 @@ export class MessageReader {
     this.#buffered = received;
   }
 
-  /** The body of one of the first messages of a connection, which have no type. */
+  /** Reads the body of a startup-phase message, which has no type byte. */
   async startupBody(): Promise<Buffer | null> {
     if (!(await this.#fill(4))) return null;
     const size = this.#buffered.readInt32BE();
@@ -45,7 +45,7 @@ export class MessageReader {
     return (await this.#fill(size)) ? this.#take(size) : null;
   }
 
-  /** All whole messages that have arrived, at least one. */
+  /** Returns all complete buffered messages, waiting for at least one. */
   async messages(): Promise<Buffer[] | null> {
     const first = await this.message();
     if (!first) return null;

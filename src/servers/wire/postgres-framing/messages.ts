@@ -2,7 +2,7 @@
 
 import { withHeader } from '../../postgres/framing.js';
 
-/** The startup message has the type ''. */
+/** Encodes a message. Pass '' as the type for the startup message. */
 export function messageOf(type: string, ...fields: readonly Uint8Array[]): Buffer {
   return Buffer.concat(withHeader(type, fields));
 }
@@ -11,7 +11,10 @@ export function stringField(text: string): Buffer {
   return Buffer.from(`${text}\0`);
 }
 
-/** An ErrorResponse. `more` has further fields by their letters; those without a value are left out. */
+/**
+ * Encodes an ErrorResponse. `more` holds additional fields keyed by their one-letter codes; fields without a value are
+ * omitted.
+ */
 export function errorOf(
   severity: 'ERROR' | 'FATAL',
   code: string,

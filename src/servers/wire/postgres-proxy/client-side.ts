@@ -2,19 +2,22 @@ import type { Socket } from 'node:net';
 import { typeOf } from '../../postgres/framing.js';
 import { send } from './messages.js';
 
-/** A larger reply goes on in part, as it does when the server's own buffer is full. */
+/** A larger reply is sent in parts, as it would be when the server's own buffer fills up. */
 const maxWithheldBytes = 1024 * 1024;
 
 /**
- * The replies on their way to one client. The server keeps a reply in its buffer until the commit is done, but the
- * messages of the triggers push it out early. So it is kept here instead, and a fault can still lose all of it.
+ * Buffers replies to one client. The server normally buffers a reply until the commit finishes, but our triggers'
+ * notices flush it early. Buffering it here lets a fault still drop the whole reply.
  */
 export class ClientSide {
   #queue: Buffer[] = [];
   #bytes = 0;
   #withholds = false;
   #wantsFlush = false;
-  /** Where in the queue the last row was written. Null once the client has the tag of that statement. */
+  /**
+   * The queue position at which the last row was written. Null once that statement's command tag was sent to the
+   * client.
+   */
   #writeAt: number | null = null;
 
   constructor(readonly socket: Socket) {}
@@ -28,17 +31,17 @@ export class ClientSide {
     this.#bytes += message.length;
   }
 
-  /** Until the next `flush`. */
+  /** Withholds replies until the next `flush`. */
   withhold(): void {
     this.#withholds = true;
   }
 
-  /** The server has written a row at this point of its replies. */
+  /** Records that the server wrote a row at this point in the reply stream. */
   markWrite(): void {
     this.#writeAt = this.#queue.length;
   }
 
-  /** The types of the replies since the last write. Null if they cannot be taken back. */
+  /** Returns the message types queued since the last write, or null if it is too late to discard them. */
   typesSinceWrite(): string[] | null {
     return this.#writeAt === null ? null : this.#queue.slice(this.#writeAt).map(typeOf);
   }
@@ -47,12 +50,12 @@ export class ClientSide {
     if (this.#writeAt !== null) this.#queue.length = this.#writeAt;
   }
 
-  /** Whether the client has sent a Flush since its last Sync, and so waits for replies in mid-transaction. */
+  /** Whether the client sent a Flush since its last Sync, and is therefore waiting for replies mid-transaction. */
   set wantsFlush(wants: boolean) {
     this.#wantsFlush = wants;
   }
 
-  /** Sends what need not be withheld. */
+  /** Sends the queued replies unless they must be withheld. */
   async pass(): Promise<void> {
     if (!this.#withholds || this.#wantsFlush || this.#bytes > maxWithheldBytes) await this.send();
   }
@@ -62,7 +65,7 @@ export class ClientSide {
     return this.send();
   }
 
-  /** Sends all that has come so far, and goes on withholding. */
+  /** Sends everything queued so far, but keeps withholding later replies. */
   send(): Promise<void> {
     // CommandComplete and PortalSuspended.
     const isAnswered = this.typesSinceWrite()?.some((type) => type === 'C' || type === 's') ?? true;

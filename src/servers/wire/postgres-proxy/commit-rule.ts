@@ -1,19 +1,19 @@
 import type { RowChange } from '../../../common/model/sql.js';
 import type { ArmedFaults, WireFault, WireRule } from '../armed-faults.js';
 
-/** A transaction that has written and is about to commit. */
+/** A transaction that wrote rows and is about to commit. */
 export interface Commit {
   readonly rows: readonly RowChange[];
 }
 
 /**
- * Picks the first commit that meets every condition given.
- * The code of an error is a SQLSTATE, or one of the `troubles` of real-errors.ts.
+ * Injects a fault into the first commit that matches all the specified conditions. An error code is a SQLSTATE, or one
+ * of the `errorCategories` in real-errors.ts.
  */
 export interface CommitRule extends WireRule<Commit> {
   readonly operation: 'commit';
   readonly fault: WireFault<string>;
-  /** With its schema, unless that is `public`. */
+  /** The table name, schema-qualified unless the schema is `public`. */
   readonly table?: string;
 }
 

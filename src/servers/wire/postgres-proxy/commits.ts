@@ -15,10 +15,10 @@ export interface CommitHost {
   report(event: ProxyEvent): void;
 }
 
-/** What a fault does to the session of its commit. */
+/** The session operations that a commit fault needs. */
 export interface CommitSession {
   clientWaits(): boolean;
-  /** Closes both sides at once. */
+  /** Closes the client and server connections immediately. */
   cut(): void;
   /** Sends a FATAL error, and closes both sides. */
   endWith(error: InjectedError): Promise<void>;
@@ -26,17 +26,20 @@ export interface CommitSession {
 }
 
 interface OpenCommit {
-  /** A PREPARE TRANSACTION has a name. */
+  /** The object form is a PREPARE TRANSACTION with its name. */
   readonly form: 'commit' | 'commit-prepared' | { readonly name: string };
   readonly transaction: string;
   readonly rule: CommitRule | null;
   readonly error: InjectedError | null;
   rows: readonly RowChange[];
-  /** Null while it is held. */
+  /** Null while the commit is held. */
   verdict: Verdict | null;
 }
 
-/** Leads the commits of one session from the gate to their end, each with the fault of the first rule that picks it. */
+/**
+ * Manages one session's commits from the commit gate (see gate-sql.ts) to completion, injecting the fault of the first
+ * matching rule.
+ */
 export class Commits {
   #open: OpenCommit | null = null;
   #position = '0/0';
@@ -46,7 +49,7 @@ export class Commits {
     private readonly session: CommitSession,
   ) {}
 
-  /** The transaction that has reached the gate, and whose end is not known yet. */
+  /** The transaction that reached the gate and whose outcome is not known yet. */
   get transaction(): string | null {
     return this.#open?.transaction ?? null;
   }
@@ -55,20 +58,23 @@ export class Commits {
     return this.#open?.verdict === null;
   }
 
-  /** What the client is to get for the gate's refusal. */
+  /** The error to send to the client in place of the gate's rejection. */
   get injectedError(): InjectedError | null {
     return this.#open?.error ?? null;
   }
 
-  /** A COMMIT PREPARED passes no gate, so only its own tag or an error tells its end. */
+  /** A COMMIT PREPARED bypasses the gate, so only its command tag or an error signals that it finished. */
   get isOfPrepared(): boolean {
     return this.#open?.form === 'commit-prepared';
   }
 
-  /** `name` is that of a PREPARE TRANSACTION, which commits nothing and so takes no fault. */
+  /**
+   * Handles a transaction that reached the gate. `name` is set for a PREPARE TRANSACTION, which commits nothing and
+   * gets no fault.
+   */
   async atGate({ transaction, isolation, position, rows }: AtGate, name: string | null): Promise<void> {
     this.#position = position;
-    // A chain of deferred triggers has written after the gate, and has queued it again.
+    // Chained deferred triggers wrote more rows after the gate fired, which queued the gate again.
     if (this.#open) {
       this.#open.rows = rows;
       return;
@@ -79,9 +85,9 @@ export class Commits {
     if (verdict) await this.host.gatekeeper.decide(transaction, verdict);
   }
 
-  /** Call it before the request goes to the server. Null if a fault has ended the session. */
+  /** Call this before forwarding a COMMIT PREPARED. Resolves to null if a fault closed the session. */
   beforeCommitPrepared({ transaction, rows }: PreparedTransaction): Promise<Verdict | null> {
-    // PREPARE TRANSACTION has done the checks of the isolation level.
+    // The isolation checks already ran during PREPARE TRANSACTION.
     return this.#begin('commit-prepared', transaction, { rows, isolation: 'read committed', place: 'commit' });
   }
 
@@ -94,7 +100,7 @@ export class Commits {
     this.#open = open;
     if (rule && rule.fault.kind !== 'lost-reply' && rule.fault.kind !== 'late-reply') {
       const { fault } = rule;
-      // The hold begins first, so that a listener can count or release it.
+      // Start the hold before reporting it, so that a listener can count or release it.
       const goesOn = fault.kind === 'delay' ? faults.hold(fault.milliseconds) : error?.severity === 'ERROR';
       report({ kind: 'fault', rule, rows, committed: false, ...(error && { code: error.code }) });
       if (!(await goesOn)) {
@@ -108,7 +114,10 @@ export class Commits {
     return open.verdict;
   }
 
-  /** Call it before any reply to the commit goes on. Unless the commit `isCertain`, the server is asked. */
+  /**
+   * Call this before forwarding any reply to the commit. Unless `isCertain` is set, it queries the server for the
+   * outcome.
+   */
   async end(isCertain: boolean): Promise<void> {
     const { faults, gatekeeper, prepared, slots, report } = this.host;
     if (!this.#open?.verdict) return;

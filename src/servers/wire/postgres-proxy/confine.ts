@@ -1,6 +1,6 @@
-// Scripts and services create their database and its roles. Here all names lead to one database and one user, and the
-// server may be the user's own. So such statements are rewritten, and the user is told. This lets the usual scripts run;
-// what it misses, the server denies to the role of the run.
+// Setup scripts and services often create their own database and roles. The proxy maps all names to one database and
+// one user, and the server may belong to the user, so such statements are rewritten and reported. This is enough for
+// typical scripts. Anything that it misses is denied by the server, because the run's role lacks the privileges.
 
 import { type Token, tokensOf } from '../../postgres/sql/lexer.js';
 import { identifier, literal } from '../../postgres/sql/quote.js';
@@ -16,13 +16,13 @@ type Replacement = readonly [kind: Rewrite['kind'], sql: string];
 const nothing = "DO 'BEGIN END'";
 const skipped: Replacement = ['server', nothing];
 
-/** Spares most statements the lexer. */
+/** A quick check that lets most statements skip the lexer. */
 const firstWords = /\b(?:create|alter|drop|grant|revoke|reassign|comment\s+on)\b/i;
 const verbs = ['create', 'alter', 'drop', 'grant', 'revoke', 'reassign', 'comment', 'set', 'reset', 'execute'];
 
 const shownChars = 120;
 
-/** Rewrites the statements of `text` that reach beyond the database, and leaves all other bytes as they are. */
+/** Rewrites the statements in `text` that would have effects outside the database. All other bytes are unchanged. */
 export function confine(text: string, place: Place, tell: Tell): string {
   if (!firstWords.test(text) && !(place.role && superuserSetting.test(text))) return text;
   return replaceEach(text, splitStatements(text), (statement) =>
@@ -32,7 +32,7 @@ export function confine(text: string, place: Place, tell: Tell): string {
   );
 }
 
-/** The start of a statement for the user, on one line. */
+/** Formats the start of a statement as one line for display. */
 export function shownStatement(sql: string): string {
   let [shown, at] = ['', 0];
   for (const token of tokensOf(sql)) {
@@ -64,7 +64,7 @@ function replaceEach(
   return replaced + text.slice(at);
 }
 
-/** Treats each statement of a DO block like one outside, so that the rest of the block still runs. */
+/** Rewrites each statement inside a DO block separately, so that the rest of the block still runs. */
 function confineBlock(text: string, { tokens, start, end }: StatementTokens, place: Place, tell: Tell): string | null {
   const token = tokens.find((each, index) => isString(each) && !isWord(tokens[index - 1], 'language'));
   // The lexer does not decode the escapes of E'...'.
@@ -91,12 +91,12 @@ function withoutControlWords({ tokens, end }: StatementTokens): StatementTokens[
   return first ? [{ tokens: tokens.slice(index), start: first.start, end }] : [];
 }
 
-/** What EXECUTE will run, with `_` for each part that is computed. */
+/** Approximates the SQL that EXECUTE will run, with `_` for each computed part. */
 function executedText(tokens: readonly Token[]): string {
   const strings = tokens.filter(isString).map(({ value }) => value);
   if (isWord(tokens[1], 'format')) return (strings[0] ?? '').replace(/%(?:\d+\$)?[IsL]/g, '_');
   if (!isString(tokens[1])) return '';
-  // A computed part may stand between quotes, as a password does.
+  // A computed part, such as a password, may be inside quotes.
   return strings.join('_') + (isString(tokens.at(-1)) ? '' : '_');
 }
 
@@ -152,7 +152,7 @@ function isString(token: Token | undefined): boolean {
   return token?.kind === 'string' || token?.kind === 'dollar-string';
 }
 
-/** `ALTER ... OWNER TO role`, without another action. */
+/** Whether the statement is `ALTER ... OWNER TO role` with no other action. */
 function changesOwner(tokens: readonly Token[]): boolean {
   if (!isWord(tokens.at(-3), 'owner') || !isWord(tokens.at(-2), 'to')) return false;
   if (tokens.some((token) => isWord(token, 'rename'))) return false;
@@ -167,7 +167,7 @@ function asSuperuser(statement: string, { role }: Place): string {
   return role ? `DO ${literal(asSuperuserBlock(`EXECUTE ${literal(statement)}`, role.superuser))}` : statement;
 }
 
-/** An error ends the transaction, and with it the local setting. */
+/** No error handler is needed: an error aborts the transaction, which also resets the local role. */
 function asSuperuserBlock(statement: string, superuser: string): string {
   return `DECLARE inbox_sim_role text := current_setting('role'); BEGIN SET LOCAL ROLE ${superuser}; ${statement}; PERFORM set_config('role', inbox_sim_role, true); END`;
 }

@@ -1,28 +1,29 @@
-// How the proxy sees a commit before it lasts, whatever statement or message causes it.
+// The commit gate lets the proxy intercept a commit before it becomes durable, whichever statement or message causes
+// it.
 //
-// A trigger on each table sends every written row as an INFO message, and queues a deferred trigger: the gate. At the
-// commit, the gate sends a message too, and waits for the proxy's verdict. The deferred trigger is on a table of our
-// own, because a table with pending triggers cannot be altered or truncated.
+// A trigger on each table sends every written row as an INFO message, and queues a deferred trigger: the gate. At
+// commit time, the gate sends its own message and waits for the proxy's decision. The deferred trigger is on a separate
+// table, because a table with pending triggers cannot be altered or truncated.
 
 import { reportLimits } from './proxy-limits.js';
 
 export const gateSchema = 'inbox_sim';
 
-/** The startup parameter with the proxy's key. Sessions without it are left alone. */
+/** The startup parameter that carries the proxy's key. The triggers ignore sessions without it. */
 export const keySetting = 'inbox_sim.proxy';
 
-/** The SQLSTATEs of the INFO messages, and of the error of a commit that the proxy has refused. */
+/** The SQLSTATEs of the INFO messages, and of the error raised when the proxy rejects a commit. */
 export const gateCodes = { row: 'IS001', commit: 'IS002', refused: 'IS003', slot: 'IS004' } as const;
 
 /**
- * The proxy speaks through advisory locks, which a transaction sees at any isolation level. It holds (key, 0) while it
- * lives. It takes (key, ticket) as shared to let a commit pass, and as exclusive to refuse it.
+ * The proxy signals its decision through advisory locks, which are visible at any isolation level. It holds (key, 0)
+ * while it is running. It locks (key, ticket) in shared mode to allow a commit, and in exclusive mode to reject it.
  */
 export function ticketOf(transaction: string): number {
   return Number(BigInt(transaction) % 2_000_000_000n) + 1;
 }
 
-/** The SQL for the name of a row of `pg_class`, as reports print it. */
+/** Returns an SQL expression for the name of a `pg_class` row, in the form that reports use. */
 export function tableNameSql(alias: string): string {
   return `(SELECT CASE nspname WHEN 'public' THEN '' ELSE nspname || '.' END || ${alias}.relname
     FROM pg_namespace WHERE oid = ${alias}.relnamespace)`;
@@ -36,8 +37,8 @@ const queueGate = (home: string) =>
   `SET CONSTRAINTS ${home}.gate DEFERRED; INSERT INTO ${gateTable(home)} VALUES (false);`;
 
 /**
- * Rows are numbered in a local setting, which a rollback to a savepoint resets. The message is in hexadecimal, because
- * the client's encoding may lack its characters. A partition may have another order of columns than its table.
+ * The row counter is a local setting, so a rollback to a savepoint restores it. The message is hex-encoded, because the
+ * client's encoding may not support all its characters. A partition's column order may differ from its parent table's.
  */
 const reportRow = (home: string) => `CREATE FUNCTION inbox_sim.report_row() ${header}
   SET TimeZone = 'UTC' SET DateStyle = 'ISO, MDY' SET IntervalStyle = 'postgres' SET bytea_output = 'hex'
@@ -74,7 +75,7 @@ BEGIN
   RETURN NULL;
 END $$`;
 
-/** A block of PL/pgSQL that waits for the verdict on the variables `key` and `ticket`. */
+/** A PL/pgSQL block that waits for the proxy's decision. It uses the variables `key` and `ticket`. */
 export const awaitTicket = `DECLARE
     pause float8 := 0.001;
     is_alive boolean;
@@ -90,8 +91,9 @@ export const awaitTicket = `DECLARE
   END LOOP; END`;
 
 /**
- * The gate first queues itself again, to come after the user's deferred triggers. If that second one fires at once,
- * this is no commit but SET CONSTRAINTS ALL IMMEDIATE. PREPARE TRANSACTION fires it too, which only the query shows.
+ * The gate first requeues itself, so that it runs after the user's deferred triggers. If the requeued trigger fires
+ * immediately, the cause is SET CONSTRAINTS ALL IMMEDIATE rather than a commit. PREPARE TRANSACTION also fires it, and
+ * can be recognized only from the query text.
  */
 const awaitVerdict = (home: string) => `CREATE FUNCTION inbox_sim.await_verdict() ${header} AS $$
 DECLARE
@@ -118,8 +120,8 @@ BEGIN
 END $$`;
 
 /**
- * `home` is the schema of the gate's table. Nothing reads that table, so it causes no serialization failure. It is
- * unlogged, so no publication has it.
+ * `home` is the schema of the gate's table. Nothing reads that table, so it causes no serialization failures. It is
+ * unlogged, so no publication includes it.
  */
 export const gateSql = (home: string): string => `CREATE SCHEMA inbox_sim;
   CREATE UNLOGGED TABLE ${gateTable(home)} (is_second boolean);

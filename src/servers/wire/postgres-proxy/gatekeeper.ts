@@ -9,11 +9,11 @@ export type Verdict = 'pass' | 'refuse';
 const lockSuffix = { pass: '_shared', refuse: '' } as const;
 
 /**
- * The proxy's own session, which answers the gate of gate-sql.ts and signals backends. It is opened on demand, and
- * again after it was ended. Every method but `close` may throw `ServerUnavailable`.
+ * The proxy's control session, which sends decisions to the commit gate (gate-sql.ts) and signals backends. It connects
+ * on demand, and reconnects if it is terminated. Every method except `close` may throw `ServerUnavailable`.
  */
 export class Gatekeeper {
-  /** Far from the small numbers that applications choose for their advisory locks. */
+  /** The advisory lock key. It is large, to avoid the small keys that applications typically use. */
   readonly key = randomInt(2 ** 30, 2 ** 31);
   #connection: Promise<ServerConnection> | null = null;
 
@@ -29,12 +29,12 @@ export class Gatekeeper {
     await this.#select(`pg_advisory_lock${lockSuffix[verdict]}(${this.key}, ${ticketOf(transaction)})`);
   }
 
-  /** After the transaction has ended. */
+  /** Releases the decision lock. Call it after the transaction ends. */
   async forget(transaction: string, verdict: Verdict): Promise<void> {
     await this.#select(`pg_advisory_unlock${lockSuffix[verdict]}(${this.key}, ${ticketOf(transaction)})`);
   }
 
-  /** `committed`, `aborted` or `in progress`, which a prepared transaction is too. */
+  /** Returns `committed`, `aborted` or `in progress`. A prepared transaction is `in progress`. */
   statusOf(transaction: string): Promise<string | null> {
     return this.#select(`pg_xact_status('${BigInt(transaction)}')`);
   }

@@ -1,4 +1,4 @@
-// Whole messages as bytes: https://www.postgresql.org/docs/18/protocol-message-formats.html
+// Helpers for raw protocol messages: https://www.postgresql.org/docs/18/protocol-message-formats.html
 
 import type { Socket } from 'node:net';
 import { headerBytes, int32 } from '../../postgres/framing.js';
@@ -7,12 +7,12 @@ import { MessageReader, type MessageSource } from '../postgres-framing/message-r
 import { errorOf, messageOf } from '../postgres-framing/messages.js';
 import { brokenMessage, pastLimit, Refused } from './proxy-event.js';
 
-/** Names and values are bytes as Latin-1 text, because the client chooses their encoding. */
+/** Names and values are raw bytes held in Latin-1 strings, because the client chooses their encoding. */
 export function startupMessage(parameters: Iterable<readonly [string, string]>): Buffer {
   return messageOf('', int32(protocolVersion), Buffer.from(`${[...parameters].flat().join('\0')}\0\0`, 'latin1'));
 }
 
-/** The fields of an ErrorResponse or a NoticeResponse, by their letters. */
+/** Parses the fields of an ErrorResponse or NoticeResponse, keyed by their one-letter codes. */
 export function fieldsOf(message: Buffer): Readonly<Record<string, string>> {
   const fields = message.toString('utf8', headerBytes).split('\0');
   return Object.fromEntries(fields.map((field) => [field.charAt(0), field.slice(1)]));
@@ -27,7 +27,7 @@ export function errorMessage(
   return errorOf(severity, code, text, { D: detail || null, H: hint || null });
 }
 
-/** Resolves when the socket takes more, or has closed. */
+/** Writes messages, and resolves when the socket can accept more data or closes. */
 export async function send(socket: Socket, messages: readonly Buffer[]): Promise<void> {
   if (messages.length === 0 || !socket.writable || socket.write(Buffer.concat(messages))) return;
   await new Promise<void>((resolve) => {
@@ -39,7 +39,10 @@ export async function send(socket: Socket, messages: readonly Buffer[]): Promise
   });
 }
 
-/** Reads a socket only on demand, so a slow consumer slows the sender down. The reader throws `Refused`. */
+/**
+ * Creates a reader that reads only on demand, which applies backpressure to the sender. The reader throws
+ * `ConnectionRejected`.
+ */
 export function readerOf(socket: Socket, maxBytes: number, received?: Buffer): MessageReader {
   const chunks: AsyncIterator<Buffer> = socket.iterator({ destroyOnReturn: false });
   const source: MessageSource = {

@@ -1,10 +1,10 @@
 import type { Token } from '../../postgres/sql/lexer.js';
 import { isWord } from '../../postgres/sql/split.js';
 
-/** The settings that only a superuser may change, and that dumps and fixtures do change. */
+/** Superuser-only settings that dumps and fixtures commonly change. */
 export const superuserSetting = /\b(?:session_replication_role|lc_messages|deadlock_timeout|(?:log|track)_[a-z_]+)\b/i;
 
-/** PostgreSQL keeps each of these in one database, so it goes away with that database. */
+/** Object types that belong to one database and are dropped with it. */
 const localObject =
   /^(?:create(?: or replace)?|alter|comment on) (?:extension|publication|event trigger|cast|operator (?:class|family)|foreign data wrapper|(?:trusted )?(?:procedural )?language|access method|transform|text search (?:parser|template))\b/;
 const routine = /^create(?: or replace)? (?:function|procedure) /;
@@ -12,8 +12,8 @@ const unsafeRoutine = / (?:language (?:c|internal|pl\w+u)|leakproof)(?: |$)/;
 const allTriggers = /^alter table .* (?:disable|enable) trigger all\b/;
 
 /**
- * Whether a statement stays inside its database, and yet needs a superuser. One that is missing here fails with the
- * server's own error, so a gap in this list harms nothing.
+ * Whether a statement requires a superuser but affects only its own database. The list can safely be incomplete: an
+ * unlisted statement fails with the server's own error.
  */
 export function needsSuperuser(tokens: readonly Token[]): boolean {
   const [verb, first, second] = tokens;

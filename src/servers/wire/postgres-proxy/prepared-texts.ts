@@ -6,7 +6,10 @@ const mostStatements = 1000;
 export class PreparedTexts {
   readonly #texts = new Map<string, string>();
 
-  /** Takes each message with the SQL that it has. For the Bind of a named statement, returns that statement's SQL. */
+  /**
+   * Call this for each message, with its SQL if it has any. For a Bind of a named statement, returns that statement's
+   * SQL.
+   */
   textOf(message: Buffer, text: string | null): string | null {
     const type = typeOf(message);
     const nameAt = (start: number) => message.toString('latin1', start, message.indexOf(0, start));

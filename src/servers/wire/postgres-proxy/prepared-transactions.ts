@@ -11,7 +11,7 @@ export interface PreparedTransaction {
   readonly rows: readonly RowChange[];
 }
 
-/** The transactions of a database between PREPARE TRANSACTION and their end, which any session may cause. */
+/** Tracks a database's prepared transactions, which any session may commit or roll back. */
 export class PreparedTransactions {
   readonly #waiting = new Set<PreparedTransaction>();
 
@@ -33,7 +33,7 @@ export class PreparedTransactions {
     return [...this.#waiting].find((each) => each.name === name?.value) ?? null;
   }
 
-  /** Asks the server which of them have ended, and reports each commit once. */
+  /** Asks the server which prepared transactions ended, and reports each commit once. */
   async settle(): Promise<void> {
     for (const prepared of [...this.#waiting]) {
       const status = await this.gatekeeper.statusOf(prepared.transaction);
@@ -43,15 +43,20 @@ export class PreparedTransactions {
   }
 }
 
-/** The name in the PREPARE TRANSACTION that runs after `tags` statements of `query`. Null if another statement runs. */
+/**
+ * Returns the transaction name if the statement at index `tags` of `query` is a PREPARE TRANSACTION, and null
+ * otherwise.
+ */
 export function preparedName(query: string, tags: number): string | null {
   const statements = splitStatements(query);
-  // An Execute has one statement, however many came before it.
+  // An Execute always has one statement, regardless of how many command tags preceded it.
   const [verb, object, name] = statements[statements.length === 1 ? 0 : tags]?.tokens ?? [];
   return isWord(verb, 'prepare') && isWord(object, 'transaction') ? (name?.value ?? null) : null;
 }
 
-/** Takes the place of a Query or an Execute, and fails: as SQL it is wrong, and no portal has that name. */
+/**
+ * Builds a replacement for a Query or Execute that is certain to fail: its text is neither valid SQL nor a portal name.
+ */
 export function failingRequest(request: Buffer): Buffer {
   const type = typeOf(request);
   return messageOf(type, Buffer.from('refused by inbox-sim\0'), Buffer.alloc(type === 'E' ? 4 : 0));

@@ -3,32 +3,35 @@ import type { ProxyLimits } from './proxy-limits.js';
 import type { ConfirmRule } from './replication/confirm-rule.js';
 import type { SlotState } from './replication/slot.js';
 
-/** Why the proxy has ended a connection. `detail` is in English. */
+/** Why the proxy closed a connection. `detail` is in English. */
 export type ProxyRefusal =
-  /** `replication` is refused on the user's server, where a slot that is left behind would fill the disk. */
+  /** Replication is rejected on the user's server, where a leftover slot would fill the disk. */
   | { readonly reason: 'replication' | 'physical-replication' | 'slot-name' }
-  /** The first bytes are those of another protocol, such as HTTP or TLS. */
+  /** The client uses another protocol, such as HTTP or TLS. */
   | { readonly reason: 'not-postgres' }
   | { readonly reason: 'broken-message'; readonly detail: string }
   | { readonly reason: 'limit'; readonly limit: keyof ProxyLimits }
   /** There are several databases, and none has this name. */
   | { readonly reason: 'unknown-database'; readonly name: string; readonly known: readonly string[] }
-  /** The server has not let the session in. */
+  /** The server rejected the login. */
   | { readonly reason: 'server'; readonly detail: string };
 
 interface FaultOn extends Commit {
   readonly rule: CommitRule;
-  /** Whether the commit has lasted by now. The server may refuse one whose reply is to be lost or late. */
+  /**
+   * Whether the transaction is committed at this point. The server may still reject a commit whose reply is to be lost
+   * or delayed.
+   */
   readonly committed: boolean;
 }
 
 export interface SlotEvent {
   readonly kind: 'slot';
   /**
-   * - `read`: a client has begun to stream the slot, or calls a function that reads it;
-   * - `sent`: the client gets a transaction;
-   * - `confirmed`: it has confirmed one or more;
-   * - `lag`: its state may have changed for another reason.
+   * - `read`: a client started streaming from the slot, or called a function that reads it;
+   * - `sent`: a transaction was sent to the client;
+   * - `confirmed`: the client confirmed one or more transactions;
+   * - `lag`: the slot's state may have changed for another reason.
    */
   readonly what: 'read' | 'sent' | 'confirmed' | 'lag' | 'gone';
   readonly slot: SlotState;
@@ -39,23 +42,23 @@ export type ProxyEvent =
   | { readonly kind: 'confirm-fault'; readonly rule: ConfirmRule; readonly code?: string }
   /** `database` is the `name` of the upstream, if it has one. */
   | { readonly kind: 'login'; readonly database?: string }
-  /** A prepared statement shows each time that it runs. A long text is cut. */
+  /** A prepared statement is reported on every execution. Long text is truncated. */
   | { readonly kind: 'statement'; readonly text: string; readonly database?: string }
-  /** The server's own error, not that of a fault. */
+  /** A real server error, not an injected one. */
   | { readonly kind: 'error'; readonly code: string; readonly message: string }
-  /** A commit that wrote. It comes before the reply goes on, and before a fault of that reply. */
+  /** A commit that wrote rows. It is reported before the reply is forwarded, and before any fault on that reply. */
   | ({ readonly kind: 'committed' } & Commit)
-  /** An error has the SQLSTATE that the client gets as its `code`. */
+  /** For an injected error, `code` is the SQLSTATE that the client receives. */
   | ({ readonly kind: 'fault'; readonly code?: string } & FaultOn)
-  /** A held commit has ended, or a held reply goes on. The client may have hung up meanwhile. */
+  /** A held commit finished, or a held reply was released. The client may have disconnected in the meantime. */
   | ({ readonly kind: 'released'; readonly clientWaits: boolean } & FaultOn)
-  /** A transaction that may have changed the set of tables has ended. New tables are watched already. */
+  /** A transaction that may have changed the set of tables ended. Any new tables are already being watched. */
   | { readonly kind: 'tables-changed' }
   | { readonly kind: 'refused'; readonly refusal: ProxyRefusal }
-  /** A bug in inbox-sim has ended one connection. */
+  /** An internal error in inbox-sim closed one connection. */
   | { readonly kind: 'bug'; readonly error: unknown };
 
-/** Ends one connection with a FATAL error. */
+/** Thrown to close one connection with a FATAL error. */
 export class Refused extends Error {
   constructor(
     readonly refusal: ProxyRefusal,

@@ -1,10 +1,10 @@
 const MiB = 1024 * 1024;
 
-/** The limits of the PostgreSQL port. docs/serve.md states them. */
+/** The limits of the PostgreSQL proxy, as documented in docs/reference/serve.md. */
 export const proxyLimits = {
   /** The server may allow fewer. */
   connections: 500,
-  /** One message in either direction, such as a statement or a row. */
+  /** The size of one message in either direction, such as a statement or a row. */
   messageBytes: 128 * MiB,
   /** The time from connecting to the end of the startup message. */
   startupMilliseconds: 30_000,
@@ -12,11 +12,11 @@ export const proxyLimits = {
 
 export type ProxyLimits = { readonly [Name in keyof typeof proxyLimits]: number };
 
-/** What is reported of one commit. The commit itself may be of any size. */
+/** Limits on how much of a commit is reported. The commit itself can be any size. */
 export const reportLimits = {
-  /** Later rows are left out. */
+  /** Additional rows are omitted. */
   rows: 10_000,
-  /** A longer row is reported without its values, and so are the rows past `bytes`. */
+  /** A larger row is reported without its values, as are all rows after the total reaches `bytes`. */
   rowBytes: MiB,
   bytes: 32 * MiB,
 } as const;

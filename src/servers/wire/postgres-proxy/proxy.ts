@@ -16,11 +16,11 @@ import { readStartup } from './startup.js';
 import type { StatementWatcher } from './statements.js';
 import { logIn, type Upstream } from './upstream.js';
 
-/** The proxy takes any password, so it never listens on another address. */
+/** The proxy accepts any password, so it listens only on loopback. */
 const loopback = '127.0.0.1';
 
 export interface ProxyOptions {
-  /** 0 for a free one. */
+  /** Pass 0 to pick a free port. */
   readonly port: number;
   readonly upstream: Upstream | readonly Upstream[];
   onEvent(event: ProxyEvent): void;
@@ -30,22 +30,24 @@ export interface ProxyOptions {
 
 export interface PostgresProxy {
   readonly address: { readonly host: string; readonly port: number };
-  /** `drop` ends the held connections, and a held commit then never happens. */
+  /** Calling `drop` closes the held connections, so their held commits never happen. */
   readonly faults: CommitFaults;
   readonly confirmFaults: ConfirmFaults;
-  /** The sessions that the server still has. One may outlive its client for a moment, or while a fault holds it. */
+  /**
+   * Returns the number of open server sessions. A session may outlive its client briefly, or while a fault holds it.
+   */
   sessions(): number;
-  /** As a server that restarts, it ends all sessions and refuses logins, until the returned function is called. */
+  /** Simulates a server restart: terminates all sessions and rejects logins until the returned function is called. */
   goAway(): () => void;
   /** The sessions that stream a replication slot. */
   streams(): Pick<Session, 'goSilent'>[];
-  /** Frees the port at once, and resolves when all sessions have ended. */
+  /** Stops listening immediately, and resolves when all sessions have ended. */
   close(): Promise<void>;
 }
 
 /**
- * Leads every client to one database of a real server, or to the one of several that it names. Besides its clients'
- * connections, it needs one of its own for each.
+ * Proxies clients to a database on a real server. If there are several databases, clients select one by name. The proxy
+ * needs one extra server connection per database.
  * @throws Node's error if it cannot listen.
  */
 export async function openPostgresProxy(options: ProxyOptions): Promise<PostgresProxy> {
@@ -98,7 +100,7 @@ export async function openPostgresProxy(options: ProxyOptions): Promise<Postgres
     serving.add(served);
   });
   await once(listener.listen(options.port, loopback), 'listening');
-  // The system has no socket left for a new connection.
+  // The OS ran out of sockets.
   listener.on('error', () => report({ kind: 'refused', refusal: { reason: 'limit', limit: 'connections' } }));
 
   async function close(): Promise<void> {
@@ -126,7 +128,7 @@ export async function openPostgresProxy(options: ProxyOptions): Promise<Postgres
   };
 }
 
-/** A commit under way may still come to have its reply held. */
+/** Keeps dropping held messages until `ended` settles, because an in-flight commit may still have its reply held. */
 async function dropUntil(ended: Promise<unknown>, faults: readonly (CommitFaults | ConfirmFaults)[]): Promise<void> {
   const drop = () => {
     for (const each of faults) each.drop();
@@ -137,7 +139,7 @@ async function dropUntil(ended: Promise<unknown>, faults: readonly (CommitFaults
   await ended.finally(() => clearInterval(dropping));
 }
 
-/** Tells the client and the listener why the connection ends. */
+/** Closes a connection, and reports the reason to the client and the event listener. */
 function endFor(client: Socket, error: unknown, report: ProxyOptions['onEvent']): void {
   const refused = error instanceof ServerUnavailable ? refusalOf(error) : error;
   if (refused instanceof Refused) {

@@ -3,15 +3,15 @@ import pg from 'pg';
 import type { ServerAddress } from '../../postgres/server/address.js';
 import { connectMilliseconds } from '../../postgres/server/connect-time.js';
 
-/** A connection after its login, for code that speaks the protocol itself. */
+/** An authenticated connection, for code that speaks the wire protocol directly. */
 export interface RawSession {
-  /** Paused. Its errors are ignored, so listen for `close`. */
+  /** The socket is paused. Its errors are ignored, so listen for `close`. */
   readonly socket: Socket;
-  /** All that the server has sent since the startup message. It includes the first ReadyForQuery. */
+  /** Everything that the server sent after the startup message, including the first ReadyForQuery. */
   readonly received: Buffer;
 }
 
-/** The parts of the connection of `pg` that the login is taken from. */
+/** The `pg` connection internals needed to take over its login. */
 interface Internals {
   readonly stream: Socket;
   startup(parameters: { readonly user: string }): void;
@@ -19,8 +19,8 @@ interface Internals {
 }
 
 /**
- * Lets `pg` do TLS and authentication, and then takes its socket. `startupOf` gives the startup message.
- * @throws The error of `pg`, which may quote the user name.
+ * Uses `pg` for TLS and authentication, then takes over its socket. `buildStartup` returns the startup message.
+ * @throws The `pg` error, which may contain the user name.
  */
 export async function openRawSession(address: ServerAddress, startupOf: (user: string) => Buffer): Promise<RawSession> {
   const { connectionString } = address;

@@ -1,29 +1,33 @@
-// The errors that a real server can send where a commit or a statement meets a fault. test/servers/wire/postgres-proxy/real-errors.test.ts
-// provokes them on a server, apart from the full disk, and compares.
+// Realistic server errors for injected commit and statement faults.
+// test/servers/wire/postgres-proxy/real-errors.test.ts compares them with a real server's errors, except for the
+// disk-full error.
 
 import type { Commit } from './commit-rule.js';
 
-/** Stand in a rule for a SQLSTATE, which is then chosen for each commit. A `passing` trouble is over by the next attempt. */
+/**
+ * Placeholders that a rule can use instead of a SQLSTATE, which is then chosen per commit. `passing` is a transient
+ * error that is gone by the next attempt; `lasting` is a persistent one.
+ */
 export const troubles = { passing: 'passing', lasting: 'lasting' } as const;
 
 export interface InjectedError {
-  /** The server closes the connection after a FATAL one. */
+  /** The server closes the connection after a FATAL error. */
   readonly severity: 'ERROR' | 'FATAL';
   readonly code: string;
   readonly message: string;
   readonly detail?: string;
   readonly hint?: string;
-  /** It is the answer to the statement that wrote last, and takes the place of that statement's rows and tag. */
+  /** Whether the error is the reply to the last write statement, replacing that statement's rows and command tag. */
   readonly isOfStatement: boolean;
 }
 
 export interface CommitMoment extends Commit {
-  /** As `transaction_isolation` shows it. */
+  /** The value of `transaction_isolation`. */
   readonly isolation: string;
   /**
-   * `statement`: there is no transaction block, and the client has not got the tag of the statement that wrote.
-   * `pipeline`: the same, but the server has run further requests, which it would skip after an ERROR.
-   * `commit`: the statements have succeeded, so only the commit can fail.
+   * - `statement`: there is no transaction block, and the client has not received the write statement's command tag.
+   * - `pipeline`: the same, but the server already ran later requests, which it would skip after an ERROR.
+   * - `commit`: the statements succeeded, so only the commit can fail.
    */
   readonly place: 'statement' | 'pipeline' | 'commit';
 }
@@ -58,7 +62,7 @@ const terminated = {
 
 const inPlace = { severity: 'ERROR', isOfStatement: false } as const;
 
-/** The errors of a statement that has not run, of a login and of an idle session. */
+/** Errors for a statement that has not run yet, a login and an idle session. */
 export const serverErrors = {
   deadlock: { ...inPlace, code: '40P01', message: 'deadlock detected', hint: 'See server log for query details.' },
   timeout: { ...inPlace, code: '57014', message: 'canceling statement due to statement timeout' },
@@ -74,9 +78,10 @@ export const serverErrors = {
 } as const;
 
 /**
- * `code` is a SQLSTATE, which comes at the commit as it is, or one of {@link troubles}. Below SERIALIZABLE, a commit
- * checks nothing but the user's deferred constraints, and a disk that is too full for it stops the whole server. So
- * such a commit fails only with its session, as at a shutdown or a failover.
+ * Chooses the error to inject. `code` is either a SQLSTATE, which is returned unchanged at commit, or one of
+ * {@link errorCategories}. Below SERIALIZABLE, a commit checks only deferred constraints, and a full disk at commit
+ * stops the whole server. Such a commit can realistically fail only by losing its session, as in a shutdown or
+ * failover.
  */
 export function injectedError(code: string, { rows, isolation, place }: CommitMoment): InjectedError {
   if (!Object.hasOwn(troubles, code))

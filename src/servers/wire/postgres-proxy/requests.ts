@@ -10,13 +10,13 @@ const clientTypes = 'BCDEFHPQSXcdf';
 const maxReportedBytes = 10_000;
 
 export interface Request {
-  /** What the server gets. */
+  /** The message to send to the server. */
   readonly message: Buffer;
-  /** The beginning of the SQL of a Query or a Parse. */
+  /** The start of the SQL text, for a Query or Parse message. */
   readonly text: string | null;
 }
 
-/** @throws Refused */
+/** @throws ConnectionRejected */
 export function readRequest(message: Buffer, upstream: Upstream, shownDatabase: string | null): Request {
   const type = typeOf(message);
   if (!clientTypes.includes(type)) throw brokenMessage(`invalid frontend message type ${message.readUInt8()}`);
@@ -25,7 +25,7 @@ export function readRequest(message: Buffer, upstream: Upstream, shownDatabase: 
   const end = start === 0 ? -1 : message.indexOf(0, start);
   if (end < 0) throw brokenMessage('invalid string in message');
   const text = message.toString('utf8', start, Math.min(end, start + maxReportedBytes));
-  // Latin-1 keeps the bytes of any client encoding.
+  // Latin-1 preserves the bytes of any client encoding.
   const sent = message.toString('latin1', start, end);
   if (!upstream.ownsServer && createsSlot(sent)) throw noReplication();
   const confined = confine(

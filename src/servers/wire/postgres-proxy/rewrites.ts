@@ -1,17 +1,17 @@
-/** A statement that has not run as it was written. */
+/** A statement that was modified or skipped. */
 export interface Rewrite {
   /**
-   * - `server`: skipped, because it changes the whole server;
-   * - `owner`: the new owner is left out;
-   * - `database`: it goes to the database of the run, whichever it names;
-   * - `if-possible`: a missing role, or one that exists already, is no error;
-   * - `superuser`: it has run with the rights of a superuser;
-   * - `denied`: skipped, because the server has denied it to the role of the run;
-   * - `failed`: denied likewise, but it may do other work too, so the setup has stopped;
-   * - `client`: skipped, because it is a variable of psql, or a setting that older servers lack.
+   * - `server`: skipped, because it affects the whole server;
+   * - `owner`: the ownership change was removed;
+   * - `database`: redirected to the run's database;
+   * - `if-possible`: errors about a missing or already existing role are ignored;
+   * - `superuser`: run with superuser privileges;
+   * - `denied`: skipped, because the run's role lacks permission;
+   * - `failed`: also denied, but it may do other work too, so setup stopped;
+   * - `client`: skipped, because it is a psql variable or a setting that older servers lack.
    */
   readonly kind: 'server' | 'owner' | 'database' | 'if-possible' | 'superuser' | 'denied' | 'failed' | 'client';
-  /** Its start, without string constants, which may be passwords. */
+  /** The start of the statement, without string literals, which may be passwords. */
   readonly statement: string;
 }
 

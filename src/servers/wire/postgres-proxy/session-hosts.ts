@@ -9,7 +9,10 @@ import type { Upstream } from './upstream.js';
 
 type Shared = Omit<SessionHost, 'upstream' | 'gatekeeper' | 'prepared' | 'slots'>;
 
-/** What the sessions of one database share. Their logins and statements carry its name, if it has one. */
+/**
+ * Creates the state shared by one database's sessions. Login and statement events include the database name, if it has
+ * one.
+ */
 export function hostOf(upstream: Upstream, shared: Shared, confirmFaults: ConfirmFaults): SessionHost {
   const gatekeeper = new Gatekeeper(upstream.address);
   const prepared = new PreparedTransactions(gatekeeper, shared.report);
@@ -28,9 +31,12 @@ export function hostOf(upstream: Upstream, shared: Shared, confirmFaults: Confir
   return { ...host, watcher, report };
 }
 
-/** A database without a name takes every client. @throws Refused */
+/**
+ * Selects the database for a client. An unnamed database accepts every client.
+ * @throws ConnectionRejected
+ */
 export function hostFor(hosts: readonly SessionHost[], parameters: ReadonlyMap<string, string>): SessionHost {
-  // As in PostgreSQL, the name of the user stands in for that of the database.
+  // As in PostgreSQL, the database name defaults to the user name.
   const name = Buffer.from(parameters.get('database') || parameters.get('user') || '', 'latin1').toString();
   const host = hosts.find(({ upstream }) => (upstream.name ?? name) === name);
   if (host) return host;

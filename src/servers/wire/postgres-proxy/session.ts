@@ -17,14 +17,14 @@ import type { ServerSide } from './upstream.js';
 import { WrittenRows } from './written-rows.js';
 
 export interface SessionHost extends CommitHost, SlotHost {
-  /** Tells the client and the listener why a connection ends, and closes it. */
+  /** Closes a connection, and reports the reason to the client and the event listener. */
   fail(client: Socket, error: unknown): void;
 }
 
-/** The time for a commit under way, or for the last requests of a client that has said goodbye. */
+/** The grace period for an in-flight commit, or for the last requests of a client that sent Terminate. */
 const graceMilliseconds = 1000;
 
-/** CREATE TABLE AS has the tag of a SELECT, so the text counts too. */
+/** CREATE TABLE AS returns the command tag SELECT, so the statement text is checked too. */
 const tableTags = /^(?:(?:CREATE|ALTER|DROP) (?:TABLE|SCHEMA)|DO\0)/;
 const tableTexts = /\bcreate\s+(?:unlogged\s+)?table\b/i;
 
@@ -33,7 +33,7 @@ const flushingTypes = 'ZEAG';
 
 const beginTags = /^(?:BEGIN|START TRANSACTION)\0/;
 
-/** One client and its backend, after the login. */
+/** Proxies one authenticated client to its PostgreSQL backend. */
 export class Session {
   readonly #client: ClientSide;
   readonly #commits: Commits;
@@ -44,16 +44,16 @@ export class Session {
   readonly #prepared = new PreparedTexts();
   readonly #statements = new Statements();
   #saidGoodbye = false;
-  /** The backend is being ended, so no further commit passes the gate. */
+  /** Set once the backend is being terminated, so that no further commit passes the gate. */
   #isCut = false;
-  /** The backend has gone, and the client is not to learn that before it writes. */
+  /** Set if the backend is gone, but the client must not find out until it next writes. */
   #isSilent = false;
   #mayHaveNewTables = false;
   /** A transaction block has begun since the session was last idle. */
   #hasBegun = false;
-  /** The CommandCompletes since the last ReadyForQuery. */
+  /** The number of CommandComplete messages since the last ReadyForQuery. */
   #tags = 0;
-  /** The client has sent a Query or a Sync since then. */
+  /** Whether the client sent a Query or Sync since the last ReadyForQuery. */
   #awaitsReady = false;
   #lastText = '';
   #timer: NodeJS.Timeout | undefined;
@@ -73,7 +73,7 @@ export class Session {
     this.#slots = new SlotSession(host, { ...ends, hasEnded: () => server.socket.destroyed }, isReplication);
   }
 
-  /** Resolves when the backend has gone. */
+  /** Resolves when the backend disconnects. */
   async run(): Promise<void> {
     const { socket } = this.#client;
     socket.on('close', () => this.#clientLeft());
@@ -97,7 +97,10 @@ export class Session {
     }
   }
 
-  /** A held commit stands for a request on its way, which a cancel request cannot reach. */
+  /**
+   * Forwards a cancel request, unless a commit is held: that simulates a request still in the network, which cannot be
+   * canceled.
+   */
   async cancel(key: Buffer): Promise<void> {
     if (this.#key?.equals(key) && !this.#commits.isHeld) await this.host.gatekeeper.signal(key.readInt32BE(), 'cancel');
   }
@@ -111,7 +114,7 @@ export class Session {
     return this.#slots.isStreaming;
   }
 
-  /** As when the server's host dies, the client gets nothing more, and a reset only when it sends something. */
+  /** Simulates a dead server host: the client receives nothing more, and gets a reset only when it sends data. */
   goSilent(): void {
     this.#isSilent = true;
     this.#terminate();
@@ -149,7 +152,10 @@ export class Session {
     else this.#terminate();
   }
 
-  /** A backend that runs a statement or waits for a lock would not notice a closed socket. */
+  /**
+   * Terminates the backend explicitly. It would not notice a closed socket while running a statement or waiting for a
+   * lock.
+   */
   #terminate(): void {
     const { socket } = this.server;
     if (this.#isCut || socket.destroyed) return;
@@ -183,7 +189,7 @@ export class Session {
     }
   }
 
-  /** What the server gets in place of the request; null if the connection is to die. */
+  /** Passes a request to the watcher. Returns the message to forward, or null to close the connection. */
   async #watched(request: Buffer): Promise<Buffer | null> {
     const { watcher } = this.host;
     const statement = watcher && this.#statements.read(request, this.#lastText);
@@ -192,7 +198,7 @@ export class Session {
     return fault ? this.#statements.failing(request, fault) : request;
   }
 
-  /** The next tag or error will be that of the next request. */
+  /** Whether the next command tag or error will belong to the next request. */
   get #isReady(): boolean {
     return !this.#awaitsReady && !this.#hasBegun && this.#commits.transaction === null;
   }
@@ -215,7 +221,7 @@ export class Session {
     for (let batch = await reader.messages(); batch; batch = await reader.messages()) {
       if (this.#isSilent) continue;
       for (const message of batch) {
-        // Rows need no attention, and there may be millions.
+        // Fast path: data rows need no processing, and there may be millions of them.
         if (typeOf(message) === 'D' && this.#commits.transaction === null && !this.#slots.readsRows)
           this.#client.add(message);
         else await this.#onReply(await this.#slots.reply(message));
@@ -229,13 +235,13 @@ export class Session {
     const { C: code = '', M: text = '' } = type === 'N' || type === 'E' ? fieldsOf(message) : {};
     if (type === 'N' && (code === gateCodes.row || code === gateCodes.commit)) return this.#onTrigger(code, text);
     if (type === 'N' && code === gateCodes.slot) return this.#isCut ? undefined : this.#slots.notice(text);
-    // The client has logged in to the proxy, so it gets only the end of the authentication.
+    // The proxy handles authentication, so the client receives only AuthenticationOk.
     if (type === 'R' && message.readInt32BE(headerBytes) !== 0) return;
     if (type === 'K') this.#key = message.subarray(headerBytes);
     const { isOfPrepared } = this.#commits;
     const ofCommit = code === gateCodes.refused || (isOfPrepared && type === 'E') ? this.#commits.injectedError : null;
     const injected = ofCommit ?? (type === 'E' ? this.#statements.injectedFor(code, text) : null);
-    // After an error the commit may still have lasted, if it was that of a procedure.
+    // A commit inside a procedure may have succeeded even if an error follows.
     if (isOfPrepared ? 'CE'.includes(type) : type !== 'N') await this.#commits.end(type !== 'E');
     if (type === 'E' && !injected && !this.#isCut) this.host.report({ kind: 'error', code, message: text });
     if (type === 'C') await this.#onTag(message.toString('latin1', headerBytes));

@@ -8,7 +8,10 @@ export type Startup =
   | { readonly kind: 'cancel'; readonly key: Buffer }
   | { readonly kind: 'session'; readonly parameters: Map<string, string>; readonly isReplication: boolean };
 
-/** Reads a new connection up to its startup message. Null if the client leaves first. @throws Refused */
+/**
+ * Reads a new connection up to its startup message. Returns null if the client disconnects first.
+ * @throws ConnectionRejected
+ */
 export async function readStartup(client: Socket, reader: MessageReader): Promise<Startup | null> {
   const request = await readFirstRequest(reader, (reply) => client.write(reply));
   return request?.kind === 'session'
@@ -22,7 +25,7 @@ function sessionOf(client: Socket, version: number, text: string): Startup {
     [...text.matchAll(/([^\0]+)\0([^\0]*)\0/g)].map(([, name = '', value = '']) => [name, value]),
   );
   const isReplication = parameters.get('replication') === 'database';
-  // A physical connection would read all databases of the server.
+  // Physical replication would expose every database on the server.
   if (!isReplication && asksForReplication(parameters)) {
     throw new Refused({ reason: 'physical-replication' }, '0A000', 'inbox-sim supports only logical replication');
   }

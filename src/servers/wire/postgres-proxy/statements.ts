@@ -2,43 +2,46 @@ import { headerBytes, typeOf } from '../../postgres/framing.js';
 import { failingRequest } from './prepared-transactions.js';
 import type { InjectedError } from './real-errors.js';
 
-/** A Query or an Execute that is about to go to the server. */
+/** A Query or Execute that is about to be forwarded to the server. */
 export interface Statement {
-  /** Without leading comments. A long text is cut. */
+  /** The SQL without leading comments. Long text is truncated. */
   readonly text: string;
   /** `write` has a verb such as `INSERT`. A SELECT or a CALL counts as a `read`, whatever its function does. */
   readonly kind: 'begin' | 'write' | 'read' | 'other';
   readonly verb: string;
-  /** How many writes its transaction block has sent before it; null outside a block. */
+  /** The number of earlier writes in the same transaction block; null outside a block. */
   readonly writesBefore: number | null;
-  /** In text or in binary form, without the NULLs. */
+  /** The non-NULL parameter values, in text or binary format. */
   readonly parameters: readonly Buffer[];
   /** The `name` of the upstream, if it has one. */
   readonly database?: string | undefined;
 }
 
-/** An error in place of the statement, the end of the connection without a word, or null to let it run. */
+/** An error to return instead of running the statement, `cut` to close the connection silently, or null to run it. */
 export type StatementFault = InjectedError | 'cut' | null;
 
-/** Sees each statement and login before the server does. */
+/** Intercepts each statement and login before it reaches the server. */
 export interface StatementWatcher {
-  /** The statement waits for the answer. */
+  /** The statement is held until the result resolves. */
   statement(statement: Statement): StatementFault | Promise<StatementFault>;
   login(): InjectedError | null;
-  /** Each change that a slot streams waits for it. */
+  /** Awaited before forwarding each change that a slot streams. */
   change?(): void | Promise<void>;
 }
 
 const leadingComments = /^(?:\s+|--.*|\/\*[\s\S]*?\*\/)+/;
 const endsBlock = /^(?:commit|end|abort|prepare\s+transaction|rollback(?!\s+to\b))\b|;\s*commit\s*;?\s*$/i;
 
-/** Follows the statements of one session, and lets one of them fail. */
+/** Tracks one session's statements, and can inject an error into one of them. */
 export class Statements {
   #writes: number | null = null;
   #bind: Buffer | null = null;
   #error: InjectedError | null = null;
 
-  /** Takes each request, with the SQL that the session has last named. Null unless it runs a statement. */
+  /**
+   * Call this for each request, with the session's most recent SQL. Returns null unless the request executes a
+   * statement.
+   */
   read(request: Buffer, sql: string): Statement | null {
     const type = typeOf(request);
     if (type === 'B') this.#bind = request;
@@ -52,13 +55,16 @@ export class Statements {
     return statement;
   }
 
-  /** The server gets a request that fails, so it aborts the transaction and skips the pipeline as after the real error. */
+  /**
+   * Replaces the request with one that fails, so that the server aborts the transaction and skips the pipeline, as
+   * after a real error.
+   */
   failing(request: Buffer, error: InjectedError): Buffer {
     this.#error = error;
     return failingRequest(request);
   }
 
-  /** What the client is to get for this error of the server, if it is the answer to {@link failing}. */
+  /** Returns the injected error to send instead of this server error, if {@link replaceWithFailure} caused it. */
   injectedFor(code: string, message: string): InjectedError | null {
     return ['34000', '42601'].includes(code) && message.includes('refused') ? this.#error : null;
   }
@@ -74,7 +80,7 @@ function classOf(text: string): Pick<Statement, 'kind' | 'verb'> {
   return { kind: ['SELECT', 'WITH', 'CALL'].includes(verb) ? 'read' : 'other', verb };
 }
 
-/** A broken Bind is the server's to refuse, so this returns what it can read. */
+/** Returns as many parameters as it can parse. Rejecting a malformed Bind is left to the server. */
 function parametersOf(bind: Buffer): Buffer[] {
   const parameters: Buffer[] = [];
   let at = bind.indexOf(0, bind.indexOf(0, headerBytes) + 1) + 1;

@@ -6,43 +6,46 @@ import { Refused } from './proxy-event.js';
 import { openRawSession } from './raw-session.js';
 import type { Rewrites } from './rewrites.js';
 
-/** The role as which the setup and the service work on a superuser's server. Its names need no quotes. */
+/** The role that the setup and the service use when the URL's user is a superuser. The role names need no quoting. */
 export interface RunRole {
   readonly name: string;
   readonly password: string;
-  /** A role that it may take for one statement, such as CREATE EXTENSION. */
+  /** A superuser role that this role may assume for a single statement, such as CREATE EXTENSION. */
   readonly superuser: string;
-  /** False once the server has refused its login. A session then logs in as the URL's user, and takes the role. */
+  /** False once the server rejects this role's login. Sessions then log in as the URL's user and switch to the role. */
   canLogIn: boolean;
 }
 
-/** A database that the sessions of a proxy are led to. */
+/** A database to which the proxy forwards sessions. */
 export interface Upstream {
-  /** Only if the proxy has several: the name by which clients choose it. Its tables are reported as `name/table`. */
+  /**
+   * The name by which clients select this database. Set only if there are several; tables are then reported as
+   * `name/table`.
+   */
   readonly name?: string;
-  /** Names the database too. */
+  /** The server address, including the database name. */
   readonly address: ServerAddress;
   readonly database: string;
-  /** The server is thrown away after the run, so roles may be created in it. */
+  /** Whether the server is temporary, so that roles may be created on it. */
   readonly ownsServer: boolean;
   readonly role: RunRole | null;
   readonly rewrites: Rewrites;
-  /** Watches new tables. The session that has created them waits for it. */
+  /** Starts watching new tables. The session that created them waits for this to finish. */
   tablesChanged(): Promise<void>;
 }
 
 export interface ServerSide {
   readonly socket: Socket;
-  /** Begins with the messages of the login. */
+  /** Starts with the messages received during login. */
   readonly reader: MessageReader;
 }
 
-/** The server's rules of access do not let this user in, or the URL's options need a superuser. */
+/** SQLSTATEs for a login denied by the server's access rules, or by URL options that require a superuser. */
 const refusedLogin = /^(?:28...|42501)$/;
 
 /**
- * Logs in as the role of the run, or else as the user of the address, whatever user and database `parameters` name.
- * @throws Refused
+ * Logs in as the run's role, or else as the URL's user. The user and database in `parameters` are ignored.
+ * @throws ConnectionRejected
  */
 export async function logIn(
   { address, database, role }: Upstream,
@@ -69,7 +72,7 @@ export async function logIn(
         role.canLogIn = false;
       }
     }
-    // RESET ROLE returns to a role that the startup message has set.
+    // A role set in the startup message stays in effect after RESET ROLE.
     return await open(address, [['role', role.name]]);
   } catch (error) {
     const { code, message, severity } = error as { code?: string; message: string; severity?: string };
@@ -78,7 +81,7 @@ export async function logIn(
   }
 }
 
-/** The parameters of a URL override its user and password. */
+/** Sets the credentials as query parameters, which override the URL's user and password. */
 function asRole(address: ServerAddress, { name, password }: RunRole): ServerAddress {
   const [base, query] = address.connectionString.split(/\?(.*)/s);
   const parameters = new URLSearchParams(query);
@@ -87,7 +90,7 @@ function asRole(address: ServerAddress, { name, password }: RunRole): ServerAddr
   return { ...address, connectionString: `${base}?${parameters}` };
 }
 
-/** How a table or a publication is reported. */
+/** Qualifies a table or publication name with its database for reports. */
 export function reportedName({ name: database }: Pick<Upstream, 'name'>, name: string): string {
   return database === undefined ? name : `${database}/${name}`;
 }

@@ -15,14 +15,14 @@ type RowMessage = [
 export interface AtGate {
   readonly transaction: string;
   readonly isolation: string;
-  /** In the WAL, after the rows and before the commit record. */
+  /** A WAL position after the rows and before the commit record. */
   readonly position: string;
-  /** The query that runs. Empty unless it may have a PREPARE TRANSACTION. */
+  /** The current query. Empty unless it may contain a PREPARE TRANSACTION. */
   readonly query: string;
   readonly rows: readonly RowChange[];
 }
 
-/** The rows that a session's transaction has written, from the messages of gate-sql.ts. */
+/** Collects the rows that a session's transaction wrote, from the trigger messages defined in gate-sql.ts. */
 export class WrittenRows {
   #transaction = '';
   #rows: RowChange[] = [];
@@ -41,12 +41,12 @@ export class WrittenRows {
     this.#bytes += message.length / 2;
     const rowOf = (text: string | null) =>
       text === null || this.#bytes > reportLimits.bytes ? null : parseRowText(text);
-    // A number comes again if a rollback to a savepoint has undone its row.
+    // A row number is reused after a rollback to a savepoint undoes that row.
     this.#rows.splice(number - 1, Infinity, { table, kind, before: rowOf(before), after: rowOf(after) });
     return transaction;
   }
 
-  /** Reads the gate's message. It has no count of rows after RESET ALL. */
+  /** Parses the gate's message. The row count is missing after RESET ALL. */
   atGate(message: string): AtGate {
     const [transaction = '', count, isolation = '', position = '0/0', hex = ''] = message.split(',');
     const query = Buffer.from(hex, 'hex').toString();

@@ -13,8 +13,8 @@ export interface ClientMessage {
 }
 
 /**
- * One client's socket as messages. Callers ask for the next message and cannot see how much input has arrived, so
- * nothing depends on how TCP splits it. Messages that arrived before the client left are still delivered.
+ * Reads a client socket as a sequence of messages. Callers cannot see how much input is buffered, so behavior never
+ * depends on TCP segmentation. Messages received before a disconnect are still delivered.
  */
 export class ClientSocket {
   private readonly input: Buffer[] = [];
@@ -65,7 +65,7 @@ export class ClientSocket {
     return this.peeked.shift() ?? this.readMessage(maxBytes);
   }
 
-  /** Waits for the type of a coming message, counted from 0, without consuming it. */
+  /** Waits for the upcoming message at the 0-based `index`, and returns its type without consuming it. */
   async peekType(index: number): Promise<string | undefined> {
     while (this.peeked.length <= index) this.peeked.push(await this.readMessage(wireLimits.messageBytes));
     return this.peeked[index]?.type;

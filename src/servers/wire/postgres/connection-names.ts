@@ -1,6 +1,7 @@
-// A session runs under a role, a database and a process of the simulator, whose names are not those of the connection.
-// A query that asks for these names gets the connection's, and a catalogue query may search by them. SQL that compares
-// them with stored rows or writes them keeps the real names, because defaults and triggers use those too.
+// A session's real role, database and process id belong to the simulator, and differ from those that the client
+// connected with. Queries that return these values, and catalog queries that filter by them, are rewritten to use the
+// client's. SQL that stores them or compares them with stored rows keeps the real values, because defaults and triggers
+// use those too.
 
 import type { Span, Token } from '../../postgres/sql/lexer.js';
 import { identifier, literal } from '../../postgres/sql/quote.js';
@@ -28,7 +29,7 @@ const functions = new Map<string, Kind>([
 ]);
 const realSql = { user: 'current_user', database: 'current_database()', processId: 'pg_backend_pid()' };
 
-/** The catalogue's columns for each name, and the relations that have them. */
+/** The catalog columns that hold each name, and the relations with those columns. */
 const catalogueColumns: readonly (readonly [Kind, column: RegExp, relation: RegExp])[] = [
   ['database', /^(?:\w+_catalog|catalog_name)$/, /^information_schema$/],
   ['database', /^datname$/, /^pg_(?:database|stat_\w+)$/],
@@ -57,7 +58,10 @@ function ownRoleEdits(tokens: readonly Token[], user: string): Edit[] {
   return [{ ...last, text: isWord(keyword, 'role') ? 'NONE' : 'DEFAULT' }];
 }
 
-/** Replaces the names that only go to the client: all in a query without tables, otherwise whole result columns. */
+/**
+ * Replaces names that are only returned to the client: every occurrence in a query without tables, and otherwise only
+ * whole result columns.
+ */
 function answerEdits(tokens: readonly Token[], names: ConnectionNames): Edit[] {
   const readsTables = hasFromClause(tokens);
   const calls: string[] = [];
@@ -73,13 +77,13 @@ function answerEdits(tokens: readonly Token[], names: ConnectionNames): Edit[] {
     const endsItem = isOperator(after, ',') || isOperator(after, '::') || isWord(after, 'as', 'from');
     const isLookedUp = calls.some((name) => /^(?:pg_|has_|to_reg)/.test(name)) || isWord(type, 'regrole');
     if (isLookedUp || (readsTables && !(startsItem && endsItem))) return [];
-    // A subquery passes on the name of its column, also through a cast.
+    // A subquery preserves its column name, even through a cast.
     const text = `(SELECT ${constant(found.kind, names)} AS ${identifier(token.value)})`;
     return [{ start: tokens[found.first]?.start ?? 0, end: tokens[found.last]?.end ?? 0, text }];
   });
 }
 
-/** In `table_catalog = $1` and the like, makes the connection's name stand for the real one. */
+/** Maps the connection's name to the real name in conditions such as `table_catalog = $1`. */
 function searchEdits(tokens: readonly Token[], names: ConnectionNames): Edit[] {
   const columns = catalogueColumns.filter(([, , relation]) => tokens.some(({ value }) => relation.test(value)));
   return tokens.flatMap((token, at) => {
@@ -95,7 +99,7 @@ function searchEdits(tokens: readonly Token[], names: ConnectionNames): Edit[] {
   });
 }
 
-/** The keyword or the call at `at` that gives one of the names, with the indexes of its first and last tokens. */
+/** Matches a keyword or function call at index `at` that returns one of the names, and returns its token range. */
 function nameAt(tokens: readonly Token[], at: number): { kind: Kind; first: number; last: number } | null {
   const [token, before] = [tokens[at], tokens[at - 1]];
   if (token?.kind !== 'word' || isWord(before, 'as')) return null;

@@ -16,8 +16,8 @@ type Columns = StatementShape['columns'];
 const writingWords = ['insert', 'update', 'delete', 'merge', 'with', 'truncate', 'call', 'do'];
 
 /**
- * Runs statements and portals. In PostgreSQL, portals and SQL cursors are one thing with one name space. Here the port
- * keeps the first and the host the second, so a command or a message for one kind is translated for the other.
+ * Runs statements and portals. In PostgreSQL, portals and SQL cursors share one namespace. Here, the wire server stores
+ * portals and the host stores cursors, so commands and messages are translated between the two.
  */
 export class Cursors {
   constructor(private readonly session: WireSession) {}
@@ -101,7 +101,7 @@ export class Cursors {
       : null;
   }
 
-  /** A portal does not see the changes that follow its Bind, so the queries that have not run yet run before a write. */
+  /** Runs pending portal queries before a write, because a portal must not see changes made after its Bind. */
   private async startQueriesBefore({ tokens, text }: Command): Promise<void> {
     if (!isWord(tokens[0], ...writingWords) || this.session.host.transaction === 'aborted') return;
     const waiting = this.session.portals.all().filter(({ isReady, result }) => isReady && !result);

@@ -8,7 +8,9 @@ interface DeclaredCursor {
 
 /** The portals of a connection. Each ends with the transaction or the savepoint in which it was opened. */
 export class PortalTable {
-  /** The latest DECLARE of each name. The host has these cursors, and only it knows whether they are still open. */
+  /**
+   * The latest DECLARE for each name. The host owns these cursors, and only the host knows whether they are still open.
+   */
   readonly declared = new Map<string, DeclaredCursor>();
   private readonly open = new Map<string, { readonly portal: Portal; readonly number: number }>();
   private savepoints: { readonly name: string | undefined; readonly lastPortal: number }[] = [];

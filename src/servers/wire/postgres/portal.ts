@@ -19,10 +19,10 @@ export interface StoredResult extends HostResult {
   readonly binaryColumns?: readonly boolean[];
 }
 
-/** A cursor that Bind has opened. Its first use runs the whole statement; it then moves forward through the rows. */
+/** A cursor opened by Bind. Its first use runs the whole statement; it then moves forward through the rows. */
 export class Portal {
   result: StoredResult | null = null;
-  /** False while it runs, after it has failed, and after it has run a statement without rows. */
+  /** False while the portal is running, after an error, and after it ran a statement that returns no rows. */
   isReady = true;
   /** 0 before the first row, and one more than the number of rows after the last. */
   private position = 0;

@@ -9,7 +9,7 @@ import { dataRow } from './backend-messages.js';
 import type { HostCalls } from './host-calls.js';
 import type { BoundStatement, StoredResult } from './portal.js';
 
-/** The catalogue's own types have lower OIDs. A user's type may contain any other. */
+/** Built-in types have lower OIDs. A user-defined type may contain any other type. */
 const firstUserType = 16384;
 
 /** Settings that make the text of some types inexact. The lists include the arrays of these types. */

@@ -32,11 +32,14 @@ const changeable = {
 /** With `--postgres`, the default of `application_name` is the simulator's name for the session. */
 const serverSessionName = /^inbox_sim_[0-9a-f]{8} /;
 
-/** Applies the settings of the startup message, and follows the ones that ParameterStatus reports. */
+/** Applies the startup message's settings, and tracks those that ParameterStatus reports. */
 export class SessionSettings {
   private readonly current: Map<string, string>;
   private readonly reported = new Map<string, string>();
-  /** Settings to read from the host. They stay here until the transaction ends, which may undo them without a report. */
+  /**
+   * Settings to reread from the host. They stay stale until the transaction ends, because that may revert them without
+   * notice.
+   */
   private readonly stale = new Set<string>();
 
   constructor(

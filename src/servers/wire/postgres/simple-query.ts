@@ -41,7 +41,7 @@ async function refuseParameters(session: WireSession, command: Command): Promise
   if (!parameter) return;
   const position = [...(command.prefix + command.text.slice(0, parameter.start - command.prefix.length))].length + 1;
   try {
-    // The parameters of PREPARE are not those of the query.
+    // Parameters inside PREPARE belong to the prepared statement, not to this query.
     if ((await session.describe(command, [])).parameterTypes.length === 0) return;
   } catch (error) {
     if (!(error instanceof WireError) || comesBefore(error.failure, position)) throw error;
@@ -49,15 +49,16 @@ async function refuseParameters(session: WireSession, command: Command): Promise
   throw new WireError({ ...sqlError('42P02', `there is no parameter ${parameter.text}`).failure, position }, 'ERROR');
 }
 
-/** Whether PostgreSQL raises this error of a description before it looks at the parameter at `position`. */
+/** Whether PostgreSQL would raise this `describe` error before it reaches the parameter at `position`. */
 function comesBefore(failure: SqlFailure, position: number): boolean {
   if (failure.code === '42703') return (failure.position ?? 0) < position;
   return ['42601', '42P01'].includes(failure.code) || !/^(?:42|22)/.test(failure.code);
 }
 
 /**
- * PostgreSQL runs no part of a query that has a syntax error. Before a COMMIT, the rollback has the same effect. An open
- * transaction is not checked, because other errors of `describe` would abort it too early.
+ * PostgreSQL runs no part of a query that has a syntax error. A rollback emulates that unless the query commits first,
+ * so statements after a COMMIT are checked up front. The check is skipped in an open transaction, which other
+ * `describe` errors would abort too early.
  */
 async function checkSyntaxAfterCommit(session: WireSession, commands: readonly Command[]): Promise<void> {
   const end = commands.findIndex(({ kind }) => kind === 'end');

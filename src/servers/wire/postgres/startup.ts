@@ -15,7 +15,7 @@ export interface Credentials {
 
 export type Startup =
   | { readonly kind: 'cancel'; readonly processId: number; readonly secret: number }
-  /** The names of the settings are in lower case. */
+  /** The names of the settings are in lowercase. */
   | { readonly kind: 'session'; readonly settings: ReadonlyMap<string, string> };
 
 /** Reads a new connection up to its cancel request or its correct password. */
@@ -50,7 +50,7 @@ function readParameters(body: MessageBody): Map<string, string> {
   return parameters;
 }
 
-/** The password travels as plain text: it stays on loopback, and SCRAM would slow down every start of a program. */
+/** Uses cleartext authentication: the password never leaves loopback, and SCRAM would slow down every handler start. */
 async function checkPassword(client: ClientSocket, password: string): Promise<boolean> {
   client.send(passwordRequest);
   client.flush();

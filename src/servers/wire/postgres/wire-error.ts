@@ -14,7 +14,7 @@ export class WireError extends Error {
   }
 }
 
-/** Ends a connection without a reply: the client has left, the server has closed, or a fault lost the reply. */
+/** Ends a connection without a reply: the client disconnected, the server closed, or a fault dropped the reply. */
 export class Disconnected extends Error {
   override readonly name = 'Disconnected';
 }

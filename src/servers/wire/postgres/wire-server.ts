@@ -15,18 +15,18 @@ import { WireSession } from './wire-session.js';
 import { type WireHints, wireHints } from './wire-words.js';
 
 export interface WireServer {
-  /** On 127.0.0.1. */
+  /** The TCP port on 127.0.0.1. */
   readonly port: number;
   readonly user: string;
   readonly password: string;
   /**
-   * Closes the port and all connections. The host gets no further call, not even `close`. If the host or the server
-   * has thrown an unexpected error, the promise then rejects with it, so that the program is not blamed.
+   * Closes the port and all connections. The host gets no further calls, not even `close`. If the host or the server
+   * threw an unexpected error, the promise rejects with it, so that the failure is not attributed to the handler.
    */
   close(): Promise<void>;
 }
 
-/** Serves `host` over the PostgreSQL protocol on a free loopback port. `language` is that of the error hints. */
+/** Serves `host` over the PostgreSQL protocol on a free loopback port. `language` is used for error hints. */
 export async function serveWire(host: SqlHost, language: Language = 'en'): Promise<WireServer> {
   const [user, password] = ['inbox_sim', randomBytes(16).toString('hex')];
   const connections = new Connections(host, { user, password, database: host.database }, wireHints[language]);
@@ -46,7 +46,7 @@ export async function serveWire(host: SqlHost, language: Language = 'en'): Promi
 class Connections {
   readonly unexpectedErrors: unknown[] = [];
   private readonly sockets = new Set<Socket>();
-  /** By the process id that a cancel request names. */
+  /** The sessions, keyed by the process id used in cancel requests. */
   private readonly sessions = new Map<number, { readonly secret: number; readonly calls: HostCalls }>();
   private readonly closing = new AbortController();
   private lastProcessId = 0;

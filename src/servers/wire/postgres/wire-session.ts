@@ -120,8 +120,8 @@ export class WireSession {
 }
 
 /**
- * A valid BEGIN fails only by a fault, which must close the connection. JDBC sends its first statement without waiting
- * for the reply to BEGIN, and that statement would otherwise commit on its own.
+ * A valid BEGIN fails only because of an injected fault, which must close the connection. JDBC sends its first
+ * statement without waiting for the reply to BEGIN, and that statement would otherwise autocommit.
  */
 function beginError(error: unknown): unknown {
   if (!(error instanceof WireError) || ['42601', '0A000'].includes(error.failure.code)) return error;

@@ -18,7 +18,7 @@ interface Backend {
   /** Delayed requests that have not reached the server yet. */
   requestsInFlight: number;
   blocked: { readonly statement: BlockedStatement; readonly onRelease: ReleaseHandler } | null;
-  /** A cache; null if a statement has ended since it was filled. */
+  /** The cached uncommitted changes; reset to null whenever a statement finishes. */
   uncommitted: readonly RowChange[] | null;
 }
 
@@ -163,21 +163,21 @@ export class Connection {
     if (this.#state.kind === 'closing') await this.close();
   }
 
-  /** The client finds out that the connection is gone. Only the first call counts. */
+  /** Records that the client detected the connection loss. Later calls have no effect. */
   lose(lostInTransaction: boolean): void {
     const state = this.#state;
     if (state.kind === 'open') this.#state = { kind: 'lost', backend: state.backend, lostInTransaction };
     else if (state.kind === 'killed') this.#state = { kind: 'closed', kill: state.kill, lostInTransaction };
   }
 
-  /** The client disconnects. It cannot close a connection that it has lost: the server must notice that loss itself. */
+  /** The client disconnects. It cannot close a connection that it lost: the server must notice that loss itself. */
   async disconnect(): Promise<void> {
     if (!this.lost) await this.close();
   }
 
   /** Ends the session and rolls back its transaction. Requests in flight are executed first. */
   async close(): Promise<void> {
-    // Two losses may be noticed at once, and the first may have unblocked this session.
+    // Two connection losses may be detected at the same time, and the first may have unblocked this session.
     if (this.lockWaits.hasResult(this.session)) this.lockWaits.recordResults();
     this.lose(this.inTransaction);
     const backend = this.#backend;

@@ -6,7 +6,8 @@ import type { SqlWorld } from '../operations/sql-call.js';
 import type { Connection } from './connection.js';
 
 /**
- * The database connections of a participant until it crashes or stops, by session. The default session is called ''.
+ * A participant's database connections, by session name. They last until it crashes or stops. The default session is
+ * named ''.
  */
 export class Connections {
   readonly #bySession = new Map<string, Connection>();

@@ -15,7 +15,8 @@ import type { KafkaWorld } from '../world/kafka-world.js';
 type ConcludedRecord = Omit<LogRecord, 'timestamp'>;
 
 /**
- * The Kafka consumer of a participant until it crashes or stops. Wraps the client and copies its events into the trace.
+ * A participant's Kafka consumer, which lasts until the participant crashes or stops. Wraps the client and copies its
+ * events into the trace.
  */
 export class ConsumerSession {
   /** The partition that a fetch reads first if it has records; null for round robin. */
@@ -24,7 +25,7 @@ export class ConsumerSession {
   #started = false;
   #frozen = false;
   #hasFailed = false;
-  /** The client's events and the broker's reports of its commits that are not in the trace yet. */
+  /** Client events and the broker's offset commit events that are not in the trace yet. */
   readonly #pendingEvents: (ConsumerEvent | OffsetCommitted)[] = [];
 
   constructor(
@@ -102,7 +103,7 @@ export class ConsumerSession {
     this.world.recordKafkaEvents();
   }
 
-  /** Between two units of work a program waits in poll. */
+  /** Blocks in poll, as a program does between two units of work. */
   waitInPoll(): void {
     this.client.waitInPoll();
   }
@@ -166,8 +167,8 @@ export class ConsumerSession {
   }
 
   /**
-   * Puts the broker's report of a commit in its place among the client's events. The trace leaves out a commit in the
-   * background that repeats the offset.
+   * Queues the broker's offset commit event in order with the client's events. A background commit of an unchanged
+   * offset is omitted from the trace.
    */
   #queueCommit(inBackground: boolean): void {
     this.#pendingEvents.push(...this.client.takeEvents());
@@ -200,7 +201,7 @@ export class ConsumerSession {
     switch (event.kind) {
       case 'position-moved': {
         const { partition, offset, cause } = event;
-        // The fetch has already moved the trace past a marker between two of its records.
+        // If a transaction marker lies between two fetched records, the traced position is already past it.
         const traced = this.world.recorder.monitor.world.position(this.owner, topic, partition) ?? -1;
         return cause === 'skipped' && offset <= traced
           ? null

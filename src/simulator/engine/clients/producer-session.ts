@@ -14,7 +14,7 @@ export interface PreparedRecord {
   readonly timestamp: Instant | null;
 }
 
-/** The Kafka producer of a participant until it crashes or stops. */
+/** A participant's Kafka producer, which lasts until the participant crashes or stops. */
 export class ProducerSession {
   #client: Producer | null = null;
 

@@ -35,7 +35,10 @@ export interface Timeout {
   readonly failure: Failure;
 }
 
-/** The timeouts that a statement may read or set by name; null if it uses none, not even through a list of settings. */
+/**
+ * Returns the timeout settings that a statement names. Returns null if it cannot access any, even by listing all
+ * settings.
+ */
 function timeoutsIn(statement: string): TimeoutSetting[] | null {
   if (!/_timeout|pg_settings|show/i.test(statement)) return null;
   const isNamed = (name: string) =>

@@ -59,12 +59,14 @@ function printAs(row: ExpectedRow, pattern: ExpectedRow, columns: readonly strin
   return printNamed(namedColumns(pattern).map((name) => [name, value(name)]));
 }
 
-/** Sorted; empty for a row written as a list. */
+/** Returns the row's column names, sorted. A row written as a list has none. */
 function namedColumns(row: ExpectedRow): string[] {
   return isList(row) ? [] : Object.keys(row).sort();
 }
 
-/** What a scenario can expect of a record. `stored` is undefined if the log no longer has it. */
+/**
+ * Returns the record fields that a scenario can assert on. `stored` is undefined if the record is no longer in the log.
+ */
 export function recordFields(
   { topic, partition, offset, event }: RecordRef,
   stored?: StoredRecord,
@@ -93,7 +95,7 @@ export function printRecords(expected: readonly ExpectedRecord[], found: readonl
   ];
 }
 
-/** A transaction marker must not pass for a record without an event id, so each shows what it is. */
+/** Prints an actual log entry so that a transaction marker is never mistaken for a record without an event id. */
 function printFound(found: ExpectedRecord, parts: readonly string[]): string {
   if (parts.includes('marker') === Boolean(found.marker)) return printRecord(found, parts);
   return printRecord(found, found.marker ? ['offset', 'marker'] : ['offset', 'event']);

@@ -30,7 +30,7 @@ export class ExpectationChecker {
     readonly variant: string | undefined,
     defaultVariant: string | undefined,
     finalViolations: ExpectedViolations | null,
-    /** Whether the variant has other steps than the scenario as written. */
+    /** Whether the variant's steps differ from the scenario's default steps. */
     readonly hasOwnSteps = false,
   ) {
     this.#checksAll = variant === defaultVariant || !this.#namesVariant(finalViolations);
@@ -42,7 +42,10 @@ export class ExpectationChecker {
     if (this.#checksAll) this.#emit({ line, subject, expected, found });
   }
 
-  /** A wrong variant may well fail, but invalid SQL (class 42) in its own steps is a mistake in the scenario. */
+  /**
+   * Errors are normal in a buggy variant, but invalid SQL (class 42) in the variant's steps is an error in the
+   * scenario.
+   */
   unexpectedError(line: number, code: string): void {
     if (this.#checksAll || (this.hasOwnSteps && code.startsWith('42'))) {
       this.#emit({ line, subject: 'error', expected: ['-'], found: [code] });

@@ -54,7 +54,7 @@ function topicsOfGroup(name: string, { groups }: WorldState): readonly string[] 
   return group ? topicsOf(group) : [];
 }
 
-/** Names the topics only if there are several. */
+/** Formats a partition list, with topic names only if there are several topics. */
 function printPartitions(partitions: ExpectedPartitions, topics: readonly string[]): string {
   const names = topics.flatMap((topic) =>
     sorted(partitions.filter((each) => (each.topic ?? topic) === topic).map(({ partition }) => partition)).map(

@@ -79,7 +79,7 @@ function checkExpectedErrors(
   checker.compare(line, 'error', expected, found);
 }
 
-/** `expected` if that is a name of the error, or else its code. */
+/** Returns `expected` if it is one of the error's names, otherwise the error code. */
 function nameOf({ code, exception = exceptionOf(code) }: OperationError, expected: string): string {
   // An error that the client raises itself has the exception as its code.
   return expected === exception || exceptionOf(expected) === code ? expected : code;

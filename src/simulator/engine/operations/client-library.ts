@@ -1,4 +1,5 @@
-// The half of a call that knows the client library: what the application gets for each thing that the server may do.
+// The client side of a call: how each client library turns the server's behavior into a value or error for the
+// application.
 
 import type { SqlResult } from '../../../common/model/sql.js';
 import { EffectError, KafkaError, SqlError } from '../../programs/ports.js';
@@ -29,7 +30,10 @@ export const kafkaClient: ClientLibrary = {
   noReply: () => ({ error: new KafkaError('REQUEST_TIMED_OUT', 'no answer came in time', 'TimeoutException') }),
 };
 
-/** For a join or a leave. The application does not see their timeout, but a scenario can still expect it. */
+/**
+ * The client for join and leave requests. It hides their timeouts from the application, but a scenario can still expect
+ * them.
+ */
 export const silentKafkaClient: ClientLibrary = {
   ...kafkaClient,
   noReply: () => ({ value: undefined, swallowed: new KafkaError('REQUEST_TIMED_OUT', 'no answer came in time', null) }),

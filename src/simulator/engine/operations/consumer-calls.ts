@@ -74,7 +74,7 @@ export class FetchCall extends KafkaCall {
     return injectedFailure(code, pollException('fetch', code), this.#resultFor([]));
   }
 
-  /** Null if the consumer has simply read everything. */
+  /** Explains why a fetch returned nothing. Returns null if the consumer is simply caught up. */
   #findObstacle(): FetchObstacle | null {
     const { client, group } = this.consumer;
     const state = client.membershipState;
@@ -134,7 +134,7 @@ export class CommitOffsetCall extends KafkaCall {
   }
 
   /**
-   * The client handles an injected error like a real one. For a sync commit, a retriable error stands for all retries
+   * The client handles an injected error like a real one. For a sync commit, a retriable error represents all retries
    * within `default.api.timeout.ms`: the commit throws TimeoutException, although the clock does not advance.
    */
   async refuse(code: string): Promise<ServerResult> {
@@ -158,7 +158,8 @@ export class CommitOffsetCall extends KafkaCall {
     if (this.async) isNew = client.deliver(this.#sentCommit(), now);
     else client.sendCommit(this.#sentCommit(), now);
     this.consumer.recordEvents();
-    // A later commit has already delivered this one. Stored traces show it once more, unless it is overwritten.
+    // A later commit already delivered this one. For compatibility with stored traces, record it again unless it was
+    // overwritten.
     if (!isNew && world.broker.committed(name, topic, partition)?.offset === offset)
       world.recorder.emit({
         kind: 'offset-committed',
@@ -188,7 +189,10 @@ export class JoinCall extends KafkaCall {
     return successResult({ kind: 'membership', group: this.consumer.group.name });
   }
 
-  /** The poll throws or keeps retrying. Either way the consumer is subscribed and joins on its next attempt. */
+  /**
+   * Handles a rejected join. The poll throws or keeps retrying; either way, the consumer is subscribed and joins on its
+   * next attempt.
+   */
   async refuse(code: string): Promise<ServerResult> {
     const exception = pollException('join', code);
     this.consumer.subscribe();
@@ -218,7 +222,7 @@ export class LeaveCall extends KafkaCall {
     return successResult({ kind: 'membership', group: this.consumer.group.name });
   }
 
-  /** The client closes anyway. The group notices when the session times out. */
+  /** Handles a rejected leave. The client closes anyway, and the group notices when the session times out. */
   async refuse(code: string): Promise<ServerResult> {
     this.consumer.end('leave-lost');
     return injectedFailure(code, pollException('leave', code));

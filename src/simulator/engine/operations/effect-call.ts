@@ -3,7 +3,10 @@ import type { Recorder } from '../recorder.js';
 import { effectClient } from './client-library.js';
 import { failureResult, type ServerCall, type ServerResult, successResult } from './server-call.js';
 
-/** A call to an outside system, such as a mail or a charge. It happens on arrival and cannot be rolled back. */
+/**
+ * A call to an external system, such as sending an email or charging a card. It takes effect on arrival and cannot be
+ * rolled back.
+ */
 export class EffectCall implements ServerCall {
   readonly name = 'effect';
   readonly client = effectClient;

@@ -44,7 +44,7 @@ export function itemAccessResult(
 
 type SqlSummary = Extract<OperationResult, { kind: 'sql' }>;
 
-/** Null if the result lacks a column that `reads` names. */
+/** Returns null if the result lacks a column that `reads` names. */
 function readItem(
   { item, key, value }: NonNullable<ItemAccess['reads']>,
   { columns, rows }: Pick<SqlSummary, 'columns' | 'rows'>,

@@ -5,8 +5,8 @@ import { kafkaClient } from './client-library.js';
 import { type ClientLibrary, type Failure, failureResult, type ServerCall, type ServerResult } from './server-call.js';
 
 /**
- * The base of all Kafka requests, which the simulated client takes to `Broker.handle`. Unlike in PostgreSQL, a lost
- * connection rolls nothing back.
+ * The base class of all Kafka requests, which the simulated client passes to `Broker.handle`. Unlike in PostgreSQL, a
+ * lost connection rolls nothing back.
  */
 export abstract class KafkaCall implements ServerCall {
   abstract readonly name: KafkaOperation | TransactionOperation;
@@ -39,7 +39,7 @@ export abstract class KafkaCall implements ServerCall {
   async setInFlight(): Promise<void> {}
 }
 
-/** The client's work before sending, which may refuse to send. */
+/** Creates a Kafka client that runs `work` before sending. `work` may reject the request. */
 export function preparing(work: () => void): ClientLibrary {
   const prepare = () => {
     try {

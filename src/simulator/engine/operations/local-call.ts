@@ -6,7 +6,7 @@ import type { ProducerSession } from '../clients/producer-session.js';
 import { preparing } from './kafka-call.js';
 import type { ServerCall } from './server-call.js';
 
-/** Makes a call that sends nothing. Returns it as a failing operation if the client refuses it, and otherwise null. */
+/** Makes a call that sends no request. Returns a failing operation if the client rejects the call, otherwise null. */
 export function refusedLocalCall(name: LocalCall, call: () => void, producerState?: ProducerState): ServerCall | null {
   try {
     call();

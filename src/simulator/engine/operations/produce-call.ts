@@ -62,7 +62,7 @@ export class ProduceCall extends KafkaCall {
       return ack;
     } catch (error) {
       if (error instanceof KafkaRefusal && error.message === injectedMessage) {
-        // Like an injected fault, the refusal stands for all the client's retries.
+        // As with an injected fault, one rejection represents all of the client's retries.
         client.handleSendError(enqueued, error.code);
         throw new KafkaRefusal(error.code, error.message, this.#exceptionFor(error.code));
       }

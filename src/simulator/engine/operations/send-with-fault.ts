@@ -119,7 +119,7 @@ function waitForLock(operation: PendingOperation, timing: ResultTiming, result: 
   return { kind: 'waiting' };
 }
 
-/** By now the sender may be dead or frozen, and the server may be down. */
+/** Delivers a delayed request. By now the sender may be dead or frozen, and the server may be down. */
 async function deliverLateRequest(operation: PendingOperation): Promise<void> {
   const { sender, call, resume } = operation;
   if (call.isServerDown()) {

@@ -26,7 +26,7 @@ export interface ServerResult {
   readonly inTransaction?: boolean;
   /** The server executed the request but sends no reply. */
   readonly unanswered?: boolean;
-  /** The client has done it all by itself. */
+  /** Set if the client completed the call without contacting the server. */
   readonly isLocal?: true;
   /** Set if the request waits for a lock and has no result yet. */
   readonly blocked?: LockWait;
@@ -46,7 +46,7 @@ export interface LockWait {
 /** What the application gets if no reply comes: an error, or a value if the client library swallows the error. */
 export type NoReply = { readonly error: Error } | { readonly value: unknown; readonly swallowed?: Error };
 
-/** The client's half of a call. */
+/** The client side of a call. */
 export interface ClientLibrary {
   /** Does the client's work before sending. Returns an error if the client refuses to send. */
   prepare?(): Error | null;
@@ -55,9 +55,9 @@ export interface ClientLibrary {
    * value or the Error for the application. Without it the application gets the reply.
    */
   receive?(reply: unknown): unknown;
-  /** Called when the trace has the reply. */
+  /** Called after the reply is recorded in the trace. */
   afterReply?(): void;
-  /** Whether the prepared call needs no request after all. No fault and no outage can then hit it. */
+  /** Whether the prepared call turned out to need no request. If so, faults and outages cannot affect it. */
   sendsNothing?(): boolean;
   /** The error that the client library throws for a failure. */
   errorFor(failure: Failure): Error;
@@ -65,8 +65,8 @@ export interface ClientLibrary {
 }
 
 /**
- * One request, ready to be sent. Its methods are the server's half. Every kind of operation implements this interface,
- * so that `sendWithFault` can apply the same faults to all of them.
+ * One request, ready to be sent. Its methods are the server side of the call. Every kind of operation implements this
+ * interface, so that `sendWithFault` can apply the same faults to all of them.
  */
 export interface ServerCall {
   readonly name: Operation;
@@ -78,7 +78,7 @@ export interface ServerCall {
   /** The values of the step's expressions. They distinguish the requests of one step. */
   readonly values?: readonly SqlValue[];
   readonly sql?: SentSql;
-  /** Set for a statement of an own program that takes no fault or pause. */
+  /** Set for an external handler's statement that is exempt from faults and pauses. */
   readonly isPassive?: boolean;
   /** The current state of the sender's transactional producer, if the call goes through one. */
   readonly producerState?: ProducerState | undefined;

@@ -39,7 +39,7 @@ export class TransactionCall extends KafkaCall {
     return successResult(this.#summary());
   }
 
-  /** A retriable error stands for all retries within `max.block.ms`, although the clock does not advance. */
+  /** A retriable error represents all retries within `max.block.ms`, although the clock does not advance. */
   async refuse(code: string): Promise<ServerResult> {
     return injectedFailure(code, this.#prepared().refuse(code));
   }

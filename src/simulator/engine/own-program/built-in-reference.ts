@@ -1,4 +1,4 @@
-// Finds out what the built-in variant does with the records of a run, by playing them in a fresh world without faults.
+// Determines how the built-in variant handles a run's records, by replaying them in a fresh world without faults.
 
 import { present } from '../../../common/base/assert.js';
 import { isApplied } from '../../../common/model/names.js';
@@ -24,16 +24,19 @@ import { FaultPlan } from '../operations/fault-plan.js';
 import { Recorder } from '../recorder.js';
 import { World, type WorldOptions } from '../world/world.js';
 
-/** Records that the program never got still show whether the built-in variant can run. */
+/**
+ * How many leading records to replay even if they were never delivered. They still show whether the built-in variant
+ * can run.
+ */
 const undeliveredRecords = 10;
 const cachedReferences = 100;
 
-/** `check` and `explore` play the same records many times. */
+/** Cached because `check` and `explore` replay the same records many times. */
 const cache = new WeakMap<object, Map<string, ReadonlyMap<string, Handling>>>();
 
 /**
- * The verdict of `matches-built-in` on a finished run; empty without own programs. Close the world first, because this
- * may reset its server.
+ * Checks `matches-built-in` for a finished run. Returns no verdicts if there are no external handlers. Close the world
+ * first, because this may reset its server.
  */
 export async function judgeOwnPrograms({ options }: World): Promise<NamedVerdict[]> {
   const { scenario, branch, recorder } = options;
@@ -57,7 +60,10 @@ export async function judgeOwnPrograms({ options }: World): Promise<NamedVerdict
   return verdict ? [{ name: matchesBuiltIn, applies: true, ...verdict }] : [];
 }
 
-/** If not, what the built-in variant violates says nothing about what a correct program can keep. */
+/**
+ * Whether the built-in variant can run in this scenario. If it cannot, its violations say nothing about what a correct
+ * program can guarantee.
+ */
 export function canBuiltInRun(verdicts: readonly { readonly reason?: NamedVerdict['reason'] }[]): boolean {
   return !verdicts.some(({ reason }) => reason?.code === 'built-in-cannot-run');
 }
@@ -69,7 +75,7 @@ function groupOf({ consumer }: ProcessSpec, { groups }: WorldOptions['branch']) 
   );
 }
 
-/** One record for each distinct content, if the processes got any. */
+/** Returns the records to replay, deduplicated by content. Returns none if the processes received none. */
 function recordsFor(
   processes: readonly string[],
   topics: readonly string[],
@@ -111,7 +117,9 @@ interface Played {
   readonly error: { readonly text: string; readonly isData: boolean } | null;
 }
 
-/** A record with the id of another one needs a fresh database to show its own row. */
+/**
+ * Replays all records. A record that shares its event id with another needs a fresh database, or it would write no row.
+ */
 async function playAll(
   spec: ProcessSpec,
   records: readonly RecordAppended[],
@@ -177,7 +185,7 @@ function resultOf(events: readonly TraceEvent[], { monitor, serverMessages }: Re
   return { outcome: 'failed', rows: [], error: { text, isData } };
 }
 
-/** Leaves out the columns that get a default or the time, which need not be equal. */
+/** Returns the inserted rows, without the columns set to a default or the current time, which may differ. */
 function rowsOf(events: readonly TraceEvent[], world: WorldState): ReferenceRow[] {
   return eventsOf(events, 'operation').flatMap(({ sql }) => {
     const [, table = '', names = '', values = ''] = builtInInsert.exec(sql?.text ?? '') ?? [];
@@ -195,8 +203,8 @@ function rowsOf(events: readonly TraceEvent[], world: WorldState): ReferenceRow[
 const builtInInsert = /^INSERT INTO (\w+) ?\((.*?)\)\s+VALUES \((.*)\)/;
 
 /**
- * The built-in variant defines what a valid event is only for its own schema and format. On another schema it can tell no
- * more than that a text is no JSON object.
+ * Classifies records by how the built-in variant handled them. That variant defines a valid event only for the built-in
+ * schema and format. With another schema, it can detect only that a value is not a JSON object.
  */
 function classify(played: readonly Played[], isBuiltInSchema: boolean): Map<string, Handling> {
   const storesSome = played.some(({ error }) => !error);

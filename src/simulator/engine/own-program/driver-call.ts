@@ -11,27 +11,28 @@ import type { ErrorReply } from './refusal-reply.js';
 
 export interface DriverRequest extends HostRequest {
   readonly isDescribe: boolean;
-  /** Whether the program sent it while it had no record to handle. */
+  /** Whether the program sent the request while it was not handling a record. */
   readonly isBetweenRecords: boolean;
   isCancelled: boolean;
-  /** Only the first reply counts. */
+  /** Sends the reply to the program. Later calls are ignored. */
   reply(reply: HostReply<SqlResult>): void;
 }
 
 export interface Triaged {
-  /** Null for a driver's housekeeping. */
+  /** The operation name; null for driver housekeeping, such as a ping. */
   readonly operation: SqlOperation | null;
   /**
-   * - `active`: an operation that takes faults and pauses;
-   * - `passive`: the trace shows it, but it takes neither;
-   * - `hidden`: the trace shows it only if it waits for a lock, or if its transaction turns out to be the handler's.
+   * How the engine treats the statement:
+   * - `active`: traced, and subject to faults and pauses;
+   * - `passive`: traced, but exempt from faults and pauses;
+   * - `hidden`: traced only if it waits for a lock, or if its transaction turns out to belong to the handler.
    */
   readonly role: 'active' | 'passive' | 'hidden';
 }
 
 export interface DriverHost {
   readonly world: SqlWorld;
-  /** Whether the session with this name at the server belongs to a connection that the program can still use. */
+  /** Whether the named server session belongs to a connection that the program can still use. */
   holds(session: string): boolean;
   refuse(refusal: EngineRefusal): ErrorReply;
 }
@@ -45,10 +46,10 @@ export const cancelled: Failure = {
 
 const completionUnknown: Failure = { ...cancelled, code: '40003', message: 'no reply to COMMIT came in time' };
 
-/** A statement from the driver of an own program. */
+/** A statement sent by an external handler's database driver. */
 export class DriverCall extends SqlCall implements ProgramCall {
   waitsForSender = false;
-  /** Set if the statement has run before it enters the trace. */
+  /** The result, if the statement was executed before being added to the trace. */
   executed: ServerResult | null = null;
   isPassive: boolean;
   errorReply: HostReply<never> = { kind: 'lost' };
@@ -62,7 +63,7 @@ export class DriverCall extends SqlCall implements ProgramCall {
       if (this.waitsForSender) this.sent.reply(this.errorReply);
       return this.#library.errorFor(failure);
     },
-    // A driver would wait for ever on a kept connection, so it gets statement_completion_unknown instead of silence.
+    // A driver would wait forever on an open connection, so reply with statement_completion_unknown instead.
     noReply: () =>
       this.connection.lost ? this.#library.noReply() : { error: this.client.errorFor(completionUnknown) },
   };

@@ -4,23 +4,23 @@ import { type Database, type DriverSession, EngineRefusal } from '../../../serve
 import type { Connection } from '../clients/connection.js';
 import type { ServerCall } from '../operations/server-call.js';
 
-/** A connection that an own program has opened. */
+/** A connection that an external handler has opened. */
 export interface DriverConnection {
   readonly connection: Connection;
   readonly session: DriverSession;
   transaction: HostSession['transaction'];
   /** The open transaction, or else the latest statement. */
   current: DriverTransaction;
-  /** Whether it has sent an operation for the current record. */
+  /** Whether the connection sent an operation for the current record. */
   hasOperations: boolean;
-  /** Null while it has sent only housekeeping. `handler` stays once it is set. */
+  /** Who uses the connection; null while it has sent only housekeeping. Once set to `handler`, it never changes. */
   usedBy: 'handler' | 'other' | null;
 }
 
-/** A statement of an own program, ready to enter the trace. */
+/** An external handler's statement, ready to be added to the trace. */
 export interface ProgramCall extends ServerCall {
   isPassive: boolean;
-  /** Whether it has had to wait for another connection of its program, which therefore keeps running. */
+  /** Whether the statement was blocked by another connection of the same program. If so, the program keeps running. */
   readonly waitsForSender: boolean;
   /** The reply if the call fails. */
   readonly errorReply: HostReply<never>;
@@ -28,16 +28,16 @@ export interface ProgramCall extends ServerCall {
 }
 
 export interface DriverTransaction {
-  /** True from the first statement that concerns the record. */
+  /** Whether the transaction belongs to the handler. Set by the first statement that relates to the current record. */
   isHandlers: boolean;
-  /** The statements that it has run before that. */
+  /** The statements that ran before the transaction was attributed to the handler. */
   readonly held: ProgramCall[];
-  /** Whether it has run nothing but its BEGIN. */
+  /** Whether the transaction has run only BEGIN. */
   isEmpty: boolean;
   triesToWrite: boolean;
-  /** Whether a command tag has shown a written row. */
+  /** Whether any command tag reported a written row. */
   hasWritten: boolean;
-  /** Set once the engine has waited in vain for its end. */
+  /** Set after the engine timed out waiting for the transaction to end. */
   staysOpen: boolean;
 }
 
@@ -45,9 +45,9 @@ export function newTransaction(): DriverTransaction {
   return { isHandlers: false, held: [], isEmpty: true, triesToWrite: false, hasWritten: false, staysOpen: false };
 }
 
-/** SQL that neither engine runs, sent by a program before it handled its first record. */
+/** A program sent SQL that neither PostgreSQL engine supports, before it handled its first record. */
 export class StartUpRefusal extends EngineRefusal {
-  /** Sequelize's `findOrCreate` creates a function, and is no migration. */
+  /** Whether the SQL looks like a migration. Functions are excluded, because Sequelize's `findOrCreate` creates one. */
   get isMigration(): boolean {
     const [, words = '', code = ''] = this.sessions;
     return ['schema-change', 'role', 'schema', 'extension'].includes(code) && !words.includes('FUNCTION');
@@ -59,8 +59,8 @@ interface Connector {
 }
 
 /**
- * The sessions of all own programs in a world. Each has a unique name at the server, which depends on the timing of
- * pools. The trace shows `Connection.name` instead.
+ * The sessions of all external handlers in a world. Their unique server-side names depend on connection pool timing, so
+ * the trace uses `Connection.name` instead.
  */
 export class DriverSessions {
   readonly #byServerName = new Map<string, Connection>();
@@ -85,7 +85,10 @@ export class DriverSessions {
     return new EngineRefusal(reason, this.tracedNames(sessions), obstacle);
   }
 
-  /** A program gets a refusal as an SQL error. However it handles that error, the run proves nothing. */
+  /**
+   * Remembers the first refusal. The program receives it as an SQL error, but the run is invalid no matter how the
+   * program handles that error.
+   */
   noteRefusal({ reason, sessions, obstacle }: EngineRefusal, isStartUp: boolean): void {
     this.#refusal ??= new (isStartUp ? StartUpRefusal : EngineRefusal)(reason, this.tracedNames(sessions), obstacle);
   }

@@ -17,7 +17,7 @@ export interface SessionHost extends DriverHost {
   /** Runs `task` when the program has its turn. */
   enqueue(task: Task): void;
   /**
-   * If the embedded PostgreSQL refuses a call only because of a transaction of the same program, runs `task` after that
+   * If the embedded PostgreSQL rejects a call only because of a transaction of the same program, runs `task` after that
    * transaction and returns true.
    */
   postponeRefused(refusal: EngineRefusal, task: Task): boolean;
@@ -25,11 +25,11 @@ export interface SessionHost extends DriverHost {
   serve(session: QueuedSession, request: DriverRequest): Promise<void>;
 }
 
-/** A connection as the program sees it. Its calls come at any time, so they only queue tasks. */
+/** A connection as the program sees it. Calls can arrive at any time, so each method only queues a task. */
 export class QueuedSession implements HostSession {
   /** The statement that has no reply yet. */
   pending: DriverRequest | null = null;
-  /** Null until the first task needs it. */
+  /** The underlying connection; null until the first task opens it. */
   driver: DriverConnection | null = null;
   #isClosed = false;
 
@@ -98,8 +98,8 @@ export class QueuedSession implements HostSession {
   }
 
   /**
-   * Runs a call that is no operation. A spare session stands in for a killed one, so the program learns of the kill
-   * from its next operation, whether or not its pool pings first.
+   * Runs a call that is not an operation. If the session was killed, a spare one is used, so the program detects the
+   * kill on its next operation whether or not its pool pings first.
    */
   async withLiveSession<T>(act: (driver: DriverConnection) => Promise<T>): Promise<T> {
     const driver = this.open();

@@ -1,4 +1,4 @@
-// Names the operations of an own program from its SQL alone.
+// Derives operation names from an external handler's SQL.
 
 import type { SqlOperation } from '../../../common/model/names.js';
 import type { TableInfo } from '../../../common/model/sql.js';
@@ -10,12 +10,13 @@ import type { Program } from '../../programs/program.js';
 
 const housekeepingCommands = ['set', 'reset', 'show', 'discard', 'deallocate', 'unlisten', 'close'];
 
-/** Words that precede a parenthesis in a driver's ping or in its questions about the server. */
+/** Function names and keywords that precede a parenthesis in a driver's pings and server metadata queries. */
 const housekeepingCalls = /^(?:select|values|cast|varchar|version|now|set_config|current_\w+|to_reg\w+)$/;
 
 /**
- * Returns null for a driver's housekeeping, whose timing depends on its pool. A statement that writes both a marker and
- * an effect is `tryInbox`. `statements` are those of the replaced program: the scenario's faults use their names.
+ * Infers a statement's operation name. Returns null for driver housekeeping, whose timing depends on the pool. A
+ * statement that writes both an inbox row and a business row is `tryInbox`. `statements` come from the replaced
+ * built-in program, because the scenario's faults refer to their names.
  */
 export function operationNameOf(
   text: string,

@@ -3,7 +3,7 @@ import type { Connection } from '../clients/connection.js';
 import type { DriverConnection } from './driver-sessions.js';
 import type { QueuedSession } from './host-session.js';
 
-/** The connections of one start of an own program. */
+/** The connections that an external handler opened since it last started. */
 export class ProgramConnections {
   /** The connection of the latest operation. */
   latest: Connection | null = null;
@@ -19,7 +19,7 @@ export class ProgramConnections {
     this.#sessions.push(session);
   }
 
-  /** Whether the program has lost its last connection and has not opened another. */
+  /** Whether the program lost its last connection and has not opened another. */
   get isCutOff(): boolean {
     this.#forgetLost();
     return this.#hasLost && this.#sessions.length === 0;
@@ -29,12 +29,12 @@ export class ProgramConnections {
     return this.#sessions.flatMap(({ driver }) => (driver && !driver.connection.lost ? driver : []));
   }
 
-  /** The connections that have a transaction of the handler open, or that wait for a lock. */
+  /** The connections that are in a handler transaction or are waiting for a lock. */
   get busy(): Connection[] {
     return this.drivers.map(({ connection }) => connection).filter((each) => each.inTransaction || each.blocked);
   }
 
-  /** The open transactions that are not the handler's and that may end in a moment. */
+  /** Returns the connections with an open background transaction that may end soon. */
   otherTransactions(except?: DriverConnection): DriverConnection[] {
     return this.drivers.filter((driver) => {
       const { transaction, current, connection } = driver;
@@ -48,7 +48,7 @@ export class ProgramConnections {
     return this.#sessions.find(({ driver, pending }) => pending && driver?.connection.blocked);
   }
 
-  /** A session has the name of its process, or `process.2` and so on while other connections are in use. */
+  /** Names a session after its process, or `process.2` and so on while other connections are in use. */
   nameSession(connection: Connection): void {
     if (connection.inTransaction) return;
     const taken = this.busy.map(({ name }) => name);
@@ -60,11 +60,14 @@ export class ProgramConnections {
 
   async disconnectAll(): Promise<void> {
     const open = this.drivers.map(({ connection }) => connection);
-    // Close the waiting sessions first: the end of the others would let their statements run.
+    // Close the blocked sessions first: closing the others would release locks and let the blocked statements run.
     for (const connection of [...open.filter(({ blocked }) => blocked), ...open]) await connection.disconnect();
   }
 
-  /** Ends the sessions in use, or else the one used last. The number of idle ones depends on the pool. */
+  /**
+   * Kills the busy sessions, or the most recently used one if none is busy. Other idle sessions are skipped, because
+   * their number depends on the pool.
+   */
   async killSessions(): Promise<void> {
     const busy = this.busy.sort((one, other) => Number(other.blocked) - Number(one.blocked));
     const idle = this.latest ? [this.latest] : [];

@@ -23,8 +23,8 @@ import { Triage } from './triage.js';
 const { ownProgram: bounds } = limits;
 
 /**
- * Runs an own program from its first record to a crash or a restart. The program's calls wait in one queue, which only
- * its unit of work reads. They therefore never overlap with each other or with anything else that the engine does.
+ * Runs an external handler from its first record to a crash or a restart. The program's calls wait in one queue, which
+ * only its unit of work reads. They therefore never overlap with each other or with anything else that the engine does.
  */
 export class ProgramHost implements StatementHost {
   readonly connections: ProgramConnections;
@@ -36,7 +36,7 @@ export class ProgramHost implements StatementHost {
   #turn: Turn | null = null;
   #hasFailed = false;
   #answers = 0;
-  /** Once set, waiting for a clean-up would only slow down every record. */
+  /** Set if the program leaves transactions open. Waiting for its cleanup would then only slow down every record. */
   #leavesTransactionsOpen = false;
 
   constructor(
@@ -104,7 +104,7 @@ export class ProgramHost implements StatementHost {
 
   async #handle(consumed: ConsumedRecord, places: EventIdPlaces | undefined, turn: Turn): Promise<ProgramAnswer> {
     const { topic, partition, offset, key, value, headers } = consumed;
-    // A strict decoder would refuse a key that it does not know, so only a program that needs the headers gets them.
+    // A strict decoder would reject an unknown key, so send headers only to a program that needs them.
     const needsHeaders = places?.some((place) => place.startsWith('header'));
     const record = { topic, partition, offset, key, value, ...(needsHeaders && { headers }) };
     this.triage.beginRecord(record, eventIdOf(consumed, places));
@@ -133,15 +133,18 @@ export class ProgramHost implements StatementHost {
     return turn.answer;
   }
 
-  /** A program may answer first and roll back afterwards, as with `defer` or `finally`. */
+  /**
+   * Waits for the program's cleanup. It may report its outcome first and roll back afterwards, as with `defer` or
+   * `finally`.
+   */
   async #cleanUp(turn: Turn): Promise<void> {
     const { connections } = this;
-    // A real redelivery leaves a program time to reconnect in the background.
+    // In production, a redelivery takes long enough for a program to reconnect in the background.
     if (turn.answer?.outcome === 'unknown' && turn.handlers.statements === 0)
       await this.#serveWhile(() => connections.isCutOff, bounds.reconnectMilliseconds, turn);
     do {
       await this.#awaitHandler(turn);
-      // Between two turns, a transaction in the background would keep its locks.
+      // Let background transactions finish, or they would hold their locks until the next turn.
       await this.#serveWhile(
         () => connections.otherTransactions().length > 0,
         bounds.otherTransactionMilliseconds,
@@ -168,9 +171,10 @@ export class ProgramHost implements StatementHost {
     while (condition() && turn.waitedMilliseconds < milliseconds) await this.#runNextTask(milliseconds);
   }
 
-  /** Returns false if no task came in time. */
+  /** Runs the next queued task. Returns false if none arrived in time. */
   async #runNextTask(milliseconds: number | null): Promise<boolean> {
-    // A wait for another participant suspends the unit of work, so a statement blocked here waits for its own program.
+    // A wait for another participant suspends the unit of work, so a statement blocked here is waiting on the same
+    // program.
     const { blocked } = this.connections;
     const turn = this.turn;
     const patience = blocked?.driver?.current.isHandlers ? bounds.selfBlockMilliseconds : bounds.answerMilliseconds;

@@ -1,6 +1,6 @@
 import type { ProgramFailed } from '../../trace/program-event.js';
 
-/** Ends a run whose own program cannot continue. */
+/** Ends a run whose external handler cannot continue. */
 export class ProgramStopped extends Error {
   override readonly name = 'ProgramStopped';
 

@@ -1,4 +1,4 @@
-// Recognises the statements with which an own program handles a record.
+// Recognizes which of an external handler's statements relate to the current record.
 
 import type { SqlOperation } from '../../../common/model/names.js';
 import type { DeliveredRecord } from '../../../common/model/own-program.js';
@@ -7,13 +7,13 @@ import { isWord } from '../../../servers/postgres/sql/split.js';
 import { isQuery } from '../../../servers/postgres/sql/statement.js';
 import type { DriverRequest } from './driver-call.js';
 
-/** A handler takes a lock on the event's hash, or asks whether its failed COMMIT went through. */
+/** Functions that a handler calls to lock the event's hash, or to check whether a failed COMMIT took effect. */
 const handlerFunctions = ['pg_advisory_xact_lock', 'pg_xact_status', 'txid_status'];
 
 export interface RecordValues {
   /** The event id, the topic and the key. */
   readonly names: ReadonlySet<string>;
-  /** These, the value, and every text in it. */
+  /** Everything in `names`, plus the record value and every string in it. */
   readonly all: ReadonlySet<string>;
 }
 
@@ -32,19 +32,22 @@ export function recordValues({ topic, key, value }: DeliveredRecord, event: stri
   return { names: event === null ? all : names, all };
 }
 
-/** Whether a statement inserts a marker or an effect, waits for an explicit lock, or has one of the record's values. */
+/**
+ * Whether a statement inserts an inbox row or a business row, waits for an explicit lock, or contains one of the
+ * record's values.
+ */
 export function concernsRecord(
   operation: SqlOperation,
   { statement, parameters, isBetweenRecords }: DriverRequest,
   { names, all }: RecordValues,
 ): boolean {
   const tokens = tokensOf(statement).filter(({ kind }) => kind !== 'comment');
-  // A job in the background may delete old markers or mark rows as published, but it inserts none.
+  // A background job may delete old inbox rows or mark rows as published, but it never inserts them.
   if (operation !== 'sql' && tokens.some((token) => isWord(token, 'insert'))) return true;
   if (isBetweenRecords) return false;
   if (isWord(tokens[0], 'lock') || tokens.some((token) => isWord(token, ...handlerFunctions))) return true;
   const constants = tokens.flatMap(({ kind, value }) => (kind === 'string' || kind === 'dollar-string' ? value : []));
-  // A query for a metric may have a common value, such as a status.
+  // A metrics query may share a common value with the record, such as a status.
   const values = isQuery(statement) ? names : all;
   return [...parameters, ...constants].some((text) => text !== null && hasValue(text, values));
 }

@@ -16,7 +16,7 @@ export interface Turn {
   send(call: ServerCall): Promise<unknown>;
   readonly handlers: { statements: number; errors: number };
   readonly hidden: { statements: number; errors: number };
-  /** Time spent in limited waits since the last operation. A pool's pings do not reset it. */
+  /** The time spent in bounded waits since the last operation. Connection pool pings do not reset it. */
   waitedMilliseconds: number;
   answer: ProgramAnswer | null;
 }
@@ -32,9 +32,9 @@ export interface StatementHost extends SessionHost {
 const { ownProgram: bounds } = limits;
 const undefinedTable = '42P01';
 
-/** Runs the statements of an own program: the handler's as operations, and the others beside the trace. */
+/** Runs an external handler's statements. Those that handle a record become operations; the rest run untraced. */
 export class StatementRunner {
-  /** PostgreSQL's latest message about a table that a statement beside the handler has missed. */
+  /** The latest missing-table error message that PostgreSQL returned for a background statement. */
   missingTable: string | undefined;
 
   constructor(readonly host: StatementHost) {}
@@ -46,7 +46,7 @@ export class StatementRunner {
       : await this.host.triage.of(request, driver);
     this.#count(triaged, request);
     if (triaged.role === 'hidden') return this.#runHidden(session, request, triaged, true);
-    // A short transaction in the background goes first, so that its timing does not change the run.
+    // Let a short background transaction finish first, so that its timing does not affect the run.
     const isAlone = () => this.host.connections.otherTransactions(driver).length === 0;
     const run = () => this.#runOperation(driver, request, triaged);
     if (isAlone()) return run();
@@ -91,7 +91,7 @@ export class StatementRunner {
     if (driver.connection.lost) return request.reply({ kind: 'lost' });
     this.host.turn.waitedMilliseconds = 0;
     for (const other of this.host.connections.otherTransactions(driver)) {
-      // After a BEGIN on one connection, the handler has gone on with another.
+      // The handler sent BEGIN on one connection and then continued on another.
       if (other.current.isEmpty) await this.#adopt(other);
       else other.current.staysOpen = true;
     }
@@ -100,7 +100,10 @@ export class StatementRunner {
     await this.#send(new DriverCall(this.host, driver, request, triaged));
   }
 
-  /** Makes the transaction the handler's, and traces what it has already run. Returns its BEGIN if a fault hits that. */
+  /**
+   * Attributes the transaction to the handler, and traces the statements that already ran. Returns the BEGIN call if a
+   * fault hit it.
+   */
   async #adopt(driver: DriverConnection): Promise<ProgramCall | null> {
     const { current, connection } = driver;
     this.host.connections.nameSession(connection);
@@ -116,7 +119,7 @@ export class StatementRunner {
     return null;
   }
 
-  /** Returns false if the statement has failed. */
+  /** Sends a statement. Returns false if it failed. */
   async #send(call: ProgramCall): Promise<boolean> {
     const turn = this.host.turn;
     try {

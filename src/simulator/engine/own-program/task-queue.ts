@@ -8,7 +8,7 @@ interface Postponed {
   milliseconds: number;
 }
 
-/** Holds what a program asks for until the engine gives the program its turn. */
+/** Queues a program's requests until the engine gives the program its turn. */
 export class TaskQueue {
   readonly #tasks: Task[] = [];
   readonly #postponed: Postponed[] = [];
@@ -24,12 +24,16 @@ export class TaskQueue {
     this.#wake();
   }
 
-  /** Lets other tasks go first until `isReady`, or until the queue has been read for this much real time. */
+  /**
+   * Defers a task until `isReady` returns true, or until the engine has read the queue for `milliseconds` of real time.
+   */
   postpone(task: Task, isReady: () => boolean, milliseconds: number): void {
     this.#postponed.push({ task, isReady, milliseconds });
   }
 
-  /** Returns undefined if no task comes within `milliseconds` of real time. Null waits without a limit. */
+  /**
+   * Takes the next task. Returns undefined if none arrives within `milliseconds` of real time; null means no timeout.
+   */
   async next(milliseconds: number | null): Promise<Task | undefined> {
     const ready = this.#postponed.findIndex((each) => each.milliseconds <= 0 || each.isReady());
     if (ready >= 0) return this.#postponed.splice(ready, 1)[0]?.task;

@@ -1,5 +1,5 @@
-// Tells the handler's statements from everything else that an own program sends: start-up checks, metrics, pollers and
-// the housekeeping of its driver. The decision rests on what a statement does, so it does not depend on timing.
+// Separates record-handling statements from everything else that an external handler sends: startup checks, metrics,
+// pollers and driver housekeeping. The decision is based on what a statement does, so it does not depend on timing.
 
 import type { SqlOperation } from '../../../common/model/names.js';
 import type { DeliveredRecord, OwnProgram } from '../../../common/model/own-program.js';
@@ -13,12 +13,15 @@ import { concernsRecord, type RecordValues, recordValues } from './record-concer
 
 type StatementRole = Triaged['role'];
 
-/** The programs that have sent SQL without a record to handle. A later start may not live long enough to show that again. */
+/**
+ * The programs that sent SQL while not handling a record. Remembered across restarts, because a restarted program may
+ * not run long enough to do it again.
+ */
 const workInBackground = new WeakSet<OwnProgram>();
 
-/** One for each start of a program. */
+/** Classifies a program's statements. Each start of the program gets a new instance. */
 export class Triage {
-  /** False while the program may still be starting. */
+  /** Whether the program has handled a record. Until then, it may still be starting up. */
   hasHandled = false;
   #isBeginExpected = false;
   #values: RecordValues = { names: new Set(), all: new Set() };
@@ -64,8 +67,8 @@ export class Triage {
   }
 
   /**
-   * A BEGIN does not say what it is for. It counts at once only if a program that has finished starting sends it in
-   * reply to a record. Any other BEGIN is held until a statement of its transaction concerns the record.
+   * Whether a BEGIN can be attributed to the handler immediately: a fully started program sent it in response to a
+   * record. Any other BEGIN is held until a statement in its transaction relates to the record.
    */
   #isHandlersBegin({ isBetweenRecords }: DriverRequest, { usedBy, connection }: DriverConnection): boolean {
     // Only the handler's sessions get killed.
@@ -75,7 +78,7 @@ export class Triage {
   }
 }
 
-/** A fault at `commit` belongs to the transaction that wrote. */
+/** Classifies a COMMIT or ROLLBACK. A fault at `commit` must hit the transaction that wrote rows. */
 async function roleOfEnd(operation: SqlOperation, driver: DriverConnection): Promise<StatementRole> {
   const { current, transaction, connection, hasOperations } = driver;
   // A pool may roll back an idle connection.

@@ -44,7 +44,7 @@ interface StepInProgress {
 type Requests = Iterator<ActorRequest | null, void>;
 
 /**
- * A participant without a program: the steps script each of its operations. steps/actor-steps.ts turns a step word into
+ * A participant without a program: the steps script each of its operations. steps/actor-steps.ts turns a step type into
  * requests. This class sends them and handles the modifiers `each`, `as`, `concludes`, `writes` and `reads`.
  */
 export class Actor extends Participant<ActorLife> {
@@ -84,7 +84,7 @@ export class Actor extends Participant<ActorLife> {
     return this.life?.waitingSessions.has(session) ?? false;
   }
 
-  /** Whether the step's own request is one that blocks, and its session or producer still waits for a reply. */
+  /** Whether the step sends a blocking request, and its session or producer is still waiting for a reply. */
   awaitsReplyTo(action: ActorAction): boolean {
     const blocked = blockedBy(action);
     return blocked !== null && this.waitsIn(blocked);
@@ -99,7 +99,7 @@ export class Actor extends Participant<ActorLife> {
     return isHeld ? 'waiting' : 'ready';
   }
 
-  /** How many requests the step would send now. It counts as one if a value is missing. */
+  /** Returns how many requests the step would send now, or 1 if an expression has no value. */
   countRequests(step: Step & ActorAction): number {
     if (!this.life) return 1;
     const { life } = this;
@@ -115,7 +115,9 @@ export class Actor extends Participant<ActorLife> {
     }
   }
 
-  /** The value of each reference in `text` that has one. With `each`, the values for the first and the last item. */
+  /**
+   * Evaluates the references in `text`, skipping those without a value. With `each`, uses the first and the last item.
+   */
   valuesIn(text: string, each: string | null): Record<string, string> {
     const { life } = this;
     const parsed = parseTemplate(text);
@@ -137,8 +139,8 @@ export class Actor extends Participant<ActorLife> {
   }
 
   /**
-   * Returns early if the actor dies or a statement has to wait. A waiting step continues when the reply arrives.
-   * `onFaultError` is called when a fault makes a request return an error.
+   * Runs a step. Returns early if the actor dies or a statement has to wait. A waiting step continues when the reply
+   * arrives. `onFaultError` is called when a fault makes a request return an error.
    * @throws NoValue if an expression has no value.
    */
   async runStep(step: Step & ActorAction, plan: FaultPlan, onFaultError?: () => void): Promise<void> {
@@ -229,11 +231,14 @@ export class Actor extends Participant<ActorLife> {
   }
 }
 
-/** Stands for the producer among the waiting sessions. No database session can have this name. */
+/** The producer's name in the set of waiting sessions. No database session can have this name. */
 const producerSession = ':producer';
 const producerSteps: readonly ActorStep[] = ['produce', 'enqueue', 'ack', 'nack', 'begin-transaction'];
 
-/** SQL blocks its session, and a transactional call its producer. After any other request a step goes on without the reply. */
+/**
+ * Returns the session that a request blocks: the database session for SQL, or the producer for a transactional call.
+ * Other requests do not block, so the step continues without the reply.
+ */
 function blockedBy(action: ActorAction): string | null {
   if (action.action === 'sql') return action.session;
   return TRANSACTION_OPERATIONS.some((name) => name === action.action) ? producerSession : null;

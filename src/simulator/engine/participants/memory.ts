@@ -14,7 +14,7 @@ import type { EnqueuedRecord } from '../../../servers/kafka/producer/producer.js
 import { isJson, type Payload } from '../../scenario/grammar/values.js';
 import type { StepSkipped, ValueShape } from '../../trace/skip-event.js';
 
-/** Something that an actor remembers under a name. */
+/** The value of an actor's variable. */
 export type MemoryValue =
   | { readonly kind: 'value'; readonly value: string | null }
   | {
@@ -112,12 +112,15 @@ function splitItems(value: MemoryValue | undefined): MemoryValue[] | null {
 export interface Scope {
   readonly memory: ActorMemory;
   readonly item: MemoryValue | null;
-  /** A reference without a name means the event of the current `each` record, or else of this record. */
+  /** The last fetched record. A reference without a name resolves to its event, unless `each` has a current record. */
   readonly lastFetched: LogRecord | null;
   eventIdOf(record: NewRecord): string | null;
 }
 
-/** PostgreSQL needs its real transaction ids and OIDs back. Everything else gets the renumbered ones. */
+/**
+ * Who receives an evaluated value. PostgreSQL needs the real transaction ids and OIDs; everything else gets the
+ * renumbered ones.
+ */
 type Recipient = 'other' | 'postgres';
 
 /** @throws NoValue */

@@ -56,7 +56,7 @@ export abstract class Participant<L extends Life> {
     return this.#life?.consumer ?? null;
   }
 
-  /** Starts with the initial memory and new clients, including a new producer session (rule P7). */
+  /** Starts the participant with the initial memory and new clients, including a new producer session (rule P7). */
   start(): void {
     const { world, name, group, databases } = this;
     const consumer = this.#consumerSpec && group && new ConsumerSession(world, name, this.#consumerSpec, group);
@@ -83,7 +83,9 @@ export abstract class Participant<L extends Life> {
     this.start();
   }
 
-  /** Like a long GC pause: heartbeats stop and replies stay unread, but the connections stay open. */
+  /**
+   * Freezes the participant, like a long GC pause: heartbeats stop and replies go unread, but connections stay open.
+   */
   freeze(): void {
     const { gate, consumer } = this.requireLife();
     gate.freeze();

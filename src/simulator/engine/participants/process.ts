@@ -88,7 +88,7 @@ export class Process extends Participant<ProcessLife> {
     consumer.start();
   }
 
-  /** Null unless the process is alive and has an own program. */
+  /** Null unless the process is alive and has an external handler. */
   get host(): ProgramHost | null {
     return this.life?.host ?? null;
   }
@@ -100,7 +100,7 @@ export class Process extends Participant<ProcessLife> {
     await host?.connections.disconnectAll();
   }
 
-  /** An own program need not keep a connection between records, so the step counts even without one. */
+  /** An external handler may have no connection between records, so the step succeeds even without one. */
   override async killSession(session: string): Promise<boolean> {
     if (!this.host) return super.killSession(session);
     await this.host.connections.killSessions();
@@ -120,7 +120,7 @@ export class Process extends Participant<ProcessLife> {
     return this.life?.pausedCall?.call ?? null;
   }
 
-  /** The number of its latest unit of work, from 1. */
+  /** The 1-based number of the latest unit of work. */
   get unit(): number {
     return this.#lastUnit;
   }
@@ -196,7 +196,7 @@ export class Process extends Participant<ProcessLife> {
     result: ClientResult,
     plan: FaultPlan,
   ): Promise<void> {
-    // The drain can restart a process between the end of its lock wait and this call, which kills an own program.
+    // The drain can restart a process between the end of its lock wait and this call, which kills an external handler.
     if (life.host && this.life !== life) return;
     const { onResumed } = life;
     life.waiting = false;
@@ -233,7 +233,10 @@ export class Process extends Participant<ProcessLife> {
 
 const builtInNames: ReadonlySet<Operation> = new Set(BUILT_IN_OPERATIONS);
 
-/** The SQL port cannot check this: the program would catch the Bug like any other error. */
+/**
+ * Asserts that the program declares this statement. The SQL port cannot check this, because the program would catch the
+ * `Bug` like any other error.
+ */
 function assertDeclared(spec: ProcessSpec, { name }: ServerCall): void {
   if (builtInNames.has(name) || Object.hasOwn(programOf(spec).statements, name)) return;
   throw new Bug(

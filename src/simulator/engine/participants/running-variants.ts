@@ -35,7 +35,7 @@ export function overriddenProcesses({ processes }: Scenario, override: string | 
   return new Set(changed.map(({ name }) => name));
 }
 
-/** Whether `override` is one of the scenario's own variants, which have other steps. */
+/** Whether `override` is a variant that the scenario defines, with different steps. */
 export function isOwnVariant({ variants }: Scenario, override: string | null): boolean {
   return variants?.some(({ name }) => name === override) === true;
 }

@@ -3,7 +3,7 @@ import { programOf } from '../../programs/registry.js';
 import { type ResolvedVariant, resolveVariant, switchVariant } from '../../programs/resolve-variant.js';
 import type { ProcessSpec } from '../../scenario/setup.js';
 
-/** The explorer builds many worlds from the same specs. */
+/** Cached because the explorer builds many worlds from the same specs. */
 const cache = new WeakMap<ProcessSpec, Map<string | undefined, ResolvedVariant>>();
 
 /** The variant that a process runs: `override` if its program has that variant, otherwise the scenario's. */

@@ -34,7 +34,7 @@ interface Context {
 /** The actor sends each request before it takes the next. Null sends nothing and lets the event loop run. */
 type Requests = Iterable<ActorRequest | null>;
 
-/** One function for each word of `ACTOR_STEPS`. With `each`, it runs once per row or record. */
+/** One function per step type in `ACTOR_STEPS`. With `each`, it runs once per row or record. */
 const actorSteps: { readonly [W in ActorStep]: (step: Step & { action: W }, context: Context) => Requests } = {
   *sql({ statement, session, operation }, { world, life, scope, remember }) {
     const request: SqlRequest = {

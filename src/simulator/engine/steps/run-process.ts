@@ -25,7 +25,10 @@ export async function runOneUnit(
   onEnd(await process.runUnit(plan, until));
 }
 
-/** If the process has to wait for a reply, this returns, and the work continues when the reply arrives. */
+/**
+ * Runs the process until it is idle. If it has to wait for a reply, this returns early and the work continues when the
+ * reply arrives.
+ */
 export async function runUntilIdle(process: Process, plan: FaultPlan, origin: StepOrigin): Promise<void> {
   const end = await runUnits(process, plan);
   if (process.state === 'waiting') process.whenResumed(() => runUntilIdle(process, plan, origin));

@@ -14,7 +14,7 @@ import { runWorldStep } from './world-steps.js';
 /** Expressions cannot read the memory of a program. */
 const emptyScope: Scope = { memory: new ActorMemory({}), item: null, lastFetched: null, eventIdOf: () => null };
 
-/** Dispatches a step to its function in world-steps.ts or actor-steps.ts. The player and the explorer both use it. */
+/** Dispatches a step to its function in world-steps.ts or actor-steps.ts. `StepRunner` and the explorer both use it. */
 export class StepExecutor {
   constructor(
     readonly world: World,

@@ -19,7 +19,7 @@ interface Context {
 
 type Done = void | Promise<void>;
 
-/** One function for each word of `WORLD_STEPS`. */
+/** One function per step type in `WORLD_STEPS`. */
 const worldSteps: { readonly [W in WorldStep]: (step: Step & { action: W }, context: Context) => Done } = {
   async run(step, { world, plan }) {
     const process = present(world.processes.get(step.actor), `process ${step.actor}`);

@@ -10,7 +10,7 @@ import type { WorldState } from '../../trace/world-state.js';
 import { ReplicaEvents } from './replica-events.js';
 import { outcomeOf, transactionChangedEvent } from './transaction-events.js';
 
-/** Takes the broker's new facts and converts them to trace events. A client id is a participant's name. */
+/** Takes the broker's new events and converts them to trace events. A client id is a participant's name. */
 export function takeBrokerEvents(broker: Broker, world: WorldState): TraceEvent[] {
   const events = broker.takeEvents();
   if (events.length === 0) return [];
@@ -115,7 +115,7 @@ function toTraceEvents(event: BrokerEvent, world: WorldState): TraceEvent | Trac
   }
 }
 
-/** Reads the assignments as Kafka's tools do. Of a group that is not declared, the trace follows the first topic. */
+/** Decodes the assignments as Kafka's tools do. For an undeclared group, the trace tracks only the first topic. */
 function groupChangedEvent(view: GroupView, world: WorldState): TraceEvent {
   const { group, state, generation, protocolType, protocolName } = view;
   const isConsumers = protocolType === consumerProtocolType;

@@ -14,7 +14,7 @@ export async function compareTables(database: Database, world: WorldState): Prom
   }
 }
 
-/** Empty if an open transaction prevents reading them. */
+/** Reads the committed rows. Returns no tables if an open transaction prevents that. */
 async function committedTables(database: Database): Promise<readonly TableRows[]> {
   try {
     return await database.tables();

@@ -32,8 +32,8 @@ export interface CreatedDatabase {
 }
 
 /**
- * Returns what gives the tables their roles. That sends queries, so call it only when all databases exist: the
- * explorer's cache takes the state at the first query for the start.
+ * Creates a database and returns a function that assigns the table roles. That function sends queries, so call it only
+ * after all databases exist: the explorer's cache treats the state at the first query as the initial state.
  * @throws ScenarioFailed if PostgreSQL rejects the definition, or a role names a missing table or column.
  * @throws SetupStopped if the definition exceeds a limit or crashes PostgreSQL.
  */
@@ -107,7 +107,7 @@ export function schemaOf(
     .flatMap((spec) => Object.values(programOf(spec).startSql?.(variantOf(spec, variant).knobs) ?? {}));
   const sql = (base: string) => [base, ...additions.map((addition) => addition.sql), ...startSql].join('\n');
   if (schema.kind === 'custom') return { sql: sql(adaptDefinition(schema.sql)), bindings: bindings ?? [] };
-  // An own program is written for the correct schema, even if a wrong variant shares its database.
+  // An external handler is written for the correct schema, even if a buggy variant shares its database.
   const hasOwnProgram = processes.some(({ database, ownProgram }) => database === name && ownProgram);
   const variantSchema = hasOwnProgram ? undefined : variants.flatMap((each) => each.schema ?? [])[0];
   const definition = variantSchema ?? present(builtInSchemas[schema.name], `schema ${schema.name}`);
@@ -157,7 +157,7 @@ function toScenarioFailed(
   const { message, position } = problem.failure;
   // The INSERT for a seed row is generated, so showing it would not help the author.
   if (statement === null || row) return new ScenarioFailed(subject, line, { kind: 'postgres', message }, null);
-  // Show a file's statement as it is written. Adapting it has moved no offset.
+  // Show the statement as written in the file. Adapting the SQL preserves all offsets.
   const file = spec.schema.kind === 'custom' && spec.schema.from !== null ? spec.schema.sql : '';
   const isFromFile = statement.end <= file.length;
   const text = (isFromFile ? file : definition).slice(statement.start, statement.end);

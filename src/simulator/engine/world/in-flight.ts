@@ -4,7 +4,7 @@ import type { Arrival } from '../../../common/model/fault.js';
 interface Message {
   readonly sender: string;
   readonly arrival: Arrival;
-  /** The time of arrival; null if it arrives at a labelled step or at the end of the run. */
+  /** The time of arrival; null if it arrives at a labeled step or at the end of the run. */
   readonly instant: Instant | null;
   readonly arrive: () => Promise<void>;
 }
@@ -47,7 +47,7 @@ export class InFlight {
     await this.#deliver((message) => message === first);
   }
 
-  /** Also delivers the messages that are sent meanwhile. */
+  /** Delivers all messages, including those sent in the meantime. */
   async deliverAll(): Promise<void> {
     while (this.#messages.length > 0) await this.#deliver(() => true);
   }

@@ -5,7 +5,7 @@ import type { Recorder } from '../recorder.js';
 /** The part of the world that Kafka clients and requests use. */
 export interface KafkaWorld {
   readonly broker: Broker;
-  /** The simulated clients' way to the broker. */
+  /** Connects the simulated clients to the broker. */
   readonly network: Network;
   readonly recorder: Recorder;
   now(): number;

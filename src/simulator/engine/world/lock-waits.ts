@@ -26,7 +26,7 @@ export class LockWaits {
     this.#resumed.push(...resumed);
   }
 
-  /** For a wait that ended because its session was killed. */
+  /** Queues the continuation of a sender whose wait ended because its session was killed. */
   addContinuation(continuation: () => Promise<void>): void {
     this.#continuations.push(continuation);
   }

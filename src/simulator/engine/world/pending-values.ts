@@ -6,8 +6,8 @@ import type { DatabaseSpec } from '../../scenario/setup.js';
 import { ScenarioFailed } from '../scenario-failed.js';
 
 /**
- * Lets PostgreSQL read the binding's pending values in the types of their columns, so that `false` becomes `f`.
- * @throws ScenarioFailed if a column cannot have such a value, as with a misspelt label of an enum.
+ * Has PostgreSQL cast the binding's pending values to their column types, so that `false` becomes `f`.
+ * @throws ScenarioFailed if a value is invalid for its column, such as a misspelled enum label.
  */
 export async function withTypedPendingValues(
   binding: RoleBinding,

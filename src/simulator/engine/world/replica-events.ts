@@ -13,8 +13,8 @@ interface Touched {
 }
 
 /**
- * Follows the replicas through one list of the broker's events. The broker does not report that a replica has copied a
- * record, but the trace has every log end as a number.
+ * Tracks replica state across one batch of broker events. The broker does not report when a replica copies a record,
+ * but the trace needs every log end offset.
  */
 export class ReplicaEvents {
   readonly #touched = new Map<string, Touched>();
@@ -55,7 +55,7 @@ export class ReplicaEvents {
     for (const { partition } of this.broker.partitions(topic)) this.#touch(topic, partition);
   }
 
-  /** What has changed in the touched partitions since their latest events. */
+  /** Returns events for the changes in the affected partitions that are not reported yet. */
   rest(): ReplicasChanged[] {
     return [...this.#touched.values()].flatMap((touched) => {
       const { topic, partition } = touched;
@@ -77,7 +77,7 @@ export class ReplicaEvents {
   }
 }
 
-/** Empty if the trace already has this state. */
+/** Returns an event for the new replica state, or none if the trace already has it. */
 function changeOf(touched: Touched, view: ReplicationView, election: 'clean' | 'unclean' | null): ReplicasChanged[] {
   const { topic, partition, end, latest } = touched;
   const { leader, leaderEpoch, heldAt } = view;

@@ -25,7 +25,7 @@ import { fireTimeouts, nextTimeout } from './timeouts.js';
 
 export interface ServerSetup {
   readonly recorder: Recorder;
-  /** Kafka alone needs none. Starting the servers resets it. */
+  /** The PostgreSQL server, which is reset on start. Omit it to run only Kafka. */
   readonly postgres?: DatabaseServer;
   readonly databases?: readonly DatabaseSpec[];
   readonly broker?: ConfigValues;
@@ -33,11 +33,14 @@ export interface ServerSetup {
   readonly groups?: readonly GroupSpec[];
   /** The clients that the trace and the invariants know by name. A Kafka client's id is its name. */
   readonly clients?: readonly ParticipantInfo[];
-  /** What the caller records about the clients. By default the trace has only the facts of the servers. */
+  /** What the caller records about the clients. By default, the trace contains only server events. */
   readonly observed?: readonly Observation[];
 }
 
-/** PostgreSQL, Kafka, the virtual clock and the recorder. They know no scenario, and the caller brings the clients. */
+/**
+ * PostgreSQL, Kafka, the virtual clock and the recorder. They are independent of any scenario; the caller supplies the
+ * clients.
+ */
 export class Servers implements ProcessWorld {
   readonly recorder: Recorder;
   readonly broker: Broker;
@@ -135,7 +138,7 @@ export class Servers implements ProcessWorld {
     return open;
   }
 
-  /** Lets a participant continue if a message that has just arrived has ended its wait for a lock. */
+  /** Resumes a participant if a message that just arrived ended its lock wait. */
   async resumeIfUnblocked(name: string): Promise<void> {
     const isUnblocked = ({ owner, session }: Connection) => owner === name && this.lockWaits.hasResult(session);
     if ([...this.#connections].some(isUnblocked)) await this.lockWaits.resumeSenders();

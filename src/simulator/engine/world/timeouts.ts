@@ -14,7 +14,7 @@ export async function fireTimeouts(world: OperationWorld, connections: Iterable<
   const { lockWaits, recorder } = world;
   const expired = ({ timeout }: Connection) => (timeout && timeout.instant <= world.now() ? timeout : null);
   for (const connection of [...connections]) {
-    // A statement that has got its lock at this very instant no longer waits.
+    // A statement that acquired its lock at this same instant is no longer waiting.
     if (expired(connection) && lockWaits.hasResult(connection.session)) lockWaits.recordResults();
     const timeout = expired(connection);
     if (!timeout) continue;

@@ -53,7 +53,7 @@ export class World extends Servers {
     return world;
   }
 
-  /** Kills the own programs. Call it however the run ends. */
+  /** Kills the external handlers. Always call this, even if the run fails. */
   async close(): Promise<void> {
     const errors: unknown[] = [];
     for (const process of this.processes.values()) await process.host?.kill().catch((error) => errors.push(error));

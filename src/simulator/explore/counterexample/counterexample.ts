@@ -33,7 +33,7 @@ export interface Violation {
 type ServerFor = (scenario: Scenario) => DatabaseServer;
 
 /**
- * Whether the violation disappears when correct variants replace the wrong ones. Without this test, shrinking could
+ * Whether the violation disappears when correct variants replace the buggy ones. Without this test, shrinking could
  * cause the violation itself, by cutting a script short or removing every process.
  */
 async function isCausedByVariant(
@@ -47,13 +47,13 @@ async function isCausedByVariant(
   return !corrected.run.invariants.some(({ name, verdict }) => name === invariant && verdict === 'violated');
 }
 
-/** In the order that shrinking tries to remove them. */
+/** The kinds of definition that shrinking tries to remove, in order. */
 const removableDefinitions = ['processes', 'actors', 'events'] as const;
 
 /**
- * Shrinks a schedule greedily until no further removal preserves `violation`. Candidates are played on cached replies,
- * and the result is confirmed on `server`. Returns null if the engine refuses the schedule, or if a wrong variant runs
- * but is not the cause.
+ * Shrinks a schedule greedily until no further removal preserves `violation`. Candidates are run on cached replies, and
+ * the result is confirmed on `server`. Returns null if the engine rejects the schedule, or if a buggy variant runs but
+ * is not the cause.
  */
 export async function shrink(
   setup: RunSetup,
@@ -131,7 +131,7 @@ function* shrinkCandidates({ steps, without }: Schedule, setup: RunSetup, mayDro
   }
 }
 
-/** Returns null if the text does not load, as when it uses a removed definition, and `refused` for a refused step. */
+/** Returns null if the text does not load, as when it uses a removed definition, and `refused` for a rejected step. */
 async function play(text: string, serverFor: ServerFor, time?: TimeUse): Promise<Played | 'refused' | null> {
   const loaded = loadScenario(text);
   if (loaded.kind !== 'scenario') return null;
@@ -144,7 +144,7 @@ async function play(text: string, serverFor: ServerFor, time?: TimeUse): Promise
   }
 }
 
-/** Plays a scenario that is already known to load and run. */
+/** Reruns a scenario that already ran successfully. */
 async function playAgain(text: string, server: DatabaseServer): Promise<Played> {
   const played = await play(text, () => server);
   assert(played !== null && played !== 'refused', 'a counterexample cannot be played again');
@@ -223,7 +223,10 @@ function errorsOf({ trace, branch }: Run, number: number): readonly string[] | n
   return unexpectedErrors(step, operations).length === 0 ? null : operations.map(({ error }) => error?.code ?? '-');
 }
 
-/** An actor's step has one injected fault. A second one only stops the step; see `StepFault`. */
+/**
+ * Counts a step's injected faults. An actor's step has at most one, because a second only stops the step; see
+ * `StepFault`.
+ */
 export function countFaults(step: ScheduledStep): number {
   const count = 'faults' in step ? (step.faults?.length ?? 0) : 0;
   return step.interrupted ? Math.min(count, 1) : count;

@@ -11,8 +11,8 @@ import { ScheduleRecorder } from './schedule-recorder.js';
 import { shortestPaths } from './shortest-paths.js';
 
 /**
- * Finds the shortest schedule that shows the plainest harm, shrinks it and confirms it on the uncached `server`. With a
- * wrong variant the schedule may stop before the actors finish their scripts; otherwise it must reach an end state.
+ * Finds the shortest schedule that shows the clearest impact, shrinks it and confirms it on the uncached `server`. With
+ * a buggy variant the schedule may stop before the actors finish their scripts; otherwise it must reach an end state.
  */
 export async function findCounterexample(
   setup: RunSetup,
@@ -41,7 +41,10 @@ export async function findCounterexample(
   return null;
 }
 
-/** Shortest first. After an abort or too many tries only one more follows: a path to an end, whose violation is certain. */
+/**
+ * Yields candidate paths, shortest first. After an abort or too many attempts, yields one last path: to an end state
+ * that is known to have a violation.
+ */
 function* candidatePaths(
   setup: RunSetup,
   root: State,

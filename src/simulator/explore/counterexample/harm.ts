@@ -1,7 +1,7 @@
 import type { InvariantName } from '../../../common/model/names.js';
 import { notGuaranteedBy, type RunSetup, runsWrongVariant } from '../free-run/setup.js';
 
-/** These report a mistake even before it loses or duplicates anything. */
+/** Invariants that detect a bug before it loses or duplicates any data. */
 const earlyWarnings: readonly InvariantName[] = [
   'marker-with-row',
   'contiguous-checkpoint',
@@ -9,7 +9,9 @@ const earlyWarnings: readonly InvariantName[] = [
   'repository-contract',
 ];
 
-/** How plainly a violation shows the harm, from 0: wrong data, work that is stuck, an early warning. */
+/**
+ * Ranks a violation by how clearly it shows the impact: 0 for incorrect data, 1 for stuck work, 2 for an early warning.
+ */
 export function harmRankOf(invariant: string): number {
   return earlyWarnings.some((name) => name === invariant) ? 2 : invariant === 'drained' ? 1 : 0;
 }

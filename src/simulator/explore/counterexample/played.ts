@@ -7,15 +7,15 @@ import { KafkaLosses } from '../free-run/kafka-losses.js';
 import type { RunSetup } from '../free-run/setup.js';
 import type { TimeUse } from '../free-run/time-use.js';
 
-/** A schedule that was played as an ordinary scenario. */
+/** A schedule that was run as an ordinary scenario. */
 export interface Played {
   readonly scenario: Scenario;
   readonly run: Run;
-  /** The violations that Kafka's retention or an expired offset has caused. */
+  /** The violations that Kafka's retention or an expired offset caused. */
   readonly unavoidable: readonly string[];
 }
 
-/** Plays the only branch of a generated scenario. */
+/** Runs the only branch of a generated scenario. */
 export async function playGenerated(scenario: Scenario, server: DatabaseServer, time?: TimeUse): Promise<Played> {
   const losses = new KafkaLosses(time?.offsetsExpire ?? false);
   const run = await runBranch(scenario, present(scenario.branches[0], 'branch'), server, {
@@ -29,7 +29,10 @@ export function isAdvance({ script }: RunSetup, step: ScheduledStep): boolean {
   return 'step' in step && script.advances.some(({ index }) => index === step.step);
 }
 
-/** Whether `shorter` lacks an `advance` of `steps` and leaves work undone, which may only be waiting for that time. */
+/**
+ * Whether `shorter` omits an `advance` step of `steps` and leaves work unfinished. That work may only be waiting for
+ * time to pass.
+ */
 export function lacksTime(
   setup: RunSetup,
   steps: readonly ScheduledStep[],

@@ -26,7 +26,7 @@ interface Turn {
 }
 
 interface DelayedOperation {
-  /** The faults of its step, and its place among them. */
+  /** The faults of the operation's step, and this operation's index among them. */
   readonly faults: ScheduledFault[];
   readonly index: number;
   readonly kind: DelayKind;
@@ -43,7 +43,7 @@ export class ScheduleRecorder {
 
   constructor(readonly run: FreeRun) {}
 
-  /** Plays a move and records it. */
+  /** Runs a move and records it. */
   async take(move: Move): Promise<void> {
     const { run } = this;
     const { actor, action } = move;

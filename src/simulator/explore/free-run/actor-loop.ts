@@ -38,9 +38,9 @@ interface SentStep {
   readonly operations: OperationDone[];
 }
 
-/** Takes an actor through its plan in a free run. Add any new field to `fingerprint`. */
+/** Executes an actor's plan in a free run. Add any new field to `fingerprint`. */
 export class ActorLoop {
-  /** A relay found no rows, and does not poll again until another participant wakes it. */
+  /** Set when a relay finds no rows. It does not poll again until another participant wakes it. */
   isIdle = false;
   #unitIndex = 0;
   #round: Round;
@@ -202,7 +202,7 @@ export class ActorLoop {
     if (step.action === 'restart' || step.action === 'crash') return true;
     if (step.action === 'thaw') return actor.state === 'frozen';
     if (step.action === 'freeze' || step.action === 'kill-session') return actor.state !== 'dead';
-    // A service waits for each reply. Only a script that plays several sessions against each other goes on.
+    // A service waits for each reply. Only a script that interleaves several sessions continues without waiting.
     const isSequential = this.plan.role !== null && (this.plan.role !== 'writer' || actor.databases.size === 1);
     return (isActorStep(step) && !isSequential ? actor.stateFor(step) : actor.state) === 'ready';
   }
@@ -260,7 +260,7 @@ export class ActorLoop {
     this.#lastBatch = '';
   }
 
-  /** The restart only closes the actor's connections. */
+  /** Stops the actor. Its next restart only closes its connections. */
   #stop(): void {
     this.#unitIndex = this.plan.units.length;
     this.#round = newRound(undefined);
@@ -268,7 +268,7 @@ export class ActorLoop {
   }
 }
 
-/** Without the producer id, which the broker's fingerprint leaves out too. */
+/** Returns the producer's transaction state. Like the broker's fingerprint, it omits the producer id. */
 function transactionsOf({ producer }: Actor): string | null {
   if (!producer?.transactionState) return null;
   return JSON.stringify(producer.client.transactions.fingerprint, (key, value) => (key === 'producerId' ? 0 : value));

@@ -5,7 +5,10 @@ import { topicsOf } from '../../trace/world-event.js';
 import type { Script, ScriptedStep } from './script.js';
 import { commitsOffset, ignoresConflict, isSend, namesReadBy, tableOf, verbOf, wordsOf } from './step-facts.js';
 
-/** A consumer and a relay find their work again after a restart. A writer does not: its request is gone. */
+/**
+ * How an actor recovers. A consumer or relay finds its work again after a restart; a writer cannot, because its request
+ * is lost.
+ */
 export type ActorRole = 'consumer' | 'relay' | 'writer';
 
 export interface ActorUnit {
@@ -16,7 +19,7 @@ export interface ActorUnit {
 }
 
 export interface ActorPlan {
-  /** Null if the actor gets no faults and takes each step once. */
+  /** The actor's role; null if it gets no faults and runs each step once. */
   readonly role: ActorRole | null;
   readonly units: readonly ActorUnit[];
   /** The steps before the first poll that a restarted actor needs again, such as `seek`. */
@@ -27,7 +30,7 @@ export interface ActorPlan {
   readonly loops: boolean;
   /** Whether a unit may depend on the replies in an earlier one. */
   readonly carriesState: boolean;
-  /** Whether it has a `join` step. */
+  /** Whether the actor has a `join` step. */
   readonly joins: boolean;
 }
 
@@ -61,13 +64,13 @@ function planOf(script: readonly ScriptedStep[], surroundings: ActorSurroundings
   const polls = fetches.length > 0 ? fetches : outboxQueriesOf(script, surroundings);
   const role = fetches.length > 0 ? 'consumer' : polls.length > 0 ? 'relay' : 'writer';
   const joins = script.some(({ step }) => step.action === 'join');
-  // A group waits for the session timeout of a crashed member, and the script has no time for that.
+  // A group waits for a crashed member's session timeout, and the script does not advance the clock for that.
   if (joins || !canRecover(script, role, surroundings)) {
     const units = [{ role: 'writer', steps: script, poll: null }] as const;
     return { role: null, units, startup: [], init: null, loops: false, carriesState: true, joins };
   }
   const units = splitIntoUnits(script, polls, role);
-  // A final fetch only shows that nothing is left. In another order it would take a record and drop it.
+  // A final fetch only confirms that nothing is left. In a different order, it would consume a record and drop it.
   if (units.at(-1)?.poll && units.at(-1)?.steps.length === 1) {
     const working = units.findLastIndex(({ steps }) => steps.length > 1);
     if (canLoop(units[working], surroundings)) units.length = working + 1;
@@ -90,10 +93,10 @@ function canRecover(
   { isOutbox, hasProcesses }: ActorSurroundings,
 ): boolean {
   const has = (test: (step: Step) => boolean) => script.some(({ step }) => test(step));
-  // The author has chosen which pass meets the duplicate, so neither pass fits another crash.
+  // The script hard-codes which pass sees the duplicate, so neither pass is valid after a different crash.
   if (script.some(endsLife) && script.some(({ step }, at) => ignoresConflict(step, script[at + 1]?.step))) return false;
   if (role !== 'writer') return true;
-  // Such a writer only feeds the programs: with any fault, its input is either there or not.
+  // This writer only supplies input to the programs: under any fault, that input is either fully written or absent.
   if (hasProcesses && isOneTransaction(script)) return false;
   // A relay that never queries its outbox cannot tell what is left to send.
   if (has(isSend) && !has(inserts) && has((step) => isOutbox(tableOf(step) ?? ''))) return false;
@@ -141,7 +144,10 @@ function splitIntoUnits(script: readonly ScriptedStep[], polls: readonly Scripte
   });
 }
 
-/** A unit includes the BEGIN around its poll. A relay's also includes what leads up to it, such as a claim of rows. */
+/**
+ * Finds where a unit of work starts. A unit includes the BEGIN before its poll. A relay's unit also includes
+ * preparatory steps, such as claiming rows.
+ */
 function startOf(script: readonly ScriptedStep[], poll: ScriptedStep): number {
   const before = script.slice(0, script.indexOf(poll));
   const born = before.findLastIndex((each) => endsLife(each) || each.step.action === 'init-transactions') + 1;
@@ -160,7 +166,7 @@ function startOf(script: readonly ScriptedStep[], poll: ScriptedStep): number {
   return readsCursor && !mayWrite(previous) ? before.length - 1 : before.length;
 }
 
-/** Whether the unit fits any batch, and does not make new work for itself. */
+/** Whether the unit can repeat: it works for any batch and creates no new work for itself. */
 function canLoop(unit: ActorUnit | undefined, { topics, isOutbox }: ActorSurroundings): boolean {
   if (!unit?.poll) return false;
   const steps = unit.steps.map(({ step }) => step);

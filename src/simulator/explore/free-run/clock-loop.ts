@@ -9,8 +9,8 @@ import type { Advance } from './script.js';
 import type { TimeUse } from './time-use.js';
 
 /**
- * The clock as a participant of a free run: its moves are the scenario's `advance` steps. It also gives the parts of
- * the state that only time brings out, such as the age of an offset.
+ * The clock as a participant in a free run: its moves are the scenario's `advance` steps. It also fingerprints the
+ * state that matters only as time passes, such as an offset's age.
  */
 export class ClockLoop {
   #taken = 0;
@@ -33,7 +33,7 @@ export class ClockLoop {
   }
 
   get localState(): LocalState {
-    // Retention would delete the record on which a consumer is stuck, so the run is also judged before that.
+    // Retention would delete the record on which a consumer is stuck, so the run is also checked before that.
     const mayEnd = !this.#hasEnded && (!this.next || this.time.kafkaForgets);
     return {
       fingerprint: [this.#taken, this.#hasEnded],
@@ -58,7 +58,9 @@ export class ClockLoop {
     this.#hasEnded = true;
   }
 
-  /** The clients that were frozen while time passed, and the records that retention or compaction has removed from the logs. */
+  /**
+   * The clients that were frozen while time passed, and the records that retention or compaction removed from the logs.
+   */
   get sharedFingerprint(): unknown {
     if (this.advances.length === 0) return null;
     if (!this.time.kafkaForgets && !this.time.compacts) return this.#frozen;
@@ -70,7 +72,10 @@ export class ClockLoop {
     return [this.#frozen, deleted.sort()];
   }
 
-  /** What has set or fired the participant's timers since its start, and when. The clients keep the timers private. */
+  /**
+   * Returns the events that set or fired the participant's timers since it started, with their times. The timers
+   * themselves are private to the clients.
+   */
   fingerprintOf(name: string): unknown {
     if (this.advances.length === 0) return null;
     const isTimed = this.time.timedClients.includes(name);
@@ -89,7 +94,7 @@ export class ClockLoop {
   }
 }
 
-/** Null unless the event concerns the Kafka clients of `name`. */
+/** Returns null unless the event concerns the Kafka clients of `name`. */
 function kafkaActivity(event: TraceEvent, name: string): string | null {
   switch (event.kind) {
     case 'operation':

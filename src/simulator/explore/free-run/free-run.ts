@@ -60,13 +60,13 @@ export interface ProcessStatus {
   readonly request: Request | null;
   readonly next: Operation | null;
   readonly waits: boolean;
-  /** The record that a redelivery would bring again. */
+  /** The record that would be redelivered. */
   readonly failedRecord: RecordRef | undefined;
 }
 
 /**
  * A run in which the caller, not the scenario, decides the order of moves. Processes pause before each operation and
- * actors before each step. `localStateOf` gives a participant's next action, and `take` plays it.
+ * actors before each step. `localStateOf` gives a participant's next action, and `take` runs it.
  */
 export class FreeRun {
   readonly clock: ClockLoop;
@@ -180,14 +180,17 @@ export class FreeRun {
     return { ...(await this.#settle(actor, from)), stepFaults };
   }
 
-  /** Lets the time of an `advance` step pass outside the schedule. */
+  /** Advances the clock by an `advance` step's duration, outside the schedule. */
   async advanceAgain(advance: Advance): Promise<void> {
     const from = this.world.recorder.events.length;
     await this.clock.advance(advance);
     await this.#settle(clockName, from);
   }
 
-  /** Takes every participant to its next move. `from` is the first event of the move that `mover` has made. */
+  /**
+   * Advances every participant to its next move. `from` is the index of the first event in the move that `mover` just
+   * made.
+   */
   async #settle(mover: string, from: number): Promise<Omit<MoveResult, 'stepFaults'>> {
     const { world } = this;
     await world.lockWaits.resumeSenders();
@@ -229,7 +232,7 @@ export class FreeRun {
     return [...this.#loops.keys()];
   }
 
-  /** The actors that join a group by hand. */
+  /** The actors that have an explicit `join` step. */
   get scriptedMembers(): readonly string[] {
     return [...this.#actors].flatMap(([name, { plan }]) => (plan.joins ? name : []));
   }
@@ -274,7 +277,10 @@ export class FreeRun {
   }
 }
 
-/** A member that waits in poll gets its position when the transaction with its group's offset ends. */
+/**
+ * Whether the participant's transactions can unblock group members. A member waiting in poll gets its position when the
+ * transaction that holds its group's offset ends.
+ */
 function endsWaitsOfMembers({ processes }: WorldState, name: string): boolean {
   if (processes.get(name)?.transactionalId === undefined) return false;
   return [...processes.values()].some(({ partitions }) => partitions === null);

@@ -17,7 +17,7 @@ const outsideKafka: readonly EvidenceCode[] = [
   'row-pending',
   'unfinished',
 ];
-/** A record that is never read cannot cause these. */
+/** Evidence of duplicates, which an unread record cannot cause. */
 const duplicates: readonly EvidenceCode[] = [
   'rows-of-one-fact',
   'calls-for-one-fact',
@@ -31,18 +31,17 @@ export function concernsRecords({ evidence }: NamedVerdict): boolean {
 }
 
 /**
- * Follows what Kafka takes from a group as time passes: records that retention deletes, and offsets that expire. A
- * consumer can be away for any time, so no program can prevent the loss or the lag that this causes. A program can
- * prevent the duplicates.
+ * Tracks what a group loses over time: records deleted by retention, and expired offsets. A consumer can be down for
+ * any length of time, so no program can prevent the resulting loss or lag. It can prevent the duplicates.
  */
 export class KafkaLosses {
-  /** How many times Kafka has deleted records or expired an offset. */
+  /** How many times Kafka deleted records or expired an offset. */
   count = 0;
-  /** By group and partition: the offset that has expired, until the next commit. */
+  /** The expired offset of each group and partition, kept until the next commit. */
   readonly #expired = new Map<string, number>();
-  /** The groups and partitions in which time may have moved the start of a consumer. */
+  /** The groups and partitions where the passage of time may have changed a consumer's starting offset. */
   readonly #affected = new Set<string>();
-  /** Whether a group has lost a record that it had not committed. */
+  /** Whether a group lost a record that it had not committed. */
   #hasSkipped = false;
 
   constructor(readonly offsetsExpire: boolean) {}
@@ -107,16 +106,19 @@ export class KafkaLosses {
     }
   }
 
-  /** Whether Kafka has caused this violation at the end of a run. */
+  /** Whether retention or offset expiration caused this violation at the end of a run. */
   explains({ name, evidence }: Pick<NamedVerdict, 'name' | 'evidence'>, world: WorldState): boolean {
     if (evidence.some(({ code }) => outsideKafka.includes(code) || duplicates.includes(code))) return false;
     const hasLoss = this.#hasSkipped || placesOf(world).some((place) => this.#skipsAfterRestart(place, world));
     if (name === 'drained') return hasLoss || this.#expired.size > 0;
-    // The scenario's own invariants may count on every record.
+    // Custom invariants may depend on any record.
     return hasLoss && (name === 'no-lost-event' || ![...INVARIANTS, matchesBuiltIn].some((each) => each === name));
   }
 
-  /** Where offsets expire, a group that has none yet is no worse off than it can be later. */
+  /**
+   * If offsets can expire, every partition is affected: having no committed offset yet is equivalent to losing it
+   * later.
+   */
   #isAffected(place: Place): boolean {
     return this.offsetsExpire || this.#affected.has(keyOf(place));
   }

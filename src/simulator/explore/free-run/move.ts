@@ -8,12 +8,12 @@ import type { Operation } from '../../../common/model/names.js';
 export type MoveAction = Operation | 'step' | 'restart' | 'arrival' | 'advance' | OptionalAction;
 
 /**
- * Offered only at rest, when nothing but the clock can move. `redeliver` brings a process its failed record again, and
- * `end` ends the schedule although moves remain.
+ * An action that is offered only when nothing but the clock can move. `redeliver` redelivers a process's failed record,
+ * and `end` ends the schedule even though moves remain.
  */
 export type OptionalAction = 'redeliver' | 'end';
 
-/** The participant that takes `advance` and `end`. No scenario can use this name. */
+/** The name of the participant that performs `advance` and `end`. It is not a valid name in a scenario. */
 export const clockName = '(clock)';
 
 export function isOptional({ action }: Move): boolean {

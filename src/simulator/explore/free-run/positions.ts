@@ -1,4 +1,4 @@
-// When a fetch can get something.
+// Determines whether a fetch would return records.
 
 import { isAborted, type PartitionState } from '../../trace/partition-state.js';
 import { topicsOf } from '../../trace/world-event.js';
@@ -17,9 +17,12 @@ export interface Position {
 }
 
 export interface LogEnd {
-  /** From this position to `end`, a consumer has read everything. The two differ if the log ends with a gap. */
+  /**
+   * The offset after the last record. A consumer between here and `end` is caught up; the two differ if the log ends
+   * with a gap.
+   */
   readonly afterLast: number;
-  /** The same for `read_committed`. */
+  /** Like `afterLast`, for a `read_committed` consumer. */
   readonly afterLastCommitted: number;
   readonly end: number;
   /** The groups whose offset is in an open transaction. Their consumers get no position until it ends. */

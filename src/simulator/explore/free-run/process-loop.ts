@@ -28,7 +28,9 @@ export class ProcessLoop {
   #memory = '';
   /** How many times in a row the same record had the outcome `unknown` without a fault. */
   #failedAttempts = noAttempts;
-  /** The records whose last outcome since the start is `unknown`. Null if the process gets no redelivery any more. */
+  /**
+   * The records whose latest outcome since the process started is `unknown`; null if no further redelivery is allowed.
+   */
   #failed: readonly RecordRef[] | null;
 
   constructor(
@@ -50,7 +52,7 @@ export class ProcessLoop {
     return [
       status,
       [this.#requests, this.currentRequest, request, ids],
-      // The current memory may hold a time, which no reply shows.
+      // The current memory may contain a timestamp, which cannot be derived from the replies.
       [this.#memory, JSON.stringify(memory)],
       this.replies.fingerprint(process.name, process.unit),
       client,
@@ -58,7 +60,7 @@ export class ProcessLoop {
     ];
   }
 
-  /** The record that a redelivery would bring again. */
+  /** The record that would be redelivered. */
   get failedRecord(): RecordRef | undefined {
     return this.process.state === 'ready' && !this.#isStopped ? this.#failed?.[0] : undefined;
   }

@@ -34,7 +34,7 @@ export class RepliesSeen {
     history.unit = unit;
     // Once a late reply arrives, the wait no longer matters.
     if (event.arrived && history.replies.at(-1)?.client === 'waiting') history.replies.pop();
-    // A waiting client cannot see whether the server got its request, but the future depends on it.
+    // A waiting client cannot see whether the server received its request, but later states depend on it.
     history.replies.push({ name, client, content: [result, error?.code, client === 'waiting' && server] });
     history.hasPolled ||= name === 'fetch' && server === 'done';
     const last = fetchedRecords(event).at(-1);

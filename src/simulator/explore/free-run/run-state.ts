@@ -12,7 +12,7 @@ import type { TimeUse } from './time-use.js';
 export interface SharedState {
   /** Plain data, used only to tell states apart. */
   readonly fingerprint: unknown;
-  /** Null if a move that involves only PostgreSQL has the same result at any time. */
+  /** The current time; null if the result of a PostgreSQL-only move does not depend on the time. */
   readonly clock: Instant | null;
   readonly logEnds: LogEnds;
   /** The senders of requests in flight, in sending order. */
@@ -31,9 +31,9 @@ export interface ParticipantSessions {
 export interface LocalState {
   /** Plain data, used only to tell states apart. */
   readonly fingerprint: unknown;
-  /** Null if the participant cannot move. */
+  /** The participant's next action; null if it cannot move. */
   readonly next: MoveAction | null;
-  /** A further move for when nothing but the clock can move. */
+  /** An extra move that is offered when nothing but the clock can move. */
   readonly atRest?: OptionalAction;
   /** Present if `next` is a step that faults can hit. */
   readonly sends?: StepSite;
@@ -54,7 +54,7 @@ export interface LocalState {
 
 /** The parts of the broker's state that can affect this run. */
 export function brokerScopeOf({ steps }: Script, time: TimeUse): FingerprintScope {
-  // Only `ack` sends a record that the producer has numbered earlier. Any other send is the next in sequence.
+  // Only `ack` sends a record with a previously assigned sequence number. Any other send uses the next number.
   const retrying = [...steps].filter(([, own]) => own.some(({ step }) => step.action === 'ack'));
   return {
     timestamps: time.inRecords,
@@ -64,7 +64,7 @@ export function brokerScopeOf({ steps }: Script, time: TimeUse): FingerprintScop
   };
 }
 
-/** Null if the process is waiting, frozen or idle. */
+/** Returns null if the process is waiting, frozen or idle. */
 export function nextActionOf({ state, nextCall }: Process): MoveAction | null {
   if (state === 'dead') return 'restart';
   return state === 'ready' ? (nextCall?.name ?? null) : null;

@@ -8,9 +8,9 @@ export interface ScriptedStep {
   readonly index: number;
   /** The step without its faults, expectations and narration. */
   readonly step: Step;
-  /** Whether the author lets the step fail, so that the next steps say what the actor does then. */
+  /** Whether the scenario expects the step to fail. The following steps are then the actor's error handling. */
   readonly expectsError: boolean;
-  /** A member's fetch that is not there for records. It does not wait for one, since a rebalance needs the poll. */
+  /** True for a group member's fetch that only drives a rebalance. It does not wait for a record. */
   readonly onlyPolls: boolean;
 }
 
@@ -56,7 +56,7 @@ export function scriptOf({ actors }: Scenario, { steps }: BranchSpec): Script {
   return { steps: scripts, requests, advances, omitted };
 }
 
-/** The actors that join a group, and whether each saves the records of some fetch. */
+/** Maps each actor that joins a group to whether any of its fetches stores the records with `as`. */
 function membersOf(steps: readonly Step[]): ReadonlyMap<string, boolean> {
   const saving = new Set(steps.flatMap((step) => (step.action === 'fetch' && step.as !== null ? step.actor : [])));
   return new Map(steps.flatMap((step) => (step.action === 'join' ? [[step.actor, saving.has(step.actor)]] : [])));

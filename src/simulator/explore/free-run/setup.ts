@@ -32,12 +32,12 @@ export function branchOf({ scenario, branch, variant }: BaseScenario): BranchSpe
   return branchInVariant(written, variant);
 }
 
-/** Whether some process runs a variant that is wrong on purpose. */
+/** Whether some process runs a variant that is deliberately buggy. */
 export function runsWrongVariant({ scenario }: RunSetup): boolean {
   return scenario.processes.some((spec) => !variantOf(spec, undefined).variant.correct);
 }
 
-/** Invariants that the running variants cannot keep under every fault, even if they are correct. */
+/** Returns the invariants that the running variants cannot guarantee under every fault, even if they are correct. */
 export function notGuaranteedBy({ scenario }: RunSetup): readonly InvariantName[] {
   return [...new Set(scenario.processes.flatMap((spec) => variantOf(spec, undefined).variant.exemptFrom ?? []))];
 }

@@ -23,7 +23,7 @@ export function isSend({ action }: Step): boolean {
   return action === 'produce' || action === 'enqueue' || action === 'effect';
 }
 
-/** Whether the step commits an offset of a consumer whose steps are `all`. */
+/** Whether the step commits an offset. `all` holds all of the consumer's steps. */
 export function commitsOffset({ action }: Step, all: readonly { readonly step: Step }[]): boolean {
   if (action !== 'commit-transaction') return action === 'commit-offset';
   return all.some(({ step }) => step.action === 'send-offsets');
@@ -38,13 +38,13 @@ export function operationOf(step: Step): Operation | null {
     : null;
 }
 
-/** The remembered names that the step uses. An empty name stands for the last fetched record. */
+/** Returns the variable names that the step reads. An empty name means the last fetched record. */
 export function namesReadBy(step: Step): string[] {
   const queued = step.action === 'ack' || step.action === 'nack' ? step.name.split('.', 1) : [];
   return [...referencesIn(step), ...queued, step.each ?? eachName].filter((name) => name !== eachName);
 }
 
-/** Each step word keeps its templates in other fields, so this looks for the shape of a `Reference`. */
+/** Finds references by their structure, because each step type stores its templates in different fields. */
 function referencesIn(value: unknown): string[] {
   if (typeof value !== 'object' || value === null) return [];
   return 'name' in value && 'path' in value ? [String(value.name)] : Object.values(value).flatMap(referencesIn);

@@ -4,8 +4,8 @@ import { FaultPlan } from '../../engine/operations/fault-plan.js';
 import type { ScheduledFault } from '../../scenario/generate/schedule.js';
 
 /**
- * One fault in an actor's step. In a scenario, `each` goes on after a failed operation, which a service would not do.
- * So the actor crashes before the next operation: a saved scenario can say the same.
+ * Injects one fault into an actor's step. In a scenario, `each` continues after a failed operation, but a real service
+ * would stop. The actor therefore crashes before its next operation, which a saved scenario can also express.
  */
 export class StepFault extends FaultPlan {
   /** The faults that reproduce the step. The list may grow after a lock wait. */

@@ -1,4 +1,5 @@
-// What the time of a scenario can change. In doubt the answer is yes, which only makes the search longer.
+// Determines what the passage of time can affect in a scenario. The analysis is conservative: a false positive only
+// makes the search longer.
 
 import { brokerSettings, topicSettings } from '../../../servers/kafka/config/broker-config.js';
 import { configure } from '../../../servers/kafka/config/settings.js';
@@ -7,17 +8,19 @@ import type { ActorSpec, ProcessSpec } from '../../scenario/setup.js';
 import type { Advance } from './script.js';
 
 export interface TimeUse {
-  /** False if nothing reads the clock, so that every place of an `advance` gives the same result. */
+  /** Whether anything reads the clock. If not, an `advance` step gives the same result wherever it is scheduled. */
   readonly matters: boolean;
   /** Whether SQL or a program may read the clock. */
   readonly inSql: boolean;
   /** Whether the timestamp of a record may have an effect. */
   readonly inRecords: boolean;
-  /** Whether the time is enough to expire an offset. */
+  /** Whether enough time passes to expire an offset. */
   readonly offsetsExpire: boolean;
-  /** Whether it may be enough for that, to delete a record or to move a reset. */
+  /** Whether enough time may pass to expire an offset, delete a record or change where an offset reset lands. */
   readonly kafkaForgets: boolean;
-  /** Whether compaction may remove a record. The author chose that, so its losses count. */
+  /**
+   * Whether compaction may remove a record. The author opted into compaction, so the resulting losses are violations.
+   */
   readonly compacts: boolean;
   /** The participants whose Kafka clients act on timers. */
   readonly timedClients: readonly string[];
@@ -27,7 +30,7 @@ export interface TimeUse {
 const readsClock =
   /\b(?:now|today|tomorrow|yesterday|age|timeofday|timestamp|extension|processed_at)\b|current_(?:time|date)|localtime|_timestamp|uuid_?(?:v|gen)|timeout|sleep/i;
 
-/** `text` is the scenario's YAML with its schemas inline. */
+/** Analyzes how a scenario depends on time. `text` is the scenario's YAML with its schemas inline. */
 export function timeUseOf(
   scenario: Scenario,
   { groups }: BranchSpec,
@@ -44,10 +47,10 @@ export function timeUseOf(
   const timedClients = passes
     ? [...scenario.actors, ...scenario.processes].filter(hasTimers).map(({ name }) => name)
     : [];
-  // A relay and a service compare and store times of their own.
+  // Relays and services compare and store timestamps themselves.
   const inSql = readsClock.test(text) || scenario.processes.some(({ consumer }) => !consumer);
   const offsetsExpire = total >= configure(brokerSettings, scenario.broker)['offsets.retention.minutes'] * 60_000;
-  // A record with its own timestamp may be old from the start.
+  // A record with an explicit timestamp may already be old when the run starts.
   const recordsAge =
     resetByTime.length > 0 || total >= shortestRetention(scenario) || /\btimestamp["']?\s*:/.test(text);
   const kafkaForgets = passes && (offsetsExpire || recordsAge);
@@ -68,7 +71,9 @@ export function timeUseOf(
   };
 }
 
-/** In milliseconds. Retention by size can strike at any check. */
+/**
+ * Returns the shortest retention time, in milliseconds. Size-based retention can delete records at any retention check.
+ */
 function shortestRetention({ topics }: Scenario): number {
   const limits = topics.flatMap(({ config }) => {
     const { 'retention.ms': milliseconds, 'retention.bytes': bytes } = configure(topicSettings, config);

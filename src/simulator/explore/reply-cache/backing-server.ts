@@ -36,7 +36,7 @@ const definesCode = /\bcreate\s+(?:or\s+replace\s+)?(?:function|procedure)\b/i;
 /** Generated UUIDs and transaction ids come from counters in the server. */
 const usesCounter = /uuid|xid|snapshot/i;
 
-/** These calls have no answer of their own; they only end waits. */
+/** Whether the query only ends a wait and has no reply of its own. */
 function isInterruption({ kind }: Query): boolean {
   return kind === 'close' || kind === 'cancel';
 }

@@ -13,7 +13,7 @@ export class CachingServerPool {
 
   constructor(readonly server: DatabaseServer) {}
 
-  /** The server to play `scenario` on. It is valid until the next call. */
+  /** The server to run `scenario` on. It is valid until the next call. */
   of(scenario: Scenario, variant?: string): DatabaseServer {
     const definitions = definitionsOf(scenario, variant);
     const key = JSON.stringify(definitions);

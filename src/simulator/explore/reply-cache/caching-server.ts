@@ -117,7 +117,8 @@ export class CachingServer implements DatabaseServer, StateTracker, SessionHost 
     const cached = current.tables.get(database);
     if (cached) return cached;
     await this.#backing.moveTo(current);
-    // Reading tables parks the open transactions (see src/servers/postgres/sessions/README.md), which may alter them.
+    // Reading tables suspends the open transactions (see src/servers/postgres/sessions/README.md), which may alter
+    // them.
     this.#backing.forgetState();
     const tables = await this.#backing.database(database).tables();
     current.tables.set(database, tables);
@@ -198,7 +199,7 @@ export class CachingServer implements DatabaseServer, StateTracker, SessionHost 
   }
 
   /**
-   * Some statements are refused while another transaction is open. PostgreSQL cannot see a transaction whose BEGIN is
+   * Some statements are rejected while another transaction is open. PostgreSQL cannot see a transaction whose BEGIN is
    * deferred, so the refusal has to come from here.
    */
   #refuseIfConcurrent(session: CachingSession, { kind, text }: Pick<Query, 'kind' | 'text'>): void {
@@ -228,7 +229,7 @@ export class CachingServer implements DatabaseServer, StateTracker, SessionHost 
     return resumed;
   }
 
-  /** Never cached. */
+  /** Reads the session's uncommitted changes, bypassing the cache. */
   async uncommitted({ key }: CachingSession): Promise<readonly RowChange[]> {
     const current = await this.#currentState();
     if (!current.open.some(({ session }) => session === key)) return [];

@@ -26,7 +26,10 @@ export class CachingSession implements Session {
     this.key = server.open(this);
   }
 
-  /** Call when a statement of this session has ended or blocked. `text` is empty if it has waited. */
+  /**
+   * Call when one of this session's statements finishes or blocks. `text` is empty if the statement finished after a
+   * wait.
+   */
   noteActivity(text: string, { answer, transaction }: Omit<SessionResult, 'resumed'>, now: Instant): void {
     const usesTimeouts = this.times.usesTimeouts || /_timeout/i.test(text);
     const isOpen = transaction !== 'none' || answer.kind === 'blocked';

@@ -125,7 +125,7 @@ export class ReplyCache {
   }
 }
 
-/** Omits the database, because the session key contains it. */
+/** Builds a query's cache key. The database is omitted, because the session key contains it. */
 function queryKey({ session, kind, text, parameters, beginAt, clock }: Query): string {
   return JSON.stringify([session, kind, text, parameters, beginAt, clock]);
 }

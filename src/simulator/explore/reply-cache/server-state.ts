@@ -26,11 +26,11 @@ export interface PendingQuery {
   readonly query: Query;
 }
 
-/** The times of a session that its replies do not show. */
+/** A session's timestamps, which cannot be derived from its replies. */
 export interface SessionTimes {
-  /** The start of its transaction, which `now()` returns; null outside one. */
+  /** The transaction start time, which `now()` returns; null outside a transaction. */
   readonly beganAt: Instant | null;
-  /** When it last became idle or blocked; null unless a timeout may be running. */
+  /** When the session last became idle or blocked; null unless a timeout may be running. */
   readonly activeAt: Instant | null;
   readonly usesTimeouts: boolean;
 }
@@ -38,7 +38,7 @@ export interface SessionTimes {
 /** The search's view of the reply cache. States are given by id. */
 export interface StateTracker {
   readonly state: number;
-  /** `inTransaction` ignores a transaction that holds no locks or writes. */
+  /** The open sessions. `inTransaction` ignores a transaction that holds no locks or writes. */
   readonly openSessions: readonly {
     readonly key: string;
     readonly inTransaction: boolean;
@@ -50,7 +50,7 @@ export interface StateTracker {
   cachedReply(state: number, query: Query): CachedReply | EngineRefusal['reason'] | null;
   /** Runs each query in its state and caches the reply. */
   loadReplies(pending: readonly PendingQuery[]): Promise<void>;
-  /** Keeps the clock of SQL at its start. Call this only if no statement reads it. */
+  /** Freezes the SQL clock at its initial value. Call this only if no statement reads it. */
   stopClock(): void;
   /** An id that is equal for states with the same committed rows. */
   rowsIdOf(state: number): number;
@@ -108,7 +108,7 @@ export interface ServerState {
   readonly rowsId: number;
   readonly baseline: Baseline;
   readonly rows: CommittedRows;
-  /** In the order of their first lock or write, which is the order of their transaction ids. */
+  /** The open transactions, ordered by their first lock or write, and therefore by transaction id. */
   readonly open: readonly OpenTransaction[];
   /** The keys of blocked sessions, in the order they blocked and will resume. */
   readonly waiting: readonly string[];
@@ -243,7 +243,7 @@ function observablePartOf(answer: Answer): unknown {
   return answer.kind === 'error' ? [answer.failure.code, answer.failure.constraint] : answer.kind;
 }
 
-/** Equal for replies that neither a program nor an invariant can tell apart. */
+/** Returns a fingerprint that is equal for replies that neither a program nor an invariant can distinguish. */
 export function fingerprintOf({ answer, changes, transaction }: Reply): string {
   return JSON.stringify([observablePartOf(answer), changes, transaction]);
 }

@@ -1,4 +1,7 @@
-/** `number` distinguishes sessions that are open under the same name at the same time. */
+/**
+ * Builds a unique key for a session. `number` distinguishes sessions that are open under the same name at the same
+ * time.
+ */
 export function sessionKey(database: string, name: string, number: number): string {
   return JSON.stringify([database, name, number]);
 }

@@ -7,7 +7,7 @@ import { faultOf, type Move, type StepSite } from '../free-run/move.js';
 /** Limits the faults in a schedule. An exploration is exhaustive only within its bound. */
 export interface Bound {
   readonly faults: readonly FaultKind[];
-  /** Per schedule, crashes included. */
+  /** The maximum number of faults per schedule, including crashes. */
   readonly maxFaults: number;
   readonly crashes: number;
 }

@@ -14,11 +14,11 @@ import { type SearchEdge, type SearchState, StateSpace } from './state-space.js'
 import { type MoveFailure, TransitionCache } from './transition-cache.js';
 
 /**
- * Drives the search: plays the moves and runs the queries that {@link StateSpace} cannot resolve from the caches. A
- * running program cannot be copied, so every schedule is played from the start.
+ * Drives the search: executes the moves and queries that {@link StateSpace} cannot resolve from the caches. A running
+ * program cannot be copied, so every schedule is run from the start.
  */
 export class Explorer {
-  /** Counts only schedules and moves that were actually played. */
+  /** Counts only schedules and moves that were actually run. */
   readonly played = { schedules: 0, moves: 0 };
   readonly space: StateSpace;
   readonly root: SearchState;
@@ -78,7 +78,7 @@ export class Explorer {
     await this.server.loadReplies(pending);
   }
 
-  /** Plays one schedule in which `chooser` picks every move. Returns false once the search is complete. */
+  /** Runs one schedule in which `chooser` picks every move. Returns false once the search is complete. */
   async playChosen(chooser: Chooser): Promise<boolean> {
     const run = await this.#startRun();
     const path = [this.root];
@@ -105,7 +105,7 @@ export class Explorer {
     return run;
   }
 
-  /** Plays the edge's move and returns the next state, or null if the move is impossible or PostgreSQL refuses it. */
+  /** Runs the edge's move and returns the next state, or null if the move is impossible or PostgreSQL rejects it. */
   async #take(run: FreeRun, state: SearchState, edge: SearchEdge): Promise<SearchState | null> {
     const { move, to } = edge;
     this.played.moves++;

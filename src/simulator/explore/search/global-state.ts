@@ -12,8 +12,8 @@ export interface StatePart<State = unknown> {
 }
 
 /**
- * Everything that determines the future of a run. It is split into parts so that a transition can be cached by only the
- * parts it depends on. If something is missing here, the search merges different states and misses schedules.
+ * Everything that determines how a run can continue. It is split into parts so that a transition can be cached by only
+ * the parts it depends on. If something is missing here, the search merges different states and misses schedules.
  */
 export interface GlobalState {
   /** The id of PostgreSQL's state in the reply cache. */
@@ -64,7 +64,10 @@ export class StateInterner {
     };
   }
 
-  /** Processes whose specs differ only in name are of one kind and share local states. Each actor is its own kind. */
+  /**
+   * Returns a participant's symmetry class. Processes whose specs differ only in name share a class, and therefore
+   * local states. Each actor has a separate class.
+   */
   #kindOf({ world }: FreeRun, actor: string): unknown {
     const { name, ...kind } = world.processes.get(actor)?.spec ?? { name: null, actor };
     const known = this.#kinds.get(actor) ?? kind;

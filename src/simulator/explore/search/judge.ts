@@ -8,15 +8,15 @@ import { EnabledMoves } from './enabled-moves.js';
 
 /** The result at the end of a schedule. */
 export interface Judgement {
-  /** The violated invariants that count. */
+  /** The violated invariants, excluding those in `unavoidable`. */
   readonly violated: readonly string[];
-  /** The invariants that Kafka's retention or an expired offset has violated. */
+  /** The invariants violated because of Kafka retention or an expired offset. */
   readonly unavoidable: readonly string[];
   /** The verdicts of `violated`. */
   readonly verdicts: readonly NamedVerdict[];
 }
 
-/** Drains the run and judges it. The run cannot go on afterwards. */
+/** Drains the run and checks its invariants. The run cannot continue afterwards. */
 export async function finishAndJudge(run: FreeRun): Promise<Judgement> {
   const all = await drainAndFindViolations(run);
   const unavoidable = all.filter((verdict) => run.losses.explains(verdict, run.world.recorder.monitor.world));
@@ -28,7 +28,10 @@ export async function finishAndJudge(run: FreeRun): Promise<Judgement> {
   return { violated: verdicts.map(({ name }) => name), unavoidable: unavoidable.map(({ name }) => name), verdicts };
 }
 
-/** Whether all that remains is the lag of groups with a member that takes each step once. A real one keeps polling. */
+/**
+ * Whether the only remaining work is lag in groups with a scripted member. Such a member runs each step once, whereas a
+ * real consumer would keep polling.
+ */
 function needsMorePolls(run: FreeRun, { name, evidence, furtherEvidence }: NamedVerdict): boolean {
   if (name !== 'drained' || furtherEvidence > 0) return false;
   const groups = run.scriptedMembers.flatMap((member) => run.world.recorder.monitor.world.groupOf(member)?.name ?? []);
@@ -42,8 +45,9 @@ async function drainAndFindViolations(run: FreeRun): Promise<NamedVerdict[]> {
 }
 
 /**
- * A schedule may use up its `advance` steps before a lease or a timeout begins. Real time goes on, so work that remains
- * gets the scenario's time once more. If it then finishes, only the violations that are still there count.
+ * Drops the violations that more time would resolve. A schedule may use up its `advance` steps before a lease or
+ * timeout starts, so those steps are repeated if work remains. If the work then finishes, only the violations that
+ * persist are returned.
  */
 async function withoutWaitsForTime(
   run: FreeRun,
@@ -54,7 +58,7 @@ async function withoutWaitsForTime(
   const lossesBefore = run.losses.count;
   for (const advance of run.clock.advances) {
     await run.advanceAgain(advance);
-    // A record that retention deletes is not work that has finished.
+    // A record deleted by retention does not count as finished work.
     if (run.losses.count > lossesBefore && concernsRecords(undrained)) break;
     await runToRest(run);
     const later = (await drainAndFindViolations(run)).map(({ name }) => name);

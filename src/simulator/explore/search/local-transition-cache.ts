@@ -46,7 +46,7 @@ interface TreeNode {
 }
 
 /**
- * Caches moves that involve one participant. A program's behaviour depends only on its local state and the replies it
+ * Caches moves that involve one participant. A program's behavior depends only on its local state and the replies it
  * gets, so each move is stored as a decision tree over replies. Processes with the same spec share the trees.
  */
 export class LocalTransitionCache {
@@ -75,7 +75,7 @@ export class LocalTransitionCache {
     return { kind: 'miss' };
   }
 
-  /** Adds a played move to its tree. Returns null if the move failed or involved another participant's session. */
+  /** Adds an executed move to its tree. Returns null if the move failed or involved another participant's session. */
   record(
     moveKey: string,
     sessions: readonly string[],

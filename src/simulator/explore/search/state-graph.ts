@@ -7,17 +7,17 @@ import type { Move } from '../free-run/move.js';
 
 export interface Edge {
   readonly move: Move;
-  /** Null until the edge is resolved. Stays null if the embedded PostgreSQL refuses the move. */
+  /** Null until the edge is resolved. Stays null if the embedded PostgreSQL rejects the move. */
   to: State | null;
-  /** The search does not follow this edge: its move is refused or impossible, or its path loops or is too long. */
+  /** The search does not follow this edge: its move is rejected or impossible, or its path loops or is too long. */
   pruned: boolean;
 }
 
 /** A node of the graph. Schedules that reach equal states share one node. A state without edges is an end state. */
 export interface State {
-  /** In a fixed order; null until the state is expanded. */
+  /** The outgoing edges, in a fixed order; null until the state is expanded. */
   edges: Edge[] | null;
-  /** The invariants violated after the drain. Null unless this is a judged end state. */
+  /** The invariants violated after the drain. Null unless this is a checked end state. */
   violated: readonly string[] | null;
   /** The violations at an end state that no program can prevent. They are not in `violated`. */
   unavoidable?: readonly string[];
@@ -72,13 +72,13 @@ export function endsOf(root: State, states = postOrder(root)): End[] {
   );
 }
 
-/** Violations that the results do not count, and the number of schedules that have any. */
+/** Violations that are excluded from the results, and the number of schedules that have any. */
 export interface Unavoidable {
   readonly schedules: bigint;
   readonly violated: readonly string[];
 }
 
-/** `states` must be in post-order. */
+/** Collects the unavoidable violations. `states` must be in post-order. */
 export function unavoidableOf(root: State, states: readonly State[]): Unavoidable {
   const violated = [...new Set(states.flatMap(({ unavoidable }) => unavoidable ?? []))].sort();
   const counts = new Map<State | null, bigint>();
@@ -98,7 +98,7 @@ export interface Cell {
   readonly fault: FaultKind;
   /** `masked`: the same invariants are also violated without a fault. `unknown`: not fully explored. */
   readonly verdict: 'held' | 'violated' | 'masked' | 'unknown';
-  /** For `unknown` in a stateless search: some schedules with this fault were played, and they held. */
+  /** Set for `unknown` in a stateless search if some schedules with this fault ran and none had a violation. */
   readonly heldSoFar?: true;
   readonly violated: readonly string[];
 }

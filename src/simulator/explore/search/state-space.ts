@@ -24,7 +24,7 @@ export interface SearchEdge extends Edge {
 /** The invariants violated at an end state after the drain, or the reason why PostgreSQL refused to finish the run. */
 export type EndVerdict = Omit<Judgement, 'verdicts'> | EngineRefusal['reason'];
 
-/** The state graph found so far. It plays nothing itself: it grows from cached transitions and reported moves. */
+/** The state graph found so far. It runs nothing itself: it grows from cached transitions and reported moves. */
 export class StateSpace {
   readonly #states = new Map<string, SearchState>();
   readonly #endVerdicts = new Map<string, EndVerdict>();
@@ -64,9 +64,9 @@ export class StateSpace {
   }
 
   /**
-   * Searches depth-first for a path from `start` to an uncached move or an unjudged end state. `depth` is the distance
-   * of `start` from the root. Returns null if there is no such path or this pass reaches its limit.
-   * On the way it collects pending queries and marks fully explored states as done.
+   * Searches depth-first for a path from `start` to an uncached move or an unchecked end state. `depth` is the distance
+   * of `start` from the root. Returns null if there is no such path or this pass reaches its limit. On the way it
+   * collects pending queries and marks fully explored states as done.
    */
   findPathToUnexplored(start: SearchState, depth: number): SearchEdge[] | null {
     const search = ++this.#searches;
@@ -146,9 +146,7 @@ export class StateSpace {
     return found !== undefined;
   }
 
-  /**
-   * Resolves the state's edges from the transition cache. Stops at the first edge that must be played and returns it.
-   */
+  /** Resolves the state's edges from the transition cache. Stops at the first edge that must be run and returns it. */
   #resolveEdges(state: SearchState): SearchEdge | undefined {
     for (const edge of [...this.edgesOf(state)]) {
       if (edge.to || edge.pruned) continue;

@@ -8,10 +8,10 @@ import type { PendingQuery, Query, StateTracker } from '../reply-cache/server-st
 import type { GlobalState, StatePart } from './global-state.js';
 import { type LocalTransition, LocalTransitionCache } from './local-transition-cache.js';
 
-/** Why a move has no next state: PostgreSQL refused it, or its step cannot be taken yet. */
+/** Why a move has no next state: PostgreSQL rejected it, or its step cannot be taken yet. */
 export type MoveFailure = EngineRefusal['reason'] | 'impossible';
 
-/** The observed result of playing a move. */
+/** The observed result of running a move. */
 export interface PlayedMove {
   readonly to: GlobalState | MoveFailure;
   /** Whether the move involved only the mover and its database sessions. */
@@ -33,10 +33,10 @@ interface JointTransition extends Pick<GlobalState, 'serverStateId' | 'shared'> 
 }
 
 /**
- * Predicts the state after a move from moves played in other states, so that most moves are never played.
- * The mover is the participant that makes the move. A local transition involves only the mover and is reused widely;
- * see {@link LocalTransitionCache}. A joint transition involves other participants too, and is reused only if every
- * part of the state that it may depend on is equal.
+ * Predicts the state after a move from moves executed in other states, so that most moves are never executed. The mover
+ * is the participant that makes the move. A local transition involves only the mover and is reused widely; see
+ * {@link LocalTransitionCache}. A joint transition involves other participants too, and is reused only if every part of
+ * the state that it may depend on is equal.
  */
 export class TransitionCache {
   readonly #local: LocalTransitionCache;
@@ -47,14 +47,14 @@ export class TransitionCache {
   readonly #invariantStates = new Map<string, StatePart>();
 
   constructor(
-    /** In the order of {@link GlobalState.locals}. */
+    /** The participants, in the order of {@link GlobalState.locals}. */
     readonly participants: readonly ParticipantSessions[],
     readonly server: StateTracker,
   ) {
     this.#local = new LocalTransitionCache(server);
   }
 
-  /** Returns the next state, a cached failure, a query that must run first, or null if the move must be played. */
+  /** Returns the next state, a cached failure, a query that must run first, or null if the move must be run. */
   lookUp(from: GlobalState, move: Move): GlobalState | MoveFailure | PendingQuery | null {
     const mover = this.#moverIndex(move);
     let pending: PendingQuery | null = null;

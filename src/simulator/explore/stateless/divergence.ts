@@ -3,7 +3,7 @@ import { tokensOf } from '../../../servers/postgres/sql/lexer.js';
 import type { FreeRun } from '../free-run/free-run.js';
 import type { Move } from '../free-run/move.js';
 
-/** What a process has answered last and sends next. Equal moves must lead to equal observations. */
+/** A process's last outcome and next request. The same moves must always produce the same observations. */
 export interface Observation {
   readonly process: string;
   readonly outcome: string;
@@ -12,7 +12,7 @@ export interface Observation {
   readonly values: readonly SqlValue[];
 }
 
-/** The point at which two runs of the same moves parted. */
+/** The point at which two runs of the same moves diverged. */
 export interface Divergence {
   readonly process: string;
   /** The earlier moves of that process. */
@@ -30,7 +30,10 @@ export function observe({ world }: FreeRun): Observation[] {
   }));
 }
 
-/** Some drivers write values into the statement, add comments with trace ids, or invent names for savepoints. */
+/**
+ * Strips the parts of a statement that vary between runs. Some drivers inline values, add comments with trace ids, or
+ * generate savepoint names.
+ */
 function withoutConstants(statement: string): string {
   let text = '';
   let end = 0;

@@ -1,4 +1,5 @@
-// The search for own programs and for a real server. Their state can be neither read nor restored, so no cache applies.
+// The search used with external handlers or a real PostgreSQL server. Their state cannot be read or restored, so
+// nothing is cached.
 
 import { present } from '../../../common/base/assert.js';
 import { limits } from '../../../common/base/limits.js';
@@ -14,7 +15,7 @@ import { shorten, violatedByCorrectVariants } from './shorten.js';
 import { programFailed, type SearchOptions, StatelessSearch, type ViolatingSchedule } from './stateless-search.js';
 
 export interface StatelessOptions extends ExploreOptions, Pick<SearchOptions, 'onEnd'> {
-  /** By the name of a process in `base`. */
+  /** The external handlers, keyed by process name in `base`. */
   readonly programs: OwnPrograms;
 }
 
@@ -41,7 +42,7 @@ export async function exploreStateless(
   const candidates = await rankViolations(search, programs);
   const counterexample = await findCounterexample(search, candidates, options);
   const summary = summarizeGraph(setup, bound, tree.root, states, endsOf(tree.root, states), counterexample);
-  // Without the branches that reach no end, the tree gives the cells for which some schedule was played.
+  // Prune the branches that reach no end state, so that the tree yields only the cells for which a schedule ran.
   for (const state of states) state.edges = state.edges?.filter(({ to }) => to?.violated || to?.edges?.length) ?? null;
   const played = summarizeGraph(setup, bound, tree.root, states, summary.ends, counterexample).callSites;
   const playedCells = new Set(played.map((cell) => JSON.stringify(cell)));
@@ -71,7 +72,10 @@ export async function exploreStateless(
   };
 }
 
-/** The first schedule interleaves the processes, but the table lists the operations as one process sends them. */
+/**
+ * Sorts the cells in the order in which a single process sends the operations. The first schedule interleaves
+ * processes, so its order would be confusing.
+ */
 function inProgramOrder(cells: readonly CallSiteCell[], { tree, setup }: StatelessSearch): CallSiteCell[] {
   const moves: Move[] = [];
   for (let [edge] = tree.root.edges; edge; [edge] = edge.to.edges) moves.push(edge.move);
@@ -84,18 +88,18 @@ function inProgramOrder(cells: readonly CallSiteCell[], { tree, setup }: Statele
 }
 
 interface Candidate extends ViolatingSchedule {
-  /** A violated invariant that the correct built-in variants keep under this schedule. */
+  /** A violated invariant that holds for the correct built-in variants in this schedule. */
   readonly avoidable: string | undefined;
 }
 
-/** Avoidable violations go first, then those that show the harm, then those with fewer faults and fewer steps. */
+/** Sorts violations: avoidable ones first, then by clearest impact, then by fewest faults and steps. */
 async function rankViolations(
   { setup, server, violations }: StatelessSearch,
   programs: OwnPrograms,
 ): Promise<Candidate[]> {
   const candidates: Candidate[] = [];
   for (const each of violations.values()) {
-    // With own programs, the search has already dropped what is not avoidable.
+    // With external handlers, the search already dropped the unavoidable violations.
     const shared =
       programs.size > 0 ? [] : await violatedByCorrectVariants(setup, { steps: each.steps, without: {} }, server);
     const violated = groupByHarm(setup, each.violated).flat();

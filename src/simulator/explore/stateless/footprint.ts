@@ -11,7 +11,7 @@ import type { LocalState } from '../free-run/run-state.js';
 interface Resources {
   readonly reads: readonly string[];
   readonly writes: readonly string[];
-  /** If another participant writes one of these, that write is what makes the move possible. */
+  /** The resources that the move waits for. Another participant enables the move by writing one of them. */
   readonly needs?: readonly string[];
 }
 
@@ -35,7 +35,7 @@ function overwrites({ writes }: Resources, other: Resources): boolean {
 const reading = (...reads: string[]): Resources => ({ reads, writes: [] });
 const writing = (...writes: string[]): Resources => ({ reads: [], writes });
 
-/** Calls `take`, which must play `move`, and returns the move's footprint. */
+/** Calls `take`, which must run `move`, and returns the move's footprint. */
 export async function measureFootprint(run: FreeRun, move: Move, take: () => Promise<void>): Promise<Footprint> {
   const { world } = run;
   const { idCount, recorder } = world;
@@ -48,7 +48,7 @@ export async function measureFootprint(run: FreeRun, move: Move, take: () => Pro
   if (footprint === 'everything' || world.idCount !== idCount || world.inFlight.size > 0) return 'everything';
   const isUnexplained = ([name, old]: readonly [string, LocalState]) => {
     const { next, changedBy } = run.localStateOf(name);
-    // Almost any move wakes an idle participant, so the moment at which it becomes idle matters.
+    // Almost any move wakes an idle participant, so it matters when the participant becomes idle.
     if (footprint.writes.includes(`participant ${name}`)) return changedBy === 'wake-up';
     return changedBy === 'anything' || next !== old.next;
   };
@@ -61,7 +61,10 @@ function needsOf(run: FreeRun, { actor }: Move): string[] {
   return [`participant ${actor}`, ...(only && !other ? [recordAt(only, run)] : [])];
 }
 
-/** The record that a fetch gets or waits for. Its offset is not known before the append, but its place in line is. */
+/**
+ * Identifies the record that a fetch returns or waits for. Uses its ordinal in the log, because its offset is unknown
+ * until it is appended.
+ */
 function recordAt({ log, offset }: Pick<Position, 'log' | 'offset'>, { world }: FreeRun): string {
   const logs = [...world.recorder.monitor.world.partitions.values()].flat();
   const found = logs.find(({ topic, partition }) => `${topic}-${partition}` === log);
@@ -88,7 +91,7 @@ function footprintBefore(run: FreeRun, move: Move): Footprint {
     action === 'restart' ||
     positions.some(({ topic, partition }) => consumer?.client.position(partition, topic) === null);
   const start = group?.reset === 'earliest' ? reading('offsets') : reading('offsets', 'log');
-  // With several topics, the place of a record also depends on the turns of the topics.
+  // With several topics, which record is next also depends on the rotation between topics.
   if (group?.topics) return 'everything';
   // A fetch looks only at the next record of each partition.
   const records = positions.map((position) => reading(recordAt(position, run)));
@@ -117,7 +120,7 @@ function footprintOf(event: TraceEvent, run: FreeRun): Footprint {
     case 'concluded':
       return { reads: databasesOf(event.process), writes: ['outcomes', ...ordered] };
     case 'offset-committed': {
-      // A wrong variant may commit past a record that only another process has resolved.
+      // A buggy variant may commit past a record that only another process has resolved.
       const isCorrect = world.processes.get(event.process ?? '')?.program.variant.correct;
       return { reads: isCorrect ? [] : ['outcomes'], writes: ['offsets'] };
     }

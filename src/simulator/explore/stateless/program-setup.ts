@@ -6,14 +6,17 @@ import { prepareSetup, type RunSetup } from '../free-run/setup.js';
 
 export type OwnPrograms = ReadonlyMap<string, OwnProgram>;
 
-/** Like `prepareSetup`, with own programs. A copy of a process, such as `history-2`, runs the program of its original. */
+/**
+ * Like `prepareSetup`, with external handlers. An extra instance of a process, such as `history-2`, runs the same
+ * handler as the original.
+ */
 export function setupWithPrograms(base: BaseScenario, programs: OwnPrograms): RunSetup {
   const setup = prepareSetup(base);
   const originalOf = (name: string) =>
     base.scenario.processes.some((each) => each.name === name) ? name : name.replace(/-\d+$/, '');
   const scenario = attachPrograms(setup.scenario, (name) => programs.get(originalOf(name)));
   const redelivered = [...ownProgramsOf(scenario).keys()];
-  // The scenario does not show whether an own program's SQL reads the clock.
+  // The scenario does not show whether an external handler's SQL reads the clock.
   const time = { ...setup.time, matters: setup.time.matters || redelivered.length > 0 };
   return { ...setup, scenario, time, redelivered };
 }

@@ -6,17 +6,17 @@ export interface MeasuredMove {
   readonly footprint: Footprint;
 }
 
-/** Two dependent moves of different participants, whose order no move between them enforces. */
+/** Two dependent moves of different participants whose order is not forced by any move between them. */
 export interface Race {
   /** The index of the earlier move. */
   readonly at: number;
-  /** The moves to play instead of the earlier one, so that the later one overtakes it. */
+  /** The moves to run instead of the earlier one, so that the later one overtakes it. */
   readonly reversal: readonly Move[];
   /** The moves of `reversal` that depend on no earlier move in it. Any of them can go first. */
   readonly starts: readonly Move[];
 }
 
-/** The races of a schedule whose later move has at least the index `from`. */
+/** Finds the races in a schedule whose later move is at index `from` or above. */
 export function racesOf(schedule: readonly MeasuredMove[], from: number): Race[] {
   const races: Race[] = [];
   const seen: (MeasuredMove & { readonly index: number; readonly causes: ReadonlySet<number> })[] = [];

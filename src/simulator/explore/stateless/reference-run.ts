@@ -1,5 +1,5 @@
-// An own program passes a schedule if it violates nothing that the correct built-in variant keeps under that schedule.
-// The two send different statements, so the built-in handler follows the stages of the program's transaction.
+// An external handler passes a schedule if it violates no invariant that the correct built-in variant satisfies in that
+// schedule. The two send different statements, so their moves are matched by transaction stage.
 
 import { limits } from '../../../common/base/limits.js';
 import { withoutExecution } from '../../../common/model/fault.js';
@@ -14,7 +14,8 @@ import type { EnabledMoves } from '../search/enabled-moves.js';
 import { finishAndJudge } from '../search/judge.js';
 
 /**
- * What `moves` violate if correct built-in variants replace the own programs. Other processes keep their variants.
+ * Returns the invariants that `moves` violate if correct built-in variants replace the external handlers. Other
+ * processes keep their variants.
  * @throws EngineRefusal
  */
 export async function violatedByReference(
@@ -44,7 +45,7 @@ export async function violatedByReference(
 }
 
 class ReferenceRun {
-  /** The processes whose own program has an open transaction. */
+  /** The processes whose external handler has an open transaction. */
   readonly #inTransaction = new Set<string>();
 
   constructor(
@@ -52,7 +53,7 @@ class ReferenceRun {
     readonly enabled: EnabledMoves,
   ) {}
 
-  /** Matches a move of an own program. `next` is the following move of the same process. */
+  /** Makes the built-in variant mirror an external handler's move. `next` is the same process's following move. */
   async follow(move: Move, next: Move | undefined): Promise<void> {
     const { actor, action } = move;
     if (action === 'fetch') await this.#advance(actor, (each) => each !== 'fetch');
@@ -71,7 +72,7 @@ class ReferenceRun {
     const { next } = this.run.statusOf(actor);
     if (next === null) return;
     if (isInHandler(next) && stageOf(next) === stage) await this.takeIfEnabled({ actor, action: next, fault });
-    // A fault in a statement that only the own program sends hits the next operation, which must not be executed.
+    // A fault in a statement that only the external handler sends hits the next operation, which must not be executed.
     else if (fault) await this.takeIfEnabled({ actor, action: next, fault: withoutExecution(fault) });
   }
 
@@ -85,7 +86,7 @@ class ReferenceRun {
     await this.takeIfEnabled(wanted);
   }
 
-  /** Takes moves without faults while one is accepted. */
+  /** Runs fault-free moves for as long as `accepts` matches one. */
   async takeWhile(accepts: (move: Move) => boolean): Promise<void> {
     for (let count = 0; count < limits.explore.moves; count++) {
       const move = this.#moves().find((each) => each.fault === null && accepts(each));
@@ -111,7 +112,7 @@ function stageOf(action: MoveAction): number {
   return action === 'begin' ? stages.begin : action === 'commit' || action === 'rollback' ? stages.end : stages.write;
 }
 
-/** False for the moves of the consumer around the handler. */
+/** Whether the action belongs to the handler rather than to the consumer loop around it. */
 function isInHandler(action: MoveAction): boolean {
   if (action === 'restart' || action === 'arrival' || action === 'redeliver') return false;
   return action === 'effect' || isSqlOperation(action);

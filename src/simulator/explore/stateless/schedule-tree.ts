@@ -1,5 +1,6 @@
-// Chooses the schedules to play, by dynamic partial-order reduction with source sets and sleep sets. A race in a played
-// schedule queues the opposite order. A move "sleeps" while playing it would only repeat an order that is covered.
+// Chooses the schedules to run, using dynamic partial-order reduction with source sets and sleep sets. Each race in an
+// executed schedule queues the opposite order. A move is "asleep" while running it would only repeat an order that is
+// already covered.
 
 import { isOptional, type Move, moveText } from '../free-run/move.js';
 import type { Edge, State } from '../search/state-graph.js';
@@ -10,7 +11,7 @@ import { type MeasuredMove, racesOf } from './races.js';
 /** The point after a sequence of moves. Unlike the states of the cached search, nodes are never merged. */
 export interface TreeNode extends State {
   readonly parent: TreeEdge | null;
-  /** The moves that are played or queued. */
+  /** The moves that were executed or are queued. */
   edges: TreeEdge[];
   /** Every possible move. */
   moves: readonly Move[];
@@ -22,19 +23,19 @@ export interface TreeNode extends State {
 export interface TreeEdge extends Edge {
   readonly from: TreeNode;
   to: TreeNode;
-  /** Null until the move is played. */
+  /** Null until the move is run. */
   footprint: Footprint | null;
 }
 
-/** A schedule to play: the path to `node`, then `guide` as far as possible, then any moves without faults. */
+/** A schedule to run: the path to `node`, then `guide` as far as possible, then any moves without faults. */
 export interface Plan {
   readonly node: TreeNode;
   readonly guide: readonly Move[];
-  /** How far the schedule is from the first one. Near schedules go first. */
+  /** How much the schedule differs from the first one. Schedules with a smaller distance run first. */
   readonly distance: number;
 }
 
-/** A fault multiplies the orders, so two changes of order count as much as one fault. */
+/** A fault multiplies the number of orderings, so it adds as much distance as two reorderings. */
 const faultDistance = 2;
 
 export class ScheduleTree {
@@ -55,7 +56,10 @@ export class ScheduleTree {
     return { withoutFaults: this.queued - withFaults, withFaults };
   }
 
-  /** Fills the fault table first, and then takes the nearest schedule. */
+  /**
+   * Takes the next schedule from the queue: first any that covers a new cell of the fault table, then the one with the
+   * smallest distance.
+   */
   takePlan(): Plan | null {
     let best: Plan | null = null;
     for (const plan of this.#queue.values()) {
@@ -89,20 +93,20 @@ export class ScheduleTree {
     const plain = turns.flatMap((name) => awake.filter(({ actor, fault }) => actor === name && fault === null));
     const move = awake.find((each) => guided && isSameMove(each, guided)) ?? plain[0];
     const edge = move ? this.edgeOf(node, move) : null;
-    // After a fault the bound may forbid the faults of others, so some move without a fault must be played here too.
+    // After a fault, the bound may rule out faults in other participants, so a fault-free move must run here too.
     const mover = (plain.find(({ actor }) => actor === move?.actor) ?? plain[0])?.actor;
-    // No race leads to an optional move or away from it.
+    // Race detection never finds optional moves or their alternatives, so queue them all.
     const takesAll = !mover || node.moves.some(isOptional);
     this.#enqueue(node, ({ actor }) => takesAll || actor === mover || actor === move?.actor, distance);
     return edge;
   }
 
-  /** Records a move that was played for the first time. Call it once the moves of the next node are known. */
+  /** Records a move that was run for the first time. Call it once the moves of the next node are known. */
   recordMove(edge: TreeEdge, footprint: Footprint, distance: number): void {
     const { from, to, move } = edge;
     to.asleep = [...from.asleep, ...measured(from.edges)].filter((each) => !areDependent(each.footprint, footprint));
     edge.footprint = footprint;
-    // A move that this one has made impossible will show up in no race.
+    // Race detection cannot find a move that this move disabled.
     const disabled = from.moves.filter(
       (each) => each.actor !== move.actor && !each.fault && !to.moves.some((other) => isSameMove(each, other)),
     );
@@ -120,7 +124,7 @@ export class ScheduleTree {
     }
   }
 
-  /** Queues the alternatives to a move that cannot be played. An impossible move may leave its node as an end. */
+  /** Queues the alternatives to a move that cannot run. If the move is impossible, its node may become an end state. */
   abandon(failed: TreeEdge, isImpossible: boolean, distance: number): void {
     const { from, move } = failed;
     // The move may succeed at an earlier point, so it races with all moves before it.

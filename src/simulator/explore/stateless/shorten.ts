@@ -17,7 +17,7 @@ import { type RunSetup, runsWrongVariant } from '../free-run/setup.js';
 import { attachPrograms, type OwnPrograms } from './program-setup.js';
 import { programFailed } from './stateless-search.js';
 
-/** Shortens `steps` while they violate `invariant`. Returns null if they do not violate it when played again. */
+/** Shortens `steps` while preserving the violation of `invariant`. Returns null if the violation does not reproduce. */
 export async function shorten(
   setup: RunSetup,
   steps: readonly ScheduledStep[],
@@ -99,7 +99,10 @@ class Shortener {
     return run.invariants.find(({ name }) => name === this.invariant)?.evidence[0]?.code;
   }
 
-  /** Removing an actor's step or a process must not itself cause the violation, so correct programs must survive it. */
+  /**
+   * Checks that correct programs pass the schedule, so that removing an actor's step or a process is not itself the
+   * cause of the violation.
+   */
   async #isFair({ steps, without }: Schedule): Promise<boolean> {
     const { setup } = this;
     const isScripted = (step: ScheduledStep) =>
@@ -116,8 +119,8 @@ class Shortener {
 }
 
 /**
- * What the schedule violates if correct built-in variants replace the own programs or, without any, the wrong variants.
- * Null if they cannot play it.
+ * Returns the invariants that the schedule violates when correct built-in variants replace the external handlers (or
+ * the buggy variants, if there are no handlers). Returns null if they cannot run the schedule.
  */
 export async function violatedByCorrectVariants(
   setup: RunSetup,
@@ -129,7 +132,7 @@ export async function violatedByCorrectVariants(
   return (await play({ ...setup, base }, schedule, programs, server, withBuiltInHandlers))?.violated ?? null;
 }
 
-/** The next step of the same process takes over the removed step's operations. */
+/** Removes a step. The next step of the same process takes over the removed step's operations. */
 function withoutStep(steps: readonly ScheduledStep[], index: number): ScheduledStep[] {
   const [step, next] = steps.slice(index);
   if (!step || !next || !('run' in step && 'run' in next) || step.run !== next.run) return steps.toSpliced(index, 1);
@@ -147,7 +150,7 @@ function followsSchedule({ trace }: Run): boolean {
   return !trace.some(({ kind }) => kind === 'step-skipped' || kind === 'fault-unfired');
 }
 
-/** Returns null if the schedule is not a valid scenario, or if PostgreSQL refuses a step. */
+/** Returns null if the schedule is not a valid scenario, or if PostgreSQL rejects a step. */
 async function play(
   { base, time }: RunSetup,
   schedule: Schedule,

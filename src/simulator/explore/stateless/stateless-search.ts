@@ -19,7 +19,7 @@ import { violatedByReference } from './reference-run.js';
 import { type Plan, pathTo, ScheduleTree, type TreeEdge, type TreeNode } from './schedule-tree.js';
 import { turnsOf } from './turns.js';
 
-/** Stands among the violated invariants if an own program exits, hangs or does not answer. */
+/** A pseudo-invariant that is reported as violated if an external handler exits, hangs or does not respond. */
 export const programFailed = 'program-failed';
 
 export interface ViolatingSchedule {
@@ -36,7 +36,7 @@ export interface SearchOptions {
   readonly onEnd?: (run: FreeRun) => void;
 }
 
-/** A schedule that is being played. */
+/** A schedule that is being run. */
 interface Attempt {
   readonly plan: Plan;
   readonly recorder: ScheduleRecorder;
@@ -45,21 +45,26 @@ interface Attempt {
   node: TreeNode;
 }
 
-/** Plays each schedule from the start, with a fresh database and fresh processes. It never compares or restores states. */
+/**
+ * Runs each schedule from the start, with a fresh database and fresh processes. It never compares or restores states.
+ */
 export class StatelessSearch {
   readonly tree: ScheduleTree;
   played = 0;
   endless = 0;
-  /** Whether some partition of an own program has held two different records. */
+  /** Whether any partition read by an external handler contained two different records. */
   sawDifferentRecords = false;
-  /** Why some rows of an own program were not compared with those of the built-in variant. */
+  /** Why some rows of an external handler were not compared with those of the built-in variant. */
   notCompared: NamedVerdict['reason'];
   readonly refused = new Map<EngineRefusal['reason'], number>();
   readonly divergences: Divergence[] = [];
   readonly varyingStatements = new Set<string>();
   /** The shortest schedule for each set of violated invariants and number of faults. */
   readonly violations = new Map<string, ViolatingSchedule>();
-  /** What own programs and the built-in variant both violate under one schedule. The tree leaves it out. */
+  /**
+   * Violations that occur with both the external handlers and the built-in variant in the same schedule. The tree
+   * excludes them.
+   */
   readonly unavoidable = { schedules: 0, violated: new Set<string>() };
   readonly #enabled: EnabledMoves;
 
@@ -75,7 +80,7 @@ export class StatelessSearch {
     this.#enabled = new EnabledMoves(options.bound);
   }
 
-  /** Plays one schedule. Returns false if no other remains. */
+  /** Runs one schedule. Returns false if no other remains. */
   async playNext(): Promise<boolean> {
     const { tree, options } = this;
     const plan = options.chooser ? { node: tree.root, guide: [], distance: 0 } : tree.takePlan();
@@ -145,7 +150,7 @@ export class StatelessSearch {
     return this.tree.extend(node, turnsOf(recorder.run, moves), guided, plan.distance);
   }
 
-  /** Returns false if the run has parted from an earlier run of the same moves. */
+  /** Runs a move. Returns false if the run diverged from an earlier run of the same moves. */
   async #take(attempt: Attempt, edge: TreeEdge): Promise<boolean> {
     const { recorder, moves, plan } = attempt;
     const { move } = edge;
@@ -161,7 +166,7 @@ export class StatelessSearch {
     return true;
   }
 
-  /** Describes a new node, or returns whether the run fits the description. */
+  /** Records the observations at a new node. At a known node, returns whether the run matches them. */
   #arrive({ node, moves, recorder: { run } }: Attempt): boolean {
     const observed = observe(run);
     if (!node.observed) {

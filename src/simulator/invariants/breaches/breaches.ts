@@ -7,11 +7,17 @@ import type { JudgedRun } from './judged-run.js';
 import { lastChanceOf } from './last-chance.js';
 import { type Subjects, subjectsOf } from './subjects.js';
 
-/** When a piece of evidence became true for good, and what it is about. For reports; stored output does not use it. */
+/**
+ * A piece of evidence, with the point at which it became permanent and the data it concerns. Used in reports, but not
+ * in stored output.
+ */
 export interface Breach extends Subjects {
   readonly invariant: string;
   readonly evidence: Evidence<EvidenceCode>;
-  /** From 1; 0 if the scenario starts broken. It may differ from `evidence.step`, which stored output keeps. */
+  /**
+   * The 1-based step; 0 if the initial state violates the invariant. It may differ from `evidence.step`, which is what
+   * stored output uses.
+   */
   readonly step: number;
   /** The index of the event in the trace. Rows, records and offsets precede the event of their operation. */
   readonly at: number;
@@ -19,7 +25,7 @@ export interface Breach extends Subjects {
 
 const known = new WeakMap<JudgedRun['invariants'], readonly Breach[]>();
 
-/** One breach for each piece of evidence of each violated invariant, in the order of the trace. */
+/** Locates each piece of evidence of each violated invariant in the trace. The result is in trace order. */
 export function breachesOf(run: JudgedRun): readonly Breach[] {
   const breaches = known.get(run.invariants) ?? findBreaches(run);
   known.set(run.invariants, breaches);

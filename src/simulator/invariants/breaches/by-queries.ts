@@ -15,26 +15,29 @@ export function namesTable({ sql }: InvariantQuery, table: string): boolean {
 }
 
 /**
- * For the first `count` rows of a custom invariant's result, the index of the event that brought each. Where the query
- * could not run after every step, this is the last change that can have done so.
+ * For each of the first `count` rows of a custom invariant's result, returns the index of the event that caused it. If
+ * the query could not run after every step, uses the last change that could have caused it.
  */
 export function dateByQueries({ trace, stepAnswers = [] }: JudgedRun, query: InvariantQuery, count: number): number[] {
   const rows = lastAnswerOf(query.name, trace)?.rows ?? [];
   const answers = stepAnswers.filter(({ invariant }) => invariant === query.name);
   const firstValues = rows.map(([first]) => first);
   return rows.slice(0, count).map((row) => {
-    // A count or a sum in the row may change while the violation lasts. The first column usually says whose it is.
+    // A count or sum in the row may change while the violation persists. The first column usually identifies the row.
     const isKey = firstValues.indexOf(row[0]) === firstValues.lastIndexOf(row[0]);
     const isSame = (other: Row) => (isKey ? other[0] === row[0] : other.every((value, index) => value === row[index]));
     const isTotal = rows.length === 1 && row.length === 1 && /^-?[\d.]+$/.test(row[0] ?? '');
     const clean = answers.findLastIndex(({ rows: then }) => (isTotal ? then.length === 0 : !then.some(isSame)));
-    // A query that finds rows from the start describes the end, such as the final stock.
+    // A query that returns rows from the start asserts something about the final state, such as the final stock.
     if (clean < 0 && answers.length > 0) return trace.length - 1;
     return lastChange(query, trace, answers[clean]?.step ?? -1, answers[clean + 1]?.step ?? Number.POSITIVE_INFINITY);
   });
 }
 
-/** Among the steps above `after` and up to `upTo`. A query may also read a table through a view, or the clock. */
+/**
+ * Finds the last change that could affect the query, in steps `after` (exclusive) to `upTo`. The query may also read
+ * the clock, or read a table through a view.
+ */
 function lastChange(query: InvariantQuery, trace: readonly TraceEvent[], after: number, upTo: number): number {
   const last: { named?: number; other?: number; began?: number } = {};
   let step = 0;

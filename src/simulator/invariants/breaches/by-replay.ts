@@ -5,7 +5,10 @@ import type { JudgedRun } from './judged-run.js';
 
 type Piece = Evidence<EvidenceCode>;
 
-/** A verdict costs about as much as the trace is long. Below the square root of this, every event gets one. */
+/**
+ * The work budget for one pass. A verdict's cost is proportional to the trace length, so a trace shorter than the
+ * square root of this is checked after every event.
+ */
 const workPerPass = 400_000;
 
 /** The violation is absent after the event `after`, and present from the event `upTo` on. */
@@ -16,11 +19,11 @@ interface Interval {
 }
 
 /**
- * For each piece of evidence, the index of the event from which the invariant finds it without a break, if each
- * beginning of the trace is judged as a whole run. A long trace is sampled, and each pass narrows the intervals.
+ * For each piece of evidence, returns the index of the event from which the invariant reports it continuously, checking
+ * each trace prefix as if it were a complete run. A long trace is sampled, and each pass narrows the intervals.
  */
 export function dateByReplay({ trace, branch }: JudgedRun, name: string, pieces: readonly Piece[]): number[] {
-  // Work that remains is a violation only when the drain is over.
+  // Remaining work is a violation only after the drain.
   if (name === 'drained') return pieces.map(() => trace.length - 1);
   const builtIn = branch.invariants.filter((each) => each === name);
   const data = branch.dataInvariants.filter((each) => each.name === name);
@@ -32,8 +35,9 @@ export function dateByReplay({ trace, branch }: JudgedRun, name: string, pieces:
 }
 
 /**
- * A copy lags after every write to its source, so it is wrong only after the last write to either. A write that
- * replaces the newest values is wrong at once, even while offsets are uncommitted.
+ * Finds when a copy became stale. A copy lags after every write to its source, so it is incorrect only after the last
+ * write to either. A write that overwrites the newest values is incorrect immediately, even while offsets are
+ * uncommitted.
  */
 function dateStaleCopy(piece: Piece, judgedAt: number, trace: readonly TraceEvent[]): number {
   const writtenAt = causeInStep(piece, trace);
@@ -51,7 +55,7 @@ function narrow(intervals: readonly Interval[], monitor: InvariantMonitor, trace
     const { after, upTo } = interval;
     return { interval, from: after, to: upTo, stride: Math.ceil((upTo - after) / samples) };
   });
-  // The data invariants judge only a run that has ended.
+  // The data invariants check only a finished run.
   monitor.observe({ kind: 'run-ended', unfinished: [], blocked: [] });
   for (const [index, event] of trace.entries()) {
     monitor.observe(event);
@@ -65,7 +69,7 @@ function narrow(intervals: readonly Interval[], monitor: InvariantMonitor, trace
   }
 }
 
-/** What stays the same while a violation lasts. Counts, offsets and even the cause of a loss may change. */
+/** Returns a key that is stable while a violation persists. Counts, offsets and even the cause of a loss may change. */
 function identityOf({ code, step, args }: Piece): string {
   if (code.startsWith('lost-') || code === 'never-published')
     return JSON.stringify([args.group, args.event === '-' ? args.record : args.event]);
@@ -75,7 +79,7 @@ function identityOf({ code, step, args }: Piece): string {
   return JSON.stringify(subject === undefined ? [code, step, args] : [code, subject]);
 }
 
-/** The last commit in the step of the evidence, or its last outcome if the evidence is about one. */
+/** Finds the last commit in the evidence's step, or the step's last outcome if the evidence concerns an outcome. */
 function causeInStep({ step, args }: Piece, trace: readonly TraceEvent[]): number {
   if (step === 0) return 0;
   const began = trace.findIndex((event) => event.kind === 'step-began' && event.step === step);

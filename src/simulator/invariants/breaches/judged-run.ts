@@ -15,7 +15,7 @@ export interface StepAnswer extends QueryAnswered {
   readonly step: number;
 }
 
-/** The part of the engine's `Run` that dates its violations. */
+/** The fields of the engine's `Run` that are needed to locate violations in the trace. */
 export interface JudgedRun {
   readonly branch: {
     readonly invariants: readonly InvariantName[];

@@ -2,7 +2,10 @@ import type { OperationDone, TraceEvent } from '../../trace/event.js';
 import type { Evidence } from '../invariant.js';
 import type { EvidenceCode } from '../registry.js';
 
-/** The first of two writes is done and the second is missing. A run without faults passes through such a state too. */
+/**
+ * Evidence that the first of two writes happened but the second did not. A fault-free run also passes through this
+ * state.
+ */
 const halfDone: readonly EvidenceCode[] = [
   'marker-without-row',
   'row-without-marker',
@@ -20,8 +23,8 @@ const halfDone: readonly EvidenceCode[] = [
 ];
 
 /**
- * A client that has done the first write at `index` may still do the second. Returns the index of the event at which
- * that work fails, or `index` if it has failed before or the client just goes on to other work.
+ * A client that made the first write at `index` may still make the second. Returns the index of the event at which that
+ * work fails, or `index` if it failed earlier or the client simply moves on to other work.
  */
 export function lastChanceOf(
   { code, args }: Evidence<EvidenceCode>,
@@ -32,7 +35,7 @@ export function lastChanceOf(
   const next = trace.findIndex(({ kind }, at) => at >= index && (kind === 'operation' || kind === 'step-began'));
   const write = trace[next];
   if (write?.kind !== 'operation') return index;
-  // Without a committed offset, only the consumer that has just fetched the record can still save it.
+  // Without a committed offset, only the consumer that just fetched the record can still process it.
   if (code === 'lost-behind-reset' && write.name !== 'fetch') return index;
   if (code === 'event-without-fact' && isRelay(write.actor, trace)) return index;
   const isOtherWork = (event: TraceEvent) =>
@@ -48,7 +51,7 @@ export function lastChanceOf(
   return last && !isOtherWork(last) ? end : index;
 }
 
-/** A relay sends rows that exist, so it has no row left to write. */
+/** A relay publishes existing rows, so it has no row left to write. */
 function isRelay(actor: string, [began]: readonly TraceEvent[]): boolean {
   return (
     began?.kind === 'world-began' && began.processes.some(({ name, program }) => name === actor && program === 'relay')

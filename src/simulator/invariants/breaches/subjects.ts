@@ -12,18 +12,21 @@ import { lastAnswerOf, namesTable } from './by-queries.js';
 import type { InvariantQuery, JudgedRun } from './judged-run.js';
 
 export interface Subjects {
-  /** The committed rows, with the values that they have after the event. */
+  /** The committed rows, with their values after the event. */
   readonly rows: readonly { readonly database: string; readonly table: string; readonly values: Row }[];
-  /** The log may no longer have them. */
+  /** The records concerned, which may no longer be in the log. */
   readonly records: readonly Omit<RecordRef, 'event'>[];
-  /** Indexes into the world's ledger of outside calls. */
+  /** Indexes into the world's ledger of external calls. */
   readonly calls: readonly number[];
 }
 
 /** `number` is the index of the evidence in its verdict. */
 type Dated = { readonly invariant: string; readonly evidence: Evidence; readonly at: number; readonly number: number };
 
-/** Finds what each piece of evidence is about, in the world after its event. `dated` is in the order of the trace. */
+/**
+ * Finds the rows, records and calls that each piece of evidence concerns, as of its event. `located` must be in trace
+ * order.
+ */
 export function subjectsOf(dated: readonly Dated[], run: JudgedRun): Subjects[] {
   const world = new WorldState();
   let applied = 0;
@@ -53,7 +56,7 @@ function ofEvent(args: EvidenceArgs, world: WorldState): Partial<Subjects> {
     });
   const [, topic, partition, offset] = /^(.*)-(\d+)@(\d+)$/.exec(record ?? '') ?? [];
   if (topic !== undefined) return { rows, records: [{ topic, partition: Number(partition), offset: Number(offset) }] };
-  // An event that came out of order.
+  // An event that arrived out of order.
   const isThere = ({ topic: name }: LogRecord) => (where ?? via) === name || world.groups.has(where ?? '');
   return { rows, records: world.recordsOf(event).filter(isThere).slice(0, 1).map(placeOf) };
 }
@@ -82,7 +85,10 @@ function ofData(spec: DataInvariantSpec, { code, args }: Evidence, world: WorldS
   return { rows: rowsWhere(source, world, has(fields)) };
 }
 
-/** The rows that agree with the query's row in the columns of the same name, or else those that the event wrote. */
+/**
+ * Finds the table rows that match the query's result row on same-named columns. Falls back to the rows that the event
+ * wrote.
+ */
 function ofQuery(query: InvariantQuery, { number, at }: Dated, run: JudgedRun, world: WorldState): Partial<Subjects> {
   const { columns = [], rows = [] } = lastAnswerOf(query.name, run.trace) ?? {};
   const tables = tablesOf(world).filter(

@@ -48,9 +48,9 @@ type Code = keyof typeof copyTexts.evidence | InTransit['code'];
 
 interface State extends TopicHistory {
   isDrained: boolean;
-  /** Null until the run ends. */
+  /** The participants with unfinished work; null until the run ends. */
   unfinished: readonly string[] | null;
-  /** Two empty tables prove something only if the source once had a row. */
+  /** Whether the source ever had a row. If not, two empty tables prove nothing. */
   sourceHadRows: boolean;
 }
 
@@ -59,7 +59,7 @@ interface Version extends NamedRow {
   readonly isDeleted?: true;
 }
 
-/** Judged only at the end, because a copy is always behind between the two writes. */
+/** This invariant is checked only at the end of a run, because a copy always lags between the two writes. */
 export function copyMatchesSource(spec: CopySpec): Invariant<State, Code> {
   const { name, source } = spec;
   return {
@@ -155,13 +155,13 @@ function versionsInTopic(history: TopicHistory, keyNames: readonly string[], wor
       return [{ fields, step }];
     }
     if (key === null) return [];
-    // Without an earlier state, only the record key can name the row.
+    // Without an earlier state, only the record key can identify the row.
     if (earlier.length === 0) earlier.push((name) => (name === keyNames[0] ? key : undefined));
     return earlier.splice(0).map((fields) => ({ fields, step, isDeleted: true }));
   });
 }
 
-/** Oldest first. States without a version come before the others. */
+/** Sorts row states oldest first. States without a version sort before the others. */
 function sortByVersion(all: readonly Version[], name: string): Version[] {
   return all.toSorted((left, right) => {
     const [one, other] = [left.fields(name), right.fields(name)];
@@ -183,7 +183,7 @@ function* findDifferences(
     if (key === null) continue;
     const args = { ...namesOf(spec), key: valuesText(fields, keyColumns) };
     const original = newest.get(key);
-    // A topic says nothing about a row that it never mentions.
+    // A topic gives no information about a row that none of its records mention.
     if (!original && 'topic' in spec.source) continue;
     if (copied.has(key)) yield { code: 'copy-repeats-row', step, args };
     else if (!original || original.isDeleted) yield { code: 'copy-has-extra-row', step, args };

@@ -37,13 +37,13 @@ type Code = keyof typeof counterTexts.evidence | InTransit['code'];
 interface State extends TopicHistory {
   /** The table when the first participant starts, which is before any step or move; null until then. */
   initialRows: readonly Row[] | null;
-  /** By partition: the offset at which the counter's group starts. Earlier events are part of the initial value. */
+  /** The starting offset of the counter's group in each partition. Earlier events are part of the initial value. */
   readonly initialOffsets: Record<number, number>;
   isDrained: boolean;
   unfinished: readonly string[];
 }
 
-/** Bounds the search for the parked events that a counter includes. */
+/** Limits the search for the subset of dead-lettered events that a counter includes. */
 const maxSums = 65_536;
 
 /** The sums for one key of the counter. */
@@ -61,7 +61,10 @@ class Tally {
     return this.events.reduce((sum, { amount }) => sum + amount, this.start);
   }
 
-  /** A parked event may have been applied before it was parked, or after it was sent back. */
+  /**
+   * Whether the counter has an acceptable value. A dead-lettered event may or may not be included: it could have been
+   * applied before it was dead-lettered, or after it was replayed.
+   */
   get matches(): boolean {
     const sums = new Set([this.expected]);
     for (const amount of this.parked) {
@@ -70,7 +73,7 @@ class Tally {
     return sums.has(this.found) || this.found === this.parked.reduce((sum, amount) => sum + amount, this.expected);
   }
 
-  /** An event on its way, if such events can account for the difference. */
+  /** An event still in transit, if such events can account for the difference. */
   get inTransit(): InTransit | undefined {
     const missing = this.expected - this.found;
     const sign = missing < 0n ? -1n : 1n;
@@ -170,7 +173,7 @@ function addUp(spec: CounterSpec, state: State, world: WorldState): Tally[] {
   return [...tallies.values()];
 }
 
-/** Null for an event that has no amount, such as one of another type. */
+/** Returns the amount that an event adds, or null if it has none, such as an event of another type. */
 function amountOf({ add, subtract }: CounterSpec, fields: Fields): bigint | null {
   if (add === null && subtract === null) return parseDecimal('1');
   const [plus, minus] = [add, subtract].map((name) => (name === null ? null : parseDecimal(fields(name))));

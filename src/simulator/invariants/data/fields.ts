@@ -37,12 +37,12 @@ export function keyOf(fields: Fields, names: readonly string[]): string | null {
   return values.some((value) => value == null) ? null : JSON.stringify(values);
 }
 
-/** For example `id=7, status=paid`. */
+/** Formats the named values, for example `id=7, status=paid`. */
 export function valuesText(fields: Fields, names: readonly string[]): string {
   return names.map((name) => `${name}=${fields(name) ?? 'NULL'}`).join(', ');
 }
 
-/** Ignores how PostgreSQL and JSON spell a number, a boolean, a timestamp or a JSON document. */
+/** Compares two values, ignoring how PostgreSQL and JSON format numbers, booleans, timestamps and JSON documents. */
 export function isSameValue(one: SqlValue, other: SqlValue): boolean {
   return one === other || (one !== null && other !== null && comparable(one) === comparable(other));
 }

@@ -26,7 +26,10 @@ export const inTransitTexts = {
 
 export type InTransit = Evidence<keyof typeof inTransitTexts>;
 
-/** The events that a group would still read, by id. Every group counts, because it may pass an event on. */
+/**
+ * Returns the events that some group has yet to read, by id. All groups count, because any of them may forward an
+ * event.
+ */
 export function unreadEvents(world: WorldState): Map<string, InTransit> {
   const unread = new Map<string, InTransit>();
   for (const group of world.groups.values()) {

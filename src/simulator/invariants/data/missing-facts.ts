@@ -8,12 +8,12 @@ import type { FactSource, FactSpec } from './spec.js';
 import { changesTopic, committedEvents, type TopicEvent, type TopicHistory, trackTopic } from './topic-events.js';
 
 export interface FactHistory extends TopicHistory {
-  /** By partition: the offset at which the group starts. Earlier facts were handled before the run. */
+  /** The group's starting offset in each partition. Earlier facts were handled before the run. */
   readonly initialOffsets: Record<number, number>;
   /** The topic that must have one record for each fact, if that is the target. */
   readonly output: TopicHistory;
   isDrained: boolean;
-  /** Null until the run ends. */
+  /** The participants with unfinished work; null until the run ends. */
   unfinished: readonly string[] | null;
 }
 
@@ -61,7 +61,7 @@ export function factsOf({ fields: names }: FactSource, state: FactHistory, world
   return [...facts.values()].filter(({ events }) => events.every(isNew));
 }
 
-/** The keys of the facts that the topic has only in aborted transactions. */
+/** Returns the keys of the facts that occur in the topic only in aborted transactions. */
 export function abortedFacts({ fields }: FactSource, { appended }: FactHistory, world: WorldState): Set<string | null> {
   const keysOf = (isAborted: boolean) =>
     appended.flatMap(({ record }) =>
@@ -83,7 +83,7 @@ export function createDelayLookup(
   state: FactHistory,
   world: WorldState,
 ): (fact: TopicFact) => InTransit | undefined {
-  // A consumer may pass the fact on through its own outbox, under a new event id.
+  // A consumer may forward the fact through its own outbox, under a new event id.
   const inOutboxes = [...world.processes.values()].flatMap(({ group, database }) =>
     group && database ? (unpublishedEvent(world, database, state.isDrained) ?? []) : [],
   );

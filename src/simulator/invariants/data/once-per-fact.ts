@@ -88,7 +88,7 @@ function describeTarget({ target }: FactSpec) {
   return { where: target, ...('effect' in target ? codes.effect : codes.output) };
 }
 
-/** A row, an outside call or a record. */
+/** A row, an external call or a record. */
 interface Occurrence extends NamedRow {
   readonly event: string | null;
 }
@@ -114,7 +114,7 @@ function judge(spec: FactSpec, state: FactHistory, world: WorldState): Verdict<C
     if (earlier) earlier.push(each);
     else byFact.set(key, [each]);
   }
-  // Between steps, a missing row or call may be the next step.
+  // Before the run ends, the next step may still supply a missing row or call.
   const source = state.unfinished === null ? null : spec.source;
   if (byFact.size === 0 && !source) return notJudged({ code: none, args: { ...where, names: fact.join(', ') } });
   const findings = newFindings<Code>();
@@ -145,7 +145,7 @@ function judge(spec: FactSpec, state: FactHistory, world: WorldState): Verdict<C
   return undecided && verdict.verdict !== 'violated' ? undecided : verdict;
 }
 
-/** Adds evidence for each fact that was never handled. Returns a verdict only if a fact cannot be judged. */
+/** Adds evidence for each fact that was never handled. Returns a verdict only if a fact cannot be checked. */
 function addMissing(
   spec: FactSpec & { readonly source: FactSource },
   handled: ReadonlySet<string>,

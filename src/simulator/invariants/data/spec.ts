@@ -7,7 +7,7 @@ export interface TableRef {
   readonly table: string;
 }
 
-/** A column of the judged table, and the source's column or the event's field that it comes from. */
+/** A column of the checked table, and the source's column or the event's field that it comes from. */
 export interface ColumnPair {
   readonly column: string;
   readonly from: string;
@@ -24,7 +24,7 @@ export interface CopySpec extends Declaration<'copy-matches-source'> {
   readonly copy: TableRef;
   readonly source: TableRef | { readonly topic: string };
   readonly key: readonly ColumnPair[];
-  /** Null compares the columns that both sides have. */
+  /** The columns to compare; null compares all columns that both sides have. */
   readonly columns: readonly ColumnPair[] | null;
   readonly version: string | null;
 }
@@ -32,7 +32,7 @@ export interface CopySpec extends Declaration<'copy-matches-source'> {
 export interface FactSpec extends Declaration<'once-per-fact'> {
   readonly target: TableRef | { readonly effect: string } | { readonly output: string };
   readonly fact: readonly string[];
-  /** Null allows a fact to have no row, call or record. */
+  /** The facts that must be handled. If null, a fact may have no row, call or record. */
   readonly source: FactSource | null;
 }
 

@@ -5,13 +5,13 @@ import type { JudgedEvent } from '../judged-event.js';
 import { isSettled } from '../transactions.js';
 
 export interface TopicEvent {
-  /** The event id. A record without one is an event of its own, named after the record. */
+  /** The event id. A record without an id counts as a separate event, identified by the record name. */
   readonly id: string;
   readonly record: LogRecord;
 }
 
 export interface TopicHistory {
-  /** In append order, including the records that retention has deleted since. */
+  /** All records in append order, including those since deleted by retention. */
   appended: TopicEvent[];
 }
 
@@ -29,7 +29,7 @@ export function changesTopic({ kind }: JudgedEvent): boolean {
   return kind === 'record-appended' || kind === 'log-truncated';
 }
 
-/** Leaves out the records of open and aborted transactions. */
+/** Returns the topic's events, excluding records in open and aborted transactions. */
 export function committedEvents({ appended }: TopicHistory, world: WorldState): TopicEvent[] {
   return appended.filter(({ record }) => isSettled(world, record));
 }
@@ -41,7 +41,10 @@ export function distinctEvents(history: TopicHistory, world: WorldState): TopicE
   return [...first.values()];
 }
 
-/** The ids of the events that the groups which write to `database`, or all groups, have parked. */
+/**
+ * Returns the ids of the events dead-lettered by the groups that write to `database`, or by all groups if it is
+ * omitted.
+ */
 export function parkedEvents(world: WorldState, database?: string): Set<string> {
   const counts = (group: string) =>
     database === undefined || world.consumersOf(group).some((consumer) => consumer.database === database);

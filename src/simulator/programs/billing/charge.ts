@@ -11,8 +11,9 @@ ON CONFLICT (event_id) DO NOTHING
 RETURNING event_id`;
 
 /**
- * Charges for the order in `record`. The charge is a call to an outside system, so a rollback cannot undo it. It runs
- * before the marker is committed: a crash in between then causes a second charge rather than a missing one.
+ * Charges for the order in `record`. The charge is a call to an external system, so a rollback cannot undo it. It runs
+ * before the deduplication marker is committed: a crash in between then causes a second charge rather than a missing
+ * one.
  */
 export async function chargeOnce(
   { sql, effects, consumer }: Pick<Ports, 'sql' | 'effects' | 'consumer'>,

@@ -31,7 +31,7 @@ const variants: readonly BillingVariant[] = [
       en: 'charges only if the event_id is new',
       ru: 'списывает деньги, только если event_id новый',
     },
-    // The charge and the commit of its marker are not atomic.
+    // The charge and the commit of its deduplication marker are not atomic.
     exemptFrom: ['effect-once'],
   },
   {

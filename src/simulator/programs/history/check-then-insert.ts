@@ -8,8 +8,8 @@ VALUES ($1)
 RETURNING event_id`;
 
 /**
- * Wrong on purpose: checks for the marker, then inserts it. Another consumer can insert the same marker between the two
- * statements. With a unique key the second INSERT fails; without one the race goes unnoticed.
+ * Deliberately buggy: checks for the inbox row, then inserts it. Another consumer can insert the same row between the
+ * two statements. With a unique key the second INSERT fails; without one the race goes unnoticed.
  */
 export function checkThenInsertRepository(sql: SqlClient): HistoryRepository {
   return {

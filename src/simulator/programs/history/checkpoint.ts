@@ -32,7 +32,7 @@ export function newCheckpoint(offset: number): Checkpoint {
  * - Forward (a gap, a seek or a reset): skipped offsets do not block the checkpoint, but earlier unresolved records do.
  * - Back to before `from`: the checkpoint starts again at `offset`.
  * - A higher `logStart`: the records below it are deleted and no longer block the checkpoint.
- * - A gap from `gapStart` over records that were fetched before: compaction has removed them, so the same holds.
+ * - A gap from `gapStart` over records that were fetched before: compaction removed them, so the same holds.
  */
 export function markFetched(checkpoint: Checkpoint, offset: number, logStart: number, gapStart = offset): void {
   if (offset > checkpoint.last + 1) {
@@ -71,7 +71,7 @@ function forgetBelow(checkpoint: Checkpoint, logStart: number): void {
 
 export function markResolved(checkpoint: Checkpoint, offset: number, rule: CheckpointRule): void {
   if (rule === 'highest') {
-    // Wrong on purpose: committing this offset also covers earlier records that are still unresolved.
+    // Deliberately buggy: committing this offset also covers earlier records that are still unresolved.
     checkpoint.next = Math.max(checkpoint.next, offset + 1);
     return;
   }

@@ -110,7 +110,7 @@ async function decodeAndHandle(
   return design.handle(design.repository(ports.sql), event);
 }
 
-/** Returns whether the broker has acknowledged the copy. */
+/** Sends a record to the dead-letter topic. Returns whether the broker acknowledged it. */
 async function tryPark(
   { deadLetters }: Pick<Ports, 'deadLetters'>,
   { key, value, headers }: ConsumedRecord,

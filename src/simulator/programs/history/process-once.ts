@@ -6,10 +6,10 @@ export type HandlerResult =
   | { readonly outcome: 'unknown' | 'rejected'; readonly error: unknown };
 
 /**
- * Handles one delivery of `event`: writes the inbox marker and the history row in one transaction.
+ * Handles one delivery of `event`: writes the inbox row and the history row in one transaction.
  *
- * - `applied`: the marker was new, and the server acknowledged the commit.
- * - `already-applied`: the marker exists, so this delivery is a duplicate. That is not an error.
+ * - `applied`: the inbox row was new, and the server acknowledged the commit.
+ * - `already-applied`: the inbox row exists, so this delivery is a duplicate. That is not an error.
  * - `unknown`: a call failed. The event may or may not be stored; the next delivery finds out.
  *
  * Once `begin` succeeds, every path except an acknowledged commit rolls back exactly once.

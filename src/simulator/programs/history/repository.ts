@@ -15,7 +15,7 @@ export interface HistoryEvent {
 /** Each method rejects on failure. The handler decides what the failure means for the outcome. */
 export interface HistoryRepository {
   begin(): Promise<void>;
-  /** Inserts the event's marker in the open transaction. Returns false if the marker already exists. */
+  /** Inserts the event's inbox row in the open transaction. Returns false if the row already exists. */
   tryInbox(eventId: string): Promise<boolean>;
   saveHistory(event: HistoryEvent): Promise<void>;
   commit(): Promise<void>;
@@ -43,7 +43,7 @@ export function sqlHistoryRepository(sql: SqlClient): HistoryRepository {
 }
 
 /**
- * Parses a record's JSON value. `eventId` is for a topic that has the id elsewhere than in `event_id`.
+ * Parses a record's JSON value. `eventId` is for a topic that stores the id somewhere other than `event_id`.
  * @throws Error if it is not a valid event.
  */
 export function decodeHistoryEvent(value: string | null, eventId?: string): HistoryEvent {

@@ -1,5 +1,5 @@
-// Handlers that are wrong on purpose. Each makes one common mistake and is otherwise correct, so a scenario shows that
-// mistake alone. The correct handler is in `process-once.ts`.
+// Deliberately buggy handlers. Each has one common bug and is otherwise correct, so a scenario demonstrates that bug in
+// isolation. The correct handler is in `process-once.ts`.
 
 import { type HandlerResult, processHistoryOnce, tryRollback } from './process-once.js';
 import type { HistoryEvent, HistoryRepository } from './repository.js';
@@ -24,7 +24,10 @@ async function inTransaction(
   }
 }
 
-/** Commits the marker and then the row separately. A crash between the two commits loses the event. */
+/**
+ * Commits the inbox row and then the history row in separate transactions. A crash between the two commits loses the
+ * event.
+ */
 export const splitInboxFirst: Handler = (repository, event) =>
   inTransaction(repository, async () => {
     if (!(await repository.tryInbox(event.eventId))) {
@@ -39,7 +42,7 @@ export const splitInboxFirst: Handler = (repository, event) =>
     });
   });
 
-/** Tries to commit the row before the marker. The foreign key rejects the row. */
+/** Tries to commit the history row before the inbox row. The foreign key rejects it. */
 export const splitHistoryFirst: Handler = (repository, event) =>
   inTransaction(repository, async () => {
     await repository.saveHistory(event);
@@ -51,7 +54,7 @@ export const splitHistoryFirst: Handler = (repository, event) =>
     });
   });
 
-/** Writes no marker, so a redelivery adds a second row. */
+/** Writes no inbox row, so a redelivery adds a second history row. */
 export const noInbox: Handler = (repository, event) =>
   inTransaction(repository, async () => {
     await repository.saveHistory(event);
@@ -59,7 +62,7 @@ export const noInbox: Handler = (repository, event) =>
     return { outcome: 'applied' };
   });
 
-/** Treats a duplicate as a failure, like code that passes on the driver's "no rows" error. */
+/** Treats a duplicate as a failure, like code that propagates the driver's "no rows" error. */
 export const noRowsIsError: Handler = (repository, event) =>
   inTransaction(repository, async () => {
     if (!(await repository.tryInbox(event.eventId))) throw new Error('no rows in result set');
@@ -97,7 +100,7 @@ export const noRollback: Handler = async (repository, event) => {
   }
 };
 
-/** Wraps the error, so the caller can no longer recognise it. */
+/** Wraps the error, so the caller can no longer recognize it. */
 export const wrappedError: Handler = async (repository, event) => {
   const result = await processHistoryOnce(repository, event);
   return result.outcome === 'unknown'

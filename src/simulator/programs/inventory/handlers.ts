@@ -26,7 +26,10 @@ async function inTransaction(
   }
 }
 
-/** Writes the marker and the reservation in one transaction. The marker's primary key lets only one consumer win. */
+/**
+ * Writes the deduplication marker and the reservation in one transaction. The marker's primary key lets only one
+ * consumer win.
+ */
 export const claimAndReserve: Handler = (repository, order) =>
   inTransaction(repository, async () => {
     if (!(await repository.claim(order.eventId))) return { outcome: 'already-applied' };
@@ -36,8 +39,8 @@ export const claimAndReserve: Handler = (repository, order) =>
   });
 
 /**
- * Checks for the marker, then inserts it, in one transaction. Two consumers can both pass the check. With a primary
- * key, the second INSERT fails, and the retry finds the marker. Without one, both consumers reserve.
+ * Checks for the deduplication marker, then inserts it, in one transaction. Two consumers can both pass the check. With
+ * a primary key, the second INSERT fails, and the retry finds the marker. Without one, both consumers reserve.
  */
 export const checkAndReserve: Handler = (repository, order) =>
   inTransaction(repository, async () => {
@@ -48,7 +51,7 @@ export const checkAndReserve: Handler = (repository, order) =>
     return { outcome: 'applied' };
   });
 
-/** Wrong on purpose: commits the reservation before the marker. After a crash in between, it reserves twice. */
+/** Deliberately buggy: commits the reservation before the marker. After a crash in between, it reserves twice. */
 export const reserveThenMark: Handler = (repository, order) =>
   inTransaction(repository, async () => {
     if (await repository.isProcessed(order.eventId)) return { outcome: 'already-applied' };
@@ -61,7 +64,7 @@ export const reserveThenMark: Handler = (repository, order) =>
     });
   });
 
-/** Wrong on purpose: commits the marker before the reservation. After a crash in between, it never reserves. */
+/** Deliberately buggy: commits the marker before the reservation. After a crash in between, it never reserves. */
 export const markThenReserve: Handler = (repository, order) =>
   inTransaction(repository, async () => {
     if (!(await repository.claim(order.eventId))) return { outcome: 'already-applied' };
@@ -73,7 +76,7 @@ export const markThenReserve: Handler = (repository, order) =>
     });
   });
 
-/** Wrong on purpose: writes no marker, so a redelivery reserves again. */
+/** Deliberately buggy: writes no marker, so a redelivery reserves again. */
 export const reserveEveryTime: Handler = (repository, order) =>
   inTransaction(repository, async () => {
     await repository.reserve(order);

@@ -12,11 +12,14 @@ export interface OrderPlaced {
 /** Each method rejects on failure. */
 export interface InventoryRepository {
   begin(): Promise<void>;
-  /** A plain SELECT: it does not see another transaction's uncommitted marker. */
+  /**
+   * Checks for the event's deduplication marker with a plain SELECT, which does not see another transaction's
+   * uncommitted row.
+   */
   isProcessed(eventId: string): Promise<boolean>;
-  /** Inserts the event's marker. Rejects on a duplicate if the table has a primary key. */
+  /** Inserts the event's deduplication marker. Rejects on a duplicate if the table has a primary key. */
   insertProcessed(eventId: string): Promise<void>;
-  /** Inserts the event's marker. Returns false if the marker already exists. */
+  /** Inserts the event's deduplication marker. Returns false if the marker already exists. */
   claim(eventId: string): Promise<boolean>;
   /** Adds the order's quantity to the product's reserved stock. Rejects if the product does not exist. */
   reserve(order: OrderPlaced): Promise<void>;

@@ -1,7 +1,7 @@
 import type { KnobValues } from '../knob.js';
 import type { KnobConflict } from '../program.js';
 
-/** Knobs that have an effect only with certain values of another knob. */
+/** Options that have an effect only with certain values of another option. */
 const requirements = [
   { knob: 'gap-timeout', other: 'strategy', values: ['id-cursor'] },
   { knob: 'start-after-seq', other: 'strategy', values: ['id-cursor'] },
@@ -10,7 +10,7 @@ const requirements = [
   { knob: 'mark-after', other: 'publishes', values: ['with-tombstone', 'fan-out'] },
 ];
 
-/** A relay that runs until idle plays every poll of its wait. */
+/** Limited because a relay that runs until idle executes every poll while it waits for a gap. */
 const maxPollsPerGap = 1000;
 
 export function conflict(knobs: KnobValues, given: readonly string[]): KnobConflict | null {

@@ -4,7 +4,7 @@ import type { EventIdSource } from './outbox.js';
 import type { MarkAfter, MarkTiming, RelayDesign } from './relay.js';
 import { claim, flag, gapAwareCursor, idCursor, type PollingStrategy, timestampCursor, xmin } from './strategies.js';
 
-/** `cdc` is null because it does not poll. */
+/** The polling strategies. `cdc` is null because it does not poll. */
 const strategies: Readonly<Record<string, PollingStrategy | null>> = {
   flag,
   'id-cursor': idCursor,

@@ -9,7 +9,7 @@ import type { PollingStrategy } from './strategies.js';
 /** When the relay marks a row as published. Only `after-ack` is safe. */
 export type MarkTiming = 'after-ack' | 'before-send' | 'on-enqueue';
 
-/** With `after-ack`: the record whose ack marks a row that has several. Only `last-record` is safe. */
+/** With `after-ack`, which ack marks a row that produces several records. Only `last-record` is safe. */
 export type MarkAfter = 'last-record' | 'first-record';
 
 export interface RelayDesign {
@@ -72,7 +72,7 @@ async function poll(
     if (polling.locksRows) await ignoreFailure(() => sql.rollback());
   }
   for (const record of queued) await ignoreFailure(() => record.deliver());
-  // A relay that waits for a gap is not idle: it will send the rows behind the gap without any further change.
+  // A relay that waits for a gap is not idle: it will send the rows after the gap without any further change.
   return published > 0 || waitsForGap ? 'handled' : 'idle';
 }
 

@@ -34,7 +34,7 @@ export const claim: PollingStrategy = {
 };
 
 /**
- * Wrong on purpose: stores the highest `seq` sent. A row gets its number at INSERT but becomes visible at COMMIT, so
+ * Deliberately buggy: stores the highest `seq` sent. A row gets its number at INSERT but becomes visible at COMMIT, so
  * the cursor can pass a row that commits late.
  */
 export const idCursor: PollingStrategy = {
@@ -45,7 +45,7 @@ export const idCursor: PollingStrategy = {
 };
 
 /**
- * Like `idCursor`, but waits for a missing `seq`. The wait must end, because a rollback leaves a gap for good. So a
+ * Like `idCursor`, but waits for a missing `seq`. The wait must end, because a rollback leaves a permanent gap. So a
  * transaction that outlasts the timeout still loses its row.
  */
 export function gapAwareCursor(gapTimeout: number): PollingStrategy {
@@ -54,7 +54,7 @@ export function gapAwareCursor(gapTimeout: number): PollingStrategy {
 }
 
 /**
- * Wrong on purpose: stores the latest `created_at` sent. `now()` is the start of the transaction, so the cursor can
+ * Deliberately buggy: stores the latest `created_at` sent. `now()` is the start of the transaction, so the cursor can
  * pass a row that commits late. It also skips unsent rows whose timestamp equals the cursor.
  */
 export const timestampCursor: PollingStrategy = {

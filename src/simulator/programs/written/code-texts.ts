@@ -7,7 +7,7 @@ const forms: Readonly<Record<string, string>> = {
   commit: '"COMMIT", "commit offset"',
 };
 
-/** Why some code cannot run. */
+/** Error messages for invalid program code. */
 export const codeTexts = {
   noEnd: (words: string) => ({ en: `"${words}" needs a matching "end"`, ru: `для «${words}» нужна строка «end»` }),
   strayEnd: { en: 'this "end" has no matching "if" or "for"', ru: 'этот «end» не закрывает ни «if», ни «for»' },

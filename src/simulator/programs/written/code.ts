@@ -1,4 +1,5 @@
-// The few lines that a scenario or a student gives to a program. docs/reference/challenges.md describes them.
+// Parses the short scripts that a scenario or a student writes for a program. See docs/reference/challenges.md for the
+// language.
 
 import type { LocalText } from '../../../common/model/text.js';
 import type { Token } from '../../../servers/postgres/sql/lexer.js';
@@ -6,7 +7,7 @@ import { describeStatement } from '../../../servers/postgres/sql/statement.js';
 import { codeTexts } from './code-texts.js';
 import { type Line, linesOf } from './lines.js';
 
-/** What starts the code: a record, a request, or nothing but time. */
+/** What triggers the code: a record, a request or a timer. */
 export type CodeRole = 'handler' | 'endpoint' | 'poller';
 
 export type Instruction = { readonly line: number } & (
@@ -21,11 +22,11 @@ export type ErrorKind = 'duplicate' | 'bad data' | 'any error';
 
 export interface Code {
   readonly main: readonly Instruction[];
-  /** The first that fits an error takes it. */
+  /** The `on` sections. The first one that matches an error handles it. */
   readonly catches: readonly { readonly error: ErrorKind; readonly body: readonly Instruction[] }[];
 }
 
-/** `line` is from 1. */
+/** An error in program code. `line` is 1-based. */
 export class CodeProblem extends Error {
   constructor(
     readonly line: number,
@@ -40,7 +41,7 @@ const mostLines = 60;
 interface OpenBlock {
   readonly line: Line;
   readonly outer: Instruction[];
-  /** Where `else` leads; null in a loop and after it. */
+  /** The body of the `else` branch; null for a loop, or once `else` has been read. */
   other: Instruction[] | null;
 }
 
@@ -75,7 +76,7 @@ export function parseCode(text: string, role: CodeRole): Code {
       if (!block?.other) throw problem(codeTexts.strayElse);
       [body, block.other] = [block.other, null];
     } else if (/^end(?: if| for)?$/.test(words)) {
-      // An `on` section needs no end, but may have one.
+      // `end` is optional after an `on` section.
       if (!block && catches.length === 0) throw problem(codeTexts.strayEnd);
       body = open.pop()?.outer ?? body;
     } else {
@@ -110,7 +111,7 @@ function instructionOf({ number: line, words, text, tokens }: Line, role: CodeRo
   return { line, kind, modes: text.replace(/^\w+(?:\s+(?:work|transaction))?\s*/i, '') || null };
 }
 
-/** Also those inside blocks. */
+/** Returns all SQL statements, including those nested in blocks. */
 export function statementsOf({ main, catches }: Code): (Instruction & { readonly kind: 'sql' })[] {
   const flat = (some: readonly Instruction[]): Instruction[] =>
     some.flatMap((each) =>
@@ -119,7 +120,7 @@ export function statementsOf({ main, catches }: Code): (Instruction & { readonly
   return flat([...main, ...catches.flatMap(({ body }) => body)]).filter((each) => each.kind === 'sql');
 }
 
-/** Whether some way through the code, without an error, ends inside a transaction. */
+/** Whether any error-free path through the code ends inside a transaction. */
 export function leavesTransactionOpen({ main, catches }: Code): boolean {
   const after = (some: readonly Instruction[], wasOpen: boolean): boolean =>
     some.reduce((isOpen, each) => {

@@ -1,14 +1,14 @@
-// Cuts code into instructions. One ends with a semicolon, or where the next line begins another.
+// Splits code into instructions. An instruction ends at a semicolon, or when the next line starts a new one.
 
 import { type Token, tokensOf } from '../../../servers/postgres/sql/lexer.js';
 
 export interface Line {
-  /** Where it begins, from 1. */
+  /** The 1-based line on which the instruction starts. */
   readonly number: number;
   readonly text: string;
-  /** Of `text`, without comments. */
+  /** The tokens of `text`, without comments. */
   readonly tokens: readonly Token[];
-  /** In lower case, with single spaces, and without a colon or `then` at its end. */
+  /** The normalized text: lowercase, with single spaces, and without a trailing colon or `then`. */
   readonly words: string;
 }
 
@@ -43,7 +43,7 @@ export function linesOf(text: string): Line[] {
   });
 }
 
-/** `token` is the first of its line. */
+/** Whether `token`, the first token on its line, starts a new instruction. */
 function beginsAnother(before: readonly Token[], token: Token, next: Token | undefined): boolean {
   let [depth, cases] = [0, 0];
   const outside: string[] = [];
@@ -54,7 +54,7 @@ function beginsAnother(before: readonly Token[], token: Token, next: Token | und
   }
   const [verb = '', word] = [outside[0], token.kind === 'word' ? token.value : ''];
   if (![...queries, ...otherVerbs].includes(verb)) return true;
-  // A forgotten bracket must not swallow the COMMIT, or the message would point at a right line.
+  // An unclosed parenthesis must not swallow the COMMIT, or the error would point at a correct line.
   if (depth > 0) return ['commit', 'begin', 'send'].includes(word);
   if (word === 'on') return ['duplicate', 'bad', 'any', 'error'].includes(next?.value ?? '');
   if (word === 'for') return next?.value === 'each';

@@ -6,7 +6,7 @@ import type { SqlResult, SqlValue } from '../../../common/model/sql.js';
 import { KafkaError, type Ports, SqlError } from '../ports.js';
 import type { Code, ErrorKind, Instruction } from './code.js';
 
-/** What `:name` stands for. */
+/** The values of the `:name` placeholders. */
 export type Fields = Readonly<Record<string, SqlValue>>;
 
 const fits: Readonly<Record<ErrorKind, (code: string) => boolean>> = {
@@ -16,21 +16,24 @@ const fits: Readonly<Record<ErrorKind, (code: string) => boolean>> = {
 };
 
 export class Pass {
-  /** The rows that it has changed and the records that it has sent. */
+  /** The rows changed and the records sent in this pass. */
   readonly work: unknown[] = [];
   #inTransaction = false;
   #last: SqlResult | null = null;
-  /** The columns of the latest rows hide the fields of the same name. */
+  /** The columns of the most recently returned rows. They shadow fields with the same name. */
   #columns: Fields = {};
 
   constructor(
     private readonly ports: Pick<Ports, 'sql' | 'producer'>,
     private readonly fields: Fields,
-    /** `isLast` if no instruction follows. */
+    /** Commits the offset. `isLast` is true if no instruction follows. */
     private readonly commitOffset: (isLast: boolean) => Promise<void> = async () => {},
   ) {}
 
-  /** An error ends the code and its transaction, and goes to the `on` section that fits. Returns one that none has taken. */
+  /**
+   * Runs the code. An error stops it, rolls back its transaction and runs the matching `on` section. Returns the error
+   * if it was not handled.
+   */
   async run(code: Code): Promise<SqlError | KafkaError | null> {
     const error = await this.#attempt(code.main);
     const section = error && sectionFor(error.code, code);
@@ -43,7 +46,7 @@ export class Pass {
       (thrown: unknown) =>
         thrown instanceof SqlError || thrown instanceof KafkaError ? thrown : Promise.reject(thrown),
     );
-    // So does a pool, when it gets a connection back.
+    // Roll back any open transaction, as a pool does when a connection is returned.
     await this.#end('rollback').catch(() => {});
     return error;
   }
@@ -60,7 +63,7 @@ export class Pass {
     }
   }
 
-  /** As in PostgreSQL, a second BEGIN changes nothing, nor does a COMMIT without a transaction. */
+  /** As in PostgreSQL, a second BEGIN has no effect, and neither does a COMMIT outside a transaction. */
   async #begin(modes: string | null): Promise<void> {
     if (this.#inTransaction) return;
     await this.ports.sql.begin();
@@ -74,7 +77,7 @@ export class Pass {
     await this.ports.sql[how]();
   }
 
-  /** A name without a value stays in the text, so that PostgreSQL refuses it. */
+  /** Runs a statement. A placeholder without a value is left in the text, so that PostgreSQL rejects it. */
   async #query({ text, tokens }: Instruction & { readonly kind: 'sql' }, row: Fields | null): Promise<void> {
     const known = { ...this.fields, ...this.#columns, ...row };
     const values: SqlValue[] = [];
@@ -83,7 +86,7 @@ export class Pass {
       const name = tokens[at + 1];
       if (colon.text !== ':' || name?.start !== colon.end || !Object.hasOwn(known, name.value)) continue;
       sent += `${text.slice(from, colon.start)}$${values.push(known[name.value] ?? null)}`;
-      // PostgreSQL cannot tell the type of a value that is only tested for NULL.
+      // PostgreSQL cannot infer the type of a value that is only tested for NULL.
       if (/^\s+is\s+(?:not\s+)?null\b/i.test(text.slice(name.end))) sent += '::text';
       from = name.end;
     }
@@ -92,7 +95,10 @@ export class Pass {
     if (!this.#last.tag.startsWith('SELECT') && countOf(this.#last) > 0) this.work.push([sent, values]);
   }
 
-  /** The row of the loop, or else the request, or else the latest row. */
+  /**
+   * Sends a record built from the current loop row, or else from the request, or else from the most recently returned
+   * row.
+   */
   async #send(row: Fields | null): Promise<void> {
     const { producer } = this.ports;
     const fields = row ?? (Object.keys(this.fields).length > 0 ? this.fields : this.#columns);
@@ -107,7 +113,7 @@ export class Pass {
   }
 }
 
-/** How many rows the statement has returned or changed. */
+/** Returns the number of rows that the statement returned or changed. */
 function countOf(result: SqlResult | null): number {
   return Number(/\d+$/.exec(result?.tag ?? '')?.[0] ?? result?.rows.length ?? 0);
 }
@@ -116,7 +122,7 @@ function rowsOf(result: SqlResult | null): Fields[] {
   return (result?.rows ?? []).map((row) => Object.fromEntries(row.map((value, at) => [result?.columns[at], value])));
 }
 
-/** The `on` section that takes an error. */
+/** Finds the `on` section that handles an error. */
 export function sectionFor(errorCode: string, { catches }: Code): Code['catches'][number] | undefined {
   return catches.find(({ error }) => fits[error](errorCode));
 }

@@ -1,4 +1,4 @@
-// Programs whose work is written in the scenario. They react to replies like the other programs.
+// Programs whose code is written in the scenario. They react to replies just as the built-in programs do.
 
 import { present } from '../../../common/base/assert.js';
 import type { LocalText } from '../../../common/model/text.js';
@@ -8,15 +8,21 @@ import { type Code, type CodeRole, parseCode } from './code.js';
 import { type Fields, Pass } from './pass.js';
 
 interface Memory {
-  /** What a poller has done in its last pass, and how many passes in a row have had work. */
+  /** What a poller did in its last pass, and how many consecutive passes found work. */
   lastWork: string;
   busyPasses: number;
 }
 
-/** A poller that never runs out of work would never let a run end, so it stops. One that repeats itself does so at once. */
+/**
+ * A poller stops after this many consecutive busy passes, or the run would never end. It stops immediately if it
+ * repeats the same work.
+ */
 const mostBusyPasses = 20;
 
-/** After an error the same record comes again. A failed offset commit is not repeated, because the next one covers it. */
+/**
+ * Handles one record, which is redelivered after an error. A failed offset commit is not retried, because the next
+ * commit covers it.
+ */
 async function handleRecord(ports: Ports, code: Code): Promise<UnitEnd> {
   const { consumer } = ports;
   const record = await consumer.fetch().catch(() => null);
@@ -33,7 +39,7 @@ async function handleRecord(ports: Ports, code: Code): Promise<UnitEnd> {
   try {
     if (error) consumer.seek(topic, partition, offset);
   } catch {
-    // The partition has a new owner, which goes on from the committed offset.
+    // The partition was reassigned. Its new owner continues from the committed offset.
   }
   return 'handled';
 }
@@ -43,14 +49,14 @@ function fieldsOf({ value, key, partition, offset }: ConsumedRecord): Fields {
   try {
     members = Object.entries(Object(JSON.parse(value ?? '')));
   } catch {
-    // Then it has only its text.
+    // The value is not JSON, so only its raw text is available.
   }
   const textOf = (each: unknown) => (each === null || typeof each === 'string' ? each : JSON.stringify(each));
   const own = Object.fromEntries(members.map(([name, each]) => [name.toLowerCase(), textOf(each)]));
   return { value, key, partition: String(partition), offset: String(offset), ...own };
 }
 
-/** After an error the client gets an error, and does not try again. */
+/** Handles one request. If it fails, the client gets an error and does not retry. */
 async function handleRequest(ports: Ports, code: Code): Promise<UnitEnd> {
   const request = ports.requests.next();
   if (request) await new Pass(ports, request).run(code);
@@ -67,7 +73,7 @@ async function poll(ports: Ports, code: Code, memory: Memory): Promise<UnitEnd> 
   return work === '' ? 'idle' : 'handled';
 }
 
-/** The explorer runs the same code thousands of times. */
+/** Caches parsed code, because the explorer runs the same code thousands of times. */
 const parsed = new Map<string, Code>();
 
 function codeOf(text: string, role: CodeRole): Code {

@@ -70,7 +70,10 @@ function readIncluded({ text, offset }: IncludedFile, reader: Reader): ReadInclu
   return read && { ...read, root: document.contents };
 }
 
-/** The scenario may replace an included entry. Two included files must not have the same name. */
+/**
+ * Merges included entries with the scenario's entries, which override them. Two included files must not define the same
+ * name.
+ */
 function merge<T>(what: 'definition' | 'variant', included: Entry<T>[], own: Entry<T>[], reader: Reader): Entry<T>[] {
   const byName = new Map<string, Entry<T>>();
   for (const entry of included) {
@@ -86,10 +89,12 @@ function shift({ start, end }: Span, offset: number): Span {
   return { start: start + offset, end: end + offset };
 }
 
-/** Tells by the top-level keys what a YAML file is meant to be, even if it has errors. `definitions` is a file to include. */
+/**
+ * Detects the kind of YAML file from its top-level keys, even if it has errors. `definitions` means an include file.
+ */
 export function kindOfFile(source: string): 'scenario' | 'definitions' | 'service' | 'course' | 'unknown' {
   const text = normalizeSource(source);
-  // Saves parsing each scenario twice.
+  // A fast path that avoids parsing each scenario twice.
   if (/^id:/m.test(text) && !/^["']?(?:input|chapters?|lessons)["']? *:/m.test(text)) return 'scenario';
   const root = parseYaml(text).document?.contents;
   const pairs = root ? pairsOf(root) : [];

@@ -16,14 +16,19 @@ import { childOf, newList, newMap, newScalar, textOf, withPair } from './nodes.j
 
 /** One step of an expanded definition. */
 export interface ExpandedStep {
-  /** Null marks the place of an empty definition, so that `from` and `until` still find it. */
+  /**
+   * The step's YAML. Null is a placeholder for an empty definition, so that `from` and `until` can still refer to it.
+   */
   node: Node | null;
   /** The `crash` step that runs in place of a removed step with a crash fault. */
   crash?: Node;
   readonly actor: string;
-  /** Empty unless the step is SQL. */
+  /** The step's SQL; empty for other steps. */
   readonly sql: string;
-  /** The names for `fault`: the operation, and each definition that consists of this step alone. */
+  /**
+   * The names by which `fault` can refer to this step: its operation, and each definition that consists of only this
+   * step.
+   */
   readonly names: string[];
   /** The definitions that start here. */
   readonly starts: string[];
@@ -32,11 +37,14 @@ export interface ExpandedStep {
 interface UseContext {
   /** Names the definition in messages. */
   readonly of: string;
-  /** Whether a variant repeats a use that is valid in the scenario as written. A missing step is then no mistake. */
+  /**
+   * Whether a variant is re-expanding a `do` step that is valid in the default scenario. A missing step is then not an
+   * error.
+   */
   readonly isRepeated: boolean;
 }
 
-/** Puts the modifiers of a use on the steps of its definition. */
+/** Applies a `do` step's modifiers to the steps of its definition. */
 export function applyModifiers(
   all: ExpandedStep[],
   modifiers: readonly NodePair[],
@@ -62,7 +70,7 @@ function setModifier(step: ExpandedStep | undefined, pair: NodePair): void {
   if (step?.node) step.node = withPair(step.node, pair);
 }
 
-/** PostgreSQL rejects surplus values, so each statement gets them only up to its highest parameter. */
+/** PostgreSQL rejects extra parameters, so each statement gets values only up to its highest placeholder. */
 function applyParams(
   steps: readonly ExpandedStep[],
   pair: NodePair,
@@ -132,7 +140,10 @@ function namesCrash(fault: Node): boolean {
   return isCrash(textOf(childOf(fault, 'kind') ?? fault));
 }
 
-/** A crashed actor does not finish the definition. A step with a fault stays, to be reported as never fired. */
+/**
+ * Drops an actor's remaining steps after it crashes. A step with a fault is kept, so that the fault is reported as
+ * never fired.
+ */
 function dropStepsAfterCrash(steps: readonly ExpandedStep[], hit: ReadonlySet<ExpandedStep>): void {
   const crashed = new Set<string>();
   for (const step of steps) {

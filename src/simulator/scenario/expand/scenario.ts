@@ -10,7 +10,7 @@ import { ExpansionBudget, findActorUse, StepExpander } from './steps.js';
 
 export interface ReadVariant {
   readonly name: Located<string>;
-  /** The names of the definitions that it replaces. */
+  /** The names of the definitions that the variant replaces. */
   readonly replaces: readonly string[];
   readonly read: ReadScenario;
 }

@@ -5,7 +5,7 @@ import { DATA_INVARIANTS } from '../../invariants/data/spec.js';
 import { childOf, newList, newMap, newScalar, textOf } from './nodes.js';
 
 export interface SharedSetup {
-  /** The scenario's YAML with the included entries in it. */
+  /** The scenario's YAML with the included entries merged in. */
   readonly root: Node;
   /** Where each included entry is written, by a key such as `databases: shop`. */
   readonly places: ReadonlyMap<string, FileLine>;
@@ -24,11 +24,14 @@ const entryKinds = {
 interface SetupEntry {
   readonly name: string;
   readonly node: Node;
-  /** Absent in a list. */
+  /** The key-value pair; absent for a list item. */
   readonly pair?: NodePair;
 }
 
-/** Adds the setup of the included files, except for entries that the scenario has too. Undefined if it adds nothing. */
+/**
+ * Merges in the setup from included files, except entries that the scenario overrides. Returns undefined if nothing is
+ * added.
+ */
 export function mergeSetup(root: Node, included: readonly Node[], reader: Reader): SharedSetup | undefined {
   const places = new Map<string, FileLine>();
   let pairs = pairsOf(root);

@@ -24,7 +24,7 @@ import { summarizeSql } from '../sql-summary.js';
 import { applyModifiers, type ExpandedStep, reportUnknownStep } from './modifiers.js';
 import { childOf, newList, newMap, newScalar, textOf } from './nodes.js';
 
-/** Counts the text that expansion adds, because a few nested definitions can stand for billions of steps. */
+/** Limits how much text expansion can add, because a few nested definitions can expand to billions of steps. */
 export class ExpansionBudget {
   #characters: number = limits.scenarioBytes;
 
@@ -59,9 +59,12 @@ interface Scope {
 export class StepExpander {
   constructor(
     readonly definitions: ReadonlyMap<string, readonly Node[]>,
-    /** Null for the scenario as written. */
+    /** The variant being expanded; null for the scenario as written. */
     readonly variant: string | null,
-    /** The uses in the scenario as written. Its expander fills the set, and those of the variants read it. */
+    /**
+     * The `do` steps in the scenario as written. The default expander fills this set, and the variants' expanders read
+     * it.
+     */
     readonly defaultUses: Set<Node>,
     /** The names of the declared processes and actors. */
     readonly participants: ReadonlySet<string>,
@@ -69,7 +72,7 @@ export class StepExpander {
     readonly reader: Reader,
   ) {}
 
-  /** Each new step has the source position of the use that it came from. */
+  /** Expands a step list. Each new step gets the source position of the `do` step that produced it. */
   expand(list: Node): Node {
     if (!isSeq(list)) return list;
     const steps = (list.items as Node[]).flatMap((origin) => {
@@ -83,7 +86,7 @@ export class StepExpander {
     return newList(steps, list);
   }
 
-  /** Null if the step is not a use. */
+  /** Expands a `do` step. Returns null for any other step. */
   #expandUse(step: Node, scope: Scope): ExpandedStep[] | null {
     const { reader } = this;
     const pairs = pairsOf(step);
@@ -130,7 +133,8 @@ export class StepExpander {
     const parts: ExpandedStep[][] = [];
     for (const item of items) {
       if (!this.budget.spend(item, scope.origin)) return undefined;
-      // A bare name is a use, except that a definition may wrap the operation of its name: `fetch: [fetch, ...]`.
+      // A bare name refers to a definition, unless a definition wraps the operation with the same name: `fetch: [fetch,
+      // ...]`.
       const isName = definitions.has(textOf(item)) && !(isOperation(textOf(item)) && scope.path.includes(textOf(item)));
       const step = isName ? newMap([new Pair(newScalar('do', item), item)], item) : item;
       parts.push(this.#expandUse(step, scope) ?? this.#plainStep(step, scope));
@@ -138,7 +142,10 @@ export class StepExpander {
     return parts.flat();
   }
 
-  /** The words for transactions and pauses are not reserved, and a participant of such a name keeps its steps. */
+  /**
+   * Whether the key names a participant. The transaction and pause keywords are not reserved, so a participant with
+   * such a name takes precedence.
+   */
   #namesParticipant({ key }: NodePair): boolean {
     return unreservedWords.includes(textOf(key)) && this.participants.has(textOf(key));
   }
@@ -153,7 +160,7 @@ export class StepExpander {
     if (!actor) return this.reader.wrongValue(spanOf(origin), 'actor-before-do') ?? [];
     const value = !action ? item : textOf(action.key) === 'sql' ? valueNode(action) : newMap([action], item);
     const word = textOf(value);
-    // A single word is more likely a misspelt name than SQL.
+    // A single word is more likely a misspelled name than SQL.
     if (!action && /^[\p{L}\p{N}._-]+$/u.test(word) && !isOperation(word)) {
       const known = [...this.definitions.keys(), ...bareWords];
       return this.reader.unknownName('definition', { value: word, span: spanOf(value) }, known) ?? [];

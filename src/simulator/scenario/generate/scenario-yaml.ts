@@ -13,16 +13,16 @@ import { expandedSteps } from './expanded-steps.js';
 import type { Schedule } from './schedule.js';
 import { mapOf, stepNode } from './step-node.js';
 
-/** A scenario's setup, with the changes to make before it is explored or played interactively. */
+/** A scenario's setup, with the changes to make before it is explored or run interactively. */
 export interface BaseScenario {
   /** The YAML that `scenario` was loaded from. */
   readonly source: string;
   readonly scenario: Scenario;
-  /** Null in a scenario without branches. */
+  /** The branch name; null if the scenario has no branches. */
   readonly branch: string | null;
-  /** Applies to each process whose program has this variant. Null changes nothing. */
+  /** The variant for every process whose program has it; null keeps the configured variants. */
   readonly variant: string | null;
-  /** Replaces each incorrect variant with its program's default. */
+  /** Replaces each buggy variant with its program's default. */
   readonly useCorrectVariants?: boolean;
   /**
    * Keeps group subscriptions, intervals, and the faults and texts of steps. If false, they are removed, so that
@@ -33,7 +33,7 @@ export interface BaseScenario {
   readonly guest?: string | undefined;
   /** The group in which `guest` fetches and commits offsets. */
   readonly guestGroup?: string | undefined;
-  /** The minimum number of processes that read the same topic or outbox. Copies make up the difference. */
+  /** The minimum number of processes that read the same topic or outbox. Extra instances are added to reach it. */
   readonly processes: number;
 }
 
@@ -140,7 +140,7 @@ function inlineFiles(databases: YAMLMap, { databases: specs }: Scenario): void {
     sql.type = 'BLOCK_LITERAL';
     const database = mapOf(databases.get(name));
     database.set('schema', sql);
-    // YAML has no block text inside braces.
+    // YAML does not allow block scalars in a flow mapping.
     database.flow = false;
     databases.flow = false;
   }
@@ -189,12 +189,15 @@ function setProcesses(
   }) as typeof processes.items;
 }
 
-/** Names the copies needed for `count` processes to share the work of `spec`. Only the first such process is copied. */
+/**
+ * Names the extra instances needed for `count` processes to share the work of `spec`. Only the first such process is
+ * cloned.
+ */
 function nameCopies(spec: ProcessSpec, all: readonly ProcessSpec[], count: number): string[] {
   const workKeyOf = ({ program, database, consumer, topic }: ProcessSpec) =>
     [program, database, consumer?.group, topic].join('\0');
   const peers = all.filter((each) => workKeyOf(each) === workKeyOf(spec));
-  // A service handles only the requests addressed to it, so a copy would stay idle.
+  // A service handles only the requests addressed to it, so an extra instance would stay idle.
   if (peers[0] !== spec || programOf(spec).request) return [];
   const names: string[] = [];
   for (let number = 2; peers.length + names.length < count; number++) {

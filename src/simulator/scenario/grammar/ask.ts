@@ -15,7 +15,7 @@ import { described, integer, type Rule } from '../../../common/yaml/rules.js';
 export interface ReadAsk {
   readonly question: ReadText;
   readonly quiz: Quiz | null;
-  /** All its texts, for warnings about translations. */
+  /** All of the question's texts, for translation warnings. */
   readonly texts: readonly ReadText[];
 }
 

@@ -8,7 +8,7 @@ import { topicName } from './names.js';
 /** A value for a group's only topic, or one for each topic. */
 export type ByTopic<T> = { readonly plain: T; readonly span: Span } | { readonly byTopic: readonly Entry<T>[] };
 
-/** `rule` reads a list, or a mapping to scalars. */
+/** Accepts either one value or a mapping from topics to values. `rule` must read a list or a mapping of scalars. */
 export function byTopic<T>(rule: Rule<T>): Rule<ByTopic<T>> {
   const named = entries(topicName, rule);
   const namesTopics = (node: Node) =>

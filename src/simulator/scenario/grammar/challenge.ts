@@ -16,7 +16,7 @@ import { described, integer, oneOf, orNothing, type Read, type Rule, text } from
 const key = <T>(description: string, rule: Rule<T>) => optional(described(description, rule));
 const requiredKey = <T>(description: string, rule: Rule<T>) => required(described(description, rule));
 
-/** A delay would need the student to say for how long. */
+/** Delays are excluded, because the student would have to choose a duration. */
 const faultKind = oneOf(
   'fault',
   FAULT_KINDS.filter((kind) => !isDelay(kind)),

@@ -140,7 +140,7 @@ function faultNames(node: Node): Node[] {
 
 const optionKeys = Object.keys(longForm.fields).filter((key) => !isFaultKind(key));
 
-/** A key in front of a fault is meant as an operation, even if it is misspelt. */
+/** A key whose value is a fault is treated as an operation name, even if it is misspelled. */
 function isUnknownFaultKey(pair: NodePair): boolean {
   const [key, value] = [wordOf(pair.key), valueNode(pair)];
   return (
@@ -181,7 +181,7 @@ function readFault(node: Node, operation: Operation, context: FaultContext, read
   }
   if (reportUnknownFault(node, reader)) return undefined;
   const form = longForm.read(node, reader);
-  // An invalid `kind` has been reported, and is not also missing.
+  // An invalid `kind` was already reported, so do not also report it as missing.
   if (!form || (Object.hasOwn(form, 'kind') && !form.kind)) return undefined;
   const { connection } = form;
   const losesReply = isLoss(form.kind?.value) && requestUnder(form.kind.value) === 'executed';
@@ -236,7 +236,7 @@ function checkPossible(planned: PlannedFault, span: Span, reader: Reader): Plann
   });
 }
 
-/** Null if the fault can hit the operation. */
+/** Explains why the fault cannot apply to the operation, or returns null if it can. */
 export function whyImpossible(operation: Operation, fault: Fault): { why: ImpossibleFault; detail: string } | null {
   const kafka = isKafkaOperation(operation);
   if (operation === 'begin-transaction') return isCrash(fault.kind) ? null : { why: 'no-request', detail: '' };

@@ -6,7 +6,7 @@ const largestOffset = Number.MAX_SAFE_INTEGER - 1;
 
 export const name = matching(/^[\p{L}\p{N}][\p{L}\p{N}._-]{0,99}$/u, 'name');
 
-/** No dots, because steps name a session as `actor.session`. */
+/** Actor names cannot contain dots, because steps refer to a session as `actor.session`. */
 export const actorName = matching(/^[\p{L}\p{N}][\p{L}\p{N}_-]{0,99}$/u, 'actor-name');
 export const rememberedName = matching(/^[\p{L}\p{N}_][\p{L}\p{N}_-]{0,99}$/u, 'actor-name');
 export const databaseName = matching(/^[a-z][a-z0-9_]{0,50}$/, 'database-name');

@@ -59,7 +59,7 @@ export interface ReadProcess {
   readonly span: Span;
 }
 
-/** Reads a knob's value as the string that the program gets. Durations become milliseconds. */
+/** Reads an option's value as the string that the program gets. Durations become milliseconds. */
 function knobRule({ range, summary }: Knob): Rule<Located<string>> {
   const rule: Rule<Located<string> | Located<number>> =
     range.kind === 'words'

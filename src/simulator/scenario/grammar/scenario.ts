@@ -49,7 +49,7 @@ const eventIdPlace = described(
 const pendingColumns = oneOrMore(text);
 const pendingValues = entries(text, oneOrMore(sqlValue));
 
-/** The values that each column has while a row waits. A column without values is NULL then. */
+/** The values that each column has while a row is pending. A column listed without values must be NULL. */
 const pending: typeof pendingValues = {
   expects: 'pending',
   schema: { oneOf: [pendingColumns.schema, { ...pendingValues.schema, minProperties: 1 }] },

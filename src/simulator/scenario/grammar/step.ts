@@ -50,7 +50,7 @@ type Modifiers = {
   };
 };
 
-/** The action of a step before linking. `written` is the value that the word's grammar returned. */
+/** The action of a step before linking. `written` is the value that the step type's grammar returned. */
 export type ReadAction = (
   | { readonly kind: 'world'; readonly word: WorldStep; readonly written: unknown }
   | { readonly kind: 'actor'; readonly word: ActorStep; readonly written: unknown }
@@ -86,7 +86,7 @@ export const oneWordStatements = [
   'VACUUM',
 ] as const;
 
-/** For editors: SQL or a bare operation. Any other single word suggests a misspelt key, as in `rum: history`. */
+/** For editors: SQL or a bare operation. Any other single word suggests a misspelled key, as in `rum: history`. */
 const sqlSchema: JsonSchema = {
   type: 'string',
   description: `One SQL statement, or ${bareWords.join(', ')}. If you meant neither, check the spelling of the key.`,
@@ -148,7 +148,7 @@ function readAction(key: Located<string>, node: Node, reader: Reader): ReadActio
   return readActorWord(named, valueNode(pair));
 }
 
-/** For editors: the step words and modifiers. Any other key is taken as the name of an actor. */
+/** For editors: the step types and modifiers. Any other key is taken as the name of an actor. */
 function stepSchema(): JsonSchema {
   const schemas = (words: readonly (WorldStep | ActorStep)[]) =>
     Object.fromEntries(words.map((word) => [word, stepWord(word).grammar.schema]));

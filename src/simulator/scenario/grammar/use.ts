@@ -2,7 +2,7 @@ import { mapping, optional, required } from '../../../common/yaml/collections.js
 import { described } from '../../../common/yaml/rules.js';
 import { name } from './names.js';
 
-/** A use of a definition: `{do: handle, until: commit}`. */
+/** A step that invokes a definition: `{do: handle, until: commit}`. */
 export const use = mapping({
   do: required(described('Runs the step or the steps that have this name in "define".', name)),
   from: optional(described('Starts at the first step of the definition that has this name.', name)),

@@ -82,7 +82,7 @@ export function linkConsumer(
   };
 }
 
-/** Also reports a session timeout that the broker would reject. */
+/** Links a subscriber's settings, and reports a session timeout that the broker would reject. */
 function linkSubscriberConfig(
   group: Located<string>,
   given: ReadConsumer['consumer'],

@@ -9,7 +9,7 @@ import type { ReadChallenge } from '../grammar/challenge.js';
 import type { Scenario } from '../scenario.js';
 
 const allFaults: readonly FaultKind[] = FAULT_KINDS.filter((kind) => !isDelay(kind));
-/** `test` tries every shorter list. */
+/** Kept small because `test` tries every shorter list of moves. */
 const mostMoves = 3;
 
 const why = {
@@ -76,7 +76,7 @@ export function linkChallenge(read: ReadChallenge, scenario: Scenario, reader: R
   return { ...common, kind: 'break', invariant: read.break.value, solution: moves };
 }
 
-/** Each database comes before the first process that uses it. */
+/** Lists the challenge's parts, placing each database before the first process that uses it. */
 function partsOf({ solution }: ReadChallenge, { databases, processes }: Scenario, reader: Reader): Part[] {
   const starts = {
     schema: new Map(databases.flatMap(({ name, schema }) => (schema.kind === 'custom' ? [[name, schema.sql]] : []))),

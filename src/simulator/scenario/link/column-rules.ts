@@ -4,13 +4,16 @@ import { isOperator, isWord, splitStatements } from '../../../servers/postgres/s
 
 export interface ColumnRules {
   isNotNull: boolean;
-  /** The SQL of its default; null if that is NULL. */
+  /** The column's default expression; null if the default is NULL. */
   initial: string | null;
 }
 
 const constraintWords = ['not', 'null', 'check', 'unique', 'primary', 'references', 'constraint', 'collate'];
 
-/** Follows CREATE TABLE and ALTER TABLE through a definition. Omits the columns that their text does not show. */
+/**
+ * Collects a table's column rules from the CREATE TABLE and ALTER TABLE statements in a schema. Omits columns that
+ * those statements do not spell out.
+ */
 export function columnRulesOf(definition: string, table: string): Map<string, ColumnRules> {
   const columns = new Map<string, ColumnRules>();
   for (const statement of splitStatements(definition)) {
@@ -30,7 +33,7 @@ export function columnRulesOf(definition: string, table: string): Map<string, Co
 
 function define(columns: Map<string, ColumnRules>, [name, ...rest]: readonly Token[]): void {
   if (!isName(name) || isWord(name, ...constraintWords)) return;
-  // `NOT NULL` inside CHECK (...) is not about the column alone.
+  // `NOT NULL` inside CHECK (...) is not a column constraint.
   const words = outsideParentheses(rest);
   const follows = (first: string, second: string) =>
     words.some((token, at) => isWord(token, first) && isWord(words[at + 1], second));
@@ -67,7 +70,7 @@ export function splitColumnList(tokens: readonly Token[]): Token[][] {
   return splitAtCommas(tokens.slice(tokens.findIndex((token) => isOperator(token, '(')) + 1));
 }
 
-/** Stops at a parenthesis that closes what began before the tokens. */
+/** Splits tokens at top-level commas, stopping at the first unmatched closing parenthesis. */
 function splitAtCommas(tokens: readonly Token[]): Token[][] {
   const parts: Token[][] = [[]];
   let depth = 0;

@@ -59,7 +59,10 @@ export function linkConfig(
   return values;
 }
 
-/** Kafka has many settings for share groups and for KIP-848. They are known by their prefixes. */
+/**
+ * Reports share group and KIP-848 settings as not simulated rather than unknown. There are many, so they are matched by
+ * prefix.
+ */
 function widened(problem: SettingProblem | null, setting: string): SettingProblem | null {
   if (problem?.kind !== 'unknown-name') return problem;
   if (/^(?:group\.)?share\./.test(setting)) return { kind: 'not-simulated', setting, reason: 'share-groups' };

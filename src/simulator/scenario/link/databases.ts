@@ -70,7 +70,7 @@ function linkPrimary(
   reader: Reader,
 ): LinkedDatabase {
   if (value.lag) reader.wrongValue(value.lag.span, 'lag-of-replica');
-  // A misspelt key has already been reported.
+  // A misspelled key has already been reported.
   if (!value.schema && !reader.isBroken(name.value)) {
     reader.report('missing-key', name.span, { keys: ['schema', 'replica-of'] });
   }
@@ -90,7 +90,7 @@ function linkPrimary(
   };
 }
 
-/** Undefined if the entry is not a replica, or if its primary is invalid. */
+/** Returns undefined if the entry is not a replica, or if its primary is invalid. */
 function linkReplica(
   { name, value }: ReadDatabase,
   entries: readonly ReadDatabase[],
@@ -128,7 +128,7 @@ function linkReplica(
   };
 }
 
-/** Null if the schema is invalid, or if only running it would reveal its tables. */
+/** Returns null if the schema is invalid, or if only running it would reveal its tables. */
 function linkTables(schema: SchemaSource | undefined, at: WrittenSchema, reader: Reader): readonly string[] | null {
   if (!schema) return null;
   if (schema.kind === 'built-in') return builtInSchemas[schema.name]?.tables ?? [];

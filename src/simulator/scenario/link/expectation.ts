@@ -91,7 +91,7 @@ export function linkStepExpectation(read: ReadStepExpectation, symbols: SymbolTa
   };
 }
 
-/** Reports keys of `expect` that the step's word, `action`, can never satisfy. */
+/** Reports keys of `expect` that the step type `action` can never satisfy. */
 export function checkResultKeys(
   expect: ReadStepExpectation,
   allowed: readonly ResultKey[],

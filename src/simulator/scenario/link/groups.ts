@@ -28,7 +28,7 @@ export function linkGroups(read: ReadScenario, symbols: SymbolTable): GroupSpec[
   });
 }
 
-/** Empty after reporting an error. */
+/** Resolves a group's topics. Returns an empty list after reporting an error. */
 function linkTopicsOf({ topics }: ReadGroup, symbols: SymbolTable): string[] {
   const seen = new Set<string>();
   const valid = topics.filter((topic) => {
@@ -67,7 +67,7 @@ function linkCommitted(
   );
 }
 
-/** Reports `word`, which parks records, unless the consumer's group has a dead-letter topic. */
+/** Reports an error if the step dead-letters records with `word` but the consumer's group has no dead-letter topic. */
 export function requireDeadLetter(word: Located<string>, actor: string, group: string, symbols: SymbolTable): void {
   const spec = findByName(symbols.groups, group);
   if (!spec || spec.deadLetter !== undefined || symbols.reader.isBroken(group)) return;

@@ -73,7 +73,10 @@ function linkInitialRecord(written: ReadRecord, topic: TopicSpec, symbols: Symbo
   return reader.wrongValue(span, refusal === 'INVALID_TIMESTAMP' ? 'earlier-timestamp' : 'smaller-record');
 }
 
-/** The broker's error code for the record, or null. Of `count` records, the last is the largest. */
+/**
+ * Returns the error code with which the broker would reject the record, or null. With `count`, checks the last record,
+ * which is the largest.
+ */
 function refusalOf(record: InitialRecord, { name, config, eventId }: TopicSpec): string | null {
   const log = new PartitionLog(name, 0, configure(topicSettings, config), scenarioStart);
   const largest = numberedRecord(record, record.count, record.count, eventId);

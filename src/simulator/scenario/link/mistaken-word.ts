@@ -8,7 +8,7 @@ import { bareOperations } from './not-sql.js';
 const operationWords = ACTOR_STEPS.filter((word) => word !== 'sql');
 const participantSteps = ['crash', 'restart', 'freeze', 'thaw', 'kill-session'];
 
-/** What Kafka's clients call the operations. */
+/** Maps Kafka client method names to step types. */
 const clientNames: ReadonlyMap<string, ActorStep> = new Map([
   ['poll', 'fetch'],
   ['consume', 'fetch'],
@@ -24,7 +24,7 @@ const clientNames: ReadonlyMap<string, ActorStep> = new Map([
   ['rollback-transaction', 'abort-transaction'],
 ]);
 
-/** SQL statements that the author may mean for Kafka. */
+/** SQL statements that the author may have intended as Kafka operations. */
 const transactionCommands: ReadonlyMap<string, ActorStep> = new Map([
   ['begin', 'begin-transaction'],
   ['commit', 'commit-transaction'],
@@ -39,8 +39,8 @@ export function operationCalled(name: string): ActorStep | undefined {
 }
 
 /**
- * Reports a text that is meant as a step word, and not as SQL. For an actor with a database, only a single word that
- * PostgreSQL would reject counts.
+ * Reports text that was intended as a step type rather than as SQL. For an actor with a database, reports only a single
+ * word that PostgreSQL would reject.
  */
 export function reportMistakenWord({ value, span }: Located<string>, spec: ActorSpec, reader: Reader): boolean {
   const [, found] = /^([\p{L}_-]+(?: \p{L}+){0,3})(?:\(\))?;?$/u.exec(value.trim()) ?? [];
@@ -56,7 +56,7 @@ export function reportMistakenWord({ value, span }: Located<string>, spec: Actor
   else if (isSql) {
     const forKafka =
       word === 'commit' && !isTransactional(spec) ? 'commit-offset' : (meant ?? transactionCommands.get(word));
-    // In capitals, and from an actor that does nothing of the kind in Kafka, it is plainly SQL.
+    // Treat the text as SQL if it is uppercase and the actor has no matching Kafka operation.
     const fitsKafka = isTransactional(spec) || (forKafka === 'commit-offset' && spec.consumer !== null);
     if (!forKafka || (!fitsKafka && found === found.toUpperCase())) return false;
     reader.report('not-a-step', span, { word: found, why: 'sql-word', actor, right: spelled(forKafka) });
@@ -67,12 +67,15 @@ export function reportMistakenWord({ value, span }: Located<string>, spec: Actor
   return true;
 }
 
-/** Without a database any single word is one. Otherwise it must look like a step word. */
+/**
+ * Whether the text is an unknown operation rather than SQL. Without a database, a single word is; otherwise it must
+ * resemble a step type.
+ */
 function isUnknownOperation(found: string, hasDatabase: boolean): boolean {
   const isSingle = !found.includes(' ');
   if (isSingle && !hasDatabase && !/^(?:end|analy[sz]e|checkpoint|vacuum|select)$/i.test(found)) return true;
   const [near] = nearest(toStepSpelling(found), operationWords);
-  // A short word such as END is near many others.
+  // A short word such as END is within a small edit distance of many others.
   return near !== undefined && found.length >= 4 && near.length - found.length <= 2;
 }
 

@@ -9,7 +9,7 @@ interface Correction {
   readonly right: string;
 }
 
-/** Repeats the words with `canStandAlone`, because their registry imports this module. */
+/** The step types that have `canStandAlone`. Duplicated here because their registry imports this module. */
 export const bareOperations: readonly string[] = [
   'fetch',
   'join',

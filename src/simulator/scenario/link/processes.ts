@@ -103,7 +103,7 @@ function checkVariant(
   );
 }
 
-/** Reports conflicting knobs, pointing at the one to change. */
+/** Reports conflicting options, pointing at the one to change. */
 function checkKnobs(
   value: ReadProcess,
   program: Program,
@@ -122,7 +122,7 @@ function checkKnobs(
     reader.report('knobs-conflict', at.span, { program: program.name, knob, other, why: conflict.why });
     return;
   }
-  // A named variant fixes some knobs, and the scenario must not contradict them.
+  // A named variant fixes some options, and the scenario must not contradict them.
   if (!value.variant || value.variant.value === variant.name) return;
   const fixedKnobs = variantKnobsOf(program);
   const stray = value.knobs.find(({ name }) => fixedKnobs.includes(name.value));

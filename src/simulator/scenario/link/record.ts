@@ -56,7 +56,7 @@ export function linkRecord(written: Read<typeof sentRecord>, context: RecordCont
   };
 }
 
-/** Warns of an `event_id` that is not a string, unless the topic has its id in another place or accepts numbers. */
+/** Warns about an `event_id` that is not a string, unless the topic stores its id elsewhere or accepts numbers. */
 export function warnOfOddEventId({ oddEventId: id }: ReadPayload, topic: string, symbols: SymbolTable): void {
   if (!id || findByName(symbols.topics, topic)?.eventId) return;
   if (id.isNumber) symbols.reader.report('numeric-event-id', id.span, {});

@@ -29,7 +29,7 @@ export class RememberedNames {
     return this.#namesOf(actor).has(name);
   }
 
-  /** Reports each reference to a name that the actor does not remember. */
+  /** Reports each reference to a variable that the actor has not defined. */
   checkAll(actor: string, template: ValueTemplate, span: Span, each: Located<string> | null): void {
     for (const reference of referencesOf(template)) this.check(actor, reference, span, each);
   }
@@ -42,7 +42,7 @@ export class RememberedNames {
     this.reportMissing(actor, name, span, each ? [eachName] : []);
   }
 
-  /** Reports a name that the actor does not remember. `others` are further names in scope, for suggestions. */
+  /** Reports an undefined variable. `others` are additional names in scope, used for suggestions. */
   reportMissing(actor: string, name: string, span: Span, others: readonly string[] = []): undefined {
     const { reader } = this.symbols;
     if (this.#broken.has(name)) return undefined;

@@ -50,7 +50,7 @@ function checkMissing(omitted: readonly Column[], span: Span, reader: Reader): v
   if (missing.length > 0) reader.wrongValue(span, { is: 'value-for-columns', columns: missing });
 }
 
-/** Warns of a date such as `02.01.2026`, in which either number could be the month. */
+/** Warns about a date such as `02.01.2026`, in which either number could be the month. */
 function checkDate({ value, span }: Located<string>, reader: Reader): void {
   const [, first = '', , second = '', year = ''] = /^(\d\d?)([./-])(\d\d?)\2(\d{4})\b/.exec(value) ?? [];
   if (first === '' || Number(first) === Number(second) || Number(first) > 12 || Number(second) > 12) return;

@@ -48,7 +48,7 @@ export class Linker {
     this.symbols = new SymbolTable(reader);
   }
 
-  /** `hashOf` gets the contents of the scenario's SQL files. */
+  /** Links the scenario. `hashOf` receives the contents of its SQL files. */
   link(hashOf: (files: readonly string[]) => string): Scenario {
     const { read, symbols, reader } = this;
     symbols.topics = linkTopics(read, reader);

@@ -11,7 +11,7 @@ import type { SchemaFile, SchemaSource } from '../setup.js';
 /** The value of `schema`: a text, or a list of paths. */
 export type WrittenSchema = Located<string | readonly Located<string>[]>;
 
-/** Each migration commits, because the next may use an enum value that it added. */
+/** Each migration commits separately, because the next one may use an enum value that it added. */
 const afterMigration = '\n;COMMIT;\n';
 
 /** A single word is the name of a built-in schema, a path names a file or a folder, everything else is SQL. */
@@ -43,7 +43,10 @@ export function linkSchema(
   return { kind: 'custom', sql, from: path, files: [{ name: path, start: 0, end: sql.length }] };
 }
 
-/** A path in an included file starts at that file, but `readFile` starts at the scenario. */
+/**
+ * Makes a path relative to the scenario, as `readFile` expects. A path in an included file is written relative to that
+ * file.
+ */
 function fromScenario({ value, span }: Located<string>, reader: Reader): Located<string> {
   const file = reader.fileAt(span.start);
   return { value: file ? pathBeside(file.name.value, value) : value, span };
@@ -53,7 +56,10 @@ function fromScenario({ value, span }: Located<string>, reader: Reader): Located
 const statementStart =
   /^(?:--|\/\*|\\|(?:abort|alter|analy[sz]e|begin|call|checkpoint|cluster|comment|commit|copy|create|declare|delete|discard|do|drop|end|explain|grant|import|insert|listen|load|lock|merge|notify|prepare|reassign|refresh|reindex|reset|revoke|rollback|savepoint|security|select|set|show|start|table|truncate|update|vacuum|with)[\s'"$*])/i;
 
-/** `either` is a path only if that file or folder exists, as with `create tables`. */
+/**
+ * Classifies a value as a path or SQL. An ambiguous value (`either`), such as `create tables`, is a path only if that
+ * file or directory exists.
+ */
 function kindOf(value: string): 'path' | 'sql' | 'either' {
   // No SQL statement starts with `./` or `../`, so such a path may contain anything.
   if (/^\.{1,2}[/\\][^\n]*$/.test(value)) return 'path';
@@ -84,7 +90,8 @@ function joinFiles(paths: readonly Located<string>[], readFile: ReadFile, reader
       const text = withoutDownSections(file.text).trimEnd();
       files.push({ name, start: sql.length, end: sql.length + text.length });
       sql += text;
-      // A quote in a later file would close this one, and PostgreSQL would blame that file.
+      // Stop at an unclosed quote. A quote in a later file would close it, and PostgreSQL would report the error in the
+      // wrong file.
       if (tokensOf(text).at(-1)?.closed === false) return { kind: 'custom', sql, from, files };
       sql += afterMigration;
     }

@@ -11,9 +11,9 @@ import { findIdCasts, idColumnsIn } from '../../../servers/postgres/sql/transact
 
 /** A statement whose expressions have become parameters. */
 export interface Statement {
-  /** As the author wrote it. */
+  /** The SQL as the author wrote it. */
   readonly source: string;
-  /** With `$1`, `$2`, ... in place of the expressions. */
+  /** The SQL with `$1`, `$2`, ... in place of the expressions. */
   readonly text: string;
   readonly parameters: readonly ValueTemplate[];
 }
@@ -32,7 +32,7 @@ export function linkSchemaTables(
   for (const span of unrepeatable) reportUnrepeatable(definition, span, reader);
   for (const column of idColumnsIn(tokensOf(definition.value))) reader.idColumns.add(column);
   const { tables, complete } = tablesOf(definition.value);
-  // The data after a refused COPY is not SQL, and hides the statements that follow.
+  // The data after a rejected COPY is not SQL, and hides the statements that follow.
   return complete && !refusal ? tables.map(({ name }) => name) : null;
 }
 
@@ -115,7 +115,7 @@ function bindExpressions(
       text += `${source.value.slice(copied, start)}$${parameters.length}`;
       copied = end;
     } else if (kind === 'other' && source.value.startsWith('${', start)) {
-      // An unclosed `${` would reach PostgreSQL as it is.
+      // An unclosed `${` would reach PostgreSQL unchanged.
       const found = source.value.slice(start).split(/\s/, 1)[0] ?? '';
       reader.report('wrong-expression', reader.spanWithin(source, { start, end: start + found.length }), {
         found,

@@ -31,7 +31,7 @@ const millisecondsPerDay = 86_400_000;
 
 interface LinkedAction {
   readonly action: StepAction;
-  /** Its name in messages. */
+  /** The action's name in messages. */
   readonly name: string;
   /** The operations that a fault can hit. */
   readonly operations: readonly Operation[];
@@ -39,7 +39,9 @@ interface LinkedAction {
   readonly forbiddenModifiers: readonly RestrictedModifier[];
 }
 
-/** Links the steps of one branch, shared ones included. Each word links its action; this class adds the modifiers. */
+/**
+ * Links the steps of one branch, shared ones included. Each step type links its action; this class adds the modifiers.
+ */
 export class StepLinker {
   readonly #reader: Reader;
   readonly #remembered: RememberedNames;

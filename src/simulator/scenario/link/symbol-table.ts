@@ -18,7 +18,7 @@ export interface DatabaseSymbol {
 }
 
 /**
- * The definitions of a scenario, filled in as the linker proceeds. A look-up that takes a `Located` name reports an
+ * The definitions of a scenario, filled in as the linker proceeds. A lookup that takes a `Located` name reports an
  * error if the name is unknown; one that takes a string does not.
  */
 export class SymbolTable {
@@ -27,7 +27,7 @@ export class SymbolTable {
   databases: readonly DatabaseSymbol[] = [];
   events: readonly EventSpec[] = [];
   groups: readonly GroupSpec[] = [];
-  /** The scenario's own variants, the default first. */
+  /** The scenario-defined variants, the default first. */
   ownVariants: readonly string[] = [];
   processes: readonly ProcessSpec[] = [];
   actors: readonly ActorSpec[] = [];

@@ -26,8 +26,9 @@ export function linkTopics(read: ReadScenario, reader: Reader): TopicSpec[] {
 }
 
 /**
- * A dead-letter topic without an `event-id` of its own looks where the topics of its groups have the id, because it gets
- * their records. The default comes last, for a copy that the consumer has wrapped.
+ * Resolves where each topic stores its event id. A dead-letter topic without `event-id` inherits the locations of its
+ * groups' topics, because it receives their records. The default location is tried last, in case the consumer wrapped
+ * the record.
  */
 function eventIdPlaces({ topics = [], groups = [] }: ReadScenario): Map<string, EventIdPlaces> {
   const written = new Map(

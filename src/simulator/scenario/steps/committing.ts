@@ -20,7 +20,7 @@ export const offsetFields = {
 
 export interface Offsets {
   readonly actor: string;
-  /** Null for the only topic of the group. */
+  /** The topic; null if the group reads only one. */
   readonly topic: Template | null;
   readonly offsets: readonly { readonly partition: Template; readonly offset: Template }[];
   readonly metadata: string;
@@ -51,7 +51,7 @@ export function linkOffsets(written: FieldValues<typeof offsetFields>, context: 
   };
 }
 
-/** As `show` prints the offsets. */
+/** Formats the offsets for `show`. */
 export function offsetsScript({ topic, offsets, metadata }: Offsets): string {
   const pairs = offsets.map(({ partition, offset }) => `${templateText(partition)}:${templateText(offset)}`);
   return [...(topic ? [templateText(topic)] : []), ...pairs].join(' ') + (metadata && `, metadata ${metadata}`);
@@ -66,7 +66,10 @@ export function offsetsSubject({ topic, offsets }: Offsets): { readonly text: st
   };
 }
 
-/** Prefers the numbers that the broker got. Null if the step has got no value for its expression. */
+/**
+ * Formats the offsets, preferring the values that the broker received. Returns null if the step's expression had no
+ * value.
+ */
 export function offsetsText(received: readonly number[], { began: { subject } }: StepEvents): string | null {
   return received.join(', ') || withValues((subject.text ?? '').replace(/ \(partition [^)]*\)/g, ''), subject.values);
 }

@@ -62,7 +62,10 @@ export function linkTopic(
 /** The keys with which a step picks some of a consumer's partitions. */
 export const selectionFields = { partition: optional(partition), topic: optional(text) };
 
-/** Null stands for all. A partition without a topic is in the group's only topic. */
+/**
+ * A subset of a consumer's partitions. A null field matches everything. A partition without a topic refers to the
+ * group's only topic.
+ */
 export interface Selection {
   readonly actor: string;
   readonly topic: string | null;
@@ -86,7 +89,7 @@ export function selectionSubject({ topic, partition }: Selection): SelectionSubj
   return { ...(partition !== null && { partition }), ...(topic !== null && { topic }) };
 }
 
-/** Null for all partitions. The Russian text is in the genitive. */
+/** Describes the selection, or returns null if it covers all partitions. The Russian text is in the genitive case. */
 export function selectionText({ topic, partition }: SelectionSubject): LocalText | null {
   if (partition === undefined) return topic === undefined ? null : { en: topic, ru: topic };
   if (topic === undefined) return { en: `partition ${partition}`, ru: `партиции ${partition}` };

@@ -36,7 +36,8 @@ import { run } from './world/run.js';
 import { say } from './world/say.js';
 import { thaw } from './world/thaw.js';
 
-// A new word needs its name in src/common/model/names.ts, its module with all its texts, and a function in src/simulator/engine/steps.
+// To add a step type, add its name to src/common/model/names.ts, a module with all its texts, and a function in
+// src/simulator/engine/steps.
 
 const worldWords = {
   run,
@@ -77,7 +78,7 @@ const actorWords = {
   resume,
 } satisfies Record<ActorStep, unknown>;
 
-/** The union of what the words' `link` functions return, each tagged with its word as `action`. */
+/** The union of the step types' `link` results, each tagged with its step type as `action`. */
 type ActionOf<Words extends Record<string, { link(...args: never[]): unknown }>> = {
   [Word in keyof Words]: Readonly<{ action: Word } & NonNullable<ReturnType<Words[Word]['link']>>>;
 }[keyof Words];
@@ -87,7 +88,7 @@ export type StepAction = ActionOf<typeof worldWords> | ActorAction;
 
 const allWords = { ...worldWords, ...actorWords };
 
-// These look-ups erase the types, so the compiler cannot stop you from passing one word's action to another word.
+// These lookups erase the types, so the compiler cannot stop you from passing one step type's action to another.
 
 export function worldWord(name: WorldStep): WorldWord<unknown, object, StepSubject> {
   return worldWords[name];

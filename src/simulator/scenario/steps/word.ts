@@ -10,7 +10,7 @@ import type { RememberedNames } from '../link/remembered-names.js';
 import type { SymbolTable } from '../link/symbol-table.js';
 import type { EventSpec } from '../setup.js';
 
-/** The modifiers that a word accepts only if it lists them in `modifiers`. */
+/** The modifiers that a step type accepts only if it lists them in `modifiers`. */
 export const RESTRICTED_MODIFIERS = [
   'fault',
   'as',
@@ -42,25 +42,25 @@ export type ResultKey = (typeof RESULT_KEYS)[number];
 export const REQUEST_KEYS: readonly ResultKey[] = ['outcome', 'error', 'client', 'server', 'resumed'];
 
 /**
- * One word of the scenario language, such as `crash` or `fetch`: how it is written, checked and printed.
+ * A step type in the scenario language, such as `crash` or `fetch`: how it is written, checked and printed.
  * `src/simulator/engine/steps` has the function that executes it.
  *
  * A step goes from `Written` (the YAML value) to `Action` (what the engine gets) to `Subject` (what the trace keeps).
  */
 export interface StepWord<Written, Action, Subject extends StepSubject, Context> {
-  /** Reads the value after the word. Editors get its JSON Schema and description. */
+  /** Reads the value after the step's keyword. Editors get its JSON Schema and description. */
   readonly grammar: Rule<Written>;
   /** Resolves the names in the value. Returns undefined after reporting an error. */
   link(written: Written, context: Context): Action | undefined;
-  /** The restricted modifiers that this word accepts; none by default. */
+  /** The restricted modifiers that this step type accepts; none by default. */
   readonly modifiers?: readonly RestrictedModifier[];
-  /** The result keys allowed in `expect`. Any step can release a lock, so every word lists `resumed`. */
+  /** The result keys allowed in `expect`. Any step can release a lock, so every step type lists `resumed`. */
   readonly expects: readonly ResultKey[];
   /** The operations that the step sends, which a fault can hit. */
   operations?(action: Action, symbols: SymbolTable): readonly Operation[];
   /** The step as `inbox-sim show` prints it, without its modifiers. */
   script(action: Action, events: readonly EventSpec[]): string;
-  /** The facts that the headings need. Reports read only the trace, never the action. */
+  /** The data that the headings need. Reports read only the trace, never the action. */
   subject?(action: Action): Subject;
   /** The heading in the report. If the action has an `actor`, the report puts that name first. */
   heading(subject: Subject, step: StepEvents): LocalText;
@@ -83,14 +83,14 @@ export interface ActorContext extends LinkContext {
   readonly remembered: RememberedNames;
   /** Whether the step's `expect` has `error` or `client`. */
   readonly expectsError: boolean;
-  /** Reports each `${name}` in the template that the actor does not remember at this step. */
+  /** Reports each `${name}` in the template that the actor has not defined by this step. */
   checkReferences(template: ValueTemplate, span: Span): void;
 }
 
-/** A word that is the key of its step: `crash: history`. */
+/** A step type whose keyword is the step's key: `crash: history`. */
 export type WorldWord<Written, Action, Subject extends StepSubject> = StepWord<Written, Action, Subject, LinkContext>;
 
-/** A word after the name of an actor: `C1: {fetch: 2}`. */
+/** A step type whose keyword follows an actor's name: `C1: {fetch: 2}`. */
 export interface ActorWord<Written, Action, Subject extends StepSubject>
   extends StepWord<Written, Action, Subject, ActorContext> {
   /** Allows the short form `C1: fetch`. `link` then gets null. */

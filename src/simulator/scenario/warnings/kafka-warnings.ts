@@ -20,7 +20,7 @@ const transitions: Partial<Record<Step['action'], readonly [needs: State, gives:
   'abort-transaction': ['open', 'ready'],
 };
 
-/** Warns of a step that a transactional producer will refuse. After a fault or an error, its state is not known. */
+/** Warns about a step that a transactional producer will reject. After a fault or an error, its state is not known. */
 export function warnOfTransactionOrder(steps: readonly StepPair[], { actors }: Scenario, reader: Reader): void {
   const states = new Map<string, State | 'unknown'>();
   for (const { read, step } of steps) {
@@ -50,13 +50,13 @@ function whyRefused(state: State, needs: State): TransactionOrder {
 
 const rollSettings = ['segment.ms', 'segment.bytes', 'max.compaction.lag.ms'];
 
-/** Warns of a compacted topic whose only segment stays active, although the scenario waits for something. */
+/** Warns about a compacted topic whose only segment never rolls, even though the scenario advances the clock. */
 export function warnOfIdleCleaner({ topics, branches }: Scenario, read: ReadScenario, reader: Reader): void {
   for (const { name, config, records = [] } of topics.filter(isCompacted)) {
     const steps = branches.flatMap((branch) => branch.steps);
     const sent = steps.flatMap((step) => ('record' in step && step.record.topic === name ? step.record : []));
     const longest = branches.reduce((most, branch) => Math.max(most, elapsedIn(branch.steps)), 0);
-    // A segment's age follows the timestamps of its records.
+    // A segment's age is based on its record timestamps.
     const mayRoll =
       rollSettings.some((setting) => setting in config) ||
       longest >= topicSettings.known['segment.ms'].default ||

@@ -7,7 +7,7 @@ import type { Scenario } from '../scenario.js';
 
 const keyColumns = ['ticket_id', 'aggregate_id'];
 
-/** Warns of a relay whose records all get a null key. */
+/** Warns about a relay whose records all get a null key. */
 export function warnOfKeylessOutbox({ processes, databases }: Scenario, read: ReadScenario, reader: Reader): void {
   for (const { name } of read.processes ?? []) {
     const spec = processes.find((each) => each.name === name.value);
@@ -20,7 +20,7 @@ export function warnOfKeylessOutbox({ processes, databases }: Scenario, read: Re
   }
 }
 
-/** False if only running the SQL would tell. */
+/** Whether the outbox table has no key column. Returns false if that cannot be determined without running the SQL. */
 function lacksKey(sql: string): boolean {
   const columns = tablesOf(sql).tables.findLast(({ name }) => name === 'outbox')?.columns;
   if (!columns || columns.some((column) => keyColumns.includes(column))) return false;

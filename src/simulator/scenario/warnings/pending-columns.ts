@@ -5,7 +5,7 @@ import type { ReadScenario } from '../grammar/scenario.js';
 import { type ColumnRules, columnRulesOf } from '../link/column-rules.js';
 import type { Scenario } from '../scenario.js';
 
-/** Warns of a `pending` column that has to be NULL for a row to wait, but is not NULL in a new row. */
+/** Warns about a `pending` column that must be NULL for a row to be pending, but is not NULL in a new row. */
 export function warnOfPendingColumns({ databases }: Scenario, read: ReadScenario, reader: Reader): void {
   for (const { name, value } of read.databases ?? []) {
     const schema = databases.find((database) => database.name === name.value)?.schema;

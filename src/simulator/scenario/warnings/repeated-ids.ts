@@ -9,7 +9,9 @@ import { idOf, sketchOf } from './written-ids.js';
 /** A step or an initial record with a constant event id. */
 interface Send {
   readonly id: string;
-  /** One id in two topics is no repeat: retry topics work that way. */
+  /**
+   * The id qualified by its topic. The same id in two topics is not a duplicate, because retry topics work that way.
+   */
   readonly idInTopic: string;
   /** The name of the declared event; null for an inline record. */
   readonly event: string | null;
@@ -22,7 +24,10 @@ interface Send {
   readonly mayFail?: boolean;
 }
 
-/** Warns of an `each` or a `count` that repeats event ids in one branch. A plain second send is a deliberate duplicate. */
+/**
+ * Warns about an `each` or a `count` that repeats event ids in one branch. A plain second send is a deliberate
+ * duplicate.
+ */
 export function warnOfRepeatedIds(sends: readonly Send[], reader: Reader): void {
   const countedAt = new Map<string, number>();
   for (const { span, line, id, idInTopic, count, hasEach, mayFail } of sends) {
@@ -35,7 +40,7 @@ export function warnOfRepeatedIds(sends: readonly Send[], reader: Reader): void 
   }
 }
 
-/** Warns if one branch sends two declared events that differ in key or payload, but not in their id. */
+/** Warns if one branch sends two declared events with the same id but a different key or payload. */
 export function warnOfSharedIds(sends: readonly Send[], reader: Reader): void {
   const firstSends = new Map<string, Send>();
   for (const send of sends) {

@@ -15,7 +15,7 @@ import { addStepWarnings, type StepPair } from './step-warnings.js';
 import { warnOfTopicsWithoutIds } from './topics-without-ids.js';
 import { idOf, sketchOf } from './written-ids.js';
 
-/** Warns of things that are legal but probably mistakes. The scenario must have no errors. */
+/** Warns about things that are legal but probably mistakes. The scenario must have no errors. */
 export function addWarnings(scenario: Scenario, { read, variants }: ExpandedScenario, reader: Reader): void {
   const branches = [
     ...branchSteps(scenario, read),

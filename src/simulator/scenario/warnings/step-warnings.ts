@@ -17,7 +17,7 @@ export interface StepPair {
 /** These steps act on the server, so they work while the participant is down. */
 const serverSteps: readonly Step['action'][] = ['kill-session', 'recreate-slot'];
 
-/** Warns of faults that can never fire, and of steps of crashed participants, in one branch. */
+/** Warns about faults that can never fire and about steps by crashed participants, in one branch. */
 export function addStepWarnings(steps: readonly StepPair[], processes: readonly ProcessSpec[], reader: Reader): void {
   /** For each participant that is certainly down, the line of its crash. */
   const crashLines = new Map<string, number>();
@@ -75,7 +75,7 @@ function whyNeverFires(
   return occurrence > before ? { why: 'pause', most: before } : null;
 }
 
-/** The most times that an actor's step sends its operation; null if that depends on the actor's memory. */
+/** The maximum number of times that an actor's step sends its operation; null if that depends on the actor's memory. */
 function maxSendsInStep(step: Step): number | null {
   if (step.each !== null || step.action === 'ack') return null;
   if (step.action === 'produce') return step.count;

@@ -8,7 +8,7 @@ import type { Scenario } from '../scenario.js';
 import type { StepPair } from './step-warnings.js';
 import { idOf, sketchOf } from './written-ids.js';
 
-/** Warns of a topic in which no record has the event id that an invariant needs. */
+/** Warns about a topic in which no record has the event id that an invariant needs. */
 export function warnOfTopicsWithoutIds(
   scenario: Scenario,
   steps: readonly StepPair[],
@@ -33,7 +33,8 @@ function contentsOf({ topics, processes }: Scenario, steps: readonly StepPair[])
   const sent = new Map(
     topics.map(({ name, records = [] }): [string, Omit<NewRecord, 'partition'>[]] => [name, [...records]]),
   );
-  // A program puts the id where the topic says, and a value that is one expression may contain anything.
+  // A program writes the id where the topic's configuration says, and a value that is a single expression may contain
+  // anything.
   const mayHaveIds = new Set(processes.map(({ topic }) => topic));
   for (const { step } of steps) {
     if (step.action !== 'produce' && step.action !== 'enqueue') continue;

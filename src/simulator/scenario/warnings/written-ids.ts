@@ -1,4 +1,4 @@
-// What the text of a scenario tells about the event ids of its records.
+// Derives records' event ids from the scenario text, without running it.
 
 import { eventIdOf } from '../../../common/model/event-id.js';
 import type { NewRecord } from '../../../common/model/record.js';

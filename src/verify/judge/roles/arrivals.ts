@@ -1,5 +1,5 @@
-// With several databases, the events of one service are the input of another. A row that stores such an event is in an
-// inbox, however much it looks like the row of the outbox from which the event has come.
+// With several databases, one service's events are another's input. A row that stores a consumed event belongs to an
+// inbox, even if it looks just like the outbox row that the event came from.
 
 import type { LogRecord } from '../../../common/model/record.js';
 import { splitTable } from '../../database-names.js';
@@ -8,7 +8,7 @@ import type { Observed } from './observed.js';
 
 const keyOf = ({ place, item }: Entry): string => JSON.stringify([place.name, item]);
 
-/** Which of its own records the service had fetched when it inserted a row. With one database, it knows of none. */
+/** Tracks which of its own records the service had fetched when it inserted each row. Empty with a single database. */
 export class Arrivals {
   private readonly byRow = new Map<Entry, ReadonlySet<Entry>>();
 
@@ -39,7 +39,7 @@ export class Arrivals {
     return this.observed.seen.fetchedBefore !== undefined;
   }
 
-  /** For the first or the last version of a new row. */
+  /** Returns the records fetched before the row was inserted. Accepts the first or last version of a new row. */
   before(row: Entry): ReadonlySet<Entry> {
     return this.byRow.get(row) ?? new Set();
   }

@@ -9,9 +9,12 @@ function changedColumns({ before, after }: RowChange): number[] {
   return before && after ? after.flatMap((value, at) => (value === before[at] ? [] : at)) : [];
 }
 
-/** Separates the writes that the service also makes when idle from the work of the input. One table may have both. */
+/**
+ * Separates background writes, which the service also makes while idle, from writes caused by the input. One table may
+ * have both.
+ */
 export class Background {
-  /** The changes of the commits that look like no commit of the idle service. */
+  /** The row changes from commits that resemble no background commit. */
   private readonly work: readonly RowChange[];
   private readonly idle: readonly RowChange[];
 
@@ -27,7 +30,7 @@ export class Background {
     this.idle = idleCommits.flat();
   }
 
-  /** Whether no input writes the table. */
+  /** Whether the table receives only background writes. */
   hasTable({ name }: Table): boolean {
     const { seen, entries } = this.observed;
     if (!seen.background.includes(name) || this.work.some(({ table }) => table === name)) return false;
@@ -40,7 +43,7 @@ export class Background {
     return this.observed.seen.background.includes(name) && this.idle.some(changes) && !this.work.some(changes);
   }
 
-  /** Whether the row is like those that the idle service inserts, in a table that also has rows of the input. */
+  /** Whether the row resembles those inserted in the background, in a table that the input also writes. */
   hasRow(entry: Entry): boolean {
     const { name } = entry.place;
     if (!this.observed.seen.background.includes(name) || this.holdsInput(entry)) return false;
@@ -53,7 +56,10 @@ export class Background {
     return this.idle.some(isLike) && !this.work.some(isLike);
   }
 
-  /** Checks only texts, because a counter may equal a number of the input by chance. */
+  /**
+   * Whether the entry contains an input value. Only strings count, because a counter may equal an input number by
+   * chance.
+   */
   private holdsInput({ leaves }: Entry): boolean {
     return leaves.some(
       (leaf) => leaf.type === 'text' && /\D/.test(leaf.text ?? '') && this.observed.given.isFromInput(leaf),

@@ -4,13 +4,13 @@ import { isIdempotencyKey, isTokenRequest } from './libraries.js';
 import { isKeyName, isLoginPath } from './names.js';
 import type { CopiesRole } from './role.js';
 
-/** `/orders/*`: the parts of the path that have a digit may be ids. */
+/** Replaces path segments that contain a digit, and so may be ids, with a wildcard: `/orders/*`. */
 export function pathPattern(pathWithQuery: string): string {
   const [path = ''] = pathWithQuery.split('?');
   return path.replace(/\/(?!v\d+\b|oauth2\b)[^/]*\d[^/]*/g, '/*');
 }
 
-/** The kind of a call, such as `bank POST /orders/*`. A part of the path with a digit may be an id, and becomes `*`. */
+/** Returns the stub, method and path pattern of a call, such as `bank POST /orders/*`. */
 export function callKindOf({ place, call }: Entry): string {
   return `${place.name} ${call?.method.toUpperCase()} ${pathPattern(call?.path ?? '')}`;
 }
@@ -33,8 +33,8 @@ export function callRoleOf(entry: Entry, learnt: Learnt): readonly [CopiesRole['
 }
 
 /**
- * Whether the call has no value of the inputs or the tables. The words of the path name the operation, so only its ids
- * count.
+ * Whether the call contains no value from the inputs or tables. In the path only ids count, because its words just name
+ * the operation.
  */
 function carriesNothing(call: Entry, learnt: Learnt): boolean {
   const { messages, observed } = learnt;
@@ -48,7 +48,10 @@ function carriesNothing(call: Entry, learnt: Learnt): boolean {
   });
 }
 
-/** Whether these calls fetch a token: they have no answer of a stub in their headers, but the next call has one. */
+/**
+ * Whether these calls fetch a token: their headers contain no value from a stub response, but the next call's headers
+ * do.
+ */
 function givesToken(calls: readonly Entry[], { observed, messages }: Learnt): boolean {
   const all = messages.sent.filter(({ call }) => call !== null);
   const hasToken = (each: Entry | undefined) =>
@@ -58,7 +61,10 @@ function givesToken(calls: readonly Entry[], { observed, messages }: Learnt): bo
   return calls.every((each) => !hasToken(each) && hasToken(all[all.indexOf(each) + 1]));
 }
 
-/** Whether the call comes before any input, or only with the first of several inputs that otherwise make the same call. */
+/**
+ * Whether the call occurs only before any input, or only for the first of several inputs that otherwise make the same
+ * call.
+ */
 function isOncePerProcess(entry: Entry, { observed }: Learnt): boolean {
   const [run = []] = observed.seen.runs;
   const kinds = run.map(({ calls }, at) =>

@@ -1,16 +1,16 @@
-// Recognises by their shape the values that a service writes after a fault, such as a count of attempts or an error
-// text.
+// Heuristics that recognize fault marks: values that a service writes after a fault, such as an attempt count or an
+// error message.
 
 import { type Entry, fieldKey, type Leaf } from '../entries.js';
 import type { Observed } from './observed.js';
 
-/** No schedule makes a service fail so often. */
+/** An upper bound on attempt counts. No schedule causes this many failures. */
 const MAX_COUNT = 30;
 
 /**
- * If the value looks like a note of a fault, returns the value that the column has without faults. The column must be 0
- * or empty in every clean row. The note is a small count, a sentence that no input has, or a time in a row with one of
- * these.
+ * If the value looks like a fault mark, returns the column's fault-free value, which must be 0 or empty in every
+ * baseline row. A fault mark is a small count, a sentence that is not in the input, or a timestamp in a row that has
+ * either.
  */
 export function unmarked(entry: Entry, leaf: Leaf, observed: Observed): Leaf | null {
   const { text, column, field } = leaf;

@@ -1,4 +1,5 @@
-// Gives a field its role. The rules that use evidence come first. The field's name counts only if none of them applies.
+// Infers the role of a field. Evidence-based rules take precedence, and the field name counts only if none of them
+// applies.
 
 import type { Entry, Leaf } from '../entries.js';
 import { fieldKey } from '../entries.js';
@@ -24,7 +25,7 @@ export function fieldRoleOf(entry: Entry, leaf: Leaf, learnt: Learnt): Found {
   const found = entry.table ? columnRoleOf(entry, leaf, learnt) : messageFieldRoleOf(entry, leaf, learnt);
   if (found) return found;
   const steps = observed.steps.get(fieldKey(entry, leaf)) ?? [];
-  // The version of a row grows with each update, even with one that changes nothing else.
+  // A row version increases with every update, even one that changes nothing else.
   if (
     isVersionName(leaf.name) &&
     !isGiven &&
@@ -70,7 +71,7 @@ function columnRoleOf(entry: Entry, leaf: Leaf, learnt: Learnt): Found | null {
 }
 
 /**
- * In an inbox or an outbox, a column is bookkeeping if its value neither comes from the input nor goes out in a
+ * In an inbox or outbox, a column is bookkeeping if its value neither comes from the input nor is published in a
  * message.
  */
 function messageColumnRoleOf(entry: Entry, leaf: Leaf, table: MessageTable, learnt: Learnt): Found | null {
@@ -101,7 +102,7 @@ function messageColumnRoleOf(entry: Entry, leaf: Leaf, table: MessageTable, lear
   const parts = versions.flatMap(({ row, last }) => (last ? generated.partsOf(row, last) : []));
   if (/^time/.test(leaf.column?.type ?? '') || parts.some(({ kind }) => kind === 'time'))
     return [isChanged || parts.length > 0 ? 'stamp' : 'bookkeeping', source];
-  // A status shows whether the work is still pending, so it stays compared.
+  // A status shows whether the work is still pending, so it is always compared.
   if (isChanged && lasts.every(({ type, text }) => type !== 'number' && /^\D+$/.test(text ?? ''))) return work;
   if (parts.some(({ kind }) => kind !== 'text') || lasts.every(({ text }) => isBlank(text)))
     return ['bookkeeping', source];
@@ -133,8 +134,8 @@ function messageFieldRoleOf(entry: Entry, leaf: Leaf, learnt: Learnt): Found | n
     const isOutside = !leaf.field.startsWith('value');
     const isNamedId = isEventIdName(leaf.name) || isBareIdName(leaf.name);
     const hasNamedId = others.some(({ name }) => isEventIdName(name));
-    // A consumer recognises a duplicate by the stored id. So a new id in the key or a header is harmless, unless it is
-    // named as the event's id.
+    // A consumer deduplicates by the stored id. So a new id in the key or a header is harmless, unless its name marks
+    // it as the event id.
     if (isOutside && !isNamedId && others.some(isStoredId)) return ['transport', 'observation'];
     if (isOutside && hasNamedId) return ['transport', 'name'];
     return isHandlingName(leaf.name) ? ['transport', 'name'] : ['message-id', 'observation'];

@@ -15,14 +15,14 @@ type ReadWord = Word & { readonly parts: readonly Part[] };
 const isEnumWord = (word: string): boolean =>
   /^\P{L}?([\p{Lu}_.-]+|(\p{Lu}?[\p{Ll}_.-]{2,})+|\p{Ll})\P{L}?$/u.test(word) && !/\d/.test(word);
 
-/** Finds the generated ids and the times in a value, by their form and by what varies between the clean runs. */
+/** Detects generated ids and times in a value, from their format and from what varies between the baseline runs. */
 export class GeneratedValues {
   readonly sequences: Sequences;
-  /** The kind of each word of a field, by slot, where its form alone does not show it. */
+  /** The kind learned for each slot (a word position in a field) that cannot be classified by format alone. */
   private readonly learnt = new Map<string, 'id' | 'varies'>();
   /**
-   * The lengths of the ids in each slot. A random hexadecimal id may have only digits, and is then recognised by its
-   * length.
+   * The id lengths seen in each slot. A random hexadecimal id may happen to contain only digits, and is then recognized
+   * by its length.
    */
   private readonly idLengths = new Set<string>();
   /** The fields whose times, or numbers that look like times, are the same in every run. */
@@ -65,8 +65,8 @@ export class GeneratedValues {
   }
 
   /**
-   * Reads a long number as a time, or as an id like `order_1790000000000`. Snowflake ids are learnt from the clean runs
-   * instead.
+   * Interprets a long number as a time, or as an id like `order_1790000000000`. Snowflake ids are learned from the
+   * baseline instead.
    */
   private longNumberPart(word: Word, at: number): Part {
     const { text = '' } = word.tokens[at] ?? {};
@@ -77,12 +77,12 @@ export class GeneratedValues {
     if (text.length === 8) return isRecent ? this.timePart(word, text, instant, true) : literal(text);
     const prefix = /\p{L}{1,20}[_-]?$/u.exec(word.tokens[at - 1]?.text ?? '')?.[0] ?? '';
     if (isRecent && (prefix !== '' || word.leaf.column?.isKey || isIdName(word.leaf.name))) {
-      // Two ids of one second, or of one millisecond without a prefix, may be equal by chance.
+      // Time-based ids may collide if they have second precision, or millisecond precision and no prefix.
       const isUnique = text.length > 13 || (prefix !== '' && text.length === 13);
       return { ...renamed('id', text, prefix + text), ...(!isUnique && { id: null }) };
     }
-    // A snowflake id also reads as micro- or nanoseconds. Such a number is a time only if it is recent, or whole days
-    // from now.
+    // A Snowflake id also parses as micro- or nanoseconds. Treat such a number as a time only if it is recent or a
+    // whole number of days from now.
     const isTime = isRecent || !/^\d{15,}$/.test(text) || (distance + 60_000) % DAY < 120_000;
     return isTime ? this.timePart(word, text, instant, false) : literal(text);
   }
@@ -90,13 +90,13 @@ export class GeneratedValues {
   private timePart({ entry, leaf }: Word, text: string, instant: number, isDate: boolean): Part {
     const { given } = this.observed;
     if (Number.isNaN(instant)) return given.has(text) ? literal(text) : anyTime(text);
-    // Go's zero time is its null.
+    // Go uses the zero time in place of null.
     if (given.hasInstant(instant) || instant < DAY || this.fixedTimes.has(fieldKey(entry, leaf))) return literal(text);
     if (isDate) return this.hasMidnightPassed() ? anyTime(text) : literal(text);
     return { ...anyTime(text), instant };
   }
 
-  /** Whether the date has changed since the clean runs, in UTC or in the local time zone. */
+  /** Whether the date has changed since the baseline runs, in UTC or in the local time zone. */
   private hasMidnightPassed(): boolean {
     const [from, to] = [new Date(this.startedAt - 3_600_000), new Date(this.clock())];
     return from.getUTCDate() !== to.getUTCDate() || from.getDate() !== to.getDate();
@@ -120,7 +120,7 @@ export class GeneratedValues {
     for (const [field, tokens] of first ?? []) {
       const isFar = (instant: number) => Math.abs(instant - this.startedAt) > DAY;
       const isAddedTo = steps.get(field)?.some((step) => given.isInput(String(Math.abs(step))));
-      // The runs feed their input in different seconds, but they may share the minute, and one second by chance.
+      // The runs send their input at different seconds, but they may share the minute, and a single second by chance.
       const isSteady = (instant: number) =>
         isFar(instant) || (new Set(textsOf(tokens)).size > 1 && instant % 60_000 !== 0);
       const isFixed = (token: Token) =>
@@ -149,7 +149,7 @@ export class GeneratedValues {
       const all = bySlot.map((each) => each.get(slot) ?? []);
       const differ = (of: (word: ReadWord) => string) => all.some((each) => !isSameBag(each.map(of), first.map(of)));
       if (all.some(({ length }) => length !== first.length) || !differ(textOfWord)) continue;
-      // A value that is constant within a run and is no row's key identifies the process, so it changes with a restart.
+      // A value that is constant within a run and is not a row key identifies the process, so it changes on restart.
       const isOfProcess =
         all.every((each) => new Set(each.map(textOfWord)).size === 1) &&
         this.spansInputs(first) &&
@@ -175,8 +175,8 @@ export class GeneratedValues {
   }
 
   /**
-   * Classifies a word that differs between the clean runs. Null if it must not differ: a status, or a number that the
-   * input gives or adds to.
+   * Classifies a word that differs between the baseline runs. Returns null if it must not differ: a status, or a number
+   * that the input sets or increments.
    */
   private kindOfVarying(runs: readonly (readonly ReadWord[])[]): 'id' | 'varies' | null {
     const { given, steps } = this.observed;
@@ -206,7 +206,7 @@ export class GeneratedValues {
   }
 }
 
-/** `20261003`, or with the time of day. */
+/** Parses a compact date such as `20261003`, optionally followed by the time of day. */
 function compactInstant(digits: string): number | null {
   const match = /^(20\d\d)([01]\d)([0-3]\d)(?:([0-2]\d)([0-5]\d)([0-5]\d)\d*)?$/.exec(digits);
   if (match === null) return null;

@@ -6,7 +6,10 @@ import { MessageTables } from './message-tables.js';
 import { isGivenLink, Messages } from './messages.js';
 import type { Observed } from './observed.js';
 
-/** All that the rules for roles know about the clean runs. A link is a generated id, or a value of the input. */
+/**
+ * Everything that role inference knows about the baseline. A link is a value that relates entries to each other: a
+ * generated id or an input value.
+ */
 export class Learnt {
   readonly generated: GeneratedValues;
   readonly messages: Messages;
@@ -41,14 +44,14 @@ export class Learnt {
     return this.holders.get(link)?.some(({ place }) => placeKey(place) !== placeKey(entry.place)) ?? false;
   }
 
-  /** Whether the link is the key of a row that an input has created. */
+  /** Whether the link is the key of a row that an input created. */
   isRowKey(link: string): boolean {
     return this.rowKeys.has(link);
   }
 
   /**
-   * The message ids in a leaf: the id of an input, or generated ids that no business row has. A row that a consumer
-   * writes may still record an event's id.
+   * Returns the message ids in a leaf: an input's id, or generated ids that occur in no business row. As an exception,
+   * a row written by a consumer may record an event id.
    */
   messageIdsIn(entry: Entry, leaf: Leaf): string[] {
     const isNoted = (table: string, link: string) =>

@@ -1,11 +1,13 @@
-// Exact signatures of libraries and standards. They count as evidence, so none may match anything else.
+// Exact signatures of libraries and standards. They count as evidence, so they must never match anything else.
 
 import type { Table } from '../../state.js';
 import { isOfConnector } from '../change-event.js';
 import { type Entry, type Leaf, wordsOf } from '../entries.js';
 import { isKeyName } from './names.js';
 
-/** Recognises the tables of tools by their columns, because most tools let the user rename the table. */
+/**
+ * The columns that identify each tool's table. Table names are not used, because most tools let the user change them.
+ */
 const toolTables: Readonly<Record<string, readonly string[]>> = {
   Flyway: ['installed_rank', 'script', 'checksum', 'execution_time'],
   Liquibase: ['author', 'filename', 'dateexecuted', 'md5sum'],
@@ -26,10 +28,10 @@ export function isToolTable({ columns }: Table): boolean {
   return Object.values(toolTables).some((signature) => signature.every((name) => names.has(name)));
 }
 
-/** W3C Trace Context, Zipkin, Jaeger, Sentry, SkyWalking, Datadog, New Relic and Debezium. */
+/** The tracing fields of W3C Trace Context, Zipkin, Jaeger, Sentry, SkyWalking, Datadog, New Relic and Debezium. */
 const traceFields =
   /^(?:traceparent|tracestate|b3|x-b3-\w+|uber-trace-id|sentry-trace|sw8(?:-\w+)?|x-datadog-[\w-]+|newrelic|tracingspancontext)$/i;
-/** W3C Baggage, the usual ids of a request in logs, and what Spring Kafka adds to a record that it retries. */
+/** W3C Baggage, common request id headers, and the headers that Spring Kafka adds to a retried record. */
 const toolHeaders =
   /^headers\.(?:baggage|x-(?:request|correlation|trace)-id|retry_topic-[\w-]+|kafka_(?:dlt-|original-|exception-)[\w-]+)$/i;
 
@@ -46,15 +48,15 @@ export function isIdempotencyKey(name: string): boolean {
   return /^(?:x?idempoten(?:cy|ce)key|paypalrequestid|repeatabilityrequestid)$/.test(wordsOf(name).join(''));
 }
 
-/** Also accepts a field whose name only resembles an idempotency key. */
+/** Like `isIdempotencyKey`, but also accepts names that only resemble an idempotency key. */
 export const isKeyOfCall = (name: string): boolean => isIdempotencyKey(name) || isKeyName(name);
 
-/** A request for a token in OAuth 2.0, RFC 6749. */
+/** Whether the call is an OAuth 2.0 token request (RFC 6749). */
 export function isTokenRequest({ leaves }: Entry): boolean {
   return leaves.some(
     ({ name, text }) => name === 'grant_type' && /^(?:client_credentials|refresh_token|password)$/.test(text ?? ''),
   );
 }
 
-/** The types of transaction ids and of positions in the WAL. */
+/** Whether the column type holds transaction ids or WAL positions. */
 export const isServerPosition = (type: string): boolean => /^(?:xid8?|pg_lsn|pg_snapshot|txid_snapshot)$/.test(type);

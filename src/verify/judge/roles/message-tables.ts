@@ -1,4 +1,4 @@
-// Finds the tables with one row for each message, by what their rows hold and by what the service does with them.
+// Detects inboxes, outboxes and queue tables from their contents and from how the service uses them.
 
 import type { Table } from '../../state.js';
 import type { Entry, Leaf } from '../entries.js';
@@ -19,14 +19,11 @@ export interface MessageTable {
    * data.
    */
   readonly isPure: boolean;
-  /** The topics and stubs whose messages its rows hold. */
+  /** The topics and stubs that the table's messages are sent to. */
   readonly targets: readonly string[];
 }
 
-/**
- * A column that holds a sent message. `isAll`: it has all the message's fields. `isEnough`: it has all those from the
- * input.
- */
+/** A column that stores a sent message, or a part of it. */
 interface Payload {
   readonly message: Entry;
   readonly size: number;
@@ -62,7 +59,10 @@ export class MessageTables {
     }
   }
 
-  /** The sent messages whose content one column of the row holds. A relay may wrap it in an envelope. */
+  /**
+   * Finds the sent messages whose payload is stored in one column of the row. A relay may wrap the payload in an
+   * envelope.
+   */
   private payloadsIn(row: Entry): Payload[] {
     const { messages } = this;
     const inRow = messages.linksOf(row);
@@ -86,7 +86,10 @@ export class MessageTables {
     });
   }
 
-  /** `taken` has the messages that some row already stores as its payload. */
+  /**
+   * Returns null unless the table is an outbox. `taken` contains the messages that some row already stores as its
+   * payload.
+   */
   private outboxOf(
     table: Table,
     rows: readonly NewRow[],
@@ -95,8 +98,8 @@ export class MessageTables {
   ) {
     const { observed, messages } = this;
     const [isPolled, isMarked] = [observed.seen.polled.includes(table.name), rows.some((row) => row.isMarked)];
-    // A row may have its message in separate columns, or only refer to it. All its values from the input are then in
-    // the message.
+    // A row may store its message in separate columns, or only refer to it. In both cases, all of the row's input
+    // values occur in the message.
     const isInMessage = ({ last }: NewRow) =>
       messages.sentWith(last).some((message) => {
         const [own, sent] = [[...messages.linksOf(last)], messages.linksOf(message)];
@@ -111,7 +114,7 @@ export class MessageTables {
     const isSent = rows.every((row, at) => payloads[at] || isInMessage(row));
     const isBesideWork = rows.every(({ insertedWith }) => insertedWith.some((name) => !this.looksLikeInbox(name)));
     if (!holdsAll && !(isRelayed && rows.some((row, at) => payloads[at] || isInMessage(row)))) {
-      // A relay that stores its position elsewhere marks no rows, neither in this table nor in one that it joins to it.
+      // A relay that stores its position elsewhere marks no rows, either in this table or in a joined table.
       const isQueue = (name: string) =>
         observed.seen.polled.includes(name) && observed.newRows.get(name)?.some((row) => row.isMarked);
       const isJoined = rows.some(({ insertedWith }) => insertedWith.some(isQueue));
@@ -165,8 +168,8 @@ export class MessageTables {
   }
 
   /**
-   * Null unless the table is an inbox: it holds a message's id, offset or whole content, and the work goes to another
-   * place.
+   * Returns the source of the inbox role, or null if the table is not an inbox. An inbox stores a message's id, offset
+   * or whole payload, while the business data is written elsewhere.
    */
   private inboxSourceOf(table: Table, rows: readonly NewRow[]): Source | null {
     const { messages, observed } = this;
@@ -213,7 +216,7 @@ export class MessageTables {
     return isOutboxName(this.observed.ownName({ kind: 'table', name }));
   }
 
-  /** Whether the row has a number of the input in a separate column that is neither a key nor an id. */
+  /** Whether the row has a number from the input in a separate column that is neither a key nor an id. */
   private hasAmountBesideDocument(row: Entry): boolean {
     return row.leaves.some(
       (leaf) =>

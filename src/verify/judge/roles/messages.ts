@@ -11,18 +11,18 @@ import type { Observed } from './observed.js';
 export const contentOf = ({ leaves }: Entry): Leaf[] =>
   leaves.filter(({ field }) => /^(value|body|query)\b/.test(field));
 
-/** The most messages that are compared with one row, which keeps a large clean run fast. */
+/** The maximum number of messages compared with one row, which keeps a large baseline fast. */
 const MAX_CANDIDATES = 50;
 
-/** The messages of the first clean run, and the values that link them to rows. */
+/** The messages of the first baseline run, and the values that link them to rows. */
 export class Messages {
-  /** The records and calls of the service. */
+  /** The records that the service produced and the calls that it made. */
   readonly sent: readonly Entry[];
   readonly arrivals: Arrivals;
   /** The input, and the records that the service sends to itself. */
   private readonly received: readonly (readonly Leaf[])[];
   private readonly sentByValue = new Map<string, Entry[]>();
-  /** The value by which the input identifies each of its messages. */
+  /** The ids that uniquely identify input messages. */
   private readonly inputIds: ReadonlySet<string>;
   private readonly links = new WeakMap<Leaf, string[]>();
 
@@ -40,7 +40,7 @@ export class Messages {
     this.inputIds = new Set([...groupBy(ids, (id) => id)].flatMap(([id, { length }]) => (length === 1 ? id : [])));
   }
 
-  /** The generated ids in a leaf, or its text if the input has given it. */
+  /** Returns the generated ids in a leaf, or its text if it comes from the input. */
   linksOfLeaf(entry: Entry, leaf: Leaf): string[] {
     let links = this.links.get(leaf);
     if (links === undefined) {
@@ -90,7 +90,7 @@ export class Messages {
     );
   }
 
-  /** The messages that share a value with the row, and may come from it. Those with the rarest values come first. */
+  /** Returns the sent messages that share a value with the row and may originate from it, rarest shared value first. */
   sentWith(row: Entry): Entry[] {
     const arrived = this.arrivals.before(row);
     const later = (sent: readonly Entry[] = []) =>
@@ -102,19 +102,22 @@ export class Messages {
     return [...new Set(groups.length > 0 && rarest.length > 0 ? rarest : later(this.sent))].slice(0, MAX_CANDIDATES);
   }
 
-  /** The record that has brought this generated id to the row, as an input brings a value. Only with several databases. */
+  /** Finds the consumed record from which the row got this generated id. Applies only with several databases. */
   bringerOf(row: Entry, link: string): Entry | undefined {
     const arrived = this.arrivals.before(row);
     return isGivenLink(link) ? undefined : this.sentByValue.get(link)?.find((each) => arrived.has(each));
   }
 
-  /** Whether a record has brought the id, and calls it only `id`, which may as well be that of an order. */
+  /** Whether the id came from a record that names it just `id`, so that it may identify an entity such as an order. */
   isBroughtAsBareId(row: Entry, link: string): boolean {
     const leaf = idLeafOfRecord(this.bringerOf(row, link));
     return leaf !== undefined && !isEventIdName(leaf.name);
   }
 
-  /** Whether the service reads a record of its own with this generated id. Among several databases, it must be the record's own. */
+  /**
+   * Whether the service consumes one of its own records with this generated id. With several databases, it must be that
+   * record's message id.
+   */
   isReceivedId(row: Entry, link: string): boolean {
     if (this.arrivals.hasSeveralDatabases) {
       const record = this.bringerOf(row, link);
@@ -139,11 +142,11 @@ export class Messages {
     );
   }
 
-  /** Whether the input changes another place. What has led to the row, or is in another database, is not its work. */
+  /** Whether the input also changes another place, excluding the row's source topics and tables in other databases. */
   hasWorkBeside(row: Entry): boolean {
     const { arrivals, observed } = this;
     const strangers = observed.tables.filter(({ name }) => !arrivals.areInOneDatabase(name, row.place.name));
-    // A later row may share a value with what the table's own service has sent before it.
+    // Use the first row: a later one may share a value with a message that the table's own service sent earlier.
     const first = observed.newRows.get(row.place.name)?.[0]?.first ?? row;
     const links = [...this.linksOf(first)];
     const sources = [...arrivals.before(first)].filter((each) => links.some((link) => this.linksOf(each).has(link)));
@@ -162,7 +165,7 @@ export const isGivenLink = (link: string): boolean => link.startsWith('=');
 const leavesOf = ({ content, envelope }: Message): Leaf[] =>
   [...envelope, ...content].filter(({ text, path }) => text !== null && !path.includes('['));
 
-/** `isOwn` tells a field of the message itself from one of an object inside it. */
+/** Finds the message id. `isTopLevel` distinguishes the message's fields from those of nested objects. */
 function idLeafOf(leaves: readonly Leaf[], isOwn: (path: string) => boolean): Leaf | undefined {
   return (
     leaves.find(({ name }) => isEventIdName(name)) ?? leaves.find(({ name, path }) => isBareIdName(name) && isOwn(path))

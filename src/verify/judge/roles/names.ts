@@ -1,9 +1,13 @@
-// All the judge's rules about names. A name may make a comparison stricter, name a finding, or turn a failure into a
-// question. A name never causes a pass, so a missing word does little harm: do not add one for each new service.
+// All of the checker's name-based heuristics. A name can make a comparison stricter, classify a finding, or turn a
+// failure into a question. A difference is never ignored because of a name alone, so a missing word does little damage:
+// do not add one for each new service.
 
 import { wordsOf } from '../entries.js';
 
-/** Tests the words of a name, joined by `_`. It remembers its answers, because every row repeats the names. */
+/**
+ * Returns a predicate that tests a name, converted to snake_case, against the pattern. Results are cached, because
+ * every row repeats the names.
+ */
 function named(pattern: RegExp): (name: string) => boolean {
   const answers = new Map<string, boolean>();
   return (name) => {
@@ -16,10 +20,10 @@ function named(pattern: RegExp): (name: string) => boolean {
   };
 }
 
-/** A name with a word that begins with one of the stems. */
+/** Returns a predicate for names in which a word starts with one of the stems. */
 const withStem = (stems: string) => named(new RegExp(`(^|_)(${stems})`));
 
-/** A field that may only describe the handling: attempts, errors, leases, traces, offsets and durations. */
+/** Matches fields that may be just processing metadata: attempts, errors, leases, traces, offsets and durations. */
 export const isHandlingName = withStem(
   'attempt|retr[yi]|error|locked_|lease|worker|instance|host|trace|span_?id|correlation|request_id|offset|' +
     'elapsed|latency|duration|processing_time|popyt|попыт|oshibk|ошибк',
@@ -31,7 +35,7 @@ export const isIdName = named(
 export const isEventIdName = named(
   /^(x_)?((event|message|msg|ce)_?(id|uuid)|idempoten(cy|ce)_key|(id|ид)_(sobyti|событи|soobs|сообщ)\p{L}+)$/u,
 );
-/** A field that is called just `id` may be that of the message, or that of its subject. */
+/** Matches a field named just `id`, which may identify either the message or the entity that it describes. */
 export const isBareIdName = named(/^(id|uuid|ид)$/);
 export const isSendTimeName = withStem('sent|send|published|otprav|отправ');
 
@@ -45,7 +49,7 @@ export const isDeadLetterName = withStem('dlq|dlt|dead|parked|poison|quarantine'
 export const isLoginPath = withStem('token|login|auth|session');
 export const isKeyName = withStem('idempoten|идемпотент|dedup|client_token');
 
-/** A status or a message that tells of a failed attempt. Drivers write theirs in English. */
+/** Matches a status or message that reports a failed attempt. Driver messages are always in English. */
 export const isFailureText = withStem(
   'fail|error|exception|dead|parked|timeout|terminated|refused|oshibk|ошибк|sbo[iyj]|сбо[йя]',
 );

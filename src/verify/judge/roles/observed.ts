@@ -12,17 +12,19 @@ type Commit = readonly RowChange[];
 /** Below this, two measured durations are often equal by chance. */
 const LARGE_NUMBER = 30;
 
-/** What the servers have seen in the runs without faults. */
+/** The data that the servers recorded during the baseline runs. */
 export interface Observations {
-  /** The checkpoints of each clean run; index 0 is before the first input. Empty before anything is learnt. */
+  /** The checkpoints of each baseline run; index 0 is before the first input. Empty until the baseline has run. */
   readonly runs: readonly (readonly State[])[];
-  /** A clean run with other sequence values and offsets than the first. It may be the second. */
+  /** A baseline run whose sequences and offsets start higher than in the first run. It may be the second of `runs`. */
   readonly shifted: { readonly run: readonly State[]; readonly shift: Shift } | null;
   /** The commits of the first run, from its first input on. */
   readonly commits: readonly Commit[];
-  /** Only with several databases. For each of `commits`: the last offset fetched by then, by topic and partition. */
+  /**
+   * For each of `commits`, the last offset fetched before it, by topic and partition. Set only with several databases.
+   */
   readonly fetchedBefore?: readonly ReadonlyMap<string, number>[];
-  /** The tables that the service writes at its start or when idle, and the commits that it made while idle. */
+  /** The tables that the service writes at startup or while idle. `idleCommits` has the commits made while idle. */
   readonly background: readonly string[];
   readonly idleCommits: readonly Commit[];
   /** The tables that the idle service polls, and the topics that it reads. */
@@ -30,21 +32,21 @@ export interface Observations {
   readonly readTopics: readonly string[];
 }
 
-/** A row that an input of the first run has inserted. */
+/** A row inserted by an input in the first run. */
 export interface NewRow {
   readonly first: Entry;
   /** The latest version of the row. For a deleted row, the one before the deletion. */
   last: Entry;
-  /** The commit that has inserted it, if that was seen. */
+  /** The commit that inserted the row, if it was captured. */
   readonly commit?: Commit;
-  /** The other tables of the commit that has inserted it. */
+  /** The other tables written by that commit. */
   readonly insertedWith: readonly string[];
-  /** Whether a later commit has changed or deleted it. */
+  /** Whether a later commit updated or deleted the row. */
   isMarked: boolean;
   isDeleted: boolean;
 }
 
-/** Answers questions about the clean runs. */
+/** Indexes the baseline observations for role inference. */
 export class Observed {
   /** For each run, every version of each row that is not in the seed, and the records and calls. */
   readonly entries: readonly (readonly Entry[])[];
@@ -77,7 +79,7 @@ export class Observed {
     for (const table of this.tables) this.addUnseenRows(table, first[0]);
   }
 
-  /** The name of a database says nothing about its tables. */
+  /** Strips the database prefix, which says nothing about a table's role. */
   ownName({ kind, name }: Place): string {
     return kind === 'table' && this.seen.fetchedBefore ? splitTable(name).table : name;
   }
@@ -94,12 +96,12 @@ export class Observed {
     return isSteady && counts.size > 1 && [...counts.keys()].some((number) => Math.abs(number) >= LARGE_NUMBER);
   }
 
-  /** Whether a row has had this value before an update, as an order is `new` before it is `paid`. */
+  /** Whether a row had this value before an update. For example, an order is `new` before it is `paid`. */
   hasPassedThrough(entry: Entry, leaf: Leaf): boolean {
     return this.passedValues.has(`${fieldKey(entry, leaf)} ${leaf.text}`);
   }
 
-  /** Whether an input changes a row of the table that was there before it. */
+  /** Whether any input updates a pre-existing row of the table. */
   isUpdated({ name, columns }: Table): boolean {
     return columns.some((column) => this.steps.has(`table ${name} ${column.name}`));
   }
@@ -148,7 +150,7 @@ export class Observed {
     }
   }
 
-  /** Adds the rows that the captured commits lack: those of a table that a function has created, and very long ones. */
+  /** Adds the rows missing from the captured commits: very long rows, and rows in a table that a function created. */
   private addUnseenRows(table: Table, start: State | undefined): void {
     if (this.newRows.has(table.name)) return;
     const old = start?.tables.find(({ name }) => name === table.name)?.rows ?? [];
@@ -160,19 +162,19 @@ export class Observed {
   }
 }
 
-/** Without a primary key, the first column serves as one. */
+/** Returns the primary key, or the first column if the table has none. */
 function keyOf({ columns }: Table, row: Row): string {
   return JSON.stringify(columns.some(({ isKey }) => isKey) ? row.filter((_, at) => columns[at]?.isKey) : row[0]);
 }
 
-/** A table of one row needs no key. */
+/** Returns the only old row of a table without a primary key. A single row can be matched without one. */
 function onlyOf(olds: ReadonlyMap<string, Row[]>, { columns }: Table): Row | undefined {
   return olds.size === 1 && !columns.some(({ isKey }) => isKey) ? [...olds.values()][0]?.[0] : undefined;
 }
 
 /**
- * The entries of a run without duplicates. A relay may send an event twice in only one clean run, and the runs must
- * still compare.
+ * Returns a run's entries without duplicates. A relay may publish an event twice in just one baseline run, and the runs
+ * must still be comparable.
  */
 export function distinctEntries(run: readonly State[], seed: Seed): Entry[] {
   const entries = new Map<unknown, Entry>();

@@ -1,19 +1,20 @@
 /**
- * Where a role comes from. The first four are evidence. `name` and `likeness` are advice: only the name or the shape
- * suggests that the value may differ. A difference that only advice explains becomes a question, never a pass.
+ * Where a role comes from. The first four count as evidence. `name` and `likeness` are heuristics: only the name or the
+ * structure suggests that the value may differ. A difference that only a heuristic explains becomes a question, never a
+ * pass.
  */
 export type Source = 'schema' | 'observation' | 'library' | 'user' | 'name' | 'likeness';
 
 export interface Role<Kind extends string = string> {
   readonly kind: Kind;
   readonly source: Source;
-  /** Its entry in `ignore` or `compare`. */
+  /** The `ignore` or `compare` entry that overrides this role. */
   readonly entry: string;
 }
 
 export const isAdvice = ({ source }: Role): boolean => source === 'name' || source === 'likeness';
 
-/** Says whether a comparison applies a role. */
+/** Decides whether a comparison applies a role. */
 export type Trust = (role: Role) => boolean;
 
 const LEFT_OUT = ['ignored', 'tooling', 'background', 'bookkeeping', 'transport', 'retries', 'note'] as const;
@@ -24,24 +25,28 @@ export type LeftOut = (typeof LEFT_OUT)[number];
 export const isLeftOut = (role: Role): role is Role<LeftOut> => LEFT_OUT.some((kind) => kind === role.kind);
 
 /**
- * - `inbox` and `outbox` have one row for each message, received or sent;
+ * The role of a table, topic or stub:
+ * - `work` is business data;
+ * - `inbox` and `outbox` have one row per received or sent message;
  * - `queue` has rows that the service polls for and then marks;
- * - `unsent-outbox` looks like an outbox, but some row leaves in no message.
+ * - `unsent-outbox` looks like an outbox, but some of its rows were never published.
  */
 export type PlaceRole = Role<'work' | 'inbox' | 'outbox' | 'queue' | 'unsent-outbox' | 'dead-letters' | LeftOut>;
 
 /**
- * - `unset` is compared, although no input of the clean runs gives it a value;
- * - `message-id` tells one message from all others, and `row-key` names a row that its input has created;
- * - `stamp` is a time of which only the presence is compared, such as that of sending;
- * - `number-id` is an integer that is renamed within its field.
+ * The role of a field:
+ * - `unset` is compared, although no input sets it in the baseline;
+ * - `message-id` uniquely identifies a message, and `row-key` identifies a row that the input created;
+ * - `stamp` is a timestamp, such as the send time, that is checked only for presence;
+ * - `number-id` is an integer that is treated as a generated id within its field.
  */
 export type FieldRole = Role<'work' | 'unset' | 'message-id' | 'row-key' | 'stamp' | 'number-id' | LeftOut>;
 
 /**
- * How equal entries count:
- * - `each` on its own, or all of them `once`;
- * - `read` and `login` change nothing, so there may be any number of them;
- * - `keyed` calls count once for each idempotency key, and of `replacing` ones the last counts.
+ * How duplicate entries are counted:
+ * - `each` counts every duplicate, and `once` counts them all as one;
+ * - `read` and `login` calls change nothing, so any number is allowed;
+ * - `keyed` calls count once per idempotency key;
+ * - for `replacing` calls, the last one wins.
  */
 export type CopiesRole = Role<'each' | 'once' | 'read' | 'login' | 'keyed' | 'replacing'>;

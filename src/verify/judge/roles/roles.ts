@@ -22,15 +22,16 @@ import type { NewRow, Observed } from './observed.js';
 import { type CopiesRole, type FieldRole, isLeftOut, type LeftOut, type PlaceRole, type Role } from './role.js';
 import { anyValue, copiesEntry, UserList, valueEntry } from './user-list.js';
 
-/** Fewer attempts do not show that the service has given up. */
+/** The minimum attempt count that suggests that the service gave up. */
 const MANY_ATTEMPTS = 3;
 
 const cached = <Value>(known: Map<string, Value>, key: string, decide: () => Value): Value =>
   known.get(key) ?? (known.set(key, decide()).get(key) as Value);
 
 /**
- * The roles of all places, fields and kinds of call. They come from the clean runs; a place or field that appears only
- * after a fault gets its role when it is first seen. The comparison uses these roles and never reads names.
+ * The roles of all places, fields and calls, which determine how each is compared. Roles are inferred from the
+ * baseline. A place or field that appears only after a fault gets its role when first seen. The comparison uses these
+ * roles and never inspects names.
  */
 export class Roles {
   private readonly learnt: Learnt;
@@ -69,13 +70,13 @@ export class Roles {
     );
   }
 
-  /** Each outbox, with each topic or stub that its rows go to. */
+  /** Returns each pair of an outbox and a topic or stub that its rows are sent to. */
   senders(): { outbox: string; to: string }[] {
     const { tables } = this.learnt.messageTables;
     return this.tablesOf('outbox').flatMap((outbox) => tables.get(outbox)?.targets.map((to) => ({ outbox, to })) ?? []);
   }
 
-  /** Whether the place is an inbox or an outbox that holds no work of its own. */
+  /** Whether the place is an inbox or outbox that holds no business data. */
   servesMessages({ kind, name }: Place): boolean {
     return kind === 'table' && (this.learnt.messageTables.tables.get(name)?.isPure ?? false);
   }
@@ -92,7 +93,10 @@ export class Roles {
     });
   }
 
-  /** For a value that looks like a count of failures or an error: its role, and the value that it has replaced. */
+  /**
+   * If the value looks like a failure count or an error message, returns its role and the fault-free value that it
+   * replaced.
+   */
   ofMark(entry: Entry, leaf: Leaf): (Role<'bookkeeping'> & { readonly clean: Leaf }) | null {
     const { place } = entry;
     const clean = unmarked(entry, leaf, this.observed);
@@ -110,12 +114,15 @@ export class Roles {
     return { kind: 'note', source: 'likeness', entry: valueEntry(entry.place, { ...error, text: anyValue }) };
   }
 
-  /** The generated ids, sequence values and times in a value, and the text between them. */
+  /** Splits a value into generated ids, sequence values, times and literal text. */
   partsOf(entry: Entry, leaf: Leaf): Part[] {
     return this.learnt.generated.partsOf(entry, leaf);
   }
 
-  /** The role of a single row or record that is not business data, such as the note of a failed attempt. Otherwise null. */
+  /**
+   * Returns the role of a row or record that is not business data, such as a log entry for a failed attempt. Otherwise
+   * returns null.
+   */
   ofEntry(entry: Entry): Role<LeftOut> | null {
     const { place, table } = entry;
     const { observed, learnt } = this;
@@ -133,7 +140,7 @@ export class Roles {
     if (observed.written.has(placeKey(place))) {
       if (!table || !isLogName(observed.ownName(place)))
         return table && duplicate ? role('note', 'name', valueEntry(place, duplicate)) : null;
-      // In a log of attempts, a failed one has another status, or fills a column that is empty without faults.
+      // In an attempt log, a failed attempt has a different status, or fills a column that is empty in the baseline.
       const filled = words.find((leaf) => observed.valuesOf(entry, leaf).every(({ text }) => !text));
       const status = duplicate ?? failure ?? words.find(({ type }) => type === 'word');
       if (filled) return role('note', 'name', valueEntry(place, { ...filled, text: anyValue }));
@@ -158,7 +165,7 @@ export class Roles {
     }
     const kinds = cells.map(({ leaf }) => this.ofField(entry, leaf).kind);
     if (!table) {
-      // Without any id, a consumer cannot tell a copy from a second event.
+      // Without an id, a consumer cannot distinguish a duplicate from a new event.
       const hasId = cells.some(
         ({ leaf, parts }) => parts.some(({ id }) => id) || (leaf.field !== 'key' && isIdName(leaf.name)),
       );
@@ -168,8 +175,8 @@ export class Roles {
       );
     }
     const { kind, source } = this.ofPlace(place, table);
-    // An inbox with a row for each offset gets a second row from an allowed duplicate. The other tables show any double
-    // effect.
+    // An inbox with one row per offset gets a second row for an allowed duplicate. Duplicated work would show in the
+    // other tables.
     const hasOffset = () =>
       entry.leaves.some((leaf) => this.partsOf(entry, leaf).some((part) => part.kind === 'offset'));
     if (kind === 'inbox' && hasOffset()) return role('once', source);
@@ -184,7 +191,7 @@ export class Roles {
     return cells.some(isEventId) ? role('once', 'name') : role('each', 'observation');
   }
 
-  /** The idempotency keys by which the called service recognises a repeated call. */
+  /** Returns the idempotency keys that the called service uses to deduplicate the call. */
   keysOfCall({ leaves }: Entry): string[] {
     return leaves.flatMap(({ name, text }) => (text && isKeyOfCall(name) ? text : []));
   }
@@ -198,7 +205,10 @@ export class Roles {
     return found?.kind === 'outbox' && found.isPure && staysAtRest && found.rows.every(isKept);
   }
 
-  /** Whether the entry holds a message that the service has given up on. `isWaiting`: its row is not marked as done. */
+  /**
+   * Whether the entry holds a message that the service gave up on. `isWaiting` means that its row is not marked as
+   * done.
+   */
   isParked(entry: Entry, isWaiting: boolean): boolean {
     const { observed, learnt } = this;
     const { kind } = this.ofPlace(entry.place, entry.table);
@@ -214,7 +224,7 @@ export class Roles {
     const isStatus = (leaf: Leaf) => observed.valuesOf(entry, leaf).some(({ text }) => text !== null && text !== '');
     const saysFailed = (leaf: Leaf) =>
       isStatus(leaf) && isFailureText(leaf.text === 't' ? leaf.name : (leaf.text ?? ''));
-    // A relay that reads `WHERE attempts < 5` leaves the row as it is.
+    // A relay that selects `WHERE attempts < 5` abandons the row without changing its status.
     const isExhausted = (leaf: Leaf) =>
       leaf.type === 'number' &&
       this.ofField(entry, leaf).kind === 'bookkeeping' &&
@@ -223,7 +233,7 @@ export class Roles {
     return columns.some((leaf) => isNew(leaf) && (saysFailed(leaf) || (isWaiting && isExhausted(leaf))));
   }
 
-  /** Whether the value is an intermediate one in the clean run. */
+  /** Whether the baseline has this value as an intermediate state. */
   isUnfinished(entry: Entry, leaf: Leaf): boolean {
     return this.observed.hasPassedThrough(entry, leaf);
   }
@@ -238,7 +248,7 @@ export class Roles {
         for (const column of columns) list.hasField({ kind: 'table', name }, column.name);
       }
       for (const entry of entries[0] ?? []) list.hasPlace(entry.place);
-      // Such rows appear only after a fault, which this run may not have played.
+      // Such rows appear only after a fault, which this verification may not have injected.
       const namesRows = (entry: string) =>
         tables.some(({ name, columns }) => columns.some((column) => entry.startsWith(`${name}.${column.name}=`)));
       return list.unused().filter((entry) => !namesRows(entry));
@@ -269,8 +279,8 @@ export class Roles {
   }
 
   /**
-   * A log of requests only grows. Its rows hold the topic or the path, and no other value that comes from the input or
-   * its work.
+   * Whether the table is a request log: it is append-only, and its rows contain the topic or path but no other input
+   * value or business data.
    */
   private isRequestLog(table: Table): boolean {
     const { observed, learnt } = this;

@@ -1,5 +1,6 @@
-// Small numbers are equal by chance all the time, so one run cannot tell the order 1 from the quantity 1. In the shifted
-// run each sequence, and the offsets, begin higher by a step of their own, which shows where an integer comes from.
+// Small numbers are often equal by chance, so a single run cannot distinguish order id 1 from quantity 1. In the
+// shifted run, the offsets and each sequence start higher by a unique amount, which reveals where an integer comes
+// from.
 
 import type { Column, Shift, Table } from '../../state.js';
 import type { Entry } from '../entries.js';
@@ -9,7 +10,7 @@ import { epochOf } from '../scan.js';
 import { distinctEntries, type Observed } from './observed.js';
 import { allWords, type Word } from './words.js';
 
-/** `last` is the highest value that was there before the input. */
+/** The source of an integer. `last` is the highest sequence value before the input. */
 type Origin = { readonly kind: 'sequence'; readonly name: string; readonly last: bigint } | { readonly kind: 'offset' };
 
 /** One integer of the shifted run. Its origin is null if it has the same value as in the first run. */
@@ -24,12 +25,12 @@ interface Integer {
   readonly entry: Entry;
 }
 
-/** The most examples that are compared with a value, in a field that refers to several tables. */
+/** The maximum number of examples compared with a value, for a field that refers to several tables. */
 const MAX_EXAMPLES = 40;
-/** A word with more tokens keeps its integers as they are, because each slot is named by the whole word. */
+/** Integers in a word with more tokens are compared literally, because each slot key contains the whole word. */
 const MAX_TOKENS = 64;
 
-/** Two readings of a clock may be one step apart by chance. */
+/** Excludes timestamps, because two of them may differ by exactly a shift amount by chance. */
 const isCountable = (text: string) => /^\d{1,30}$/.test(text) && (text.length < 13 || epochOf(text) === null);
 
 function slotOf({ slot, tokens }: Word, at: number): string {
@@ -48,10 +49,10 @@ function integersOf(entries: readonly Entry[]): Integer[] {
 
 /** Finds the integers that come from sequences and offsets. */
 export class Sequences {
-  /** Whether the service generates a numeric key that the shift of the sequences has not moved. */
+  /** Whether the service generates a numeric key that was not affected by shifting the sequences. */
   readonly hasUnshiftedKeys: boolean;
   private readonly examples = new Map<string, Example[]>();
-  /** By table and column: the sequence of a key, or a name for its unknown source. */
+  /** Maps a `table.column` key to its sequence, or to a placeholder name if its source is unknown. */
   private readonly keys = new Map<string, string>();
 
   constructor(private readonly observed: Observed) {
@@ -62,12 +63,12 @@ export class Sequences {
     this.hasUnshiftedKeys = unshifted.length > 0;
   }
 
-  /** Whether the shifted run has shown where the integer at the start of this word comes from. */
+  /** Whether the shifted run revealed the origin of the integer at the start of this word. */
   isKnown(word: Word): boolean {
     return this.examples.has(slotOf(word, 0));
   }
 
-  /** For the token `at` of a word. Null if it comes from no sequence or offset. */
+  /** Returns the part for the word's token at index `at`, or null if it does not come from a sequence or an offset. */
   partOf(word: Word, at: number): Part | null {
     const { text = '' } = word.tokens[at] ?? {};
     if (!/^\d{1,30}$/.test(text) || word.tokens.length > MAX_TOKENS) return null;
@@ -95,7 +96,8 @@ export class Sequences {
   private originOf(slot: string, entry: Entry): Origin | null {
     const examples = this.examples.get(slot) ?? [];
     if (examples.length <= 1) return examples[0]?.origin ?? null;
-    // `aggregate_id` points to another table for each type of event.
+    // Pick the most similar example, because a field like `aggregate_id` refers to a different table for each event
+    // type.
     const texts = new Set(entry.leaves.map(({ field, text }) => `${field}=${text}`));
     const fields = new Set(entry.leaves.map(({ field }) => field));
     const likeness = (example: Example) =>
@@ -131,8 +133,8 @@ export class Sequences {
   }
 
   /**
-   * Finds an integer key that comes from neither a default, the input nor a shifted sequence. Hibernate may have
-   * reserved a block.
+   * Finds an integer key that does not come from a default, the input or a shifted sequence. For example, Hibernate may
+   * have reserved a block of ids.
    */
   private unshiftedKeyOf(table: Table): string | null {
     const { observed } = this;

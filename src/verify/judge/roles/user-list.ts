@@ -3,7 +3,7 @@ import type { Entry, Leaf } from '../entries.js';
 
 const withoutIndexes = (path: string): string => path.replace(/\[(\d+|\*)?\]/g, '');
 
-/** In `attempts.error=*`, any value but NULL and the empty text. */
+/** The wildcard in an entry such as `attempts.error=*`. It matches anything except NULL and the empty string. */
 export const anyValue = '*';
 
 export const copiesEntry = (what: string): string => `copies of ${what}`;
@@ -16,7 +16,10 @@ export function ignoreEntriesFor(difference: Difference): string[] {
   return [...new Set(difference.fields.map(({ field }) => `${name}.${withoutIndexes(field)}`))];
 }
 
-/** The user's `ignore` or `compare`. Names of topics and schemas may have dots, so an entry is never split at its dots. */
+/**
+ * The user's `ignore` or `compare` list. Entries are never split at dots, because topic and table names may contain
+ * them.
+ */
 export class UserList {
   private readonly used = new Set<string>();
   private readonly hasValues: boolean;
@@ -39,7 +42,7 @@ export class UserList {
     );
   }
 
-  /** `attempts.status=failed` names the rows with that value. */
+  /** Whether a value rule, such as `attempts.status=failed`, matches the row or record. */
   hasValueOf({ place, leaves }: Entry): boolean {
     if (!this.hasValues) return false;
     const values = leaves.flatMap((leaf) => (leaf.text ? [leaf, { ...leaf, text: anyValue }] : []));
@@ -49,7 +52,7 @@ export class UserList {
     );
   }
 
-  /** Each of `names` is a place, or a stub with a method and a path. */
+  /** Whether a `copies of` rule matches any of `names`. Each is a place, or a stub with a method and a path. */
   hasCopiesOf(...names: string[]): boolean {
     return this.match(names.map(copiesEntry), (entry, own) => entry === own);
   }

@@ -3,13 +3,13 @@ import { type Entry, fieldKey, type Leaf } from '../entries.js';
 import { scan, type Token } from '../scan.js';
 
 /**
- * One word of a value. The judge learns word by word what varies, so that a random word does not hide the amount next
+ * One word of a value. The checker learns what varies word by word, so that a random word does not hide an amount next
  * to it.
  */
 export interface Word {
   readonly entry: Entry;
   readonly leaf: Leaf;
-  /** Equal for the words at the same place of the same field. */
+  /** A key for the field and the word's position in it. */
   readonly slot: string;
   readonly tokens: readonly Token[];
 }

@@ -2,8 +2,8 @@ import { connect, type Server, type Socket } from 'node:net';
 import type { Address } from '../../../servers/wire/kafka/cluster.js';
 
 /**
- * Passes each connection of `listener` on to `target`. A fault must look the same from the other side, so a close stays
- * a close and a reset stays a reset. Returns a function that closes the listener and all connections.
+ * Forwards each connection from `listener` to `target`. Closes and resets are propagated as such, so that a fault looks
+ * the same on both sides. Returns a function that closes the listener and all connections.
  */
 export function bridge(listener: Server, target: Address | (() => Promise<Socket | null>)): () => void {
   const sockets = new Set<Socket>();
@@ -27,7 +27,7 @@ export function bridge(listener: Server, target: Address | (() => Promise<Socket
       .catch(() => null)
       .then((outer) => join(inner, outer));
   });
-  // The system has no socket left for one connection, whose client will try again.
+  // Accepting fails if the OS runs out of sockets. The client will retry.
   listener.on('error', () => {});
   return () => {
     listener.close();

@@ -1,6 +1,6 @@
-// The first process in the namespaces of one copy. It prepares them, and then opens sockets there for inbox-sim: a
-// socket stays in its namespace when it is passed to another process. It ends when its channel to inbox-sim closes, and
-// the system removes the namespaces with their last process.
+// The holder is the first process in an instance's namespaces. It configures them, and then opens sockets in them for
+// inbox-sim: a socket stays in its namespace when passed to another process. The holder exits when its IPC channel
+// closes, and the kernel removes the namespaces when their last process exits.
 
 import { execFileSync, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
@@ -12,7 +12,7 @@ import type { Programs } from './programs.js';
 
 export interface Layout {
   readonly programs: Programs;
-  /** For the holder's own files. */
+  /** A scratch folder for the holder. */
   readonly folder: string;
   readonly hiddenFolders: readonly string[];
   readonly hiddenSockets: readonly string[];
@@ -21,11 +21,11 @@ export interface Layout {
 export type HolderTask =
   | { readonly prepare: Layout }
   | { readonly listen: number }
-  /** Closes the holder's own copies of the listeners, which would accept some of the connections. */
+  /** Closes the holder's handles to the listeners, which would otherwise accept some of the connections. */
   | { readonly release: true }
   | { readonly connect: number };
 
-/** A listener or a connection comes with it. */
+/** The reply to a task. A listener or socket handle may be attached. */
 export interface HolderReply {
   readonly id: number;
   readonly failure?: string;
@@ -40,7 +40,7 @@ function run(program: string, ...args: string[]): void {
 function raiseLoopback({ programs: { ip, mount }, folder }: Layout): void {
   if (ip !== null) {
     run(ip, 'link', 'set', 'lo', 'up');
-    // With AI_ADDRCONFIG, glibc gives no IPv4 address for `localhost` while 127.0.0.1 is the only one.
+    // With AI_ADDRCONFIG, glibc does not resolve `localhost` to IPv4 if 127.0.0.1 is the only configured address.
     run(ip, 'address', 'add', '127.0.0.2/8', 'dev', 'lo');
   } else {
     // A new sysfs shows the devices of this namespace. The flags are IFF_UP and IFF_LOOPBACK.
@@ -61,7 +61,7 @@ function realPathsOf(paths: readonly string[], isWanted: (stats: Stats) => boole
     try {
       return isWanted(statSync(path)) ? [realpathSync(path)] : [];
     } catch {
-      // It has gone, or the service cannot reach it either.
+      // The path no longer exists, or the service cannot access it either.
       return [];
     }
   });
@@ -78,7 +78,7 @@ function hide({ programs: { mount }, folder, hiddenFolders, hiddenSockets }: Lay
   if (lines.length === 0) return;
   const table = join(folder, 'fstab');
   writeFileSync(table, lines.join(''));
-  // A socket may go away meanwhile, so the result counts and not the exit code.
+  // A socket may disappear in the meantime, so check the result instead of the exit code.
   const { stderr } = spawnSync(mount, ['-n', '-a', '-T', table], { encoding: 'utf8' });
   const [left] = visible();
   if (left !== undefined) throw new Error(`cannot hide ${left}: ${stderr}`);

@@ -3,16 +3,21 @@
 import { type Dirent, lstatSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** PostgreSQL's usual folders. They are hidden whole, because a server that restarts makes a new socket. */
+/**
+ * PostgreSQL's default socket directories. They are hidden entirely, because a restarted server creates a new socket.
+ */
 export const postgresFolders = ['/run/postgresql', '/var/run/postgresql'];
 
 const runDepth = 5;
 
-/** Paths that may be sockets of this machine. The kernel lists only those of our own network, and not a container's. */
+/**
+ * Returns the paths of possible Unix sockets on the host. It also scans directories, because the kernel's list omits
+ * other network namespaces, such as containers.
+ */
 export function hostSockets(): string[] {
   const bound = read('/proc/net/unix').match(/(?<=^(?:\S+ +){7})\/.*/gm) ?? [];
   const runFolders = ['/run', '/var/run', process.env.XDG_RUNTIME_DIR ?? []].flat();
-  // Any other socket in /tmp may be one that the service has left, and will want to replace.
+  // Other sockets in /tmp stay visible, because the service may have left one there and need to replace it.
   const ofPostgres = ['/tmp', process.env.PGHOST ?? []]
     .flat()
     .filter((folder) => folder.startsWith('/'))
@@ -26,7 +31,7 @@ function socketsIn(folder: string, depth: number, device = deviceOf(folder)): st
   return entriesOf(folder).flatMap((entry) => {
     const path = join(folder, entry.name);
     if (entry.isDirectory()) return depth > 0 && deviceOf(path) === device ? socketsIn(path, depth - 1, device) : [];
-    // A socket that is mounted into a container is listed as the plain file under it.
+    // A socket that is bind-mounted into a container is listed as a regular file.
     return entry.isSocket() || (entry.isFile() && statsOf(path)?.isSocket()) ? [path] : [];
   });
 }

@@ -14,11 +14,11 @@ const keptErrorChars = 1000;
 
 const refusal = (detail: string) => new CannotIsolate({ reason: 'refused', detail: detail.trim() });
 
-/** A network with only a loopback device, and a view of the files without the Unix sockets of this machine. */
+/** A network namespace with only a loopback device, and a mount namespace that hides the host's Unix sockets. */
 export class Namespace {
   readonly #programs: Programs;
   readonly #holder: ChildProcess;
-  /** Resolves to the holder's last words. */
+  /** Resolves to the holder's error output or exit status when it exits. */
   readonly #ended: Promise<string>;
   readonly #waiting = new Map<number, (failure: string | undefined, handle?: unknown) => void>();
   readonly #bridges: (() => void)[] = [];
@@ -66,9 +66,9 @@ export class Namespace {
   }
 
   /**
-   * The words before a command that make it run here, in the folder `/`. Both programs replace themselves with the next,
-   * so the command keeps the process id. The holder is root here; a second user namespace gives the command the user's
-   * own ids back, and leaves it no right to undo the mounts.
+   * The prefix that runs a command in these namespaces, in the directory `/`. Both programs exec the next one, so the
+   * process id is preserved. The holder is root in the namespace, so a nested user namespace restores the user's ids
+   * and prevents the command from undoing the mounts.
    */
   get entry(): [string, ...string[]] {
     const { nsenter, unshare } = this.#programs;
@@ -79,13 +79,16 @@ export class Namespace {
     ];
   }
 
-  /** A connection to a process inside; null if none listens on the port. @throws CannotIsolate */
+  /**
+   * Connects to a port inside the namespace. Returns null if nothing is listening.
+   * @throws CannotIsolate
+   */
   async connect(port: number): Promise<Socket | null> {
     const socket = (await this.#ask({ connect: port })) as Socket | undefined;
     return socket?.on('error', () => {}) ?? null;
   }
 
-  /** End the commands first. */
+  /** The caller must first stop the commands that run in the namespace. */
   async close(): Promise<void> {
     for (const close of this.#bridges.splice(0)) close();
     this.#holder.kill('SIGKILL');
@@ -101,13 +104,16 @@ export class Namespace {
         if (failure === undefined) resolve(handle);
         else reject(refusal(failure));
       });
-      // If the holder has ended, its last words say more than the error of this write.
+      // Ignore write errors. If the holder exited, its error output is more informative.
       this.#holder.send({ id, task }, () => {});
     });
   }
 }
 
-/** Runs an empty command in a namespace, to learn whether this system allows all the steps. @throws CannotIsolate */
+/**
+ * Runs a no-op command in a namespace to check that this system supports isolation.
+ * @throws CannotIsolate
+ */
 export async function tryIsolation(): Promise<void> {
   const { folder, keeper } = openRunFolder();
   try {

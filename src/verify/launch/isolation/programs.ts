@@ -9,14 +9,14 @@ export interface Programs {
   readonly unshare: string;
   readonly nsenter: string;
   readonly mount: string;
-  /** A small container has no `ip`, and isolation then does without it. */
+  /** Null if `ip` is not installed, as in minimal containers. Isolation works without it. */
   readonly ip: string | null;
 }
 
 export type IsolationProblem =
   | { readonly reason: 'not-linux' }
   | { readonly reason: 'no-program'; readonly program: string }
-  /** `detail` is the system's own message. */
+  /** `detail` is the error message from the OS. */
   | { readonly reason: 'refused'; readonly detail: string };
 
 export class CannotIsolate extends Error {

@@ -2,12 +2,15 @@ import type { Address } from '../../../servers/wire/kafka/cluster.js';
 import type { Service } from '../../service-file/service.js';
 import type { Addresses } from '../addresses.js';
 
-/** A port inside a namespace, and the server outside to which it leads. */
+/** Maps each port inside a namespace to the external server that it forwards to. */
 export type Routes = ReadonlyMap<number, Address>;
 
-/** A server has the same port inside as outside, unless the service has a fixed one for it. */
+/**
+ * Assigns each server a port inside the namespace: the fixed port from the service file, or else the same port as
+ * outside.
+ */
 export function routesOf(service: Service, outside: Addresses): { routes: Routes; inside: Addresses } {
-  // The broker names its outer port in its metadata, so clients go there after their first request.
+  // The broker advertises its external port in its metadata, so clients switch to that port after their first request.
   const routes = new Map([[outside.kafka.port, outside.kafka]]);
   const route = (server: Address, fixed: number | null = null): Address => {
     const port = fixed ?? server.port;

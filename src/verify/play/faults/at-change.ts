@@ -9,10 +9,12 @@ import { outageAttempts, timing } from '../../timing.js';
 import { Injection, type Stage } from './injection.js';
 import { whileHeld } from './while-held.js';
 
-/** This error reaches the application. The client library would retry a temporary one by itself. */
+/**
+ * A non-retriable error, so that it reaches the application. The client library would handle a retriable one itself.
+ */
 const kafkaError = 'UNKNOWN_SERVER_ERROR';
 
-/** What each fault does to the request or the reply of its change. */
+/** What each fault does to the request or reply of the targeted side effect. */
 const onWire = {
   kill: 'late-reply',
   'kill-process': 'late-reply',
@@ -26,10 +28,10 @@ const onWire = {
 export class ChangeInjection extends Injection {
   #seen = 0;
   #attempts = 0;
-  /** In watched time. */
+  /** When the fault last fired, in the journal's observed time. */
   #firedAt = 0;
   #isArmed = true;
-  /** The change that the rule has last picked. */
+  /** The side effect that the rule last matched. */
   #picked: LastingChange;
 
   constructor(
@@ -92,7 +94,10 @@ export class ChangeInjection extends Injection {
     return keyOf(change) === keyOf(this.fault.site.change);
   }
 
-  /** Once an outage of the database has begun, every commit fails. */
+  /**
+   * Whether the fault applies to this side effect. Once a database outage has begun, every commit fails, except
+   * background commits.
+   */
   #picks(change: LastingChange): boolean {
     const { kind, site, earlier = 0 } = this.fault;
     if (!this.#isArmed) return false;
@@ -107,8 +112,9 @@ export class ChangeInjection extends Injection {
   }
 
   /**
-   * The kill follows the server's reply, but a NOTIFY or a fetch can wake the process earlier. So it is frozen before the
-   * write goes through. If no reply arrives, the write is waiting for that process, which must then continue.
+   * Freezes the process to be killed before the write goes through. The kill follows the server's reply, and a NOTIFY
+   * or a fetch could wake the process before that. If no reply arrives, the write is blocked by that process, so it is
+   * resumed.
    */
   async #freezeVictim(): Promise<void> {
     const { harness, stall } = this.stage;
@@ -136,7 +142,9 @@ export class ChangeInjection extends Injection {
     else if (fault === 'delay') this.goOn(whileHeld(this.fault, this.stage));
   }
 
-  /** The other processes make the service look ready, so wait as long as a start takes. */
+  /**
+   * The other processes make the service look ready, so this waits for the baseline's startup time after the restart.
+   */
   async #killAlone(process: string): Promise<void> {
     const { harness, reference } = this.stage;
     await harness.restartProcess(process);
@@ -144,8 +152,8 @@ export class ChangeInjection extends Injection {
   }
 
   /**
-   * Ends the outage after a time too: a service that backs off ever longer, or gives up, would never use up its
-   * attempts.
+   * Ends the outage when its attempts are used up or a timeout expires. A service with growing backoff, or one that
+   * gives up, might never use all attempts.
    */
   async #outlastAttempts(): Promise<void> {
     const { harness, stall } = this.stage;

@@ -6,7 +6,7 @@ import { carries, shapeOf } from '../../statement.js';
 import { outageAttempts } from '../../timing.js';
 import { Injection, type Stage } from './injection.js';
 
-/** One statement or login fails once. */
+/** Fails one statement or login, once. */
 export class StatementInjection extends Injection {
   constructor(stage: Stage, { input, shape, trouble }: StatementFault) {
     super(stage);
@@ -33,7 +33,7 @@ export class StatementInjection extends Injection {
   }
 }
 
-/** Refuses every write that has the value. An INSERT is matched by its table, because a batch of rows changes its shape. */
+/** Rejects every write that contains the value. An INSERT is matched by table, because batching changes its text. */
 export class RefusalInjection extends Injection {
   constructor(stage: Stage, { shape, value }: Poison & { readonly kind: 'refusal' }) {
     super(stage);

@@ -6,10 +6,10 @@ import { ChangeInjection } from './at-change.js';
 import { RefusalInjection, StatementInjection } from './at-statement.js';
 import { Injection, type Stage } from './injection.js';
 
-/** The value is not JSON, and its first byte rules out Protobuf and the format of a schema registry. */
+/** A malformed record. The value is not JSON, and its first byte rules out Protobuf and the Schema Registry format. */
 export const garbage = { key: 'inbox-sim', value: '?not a message' };
 
-/** The faults of one play. Each is armed when the one before it has fired. */
+/** The faults of one run. Each is armed when the previous one fires. */
 export class Faults {
   readonly #armed: Injection[] = [];
 
@@ -22,7 +22,6 @@ export class Faults {
     return this.#armed.length > 0;
   }
 
-  /** How many have fired. */
   get fired(): number {
     return this.#armed.filter(({ hasFired }) => hasFired).length;
   }
@@ -35,7 +34,7 @@ export class Faults {
     return this.#armed.some(({ isBusy }) => isBusy);
   }
 
-  /** Resolves when the input of the first fault may be fed. */
+  /** Arms the first fault, and resolves when its input can be sent. */
   async arm(): Promise<void> {
     const injection = this.#armNext();
     if (injection instanceof RestartInjection || injection instanceof GarbageInjection) await injection.happen();
@@ -78,8 +77,8 @@ class RestartInjection extends Injection {
   }
 
   /**
-   * A record is fed while PostgreSQL is down. Any other input would just be refused, so it waits until the server is
-   * back.
+   * Takes the server down. A record is sent while PostgreSQL is down. In other cases the input would simply fail, so
+   * this waits until the server is back.
    */
   async happen(): Promise<void> {
     const { harness } = this.stage;
@@ -109,7 +108,10 @@ class GarbageInjection extends Injection {
     super(stage);
   }
 
-  /** The garbage has its own key and no headers. Otherwise an inbox could treat the real input as a duplicate of it. */
+  /**
+   * Produces the malformed record with a distinct key and no headers. Otherwise an inbox could treat the real input as
+   * its duplicate.
+   */
   async happen(): Promise<void> {
     const { harness } = this.stage;
     const next = harness.service.input[this.fault.input] as SendInput;

@@ -1,27 +1,27 @@
 import type { Harness } from '../../harness/harness.js';
 import type { Reference } from '../../reference.js';
 
-/** Where a fault is injected. */
+/** The parts of a run that a fault injection needs. */
 export interface Stage {
   readonly harness: Harness;
   readonly reference: Reference;
-  /** How long the service may rest before it counts as stalled. */
+  /** How long the service may be idle before it counts as stalled. */
   readonly stall: number;
-  /** Whether an input is still on its way in, or a request waits for its response. */
+  /** Whether an input is still being sent, or a request is waiting for its response. */
   isFeeding(): boolean;
   onFired(): void;
 }
 
-/** One fault of a schedule, from the moment at which it is armed. */
+/** One armed fault of a schedule. */
 export abstract class Injection {
   hasFired = false;
   lastHitAt = 0;
-  /** While this is set, the fault is still in progress and the state must not be judged. */
+  /** While this is set, the fault is still in progress and the state must not be checked. */
   isBusy = false;
 
   constructor(readonly stage: Stage) {}
 
-  /** Call it each time that the fault hits. Returns whether that is the first time. */
+  /** Call this each time the fault hits. Returns true the first time. */
   protected fires(): boolean {
     const { harness } = this.stage;
     this.lastHitAt = harness.now;

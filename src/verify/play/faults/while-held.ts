@@ -1,4 +1,4 @@
-// What happens while a fault holds a change.
+// The actions that a fault performs while it holds back a side effect.
 
 import { changeOf } from '../../change.js';
 import { isBackground } from '../../plan/sites.js';
@@ -27,8 +27,8 @@ export async function whileHeld({ kind, site: { change } }: ChangeFault, stage: 
 }
 
 /**
- * Waits until the service commits the offset or confirms the position and, for a produce or a call, marks its row. It
- * may do neither, so the wait has a limit.
+ * Waits until the service commits the offset or confirms the slot position and, for a produce or a call, marks its row.
+ * The service may do neither, so the wait has a timeout.
  */
 async function awaitAcknowledgement(isCommit: boolean, { harness, reference, stall }: Stage): Promise<void> {
   const { journal } = harness;
@@ -42,14 +42,17 @@ async function awaitAcknowledgement(isCommit: boolean, { harness, reference, sta
   await harness.waitWhile(() => journal.lags().length > 0 || mayMark(), timing.hold);
 }
 
-/** Waits until the other input is handled, or blocks on a lock of the held one. Then a relay gets time for two polls. */
+/**
+ * Waits until the other input is handled or blocks on a lock of the held transaction. Then allows time for two relay
+ * polls.
+ */
 async function awaitOthers({ harness, reference, stall, isFeeding }: Stage): Promise<void> {
   const { journal } = harness;
   const since = journal.happenings.length;
   const hasWorked = () => journal.happenings.slice(since).some(({ kind }) => kind === 'commit');
   const mayStillWork = async () => {
     if (journal.idleFor < stall) return isFeeding() || !hasWorked();
-    // A request that is open and not blocked is only slow.
+    // A pending request that is not blocked on a lock is just slow, so keep waiting.
     return isFeeding() && !(await harness.servers.database?.hasBlockedSession());
   };
   await harness.waitWhile(mayStillWork, stall + timing.tail);
@@ -57,19 +60,19 @@ async function awaitOthers({ harness, reference, stall, isFeeding }: Stage): Pro
 }
 
 /**
- * Freezes the first copy until the second has handled the record or blocks on its lock. The first copy then commits
+ * Freezes the first instance until the second handles the record or blocks on a lock. The first instance then commits
  * late.
  */
 async function takeOver({ harness, reference, stall }: Stage): Promise<void> {
   const { journal } = harness;
   harness.freeze();
   await harness.startSecondCopy(true);
-  // A start may wait for a lock of the frozen copy, as a migration does.
+  // Startup, such as a migration, may block on a lock that the frozen instance holds.
   const mayStart = () => journal.idleFor < (journal.logins === 0 ? harness.service.startTimeout : 3 * stall);
   await harness.waitWhile(async () => (await harness.notReady()) !== null && mayStart(), harness.service.startTimeout);
   journal.active();
-  // The goal reads the tables meanwhile, which detects progress. The wait has a limit, because the second copy may stay
-  // busy while the first holds its lock.
+  // `Goal.reach` polls the tables meanwhile, which detects progress. The wait has a timeout, because the second
+  // instance may stay busy while the first holds its lock.
   const quiet = 2 * reference.quietTime;
   await harness.waitWhile(() => journal.idleFor < quiet, quiet + stall + timing.tail);
   harness.thaw();

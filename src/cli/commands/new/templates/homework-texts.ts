@@ -68,7 +68,7 @@ ${tools[name]}
   ).split('\n');
 }
 
-/** The comments of the examples outside their handlers. */
+/** Translations of the comments in the examples, outside their handlers. */
 export const russianComments: readonly (readonly [en: string, ru: string])[] = [
   [
     'Reads one record per line from standard input and prints one outcome for each.',

@@ -1,4 +1,4 @@
-// The homework is made from the examples when it is handed out, so the two cannot drift apart.
+// Homework is generated from the examples on demand, so the two cannot drift apart.
 
 import { posix } from 'node:path';
 import { Bug } from '../../../../common/base/assert.js';
@@ -9,7 +9,7 @@ import { russianComments, taskLines } from './homework-texts.js';
 import type { ExampleName } from './template.js';
 
 interface Blank {
-  /** Occurs first in the line that declares the handler. */
+  /** A string whose first occurrence is in the handler's declaration. */
   readonly signature: string;
   readonly comment: string;
   /** The body that the student replaces. It answers `unknown` with this reason. */
@@ -42,12 +42,16 @@ export function homeworkFile(name: ExampleName, file: string, source: string, la
     const task = taskLines(name, language).map((line) => `${comment} ${line}`.trimEnd());
     text = [...before, ...task, signature, body(reason), ...after].join('\n');
   }
-  // In the handler's file, the import of `errors` would stop the build as soon as the student has a solution.
+  // Declare the error in main.go. In the handler's file, the `errors` import would become unused and break the build
+  // once the student writes a solution.
   if (name === 'go' && file === 'main.go') text += `\nvar errNotWritten = errors.New("${reason}")\n`;
   return language === 'ru' ? russianComments.reduce((result, [en, ru]) => result.replaceAll(en, ru), text) : text;
 }
 
-/** The lines of a source around its handler, without the comment above it. Indentation tells where the body ends. */
+/**
+ * Returns the source lines before and after the handler, without its leading comment. The end of the body is detected
+ * by indentation.
+ */
 export function splitAtHandler(name: ExampleName, source: string) {
   const lines = source.split('\n');
   const at = lines.findIndex((line) => line.includes(blanks[name].signature));

@@ -1,4 +1,4 @@
-// The bugs on the page.
+// Renders the bugs in the HTML report.
 
 import type { CleanRun, Played } from '../../../../verify/result.js';
 import { type Content, html, type Markup } from '../../html/template.js';
@@ -8,7 +8,7 @@ import { outcomeSentence } from '../outcome.js';
 import type { PageView } from './page-view.js';
 import { dataMarkup, signMarkup, storyLink } from './parts.js';
 
-/** The failures come first, so they have the numbers of the text report. */
+/** Failures are listed first, so their numbers match those in the text report. */
 export const numberOf = (bug: FoundBug, { results }: PageView): number => results.bugs.indexOf(bug) + 1;
 
 export function bugHeading(bug: FoundBug, clean: CleanRun, view: PageView): string {

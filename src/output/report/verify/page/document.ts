@@ -13,7 +13,7 @@ import { PageView } from './page-view.js';
 import { reportMarkup } from './report.js';
 import { storiesOf } from './stories.js';
 
-/** The replay of one schedule gets the player alone. */
+/** Renders the HTML report. A replay of a single schedule shows only the player. */
 export function renderEnding(ending: Ending, subject: Subject, lang: Language): string {
   const { clean, played, stoppedBy } = ending;
   const [first] = played;
@@ -22,7 +22,9 @@ export function renderEnding(ending: Ending, subject: Subject, lang: Language): 
   return renderVerificationPage(ending, subject, lang);
 }
 
-/** The report is plain markup. The script adds the stories, and swaps in the other language from its template. */
+/**
+ * The report is static markup. The script adds the interactive timelines, and loads the other language from a template.
+ */
 function renderVerificationPage(ending: Ending, subject: Subject, lang: Language): string {
   const bugs = bugsOf(ending.played, ending.clean, subject);
   const stories = storiesOf(ending, bugs, subject);

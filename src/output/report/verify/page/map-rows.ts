@@ -1,4 +1,4 @@
-// Gives each schedule its one row on the map.
+// Assigns each schedule to one row of the fault map.
 
 import { groupBy } from '../../../../verify/judge/groups.js';
 import type { CleanRun } from '../../../../verify/result.js';
@@ -6,16 +6,16 @@ import { inputOf, type Schedule, type Site, siteOf } from '../../../../verify/sc
 import { isSameChange } from '../phrases.js';
 
 export interface MapRow {
-  /** Null for the schedules that have no fault. */
+  /** The faulted input, or null for schedules without faults. */
   readonly input: number | null;
-  /** Null for a fault that hits no change. */
+  /** Null if the fault does not target a side effect. */
   readonly site: Site | null;
-  /** Null unless the clean run has numbered the change. */
+  /** The fault point's number, or null if it has none. */
   readonly number: number | null;
   readonly schedules: Schedule[];
 }
 
-/** The rows of each input, in the order of the map. A backlog or a race may have its fault at a change without a number. */
+/** Returns the map rows grouped by input. A backlog or race may target an unnumbered fault point, which adds a row. */
 export function mapRowsOf({ numbered }: CleanRun, schedules: readonly Schedule[]): Map<number | null, MapRow[]> {
   const rows = numbered.map((site, at): MapRow => ({ input: site.input, site, number: at + 1, schedules: [] }));
   for (const schedule of schedules) {

@@ -1,4 +1,4 @@
-// The map: a row for each change of the clean run, and a column for each kind of fault.
+// The fault map has a row for each baseline side effect and a column for each kind of fault.
 
 import type { CleanRun, Played } from '../../../../verify/result.js';
 import { type Schedule, scheduleKinds } from '../../../../verify/schedule.js';
@@ -14,7 +14,7 @@ import { signMarkup, storyLink } from './parts.js';
 
 interface Mark {
   readonly schedule: Schedule;
-  /** Missing if the run has stopped before the schedule's end. */
+  /** Undefined if the verification stopped before the schedule finished. */
   readonly played: Played | undefined;
   readonly weight: Weight;
   readonly bug: FoundBug | undefined;
@@ -80,7 +80,10 @@ function rowMarkup({ input, site, number, schedules }: MapRow, kinds: Schedule['
   return html`<tr><th scope="row"><div><b>${number}</b> <span>${heading}</span></div></th>${cells}</tr>`;
 }
 
-/** A mark of a bug leads to the bug, which lists its schedules. Any other mark opens its own note. */
+/**
+ * Renders one schedule's mark. If the schedule reproduces a bug, the mark links to that bug. Otherwise it opens a
+ * popover.
+ */
 function markMarkup({ schedule, played, weight, bug }: Mark, view: PageView): Markup {
   const { words, page, subject } = view;
   const { id } = schedule;

@@ -4,13 +4,13 @@ import { type Content, html, type Markup } from '../../html/template.js';
 import { styleOf, type Weight } from '../outcome.js';
 import type { PageView } from './page-view.js';
 
-/** The sign of an outcome. The caller must put a word beside it. `number` is the number of a bug. */
+/** Renders the icon for an outcome, optionally with a bug number. The caller must add a text label. */
 export function signMarkup(weight: Weight, view: PageView, number?: number): Markup {
   const { sign } = styleOf(weight, view);
   return html`<span class="report-sign" data-weight="${weight}" aria-hidden="true">${sign}${number}</span>`;
 }
 
-/** A link to the story of a schedule; empty if the file does not have that story. */
+/** Renders a link to a schedule's timeline, or nothing if that timeline is not embedded in the file. */
 export function storyLink(id: string, view: PageView, form: 'button' | 'link'): Content {
   if (!view.results.stories.pictures.has(id)) return null;
   const { stepThrough, story, storyOf } = view.page;
@@ -20,7 +20,7 @@ export function storyLink(id: string, view: PageView, form: 'button' | 'link'): 
     : html`<a ${target} aria-label="${storyOf(id)}">${story}</a>`;
 }
 
-/** Lines of the text report. Those with an indent of four or more are data or code. */
+/** Converts text report lines to HTML. Lines indented by four or more spaces are data or code. */
 export function linesMarkup(lines: readonly string[]): Markup[] {
   const blocks: { readonly isData: boolean; readonly rows: string[] }[] = [];
   for (const line of lines.filter((each) => each.trim() !== '')) {

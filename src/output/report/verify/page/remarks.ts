@@ -26,7 +26,7 @@ export function warningsMarkup(view: PageView): Content[] {
   const { clean } = ending;
   const warnings = [
     ...(clean?.warnings ?? []).map((each) => cleanWarning(each, view)),
-    // Without a clean run, no entry has had a chance to match.
+    // Without a baseline, no entry had a chance to match.
     ...lateWarnings(clean ? ending : { ...ending, unusedEntries: [] }, view),
   ];
   return [

@@ -8,13 +8,16 @@ import { schedulePicture } from '../page.js';
 import type { Ending } from '../verdict.js';
 import type { Subject } from '../view.js';
 
-/** In characters of packed JSON. The clearest story of each bug is in the file even beyond this. */
+/**
+ * The size limit for embedded timelines, in characters of packed JSON. Each bug's representative timeline is always
+ * included.
+ */
 export const mostStorySize = 2_000_000;
 
 export interface Stories {
-  /** By the id of the schedule. */
+  /** The pictures, by schedule id. */
   readonly pictures: ReadonlyMap<string, Picture>;
-  /** How many stories did not fit into the file. */
+  /** How many timelines did not fit into the file. */
   readonly leftOut: number;
 }
 

@@ -1,4 +1,4 @@
-// When a log is compacted, and how far (rule R7, `LogCleanerManager`).
+// Decides when a log is compacted, and up to which offset (rule R7, `LogCleanerManager`).
 
 import { earliest, type Instant } from '../../../../common/base/time.js';
 import type { BrokerState } from '../broker-state.js';
@@ -6,12 +6,12 @@ import type { PartitionLog } from '../partition-log.js';
 import { PeriodicCheck } from '../periodic-check.js';
 import { compact } from './compact.js';
 
-/** A way to compact the log: up to the end of one of its dirty segments. */
+/** A candidate compaction round, which cleans the log up to the end of one dirty segment. */
 interface Round {
   readonly end: number;
   /** When `min.compaction.lag.ms` has passed for all its segments. */
   readonly allowedFrom: Instant;
-  /** When it is worth doing, by the dirty ratio or by `max.compaction.lag.ms`; null for never. */
+  /** When the dirty ratio or `max.compaction.lag.ms` triggers this round; null if neither will. */
   readonly dueAt: Instant | null;
 }
 
@@ -33,7 +33,7 @@ export function cleanerCheck({ topics, config, emit }: BrokerState, startedAt: I
   );
 }
 
-/** No round reaches the active segment or passes the last stable offset. */
+/** Lists the candidate rounds. They exclude the active segment and everything beyond the last stable offset. */
 function roundsOf(log: PartitionLog): Round[] {
   if (log.isOffline) return [];
   const { 'min.compaction.lag.ms': minLag, 'max.compaction.lag.ms': maxLag } = log.config;

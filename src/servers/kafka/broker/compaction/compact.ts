@@ -17,13 +17,13 @@ interface Removal {
   readonly cause: CompactionCause;
 }
 
-/** `spent` is a marker whose transaction had no batch left when the round began. */
+/** `spent` is a marker whose transaction had no batches left when the round started. */
 type Fate = 'plain' | 'aborted' | 'spent';
 
-/** It gives each byte a character of its own. */
+/** Maps each byte to a distinct character, so that binary keys can be compared as strings. */
 const keyDecoder = new TextDecoder('latin1');
 
-/** Compacts the segments below `end`. Returns what consumers can no longer find. */
+/** Compacts the segments below `end`, and returns the removed entries. */
 export function compact(log: PartitionLog, end: number, now: Instant): Removal[] {
   const entries = log.between(log.start, end);
   const fates = fatesOf(log, entries, end);
@@ -38,7 +38,8 @@ export function compact(log: PartitionLog, end: number, now: Instant): Removal[]
   const kept = entries.flatMap(({ batch, transaction }, index): StoredBatch[] => {
     const round = { latest, removed, now, horizon, fate: fates[index] ?? 'plain' };
     const rest = batch.marker ? cleanMarker(batch, round) : cleanRecords(batch, round);
-    // An empty batch keeps a producer's sequence number, or tells consumers where the cleaned part ends.
+    // An empty batch is kept if it holds a producer's last sequence number, or marks the end of the cleaned range for
+    // consumers.
     if (!rest && !log.producers.isLast(batch) && lastOffsetOf(batch) + 1 !== end) return [];
     return [{ batch: rest ?? emptied(batch), transaction }];
   });
@@ -47,7 +48,10 @@ export function compact(log: PartitionLog, end: number, now: Instant): Removal[]
   return removed.filter(({ offset }) => offset >= log.start);
 }
 
-/** Follows the transactions through the log, as a `read_committed` consumer does (`CleanedTransactionMetadata`). */
+/**
+ * Classifies batches by tracking transactions through the log, like a `read_committed` consumer
+ * (`CleanedTransactionMetadata`).
+ */
 function fatesOf(log: PartitionLog, entries: readonly StoredBatch[], end: number): Fate[] {
   const ahead = log.transactions.abortedIn(log.start, end).sort((one, other) => other.firstOffset - one.firstOffset);
   const aborting = new Set<number>();
@@ -73,7 +77,7 @@ interface Round {
   readonly latest: ReadonlyMap<string, number>;
   readonly removed: Removal[];
   readonly now: Instant;
-  /** For a batch that has none yet. */
+  /** The delete horizon for batches that do not have one yet. */
   readonly horizon: Instant;
   readonly fate: Fate;
 }

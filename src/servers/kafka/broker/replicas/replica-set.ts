@@ -6,7 +6,7 @@ import type { LeaderEpochs } from '../leader-epochs.js';
 
 export type NodeState = ReplicaView['state'];
 
-/** What replication needs of a `PartitionLog`. */
+/** The part of `PartitionLog` that replication uses. */
 interface LeaderLog {
   readonly partition: number;
   readonly config: TopicConfig;
@@ -22,17 +22,20 @@ interface LeaderLog {
 interface Replica {
   readonly node: number;
   state: NodeState;
-  /** Up to here it has the leader's log. Null while it has all of it, and gets each new batch at once. */
+  /**
+   * The offset up to which the replica matches the leader's log. Null while it is fully caught up and receives each new
+   * batch immediately.
+   */
   end: number | null;
-  /** What it has after `end`: the batches of an earlier leader, which it drops when it next fetches (rule N4). */
+  /** Batches after `end` that came from an earlier leader. The replica drops them on its next fetch (rule N4). */
   diverged: readonly StoredBatch[];
-  /** When it last had all; null while `end` is. */
+  /** When the replica was last fully caught up; null while `end` is null. */
   caughtUpAt: Instant | null;
   isInSync: boolean;
   isEligible: boolean;
 }
 
-/** What a new leader has done to the log. */
+/** The effect of a leader election on the log. */
 export interface Election {
   readonly kind: 'clean' | 'unclean';
   readonly truncated: { readonly from: number; readonly to: number };
@@ -41,17 +44,17 @@ export interface Election {
 }
 
 /**
- * The replicas of one partition, as its leader and the controller see them (`Partition`, `PartitionChangeBuilder`).
- * A running follower copies at once, so only the others need a log end of their own.
+ * The replicas of one partition, as seen by its leader and the controller (`Partition`, `PartitionChangeBuilder`).
+ * Running followers replicate immediately, so only the others need their own log end offset.
  */
 export class ReplicaSet {
-  /** In the order of preference. */
+  /** The replicas, in order of leader preference. */
   readonly all: readonly Replica[];
   #leader: Replica | null;
-  /** The log end at which the current leader began. */
+  /** The log end offset when the current leader was elected. */
   #epochStart = 0;
 
-  /** The partitions of a topic prefer its nodes in turn. */
+  /** Preferred leaders are assigned round-robin across a topic's partitions. */
   constructor(
     readonly log: LeaderLog,
     count: number,
@@ -72,7 +75,7 @@ export class ReplicaSet {
     return this.#leader?.node ?? null;
   }
 
-  /** `min.insync.replicas` asks for at most all replicas (rule N2). */
+  /** Whether the in-sync set is smaller than `min.insync.replicas`, which is capped at the replica count (rule N2). */
   get isUnderMinimum(): boolean {
     const minimum = Math.min(this.log.config['min.insync.replicas'], this.all.length);
     return this.all.filter(({ isInSync }) => isInSync).length < minimum;
@@ -91,7 +94,7 @@ export class ReplicaSet {
     return { leader: this.leader, leaderEpoch: this.log.epochs.current, heldAt: this.log.followerEnd, replicas };
   }
 
-  /** Applies the states of the nodes. A stopped one leaves the in-sync set at once (rules N1, N3). */
+  /** Applies the node states. A stopped node leaves the in-sync set immediately (rules N1, N3). */
   followNodes(now: Instant): Election | null {
     for (const replica of this.all) replica.state = this.nodeStates.get(replica.node) ?? 'running';
     this.#shrink((replica) => !isUp(replica));
@@ -101,7 +104,10 @@ export class ReplicaSet {
     return election;
   }
 
-  /** From when a follower counts as lagging; null if none will. One that lacks nothing never does (rule N1). */
+  /**
+   * Returns when the first follower will count as lagging, or null if none will. A fully caught-up follower never does
+   * (rule N1).
+   */
   lagsFrom(maxLag: number): Instant | null {
     const since = this.all.flatMap((replica) => this.#behindSince(replica) ?? []);
     return since.length === 0 ? null : Math.min(...since) + maxLag + 1;
@@ -117,7 +123,10 @@ export class ReplicaSet {
     return isInSync && end !== null && end < this.log.end ? caughtUpAt : null;
   }
 
-  /** Those that leave a set which is then too small stay eligible, since the high watermark stops (rule N3). */
+  /**
+   * Shrinks the in-sync set. If it falls below the minimum, the removed replicas remain eligible leaders, because the
+   * high watermark stops advancing (rule N3).
+   */
   #shrink(leaves: (replica: Replica) => boolean): void {
     const leaving = this.all.filter((replica) => replica.isInSync && leaves(replica));
     for (const replica of leaving) replica.isInSync = false;
@@ -130,7 +139,7 @@ export class ReplicaSet {
     return up.find((each) => each.isInSync) ?? up.find((each) => each.isEligible) ?? (mayBeUnclean ? up[0] : undefined);
   }
 
-  /** The log becomes that of `next`. Without one, the partition is offline. */
+  /** Makes `next` the leader and adopts its log. If `next` is undefined, the partition goes offline. */
   #lead(next: Replica | undefined, now: Instant): Election | null {
     const { log } = this;
     if (!next && !this.#leader) return null;

@@ -1,4 +1,4 @@
-// Changes replicas, and reports what has come of it.
+// Applies replica changes and emits the resulting events.
 
 import { earliest, type Instant } from '../../../../common/base/time.js';
 import type { Emit } from '../broker-event.js';
@@ -41,7 +41,7 @@ function reportLog(
   }
 }
 
-/** A leader looks for lagging followers twice in `replica.lag.time.max.ms` (rule N1). */
+/** A leader checks for lagging followers twice per `replica.lag.time.max.ms` (rule N1). */
 export function lagCheck(state: BrokerState, startedAt: Instant): PeriodicCheck {
   const { topics, config } = state;
   const maxLag = config['replica.lag.time.max.ms'];

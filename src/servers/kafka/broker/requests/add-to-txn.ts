@@ -1,10 +1,11 @@
-// How a producer of the older protocol announces where its transaction will write (rule X3).
+// The requests with which a producer adds partitions and groups to a transaction before transaction version 2 (rule
+// X3).
 
 import type { Reply, Request } from '../../protocol/api.js';
 import type { BrokerState } from '../broker-state.js';
 import { fencedAs } from '../transactions/transactional.js';
 
-/** One unknown partition keeps all from being added. */
+/** If any partition is unknown, none is added. */
 export function addPartitionsToTxn(
   { topics, transactions }: BrokerState,
   { body, apiVersion, now }: Request<'AddPartitionsToTxn'>,

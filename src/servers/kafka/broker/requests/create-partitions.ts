@@ -5,7 +5,7 @@ import { memoryMessage, memoryOfTopic } from '../memory.js';
 import { partitionsPerRequest, tooManyPartitions } from './create-topics.js';
 import { distinct } from './distinct.js';
 
-/** Grows topics. Existing records do not move (rule L11). */
+/** Adds partitions to topics. Existing records do not move (rule L11). */
 export function createPartitions(
   { topics, memory, emit }: BrokerState,
   { body, now }: Request<'CreatePartitions'>,

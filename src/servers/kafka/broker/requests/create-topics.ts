@@ -61,7 +61,7 @@ function checkName({ topics }: BrokerState, name: string): void {
   if (other) throw new KafkaRefusal('INVALID_TOPIC_EXCEPTION', `${name} collides with the topic ${other.name}`);
 }
 
-/** Any number of replicas passes, on any brokers, so that a service can create its topics as in production. */
+/** Accepts any replica count and broker ids, so that a service can create its topics as it does in production. */
 function checkPartitions({ numPartitions, replicationFactor, assignments }: NewTopic): void {
   if (assignments.length > 0) {
     if (numPartitions !== -1 || replicationFactor !== -1)
@@ -80,7 +80,7 @@ function partitionCountOf({ config }: BrokerState, { numPartitions, assignments 
   return assignments.length || (numPartitions === -1 ? config['num.partitions'] : numPartitions);
 }
 
-/** A topic that asks for more than the limit gets the limit. */
+/** Returns the requested replica count, capped at the limit. */
 function replicaCountOf({ replicationFactor, assignments }: NewTopic): number {
   return Math.min(Math.max(assignments[0]?.brokerIds?.length ?? replicationFactor, 1), limits.replicas);
 }

@@ -23,7 +23,7 @@ export function describeConfigs(state: BrokerState, { body }: Request<'DescribeC
       const configs = all.filter(({ name }) => keys.size === 0 || keys.has(name));
       return { ...resource, errorCode: null, errorMessage: null, configs };
     };
-    // Without a name, the request asks what has been changed for all brokers while they ran.
+    // An empty name requests the dynamic cluster-wide defaults.
     if (resourceType === resourceTypes.broker) {
       if (resourceName === '') return success([]);
       return /^[1-9]\d*$/.test(resourceName) && Number(resourceName) <= state.topics.nodeCount

@@ -1,4 +1,4 @@
-/** The first of a request's entries for each key, so that a short request cannot ask for a huge reply. */
+/** Keeps the first entry for each key, so that a small request cannot produce a huge reply. */
 export function distinct<Entry>(
   entries: readonly Entry[],
   keyOf: (entry: Entry) => string,

@@ -4,7 +4,7 @@ import { type EndTxnRequest, usesTransactionV2 } from '../../protocol/transactio
 import type { BrokerState } from '../broker-state.js';
 import { fencedAs, lastUsableEpoch, type Transactional } from '../transactions/transactional.js';
 
-/** `repeat` is a request whose first reply was lost. */
+/** `repeat` means a retry of a request whose reply was lost. */
 type Verdict = 'end' | 'repeat' | BrokerErrorName;
 
 /** Commits or aborts (rules X2, X3, `TransactionCoordinator.endTransaction`). The reply does not wait for markers. */
@@ -33,7 +33,7 @@ function judgeOlder(producer: Transactional, { producerId, producerEpoch, commit
   return producer.state === 'Ongoing' ? 'end' : judgeRepeat(producer, committed);
 }
 
-/** The end has raised the epoch, so a repeat comes with the one before. */
+/** Ending a transaction bumps the epoch, so a retry carries the previous epoch. */
 function judgeV2(producer: Transactional, { producerId, producerEpoch, committed }: EndTxnRequest): Verdict {
   const { state, epoch } = producer;
   const hadLastEpoch = producerId === producer.previousProducerId && producerEpoch === lastUsableEpoch && epoch === 0;
@@ -41,7 +41,7 @@ function judgeV2(producer: Transactional, { producerId, producerEpoch, committed
   const hasEnded = state !== 'Ongoing' && state !== 'Empty';
   if (hasEnded && (hadLastEpoch || producerEpoch === epoch - 1)) return judgeRepeat(producer, committed);
   if (producerEpoch !== epoch || producer.isEnding) return 'PRODUCER_FENCED';
-  // A producer that does not know whether its first write has arrived may always abort.
+  // An abort is always allowed, because the producer may not know whether its first write arrived.
   return state === 'Ongoing' || !committed ? 'end' : 'INVALID_TXN_STATE';
 }
 

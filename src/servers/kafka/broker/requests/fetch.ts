@@ -5,7 +5,7 @@ import { lastOffsetOf } from '../../protocol/record-batch.js';
 import type { BrokerState } from '../broker-state.js';
 import type { PartitionLog } from '../partition-log.js';
 
-/** A partition of the request, with the log that it named when the request came. */
+/** A requested partition, with its log as resolved when the request arrived. */
 interface Source {
   readonly asked: FetchPartition;
   readonly log: PartitionLog | undefined;
@@ -53,7 +53,7 @@ function read(
     const errorCode = log ? errorOf(asked, log) : 'UNKNOWN_TOPIC_OR_PARTITION';
     if (!log || errorCode)
       return { partitionIndex, errorCode, highWatermark: -1, lastStableOffset: -1, logStartOffset: -1, records: [] };
-    // The first batch of a reply always fits, or a large one would block its consumer.
+    // The first batch is returned regardless of its size; otherwise a large batch would block its consumer.
     const room = Math.min(maxBytes - total, partitionMaxBytes);
     const { batches, bytes } = log.read(fetchOffset, room, total === 0, limitOf(log, isCommittedOnly));
     total += bytes;

@@ -2,7 +2,7 @@ import type { Reply, Request } from '../../protocol/api.js';
 import type { BrokerState } from '../broker-state.js';
 import { heartbeatError } from '../group.js';
 
-/** Renews the session of a current member, and tells it of a rebalance (rules G3, G4). */
+/** Renews a member's session, and notifies it of a rebalance (rules G3, G4). */
 export function heartbeat({ coordinator }: BrokerState, { body, now }: Request<'Heartbeat'>): Reply<'Heartbeat'> {
   const group = coordinator.group(body.groupId);
   const errorCode = heartbeatError(group, body);

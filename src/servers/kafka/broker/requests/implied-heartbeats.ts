@@ -2,7 +2,10 @@ import type { Reply, Request } from '../../protocol/api.js';
 import type { BrokerState } from '../broker-state.js';
 import { heartbeatError } from '../group.js';
 
-/** While a member has a schedule, its session never expires. Afterwards it runs from the last heartbeat (rule G4). */
+/**
+ * While a member has a heartbeat schedule, its session never expires. After that, the timeout counts from the last
+ * heartbeat (rule G4).
+ */
 export function impliedHeartbeats(
   { coordinator }: BrokerState,
   { body, now }: Request<'ImpliedHeartbeats'>,

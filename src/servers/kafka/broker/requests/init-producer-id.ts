@@ -4,8 +4,8 @@ import type { BrokerState } from '../broker-state.js';
 import { fencedAs, lastUsableEpoch, type Transactional } from '../transactions/transactional.js';
 
 /**
- * Each session of an idempotent producer gets a new id (rule P7), also one that asks for the next epoch of its old id.
- * A transactional id keeps its producer id, and the next epoch fences the session before (rule X1).
+ * Each session of an idempotent producer gets a new id (rule P7), even if it requests an epoch bump for its old id. A
+ * transactional id keeps its producer id, and the epoch bump fences the previous session (rule X1).
  */
 export function initProducerId(state: BrokerState, request: Request<'InitProducerId'>): Reply<'InitProducerId'> {
   const { transactions, config } = state;

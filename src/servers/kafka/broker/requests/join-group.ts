@@ -11,7 +11,7 @@ const requiresMemberId = 4;
 /** From this version on, the reply can tell a leader to keep the assignment (KIP-814). */
 const hasSkipAssignment = 9;
 
-/** The reply comes when the join phase ends (`GroupMetadataManager.classicGroupJoin`). */
+/** Replies when the join phase ends (`GroupMetadataManager.classicGroupJoin`). */
 export function joinGroup(state: BrokerState, request: Request<'JoinGroup'>, respond: Respond<'JoinGroup'>): void {
   const { coordinator, replies } = state;
   const { rebalancer } = coordinator;
@@ -35,7 +35,7 @@ export function joinGroup(state: BrokerState, request: Request<'JoinGroup'>, res
   if (known) rebalancer.rejoin(group, known, member, now);
   else if (!replaced) rebalancer.addMember(group, member, now);
   else {
-    // An older client must not find out that it leads, or it would compute an assignment that the group ignores.
+    // Hide the leadership from an older client, or it would compute an assignment that the group ignores.
     if (apiVersion < hasSkipAssignment) {
       member.awaitingJoin = (reply, at) =>
         respond(
@@ -59,7 +59,7 @@ function joinError({ config, coordinator }: BrokerState, { body }: Request<'Join
   return isNew ? null : (group?.validateMember(body) ?? null);
 }
 
-/** A member that joins again needs only as much as its protocols have grown. */
+/** Reserves memory for a member. A rejoining member needs only the increase in the size of its protocols. */
 function takeMemory({ coordinator, memory }: BrokerState, { body, clientId }: Request<'JoinGroup'>): boolean {
   const { groupId, memberId, groupInstanceId, protocolType, protocols } = body;
   const group = coordinator.group(groupId);

@@ -7,7 +7,7 @@ import type { BrokerState } from '../broker-state.js';
 import type { Topic } from '../topics.js';
 import { createTopics } from './create-topics.js';
 
-/** Lists the partitions of topics. A topic that it creates is listed from the next request on (rule T4). */
+/** Lists topic partitions. An auto-created topic appears only in subsequent requests (rule T4). */
 export function metadata(state: BrokerState, request: Request<'Metadata'>): Reply<'Metadata'> {
   const { topics: asked, allowAutoTopicCreation = false } = request.body;
   if (asked === null) return { topics: state.topics.all().map(describe) };

@@ -3,7 +3,7 @@ import type { Reply, Request } from '../../protocol/api.js';
 import type { BrokerState } from '../broker-state.js';
 import { unknownEpoch } from '../leader-epochs.js';
 
-/** Tells a client where an epoch ended, so that it can find out whether a failover has cut the log (rule L12). */
+/** Returns an epoch's end offset, so that a client can detect log truncation after a failover (rule L12). */
 export function offsetForLeaderEpoch(
   state: BrokerState,
   { body }: Request<'OffsetForLeaderEpoch'>,

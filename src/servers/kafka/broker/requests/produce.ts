@@ -9,7 +9,7 @@ import type { BrokerState } from '../broker-state.js';
 import { memoryMessage, memoryOfText, overhead } from '../memory.js';
 import { admit, checkFirstSequence } from '../transactions/admission.js';
 
-/** The reply for one partition as it stands. It says REQUEST_TIMED_OUT while it waits for the follower. */
+/** Returns the current reply for one partition, which is REQUEST_TIMED_OUT while replication is pending. */
 type CurrentReply = () => ProducedPartition;
 
 /** Appends a batch to each partition. With acks=all the reply waits for the follower, up to `timeoutMs` (rule P3). */
@@ -72,7 +72,7 @@ function append(
     checkRecords(batch, setup, now);
     checkFirstSequence(state, request, log, batch);
     const bytes = overhead.batch + overhead.segment + overhead.producer + memoryOfText(clientId) + batchBytes(batch);
-    // A retry needs no room, and its producer must learn that the batch is stored.
+    // A retry needs no memory, and its producer must be told that the batch is stored.
     if (!log.producers.isRetry(batch) && !memory.take(bytes, 'logs')) return failure('POLICY_VIOLATION', memoryMessage);
     const { baseOffset, lastOffset, timestamp, stored } = log.append(batch, now, clientId, transaction);
     if (stored) emit({ kind: 'batch-appended', clientId, topic, partition: index, batch: stored, ...transaction }, now);
@@ -92,7 +92,7 @@ function append(
   }
 }
 
-/** What the settings of a real client's topic may demand (rules T2, R9). */
+/** Validates records against the settings of a topic that a real client created (rules T2, R9). */
 function checkRecords({ records }: RecordBatch, { maxRecordAge, isCompacted, config }: TopicSetup, now: Instant): void {
   if (isCompacted && records.some(({ key }) => key === null))
     throw new KafkaRefusal('INVALID_RECORD', 'a compacted topic takes no record without a key');

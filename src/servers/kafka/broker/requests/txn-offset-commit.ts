@@ -9,7 +9,7 @@ import { memoryOfPendingOffset, memoryOfText, overhead } from '../memory.js';
 import { askCoordinator } from '../transactions/admission.js';
 import type { PendingOffset } from '../transactions/pending-offsets.js';
 
-/** Adds offsets to a transaction. They count only once it commits (rule X6). */
+/** Adds offsets to a transaction. They take effect only when it commits (rule X6). */
 export function txnOffsetCommit(state: BrokerState, request: Request<'TxnOffsetCommit'>): Reply<'TxnOffsetCommit'> {
   const { topics, coordinator } = state;
   const { body, now } = request;
@@ -50,7 +50,10 @@ function add(
   return null;
 }
 
-/** Unlike a plain commit, it passes without a member's identity, and during a rebalance (`validateOffsetCommit`). */
+/**
+ * Unlike a plain commit, a transactional commit is allowed without a member identity and during a rebalance
+ * (`validateOffsetCommit`).
+ */
 function groupError(group: Group | undefined, sender: MemberIdentity): ErrorCode {
   const { generationId, memberId, groupInstanceId } = sender;
   if (!group) return generationId < 0 ? null : 'GROUP_ID_NOT_FOUND';

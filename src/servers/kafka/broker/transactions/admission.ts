@@ -1,4 +1,4 @@
-// Before a transactional write, the broker asks the coordinator (rule X3, `AddPartitionsToTxnManager`).
+// Before a transactional write, the broker verifies it with the coordinator (rule X3, `AddPartitionsToTxnManager`).
 
 import { type BrokerErrorName, KafkaRefusal } from '../../errors.js';
 import type { Request } from '../../protocol/api.js';
@@ -10,7 +10,7 @@ import { overhead } from '../memory.js';
 import type { PartitionLog } from '../partition-log.js';
 import type { Targets } from './transaction-coordinator.js';
 
-/** The versions from which a client knows TRANSACTION_ABORTABLE. */
+/** The first API versions that support TRANSACTION_ABORTABLE. */
 const knowsAbortable = { Produce: 11, TxnOffsetCommit: 4 };
 
 /** Adds the targets to the transaction in version 2, and otherwise checks that the producer has done so. */
@@ -28,7 +28,7 @@ export function askCoordinator(
   return error === 'TRANSACTION_ABORTABLE' && apiVersion < knowsAbortable[api] ? 'INVALID_TXN_STATE' : error;
 }
 
-/** Decides whether a batch may join its transaction. Any batch outside a transaction passes. */
+/** Checks whether a batch may be added to its transaction. Non-transactional batches are always allowed. */
 export function admit(
   state: BrokerState,
   request: Request<'Produce'>,
@@ -40,7 +40,7 @@ export function admit(
   if (transactionalId === null) return { errorCode: 'TRANSACTIONAL_ID_AUTHORIZATION_FAILED' };
   const knownEpoch = log.producers.epochOf(producerId);
   if (producerEpoch < (knownEpoch ?? 0)) return { errorCode: 'INVALID_PRODUCER_EPOCH' };
-  // The partition does not ask again during a transaction.
+  // A partition verifies each transaction only once.
   const isOngoing = knownEpoch === producerEpoch && log.transactions.isOpen(producerId);
   const sender = { transactionalId, producerId, producerEpoch };
   const producer = state.transactions.get(transactionalId);
@@ -51,14 +51,14 @@ export function admit(
     producer.firstTries.set(log, { epoch: producerEpoch, sequence });
   }
   const error = isOngoing ? null : askCoordinator(state, request, sender, { logs: [log] });
-  // An older client retries only the errors that Produce has always had.
+  // Older clients do not retry this error on Produce, so map it to one that they do retry.
   if (error === 'CONCURRENT_TRANSACTIONS' && !usesTransactionV2(request)) return { errorCode: 'NOT_ENOUGH_REPLICAS' };
   return { errorCode: error, transaction: producer?.name };
 }
 
 /**
- * A partition that does not know a producer would take any sequence number. But no batch may pass one that was turned
- * away, and in version 2 every transaction starts at 0 (`ProducerAppendInfo.checkSequence`).
+ * A partition normally accepts any sequence number from an unknown producer. However, a batch must not overtake a
+ * rejected one, and in version 2 every transaction starts at 0 (`ProducerAppendInfo.checkSequence`).
  * @throws KafkaRefusal OUT_OF_ORDER_SEQUENCE_NUMBER
  */
 export function checkFirstSequence(

@@ -7,8 +7,8 @@ export interface PendingOffset extends CommittedOffset {
 type Place = Pick<CommittedOffset, 'topic' | 'partition'>;
 
 /**
- * The offsets of open transactions (rule X6). Of two commits for a partition, the one that was sent later wins,
- * whenever their transactions end (`OffsetMetadataManager.replayEndTransactionMarker`).
+ * The offsets in open transactions (rule X6). If a partition has two commits, the one sent later wins, regardless of
+ * when their transactions end (`OffsetMetadataManager.replayEndTransactionMarker`).
  */
 export class PendingOffsets {
   readonly #byTransaction = new Map<string, Map<string, PendingOffset>>();
@@ -35,7 +35,10 @@ export class PendingOffsets {
     senders.set(transactionalId, true);
   }
 
-  /** A commit has come after the pending offsets of a partition; with `until`, only after those sent before that one. */
+  /**
+   * Marks a partition's pending offsets as superseded by a later commit. With `until`, marks only those sent before
+   * that transaction's offset.
+   */
   overtake(group: string, place: Place, until?: string): void {
     const senders = this.#sendersOf(group, place);
     for (const sender of senders?.keys() ?? []) {

@@ -8,13 +8,13 @@ import type { OffsetStore } from '../offset-store.js';
 import type { PartitionLog } from '../partition-log.js';
 import { lastUsableEpoch, Transactional, type WrittenMarker } from './transactional.js';
 
-/** What a producer writes to. */
+/** The partitions and group that a transaction writes to. */
 export interface Targets {
   readonly logs?: readonly PartitionLog[];
   readonly group?: string;
 }
 
-/** The transactional ids and their transactions (`TransactionCoordinator`). It also gives out all producer ids. */
+/** Manages transactional ids and their transactions (`TransactionCoordinator`). It also allocates all producer ids. */
 export class TransactionCoordinator {
   readonly #producers = new Map<string, Transactional>();
   #lastProducerId = 0;
@@ -38,7 +38,7 @@ export class TransactionCoordinator {
     return this.#producers.get(transactionalId);
   }
 
-  /** Undefined if there is no memory for it. */
+  /** Returns undefined if the memory limit is reached. */
   create(transactionalId: string, clientId: string, now: Instant): Transactional | undefined {
     if (!this.memory.take(overhead.transactionalId + memoryOfText(transactionalId, clientId), 'groups'))
       return undefined;
@@ -78,7 +78,7 @@ export class TransactionCoordinator {
     return hasAll ? null : 'TRANSACTION_ABORTABLE';
   }
 
-  /** Decides the transaction (rule X2). Without an open one, only the epoch and the state change. */
+  /** Commits or aborts the transaction (rule X2). If none is open, only the epoch and the state change. */
   end(
     producer: Transactional,
     outcome: TransactionOutcome,
@@ -131,7 +131,7 @@ export class TransactionCoordinator {
     if (producer.nextProducerId !== -1) producer.changeProducerId(producer.nextProducerId);
   }
 
-  /** Null if the partition takes no write now. */
+  /** Returns null if the partition is not accepting writes. */
   #writeMarker(producer: Transactional, log: PartitionLog, now: Instant): WrittenMarker | null {
     if (log.isClosed || log.isOffline || log.replicas?.isUnderMinimum) return null;
     const { producerId, epoch: producerEpoch, clientId, name } = producer;

@@ -10,13 +10,13 @@ interface Aborted extends Ended {
   readonly stableAfter: number;
 }
 
-/** What a partition knows of the transactions in it (`ProducerStateManager`, `TransactionIndex`). */
+/** A partition's transaction state (`ProducerStateManager`, `TransactionIndex`). */
 export class TransactionIndex {
   /** Whether the partition has ever had a transaction. */
   isUsed = false;
   /** The first offset of each open transaction by producer id, oldest first. */
   readonly #open = new Map<number, number>();
-  /** Those whose markers may not be replicated yet. Like `#aborted`, in the order of the markers. */
+  /** Ended transactions whose markers may not be replicated yet. Like `#aborted`, sorted by marker offset. */
   #ended: Ended[] = [];
   #aborted: Aborted[] = [];
 
@@ -44,7 +44,7 @@ export class TransactionIndex {
     return this.#ended.reduce((first, { firstOffset }) => Math.min(first ?? firstOffset, firstOffset), this.#firstOpen);
   }
 
-  /** The aborted transactions that reach into the offsets from `from` up to, but not including, `to`. */
+  /** Returns the aborted transactions that overlap the range from `from` (inclusive) to `to` (exclusive). */
   abortedIn(from: number, to: number): AbortedTransaction[] {
     const found: AbortedTransaction[] = [];
     for (let index = this.#countBelow(from); index < this.#aborted.length; index++) {
@@ -55,7 +55,7 @@ export class TransactionIndex {
     return found;
   }
 
-  /** Forgets the aborted transactions with these markers, of which compaction has left no batch. */
+  /** Drops the aborted transactions with these markers, after compaction removed all their batches. */
   forget(markerOffsets: ReadonlySet<number>): void {
     this.#aborted = this.#aborted.filter(({ markerOffset }) => !markerOffsets.has(markerOffset));
   }
@@ -64,7 +64,7 @@ export class TransactionIndex {
     this.#aborted.splice(0, this.#countBelow(start));
   }
 
-  /** A transaction whose marker is lost is open again. `log` has the batches that are left. */
+  /** Reopens any transaction whose marker was truncated. `log` holds the remaining batches. */
   truncate(end: number, log: readonly RecordBatch[]): void {
     const aborted = this.#aborted.slice(0, this.#countBelow(end));
     this.#open.clear();

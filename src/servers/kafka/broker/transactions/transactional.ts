@@ -20,14 +20,17 @@ export interface WrittenMarker {
 /** A producer never gets a higher epoch, so that the coordinator can always fence it with the next one. */
 export const lastUsableEpoch = 2 ** 15 - 2;
 
-/** All that the coordinator knows of a transactional id (`TransactionMetadata`). */
+/** The coordinator's state for one transactional id, named after Kafka's class. */
 export class Transactional {
   state: TransactionState = 'Empty';
   /** -1 until InitProducerId has succeeded. */
   epoch = -1;
-  /** The epoch before the last rise, with which a producer may ask again for a reply that it has lost; or -1. */
+  /** The epoch before the last bump, which a producer may use to retry after a lost reply; or -1. */
   lastEpoch = -1;
-  /** The id whose epochs ran out, and the one that takes over when the current transaction is complete; or -1. */
+  /**
+   * The producer id whose epochs were exhausted, or -1. `nextProducerId` takes over when the current transaction
+   * completes.
+   */
   previousProducerId = -1;
   nextProducerId = -1;
   timeoutMs = 0;
@@ -37,7 +40,10 @@ export class Transactional {
   /** The partitions of the transaction, until their markers are replicated. */
   readonly logs = new Map<PartitionLog, WrittenMarker | null>();
   readonly groups = new Set<string>();
-  /** The lowest sequence number that has tried to begin the transaction in a partition, until its marker. */
+  /**
+   * For each partition, the lowest sequence number that attempted to start the transaction. Kept until the marker is
+   * written.
+   */
   readonly firstTries = new Map<PartitionLog, { readonly epoch: number; readonly sequence: number }>();
 
   constructor(
@@ -63,7 +69,7 @@ export class Transactional {
   }
 }
 
-/** Clients from before `since`, a version of the request, know only the older name of the error. */
+/** Maps PRODUCER_FENCED to the older INVALID_PRODUCER_EPOCH for API versions before `since`. */
 export function fencedAs(error: BrokerErrorName | null, since: number, apiVersion = since): BrokerErrorName | null {
   return error === 'PRODUCER_FENCED' && apiVersion < since ? 'INVALID_PRODUCER_EPOCH' : error;
 }

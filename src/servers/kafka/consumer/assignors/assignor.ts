@@ -1,14 +1,14 @@
 import { compareStrings } from '../../../../common/base/compare.js';
 import type { TopicPartition } from '../../client/topic-partition.js';
 
-/** What the leader knows of a member. */
+/** A member's subscription, as seen by the group leader. */
 export interface Subscriber {
   readonly memberId: string;
   readonly groupInstanceId: string | null;
   readonly topics: readonly string[];
   /** The generation that the member is in; -1 if it is new or has dropped out. */
   readonly generation: number;
-  /** The partitions that it would like to keep, and the generation in which it got them. */
+  /** The partitions that the member wants to keep, and the generation in which they were assigned. */
   readonly claim: Claim;
 }
 
@@ -17,7 +17,9 @@ export interface Claim {
   readonly generation: number;
 }
 
-/** Gives the partitions of each member, by its id. `counts` has the partition count of every subscribed topic. */
+/**
+ * Returns each member's partitions, keyed by member id. `counts` holds the partition count of every subscribed topic.
+ */
 export type Assignor = (
   members: readonly Subscriber[],
   counts: ReadonlyMap<string, number>,
@@ -25,7 +27,10 @@ export type Assignor = (
 
 export type MemberName = Pick<Subscriber, 'memberId' | 'groupInstanceId'>;
 
-/** Static members by instance id, then dynamic members by member id (`AbstractPartitionAssignor.MemberInfo`). */
+/**
+ * Sorts static members by instance id, followed by dynamic members by member id
+ * (`AbstractPartitionAssignor.MemberInfo`).
+ */
 export function compareMembers(one: MemberName, other: MemberName): number {
   if (one.groupInstanceId !== null && other.groupInstanceId !== null)
     return compareStrings(one.groupInstanceId, other.groupInstanceId);
@@ -34,7 +39,7 @@ export function compareMembers(one: MemberName, other: MemberName): number {
   return compareStrings(one.memberId, other.memberId);
 }
 
-/** Sorted by topic and number. */
+/** Lists all partitions, sorted by topic and number. */
 export function allPartitions(counts: ReadonlyMap<string, number>): TopicPartition[] {
   return [...counts]
     .sort(([one], [other]) => compareStrings(one, other))

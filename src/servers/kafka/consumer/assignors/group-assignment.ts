@@ -1,4 +1,4 @@
-// What the members tell the leader, and what the leader makes of it.
+// Encodes member subscriptions, and computes the leader's assignment from them.
 
 import { present } from '../../../../common/base/assert.js';
 import { numbersIn } from '../../client/topic-partition.js';
@@ -36,7 +36,7 @@ function subscriberOf({ memberId, groupInstanceId, metadata }: JoinedMember): Su
   return { memberId, groupInstanceId, topics, generation: generationId, claim: claim ? JSON.parse(claim) : noClaim };
 }
 
-/** The leader's work. */
+/** Computes the assignment for the whole group, as its leader does. */
 export function assignGroup(
   { members, protocolName }: JoinGroupReply,
   partitionsOf: (topic: string) => number,

@@ -1,6 +1,6 @@
 const javaPackage = 'org.apache.kafka.clients.consumer';
 
-/** The name of each assignor in the protocol, by the class that Java's setting takes. */
+/** Maps Java assignor class names to their protocol names. */
 const byClass = {
   [`${javaPackage}.RangeAssignor`]: 'range',
   [`${javaPackage}.RoundRobinAssignor`]: 'roundrobin',
@@ -10,7 +10,7 @@ const byClass = {
 
 export type AssignorName = (typeof byClass)[keyof typeof byClass];
 
-/** What `partition.assignment.strategy` may list. */
+/** The values allowed in `partition.assignment.strategy`. */
 export const ASSIGNOR_WORDS: readonly string[] = [...Object.values(byClass), ...Object.keys(byClass)];
 
 /** Reads a valid `partition.assignment.strategy`. */

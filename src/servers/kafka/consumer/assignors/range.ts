@@ -18,7 +18,7 @@ export function assignRanges(members: readonly MemberName[], partitions: number)
   );
 }
 
-/** Kafka's RangeAssignor divides each topic by itself, so the first member gets the extra partition of every topic. */
+/** Kafka's RangeAssignor divides each topic separately, so the first member gets the extra partition of every topic. */
 export const range: Assignor = (members, counts) => {
   const assignment = new Map(members.map(({ memberId }) => [memberId, [] as TopicPartition[]]));
   for (const [topic, count] of counts) {

@@ -1,6 +1,6 @@
 import { type Assignor, allPartitions, compareMembers } from './assignor.js';
 
-/** Kafka's RoundRobinAssignor for members that read the same topics: it deals the partitions out in turn (rule G14). */
+/** Kafka's RoundRobinAssignor, for members that subscribe to the same topics (rule G14). */
 export const roundRobin: Assignor = (members, counts) => {
   const partitions = allPartitions(counts);
   return new Map(

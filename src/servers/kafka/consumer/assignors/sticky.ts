@@ -7,7 +7,7 @@ import { type Assignor, allPartitions, type Subscriber } from './assignor.js';
 
 export const sticky: Assignor = (members, counts) => balance(members, counts).assignment;
 
-/** A partition that changes hands stays unassigned until its owner has given it up and joined again. */
+/** A partition that moves stays unassigned until its previous owner revokes it and rejoins. */
 export const cooperativeSticky: Assignor = (members, counts) => {
   const { assignment, owners } = balance(members, counts);
   const isFree = (partition: TopicPartition, memberId: string) => {
@@ -20,7 +20,10 @@ export const cooperativeSticky: Assignor = (members, counts) => {
 /** The id of each claimed partition's owner, by the partition's name; null if two members have an equal claim. */
 type Owners = ReadonlyMap<string, string | null>;
 
-/** Each member keeps as much as an even share allows. The rest is dealt out, first to those below the share. */
+/**
+ * Each member keeps its partitions up to an even share. The rest are distributed, starting with members below that
+ * share.
+ */
 function balance(unordered: readonly Subscriber[], counts: ReadonlyMap<string, number>) {
   const members = inHashOrder(unordered);
   const owners = ownersOf(members);
@@ -48,7 +51,10 @@ function balance(unordered: readonly Subscriber[], counts: ReadonlyMap<string, n
   return { assignment, owners };
 }
 
-/** Of two claims the newer wins. Java compares the later member's claim with the earlier member's own generation. */
+/**
+ * If two members claim a partition, the newer claim wins. Java compares the later member's claim with the earlier
+ * member's own generation.
+ */
 function ownersOf(members: readonly Subscriber[]): Owners {
   const claimants = new Map<string, Subscriber>();
   const disputed = new Set<string>();
@@ -62,7 +68,10 @@ function ownersOf(members: readonly Subscriber[]): Owners {
   return new Map([...claimants].map(([name, { memberId }]) => [name, disputed.has(name) ? null : memberId]));
 }
 
-/** The order of a `HashMap` by member id, which decides who may keep an extra partition. */
+/**
+ * Reproduces the iteration order of a Java `HashMap` keyed by member id, which determines who may keep an extra
+ * partition.
+ */
 function inHashOrder(members: readonly Subscriber[]): Subscriber[] {
   let buckets = 16;
   while (members.length > buckets * 0.75) buckets *= 2;

@@ -17,10 +17,15 @@ import { unpack } from './compression/unpack.js';
 import { crc32c } from './crc32c.js';
 import { decodeRecords, encodeRecords, type ItemBudget } from './records.js';
 
-/** The records and headers of one call of `decodeBatches`. Seven bytes of a record can take hundreds in memory. */
+/**
+ * The maximum number of records and headers per `decodeBatches` call. A seven-byte record can use hundreds of bytes of
+ * memory.
+ */
 export const maxBatchItems = 1_000_000;
 
-/** Where the parts of the header start. The length counts from `leaderEpoch`, and the CRC from `attributes`. */
+/**
+ * Byte offsets of the header fields. The batch length is measured from `leaderEpoch`, and the CRC from `attributes`.
+ */
 export const starts = { leaderEpoch: 12, magic: 16, crc: 17, attributes: 21, maxTimestamp: 35 };
 export const flags = {
   compression: 0x07,
@@ -32,18 +37,21 @@ export const flags = {
 
 const gzip = 1;
 
-/** A batch whose records have not been read. */
+/** A batch whose records are not decoded yet. */
 export interface PackedBatch extends Omit<RecordBatch, 'records'> {
   readonly crc: number;
   readonly attributes: number;
   readonly baseTimestamp: number;
   readonly maxTimestamp: number;
   readonly count: number;
-  /** With the header. */
+  /** The whole batch, including its header. */
   readonly bytes: Uint8Array;
 }
 
-/** The whole batches of format v2 at the start of `bytes`, unchecked. A fetch may end in the middle of a batch. */
+/**
+ * Splits off the complete v2 batches at the start of `bytes` without validating them. A fetch may end in the middle of
+ * a batch.
+ */
 export function packedBatches(bytes: Uint8Array): PackedBatch[] {
   const batches: PackedBatch[] = [];
   const reader = new ByteReader(bytes);
@@ -75,8 +83,9 @@ export function packedBatches(bytes: Uint8Array): PackedBatch[] {
 }
 
 /**
- * Throws `BrokenBatch`. `maxUnpackedBytes` is for the records of all batches together, compressed or not. Keys and
- * values are views of `bytes`, which must not change afterwards.
+ * Decodes and validates batches. `maxUnpackedBytes` limits the total uncompressed size of their records. Keys and
+ * values are views of `bytes`, so do not modify it afterwards.
+ * @throws BrokenBatch
  */
 export async function decodeBatches(bytes: Uint8Array, maxUnpackedBytes: number): Promise<RecordBatch[]> {
   const packed = packedBatches(bytes);

@@ -1,6 +1,6 @@
 import { BrokenMessage } from './codec-errors.js';
 
-/** Reads Kafka's primitive types. Throws `BrokenMessage` rather than pass the end. */
+/** Reads Kafka's primitive types. Throws `BrokenMessage` on a read past the end. */
 export class ByteReader {
   at = 0;
   readonly #bytes: Buffer;
@@ -17,7 +17,7 @@ export class ByteReader {
     return this.#bytes.length - this.at;
   }
 
-  /** Returns where the skipped bytes start. */
+  /** Skips bytes and returns their start offset. */
   skip(size: number): number {
     if (size < 0) throw new BrokenMessage('a length is negative');
     if (size > this.left) throw new BrokenMessage('unexpected end of data');
@@ -46,7 +46,7 @@ export class ByteReader {
     return Math.max(Number.MIN_SAFE_INTEGER, Math.min(value, Number.MAX_SAFE_INTEGER));
   }
 
-  /** An unsigned integer of at most six bytes, the lowest first, as compression formats have them. */
+  /** Reads a little-endian unsigned integer of up to six bytes, as used by compression formats. */
   littleEndian(size: number): number {
     return this.#bytes.readUIntLE(this.skip(size), size);
   }
@@ -78,7 +78,7 @@ export class ByteReader {
     return isNegative ? -size - 1 : size;
   }
 
-  /** A view, not a copy. */
+  /** Returns a view, not a copy. */
   bytes(size: number): Uint8Array {
     return new Uint8Array(this.#memory, this.#start + this.skip(size), size);
   }

@@ -1,14 +1,14 @@
 import type { ErrorName } from './error-codes.js';
 
-/** The bytes are not the message that they claim to be. */
+/** The bytes cannot be decoded as the expected message. */
 export class BrokenMessage extends Error {
   override readonly name = 'BrokenMessage';
 }
 
-/** A request with a key or a version that the codec does not have. */
+/** The codec does not support the request's API key or version. */
 export class UnsupportedRequest extends Error {
   constructor(
-    /** Kafka's name of the request, or `key 123` if Kafka has none. */
+    /** Kafka's name for the API, or `key 123` for an unknown key. */
     override readonly name: string,
     readonly apiKey: number,
     readonly version: number,
@@ -19,7 +19,7 @@ export class UnsupportedRequest extends Error {
   }
 }
 
-/** Records that the broker cannot take. `errorName` is MESSAGE_TOO_LARGE only if they are over the limit. */
+/** A record batch that the broker must reject. `errorName` is MESSAGE_TOO_LARGE only if the batch exceeds the limit. */
 export class BrokenBatch extends Error {
   override readonly name = 'BrokenBatch';
 

@@ -1,4 +1,4 @@
-/** Table `n` has the CRC of each byte that `n` zero bytes follow, so that a step can take eight bytes. */
+/** Lookup tables for slicing-by-8. Table `n` holds the CRC of each byte followed by `n` zero bytes. */
 const tables = new Int32Array(8 * 256);
 const entry = (index: number) => tables[index] as number;
 
@@ -12,7 +12,7 @@ for (let index = 256; index < tables.length; index++) {
   tables[index] = (shorter >>> 8) ^ entry(shorter & 0xff);
 }
 
-/** The Castagnoli CRC as a signed integer. Node has only the other CRC-32. */
+/** Computes CRC-32C (Castagnoli) as a signed integer. Node provides only the IEEE CRC-32. */
 export function crc32c(bytes: Uint8Array): number {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   let crc = -1;

@@ -19,7 +19,7 @@ const eachOffset = ({ topics }: RequestBody<'OffsetCommit' | 'TxnOffsetCommit'>,
   })),
 });
 
-// A draft may have more than its reply: the codec drops `errorMessage` where there is no such field.
+// Extra fields are harmless: the codec drops `errorMessage` if the reply has no such field.
 const failers: { readonly [A in ApiName]: Failer<A> } = {
   Produce: ({ topicData }, failure) => ({
     responses: topicData.map(({ name, topicId, partitionData }) => ({
@@ -28,7 +28,7 @@ const failers: { readonly [A in ApiName]: Failer<A> } = {
       partitionResponses: partitionData.map(({ index }) => ({ index, baseOffset: -1, ...failure })),
     })),
   }),
-  // Kafka also fails the whole Fetch. Clients take that for a problem of the session, and just ask again.
+  // Kafka also sets a top-level Fetch error, but clients treat that as a fetch session problem and simply retry.
   Fetch: ({ topics }, { errorCode }) => ({
     errorCode: topics.length === 0 ? errorCode : 0,
     responses: topics.map(({ topic, topicId, partitions }) => ({
@@ -110,7 +110,7 @@ const failers: { readonly [A in ApiName]: Failer<A> } = {
   TxnOffsetCommit: eachOffset,
 };
 
-/** A reply in which every part of the request fails, as Kafka's `getErrorResponse` makes it. */
+/** Builds a reply in which every part of the request fails, like Kafka's `getErrorResponse`. */
 export function errorReply<A extends ApiName>(
   request: WireRequest<A>,
   name: ErrorName,

@@ -1,4 +1,4 @@
-// Decoders take a frame without its four bytes of size, and encoders return it with them. The bytes in a decoded body
+// Decoders expect a frame without its four-byte size prefix; encoders include the prefix. Byte fields in a decoded body
 // are views of the frame.
 
 import { BrokenMessage, UnsupportedRequest } from './codec-errors.js';
@@ -10,7 +10,7 @@ import { type ApiName, apiNames, type Draft, type ReplyBody, type RequestBody } 
 import { StructReader } from './struct-reader.js';
 import { StructWriter } from './struct-writer.js';
 
-/** What a reply needs to know of its request. */
+/** The request header fields needed to encode or decode the reply. */
 export interface RequestHead<A extends ApiName = ApiName> {
   readonly api: A;
   readonly version: number;
@@ -26,7 +26,7 @@ export interface DraftRequest<A extends ApiName = ApiName> extends RequestHead<A
   readonly body: Draft<RequestBody<NoInfer<A>>>;
 }
 
-/** The items of all lists in one request. One byte of a list can take a hundred in memory. */
+/** The maximum total number of array items in a request. A one-byte item can use a hundred bytes of memory. */
 export const maxRequestItems = 100_000;
 
 const apiByKey = new Map(apiNames.map((name) => [tables[name].key, name]));
@@ -43,7 +43,7 @@ function layoutFor(api: ApiName, side: 'request' | 'reply', version: number): La
   return layout;
 }
 
-/** Throws `UnsupportedRequest` or `BrokenMessage`. Like a broker, it ignores bytes after the body. */
+/** Decodes a request. Like a broker, it ignores trailing bytes. Throws `UnsupportedRequest` or `BrokenMessage`. */
 export function decodeRequest(frame: Uint8Array): WireRequest {
   const reader = new StructReader(frame, maxRequestItems);
   const key = reader.int16();
@@ -82,7 +82,7 @@ export function encodeReply<A extends ApiName>(
   });
 }
 
-/** Throws `BrokenMessage`, also for the reply to another request. */
+/** Decodes a reply. Throws `BrokenMessage` if the reply is invalid or belongs to another request. */
 export function decodeReply<A extends ApiName>(request: RequestHead<A>, frame: Uint8Array): ReplyBody<A> {
   const reader = new StructReader(frame, Infinity);
   const correlationId = reader.int32();
@@ -94,8 +94,8 @@ export function decodeReply<A extends ApiName>(request: RequestHead<A>, frame: U
 }
 
 /**
- * A client must be able to read the reply to ApiVersions before it knows any version. So that reply never has tags in
- * its header, and has version 0 if it refuses the version of the request (KIP-511).
+ * A client must be able to read the ApiVersions reply before versions are negotiated. That reply therefore never has
+ * tagged header fields, and uses version 0 when it rejects the request's version (KIP-511).
  */
 function replyLayout({ api, version }: RequestHead, errorCode: unknown): Layout {
   const isRefusal = api === 'ApiVersions' && errorCode === errorNumber('UNSUPPORTED_VERSION');

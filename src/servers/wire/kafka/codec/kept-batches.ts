@@ -1,4 +1,4 @@
-// A broker keeps a batch in the bytes that its producer sent, compressed or not, and changes only the header.
+// A broker stores a batch exactly as the producer encoded it, compressed or not, and changes only the header.
 
 import { batchHeaderBytes } from '../../../kafka/protocol/batch-size.js';
 import {
@@ -12,7 +12,7 @@ import { unpackAgain } from './compression/unpack.js';
 import { crc32c } from './crc32c.js';
 import { decodeRecords } from './records.js';
 
-/** The bytes of a batch that `decodeBatches` has accepted. */
+/** The raw bytes of a batch that `decodeBatches` accepted. */
 class KeptBatch implements EncodedBatch {
   constructor(readonly bytes: Uint8Array) {}
 
@@ -23,21 +23,27 @@ class KeptBatch implements EncodedBatch {
     });
   }
 
-  /** Kafka compresses again as the producer did. Here any compression becomes gzip, which every client reads. */
+  /**
+   * Re-encodes a batch. Kafka would reuse the producer's codec; we always recompress with gzip, which every client
+   * supports.
+   */
   rewrite(batch: RecordBatch): EncodedBatch {
     const isCompressed = packedBatches(this.bytes).some(({ attributes }) => attributes & flags.compression);
     return new KeptBatch(new Uint8Array(encodeBatches([batch], 0, isCompressed)));
   }
 }
 
-/** Like `decodeBatches`, and each batch gets `encoded`: a copy, since a view would keep the whole request alive. */
+/**
+ * Like `decodeBatches`, but also sets `encoded` on each batch. The bytes are copied, because a view would keep the
+ * whole request in memory.
+ */
 export async function decodeToKeep(bytes: Uint8Array, maxUnpackedBytes: number): Promise<RecordBatch[]> {
   const batches = await decodeBatches(bytes, maxUnpackedBytes);
   const copies = packedBatches(bytes).map((packed) => new KeptBatch(new Uint8Array(packed.bytes)));
   return batches.map((batch, index) => ({ ...batch, encoded: copies[index] as KeptBatch }));
 }
 
-/** The records of a fetch. A batch with `encoded` costs only a copy. */
+/** Encodes batches for a fetch reply. A batch with `encoded` is copied rather than re-encoded. */
 export function encodeKept(batches: readonly RecordBatch[]): Uint8Array {
   const parts = batches.map((batch) => batch.encoded?.bytes ?? encodeBatches([batch]));
   const all = Buffer.concat(parts);
@@ -50,7 +56,7 @@ export function encodeKept(batches: readonly RecordBatch[]): Uint8Array {
   return all;
 }
 
-/** Writes what the broker decides into the header (`LogValidator`). The offset and the epoch are outside the CRC. */
+/** Writes the broker-assigned header fields (`LogValidator`). The CRC does not cover the offset or the epoch. */
 function stamp(bytes: Buffer, batch: RecordBatch): void {
   bytes.writeBigInt64BE(BigInt(batch.baseOffset));
   bytes.writeInt32BE(batch.leaderEpoch ?? 0, starts.leaderEpoch);

@@ -3,7 +3,7 @@ import { type Field, hasVersion, type ItemType, type ScalarType } from './table.
 
 export type Struct = Readonly<Record<string, unknown>>;
 
-/** A field as one version has it. */
+/** A field definition for one API version. */
 export interface Slot {
   readonly name: string;
   readonly type: ItemType;
@@ -11,19 +11,19 @@ export interface Slot {
   readonly isNullable: boolean;
   readonly tag: number | null;
   readonly default: unknown;
-  /** What stands for null where the version has none. */
+  /** The value that replaces null if the field is not nullable in this version. */
   readonly empty: unknown;
-  /** Of a struct. */
+  /** The nested layout, if the field is a struct. */
   readonly layout: Layout;
 }
 
-/** A struct as one version has it. */
+/** A struct definition for one API version. */
 export interface Layout {
   readonly isFlexible: boolean;
   readonly plain: readonly Slot[];
-  /** In the order of their tags. */
+  /** The tagged fields, sorted by tag. */
   readonly tagged: readonly Slot[];
-  /** For the fields of all versions. */
+  /** Default values for the fields of all versions. */
   readonly defaults: Struct;
 }
 
@@ -71,5 +71,5 @@ function slotOf([name, fullType, , more = {}]: Field, version: number, isFlexibl
   };
 }
 
-/** The longest string of the protocol, in bytes. */
+/** The protocol's maximum string length. */
 export const maxStringBytes = 0x7fff;

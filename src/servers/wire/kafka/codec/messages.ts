@@ -4,15 +4,15 @@ import { tables } from './generated/tables.js';
 export type ApiName = keyof Requests;
 
 /**
- * A decoded body has the fields of all versions; one that its version lacks has its default. An int64 beyond the safe
- * integers is read as the greatest or least of them, and those two are written as the greatest and least int64.
+ * A decoded body has the fields of all versions; those missing from its version get their defaults. An int64 is clamped
+ * to the safe integer range when read, and the two safe integer limits are written as the int64 limits.
  */
 export type RequestBody<A extends ApiName> = Requests[A];
 export type ReplyBody<A extends ApiName> = Replies[A];
 
 /**
- * A body to encode. A missing field gets its default, and a field that the version lacks is dropped. Null becomes
- * empty in a version that has no null there.
+ * A body to encode. Missing fields get their defaults, and fields that the version lacks are dropped. Null becomes an
+ * empty value if the field is not nullable in that version.
  */
 export type Draft<T> = T extends Uint8Array
   ? Uint8Array
@@ -22,7 +22,7 @@ export type Draft<T> = T extends Uint8Array
       ? { readonly [Name in keyof T]?: Draft<T[Name]> | undefined }
       : T;
 
-/** A uuid is a string as Kafka prints it: 22 characters of URL-safe base64. This one is all zeros. */
+/** The zero UUID. UUIDs use Kafka's string form: 22 characters of URL-safe base64. */
 export const noUuid = 'AAAAAAAAAAAAAAAAAAAAAA';
 
 /** The `keyType` of FindCoordinator. */
@@ -33,8 +33,8 @@ export interface Api {
   readonly minVersion: number;
   readonly maxVersion: number;
   /**
-   * What ApiVersions should say in place of `minVersion`. Like Kafka 4, we offer Produce from version 0 and refuse the
-   * versions before 3, because librdkafka compresses only if it sees version 0 (KAFKA-18659).
+   * The minimum version to advertise in ApiVersions. Like Kafka 4, we advertise Produce from version 0 but reject
+   * versions below 3, because librdkafka compresses only if it sees version 0 (KAFKA-18659).
    */
   readonly offeredMinVersion: number;
 }

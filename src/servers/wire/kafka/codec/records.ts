@@ -12,7 +12,9 @@ export interface ItemBudget {
 
 const noHeaders: BatchRecord['headers'] = Object.freeze([]);
 
-/** Throws `BrokenMessage` unless the bytes are exactly `count` records, and `BrokenBatch` at the end of the budget. */
+/**
+ * Throws `BrokenMessage` unless the bytes contain exactly `count` records, and `BrokenBatch` if the budget runs out.
+ */
 export function decodeRecords(
   bytes: Uint8Array,
   count: number,

@@ -5,7 +5,7 @@ import { type Layout, maxStringBytes, type Slot, type Struct } from './layout.js
 export class StructReader extends ByteReader {
   #items = 0;
 
-  /** `maxItems` counts the items of all arrays together. */
+  /** `maxItems` limits the total number of items across all arrays. */
   constructor(
     bytes: Uint8Array,
     readonly maxItems: number,
@@ -20,7 +20,7 @@ export class StructReader extends ByteReader {
     return struct;
   }
 
-  /** Skips the tags that it does not know. */
+  /** Reads tagged fields, skipping unknown tags. */
   taggedFields(known: readonly Slot[] = [], struct: Record<string, unknown> = {}): void {
     for (let left = this.unsignedVarint(); left > 0; left--) {
       const tag = this.unsignedVarint();
@@ -59,7 +59,8 @@ export class StructReader extends ByteReader {
         const size = isFlexible ? this.unsignedVarint() - 1 : this.int16();
         if (size < 0) return nullIn(slot, isNullable);
         const text = this.text(size);
-        // A byte that is not UTF-8 becomes three, and a reply may have to repeat the string.
+        // Each invalid UTF-8 byte becomes a three-byte replacement character, and the string may have to fit in a
+        // reply.
         if (3 * size > maxStringBytes && Buffer.byteLength(text) > maxStringBytes)
           throw new BrokenMessage(`${slot.name} is longer than ${maxStringBytes} bytes`);
         return text;

@@ -1,16 +1,16 @@
-// The shape of the tables in `generated`.
+// The types of the tables in `generated`.
 
 export type ScalarType = 'bool' | 'int8' | 'int16' | 'int32' | 'int64' | 'string' | 'uuid' | 'bytes' | 'records';
 export type ItemType = ScalarType | 'struct';
 
-/** As Kafka writes them: `3+`, `0-12` or `5`. */
+/** A version range in Kafka's notation: `3+`, `0-12` or `5`. */
 type Versions = string;
 
 interface FieldDetails {
   readonly nullable?: Versions;
-  /** A tagged field follows the others, and is left out while it has its default. */
+  /** Set for a tagged field, which follows the regular fields and is omitted if it has its default value. */
   readonly tag?: number;
-  /** Unless given: 0, false, the zero uuid, null for records, and otherwise empty. */
+  /** If omitted, the default depends on the type: 0, false, the zero UUID, null for records, or an empty value. */
   readonly default?: number | boolean | string | null;
   readonly fields?: readonly Field[];
 }

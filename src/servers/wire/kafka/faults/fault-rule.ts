@@ -5,26 +5,26 @@ import type { ErrorName } from '../codec/error-codes.js';
 export type PortOperation = KafkaOperation | TransactionOperation;
 export type LinkFault = WireFault<ErrorName>;
 
-/** Picks the first request that meets every condition given. */
+/** Injects a fault into the first request that matches all the specified conditions. */
 export interface FaultRule extends WireRule<RequestMeaning> {
   readonly operation: PortOperation;
   readonly fault: LinkFault;
   readonly clientId?: string;
-  /** For `commit-offset`, `send-offsets`, `join` and `leave`. */
+  /** Applies to `commit-offset`, `send-offsets`, `join` and `leave`. */
   readonly group?: string;
-  /** For `produce`, `fetch`, `commit-offset` and `send-offsets`, like `partition`. */
+  /** `topic` and `partition` apply to `produce`, `fetch`, `commit-offset` and `send-offsets`. */
   readonly topic?: string;
   readonly partition?: number;
-  /** A commit of a greater offset, or a fetch that brings a record with a greater offset. */
+  /** Matches a commit of a higher offset, or a fetch that returns a record with a higher offset. */
   readonly pastOffset?: number;
 }
 
-/** What a request means, whatever its version. */
+/** A version-independent description of a request. */
 export interface RequestMeaning {
   readonly operation: PortOperation;
   readonly clientId: string;
   readonly group: string | null;
-  /** `offset` is the one to commit, or the last one that a fetch brings; null for a produce. */
+  /** `offset` is the offset to commit or the last offset fetched; null for a produce. */
   readonly partitions: readonly {
     readonly topic: string;
     readonly partition: number;

@@ -8,7 +8,10 @@ export type TopicNames = (topicId: string) => string | null;
 /** From this version on, a member's first JoinGroup only asks for its id (KIP-394). */
 const asksForMemberId = 4;
 
-/** Null for a request that takes no fault, and for a fetch, whose meaning is in its reply. */
+/**
+ * Returns null if faults do not apply to the request. Also returns null for a fetch, which is summarized from its
+ * reply.
+ */
 export function meaningOf(request: WireRequest, topicName: TopicNames): RequestMeaning | null {
   const { clientId } = request;
   switch (request.api) {
@@ -54,7 +57,7 @@ export function meaningOf(request: WireRequest, topicName: TopicNames): RequestM
   }
 }
 
-/** Null if the reply brings no record. */
+/** Returns null if the reply contains no records. */
 export function meaningOfFetch(
   { clientId }: WireRequest,
   { responses = [] }: Draft<ReplyBody<'Fetch'>>,
@@ -69,7 +72,7 @@ export function meaningOfFetch(
   return partitions.length > 0 ? { operation: 'fetch', clientId, group: null, partitions } : null;
 }
 
-/** Reads only the headers. A marker is no record, and compaction may have emptied a batch. */
+/** Finds the last record offset from the batch headers. Skips transaction markers and batches emptied by compaction. */
 function lastOffsetIn(records: Uint8Array): number | null {
   const last = packedBatches(records).findLast(({ attributes, count }) => count > 0 && !(attributes & flags.control));
   return last ? last.baseOffset + last.lastOffsetDelta : null;

@@ -8,7 +8,7 @@ import { brokerSideOf } from './broker-side.js';
 import type { FaultRule, KafkaFaults, RequestMeaning } from './fault-rule.js';
 import { meaningOf, meaningOfFetch, type TopicNames } from './meaning.js';
 
-/** The way from one client to the cluster. */
+/** The link between one client and the cluster. */
 export interface Link {
   readonly faults: KafkaFaults;
   readonly topicName: TopicNames;
@@ -20,7 +20,7 @@ export interface Link {
 const nothing: BrokerSide = { did: 'nothing' };
 
 /**
- * Takes a request to the cluster and its reply back, with the fault of the first rule that picks it.
+ * Sends a request to the cluster and returns its reply, injecting the fault of the first matching rule.
  * @throws ConnectionLost for a lost request or reply.
  */
 export async function sendWithFault(request: WireRequest, link: Link): Promise<AnyReply> {
@@ -29,7 +29,7 @@ export async function sendWithFault(request: WireRequest, link: Link): Promise<A
     const hit = faults.take(() => meaningOf(request, topicName));
     return hit ? inject(request, hit, () => link.send(request), link) : link.send(request);
   }
-  // A fetch arrives before its records. It changes nothing, so its fault can wait for the reply.
+  // A fetch may arrive before its records exist. It has no side effects, so rules can be matched against its reply.
   const reply = await link.send(request);
   const hit = faults.take(() => meaningOfFetch(request, reply as Draft<ReplyBody<'Fetch'>>, topicName));
   return hit ? inject(request, hit, async () => reply, link) : reply;
@@ -55,7 +55,7 @@ async function inject(
       fired(nothing);
       return errorReply(request, fault.code, injectedMessage);
     case 'delay': {
-      // The hold begins first, so that a listener can count or release it.
+      // Start the hold before reporting it, so that a listener can count or release it.
       const held = faults.hold(fault.milliseconds);
       fired(nothing);
       if (!(await held)) throw new ConnectionLost();

@@ -27,7 +27,7 @@ export const adminRequests: Handlers<
       { topics: allowed.map(({ name }) => ({ name })), allowAutoTopicCreation: false },
       version < metadataWithIds ? ownVersions.Metadata.min : version,
     );
-    // Another party may have taken a name since the last look.
+    // Someone else may have created a topic with the same name since the last check.
     const own = reply.topics.map((topic) =>
       topic.topicId === noUuid || exchange.topics.nameOf(topic.topicId) !== null
         ? topic
@@ -80,7 +80,7 @@ export const adminRequests: Handlers<
     });
   },
 
-  /** A broker's settings are refused, because they hold the cluster's real addresses. */
+  /** Requests for broker configs are rejected, because those contain the cluster's real addresses. */
   async DescribeConfigs(request, exchange) {
     const verdicts: Verdict[] = [];
     for (const { resourceType, resourceName } of request.body.resources) {
@@ -95,7 +95,7 @@ export const adminRequests: Handlers<
   },
 };
 
-/** The port creates the topics itself: a cluster that does it on its own does not say who has caused it. */
+/** Auto-creates topics explicitly. If the cluster auto-created them, we could not prove that this run owns them. */
 async function createOnFirstUse(
   { clientId, body }: WireRequest<'Metadata'>,
   { topics }: Exchange<'Metadata'>,
@@ -118,7 +118,7 @@ async function createOnFirstUse(
   );
 }
 
-/** A client asks again after LEADER_NOT_AVAILABLE. */
+/** Maps a topic creation result to a Metadata error. LEADER_NOT_AVAILABLE makes the client retry. */
 function errorForMetadata(ofCreation: ErrorName | null): ErrorName {
   return ofCreation === null || ofCreation === 'TOPIC_ALREADY_EXISTS' ? 'LEADER_NOT_AVAILABLE' : ofCreation;
 }

@@ -10,7 +10,7 @@ export function addressText({ host, port }: Address): string {
   return `${host.includes(':') ? `[${host}]` : host}:${port}`;
 }
 
-/** `closed`: the broker has hung up. `dropped`: we have. */
+/** `closed` means that the broker closed the connection, and `dropped` that we did. */
 type FailureKind = 'unreachable' | 'closed' | 'not-kafka' | 'dropped';
 
 export class SocketFailure extends ConnectionLost {
@@ -28,7 +28,7 @@ interface Waiter {
   reject(failure: SocketFailure): void;
 }
 
-/** One connection to a real broker. It sends only what the codec has encoded, never a client's bytes. */
+/** One connection to a real broker. It sends only requests encoded by our codec, never raw client bytes. */
 export class BrokerSocket {
   readonly #socket: Socket;
   readonly #waiters: Waiter[] = [];
@@ -52,14 +52,16 @@ export class BrokerSocket {
       })
       .on('timeout', () => this.#end('unreachable', 'the connection timed out'))
       .on('error', (error: NodeJS.ErrnoException) =>
-        // With several addresses for a name, the error has only a code.
+        // If the host name resolves to several addresses, the error has a code but no message.
         this.#end(isConnected ? 'closed' : 'unreachable', error.message || String(error.code)),
       )
       .on('close', () => this.#end('closed', 'the broker closed the connection'))
       .on('data', (chunk) => this.#take(chunk));
   }
 
-  /** Rejects with `SocketFailure`. The connection ends if no reply has come after `milliseconds`. */
+  /**
+   * Sends a request, and closes the connection if no reply arrives within `milliseconds`. Rejects with `SocketFailure`.
+   */
   async send<A extends ApiName>(
     request: Omit<DraftRequest<A>, 'correlationId'>,
     milliseconds: number,

@@ -3,7 +3,7 @@ import type { ApiName, Draft, ReplyBody, RequestBody } from '../codec/messages.j
 import { addressText, BrokerSocket, SocketFailure } from './broker-socket.js';
 import { forwardLimits } from './forward-limits.js';
 
-/** The versions that the port's own requests can work with. */
+/** The API versions supported by the requests that the port itself sends. */
 export const ownVersions = {
   ApiVersions: { min: 0, max: 3 },
   InitProducerId: { min: 0, max: 4 },
@@ -45,7 +45,7 @@ export class Brokers {
     return this.addressOf(this.#controllerId);
   }
 
-  /** For null, the broker that has last answered the port. */
+  /** Returns a broker's address. For null, returns the broker that responded most recently. */
   addressOf(nodeId: number | null): Address {
     return this.#addresses.get(nodeId ?? -1) ?? this.#anyBroker;
   }
@@ -59,7 +59,7 @@ export class Brokers {
     return range !== undefined && range.min <= version && version <= range.max;
   }
 
-  /** A connection for the requests of one client. */
+  /** Opens a connection for one client's requests. */
   connect(nodeId: number | null, onEnd: () => void): BrokerSocket {
     const socket = this.#open(this.addressOf(nodeId), this.#takes === 'all', () => {
       this.#clients.delete(socket);
@@ -69,7 +69,7 @@ export class Brokers {
     return socket;
   }
 
-  /** Sends a request of the port's own. */
+  /** Sends a request on behalf of the port itself. */
   async ask<A extends OwnApi>(address: Address, api: A, body: Draft<RequestBody<A>>): Promise<ReplyBody<A>> {
     const key = addressText(address);
     const socket = this.#own.get(key) ?? this.#open(address, this.#takes !== 'nothing', () => this.#own.delete(key));
@@ -78,7 +78,7 @@ export class Brokers {
     return socket.send<A>({ api, version, clientId: 'inbox-sim', body }, forwardLimits.answerMilliseconds);
   }
 
-  /** Tries one broker after another, so the request must be one that only reads. */
+  /** Tries each broker in turn, so the request must be read-only. */
   async askAny<A extends OwnApi>(api: A, body: Draft<RequestBody<A>>): Promise<ReplyBody<A>> {
     const first = this.#anyBroker;
     let failure: unknown;
@@ -95,7 +95,7 @@ export class Brokers {
     throw failure;
   }
 
-  /** Null asks for all topics. It never creates one. */
+  /** Fetches topic metadata without auto-creating topics. Pass null for all topics. */
   async metadata(topics: Draft<RequestBody<'Metadata'>['topics']>): Promise<ReplyBody<'Metadata'>> {
     const reply = await this.askAny('Metadata', { topics, allowAutoTopicCreation: false });
     for (const broker of reply.brokers) this.remember(broker);

@@ -7,13 +7,13 @@ import { byName } from './own-topics.js';
 
 const attempts = 5;
 
-/** Removes what the run has provably created, and closes all connections. */
+/** Deletes the resources that the run provably created, and closes all connections. */
 export async function cleanUp(forwarding: Forwarding): Promise<Cleanup> {
   const { brokers, topics, groups, transactions } = forwarding;
   const removed = { topics: [] as string[], groups: [] as string[] };
   let doubtful = topics.doubtful;
   brokers.closeClients();
-  // Whatever still waits for the cluster fails then.
+  // At the deadline, closing the connections fails all pending requests.
   const deadline = setTimeout(() => brokers.close(), forwardLimits.cleanupMilliseconds);
   const removeTopics = async () => {
     const responses = await topics.delete(() => topics.live);
@@ -30,7 +30,7 @@ export async function cleanUp(forwarding: Forwarding): Promise<Cleanup> {
     return groups.names.length === 0 || !brokers.versions.has('DeleteGroups');
   };
   try {
-    // An open transaction with offsets would hold back the compaction of the cluster's own topic for them.
+    // An open transaction with offsets would block compaction of `__consumer_offsets`.
     await repeat(() => transactions.abortAll());
     await Promise.all([repeat(removeTopics), repeat(removeGroups)]);
   } finally {
@@ -47,7 +47,10 @@ export async function cleanUp(forwarding: Forwarding): Promise<Cleanup> {
   };
 }
 
-/** Until `step` says that it is done. A coordinator may be moving, or a member's last request may be under way. */
+/**
+ * Retries `step` a few times until it returns true. A coordinator may be moving, or a member's last request may be in
+ * flight.
+ */
 async function repeat(step: () => Promise<boolean>): Promise<void> {
   for (let attempt = 0; attempt < attempts; attempt++) {
     if (attempt > 0) await sleep(50 * attempt);
@@ -62,7 +65,8 @@ async function repeat(step: () => Promise<boolean>): Promise<void> {
 async function removeGroup({ brokers, groups }: Forwarding, groupId: string, removed: string[]): Promise<void> {
   const finding = await groups.inspect(groupId);
   if (finding.is !== 'own') return;
-  // A member that has an id but has not joined with it is not described, and yet keeps the group busy.
+  // DescribeGroups omits a member that received an id but has not joined with it, yet that member keeps the group in
+  // use.
   const ids = new Set([...finding.members.map(({ memberId }) => memberId), ...groups.memberIdsOf(groupId)]);
   const members = [...ids].map((memberId) => ({ memberId }));
   if (members.length > 0) await brokers.ask(finding.coordinator, 'LeaveGroup', { groupId, members });

@@ -1,21 +1,21 @@
 /**
- * - `unreachable`: a broker takes no connection or does not answer.
- * - `tls`, `sasl`: the listener wants them.
- * - `not-kafka`: another program listens there.
- * - `too-old`: the cluster cannot name topics by id, as Kafka can since 3.1.
- * - `cannot-list`: the cluster refuses to list its topics or groups.
+ * - `unreachable`: a broker refuses connections or does not respond.
+ * - `tls`, `sasl`: the listener requires TLS or SASL.
+ * - `not-kafka`: another program listens at that address.
+ * - `too-old`: the cluster does not support topic ids, which need Kafka 3.1.
+ * - `cannot-list`: the cluster rejects requests to list its topics or groups.
  */
 export type UnavailableReason = 'unreachable' | 'tls' | 'sasl' | 'not-kafka' | 'too-old' | 'cannot-list';
 
-/** The port cannot be put before this cluster. */
+/** The cluster cannot be proxied. */
 export class ClusterUnavailable extends Error {
   override readonly name = 'ClusterUnavailable';
 
   constructor(
     readonly reason: UnavailableReason,
-    /** As HOST:PORT. It may be another broker than the one that the user has named. */
+    /** The failing broker as HOST:PORT. It may differ from the broker that the user specified. */
     readonly address: string,
-    /** In English: Node's message, or the request and Kafka's error. */
+    /** Node's error message, or the request name and Kafka's error. Not localized. */
     readonly detail: string,
   ) {
     super(`${address}: ${reason}: ${detail}`);

@@ -10,7 +10,7 @@ import type { OwnTopics } from './own-topics.js';
 import type { OwnTransactions } from './own-transactions.js';
 import type { Tell, Verdict } from './verdict.js';
 
-/** What all connections to one real cluster share. */
+/** The state shared by all connections to one real cluster. */
 export interface Forwarding {
   readonly brokers: Brokers;
   readonly topics: OwnTopics;
@@ -21,7 +21,7 @@ export interface Forwarding {
   readonly tell: Tell;
 }
 
-/** One request of a client on its way to the cluster. */
+/** The context for forwarding one client request. */
 export interface Exchange<A extends ApiName> extends Forwarding {
   readonly host: PortHost;
   /** Sends the request on the client's own connection, with these fields replaced. */
@@ -36,13 +36,13 @@ export type Handler<A extends ApiName> = (
 
 export type Handlers<Names extends ApiName> = { readonly [A in Names]: Handler<A> };
 
-/** Reports the foreign names among the verdicts, and returns the verdicts. */
+/** Reports each attempt to access a topic or group that the run does not own, and returns its input. */
 export function reported({ refuse }: Pick<Exchange<ApiName>, 'refuse'>, verdicts: readonly Verdict[]) {
   for (const { foreign } of verdicts) if (foreign) refuse({ reason: 'foreign', ...foreign });
   return verdicts;
 }
 
-/** The same broker with the address of its listener at the port. */
+/** Replaces a broker's address with the address of its local proxy listener. */
 export async function atPort<Node extends Address & { readonly nodeId: number }>(
   { brokers, host }: Pick<Exchange<ApiName>, 'brokers' | 'host'>,
   node: Node,

@@ -1,17 +1,17 @@
-/** The limits of the port before a real cluster. docs/serve.md states those that a user can meet. */
+/** The limits for proxying a real cluster. docs/reference/serve.md documents those that a user can hit. */
 export const forwardLimits = {
-  /** In all topics that the run has at one time. */
+  /** The total across all of the run's existing topics. */
   partitions: 1000,
   groups: 1000,
   transactionalIds: 1000,
-  /** With the run's prefix, an id must still fit in a string of the protocol. */
+  /** An id must still fit in a protocol string after the run's prefix is added. */
   transactionalIdCharacters: 10_000,
   replyBytes: 256 * 1024 * 1024,
-  /** For a connection, and for the reply to a request of the port's own. */
+  /** The timeout for connecting, and for requests that the port itself sends. */
   answerMilliseconds: 10_000,
-  /** For the reply to a client's request, on top of the time that the request lets the broker wait. */
+  /** The timeout for a forwarded request, in addition to the wait time that the request specifies. */
   clientAnswerMilliseconds: 120_000,
-  /** How long the port trusts that a name still means the topic or group that the run has created. */
+  /** How long an ownership check for a topic or group name is cached. */
   trustMilliseconds: 1000,
   cleanupMilliseconds: 4000,
 } as const;

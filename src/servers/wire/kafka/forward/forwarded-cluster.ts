@@ -15,8 +15,8 @@ import { survey } from './survey.js';
 import type { Tell } from './verdict.js';
 
 /**
- * A real Kafka behind the port. Clients can touch only the topics and groups that they have created through it, and
- * `close` removes those. Throws `ClusterUnavailable`.
+ * Proxies a real Kafka cluster. Clients can access only the topics and groups that they created through the proxy, and
+ * `close` deletes those. Throws `ClusterUnavailable`.
  */
 export async function forwardedCluster(bootstrap: Address): Promise<Cluster> {
   const brokers = new Brokers(bootstrap);
@@ -62,7 +62,7 @@ export async function forwardedCluster(bootstrap: Address): Promise<Cluster> {
   };
 }
 
-/** Leaves the group in the member's name. If the cluster cannot be reached, the member stays. */
+/** Sends LeaveGroup on the member's behalf. If the cluster is unreachable, the member stays in the group. */
 async function expire({ brokers, groups, groupEvents }: Forwarding, { group, memberId }: GroupMember): Promise<void> {
   if (!groups.memberIdsOf(group).includes(memberId)) return;
   try {

@@ -26,7 +26,7 @@ const handlers: Handlers<ApiName> = {
   ShareGroupHeartbeat: notForwarded,
 };
 
-/** One client's connection, and its own connection to a real broker. */
+/** Forwards one client connection over a dedicated connection to a real broker. */
 export class ForwardedConnection implements ClusterConnection {
   #socket: BrokerSocket | null = null;
   #current: ApiName | null = null;
@@ -70,7 +70,7 @@ export class ForwardedConnection implements ClusterConnection {
     if (isIdle) this.hangUp();
   }
 
-  /** The reply to a request under way still shows what the cluster has done, so it gets some time to come. */
+  /** Gives an in-flight request time to finish, because its reply shows what the cluster did. */
   close(): void {
     this.#isClosed = true;
     if (this.#current === null || this.#current === 'Fetch') this.#socket?.close();
@@ -78,7 +78,10 @@ export class ForwardedConnection implements ClusterConnection {
   }
 }
 
-/** SyncGroup may wait as long as the rebalance, and does not say how long that is. */
+/**
+ * Returns the timeout for a request. SyncGroup can block for a whole rebalance, but does not carry the rebalance
+ * timeout.
+ */
 function patienceFor({ api, body }: WireRequest): number {
   const margin = forwardLimits.clientAnswerMilliseconds;
   if (api === 'Fetch') return margin + Math.max(0, body.maxWaitMs);

@@ -14,8 +14,8 @@ interface Group extends Omit<GroupView, 'members'> {
 const noBytes = new Uint8Array();
 
 /**
- * Tells what happens in the run's groups, as far as replies show it. The end of a session shows only when the leader
- * next joins, or when the member itself is turned away.
+ * Infers group events from the cluster's replies. A session timeout is detected only when the leader next joins, or
+ * when the expired member's request is rejected.
  */
 export class GroupEvents {
   readonly #groups = new Map<string, Group>();
@@ -54,7 +54,7 @@ export class GroupEvents {
       const listed = new Set(reply.members.map((member) => member.memberId));
       for (const id of members.keys()) if (!listed.has(id)) this.#drop(groupId, id, 'session-timeout');
     }
-    // A static member that comes back takes over without a rebalance.
+    // A returning static member takes over without a rebalance.
     if (state === 'Stable' ? isNew : memberId === leader) this.#change(group, state);
   }
 
@@ -69,7 +69,7 @@ export class GroupEvents {
     this.#change(group, 'Stable');
   }
 
-  /** Takes the error code of any request of a member. */
+  /** Checks the error code in the reply to any member request, to detect an expired session. */
   answered({ groupId, memberId }: { readonly groupId: string; readonly memberId: string }, errorCode: number): void {
     if (errorName(errorCode) === 'UNKNOWN_MEMBER_ID') this.removed(groupId, memberId, 'session-timeout');
   }
@@ -93,7 +93,7 @@ export class GroupEvents {
     else if (group.state !== 'PreparingRebalance') this.#change(group, 'PreparingRebalance');
   }
 
-  /** `topicId` tells the offsets of a topic from those of a deleted one with the same name. */
+  /** `topicId` distinguishes a topic from a deleted topic with the same name. */
   committed(
     clientId: string,
     group: string,

@@ -1,4 +1,4 @@
-// What the requests that name a group share.
+// Ownership checks shared by the requests that reference a group.
 
 import type { ErrorName } from '../codec/error-codes.js';
 import type { ApiName, ReplyBody, RequestBody } from '../codec/messages.js';
@@ -10,7 +10,7 @@ export type Judging = Pick<Exchange<ApiName>, 'groups' | 'topics' | 'refuse'>;
 type Options = Parameters<OwnGroups['judge']>[2];
 type Commit = RequestBody<'OffsetCommit' | 'TxnOffsetCommit'>;
 
-/** One after another, so that a long list does not flood the cluster. */
+/** Checks the groups sequentially, so that a long list does not flood the cluster. */
 export async function judgeGroups(
   exchange: Judging,
   names: readonly string[],
@@ -27,12 +27,15 @@ export async function errorFor(exchange: Judging, group: string, ifAbsent: Error
   return verdict?.error ?? null;
 }
 
-/** Without a generation, a coordinator does not look at the member id. */
+/** The coordinator ignores the member id of a commit that has no generation. */
 export function commitError(exchange: Judging, { groupId, memberId, generationIdOrMemberEpoch }: Commit) {
   return errorFor(exchange, groupId, null, generationIdOrMemberEpoch < 0 ? '' : memberId);
 }
 
-/** The offsets of a commit that the cluster has taken. The reply may also show that the member is out of its group. */
+/**
+ * Returns the offsets that the cluster accepted. Also detects from the reply whether the member was removed from its
+ * group.
+ */
 export function acceptedOffsets(
   { topics, groupEvents }: Pick<Exchange<ApiName>, 'topics' | 'groupEvents'>,
   body: Commit,

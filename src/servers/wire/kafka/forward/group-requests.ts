@@ -126,7 +126,10 @@ export const groupRequests: Handlers<
   },
 };
 
-/** The topics of an OffsetFetch. A broker does not mind one that does not exist, so that one goes to the cluster. */
+/**
+ * Splits the topics of an OffsetFetch into allowed and denied. Nonexistent topics are forwarded, because a broker
+ * accepts them.
+ */
 async function splitTopics<Topic extends NonNullable<RequestBody<'OffsetFetch'>['topics']>[number]>(
   exchange: Judging,
   topics: readonly Topic[] | null,

@@ -10,18 +10,20 @@ interface Topic {
 
 type Stored = ReplyBody<'Produce'>['responses'][number]['partitionResponses'][number];
 
-/** A broker knows the last five batches of each producer in each partition. We know this many in all. */
+/**
+ * The total number of batches remembered for duplicate detection. A broker remembers five per producer and partition.
+ */
 const rememberedBatches = 50_000;
 
-/** Tells what happens in the run's partitions, as far as replies show it. */
+/** Infers partition events from the cluster's replies. */
 export class LogEvents {
-  /** In two halves, so that the older one can be dropped whole. */
+  /** Recent batch keys in two generations, so that the older one can be dropped as a whole. */
   #batches = [new Set<string>(), new Set<string>()] as const;
   readonly #logStarts = new Map<string, number>();
 
   constructor(readonly tell: Tell) {}
 
-  /** A broker answers a repeated batch as it answered the first copy. */
+  /** Handles a Produce reply. A broker sends the same reply for a duplicate batch as for the original. */
   produced(
     clientId: string,
     topic: Topic,
@@ -51,7 +53,7 @@ export class LogEvents {
     return false;
   }
 
-  /** Takes the reply to DeleteRecords. Retention moves the start too, but no reply says when or why. */
+  /** Handles a DeleteRecords reply. Retention also moves the log start offset, but no reply shows when or why. */
   recordsDeleted({ name, topicId }: Topic, partition: number, to: number): void {
     const key = `${topicId} ${partition}`;
     const from = this.#logStarts.get(key) ?? 0;

@@ -7,14 +7,14 @@ import type { OwnTopics } from './own-topics.js';
 import type { Verdict } from './verdict.js';
 
 interface OwnGroup {
-  /** False until the cluster has shown that the run's request has created the group. */
+  /** False until the cluster confirms that this run's request created the group. */
   isProven: boolean;
-  /** The requests under way that create the group if it does not exist. */
+  /** The number of in-flight requests that would create the group if it did not exist. */
   writes: number;
   seenAt: number;
-  /** Every member id that has gone to a client of the port. */
+  /** Every member id issued to one of our clients. */
   readonly memberIds: Set<string>;
-  /** The joins without a member id that have had no reply. Each may have added a member whose id we do not know. */
+  /** Unanswered joins that had no member id. Each may have added a member whose id we do not know. */
   readonly blindJoins: Set<{ readonly clientId: string }>;
 }
 
@@ -26,11 +26,12 @@ export type Finding =
   | { readonly is: 'unknown'; readonly error: ErrorName };
 
 /**
- * A group has no id and no request that only creates it. It is the run's own if its coordinator did not have it just
- * before a client of the port joined or committed, and for as long as it has no member and no offset of another party.
+ * Tracks which groups this run owns. Groups have no unique id and no explicit create request, so ownership is inferred:
+ * the group did not exist just before one of our clients joined or committed, and it has no members or offsets from
+ * anyone else.
  */
 export class OwnGroups {
-  /** Groups that the run has written to, and can no longer call its own. */
+  /** Groups that the run wrote to but can no longer prove that it owns. */
   readonly lost = new Set<string>();
   readonly #own = new Map<string, OwnGroup>();
   readonly #foreign: Set<string>;
@@ -61,8 +62,8 @@ export class OwnGroups {
   }
 
   /**
-   * `ifAbsent` is the error for a group that does not exist. A `memberId` that the run was given needs no look at the
-   * group: another party's group would not know it.
+   * Checks whether a request may access a group. `ifAbsent` is the error for a nonexistent group. A `memberId` issued
+   * to this run skips the lookup, because a foreign group would reject that id.
    */
   async judge(
     group: string,
@@ -79,7 +80,7 @@ export class OwnGroups {
     return { error: ifAbsent ?? (this.#own.size < forwardLimits.groups ? null : 'POLICY_VIOLATION') };
   }
 
-  /** Sends a JoinGroup that `judge` has allowed. */
+  /** Sends a JoinGroup that `authorize` allowed. */
   join(
     group: string,
     { clientId, memberId }: { readonly clientId: string; readonly memberId: string },
@@ -98,7 +99,7 @@ export class OwnGroups {
     });
   }
 
-  /** Sends a commit of offsets that `judge` has allowed. */
+  /** Sends an offset commit that `authorize` allowed. */
   commit(group: string, send: () => Promise<ReplyBody<'OffsetCommit'>>): Promise<ReplyBody<'OffsetCommit'>> {
     return this.#write(group, async (own) => {
       const reply = await send();
@@ -114,7 +115,7 @@ export class OwnGroups {
     try {
       return await send(own);
     } finally {
-      // A failed request may have created the group or not. Later, we could not tell it from another party's.
+      // A failed request may still have created the group. Check now: later it would look like a foreign group.
       if (--own.writes === 0 && !own.isProven) {
         const finding = await this.inspect(group).catch(() => null);
         const isUndecided = finding === null || finding.is === 'unknown';
@@ -123,7 +124,7 @@ export class OwnGroups {
     }
   }
 
-  /** Asks the group's coordinator. All who ask meanwhile get the same finding, so none of them writes before it. */
+  /** Queries the group's coordinator. Concurrent callers share the result, so none of them writes before it arrives. */
   inspect(group: string): Promise<Finding> {
     if (this.#foreign.has(group)) return Promise.resolve({ is: 'foreign' });
     const running = this.#inspections.get(group);
@@ -155,7 +156,7 @@ export class OwnGroups {
     const { groupState, members } = described;
     if (groupState === 'Dead') {
       if (isBeingCreated) return { is: 'own', coordinator, members };
-      // DescribeGroups also says this of a group that is not of the classic protocol.
+      // DescribeGroups gives the same response for a group that does not use the classic protocol.
       const { errorCode, groups } = await this.brokers.ask(coordinator, 'ListGroups', {});
       if (errorCode !== 0) return unknown(errorCode);
       return { is: groups.some(({ groupId }) => groupId === group) ? 'foreign' : 'absent' };

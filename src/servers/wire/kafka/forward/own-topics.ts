@@ -5,7 +5,7 @@ import type { Brokers } from './brokers.js';
 import { forwardLimits } from './forward-limits.js';
 import type { Tell, Verdict } from './verdict.js';
 
-/** As in Kafka, the id counts unless it is `noUuid`. */
+/** A topic reference. As in Kafka, the id takes precedence unless it is `noUuid`. */
 export interface TopicName {
   readonly name: string | null;
   readonly topicId: string;
@@ -15,7 +15,7 @@ export interface OwnTopic {
   readonly name: string;
   readonly topicId: string;
   partitions: number;
-  /** When the cluster has last shown this id under this name. */
+  /** When the cluster last confirmed that this name has this id. */
   seenAt: number;
 }
 
@@ -29,24 +29,24 @@ const overLimit = {
   errorCode: errorNumber('POLICY_VIOLATION'),
   errorMessage: `inbox-sim creates at most ${forwardLimits.partitions} partitions in a real cluster.`,
 };
-/** After these, the cluster may have created the topic or not. */
+/** After these errors, it is unknown whether the cluster created the topic. */
 const undecided: readonly (ErrorName | null)[] = ['REQUEST_TIMED_OUT', 'UNKNOWN_SERVER_ERROR'];
 
-/** Kafka takes two names for one if they differ only in `.` and `_`. */
+/** In Kafka, two topic names collide if they differ only in `.` and `_`. */
 const unified = (name: string) => name.replaceAll('.', '_');
 
 export const byName = (name: string): TopicName => ({ name, topicId: noUuid });
 
-/** A topic is the run's own if the cluster has answered the port's CreateTopics with its id. */
+/** Tracks which topics this run owns: those whose id the cluster returned in reply to our CreateTopics. */
 export class OwnTopics {
-  /** By id, until they are deleted. */
+  /** The owned topics that still exist, keyed by id. */
   readonly #live = new Map<string, OwnTopic>();
   readonly #byName = new Map<string, OwnTopic>();
-  /** The names of all topics that the run has created, by id. */
+  /** The names of all topics that the run ever created, keyed by id. */
   readonly #created = new Map<string, string>();
-  /** The names of other parties' topics, by unified name and by id. They stay here to the end of the run. */
+  /** The names of foreign topics, keyed by normalized name and by id. Entries never expire. */
   readonly #foreign = new Map<string, string>();
-  /** The port has asked for these topics, and does not know the outcome. */
+  /** Topics whose creation has an unknown outcome. */
   readonly #doubtful = new Set<string>();
   #last: Promise<unknown> = Promise.resolve();
 
@@ -75,12 +75,15 @@ export class OwnTopics {
     return [...this.#created.values()].includes(name);
   }
 
-  /** The last that the run has created under this name or id. */
+  /** Returns the topic that the run most recently created with this name or id. */
   find({ name, topicId }: TopicName): Readonly<OwnTopic> | undefined {
     return topicId === noUuid ? this.#byName.get(name ?? '') : this.#live.get(topicId);
   }
 
-  /** Asks the cluster about the topics that it does not know, or has not seen for `trust` milliseconds. */
+  /**
+   * Checks whether a request may access these topics. Queries the cluster for those that are unknown or were last
+   * confirmed more than `maxAge` milliseconds ago.
+   */
   async judge(topics: readonly TopicName[], trust: number = forwardLimits.trustMilliseconds): Promise<Verdict[]> {
     const now = performance.now();
     const known = topics.map((topic) => this.#known(topic, now - trust));
@@ -97,7 +100,7 @@ export class OwnTopics {
   #known(topic: TopicName, seenSince: number): Verdict | undefined {
     const { name, topicId } = topic;
     const isById = topicId !== noUuid;
-    // Kafka's internal topics start like this, and a cluster creates them only when it needs them.
+    // This prefix marks Kafka's internal topics, which a cluster creates lazily.
     const internal = !isById && name?.startsWith('__') ? name : undefined;
     const foreign = this.#foreign.get(isById ? `id ${topicId}` : unified(name ?? '')) ?? internal;
     if (foreign !== undefined)
@@ -132,7 +135,10 @@ export class OwnTopics {
     }
   }
 
-  /** Only for names that `judge` has not called foreign. The cluster itself refuses a name that exists by now. */
+  /**
+   * Creates topics. Pass only names that `authorize` did not find to be foreign. The cluster rejects a name that was
+   * taken since then.
+   */
   create(topics: readonly NewTopic[], validateOnly: boolean, clientId: string): Promise<Created[]> {
     return this.#inTurn(async () => {
       const fits = this.#fitting(topics.map((topic) => Math.max(1, topic.numPartitions, topic.assignments.length)));
@@ -162,7 +168,7 @@ export class OwnTopics {
     this.tell({ kind: 'topic-created', clientId, topic: topic.name, partitions: topic.partitions });
   }
 
-  /** A broker learns of a new topic a moment after the controller has answered. */
+  /** Waits for new topics to appear in metadata. Brokers learn about them shortly after the controller replies. */
   async #waitToSee(topics: readonly TopicName[]): Promise<void> {
     for (let attempt = 0; attempt < 50; attempt++) {
       const unseen = topics.filter(({ topicId }) => this.#live.get(topicId)?.seenAt === -Infinity);
@@ -172,7 +178,7 @@ export class OwnTopics {
     }
   }
 
-  /** Which of these numbers of new partitions stay within the limit. */
+  /** Returns, for each requested partition count, whether it fits within the limit. */
   #fitting(counts: readonly number[]): boolean[] {
     let room = forwardLimits.partitions - this.live.reduce((sum, { partitions }) => sum + partitions, 0);
     return counts.map((count) => {
@@ -182,7 +188,10 @@ export class OwnTopics {
     });
   }
 
-  /** Only for topics that `judge` has just seen. `send` sends the client's CreatePartitions for some of them. */
+  /**
+   * Adds partitions to topics that `authorize` just confirmed. `send` forwards the client's CreatePartitions for a
+   * subset of them.
+   */
   grow<Topic extends { readonly name: string; readonly count: number }>(
     topics: readonly Topic[],
     validateOnly: boolean,
@@ -202,7 +211,7 @@ export class OwnTopics {
     });
   }
 
-  /** Deletes by id, so it cannot hit a topic that another party has created under the same name. */
+  /** Deletes by id, so that it cannot delete a foreign topic with the same name. */
   delete(pick: () => readonly TopicName[]): Promise<ReplyBody<'DeleteTopics'>['responses']> {
     return this.#inTurn(async () => {
       const ids = new Set(pick().flatMap((topic) => this.find(topic)?.topicId ?? []));
@@ -219,7 +228,7 @@ export class OwnTopics {
     });
   }
 
-  /** One at a time, or a look-up could take a topic that the port is creating for another party's. */
+  /** Runs operations one at a time. Otherwise a lookup could mistake a topic that we are creating for a foreign one. */
   #inTurn<Result>(work: () => Promise<Result>): Promise<Result> {
     const result = this.#last.then(work);
     this.#last = result.catch(() => {});

@@ -16,17 +16,17 @@ interface Identity {
 interface Producer {
   clientId: string;
   identity: Identity | null;
-  /** Every producer id that the cluster has given to this transactional id. */
+  /** Every producer id that the cluster assigned to this transactional id. */
   readonly producerIds: Set<number>;
-  /** Whether a request has gone to the cluster that may have begun a transaction. */
+  /** Whether a forwarded request may have started a transaction. */
   mayBeOpen: boolean;
-  /** The transaction that replies have shown, and what to do if it commits. */
+  /** The open transaction inferred from replies, and the callbacks to run if it commits. */
   open: { readonly name: TransactionName; readonly onCommit: Map<string, () => void> } | null;
 }
 
 /**
- * The run's transactional ids. A request with another party's id would fence that party, and no request deletes an id.
- * So each id gets a prefix in the cluster that only this run has.
+ * Tracks the run's transactional ids. Reusing someone else's id would fence their producer, and ids cannot be deleted,
+ * so each id is sent to the cluster with a prefix unique to this run.
  */
 export class OwnTransactions {
   readonly #prefix = `inbox-sim-${randomBytes(8).toString('hex')}-`;
@@ -50,7 +50,7 @@ export class OwnTransactions {
     return transactionalId !== '' && transactionalId.length <= forwardLimits.transactionalIdCharacters;
   }
 
-  /** Call this before InitProducerId goes to the cluster. */
+  /** Call this before forwarding InitProducerId. */
   register(transactionalId: string, clientId: string): ErrorName | null {
     if (!this.isValid(transactionalId)) return 'INVALID_REQUEST';
     if (this.#producers.has(transactionalId)) return null;
@@ -65,7 +65,9 @@ export class OwnTransactions {
     return null;
   }
 
-  /** Call this before any other request goes there. An older broker does not check the producer id of a write. */
+  /**
+   * Call this before forwarding any other transactional request. Older brokers do not check the producer id of a write.
+   */
   admit(transactionalId: string, producerId: number): ErrorName | null {
     const producer = this.#producers.get(transactionalId);
     if (!producer?.producerIds.has(producerId)) return 'INVALID_PRODUCER_ID_MAPPING';
@@ -73,7 +75,7 @@ export class OwnTransactions {
     return null;
   }
 
-  /** Takes the reply to InitProducerId. */
+  /** Handles an InitProducerId reply. */
   initialized(
     transactionalId: string,
     clientId: string,
@@ -103,7 +105,10 @@ export class OwnTransactions {
     return identity?.producerId === producerId && identity.producerEpoch === producerEpoch;
   }
 
-  /** The transaction into which the cluster has just taken something. `onCommit` replaces one with the same key. */
+  /**
+   * Records an accepted transactional write and returns its transaction. `onCommit` replaces any callback with the same
+   * key.
+   */
   wrote(transactionalId: string, onCommit?: readonly [key: string, act: (name: TransactionName) => void]) {
     const producer = this.#producers.get(transactionalId);
     if (!producer?.identity) return undefined;
@@ -143,7 +148,10 @@ export class OwnTransactions {
     return !(await Promise.all(ids.map((id) => this.abort(id)))).includes(false);
   }
 
-  /** Takes the id as a new producer would. Returns false if the cluster has not taken the request. */
+  /**
+   * Aborts by claiming the transactional id, as a new producer would. Returns false if the cluster did not accept the
+   * request.
+   */
   async abort(transactionalId: string): Promise<boolean> {
     const key = this.inCluster(transactionalId);
     try {

@@ -12,7 +12,7 @@ import { sendAllowed } from './verdict.js';
 
 type ProducedTopics = RequestBody<'Produce'>['topicData'];
 
-/** A request with another replica id would pass for a follower's, and could move the high watermark. */
+/** The replica id of a consumer. Any other id would be treated as a follower, and could advance the high watermark. */
 const consumer = -1;
 const produceById = 13;
 
@@ -83,8 +83,9 @@ export const recordRequests: Handlers<'Produce' | 'Fetch' | 'ListOffsets' | 'Off
   };
 
 /**
- * Names the topics by id if the cluster can take that, whatever the client's version; but a transaction keeps its
- * version, which chooses its protocol. Asks for a reply even with acks=0, because only the reply shows the offset.
+ * Forwards a Produce using topic ids if the cluster supports them, regardless of the client's version. A transactional
+ * request keeps its version, which selects the transaction protocol. Requests a reply even with acks=0, because only
+ * the reply contains the offset.
  */
 async function produce(
   request: WireRequest<'Produce'>,
@@ -126,7 +127,7 @@ async function produce(
   return { ...reply, responses, nodeEndpoints };
 }
 
-/** By topic id and partition. A broker takes exactly one batch for a partition. */
+/** Decodes the batches, keyed by topic id and partition. A broker accepts exactly one batch per partition. */
 async function batchesOf(topics: ProducedTopics, maxUnpackedBytes: number): Promise<Map<string, RecordBatch>> {
   const batches = new Map<string, RecordBatch>();
   let room = maxUnpackedBytes;

@@ -7,7 +7,7 @@ import { addressText, SocketFailure } from './broker-socket.js';
 import { type Brokers, type OwnApi, ownVersions } from './brokers.js';
 import { ClusterUnavailable } from './cluster-unavailable.js';
 
-/** What the cluster had before the run. */
+/** The topics and groups that existed before the run. */
 export interface Survey {
   readonly topics: ReplyBody<'Metadata'>['topics'];
   readonly groups: readonly string[];
@@ -17,13 +17,15 @@ export interface Survey {
 const ownSoftware = { clientSoftwareName: 'inbox-sim', clientSoftwareVersion: '1' };
 const newestTransactionVersion = 2;
 
-/** The port itself refuses these. */
+/** The port rejects these requests itself. */
 const neverForwarded: readonly ApiName[] = ['SaslHandshake', 'ConsumerGroupHeartbeat', 'ShareGroupHeartbeat'];
 
-/** Without DeleteGroups the run's groups stay, and the cleanup says so. */
+/**
+ * APIs that the cluster may lack. Without DeleteGroups, the run's groups are left behind and reported during cleanup.
+ */
 const optional: readonly ApiName[] = ['SaslHandshake', 'DeleteGroups', 'InitProducerId'];
 
-/** Learns the brokers and their versions, and lists topics and groups. Throws `ClusterUnavailable`. */
+/** Discovers the brokers and their API versions, and lists topics and groups. Throws `ClusterUnavailable`. */
 export async function survey(brokers: Brokers): Promise<Survey> {
   try {
     await agreeOnVersions(brokers, brokers.addressOf(null));
@@ -51,7 +53,7 @@ function cannotList(address: Address, detail: string): ClusterUnavailable {
   return new ClusterUnavailable('cannot-list', addressText(address), detail);
 }
 
-/** Narrows the versions to those that this broker has too. */
+/** Narrows the API versions to those that this broker also supports. */
 async function agreeOnVersions(brokers: Brokers, address: Address): Promise<void> {
   const { apiKeys } = await brokers.ask(address, 'ApiVersions', ownSoftware);
   const known = brokers.versions.size > 0 ? brokers.versions : codecVersions();
@@ -76,7 +78,10 @@ function codecVersions(): Cluster['versions'] {
   return new Map(names.map((api) => [api, { min: apis[api].minVersion, max: apis[api].maxVersion }]));
 }
 
-/** A listener that wants SASL answers ApiVersions and hangs up at the next request. One that wants TLS does at once. */
+/**
+ * Determines why a connection failed. A SASL listener answers ApiVersions and disconnects on the next request. A TLS
+ * listener disconnects immediately.
+ */
 async function diagnose(brokers: Brokers, { kind, address }: SocketFailure): Promise<ClusterUnavailable['reason']> {
   if (kind === 'unreachable') return kind;
   const handshake = await brokers.ask(address, 'SaslHandshake', { mechanism: '' }).catch(() => null);
@@ -84,7 +89,7 @@ async function diagnose(brokers: Brokers, { kind, address }: SocketFailure): Pro
   return errorName(handshake.errorCode) === 'UNSUPPORTED_SASL_MECHANISM' ? 'sasl' : 'cannot-list';
 }
 
-/** An alert about the handshake, or a certificate that we do not trust, is an answer in TLS too. */
+/** Probes for TLS. A handshake alert or an untrusted certificate also counts as a TLS response. */
 function speaksTls({ host, port }: Address): Promise<boolean> {
   const socket = connect({ host, port, timeout: 2000 });
   return new Promise<boolean>((resolve) => {

@@ -7,7 +7,7 @@ import { acceptedOffsets, commitError, errorFor } from './group-guard.js';
 import { byName } from './own-topics.js';
 import { sendAllowed } from './verdict.js';
 
-/** With the current epoch, these say that the coordinator has aborted the transaction by itself. */
+/** If the producer's epoch is current, these errors mean that the coordinator aborted the transaction. */
 const timeoutErrors: readonly (ErrorName | null)[] = ['INVALID_PRODUCER_EPOCH', 'INVALID_TXN_STATE', 'PRODUCER_FENCED'];
 
 export const transactionRequests: Handlers<
@@ -23,7 +23,7 @@ export const transactionRequests: Handlers<
     return reply;
   },
 
-  /** As in Kafka, one refused topic keeps all from being added. */
+  /** As in Kafka, if one topic is rejected, none is added. */
   async AddPartitionsToTxn(request, exchange) {
     const { transactions, topics, send } = exchange;
     const { v3AndBelowTransactionalId: id, v3AndBelowProducerId: producerId, v3AndBelowTopics: asked } = request.body;

@@ -7,7 +7,7 @@ import type { ApiName, Draft, ReplyBody, RequestBody } from '../codec/messages.j
 /** Reports a change in the cluster. */
 export type Tell = (change: Parameters<Emit>[0]) => void;
 
-/** Whether the part of a request that names one topic or group may go to the cluster. It may if `error` is null. */
+/** Whether the part of a request for one topic or group may be forwarded. It is allowed if `error` is null. */
 export interface Verdict {
   readonly error: ErrorName | null;
   readonly foreign?: { readonly what: 'topic' | 'group'; readonly name: string };
@@ -16,8 +16,8 @@ export interface Verdict {
 type Lists = Readonly<Record<PropertyKey, readonly unknown[] | undefined>>;
 
 /**
- * Gives `send` only the allowed items of the request's `list`, and adds an error for each other item to the reply's
- * `replyList`, as a broker with ACLs does. There is one verdict for each item.
+ * Passes only the allowed items of the request's `list` to `send`, and adds an error to the reply's `replyList` for
+ * each denied item, like a broker with ACLs. Expects one decision per item.
  */
 export async function sendAllowed<A extends ApiName, List extends keyof RequestBody<A>>(
   request: { readonly api: A; readonly body: RequestBody<A> },

@@ -7,7 +7,7 @@ import { errorNumber } from '../codec/error-codes.js';
 import { type ApiName, type Draft, noUuid, type ReplyBody, type RequestBody } from '../codec/messages.js';
 import type { Refusal } from '../port-event.js';
 
-/** What the conversion of one request has at hand. */
+/** The context for converting one request. */
 export interface Exchange {
   readonly version: number;
   readonly host: Pick<PortHost, 'address' | 'limits' | 'listenerFor'>;
@@ -16,7 +16,7 @@ export interface Exchange {
   refused(refusal: Refusal): void;
 }
 
-/** Turns a request of any version into the broker's plain data, and the broker's reply back. */
+/** Converts a request of any version to the simulated broker's format, and converts the reply back. */
 export type Converter<A extends ApiName> = (body: RequestBody<A>, exchange: Exchange) => Promise<Draft<ReplyBody<A>>>;
 
 export function numbered<Part extends { readonly errorCode: ErrorCode }>(
@@ -29,19 +29,21 @@ export function numberedByTopic<Fields extends { readonly errorCode: ErrorCode }
   return topics.map(({ name, partitions }) => ({ name, partitions: partitions.map(numbered) }));
 }
 
-/** New versions give a topic's id in place of its name. An unknown id becomes a name that no topic can have. */
+/**
+ * Newer versions identify a topic by id. An unknown id resolves to the empty string, which is never a valid topic name.
+ */
 export function nameOf({ topics }: Exchange, name: string, topicId: string): string {
   return topicId === noUuid ? name : (topics.topicName(topicId) ?? '');
 }
 
-/** The error for a partition of a topic that the request may have named by its id. */
+/** Returns a partition's error code, accounting for a topic that was requested by an unknown id. */
 export function errorFor({ topics }: Exchange, topicId: string, error: ErrorCode): number {
   const isUnknownId =
     error === 'UNKNOWN_TOPIC_OR_PARTITION' && topicId !== noUuid && topics.topicName(topicId) === null;
   return errorNumber(isUnknownId ? 'UNKNOWN_TOPIC_ID' : error);
 }
 
-/** For bytes that the broker keeps: a view would keep the whole request alive. */
+/** Copies bytes that the broker will store. A view would keep the whole request in memory. */
 export function copyOf(bytes: Uint8Array): Uint8Array {
   return new Uint8Array(bytes);
 }

@@ -1,10 +1,10 @@
-// The requests of a group's members and observers.
+// Converters for group membership and group inspection requests.
 
 import { errorNumber } from '../codec/error-codes.js';
 import { type Converter, copyOf, numbered } from './exchange.js';
 import { authorizedOperations } from './nodes.js';
 
-/** Before this version, one member leaves, and its error is that of the request. */
+/** Before this version, LeaveGroup has a single member, whose error is returned at the top level. */
 const leavesInBatches = 3;
 
 export const joinGroup: Converter<'JoinGroup'> = async (body, { ask }) => {

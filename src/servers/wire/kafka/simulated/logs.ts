@@ -1,4 +1,4 @@
-// The requests that read and trim logs.
+// Converters for the requests that read and trim logs.
 
 import { present } from '../../../../common/base/assert.js';
 import { isolationLevels } from '../../../kafka/protocol/fetch.js';

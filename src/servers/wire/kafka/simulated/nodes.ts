@@ -1,5 +1,5 @@
-// The first node coordinates everything, and leads the topics with one replica. Every node answers every request, and
-// a stopped one is still listed, so a client loses no connection.
+// The first node is the coordinator for everything, and the leader of unreplicated topics. Every node answers every
+// request, and stopped nodes are still listed, so clients never lose a connection.
 
 import { nodeId } from '../../../kafka/protocol/describe-configs.js';
 import { errorNumber } from '../codec/error-codes.js';
@@ -9,7 +9,7 @@ import { type Converter, type Exchange, numbered } from './exchange.js';
 const clusterId = 'inbox-sim-kafka-brokeQ';
 const endpointTypes = { broker: 1, controller: 2 };
 
-/** What a client may do where there are no ACLs: every operation of the resource, as bits (`AclEntry`). */
+/** Bit masks of the operations allowed without ACLs, which is all operations for each resource type (`AclEntry`). */
 const operations = {
   topic: bitsOf(3, 4, 5, 6, 7, 8, 10, 11),
   group: bitsOf(3, 6, 8, 10, 11),
@@ -53,7 +53,9 @@ export const metadata: Converter<'Metadata'> = async (body, exchange) => {
   };
 };
 
-/** Each further node needs an address of its own: kafkajs takes nodes at one address for one, and drops records. */
+/**
+ * Lists the nodes. Each needs its own address: kafkajs treats nodes with the same address as one, and drops records.
+ */
 function nodesOf({ topics, host }: Exchange) {
   const ids = Array.from({ length: topics.nodeCount }, (_, index) => nodeId + index);
   return Promise.all(

@@ -1,11 +1,13 @@
-// The requests that write and read committed offsets.
+// Converters for the requests that commit and fetch offsets.
 
 import { present } from '../../../../common/base/assert.js';
 import { errorNumber } from '../codec/error-codes.js';
 import { noUuid, type RequestBody } from '../codec/messages.js';
 import { type Converter, type Exchange, errorFor, nameOf, numbered, numberedByTopic } from './exchange.js';
 
-/** Older clients know no GROUP_ID_NOT_FOUND in the reply to a commit, and get ILLEGAL_GENERATION. */
+/**
+ * Before this version, clients do not expect GROUP_ID_NOT_FOUND in a commit reply, and get ILLEGAL_GENERATION instead.
+ */
 const knowsMissingGroup = 9;
 /** Before this version, a request asks about one group. */
 const fetchesInBatches = 8;
@@ -51,7 +53,7 @@ export const offsetFetch: Converter<'OffsetFetch'> = async (body, exchange) => {
   };
 };
 
-/** The topics to ask the broker about, and the answers for the ids that no topic has. */
+/** Splits the requested topics into those to pass to the broker, and error replies for unknown topic ids. */
 function byKnownNames(asked: RequestBody<'OffsetFetch'>['groups'][number]['topics'], exchange: Exchange) {
   const named = asked?.map((topic) => ({ ...topic, name: nameOf(exchange, topic.name, topic.topicId) }));
   const isUnknown = ({ name, topicId }: { name: string; topicId: string }) => name === '' && topicId !== noUuid;

@@ -6,13 +6,13 @@ import { errorNumber } from '../codec/error-codes.js';
 import { decodeToKeep } from '../codec/kept-batches.js';
 import { type Converter, type Exchange, errorFor, nameOf } from './exchange.js';
 
-/** What the records of one request may still take when they are unpacked and parsed. */
+/** The remaining budget for decompressing and parsing one request's records. */
 interface Budget {
   bytes: number;
   items: number;
 }
 
-/** A partition with a broken batch fails alone, and the broker gets the others. */
+/** An invalid batch fails only its own partition. The other partitions are passed to the broker. */
 export const produce: Converter<'Produce'> = async ({ transactionalId, acks, timeoutMs, topicData }, exchange) => {
   const budget = { bytes: exchange.host.limits.unpackedBytes, items: maxBatchItems };
   const topics = [];

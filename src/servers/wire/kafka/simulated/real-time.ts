@@ -1,19 +1,19 @@
 import type { Instant } from '../../../../common/base/time.js';
 import type { Broker } from '../../../kafka/broker/broker.js';
 
-/** Node fires a longer timer at once, and the system's clock may be set meanwhile. */
+/** Caps the sleep, because Node fires very long timers immediately, and the system clock may be changed. */
 const longestSleep = 60_000;
 
-/** After a tick, the next one waits this many times as long as it took, within these bounds in milliseconds. */
+/** The pause after a tick is `factor` times the tick's duration, clamped to these bounds in milliseconds. */
 const rest = { factor: 10, least: 2, most: 100 };
 
 /**
- * Runs the broker's timers on the system's clock, with one timer of Node. A tick looks at every partition and group,
- * so it does not follow each request: the broker's timers may fire a rest late, as a real broker's may.
+ * Drives the broker's timers from the system clock with a single Node timer. A tick scans every partition and group, so
+ * ticks are throttled rather than run for every request. Timers may therefore fire slightly late, as on a real broker.
  */
 export class RealTime {
   #timer: NodeJS.Timeout | undefined;
-  /** On the clock of `performance`, which is never set back. */
+  /** Measured on the monotonic `performance` clock. */
   #restsUntil = 0;
   #wakesAt = Number.POSITIVE_INFINITY;
 
@@ -27,7 +27,7 @@ export class RealTime {
     this.#wakeBy(0);
   }
 
-  /** Lets `work` use the broker at the current time. */
+  /** Runs `work` against the broker, passing the current time. */
   run(work: (now: Instant) => void): void {
     if (performance.now() >= this.#restsUntil) this.#tick();
     try {

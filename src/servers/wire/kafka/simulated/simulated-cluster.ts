@@ -52,7 +52,10 @@ const converters: { readonly [A in ApiName]?: Converter<A> } = {
   TxnOffsetCommit: txnOffsetCommit,
 };
 
-/** The broker as a cluster, on the system's clock. Events that it already holds are reported too. */
+/**
+ * Wraps the simulated broker as a `Cluster` that runs on the system clock. Events that the broker already queued are
+ * also reported.
+ */
 export function simulatedCluster(broker: Broker): Cluster {
   return new SimulatedCluster(broker);
 }
@@ -73,7 +76,7 @@ class SimulatedCluster implements Cluster {
   readonly #time: RealTime;
   #attachedTo: PortHost | undefined;
   #isClosed = false;
-  /** Whether the broker has had no memory for a part of the current request. */
+  /** Whether the broker hit its memory limit during the current request. */
   #wasFull = false;
 
   constructor(broker: Broker) {

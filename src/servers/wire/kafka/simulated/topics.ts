@@ -1,4 +1,4 @@
-// The requests that manage topics.
+// Converters for topic administration requests.
 
 import { configSources } from '../../../kafka/protocol/describe-configs.js';
 import { noUuid } from '../codec/messages.js';
@@ -30,7 +30,7 @@ export const createPartitions: Converter<'CreatePartitions'> = async (body, { as
   results: (await ask('CreatePartitions', body)).results.map(numbered),
 });
 
-/** Synonyms are the places that a value could come from. Here a value that was set has just one. */
+/** Synonyms list the possible sources of a config value. Here, an explicitly set value has exactly one. */
 export const describeConfigs: Converter<'DescribeConfigs'> = async (body, { ask }) => ({
   results: (await ask('DescribeConfigs', body)).results.map((result) => ({
     ...numbered(result),

@@ -1,10 +1,10 @@
-// The requests of a transactional producer that differ from the broker's plain data.
+// Converters for the transactional requests whose wire format differs from the simulated broker's.
 
 import { present } from '../../../../common/base/assert.js';
 import { errorNumber } from '../codec/error-codes.js';
 import { type Converter, errorFor, nameOf } from './exchange.js';
 
-/** Older clients know no GROUP_ID_NOT_FOUND in this reply, and get ILLEGAL_GENERATION. */
+/** Before this version, clients do not expect GROUP_ID_NOT_FOUND in this reply, and get ILLEGAL_GENERATION instead. */
 const knowsMissingGroup = 6;
 
 export const addPartitionsToTxn: Converter<'AddPartitionsToTxn'> = async (body, { ask }) => {

@@ -1,7 +1,10 @@
 import type { ArmedFaults, WireFault, WireRule } from '../../armed-faults.js';
 import type { SlotState } from './slot.js';
 
-/** Picks a request that confirms a transaction to a slot. An error ends the session, as at a shutdown, whatever its code. */
+/**
+ * Injects a fault into a request that confirms a transaction to a replication slot. An error fault terminates the
+ * session, as in a shutdown, regardless of its code.
+ */
 export interface ConfirmRule extends WireRule<SlotState> {
   readonly fault: WireFault<string>;
 }

@@ -1,12 +1,13 @@
-// The JDBC driver lists no tables of a catalog whose name is not `current_catalog`, and Debezium asks for the name in its
-// config. Its snapshot would be empty. Other clients take the name from the server, and so must keep getting the real one.
+// Debezium lists tables using the database name from its config, and the JDBC driver returns none unless that name
+// equals `current_catalog`, so the snapshot would be empty. Debezium is therefore shown the name that it asked for.
+// Other clients read the name from the server, and must keep seeing the real one.
 
 import { tokensOf } from '../../../postgres/sql/lexer.js';
 import { literal } from '../../../postgres/sql/quote.js';
 import { isOperator, isWord } from '../../../postgres/sql/split.js';
 import { askedDatabaseSetting } from './slot-sql.js';
 
-/** The name that this session must get for its database; null for the real one. */
+/** Returns the database name to show to this session, or null to show the real name. */
 export function shownDatabaseOf(parameters: ReadonlyMap<string, string>): string | null {
   const isDebezium = parameters.get('application_name')?.startsWith('Debezium ');
   return (isDebezium && parameters.get(askedDatabaseSetting)) || null;

@@ -1,4 +1,4 @@
-// A slot belongs to the whole server, and every schedule wants the same name. So each database has a prefix for its slots.
+// Slot names are server-wide, and every schedule uses the same name, so each database gets its own slot name prefix.
 
 import { createHash } from 'node:crypto';
 import { headerBytes, typeOf } from '../../../postgres/framing.js';
@@ -19,19 +19,22 @@ export function slotPrefix(database: string): string {
   return createHash('md5').update(database).digest('hex').slice(0, prefixLength);
 }
 
-/** A command of the replication protocol that names a slot. */
+/** A replication protocol command that references a slot. */
 export interface SlotCommand {
-  /** What the server gets. */
+  /** The rewritten command to send to the server. */
   readonly text: string;
-  /** As the client knows it. */
+  /** The slot name as the client sees it. */
   readonly slot: string;
-  /** The names and values that START_REPLICATION gives the output plugin, in turns. Null for any other command. */
+  /** The output plugin options of START_REPLICATION, as alternating names and values. Null for other commands. */
   readonly options: readonly string[] | null;
 }
 
 const slotCommands = ['create', 'drop', 'read', 'alter'].map((verb) => `${verb}_replication_slot`);
 
-/** Null for SQL, whose functions add the prefix themselves. @throws Refused */
+/**
+ * Returns null for ordinary SQL, where the slot functions add the prefix themselves.
+ * @throws ConnectionRejected
+ */
 export function slotCommandOf(text: string, prefix: string): SlotCommand | null {
   const tokens = [...tokensOf(text)].filter(({ kind }) => kind !== 'comment');
   const starts = isWord(tokens[0], 'start_replication') && isWord(tokens[1], 'slot');
@@ -49,7 +52,7 @@ function optionsOf(tokens: readonly Token[]): string[] {
   return tokens.flatMap((token, at) => (token.kind === 'string' ? [tokens[at - 1]?.value ?? '', token.value] : []));
 }
 
-/** Takes the prefix out of an error, or out of the row that begins with the name of a new slot. */
+/** Removes the prefix from an error, or from the result row that starts with a new slot's name. */
 export function withoutPrefix(message: Buffer, prefix: string): Buffer {
   if (typeOf(message) === 'E') {
     const text = message.toString('latin1', headerBytes);

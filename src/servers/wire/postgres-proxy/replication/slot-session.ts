@@ -27,18 +27,20 @@ interface Ends extends Pick<CommitSession, 'cut' | 'endWith'> {
   hasEnded(): boolean;
 }
 
-/** Where the parts of a CopyData message begin. The server's position is the first part of both of its messages. */
+/** Byte offsets within a CopyData message. Both server message types start with the WAL position. */
 const at = { kind: headerBytes, position: headerBytes + 1, flushed: headerBytes + 9, change: headerBytes + 25 };
 
-/** The server answers a status update with nothing, so we ask it for so long whether it has taken one. */
+/** How long to poll the server for the confirmed position. The server does not acknowledge status updates. */
 const confirmMilliseconds = 5000;
 
-/** What one session does with slots, through the replication protocol or through the functions of slot-sql.ts. */
+/** Tracks one session's use of slots, through the replication protocol or the functions in slot-sql.ts. */
 export class SlotSession {
   readonly #prefix: string;
   #command: SlotCommand | null = null;
   #streamed: Slot | undefined;
-  /** A function that is confirming. Its `slot` is null if the position confirms no transaction. */
+  /**
+   * The function call that is currently confirming a position. `slot` is null if the position confirms no transaction.
+   */
   #call: { readonly ticket: string; readonly slot: Slot | null; readonly rule: ConfirmRule | null } | null = null;
 
   constructor(
@@ -49,7 +51,10 @@ export class SlotSession {
     this.#prefix = slotPrefix(host.upstream.database);
   }
 
-  /** What the server gets in place of the request. @throws Refused */
+  /**
+   * Rewrites a request for the server.
+   * @throws ConnectionRejected
+   */
   request(message: Buffer): Buffer {
     if (!this.isReplication || typeOf(message) !== 'Q') return message;
     this.#command = slotCommandOf(message.toString('latin1', headerBytes, message.length - 1), this.#prefix);
@@ -62,7 +67,7 @@ export class SlotSession {
     return this.#streamed.advances(message.readBigUInt64BE(at.flushed));
   }
 
-  /** Returns whether the session goes on. */
+  /** Forwards a confirmation, and returns whether the session is still open. */
   async confirm(message: Buffer, send: () => Promise<void>): Promise<boolean> {
     const { slots } = this.host;
     const [slot, position] = [this.#streamed, message.readBigUInt64BE(at.flushed)];
@@ -82,12 +87,12 @@ export class SlotSession {
     return this.#streamed !== undefined;
   }
 
-  /** Whether a row of the server may have the name of a slot. */
+  /** Whether result rows may contain a slot name. */
   get readsRows(): boolean {
     return this.#command !== null;
   }
 
-  /** What the client gets in place of the reply. */
+  /** Rewrites a reply for the client. */
   async reply(message: Buffer): Promise<Buffer> {
     const type = typeOf(message);
     if (type === 'W' && this.#command?.options) {
@@ -101,7 +106,7 @@ export class SlotSession {
     return mayName ? withoutPrefix(message, this.#prefix) : message;
   }
 
-  /** Also call it when the backend has gone. */
+  /** Must also be called when the backend exits. */
   endCommand(): void {
     this.#countStream(-1);
     [this.#command, this.#streamed] = [null, undefined];
@@ -159,7 +164,7 @@ export class SlotSession {
     return call;
   }
 
-  /** Injects a fault of the request. Returns the rule that has picked it, unless that has ended the session. */
+  /** Injects any request fault. Returns the matching rule, or `ended` if the fault closed the session. */
   async #before(slot: Slot): Promise<ConfirmRule | null | 'ended'> {
     const { faults } = this.host.slots;
     const rule = faults.take(() => slot.state)?.rule ?? null;
@@ -177,7 +182,10 @@ export class SlotSession {
     return 'ended';
   }
 
-  /** The position has lasted. Injects a fault of the reply, and returns whether the session goes on. */
+  /**
+   * Call this once the server has stored the position. Injects any reply fault, and returns whether the session is
+   * still open.
+   */
   async #after(slot: Slot, position: bigint, rule: ConfirmRule | null): Promise<boolean> {
     const { slots, report } = this.host;
     slot.confirmed(position);

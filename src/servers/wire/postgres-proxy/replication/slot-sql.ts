@@ -1,17 +1,17 @@
-// A slot's name may be a parameter, or be computed inside a function, so the proxy cannot rewrite it in SQL. Instead, each
-// database of a throw-away server has its own versions of PostgreSQL's slot functions and views. They add the prefix, tell
-// the proxy what the client reads, and ask it before they confirm a position.
+// A slot name may be a parameter or be computed inside a function, so the proxy cannot rewrite it in SQL. Instead, each
+// database on a temporary server gets wrappers for PostgreSQL's slot functions and views. They add the prefix, notify
+// the proxy of what the client reads, and wait for its permission before confirming a position.
 
 import { awaitTicket, gateCodes, keySetting } from '../gate-sql.js';
 import { longestSlotName, prefixLength, slotPrefixSql, tooLongName } from './slot-names.js';
 
-/** The startup parameter with the database that the client has asked for. */
+/** The startup parameter that carries the database name requested by the client. */
 export const askedDatabaseSetting = 'inbox_sim.database';
 
-/** So much of a decoded change tells whether it begins or ends a transaction. */
+/** Enough bytes of a decoded change to determine whether it begins or ends a transaction. */
 const headBytes = 32;
 
-/** The INFO messages of the functions. Positions are in PostgreSQL's text form. */
+/** The INFO messages that the wrapper functions send. Positions are LSNs in text form. */
 export type SlotNotice =
   | readonly ['read', slot: string, confirmed: string | null, options: readonly string[]]
   | readonly ['change', slot: string, position: string, hexHead: string]
@@ -24,8 +24,9 @@ const isOfProxy = `coalesce(current_setting('${keySetting}', true), '') <> ''`;
 const tell = (...parts: string[]) => `PERFORM inbox_sim_tell(json_build_array(${parts.join(', ')}))`;
 
 /**
- * How far a function may decode without waiting. The WAL writer flushes whole pages, so the flushed WAL may end inside a
- * record of an open transaction, in any database. The decoder would wait for its rest, which can take 15 s and longer.
+ * Returns the LSN up to which decoding will not block. The WAL writer flushes whole pages, so the flushed WAL may end
+ * in the middle of a record from an open transaction in any database. The decoder would wait for the rest of that
+ * record, which can take 15 s or more.
  */
 const readable = `CREATE FUNCTION pg_catalog.inbox_sim_readable() RETURNS pg_lsn SECURITY DEFINER ${plpgsql} AS $$
   DECLARE flushed pg_lsn := pg_current_wal_flush_lsn(); BEGIN
@@ -33,7 +34,7 @@ const readable = `CREATE FUNCTION pg_catalog.inbox_sim_readable() RETURNS pg_lsn
     RETURN pg_switch_wal();
   END $$`;
 
-/** The tickets lie far above the ids that transactions get on a new server. */
+/** Ticket numbers are far above the transaction ids of a new server, to avoid collisions. */
 const helpers = `CREATE FUNCTION pg_catalog.inbox_sim_slot(slot name) RETURNS name STRICT ${plpgsql} AS $$ BEGIN
     IF length(slot) > ${longestSlotName} THEN RAISE name_too_long USING MESSAGE = '${tooLongName}'; END IF;
     RETURN ${slotPrefixSql} || slot;
@@ -58,7 +59,7 @@ const helpers = `CREATE FUNCTION pg_catalog.inbox_sim_slot(slot name) RETURNS na
 
 const tellConfirmed = (slot: string) => tell("'confirmed'", slot, `inbox_sim_position(${slot})`);
 
-/** A `get` confirms what it reads, so it first peeks at that. */
+/** A `get` confirms the changes that it reads, so the wrapper peeks at them first. */
 function changesBody(verb: 'peek' | 'get', form: 'changes' | 'binary_changes'): string {
   const call = (which: string) =>
     `SELECT * FROM inbox_sim_pg_logical_slot_${which}_${form}(inbox_sim_slot(slot_name), upto, upto_nchanges, VARIADIC options)`;
@@ -77,7 +78,7 @@ function changesBody(verb: 'peek' | 'get', form: 'changes' | 'binary_changes'): 
 
 const named = (call: string) => `SELECT substr(slot_name, ${prefixLength + 1})::name, lsn FROM inbox_sim_${call}`;
 
-/** `%1$s` stands for the arguments from the third on, which differ between versions of PostgreSQL. */
+/** `%1$s` expands to the third and later arguments, which differ between PostgreSQL versions. */
 const sqlBodies = {
   pg_create_logical_replication_slot: named('pg_create_logical_replication_slot(inbox_sim_slot($1), $2%1$s)'),
   pg_copy_logical_replication_slot: named(
@@ -90,7 +91,7 @@ const sqlBodies = {
     SELECT $1, inbox_sim_position($1)`,
 };
 
-/** Each overload gets a new name, and a function with the old name and arguments takes its place. */
+/** Renames each overload, and creates a wrapper with the original name and arguments. */
 function replaceFunction(name: string, language: string, body: string): string {
   return `DO $do$ DECLARE old record; BEGIN
     FOR old IN SELECT *, pg_get_function_arguments(oid) AS arguments FROM pg_proc WHERE proname = '${name}' LOOP
@@ -103,7 +104,10 @@ function replaceFunction(name: string, language: string, body: string): string {
   END $do$`;
 }
 
-/** A client looks for its slot by the name under which it knows the database, unless it lets the server name it. */
+/**
+ * A client looks up its slot by the database name that it connected with, unless its query asks the server for the
+ * name.
+ */
 const shownDatabase = `CASE WHEN current_query() ~* 'current_(database|catalog)' THEN database
   ELSE coalesce(current_setting('${askedDatabaseSetting}', true)::name, database) END AS database`;
 
@@ -123,7 +127,7 @@ function replaceView(name: string): string {
   INSERT INTO pg_init_privs SELECT oid, tableoid, 0, 'i', relacl FROM pg_class WHERE oid = '${name}'::regclass`;
 }
 
-/** For a superuser, once in each new database. Its copies inherit all of it. */
+/** Run this as a superuser, once in each new database. Databases cloned from it inherit everything. */
 export const slotSql = [
   'SET LOCAL allow_system_table_mods = on; SET LOCAL check_function_bodies = off',
   ...['pg_replication_slots', 'pg_stat_replication_slots'].map(replaceView),

@@ -1,39 +1,44 @@
 import type { RowChange } from '../../../../common/model/sql.js';
 
-/** What a relay has yet to do with one logical slot. */
+/** A relay's progress on one logical replication slot. */
 export interface SlotState {
-  /** Its name on the server, and as the client knows it. */
+  /** The slot name on the server. `name` is the name that the client sees. */
   readonly id: string;
   readonly name: string;
-  /** Its publications, or else its output plugin. Unlike the name, a service keeps this from run to run. */
+  /**
+   * The slot's publications, or else its output plugin. Unlike the slot name, this is stable across runs of a service.
+   */
   readonly source: string;
-  /** The tables that its publications name. Empty if it has all tables. */
+  /** The tables listed in the publications. Empty if the slot receives all tables. */
   readonly tables: readonly string[];
-  /** The transactions with changes for it that are not confirmed, and how many of them the relay has not got. */
+  /**
+   * The number of unconfirmed transactions with changes for this slot. The next field counts those not yet sent to the
+   * relay.
+   */
   readonly unconfirmed: number;
   readonly unsent: number;
   readonly isStreamed: boolean;
 }
 
-/** Each table with the kinds of change that are published. Null if the slot gets everything. */
+/** The published change kinds for each table. Null if the slot receives everything. */
 export type Published = ReadonlyMap<string, readonly RowChange['kind'][]> | null;
 
-/** `16/B374D848` as a number. */
+/** Parses an LSN such as `16/B374D848`. */
 export function positionOf(text: string): bigint {
   const [high, low] = text.split('/');
   return (BigInt(`0x${high}`) << 32n) + BigInt(`0x${low}`);
 }
 
-/** Follows the transactions of one slot. Each is known by the lowest position that confirms it. */
+/** Tracks one slot's transactions. Each is identified by the lowest LSN that confirms it. */
 export class Slot {
-  /** The next stream may begin before the proxy has seen the end of the last. */
+  /** The number of active streams. A new stream may start before the proxy sees the previous one end. */
   streams = 0;
   #unsent: bigint[] = [];
   readonly #sent = new Set<bigint>();
   /** The server has decoded the WAL up to here. */
   #passed = 0n;
   #confirmed = 0n;
-  /** The changes of the transaction that is being sent; null between two. */
+  /** The number of changes in the transaction being sent; null between transactions. */
   #changes: number | null = null;
 
   constructor(
@@ -55,16 +60,22 @@ export class Slot {
     if (isOwn && before >= this.#passed) this.#unsent.push(before + 1n);
   }
 
-  /** A transaction that the server has passed without sending it, as for a row filter, is not of this slot. */
+  /**
+   * Advances the decoded position. A transaction that the server skipped, for example because of a row filter, is no
+   * longer tracked.
+   */
   passed(position: bigint): void {
     if (position > this.#passed) this.#passed = position;
     this.#unsent = this.#unsent.filter((each) => each > position);
   }
 
-  /** Takes the start of each message of the output plugin. Returns whether it ends a transaction that has changes. */
+  /**
+   * Call this with the first bytes of each output plugin message. Returns whether the message ends a transaction that
+   * has changes.
+   */
   sends(position: bigint, head: Buffer): boolean {
     const text = head.toString('latin1', 0, 32);
-    // The messages of pgoutput have a letter and a fixed size. Those of test_decoding are words.
+    // These pgoutput messages have a type letter and a fixed size. test_decoding uses keywords.
     if (/^BEGIN\b/.test(text) || (text[0] === 'B' && head.length === 21)) {
       this.#changes = 0;
       return false;
@@ -83,7 +94,7 @@ export class Slot {
     return counts;
   }
 
-  /** Whether this position confirms a transaction, and not only WAL that is of no concern to the slot. */
+  /** Whether this position confirms a transaction, rather than only WAL that is irrelevant to the slot. */
   advances(position: bigint): boolean {
     return [...this.#sent, ...this.#unsent].some((each) => each <= position);
   }

@@ -11,7 +11,10 @@ import { slotPrefix } from './slot-names.js';
 
 const kinds = ['insert', 'update', 'delete', 'truncate'] as const;
 
-/** The view `pg_publication_tables` would wait for a table's lock, whose holder may wait for the gatekeeper. */
+/**
+ * Avoids the `pg_publication_tables` view, which would wait for a table lock whose holder may be waiting at the commit
+ * gate.
+ */
 const publishedSql = (names: readonly string[]) => `SELECT ${tableNameSql('root')}, puballtables,
     ${kinds.map((kind) => `pub${kind}`).join(', ')}
   FROM pg_publication p
@@ -36,13 +39,16 @@ export class Slots {
     return this.#slots.get(name);
   }
 
-  /** A client begins to read. `options` are those of the output plugin. Undefined if there is no such slot. */
+  /**
+   * Call this when a client starts reading, with the output plugin's `options`. Returns undefined if the slot does not
+   * exist.
+   */
   async open(name: string, options: readonly string[]): Promise<Slot | undefined> {
     const publications = publicationsOf(options);
     const published = await this.#publishedBy(publications);
     const rows = await this.#ask('SELECT slot_name, plugin, confirmed_flush_lsn FROM pg_replication_slots');
     const [, plugin, position] = rows.find(([each]) => each === name) ?? [];
-    // A temporary slot has gone with its session.
+    // A temporary slot is dropped when its session ends.
     for (const gone of [...this.#slots.values()].filter((slot) => !rows.some(([each]) => each === slot.name))) {
       this.#slots.delete(gone.name);
       this.tell('gone', gone);
@@ -64,7 +70,7 @@ export class Slots {
     }
   }
 
-  /** What the server has; null if the slot has gone. */
+  /** Queries the confirmed position on the server. Returns null if the slot no longer exists. */
   async confirmedPosition({ name }: Slot): Promise<bigint | null> {
     const position = (await this.#ask(`SELECT inbox_sim_position(${literal(name)})`))[0]?.[0];
     return position ? positionOf(position) : null;

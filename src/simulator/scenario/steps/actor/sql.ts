@@ -28,7 +28,7 @@ export const sql = defineActorWord({
     const spec = present(symbols.actor(actor), `actor ${actor}`);
     const { sessions } = spec;
     const names = Object.keys(sessions).map((each) => sessionName(actor, each));
-    // A scenario may show PostgreSQL's syntax error on purpose.
+    // A scenario may deliberately demonstrate a PostgreSQL syntax error.
     if ((names.length === 0 || !context.expectsError) && reportMistakenWord(source, spec, reader)) return undefined;
     if (names.length === 0) return reader.actorLacks(key.span, { actor, lack: 'database', action: 'SQL' });
     if (!Object.hasOwn(sessions, session)) return reader.unknownName('session', key, names);

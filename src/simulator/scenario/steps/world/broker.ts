@@ -92,7 +92,7 @@ export const broker = defineWorldWord({
   },
 });
 
-/** Prints a change with its YAML word first. `heading` splits this text at spaces. */
+/** Prints a change with its YAML keyword first. `heading` splits this text at spaces. */
 export function brokerText(change: BrokerChange): string {
   switch (change.kind) {
     case 'down':
@@ -119,7 +119,7 @@ function linkChange(
 ): BrokerChange | undefined {
   if ('value' in written) return { kind: written.value };
   const given = Object.entries(written).filter(([name, part]) => name !== 'span' && part !== undefined);
-  // The only key is misspelt, which the grammar has reported.
+  // The only key is misspelled, which the grammar has reported.
   if (given.length === 0 && reader.hasReportedIn(span)) return undefined;
   if (given.length !== 1) return reader.wrongValue(span, 'one-broker-change');
   if (written.refuse) {

@@ -80,8 +80,8 @@ export function headingFetch(step: StepEvents): OperationDone | undefined {
 }
 
 /**
- * The operations that a fault or a pause can name. An own program may replace any consumer, send any SQL and reject
- * records. A consumer produces only to the dead-letter topic of its group.
+ * The operations that a fault or a pause can name. An external handler may replace any consumer, send any SQL and
+ * reject records. A consumer produces only to the dead-letter topic of its group.
  */
 function targetsOf(process: ProcessSpec, { groups }: SymbolTable): readonly Operation[] {
   const sent = operationsOf(programOf(process));

@@ -1,4 +1,4 @@
-// The library checks neither sizes nor distances, so it gets only blocks that have been measured here.
+// The library validates neither sizes nor match distances, so each block is checked here first.
 
 import { decompressBlock } from 'lz4js';
 import { ByteReader } from '../byte-reader.js';
@@ -21,7 +21,7 @@ export function unpack(packed: Uint8Array, limit: number): Uint8Array {
   return unpacked;
 }
 
-/** The blocks of a frame. Its checksums are skipped, because the CRC of the batch covers the same bytes. */
+/** Yields the blocks of a frame. Checksums are skipped, because the batch CRC covers the same bytes. */
 function* blocksOf(frame: Uint8Array): Generator<{ readonly bytes: Uint8Array; readonly isStored: boolean }> {
   const reader = new ByteReader(frame);
   if (reader.littleEndian(4) !== magic) throw new BrokenMessage('not a frame');
@@ -34,7 +34,7 @@ function* blocksOf(frame: Uint8Array): Generator<{ readonly bytes: Uint8Array; r
   }
 }
 
-/** Where the output of a block ends, if it starts at `start`. */
+/** Returns the end offset of a block's decompressed output, given its `start` offset. */
 function endOf(block: Uint8Array, start: number): number {
   const reader = new ByteReader(block);
   let end = start;

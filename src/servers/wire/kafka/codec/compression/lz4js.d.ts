@@ -1,4 +1,4 @@
 declare module 'lz4js' {
-  /** Returns where the written bytes end. */
+  /** Returns the end offset of the output. */
   export function decompressBlock(from: Uint8Array, to: Uint8Array, start: number, size: number, at: number): number;
 }

@@ -4,7 +4,10 @@ import { checkSize } from './size-limit.js';
 
 const uncompress = snappyUncompressor();
 
-/** Java's client writes this, two version numbers, and blocks with their sizes. librdkafka writes one bare block. */
+/**
+ * The Java client writes this magic, two version numbers and size-prefixed blocks. librdkafka writes a single raw
+ * block.
+ */
 const xerialMagic = Buffer.from('\x82SNAPPY\0', 'latin1');
 
 export function unpack(packed: Uint8Array, limit: number): Uint8Array {

@@ -1,10 +1,10 @@
 import { BrokenBatch } from '../codec-errors.js';
 import { checkSize } from './size-limit.js';
 
-/** Must stay within `limit` before it takes the memory. */
+/** Implementations must check `limit` before allocating memory. */
 type Unpacker = (packed: Uint8Array, limit: number) => Uint8Array;
 
-/** By the number in a batch's attributes. Each loads its library at the first batch that needs it. */
+/** The codecs, keyed by the compression type in the batch attributes. Each loads its library on first use. */
 const formats: Readonly<Record<number, { readonly name: string; load(): Promise<{ unpack: Unpacker }> }>> = {
   1: { name: 'gzip', load: () => import('./gzip.js') },
   2: { name: 'snappy', load: () => import('./snappy.js') },
@@ -13,7 +13,7 @@ const formats: Readonly<Record<number, { readonly name: string; load(): Promise<
 };
 const loaded = new Map<number, Unpacker>();
 
-/** Throws `BrokenBatch`. */
+/** @throws BrokenBatch */
 export async function unpack(compression: number, packed: Uint8Array, limit: number): Promise<Uint8Array> {
   if (compression === 0) {
     checkSize(packed.length, limit);
@@ -27,12 +27,15 @@ export async function unpack(compression: number, packed: Uint8Array, limit: num
     return unpacker(packed, limit);
   } catch (error) {
     if (error instanceof BrokenBatch) throw error;
-    // The CRC was right, so this is not CORRUPT_MESSAGE, after which a client would send the same bytes again.
+    // The CRC matched, so do not use CORRUPT_MESSAGE: the client would retry with the same bytes.
     throw new BrokenBatch('INVALID_RECORD', `the records are not valid ${format.name}`);
   }
 }
 
-/** For bytes that `unpack` has accepted, so that their library is loaded and their size is within a limit. */
+/**
+ * Decompresses synchronously. Use only for bytes that `unpack` already accepted, so that the library is loaded and the
+ * size is checked.
+ */
 export function unpackAgain(compression: number, packed: Uint8Array): Uint8Array {
   return loaded.get(compression)?.(packed, 2 ** 31 - 1) ?? packed;
 }

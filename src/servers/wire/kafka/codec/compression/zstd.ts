@@ -15,7 +15,8 @@ export function unpack(packed: Uint8Array, limit: number): Uint8Array {
   const reader = new ByteReader(packed);
   let bound = 0;
   while (reader.left > 0) bound += frameBound(reader);
-  // The library writes no more than it is told to. It returns no bytes if that is too little, or the data is broken.
+  // The library never exceeds the given output size. It returns no bytes if that size is too small or the data is
+  // corrupt.
   const room = Math.min(bound, limit);
   const unpacked = room > 0 ? decoder.decode(packed, room) : new Uint8Array();
   if (unpacked.length > 0) return unpacked;
@@ -23,7 +24,7 @@ export function unpack(packed: Uint8Array, limit: number): Uint8Array {
   throw new BrokenMessage('the frames are empty');
 }
 
-/** The most that a frame can hold (RFC 8878, 3.1.1). Java's client does not state the size. */
+/** Returns an upper bound for a frame's decompressed size (RFC 8878, 3.1.1). The Java client omits the content size. */
 function frameBound(reader: ByteReader): number {
   if (reader.littleEndian(4) !== magic) throw new BrokenMessage('not a frame');
   const descriptor = reader.uint8();
