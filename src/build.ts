@@ -9,12 +9,12 @@ import { copyDeclarations, removeOrphanedModules } from './build/compiler-output
 import { writeNodeBundle } from './build/node-bundle.js';
 import { writePageBundles } from './build/page-bundles.js';
 import { Bug } from './common/base/assert.js';
-import { textsOf } from './output/explain/lesson-search.js';
+import { collectLessonTexts } from './output/explain/lesson-search.js';
 import { traceSchema } from './output/json-trace/document-schema.js';
 import { renderDiagnostics } from './output/report/errors/diagnostics.js';
 import { archiveMetadataPath, archivePath, createArchive } from './servers/postgres/pglite/archive.js';
-import { catalogueEntry } from './simulator/course/catalogue-entry.js';
-import type { CatalogueEntry, Course } from './simulator/course/course.js';
+import { toCatalogEntry } from './simulator/course/catalogue-entry.js';
+import type { CatalogEntry, Course } from './simulator/course/course.js';
 import { loadCourse } from './simulator/course/load.js';
 import { courseSchema } from './simulator/course/schema.js';
 import { loadScenario } from './simulator/scenario/load.js';
@@ -28,12 +28,12 @@ removeOrphanedModules();
 await emptyDist();
 copyDeclarations();
 const lessons = loadFolder('scenarios');
-const entries = [...lessons, ...loadFolder('scenarios/challenges')].map(catalogueEntry);
+const entries = [...lessons, ...loadFolder('scenarios/challenges')].map(toCatalogEntry);
 writeJson('scenarios.json', entries);
 writeJson('course.json', readCourse(entries));
 writeJson(
   'lesson-texts.json',
-  lessons.map((scenario) => ({ id: scenario.id, texts: textsOf(scenario) })),
+  lessons.map((scenario) => ({ id: scenario.id, texts: collectLessonTexts(scenario) })),
 );
 writeJson('course.schema.json', courseSchema());
 writeJson('scenario.schema.json', scenarioSchema());
@@ -59,13 +59,13 @@ function loadFolder(folder: string): Scenario[] {
       const text = readFileSync(new URL(path, root), 'utf8');
       const loaded = loadScenario(text);
       if (loaded.kind === 'diagnostics') throw new Bug(`\n${renderDiagnostics(path, text, loaded.diagnostics, 'en')}`);
-      const expectedPath = bundledPath(catalogueEntry(loaded.scenario));
+      const expectedPath = bundledPath(toCatalogEntry(loaded.scenario));
       if (expectedPath !== path) throw new Bug(`${path} belongs at ${expectedPath}`);
       return loaded.scenario;
     });
 }
 
-function readCourse(bundled: readonly CatalogueEntry[]): Course {
+function readCourse(bundled: readonly CatalogEntry[]): Course {
   const text = readFileSync(new URL('course.yaml', root), 'utf8');
   const loaded = loadCourse(text, { bundled, load: () => 'not-available', exists: () => false });
   if (loaded.kind === 'course') return loaded.course;

@@ -3,7 +3,7 @@ import { startPglite } from './app/engine.js';
 import { NothingPlayed, UsageError } from './app/errors.js';
 import { checkLimits, limitRanges, toEngineLimits } from './app/limits.js';
 import { loadFile } from './app/load.js';
-import { playLoaded, renderNotes } from './app/play.js';
+import { renderNotes, runLoadedScenario } from './app/play.js';
 import { readScenario } from './app/scenario-files.js';
 import { failureMessage, toScenarioResult } from './app/scenario-result.js';
 import { checkVariant } from './app/variants.js';
@@ -12,7 +12,7 @@ import { nearest } from './common/yaml/nearest.js';
 import type { DocumentVerdict, TraceDocument } from './output/json-trace/document.js';
 import { evidenceNotes } from './output/report/findings/evidence-notes.js';
 import { SharedServer } from './servers/postgres/pglite/shared-server.js';
-import { caseOf, caseOfVariant } from './simulator/suite/cases.js';
+import { createCase, findVariantCase } from './simulator/suite/cases.js';
 
 export type { InvariantVerdict, Outcome } from './common/model/names.js';
 export type {
@@ -101,7 +101,7 @@ export async function runScenario(
   scenario: string | URL,
   options: ScenarioOptions | string = {},
 ): Promise<ScenarioResult> {
-  return (await playChecked(scenario, options)).result;
+  return (await validateAndRun(scenario, options)).result;
 }
 
 /**
@@ -112,24 +112,24 @@ export async function assertScenario(
   scenario: string | URL,
   options: ScenarioOptions | string = {},
 ): Promise<ScenarioResult> {
-  const { result, explainFailure } = await playChecked(scenario, options);
+  const { result, explainFailure } = await validateAndRun(scenario, options);
   if (result.verdict !== 'as-announced') throw new Error(explainFailure());
   return result;
 }
 
-interface Played {
+interface CompletedRun {
   readonly result: ScenarioResult;
   explainFailure(): string;
 }
 
-async function playChecked(scenario: string | URL, given: ScenarioOptions | string): Promise<Played> {
+async function validateAndRun(scenario: string | URL, given: ScenarioOptions | string): Promise<CompletedRun> {
   const options = typeof given === 'string' ? { variant: given } : given;
-  warnOfUnknown(options);
+  warnOfUnknownOptions(options);
   checkLimits(options);
   const target = typeof scenario === 'string' ? scenario : platform.files.urlToPath(scenario);
   await platform.preloadStringWidth();
   try {
-    return await play(target, options);
+    return await loadAndRun(target, options);
   } catch (error) {
     if (!(error instanceof UsageError || error instanceof NothingPlayed)) throw error;
     throw new ScenarioError(visibleLines(error.message));
@@ -139,7 +139,7 @@ async function playChecked(scenario: string | URL, given: ScenarioOptions | stri
 const optionNames = ['variant', ...Object.keys(limitRanges)];
 
 /** Only warns about an unknown option, because earlier releases ignored it and existing tests must keep passing. */
-function warnOfUnknown(options: ScenarioOptions): void {
+function warnOfUnknownOptions(options: ScenarioOptions): void {
   for (const name of Object.keys(options).filter((each) => !optionNames.includes(each))) {
     const near = nearest(name, optionNames);
     const advice =
@@ -149,14 +149,14 @@ function warnOfUnknown(options: ScenarioOptions): void {
 }
 
 /** @throws UsageError or NothingPlayed if the scenario cannot be run. */
-async function play(target: string, options: ScenarioOptions): Promise<Played> {
+async function loadAndRun(target: string, options: ScenarioOptions): Promise<CompletedRun> {
   const { variant } = options;
   const loaded = loadFile(readScenario(target), 'en');
   const { scenario, warnings } = loaded;
   checkVariant(scenario, variant);
-  const suiteCase = (variant === undefined ? null : caseOfVariant(scenario, variant)) ?? caseOf(scenario, null);
+  const suiteCase = (variant === undefined ? null : findVariantCase(scenario, variant)) ?? createCase(scenario, null);
   const runs = await sharedServer.use(toEngineLimits(options), (server) =>
-    playLoaded(loaded, server, { variant: suiteCase.variant ?? undefined }),
+    runLoadedScenario(loaded, server, { variant: suiteCase.variant ?? undefined }),
   );
   const notes = warnings + renderNotes(loaded, runs) + evidenceNotes(runs, loaded.file.name);
   return {

@@ -5,8 +5,8 @@ import { assertScenario, runScenario, ScenarioError, type ScenarioOptions, type 
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { renderSnapshot } from '../src/output/stored/snapshot/snapshot.js';
 import type { PgliteServer } from '../src/servers/postgres/pglite/pglite-server.js';
-import { caseOf, caseOfVariant } from '../src/simulator/suite/cases.js';
-import { playScenario } from '../src/simulator/suite/play.js';
+import { createCase, findVariantCase } from '../src/simulator/suite/cases.js';
+import { runAllBranches } from '../src/simulator/suite/play.js';
 import { bundledText } from './support/bundled.js';
 import { cli, inFolder, script } from './support/cli.js';
 import { scenarioOf } from './support/play.js';
@@ -150,8 +150,8 @@ describe('a result', () => {
       ['duplicate-900', 'inbox'],
     ])('is the snapshot of %s %s', async (id, variant) => {
       const scenario = scenarioOf(bundledText(id));
-      const suiteCase = variant === undefined ? caseOf(scenario, null) : caseOfVariant(scenario, variant);
-      const runs = await playScenario(scenario, server, { variant: suiteCase?.variant ?? undefined });
+      const suiteCase = variant === undefined ? createCase(scenario, null) : findVariantCase(scenario, variant);
+      const runs = await runAllBranches(scenario, server, { variant: suiteCase?.variant ?? undefined });
       const result = await runScenario(id, { variant });
       expect([result.id, result.variant]).toEqual([id, variant ?? null]);
       expect(result.text).toBe(suiteCase && renderSnapshot(suiteCase, runs));

@@ -12,7 +12,7 @@ export function filesToAttach({ path, text }: ScenarioFile): AttachedFiles {
   const found = new Map<string, string>();
   const read: ReadFile = (name) => {
     const file = fromDisk(name);
-    if ('text' in file) found.set(segmentsOf(name).join('/'), file.text);
+    if ('text' in file) found.set(splitPath(name).join('/'), file.text);
     return file;
   };
   loadScenario(text, Object.assign(read, { list: fromDisk.list }));
@@ -22,11 +22,11 @@ export function filesToAttach({ path, text }: ScenarioFile): AttachedFiles {
 export function readAttached(attached: AttachedFiles): ReadFile {
   const texts = new Map(Object.entries(attached));
   const read: ReadFile = (name) => {
-    const text = texts.get(segmentsOf(name).join('/'));
+    const text = texts.get(splitPath(name).join('/'));
     return text === undefined ? { problem: 'missing' } : { text };
   };
   const list: ReadFile['list'] = (name) => {
-    const prefix = [...segmentsOf(name), ''].join('/');
+    const prefix = [...splitPath(name), ''].join('/');
     const inside = [...texts.keys()].filter((path) => path.startsWith(prefix));
     const names = new Set(inside.flatMap((path) => path.slice(prefix.length).split('/', 1)));
     return names.size > 0 ? { names: [...names] } : null;
@@ -34,6 +34,6 @@ export function readAttached(attached: AttachedFiles): ReadFile {
   return Object.assign(read, { list });
 }
 
-function segmentsOf(path: string): string[] {
+function splitPath(path: string): string[] {
   return path.split('/').filter((segment) => segment !== '' && segment !== '.');
 }

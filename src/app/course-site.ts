@@ -1,16 +1,16 @@
-import { type CourseOptions, courseSite, type LabScenario, type Site } from '../output/report/html/site.js';
+import { type CourseOptions, courseSite, type PlaygroundScenario, type Site } from '../output/report/html/site.js';
 import { traceDocument } from '../output/report/json-trace.js';
 import type { Report } from '../output/report/report.js';
-import { currentCourse, ownCourse } from '../simulator/course/current-course.js';
+import { currentCourse, customCourse } from '../simulator/course/current-course.js';
 import { overallVerdict } from '../simulator/engine/run.js';
-import { variantsOf } from '../simulator/suite/cases.js';
+import { listVariantNames } from '../simulator/suite/cases.js';
 import { filesToAttach } from './attached-files.js';
-import { catalogue } from './catalogue.js';
-import { courseWords } from './course-words.js';
+import { catalog } from './catalogue.js';
+import { courseMessages } from './course-words.js';
 import type { PostgresEngine } from './engine.js';
-import { pageChallengeOf } from './lab/challenge-page.js';
+import { toPageChallenge } from './lab/challenge-page.js';
 import { type LoadedScenario, loadFile } from './load.js';
-import { declaredVariants, playVariants } from './play-variants.js';
+import { declaredVariants, runVariants } from './play-variants.js';
 import { readScenario } from './scenario-files.js';
 
 /** Returns the site for the current course. Its lessons share one PostgreSQL instance, so they run one at a time. */
@@ -21,31 +21,35 @@ export function currentCourseSite(
 ): Site {
   let previous: Promise<unknown> = Promise.resolve();
   return courseSite(currentCourse(), options, (lesson) => {
-    const played = previous.then(async () => {
+    const executed = previous.then(async () => {
       const loaded = loadFile(readScenario(lesson), options.lang);
-      const reports = await playVariants(loaded, await engine, declaredVariants(loaded.scenario));
+      const reports = await runVariants(loaded, await engine, declaredVariants(loaded.scenario));
       const refusal = reports.find((report) => report.refusal)?.refusal;
       if (refusal) warn(`${refusal.message}\n`);
       else if (reports.some(({ runs }) => overallVerdict(runs) !== 'as-announced'))
-        warn(`${courseWords().unexpectedEnd(loaded.file.name)}\n`);
-      return labScenarioOf(loaded, reports, true);
+        warn(`${courseMessages().unexpectedEnd(loaded.file.name)}\n`);
+      return toPlaygroundScenario(loaded, reports, true);
     });
-    previous = played.catch(() => {});
-    return played;
+    previous = executed.catch(() => {});
+    return executed;
   });
 }
 
 /** A challenge that is opened with a variant is an ordinary scenario. */
-export function labScenarioOf(loaded: LoadedScenario, reports: readonly Report[], asWritten: boolean): LabScenario {
+export function toPlaygroundScenario(
+  loaded: LoadedScenario,
+  reports: readonly Report[],
+  asWritten: boolean,
+): PlaygroundScenario {
   const [traces, [first]] = [reports.map(traceDocument), reports];
-  const challenge = asWritten && first && pageChallengeOf(loaded, first, traces[0]?.picture);
-  const variants = variantsOf(loaded.scenario);
-  return { traces, source: labSourceOf(loaded), variants, asWritten, ...(challenge && { challenge }) };
+  const challenge = asWritten && first && toPageChallenge(loaded, first, traces[0]?.picture);
+  const variants = listVariantNames(loaded.scenario);
+  return { traces, source: toPlaygroundSource(loaded), variants, asWritten, ...(challenge && { challenge }) };
 }
 
 /** The playground already includes the bundled lessons. Any other scenario is embedded in its page. */
-function labSourceOf({ file, scenario }: LoadedScenario): LabScenario['source'] {
+function toPlaygroundSource({ file, scenario }: LoadedScenario): PlaygroundScenario['source'] {
   const { target, text } = file;
-  const isBundled = !ownCourse()?.lessonPaths.has(target) && catalogue().some(({ id }) => id === target);
+  const isBundled = !customCourse()?.lessonPaths.has(target) && catalog().some(({ id }) => id === target);
   return isBundled && !scenario.challenge ? { lesson: target } : { text, files: filesToAttach(file) };
 }

@@ -3,6 +3,6 @@ import type { CourseWording } from '../output/wording/en/course.js';
 import { currentLanguage } from './words.js';
 
 /** Returns the messages about courses and results, in the current language. */
-export function courseWords(): CourseWording {
+export function courseMessages(): CourseWording {
   return courseWordings[currentLanguage()];
 }

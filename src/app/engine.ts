@@ -7,7 +7,7 @@ import { ServerUnavailable } from '../servers/postgres/server/unavailable.js';
 import type { EngineLimits } from '../servers/postgres/watchdog.js';
 import { UsageError } from './errors.js';
 import { type LimitOptions, toEngineLimits } from './limits.js';
-import { serverErrorText, words } from './words.js';
+import { cliMessages, serverErrorText } from './words.js';
 
 export interface EngineOptions extends LimitOptions {
   /** The URL of a PostgreSQL server to use instead of PGlite. */
@@ -46,7 +46,7 @@ async function openPglite(limits: Partial<EngineLimits>, worker: number): Promis
   pgliteServers[worker] ??= startPglite(limits);
   const server = pgliteServers[worker];
   server.setLimits(limits);
-  const warning = (await server.startedFromArchive()) ? null : words().noArchive;
+  const warning = (await server.startedFromArchive()) ? null : cliMessages().noArchive;
   return { server, about: null, warning, close: async () => {} };
 }
 

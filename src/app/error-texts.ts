@@ -14,7 +14,7 @@ import { LimitExceeded } from '../servers/postgres/database.js';
 import { ServerUnavailable } from '../servers/postgres/server/unavailable.js';
 import { ScenarioFailed, SetupStopped } from '../simulator/engine/scenario-failed.js';
 import { StepRefused } from '../simulator/engine/step-player.js';
-import type { PlayFailure } from '../simulator/stepping/by-hand.js';
+import type { ManualRunFailure } from '../simulator/stepping/by-hand.js';
 import { BranchesRefused } from '../simulator/suite/play.js';
 import { NothingPlayed, UsageError } from './errors.js';
 import { serverErrorText } from './words.js';
@@ -37,14 +37,14 @@ export function explainError(error: unknown, file: string, lang: Language, inclu
 }
 
 /** The line that ends a partly printed report after an error from {@link explainError}; null if there is none. */
-export function abortReasonOf(error: unknown, file: string, lang: Language): string | null {
+export function abortReasonText(error: unknown, file: string, lang: Language): string | null {
   const cause = error instanceof UsageError ? error.cause : null;
   if (!(cause instanceof StepRefused || cause instanceof ScenarioFailed)) return null;
   return abortText(cause, file, wordings[lang]);
 }
 
 /** Explains why a step that the user typed or changed cannot run. */
-export function whyNotPlayed({ problems, refused }: PlayFailure, lang: Language): string {
+export function explainStepFailure({ problems, refused }: ManualRunFailure, lang: Language): string {
   const reasons = problems.map((problem) => diagnosticSentence(problem, lang));
   return [...reasons, ...(refused ? [refusalSentence(refused, wordings[lang])] : [])].join('\n');
 }

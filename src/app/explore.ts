@@ -3,13 +3,13 @@ import { nearest } from '../common/yaml/nearest.js';
 import type { DatabaseServer } from '../servers/postgres/database.js';
 import { runBranch } from '../simulator/engine/run.js';
 import { ScenarioFailed } from '../simulator/engine/scenario-failed.js';
-import { branchOf } from '../simulator/explore/free-run/setup.js';
+import { selectedBranch } from '../simulator/explore/free-run/setup.js';
 import type { Bound } from '../simulator/explore/search/bound.js';
 import type { BaseScenario } from '../simulator/scenario/generate/scenario-yaml.js';
 import { UsageError } from './errors.js';
 import type { LoadedScenario } from './load.js';
 import { checkVariant } from './variants.js';
-import { words } from './words.js';
+import { cliMessages } from './words.js';
 
 export interface ExploreTarget {
   readonly variant?: string;
@@ -30,10 +30,10 @@ export function baseToExplore({ scenario, file }: LoadedScenario, target: Explor
   const names = scenario.branches.flatMap(({ name }) => name ?? []);
   const branch = target.branch ?? names[0] ?? null;
   if (branch !== null && !names.includes(branch)) {
-    throw new UsageError(words().noBranch(visible(branch), nearest(branch, names).join(', '), names.join(', ')));
+    throw new UsageError(cliMessages().noBranch(visible(branch), nearest(branch, names).join(', '), names.join(', ')));
   }
   const replica = scenario.databases.find((database) => database.replica !== null);
-  if (replica) throw new UsageError(words().replicaNotExplored(scenario.id, replica.name));
+  if (replica) throw new UsageError(cliMessages().replicaNotExplored(scenario.id, replica.name));
   return { source: file.text, scenario, branch, variant: target.variant ?? null, processes: target.processes };
 }
 
@@ -41,18 +41,22 @@ export function baseToExplore({ scenario, file }: LoadedScenario, target: Explor
  * A search runs a generated scenario. If PostgreSQL rejects it, this reruns the original so that the error has the
  * correct line number.
  */
-export async function withAuthorsLines<T>(search: Promise<T>, base: BaseScenario, server: DatabaseServer): Promise<T> {
+export async function withOriginalLineNumbers<T>(
+  search: Promise<T>,
+  base: BaseScenario,
+  server: DatabaseServer,
+): Promise<T> {
   try {
     return await search;
   } catch (error) {
     if (error instanceof ScenarioFailed)
-      await runBranch(base.scenario, branchOf(base), server, { variant: base.variant ?? undefined });
+      await runBranch(base.scenario, selectedBranch(base), server, { variant: base.variant ?? undefined });
     throw error;
   }
 }
 
 /** Fills in defaults for the limits that the user did not set. */
-export function boundOf(wanted: Pick<Bound, 'faults'> & Partial<Bound>): Bound {
+export function resolveBound(wanted: Pick<Bound, 'faults'> & Partial<Bound>): Bound {
   const { faults, crashes, maxFaults = Math.max(1, crashes ?? 0) } = wanted;
   return { faults, maxFaults: faults.length === 0 ? 0 : maxFaults, crashes: Math.min(crashes ?? maxFaults, maxFaults) };
 }

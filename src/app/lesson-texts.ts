@@ -1,7 +1,7 @@
 import { platform } from '#platform';
-import { type SearchedLesson, textsOf } from '../output/explain/lesson-search.js';
-import { lessonsOf } from '../simulator/course/course.js';
-import { currentCourse, ownCourse } from '../simulator/course/current-course.js';
+import { collectLessonTexts, type SearchedLesson } from '../output/explain/lesson-search.js';
+import { courseLessons } from '../simulator/course/course.js';
+import { currentCourse, customCourse } from '../simulator/course/current-course.js';
 import { loadFile } from './load.js';
 import { readScenario } from './scenario-files.js';
 import { currentLanguage } from './words.js';
@@ -19,9 +19,9 @@ export function bundledLessonTexts(): readonly SearchedLesson[] {
  */
 export function courseLessonTexts(): SearchedLesson[] {
   const bundled = bundledLessonTexts();
-  return lessonsOf(currentCourse()).flatMap(({ id }) =>
-    ownCourse()?.lessonPaths.has(id)
-      ? { id, texts: textsOf(loadFile(readScenario(id), currentLanguage()).scenario) }
+  return courseLessons(currentCourse()).flatMap(({ id }) =>
+    customCourse()?.lessonPaths.has(id)
+      ? { id, texts: collectLessonTexts(loadFile(readScenario(id), currentLanguage()).scenario) }
       : bundled.filter((each) => each.id === id),
   );
 }

@@ -4,14 +4,14 @@ import { visible } from '../common/text/visible.js';
 import { normalizeSource } from '../common/yaml/normalize-source.js';
 import type { DiagnosticLayout } from '../output/report/errors/diagnostics.js';
 import { renderValidation } from '../output/report/errors/validation.js';
-import { catalogueEntry } from '../simulator/course/catalogue-entry.js';
-import type { CatalogueEntry } from '../simulator/course/course.js';
-import type { OwnCourse } from '../simulator/course/current-course.js';
+import { toCatalogEntry } from '../simulator/course/catalogue-entry.js';
+import type { CatalogEntry } from '../simulator/course/course.js';
+import type { CustomCourse } from '../simulator/course/current-course.js';
 import type { LessonProblem } from '../simulator/course/link.js';
 import { type LoadedCourse, loadCourse } from '../simulator/course/load.js';
-import { kindOfFile } from '../simulator/scenario/expand/definitions.js';
-import { catalogue } from './catalogue.js';
-import { courseWords } from './course-words.js';
+import { detectFileKind } from '../simulator/scenario/expand/definitions.js';
+import { catalog } from './catalogue.js';
+import { courseMessages } from './course-words.js';
 import { UsageError } from './errors.js';
 import { parseFile } from './load.js';
 import { filesBeside, readScenario, type ScenarioFile } from './scenario-files.js';
@@ -19,7 +19,7 @@ import { currentLanguage } from './words.js';
 
 const { files } = platform;
 
-export interface OwnLesson {
+export interface CustomLesson {
   readonly file: ScenarioFile;
   /** Null if the lesson has errors. */
   readonly id: string | null;
@@ -28,20 +28,20 @@ export interface OwnLesson {
 
 export interface ParsedCourse {
   readonly loaded: LoadedCourse;
-  readonly lessons: readonly OwnLesson[];
+  readonly lessons: readonly CustomLesson[];
 }
 
 /** Validates a course file and its custom lessons. Returns problems as diagnostics instead of throwing. */
 export function parseCourseFile({ path, text }: Pick<ScenarioFile, 'path' | 'text'>): ParsedCourse {
   const read = filesBeside(path);
   const folder = path.replace(/[^/\\]*$/, '');
-  const lessons: OwnLesson[] = [];
-  const load = (written: string): CatalogueEntry | LessonProblem => {
+  const lessons: CustomLesson[] = [];
+  const load = (written: string): CatalogEntry | LessonProblem => {
     // A course that was written on Windows must also build elsewhere.
     const name = written.replaceAll('\\', '/').replace(/^(?:\.\/)+/, '');
     const found = read(name);
     if ('problem' in found) return found.problem;
-    if (!['scenario', 'unknown'].includes(kindOfFile(found.text))) return 'not-lesson';
+    if (!['scenario', 'unknown'].includes(detectFileKind(found.text))) return 'not-lesson';
     const lessonPath = (folder || (name.startsWith('-') ? './' : '')) + name;
     const file = { target: lessonPath, path: lessonPath, name: visible(lessonPath), text: found.text };
     const parsed = parseFile(file);
@@ -50,22 +50,22 @@ export function parseCourseFile({ path, text }: Pick<ScenarioFile, 'path' | 'tex
       return 'invalid';
     }
     lessons.push({ file, id: parsed.scenario.id, errors: [] });
-    return catalogueEntry(parsed.scenario);
+    return toCatalogEntry(parsed.scenario);
   };
-  return { loaded: loadCourse(text, { bundled: catalogue(), load, exists: (name) => 'text' in read(name) }), lessons };
+  return { loaded: loadCourse(text, { bundled: catalog(), load, exists: (name) => 'text' in read(name) }), lessons };
 }
 
 /**
  * Loads a course from a file, or from a folder's `course.yaml`.
  * @throws UsageError with the errors of the course and its lessons.
  */
-export function loadCourseOrFail(given: string, layout: DiagnosticLayout): OwnCourse {
-  const texts = courseWords();
+export function loadCourseOrFail(given: string, layout: DiagnosticLayout): CustomCourse {
+  const texts = courseMessages();
   const isFolder = files.exists(given) && files.stat(given).kind === 'folder';
   const path = isFolder ? `${given.replace(/[/\\]+$/, '')}/course.yaml` : given;
   if (!files.exists(path)) throw new UsageError(texts.noCourseFile(visible(path)));
   const file = readScenario(/[/\\]|\.ya?ml$/i.test(path) ? path : `./${path}`);
-  const kind = kindOfFile(file.text);
+  const kind = detectFileKind(file.text);
   if (kind !== 'course' && /^(?:steps|branches|processes):/m.test(file.text))
     throw new UsageError(texts.notCourse(file.name));
   const { loaded, lessons } = parseCourseFile(file);

@@ -6,15 +6,15 @@ import { normalizeSource } from '../common/yaml/normalize-source.js';
 import { type DiagnosticLayout, diagnosticWordings, renderDiagnostics } from '../output/report/errors/diagnostics.js';
 import { en } from '../output/wording/en/service-file.js';
 import { ru } from '../output/wording/ru/service-file.js';
-import { kindOfFile } from '../simulator/scenario/expand/definitions.js';
+import { detectFileKind } from '../simulator/scenario/expand/definitions.js';
 import { type LoadedService, loadService } from '../verify/service-file/load.js';
-import { serviceOfCommand } from '../verify/service-file/of-command.js';
+import { serviceFromCommand } from '../verify/service-file/of-command.js';
 import type { Service } from '../verify/service-file/service.js';
-import type { Surroundings } from '../verify/service-file/service-files.js';
+import type { LoaderHost } from '../verify/service-file/service-files.js';
 import { parseWait } from '../verify/service-file/values.js';
-import { catalogue } from './catalogue.js';
+import { catalog } from './catalogue.js';
 import { UsageError } from './errors.js';
-import { filesThrough, readScenario, type ScenarioFile } from './scenario-files.js';
+import { createFileReader, readScenario, type ScenarioFile } from './scenario-files.js';
 import { currentLanguage } from './words.js';
 
 const { files } = platform;
@@ -27,7 +27,7 @@ export interface ServiceArguments {
   readonly send?: readonly string[] | undefined;
   readonly setup?: readonly string[] | undefined;
   /** The recovery timeout, as typed or in milliseconds. It overrides the service file. */
-  readonly patience?: string | number | undefined;
+  readonly recoveryTimeout?: string | number | undefined;
   readonly isolate?: boolean | undefined;
 }
 
@@ -39,17 +39,17 @@ export interface ServiceMessages {
 
 const wording = () => ({ en, ru })[currentLanguage()];
 
-function surroundingsOf(folder: string): Surroundings {
+function createLoaderHost(folder: string): LoaderHost {
   const absolutePath = (name: string) => files.resolve(folder, name);
   return {
-    readFile: filesThrough(absolutePath),
+    readFile: createFileReader(absolutePath),
     readBytes: (name) => bytesAt(absolutePath(name)),
     absolutePath,
     hasVariable: (name) => platform.variable(name) !== undefined,
   };
 }
 
-function bytesAt(path: string): ReturnType<Surroundings['readBytes']> {
+function bytesAt(path: string): ReturnType<LoaderHost['readBytes']> {
   try {
     if (!files.exists(path)) return { problem: 'missing' };
     const stats = files.stat(path);
@@ -65,7 +65,7 @@ export function parseServiceFile(
   { path, text }: Pick<ScenarioFile, 'path' | 'text'>,
   purpose: 'run' | 'check',
 ): LoadedService {
-  const surroundings = surroundingsOf(files.resolve('.', `${path}/..`));
+  const surroundings = createLoaderHost(files.resolve('.', `${path}/..`));
   return loadService(path, text, purpose === 'run' ? surroundings : { ...surroundings, hasVariable: () => true });
 }
 
@@ -74,7 +74,7 @@ export function parseServiceFile(
  * @throws UsageError with all diagnostics, if there are errors.
  */
 export function loadServiceOrFail(given: ServiceArguments, { layout, onWarnings }: ServiceMessages = {}): Service {
-  const patience = patienceOf(given.patience);
+  const recoveryTimeout = parseRecoveryTimeout(given.recoveryTimeout);
   const { name, text, loaded, invalid } = isServicePath(given.target) ? fromFile(given) : fromCommand(given);
   const lang = currentLanguage();
   const render = (diagnostics: readonly Diagnostic[]) => renderDiagnostics(name, text, diagnostics, lang, layout);
@@ -86,7 +86,11 @@ export function loadServiceOrFail(given: ServiceArguments, { layout, onWarnings 
   }
   if (loaded.warnings.length > 0) onWarnings?.(`${render(loaded.warnings)}\n`);
   const { service } = loaded;
-  return { ...service, patience: patience ?? service.patience, isolate: given.isolate ?? service.isolate };
+  return {
+    ...service,
+    recoveryTimeout: recoveryTimeout ?? service.recoveryTimeout,
+    isolate: given.isolate ?? service.isolate,
+  };
 }
 
 /** `./api --config app.yaml` is a command, unless a file has that name. */
@@ -94,10 +98,10 @@ function isServicePath(target: string): boolean {
   return /\.ya?ml$/i.test(target) && (!/\s/.test(target) || files.exists(target));
 }
 
-function patienceOf(given: ServiceArguments['patience']): number | undefined {
+function parseRecoveryTimeout(given: ServiceArguments['recoveryTimeout']): number | undefined {
   if (typeof given !== 'string') return given;
   const milliseconds = parseWait(given);
-  if (milliseconds === null) throw new UsageError(wording().wrongPatience(visible(given)));
+  if (milliseconds === null) throw new UsageError(wording().invalidRecoveryTimeout(visible(given)));
   return milliseconds;
 }
 
@@ -116,14 +120,14 @@ function fromFile({ target, send = [], setup = [] }: ServiceArguments): Source {
     throw new UsageError(wording().notFile(visible(target)));
   const file = readScenario(target);
   const { name } = file;
-  if (kindOfFile(file.text) === 'scenario') throw new UsageError(wording().isScenario(name));
+  if (detectFileKind(file.text) === 'scenario') throw new UsageError(wording().isScenario(name));
   const invalid = (errors: string) => wording().invalidFile(name, errors);
   return { name, text: normalizeSource(file.text), loaded: parseServiceFile(file, 'run'), invalid };
 }
 
 function fromCommand({ target, send = [], setup = [] }: ServiceArguments): Source {
   if (send.length === 0) {
-    const isLesson = catalogue().some(({ id }) => id === target);
+    const isLesson = catalog().some(({ id }) => id === target);
     throw new UsageError(isLesson ? wording().isScenario(target) : wording().noInput);
   }
   const pairs = send.map((each) => {
@@ -131,6 +135,6 @@ function fromCommand({ target, send = [], setup = [] }: ServiceArguments): Sourc
     if (topic === undefined || path === undefined) throw new UsageError(wording().wrongSend(visible(each)));
     return { topic, path };
   });
-  const loaded = serviceOfCommand(target, { send: pairs, setup }, surroundingsOf('.'));
+  const loaded = serviceFromCommand(target, { send: pairs, setup }, createLoaderHost('.'));
   return { name: wording().commandLine, text: loaded.text, loaded, invalid: wording().invalidCommand };
 }

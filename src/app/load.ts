@@ -2,14 +2,14 @@ import { type Diagnostic, isWarning } from '../common/model/diagnostic.js';
 import type { Language } from '../common/model/text.js';
 import { normalizeSource } from '../common/yaml/normalize-source.js';
 import { type DiagnosticLayout, diagnosticWordings, renderDiagnostics } from '../output/report/errors/diagnostics.js';
-import { kindOfFile } from '../simulator/scenario/expand/definitions.js';
+import { detectFileKind } from '../simulator/scenario/expand/definitions.js';
 import { loadScenario } from '../simulator/scenario/load.js';
 import type { Scenario } from '../simulator/scenario/scenario.js';
 import { readAttached } from './attached-files.js';
-import { courseWords } from './course-words.js';
+import { courseMessages } from './course-words.js';
 import { UsageError } from './errors.js';
 import { filesBeside, type ScenarioFile } from './scenario-files.js';
-import { words } from './words.js';
+import { cliMessages } from './words.js';
 
 /** A valid scenario, with the file and the language that messages about it need. */
 export interface LoadedScenario {
@@ -46,9 +46,9 @@ export function loadFile(
     const warnings = shown.length > 0 ? `${render(shown)}\n` : '';
     return { scenario: parsed.scenario, file, lang, warnings };
   }
-  const kind = file.attached ? 'scenario' : kindOfFile(file.text);
-  if (kind === 'service') throw new UsageError(words().isServiceFile(file.name));
-  if (kind === 'course') throw new UsageError(courseWords().isCourseFile(file.name));
+  const kind = file.attached ? 'scenario' : detectFileKind(file.text);
+  if (kind === 'service') throw new UsageError(cliMessages().isServiceFile(file.name));
+  if (kind === 'course') throw new UsageError(courseMessages().isCourseFile(file.name));
   const { invalidScenario, errors } = diagnosticWordings[lang];
   const count = parsed.diagnostics.filter(({ code }) => !isWarning(code)).length;
   throw new UsageError(`${invalidScenario(file.name, errors(count))}\n\n${render(parsed.diagnostics).trimEnd()}`);

@@ -3,7 +3,7 @@ import type { Scenario } from '../simulator/scenario/scenario.js';
 import { declaredCases } from '../simulator/suite/cases.js';
 import type { PostgresEngine } from './engine.js';
 import type { LoadedScenario } from './load.js';
-import { type PlayedBranches, playAllowedBranches } from './play.js';
+import { type BranchResults, runAllowedBranches } from './play.js';
 
 /** The scenario as written (null), and each other variant that its `violates` names. */
 export function declaredVariants(scenario: Scenario): (string | null)[] {
@@ -14,16 +14,16 @@ export function declaredVariants(scenario: Scenario): (string | null)[] {
  * Runs each variant once. Null selects the scenario as written.
  * @throws UsageError or NothingPlayed
  */
-export async function playVariants(
+export async function runVariants(
   loaded: LoadedScenario,
   { server, about }: PostgresEngine,
   variants: readonly (string | null)[],
-): Promise<(Report & PlayedBranches)[]> {
+): Promise<(Report & BranchResults)[]> {
   const { scenario, file, lang } = loaded;
-  const reports: (Report & PlayedBranches)[] = [];
+  const reports: (Report & BranchResults)[] = [];
   for (const variant of new Set(variants)) {
-    const played = await playAllowedBranches(loaded, server, { variant: variant ?? undefined, withPicture: true });
-    reports.push({ scenario, ...played, options: { target: file.target, variant, lang, server: about } });
+    const executed = await runAllowedBranches(loaded, server, { variant: variant ?? undefined, withPicture: true });
+    reports.push({ scenario, ...executed, options: { target: file.target, variant, lang, server: about } });
   }
   return reports;
 }

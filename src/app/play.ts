@@ -4,7 +4,7 @@ import { rebalancingNotes } from '../output/report/findings/rebalancing.js';
 import { wordings } from '../output/wording/wordings.js';
 import type { DatabaseServer } from '../servers/postgres/database.js';
 import type { Run } from '../simulator/engine/run.js';
-import { BranchesRefused, type PlayOptions, playScenario } from '../simulator/suite/play.js';
+import { BranchesRefused, type BranchRunOptions, runAllBranches } from '../simulator/suite/play.js';
 import { explainError } from './error-texts.js';
 import { UsageError } from './errors.js';
 import type { LoadedScenario } from './load.js';
@@ -13,32 +13,32 @@ import type { LoadedScenario } from './load.js';
  * Runs every branch.
  * @throws UsageError or NothingPlayed if the scenario cannot run.
  */
-export async function playLoaded(
+export async function runLoadedScenario(
   { scenario, file, lang }: LoadedScenario,
   server: DatabaseServer,
-  options: PlayOptions = {},
+  options: BranchRunOptions = {},
 ): Promise<readonly Run[]> {
   try {
-    return await playScenario(scenario, server, options);
+    return await runAllBranches(scenario, server, options);
   } catch (error) {
     throw explainError(error, file.name, lang, includedEntry(error, scenario, file.name));
   }
 }
 
-export interface PlayedBranches {
+export interface BranchResults {
   readonly runs: readonly Run[];
   /** The reason why some branches are missing from `runs`, or null. Throw it after reporting the other branches. */
   readonly refusal: UsageError | null;
 }
 
 /** Like {@link runLoadedScenario}, but a rejected branch throws only if no other branch could run. */
-export async function playAllowedBranches(
+export async function runAllowedBranches(
   loaded: LoadedScenario,
   server: DatabaseServer,
-  options: PlayOptions = {},
-): Promise<PlayedBranches> {
+  options: BranchRunOptions = {},
+): Promise<BranchResults> {
   try {
-    return { runs: await playLoaded(loaded, server, { withBreaches: true, ...options }), refusal: null };
+    return { runs: await runLoadedScenario(loaded, server, { withViolationSteps: true, ...options }), refusal: null };
   } catch (error) {
     if (!(error instanceof UsageError && error.cause instanceof BranchesRefused && error.cause.runs.length > 0))
       throw error;

@@ -1,16 +1,16 @@
 import { platform } from '#platform';
-import { decodeText, encodingOf } from '../common/base/encoding.js';
+import { decodeText, detectEncoding } from '../common/base/encoding.js';
 import { limits } from '../common/base/limits.js';
 import { visible } from '../common/text/visible.js';
 import { nearest } from '../common/yaml/nearest.js';
 import { normalizeSource } from '../common/yaml/normalize-source.js';
-import { ownCourse } from '../simulator/course/current-course.js';
+import { customCourse } from '../simulator/course/current-course.js';
 import { trials } from '../simulator/grade/lessons.js';
 import type { ReadFile } from '../simulator/scenario/link/databases.js';
-import { bundledPath, catalogue } from './catalogue.js';
-import { courseWords } from './course-words.js';
+import { bundledPath, catalog } from './catalogue.js';
+import { courseMessages } from './course-words.js';
 import { UsageError } from './errors.js';
-import { fileErrorText, words } from './words.js';
+import { cliMessages, fileErrorText } from './words.js';
 
 const { files } = platform;
 
@@ -29,26 +29,28 @@ export interface ScenarioFile {
 export function readScenario(target: string): ScenarioFile {
   if (/[/\\]|\.ya?ml$/i.test(target))
     return { target, path: target, name: visible(target), text: readText(target, target) };
-  const own = ownCourse()?.lessonPaths;
+  const own = customCourse()?.lessonPaths;
   const ownPath = own?.get(target);
   if (ownPath !== undefined) return { ...readScenario(ownPath), target };
-  const entry = catalogue().find(({ id }) => id === target);
+  const entry = catalog().find(({ id }) => id === target);
   if (entry || trials.includes(target)) {
     const name = entry ? bundledPath(entry) : `trials/${target}.yaml`;
     const path = files.packagePath(name);
     return { target, path, name, text: readText(path, name) };
   }
-  const known = catalogue().map(({ id }) => id);
+  const known = catalog().map(({ id }) => id);
   const near = nearest(target, [...new Set([...(own?.keys() ?? []), ...known])]);
   const path = files.exists(target) ? `./${visible(target)}` : null;
-  const hint = overlooksCourse() ? `\n${courseWords().maybeOwn}` : '';
-  throw new UsageError(words().noScenario(visible(target), near.join(', '), path) + hint);
+  const hint = hasUnusedLocalCourse() ? `\n${courseMessages().maybeOwn}` : '';
+  throw new UsageError(cliMessages().noScenario(visible(target), near.join(', '), path) + hint);
 }
 
 /** Whether the working directory contains a course, although the command is using the bundled one. */
-export function overlooksCourse(): boolean {
+export function hasUnusedLocalCourse(): boolean {
   const name = 'course.yaml';
-  return !ownCourse() && files.exists(name) && files.resolve('.', name) !== files.resolve(files.packagePath('.'), name);
+  return (
+    !customCourse() && files.exists(name) && files.resolve('.', name) !== files.resolve(files.packagePath('.'), name)
+  );
 }
 
 function readText(path: string, name: string): string {
@@ -56,20 +58,20 @@ function readText(path: string, name: string): string {
   let bytes: Uint8Array;
   try {
     const stats = files.stat(path);
-    if (stats.kind === 'folder') throw new UsageError(words().scenarioIsFolder(shown));
+    if (stats.kind === 'folder') throw new UsageError(cliMessages().scenarioIsFolder(shown));
     // Reading a pipe or a device might never end.
-    if (stats.kind !== 'file') throw new UsageError(words().notRegularFile(shown));
+    if (stats.kind !== 'file') throw new UsageError(cliMessages().notRegularFile(shown));
     if (stats.bytes > limits.scenarioBytes) {
       const size = (stats.bytes / 1024 / 1024).toFixed(1);
-      throw new UsageError(words().tooLarge(shown, size, limits.scenarioBytes / 1024 / 1024));
+      throw new UsageError(cliMessages().tooLarge(shown, size, limits.scenarioBytes / 1024 / 1024));
     }
     bytes = files.read(path);
   } catch (error) {
     if (error instanceof UsageError) throw error;
-    throw new UsageError(words().cannotRead(shown, fileErrorText(error)));
+    throw new UsageError(cliMessages().cannotRead(shown, fileErrorText(error)));
   }
   const text = decodeText(bytes);
-  if (text === null || text.includes('\0')) throw new UsageError(words().notUtf8(shown));
+  if (text === null || text.includes('\0')) throw new UsageError(cliMessages().notUtf8(shown));
   return text;
 }
 
@@ -78,7 +80,7 @@ function readText(path: string, name: string): string {
  * `onPath` is called with the real path of each requested file or folder, even a missing one.
  */
 export function filesBeside(scenarioPath: string, onPath?: (path: string) => void): ReadFile {
-  return filesThrough((name) => {
+  return createFileReader((name) => {
     const path = files.resolveBeside(scenarioPath, name);
     if (path !== null) onPath?.(path);
     return path;
@@ -86,7 +88,7 @@ export function filesBeside(scenarioPath: string, onPath?: (path: string) => voi
 }
 
 /** Returns a reader for the paths that `resolve` returns. A name is rejected if it resolves to null. */
-export function filesThrough(resolve: (name: string) => string | null): ReadFile {
+export function createFileReader(resolve: (name: string) => string | null): ReadFile {
   const read: ReadFile = (name) => {
     try {
       const path = resolve(name);
@@ -95,7 +97,7 @@ export function filesThrough(resolve: (name: string) => string | null): ReadFile
       const stats = files.stat(path);
       if (stats.kind !== 'file') return { problem: 'unreadable' };
       // The same text takes twice the bytes in UTF-16.
-      return stats.bytes > 2 * limits.scenarioBytes ? { problem: 'too-large' } : textOf(files.read(path));
+      return stats.bytes > 2 * limits.scenarioBytes ? { problem: 'too-large' } : decodeFile(files.read(path));
     } catch {
       return { problem: 'unreadable' };
     }
@@ -114,13 +116,13 @@ export function filesThrough(resolve: (name: string) => string | null): ReadFile
   return Object.assign(read, { list });
 }
 
-function textOf(bytes: Uint8Array): ReturnType<ReadFile> {
+function decodeFile(bytes: Uint8Array): ReturnType<ReadFile> {
   // Strip zero bytes and the BOM, to also detect an archive that PowerShell re-encoded.
   const start = String.fromCharCode(...bytes.subarray(0, 20).filter((byte) => byte > 0 && byte < 0x80));
   if (/^(PGDMP|toc\.dat)/.test(start)) return { problem: 'dump-archive' };
   if (bytes[0] === 0x1f && bytes[1] === 0x8b) return { problem: 'compressed' };
   const text = decodeText(bytes);
-  const isUtf16 = encodingOf(bytes) !== 'utf-8' && text?.includes('\0') === false;
+  const isUtf16 = detectEncoding(bytes) !== 'utf-8' && text?.includes('\0') === false;
   if (bytes.length > limits.scenarioBytes && !isUtf16) return { problem: 'too-large' };
   return text === null || text.includes('\0') ? { problem: 'not-text' } : { text: normalizeSource(text) };
 }

@@ -1,13 +1,13 @@
 import { platform } from '#platform';
 import { visible } from '../common/text/visible.js';
 import type { TraceDocument } from '../output/json-trace/document.js';
-import { readTraceDocument, type TraceReading, traceSizeProblem } from '../output/json-trace/read-document.js';
+import { readTraceDocument, type TraceReadResult, traceSizeProblem } from '../output/json-trace/read-document.js';
 import { UsageError } from './errors.js';
-import { currentLanguage, fileErrorText, words } from './words.js';
+import { cliMessages, currentLanguage, fileErrorText } from './words.js';
 
 /** @throws UsageError if the file is not a JSON trace. */
 export function readTraceFile(path: string): TraceDocument {
-  const unreadable = (reason: string) => new UsageError(words().cannotRead(visible(path), reason));
+  const unreadable = (reason: string) => new UsageError(cliMessages().cannotRead(visible(path), reason));
   const withReadError = <T>(action: () => T): T => {
     try {
       return action();
@@ -17,9 +17,9 @@ export function readTraceFile(path: string): TraceDocument {
   };
   const { kind, bytes } = withReadError(() => platform.files.stat(path));
   // Reading a pipe or a device might never end.
-  if (kind !== 'file') throw unreadable(words().pages.notRegularFile);
+  if (kind !== 'file') throw unreadable(cliMessages().pages.notRegularFile);
   const problem = traceSizeProblem(bytes);
-  const reading: TraceReading = problem
+  const reading: TraceReadResult = problem
     ? { problem }
     : readTraceDocument(withReadError(() => platform.files.read(path)));
   if ('problem' in reading) throw new UsageError(`${visible(path)}: ${reading.problem[currentLanguage()]}`);

@@ -4,24 +4,24 @@ import { visible } from '../common/text/visible.js';
 import { nearest } from '../common/yaml/nearest.js';
 import { programOf, programs } from '../simulator/programs/registry.js';
 import type { Scenario } from '../simulator/scenario/scenario.js';
-import { ownVariants, type VariantInfo } from '../simulator/scenario/variants.js';
-import { variantsOf } from '../simulator/suite/cases.js';
+import { scenarioVariants, type VariantInfo } from '../simulator/scenario/variants.js';
+import { listVariantNames } from '../simulator/suite/cases.js';
 import { UsageError } from './errors.js';
-import { words } from './words.js';
+import { cliMessages } from './words.js';
 
 /** @throws UsageError if a variant is given and neither the scenario nor one of its programs has it. */
 export function checkVariant(scenario: Scenario, variant: string | undefined): void {
   if (variant === undefined) return;
-  const known = variantsOf(scenario);
+  const known = listVariantNames(scenario);
   if (known.includes(variant)) return;
   const near = nearest(variant, known);
-  throw new UsageError(words().noVariant(visible(variant), near.join(', '), known.join(', ')));
+  throw new UsageError(cliMessages().noVariant(visible(variant), near.join(', '), known.join(', ')));
 }
 
 /** @throws UsageError if neither the scenario nor one of its programs has the variant. */
 export function findScenarioVariant(scenario: Scenario, name: string): VariantInfo {
   checkVariant(scenario, name);
-  const variants = [...ownVariants(scenario), ...scenario.processes.flatMap((spec) => programOf(spec).variants)];
+  const variants = [...scenarioVariants(scenario), ...scenario.processes.flatMap((spec) => programOf(spec).variants)];
   return present(findVariant({ variants }, name), `variant ${name}`);
 }
 
@@ -31,23 +31,24 @@ export function findVariantPair(
   [left, right]: readonly [string, string],
   target: string,
 ): [VariantInfo, VariantInfo] {
-  const own = { variants: ownVariants(scenario) };
+  const own = { variants: scenarioVariants(scenario) };
   const used = programs.filter(({ name }) => scenario.processes.some(({ program }) => program === name));
-  if (used.length + own.variants.length === 0) throw new UsageError(words().nothingToCompare(quoteArgument(target)));
+  if (used.length + own.variants.length === 0)
+    throw new UsageError(cliMessages().nothingToCompare(quoteArgument(target)));
   for (const name of [left, right]) {
     const elsewhere = programs.find((program) => !used.includes(program) && findVariant(program, name));
     if (elsewhere && used.length > 0 && ![own, ...used].some((program) => findVariant(program, name))) {
       const names = used.map((program) => program.name).join(', ');
-      throw new UsageError(words().variantOfOtherProgram(visible(name), elsewhere.name, names));
+      throw new UsageError(cliMessages().variantOfOtherProgram(visible(name), elsewhere.name, names));
     }
     checkVariant(scenario, name);
   }
-  if (left === right) throw new UsageError(words().variantTwice(visible(left)));
+  if (left === right) throw new UsageError(cliMessages().variantTwice(visible(left)));
   for (const program of [own, ...used]) {
     const [one, other] = [findVariant(program, left), findVariant(program, right)];
     if (one && other) return [one, other];
   }
-  throw new UsageError(words().variantsOfDifferentPrograms(visible(left), visible(right)));
+  throw new UsageError(cliMessages().variantsOfDifferentPrograms(visible(left), visible(right)));
 }
 
 function findVariant(

@@ -18,19 +18,19 @@ export function currentLanguage(): Language {
 }
 
 /** Error, help and prompt texts in the current language. */
-export function words(): CliWording {
+export function cliMessages(): CliWording {
   return wordings[language];
 }
 
 /** Never includes the URL, which may contain a password. */
 export function serverErrorText({ reason, place, detail }: ServerUnavailable): string {
-  const { problems, url } = words().server;
+  const { problems, url } = cliMessages().server;
   return `${place === '' ? url : visible(place)}: ${problems[reason]}${detail === null ? '' : ` (${visible(detail)})`}`;
 }
 
 /** Describes a file system error without the paths in its original message. */
 export function fileErrorText(error: unknown): string {
   const { code, message } = error as Error & { readonly code?: string };
-  const reasons: Readonly<Record<string, string>> = words().fileErrors;
+  const reasons: Readonly<Record<string, string>> = cliMessages().fileErrors;
   return reasons[code ?? ''] ?? code ?? message;
 }

@@ -7,7 +7,7 @@ import { type BuildOptions, build, type Metafile, type Plugin } from 'esbuild';
 import { present } from '../common/base/assert.js';
 
 const root = fileURLToPath(new URL('../../', import.meta.url));
-const labFolder = 'dist/lab/assets';
+const playgroundFolder = 'dist/lab/assets';
 
 const common = {
   absWorkingDir: root,
@@ -27,9 +27,9 @@ const browserPlatform: Plugin = {
 export async function writePageBundles(): Promise<void> {
   const [page, workers] = await Promise.all([
     // Each `import()` of the page becomes a file that loads on demand.
-    bundleLab({ lab: 'src/page/lab/main.tsx' }, { format: 'esm', splitting: true }),
+    bundlePlayground({ lab: 'src/page/lab/main.tsx' }, { format: 'esm', splitting: true }),
     // PGlite stays out of the bundles: a site gets its files from the installed package.
-    bundleLab(
+    bundlePlayground(
       { simulator: 'src/page/lab/worker/simulator.ts', postgres: 'src/page/lab/worker/postgres.ts' },
       {
         format: 'iife',
@@ -43,8 +43,8 @@ export async function writePageBundles(): Promise<void> {
     bundleScript('src/page/course/course.ts', 'dist/page/course.js'),
     bundleScript('src/page/site/service-worker.ts', 'dist/lab/service-worker.js'),
   ]);
-  write(join(root, labFolder, 'licences.txt'), licencesOf(page, workers).join('\n\n---\n\n'));
-  const { imports } = present(page.outputs[`${labFolder}/lab.js`], 'playground entry point');
+  write(join(root, playgroundFolder, 'licences.txt'), collectLicenses(page, workers).join('\n\n---\n\n'));
+  const { imports } = present(page.outputs[`${playgroundFolder}/lab.js`], 'playground entry point');
   const chunks = imports.filter(({ kind }) => kind === 'import-statement').map(({ path }) => basename(path));
   await bundleScript('src/page/site/loader.ts', 'dist/lab/loader.js', { FIRST_CHUNKS: JSON.stringify(chunks) });
 }
@@ -62,15 +62,15 @@ async function bundleScript(entry: string, outfile: string, define: Record<strin
     format: 'iife',
     write: false,
   });
-  const notices = licencesOf(metafile).map((licence) => `/*! ${licence}\n*/\n`);
+  const notices = collectLicenses(metafile).map((licence) => `/*! ${licence}\n*/\n`);
   for (const { path, text } of outputFiles) write(path, path.endsWith('.js') ? notices.join('') + text : text);
 }
 
-async function bundleLab(entryPoints: Record<string, string>, options: BuildOptions): Promise<Metafile> {
+async function bundlePlayground(entryPoints: Record<string, string>, options: BuildOptions): Promise<Metafile> {
   const { outputFiles, metafile } = await build({
     ...common,
     entryPoints,
-    outdir: labFolder,
+    outdir: playgroundFolder,
     ...options,
     metafile: true,
     plugins: [browserPlatform],
@@ -83,7 +83,7 @@ async function bundleLab(entryPoints: Record<string, string>, options: BuildOpti
 }
 
 /** The name and the license of each bundled package. */
-function licencesOf(...bundles: Metafile[]): string[] {
+function collectLicenses(...bundles: Metafile[]): string[] {
   const folders = bundles
     .flatMap(({ inputs }) => Object.keys(inputs))
     .flatMap((path) => /^[^(]*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(path) ?? []);

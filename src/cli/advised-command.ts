@@ -16,17 +16,17 @@ interface RepeatedFlags extends LimitOptions, ProgramFlags {
  * Builds a command to suggest to the user. It starts inbox-sim the same way as the current command, with the same
  * course, programs, server, limits and language. The caller quotes `args`.
  */
-export function advisedCommand(args: string, flags: RepeatedFlags, env = process.env): string {
+export function suggestCommand(args: string, flags: RepeatedFlags, env = process.env): string {
   const { postgres, statementTimeout, scenarioTimeout, memoryLimit, maxRows, lang } = flags;
   // A package script runs in its package's folder, wherever the user started it.
   const folder = env.INIT_CWD ? relative(env.INIT_CWD, process.cwd()) : '';
   const command = [
     launcher(env),
     args,
-    ...flagWords({ course: flags.course }),
+    ...flagArguments({ course: flags.course }),
     ...(flags.program ?? []).flatMap((program) => ['--program', quoteHandlerCommand(program)]),
-    ...(postgres === undefined ? [] : ['--postgres', serverWord(postgres, env)]),
-    ...flagWords({
+    ...(postgres === undefined ? [] : ['--postgres', serverArgument(postgres, env)]),
+    ...flagArguments({
       'program-timeout': flags.programTimeout && formatDuration(flags.programTimeout),
       'statement-timeout': statementTimeout && formatDuration(statementTimeout),
       'scenario-timeout': scenarioTimeout && formatDuration(scenarioTimeout),
@@ -43,7 +43,7 @@ export function advisedCommand(args: string, flags: RepeatedFlags, env = process
  * command.
  */
 export function commandInFolder(folder: string, command: string): string {
-  const path = pathWord(folder);
+  const path = pathArgument(folder);
   if (process.platform !== 'win32') return `(cd ${path} && ${command})`;
   const line = `cd /d ${path} && ${command}`;
   if (!line.includes('"')) return `cmd /c "${line}"`;
@@ -53,14 +53,14 @@ export function commandInFolder(folder: string, command: string): string {
 }
 
 /** `--name value` for each flag that has a value. */
-export function flagWords(flags: Readonly<Record<string, string | number | undefined>>): string[] {
+export function flagArguments(flags: Readonly<Record<string, string | number | undefined>>): string[] {
   return Object.entries(flags).flatMap(([name, value]) =>
     value === undefined ? [] : [`--${name}`, quoteArgument(String(value))],
   );
 }
 
 /** Quotes a path, and keeps it from looking like an option. */
-export function pathWord(path: string): string {
+export function pathArgument(path: string): string {
   return quoteArgument(path.startsWith('-') ? `./${path}` : path);
 }
 
@@ -68,7 +68,7 @@ export function pathWord(path: string): string {
  * Formats the `--postgres` value without leaking a password into logs. Uses the environment variable that holds the
  * URL, or else omits the password.
  */
-function serverWord(url: string, env: NodeJS.ProcessEnv): string {
+function serverArgument(url: string, env: NodeJS.ProcessEnv): string {
   if (url === localServer) return url;
   // The variables of a package manager are not set in the user's shell.
   const variable = Object.keys(env)

@@ -1,5 +1,5 @@
 import { Argument, type Command, Option } from 'commander';
-import { words } from '../app/words.js';
+import { cliMessages } from '../app/words.js';
 import type { NewFlags } from './commands/new/new.js';
 import { TEMPLATES } from './commands/new/templates/template.js';
 import type { ValidateFlags } from './commands/validate.js';
@@ -8,7 +8,7 @@ import { languageOption } from './shared-options.js';
 
 /** Defines `validate`, `new` and `schema`. */
 export function addAuthoringCommands(program: Command, setExitCode: (code: number) => void): void {
-  const { help } = words();
+  const { help } = cliMessages();
   program
     .command('validate')
     .description(help.validate.about)

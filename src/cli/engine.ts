@@ -1,11 +1,11 @@
 import { type EngineOptions, openEngine, type PostgresEngine } from '../app/engine.js';
 import { UsageError } from '../app/errors.js';
-import { words } from '../app/words.js';
+import { cliMessages } from '../app/words.js';
 import { present } from '../common/base/assert.js';
 import { onInterrupt } from './interrupt.js';
 import { localServer } from './shared-options.js';
 import { writeStderr } from './stderr.js';
-import { postponeOptimisation } from './wasm-tiering.js';
+import { postponeOptimization } from './wasm-tiering.js';
 
 /** Starts PostgreSQL in the background. The caller must close the engine if it is a server. */
 export function startEngine(flags: EngineOptions): Promise<PostgresEngine> {
@@ -15,7 +15,7 @@ export function startEngine(flags: EngineOptions): Promise<PostgresEngine> {
 /** One engine for each worker. @throws UsageError if the workers would have to share a database. */
 export function startEngines(flags: EngineOptions, workers: number): Promise<PostgresEngine>[] {
   const isLocal = flags.postgres === localServer;
-  if (flags.postgres !== undefined && !isLocal && workers > 1) throw new UsageError(words().noWorkersOnServer);
+  if (flags.postgres !== undefined && !isLocal && workers > 1) throw new UsageError(cliMessages().noWorkersOnServer);
   const local = isLocal
     ? import('./local-postgres/local-engines.js').then(({ openLocalEngines }) => openLocalEngines(flags, workers))
     : null;
@@ -29,7 +29,7 @@ export function startEngines(flags: EngineOptions, workers: number): Promise<Pos
 
 /** Prints the engine's warning, and cleans up a server on Ctrl-C. */
 async function openWatched(flags: EngineOptions, worker: number): Promise<PostgresEngine> {
-  if (flags.postgres === undefined) postponeOptimisation();
+  if (flags.postgres === undefined) postponeOptimization();
   const engine = await openEngine(flags, worker);
   if (engine.warning !== null) writeStderr(`${engine.warning}\n`);
   if (flags.postgres !== undefined) onInterrupt(() => engine.close());

@@ -1,6 +1,6 @@
 import { InvalidArgumentError } from 'commander';
 import { limitRanges } from '../app/limits.js';
-import { words } from '../app/words.js';
+import { cliMessages } from '../app/words.js';
 import { formatDuration, parseDuration } from '../common/base/time.js';
 
 /** Parses a wall-clock duration into milliseconds. @throws InvalidArgumentError */
@@ -8,7 +8,7 @@ export function parseTimeout(text: string): number {
   const milliseconds = parseDuration(text);
   const [min, max] = limitRanges.statementTimeout;
   if (milliseconds !== null && milliseconds >= min && milliseconds <= max) return milliseconds;
-  throw new InvalidArgumentError(words().usage.duration(formatDuration(max)));
+  throw new InvalidArgumentError(cliMessages().usage.duration(formatDuration(max)));
 }
 
 /** @throws InvalidArgumentError */
@@ -25,5 +25,5 @@ export function parseMaxRows(text: string): number {
 export function parseInteger(text: string, [min, max]: readonly [number, number]): number {
   const value = /^\d{1,9}$/.test(text) ? Number(text) : Number.NaN;
   if (value >= min && value <= max) return value;
-  throw new InvalidArgumentError(words().usage.wholeNumber(min, max));
+  throw new InvalidArgumentError(cliMessages().usage.wholeNumber(min, max));
 }

@@ -1,10 +1,10 @@
 import { type Command, Help } from 'commander';
 import { UsageError } from '../app/errors.js';
-import { words } from '../app/words.js';
+import { cliMessages } from '../app/words.js';
 import { LANGUAGES, type Language } from '../common/model/text.js';
 import type { HelpWording } from '../output/wording/en/help.js';
 import type { Translation } from '../output/wording/en/usage.js';
-import { languageOf } from './terminal/terminal.js';
+import { resolveLanguage } from './terminal/terminal.js';
 
 /**
  * Commander prints help and usage errors while it parses, so their language has to come from the raw arguments.
@@ -18,7 +18,7 @@ export function helpLanguage(args: readonly string[]): Language {
     ),
   );
   try {
-    return languageOf(requested.at(-1), process.stdout, process.env);
+    return resolveLanguage(requested.at(-1), process.stdout, process.env);
   } catch (error) {
     if (error instanceof UsageError) return 'en';
     throw error;
@@ -27,7 +27,7 @@ export function helpLanguage(args: readonly string[]): Language {
 
 /** Call this before adding commands: a command copies these settings when it is created. */
 export function setUpHelp(program: Command): void {
-  const { help, usage } = words();
+  const { help, usage } = cliMessages();
   const { headings, optionNotes, errors } = usage.commander;
   const standard = new Help();
   program
@@ -44,7 +44,7 @@ export function setUpHelp(program: Command): void {
 }
 
 export function exitCodesHelp(command: keyof HelpWording['exitCodes']): string {
-  const { exitCodesHeading, exitCodes } = words().help;
+  const { exitCodesHeading, exitCodes } = cliMessages().help;
   const lines = Object.entries(exitCodes[command]).map(([code, meaning]) => `  ${code.padEnd(5)}${meaning}`);
   return ['', exitCodesHeading, ...lines].join('\n');
 }

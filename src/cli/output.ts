@@ -13,7 +13,7 @@ import {
 } from 'node:fs';
 import { basename, dirname, isAbsolute, join, resolve, sep } from 'node:path';
 import { UsageError } from '../app/errors.js';
-import { fileErrorText, words } from '../app/words.js';
+import { cliMessages, fileErrorText } from '../app/words.js';
 import { removeFile } from '../common/platform/node/remove.js';
 import { escapeCiCommands, visible } from '../common/text/visible.js';
 
@@ -30,7 +30,7 @@ export interface Output<Chunk = string> {
  * By default it escapes CI workflow commands, because stdout may be a CI log. A closed pipe, as with `| head -1`, is
  * not an error.
  */
-export function standardOutput(stream: NodeJS.WriteStream, sanitise = escapeCiCommands): Output {
+export function standardOutput(stream: NodeJS.WriteStream, sanitize = escapeCiCommands): Output {
   let failure: NodeJS.ErrnoException | null = null;
   const onError = (error: NodeJS.ErrnoException) => {
     failure = error;
@@ -38,7 +38,7 @@ export function standardOutput(stream: NodeJS.WriteStream, sanitise = escapeCiCo
   stream.on('error', onError);
   return {
     write: (text) => {
-      if (!failure) stream.write(sanitise(text));
+      if (!failure) stream.write(sanitize(text));
     },
     finish: async () => {
       if (!failure) await new Promise<void>((resolve) => stream.write('', () => resolve()));
@@ -46,7 +46,7 @@ export function standardOutput(stream: NodeJS.WriteStream, sanitise = escapeCiCo
       await new Promise((resolve) => setImmediate(resolve));
       stream.off('error', onError);
       if (failure && failure.code !== 'EPIPE') {
-        throw new UsageError(words().cannotWriteStdout(fileErrorText(failure)));
+        throw new UsageError(cliMessages().cannotWriteStdout(fileErrorText(failure)));
       }
     },
     abandon: () => void stream.off('error', onError),
@@ -62,7 +62,7 @@ let tempFileCount = 0;
  * @throws UsageError at once if the path is not writable.
  */
 export function fileOutput(path: string): Output<string | Uint8Array> {
-  const { file: destination, stream } = withWriteError(path, () => destinationOf(path));
+  const { file: destination, stream } = withWriteError(path, () => resolveDestination(path));
   if (stream) return streamOutput(process[stream]);
   const isDirect = destination === null;
   const target =
@@ -127,7 +127,7 @@ interface Destination {
 }
 
 /** Follows symlinks, also dangling ones. `/dev/stdout` may lead to a log file, which must not be replaced. */
-export function destinationOf(path: string): Destination {
+export function resolveDestination(path: string): Destination {
   // This throws for a cycle of symlinks.
   const stats = statSync(path, { throwIfNoEntry: false });
   const names = [resolve(path)];
@@ -154,6 +154,6 @@ export function withWriteError<T>(path: string, action: () => T): T {
     return action();
   } catch (error) {
     if (error instanceof UsageError) throw error;
-    throw new UsageError(words().cannotWrite(visible(path), fileErrorText(error)));
+    throw new UsageError(cliMessages().cannotWrite(visible(path), fileErrorText(error)));
   }
 }

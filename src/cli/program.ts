@@ -1,7 +1,7 @@
 import { Command, Option } from 'commander';
-import { courseWords } from '../app/course-words.js';
+import { courseMessages } from '../app/course-words.js';
 import { defaultFaults } from '../app/explore-defaults.js';
-import { setLanguage, words } from '../app/words.js';
+import { cliMessages, setLanguage } from '../app/words.js';
 import { SUITE_REPORTERS } from '../output/report/reporters/reporter.js';
 import { addAuthoringCommands } from './authoring-commands.js';
 import { type CheckFlags, defineCheck } from './commands/check/check-flags.js';
@@ -38,12 +38,12 @@ import { launcher, withLauncher } from './launcher.js';
 import { programOption, programTimeoutOption } from './own-program/program-options.js';
 import { addEngineOptions, forceOption, languageOption, postgresOption } from './shared-options.js';
 import { writeStderr } from './stderr.js';
-import { languageOf } from './terminal/terminal.js';
+import { resolveLanguage } from './terminal/terminal.js';
 import { version } from './version.js';
 
 /** Defines all commands and options. Each command imports its code on demand, so that help stays fast. */
 export function createCommandLine(setExitCode: (code: number) => void): Command {
-  const { help } = words();
+  const { help } = cliMessages();
   const program = new Command('inbox-sim')
     .description(help.program.about)
     .version(version(), '-V, --version', help.program.version)
@@ -57,7 +57,7 @@ export function createCommandLine(setExitCode: (code: number) => void): Command 
   setUpHelp(program);
   program.hook('preAction', async (_, command) => {
     if (command.options.some(({ long }) => long === '--lang'))
-      setLanguage(languageOf(command.opts<{ lang?: string }>().lang, process.stdout, process.env));
+      setLanguage(resolveLanguage(command.opts<{ lang?: string }>().lang, process.stdout, process.env));
     await useCourse(command);
   });
   addLearning(program, setExitCode);
@@ -88,7 +88,7 @@ export function createCommandLine(setExitCode: (code: number) => void): Command 
 }
 
 function addLearning(program: Command, setExitCode: (code: number) => void): void {
-  const { help } = words();
+  const { help } = cliMessages();
   addMenu(program, setExitCode);
   addRun(program, setExitCode);
   defineOpen(program).action(async (target: string | undefined, flags: OpenFlags) =>
@@ -124,7 +124,7 @@ function addLearning(program: Command, setExitCode: (code: number) => void): voi
 }
 
 function addRun(program: Command, setExitCode: (code: number) => void): void {
-  const { help } = words();
+  const { help } = cliMessages();
   const variants: string[] = [];
   addEngineOptions(
     program
@@ -148,7 +148,7 @@ function addRun(program: Command, setExitCode: (code: number) => void): void {
       .addOption(new Option('--step', help.run.step).conflicts(['predict', 'replay', 'out', 'format', 'answers']))
       .addOption(new Option('--predict', help.run.predict).conflicts(['format', 'out']))
       .option('--plain', help.run.plain)
-      .option('--no-progress', courseWords().help.noProgress)
+      .option('--no-progress', courseMessages().help.noProgress)
       .addOption(
         new Option('--answers <file>', help.run.answers).implies({
           predict: true,
@@ -162,7 +162,7 @@ function addRun(program: Command, setExitCode: (code: number) => void): void {
 }
 
 function addCompare(program: Command, setExitCode: (code: number) => void): void {
-  const { help } = words();
+  const { help } = cliMessages();
   addEngineOptions(
     program
       .command('compare')
@@ -188,7 +188,7 @@ function addCompare(program: Command, setExitCode: (code: number) => void): void
 }
 
 function addTest(program: Command, setExitCode: (code: number) => void): void {
-  const { help } = words();
+  const { help } = cliMessages();
   addEngineOptions(
     program
       .command('test')
@@ -218,7 +218,7 @@ function addTest(program: Command, setExitCode: (code: number) => void): void {
 
 /** The default command. Without a terminal it prints the help. */
 function addMenu(program: Command, setExitCode: (code: number) => void): void {
-  const { help } = words();
+  const { help } = cliMessages();
   program
     .command('menu')
     .description(help.menu.about)
@@ -233,7 +233,7 @@ function addMenu(program: Command, setExitCode: (code: number) => void): void {
 }
 
 function addExplore(program: Command, setExitCode: (code: number) => void): void {
-  const { help } = words();
+  const { help } = cliMessages();
   const upTo = (max: number) => (text: string) => parseInteger(text, [0, max]);
   program
     .command('explore')

@@ -2,7 +2,7 @@ import { CommanderError } from 'commander';
 import { NothingPlayed, UsageError } from '../app/errors.js';
 import { setLanguage } from '../app/words.js';
 import { LANGUAGES } from '../common/model/text.js';
-import { setOwnCourse } from '../simulator/course/current-course.js';
+import { setCustomCourse } from '../simulator/course/current-course.js';
 import { exitCodes } from './exit-codes.js';
 import { helpLanguage } from './help.js';
 import { resetInterrupts } from './interrupt.js';
@@ -27,7 +27,7 @@ export async function runCommand(args: readonly string[]): Promise<number> {
   } catch (error) {
     return reportError(error);
   } finally {
-    setOwnCourse(null);
+    setCustomCourse(null);
   }
 }
 

@@ -1,9 +1,9 @@
 import { dirname, join } from 'node:path';
 import type { LoadedScenario } from '../app/load.js';
-import { ownCourse } from '../simulator/course/current-course.js';
+import { customCourse } from '../simulator/course/current-course.js';
 
 /** The paths of the scenario and its SQL and included files. No output may overwrite them. */
-export function inputPathsOf({ file, scenario }: Pick<LoadedScenario, 'file' | 'scenario'>): string[] {
+export function scenarioInputPaths({ file, scenario }: Pick<LoadedScenario, 'file' | 'scenario'>): string[] {
   const sqlFiles = scenario.databases.flatMap(({ schema }) =>
     schema.kind === 'custom' ? schema.files.map(({ name }) => name) : [],
   );
@@ -16,6 +16,6 @@ export function inputPathsOf({ file, scenario }: Pick<LoadedScenario, 'file' | '
 
 /** The file of `--course`, if there is one. */
 export function courseInputPaths(): string[] {
-  const own = ownCourse();
+  const own = customCourse();
   return own ? [own.path] : [];
 }

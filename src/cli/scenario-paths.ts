@@ -1,17 +1,17 @@
 import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { globSync, isDynamicPattern } from 'tinyglobby';
-import { catalogue } from '../app/catalogue.js';
-import { courseWords } from '../app/course-words.js';
+import { catalog } from '../app/catalogue.js';
+import { courseMessages } from '../app/course-words.js';
 import { UsageError } from '../app/errors.js';
 import { readScenario, type ScenarioFile } from '../app/scenario-files.js';
-import { fileErrorText, words } from '../app/words.js';
+import { cliMessages, fileErrorText } from '../app/words.js';
 import { visible } from '../common/text/visible.js';
 import { nearest } from '../common/yaml/nearest.js';
-import { entriesOf } from '../simulator/course/course.js';
-import { ownCourse, resolveLesson } from '../simulator/course/current-course.js';
+import { courseEntries } from '../simulator/course/course.js';
+import { customCourse, resolveLesson } from '../simulator/course/current-course.js';
 import { trials } from '../simulator/grade/lessons.js';
-import { kindOfFile } from '../simulator/scenario/expand/definitions.js';
+import { detectFileKind } from '../simulator/scenario/expand/definitions.js';
 import { expandWindowsWildcards } from './files/wildcards.js';
 
 /**
@@ -20,8 +20,8 @@ import { expandWindowsWildcards } from './files/wildcards.js';
  * @throws UsageError if a folder or a pattern has no scenarios, or if only service and course files are left and skipped.
  */
 export function expandTargets(targets: readonly string[], others: 'skip' | 'keep' = 'skip'): string[] {
-  const own = ownCourse();
-  if (targets.length === 0) return (own ? entriesOf(own.course) : catalogue()).map(({ id }) => resolveLesson(id));
+  const own = customCourse();
+  if (targets.length === 0) return (own ? courseEntries(own.course) : catalog()).map(({ id }) => resolveLesson(id));
   const files = new Map<string, string>();
   for (const path of targets.map(resolveLesson).flatMap(expandWindowsWildcards).flatMap(expandTarget)) {
     const realPath = existsSync(path) ? realpathSync(path) : path;
@@ -33,16 +33,18 @@ export function expandTargets(targets: readonly string[], others: 'skip' | 'keep
   );
   if (kept.length > 0) return kept.map(({ path }) => path);
   const course = all.find(({ kind }) => kind === 'course');
-  if (course) throw new UsageError(courseWords().isCourseFile(visible(course.path)));
+  if (course) throw new UsageError(courseMessages().isCourseFile(visible(course.path)));
   const service = all.find(({ kind }) => kind === 'service');
   throw new UsageError(
-    service ? words().isServiceFile(visible(service.path)) : words().onlyDefinitions(visible(targets.join(', '))),
+    service
+      ? cliMessages().isServiceFile(visible(service.path))
+      : cliMessages().onlyDefinitions(visible(targets.join(', '))),
   );
 }
 
-function kindAt(path: string): ReturnType<typeof kindOfFile> {
+function kindAt(path: string): ReturnType<typeof detectFileKind> {
   try {
-    return kindOfFile(readScenario(path).text);
+    return detectFileKind(readScenario(path).text);
   } catch (error) {
     if (error instanceof UsageError) return 'unknown';
     throw error;
@@ -55,20 +57,20 @@ function expandTarget(path: string): string[] {
   const pattern = process.platform === 'win32' ? path.replaceAll('\\', '/') : path;
   if (!isDynamicPattern(pattern)) return [path];
   const found = globSync(pattern, { ignore: '**/node_modules/**', expandDirectories: false });
-  if (found.length === 0) throw new UsageError(words().nothingMatches(visible(path)));
+  if (found.length === 0) throw new UsageError(cliMessages().nothingMatches(visible(path)));
   return found.sort();
 }
 
 /** Reads a result of {@link expandTargets}. A missing target may be a mistyped folder. @throws UsageError */
 export function readTarget(target: string): ScenarioFile {
-  const lessons = catalogue().map(({ id }) => id);
+  const lessons = catalog().map(({ id }) => id);
   if (isYaml(target) || existsSync(target) || [...lessons, ...trials].includes(target)) return readScenario(target);
   const similar = similarPaths(target);
   if (similar.length > 0 || /[/\\]/.test(target)) {
-    throw new UsageError(words().noScenarioFolder(visible(target), visible(similar.join(', '))));
+    throw new UsageError(cliMessages().noScenarioFolder(visible(target), visible(similar.join(', '))));
   }
   if (nearest(target, lessons).length > 0) return readScenario(target);
-  throw new UsageError(words().noFolderOrLesson(visible(target)));
+  throw new UsageError(cliMessages().noFolderOrLesson(visible(target)));
 }
 
 /** Existing folders and scenarios with nearly this path. The typo may be in any part of it. */
@@ -87,7 +89,7 @@ function similarPaths(path: string): string[] {
 }
 
 /** The part of a glob pattern before its first wildcard segment. For a plain path, the parent folder. */
-export function globBaseOf(path: string): string {
+export function globBase(path: string): string {
   const parts = path.split(/[/\\]/);
   const first = parts.findIndex((part) => isDynamicPattern(part));
   return parts.slice(0, first < 0 ? -1 : first).join('/') || '.';
@@ -98,9 +100,9 @@ function expandFolder(folder: string): string[] {
   try {
     found = findYamlFiles(folder);
   } catch (error) {
-    throw new UsageError(words().cannotRead(visible(folder), fileErrorText(error)));
+    throw new UsageError(cliMessages().cannotRead(visible(folder), fileErrorText(error)));
   }
-  if (found.length === 0) throw new UsageError(words().noScenarioIn(visible(folder)));
+  if (found.length === 0) throw new UsageError(cliMessages().noScenarioIn(visible(folder)));
   return found;
 }
 

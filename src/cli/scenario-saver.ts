@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { UsageError } from '../app/errors.js';
-import { words } from '../app/words.js';
+import { cliMessages } from '../app/words.js';
 import type { Language } from '../common/model/text.js';
 import { visible } from '../common/text/visible.js';
 import { wordings } from '../output/wording/wordings.js';
@@ -16,7 +16,7 @@ export class ScenarioSaver {
 
   /** Returns the message for the user. Overwrites only files that this instance saved earlier. */
   async save(name: string, scenario: Counterexample | null): Promise<string> {
-    const { notSaved, fileExists } = words().stepping;
+    const { notSaved, fileExists } = cliMessages().stepping;
     if (!scenario) return notSaved;
     const path = resolve(name);
     if (existsSync(path) && !this.#savedPaths.has(path)) return fileExists(visible(name));

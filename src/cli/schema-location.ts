@@ -2,7 +2,7 @@ import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
 import { platform } from '#platform';
 import { UsageError } from '../app/errors.js';
-import { words } from '../app/words.js';
+import { cliMessages } from '../app/words.js';
 import { visible } from '../common/text/visible.js';
 
 /** The JSON Schema of the scenario language. The build generates it from the grammar. */
@@ -41,7 +41,7 @@ export function locateSchema(folder: string): SchemaLocation {
   if (existing === current) return { reference: `./${copyName}`, copyTo: null };
   // Every version of the schema has this title.
   if (!existing.includes('"title": "A scenario of inbox-sim"')) {
-    throw new UsageError(words().schemaNameTaken(visible(join(folder, copyName))));
+    throw new UsageError(cliMessages().schemaNameTaken(visible(join(folder, copyName))));
   }
   return { reference: `./${copyName}`, copyTo: copy };
 }

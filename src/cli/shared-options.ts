@@ -1,5 +1,5 @@
 import { type Command, Option } from 'commander';
-import { words } from '../app/words.js';
+import { cliMessages } from '../app/words.js';
 import { LANGUAGES } from '../common/model/text.js';
 import { parseMaxRows, parseMemoryLimit, parseTimeout } from './flag-parsers.js';
 
@@ -7,7 +7,7 @@ import { parseMaxRows, parseMemoryLimit, parseTimeout } from './flag-parsers.js'
 export const localServer = 'local';
 
 export function addEngineOptions(command: Command): Command {
-  const { help } = words();
+  const { help } = cliMessages();
   return command
     .addOption(postgresOption())
     .option('--statement-timeout <duration>', help.shared.statementTimeout, parseTimeout)
@@ -16,8 +16,8 @@ export function addEngineOptions(command: Command): Command {
     .option('--max-rows <n>', help.shared.maxRows, parseMaxRows);
 }
 
-export const postgresOption = () => new Option('--postgres <local|url>', words().help.shared.postgres);
+export const postgresOption = () => new Option('--postgres <local|url>', cliMessages().help.shared.postgres);
 
-export const forceOption = () => new Option('--force', words().help.shared.force);
+export const forceOption = () => new Option('--force', cliMessages().help.shared.force);
 
-export const languageOption = () => new Option('--lang <language>', words().help.shared.lang).choices(LANGUAGES);
+export const languageOption = () => new Option('--lang <language>', cliMessages().help.shared.lang).choices(LANGUAGES);

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { platform } from '#platform';
-import { words } from '../app/words.js';
+import { cliMessages } from '../app/words.js';
 
 export function version(): string {
   const manifest = readFileSync(platform.files.packagePath('package.json'), 'utf8');
@@ -10,5 +10,5 @@ export function version(): string {
 /** The message for an internal error, with the versions that a bug report needs. */
 export function bugText(error: unknown): string {
   const message = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
-  return words().bug(message, `inbox-sim ${version()}, Node ${process.versions.node}, ${process.platform}`);
+  return cliMessages().bug(message, `inbox-sim ${version()}, Node ${process.versions.node}, ${process.platform}`);
 }

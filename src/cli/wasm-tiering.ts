@@ -11,7 +11,7 @@ const wasmTieringBudget = 50_000_000;
 const newestSupportedNode = 26;
 
 /** Speeds up the start of PGlite. Call it before the database thread starts. */
-export function postponeOptimisation(): void {
+export function postponeOptimization(): void {
   if (Number.parseInt(process.versions.node, 10) <= newestSupportedNode)
     setV8FlagsInThreads(`--wasm-tiering-budget=${wasmTieringBudget}`);
 }

@@ -1,10 +1,10 @@
 import type { RowChange } from '../common/model/sql.js';
-import { ownClientId } from '../servers/wire/kafka/own-client.js';
-import type { Happening } from './result.js';
-import type { LastingChange } from './schedule.js';
+import { internalClientId } from '../servers/wire/kafka/own-client.js';
+import type { TimelineEvent } from './result.js';
+import type { SideEffect } from './schedule.js';
 
 /** Returns a key that is equal for equivalent side effects. Keys sort by kind, then by name. */
-export function keyOf(change: LastingChange): string {
+export function sideEffectKey(change: SideEffect): string {
   switch (change.kind) {
     case 'commit':
       return JSON.stringify([0, change.writes]);
@@ -23,7 +23,7 @@ export function keyOf(change: LastingChange): string {
   }
 }
 
-export function commitOf(rows: readonly RowChange[]): LastingChange & { readonly kind: 'commit' } {
+export function toCommitEffect(rows: readonly RowChange[]): SideEffect & { readonly kind: 'commit' } {
   const writes = new Map(rows.map(({ table, kind }) => [`${table} ${kind}`, { table, kind }]));
   return {
     kind: 'commit',
@@ -32,16 +32,17 @@ export function commitOf(rows: readonly RowChange[]): LastingChange & { readonly
 }
 
 /** Returns the service's side effect that a timeline event represents, or null if there is none. */
-export function changeOf(happening: Happening): LastingChange | null {
-  if (happening.kind === 'commit') return commitOf(happening.rows);
-  if (happening.kind === 'call') return { kind: 'call', stub: happening.call.stub, method: happening.call.method };
-  if (happening.kind === 'confirm') return { kind: 'confirm', source: happening.source };
-  if (happening.kind !== 'broker') return null;
-  const { event } = happening;
+export function toSideEffect(timelineEvent: TimelineEvent): SideEffect | null {
+  if (timelineEvent.kind === 'commit') return toCommitEffect(timelineEvent.rows);
+  if (timelineEvent.kind === 'call')
+    return { kind: 'call', stub: timelineEvent.call.stub, method: timelineEvent.call.method };
+  if (timelineEvent.kind === 'confirm') return { kind: 'confirm', source: timelineEvent.source };
+  if (timelineEvent.kind !== 'broker') return null;
+  const { event } = timelineEvent;
   if (event.kind === 'offset-committed') return { kind: 'offset-commit', group: event.group, topic: event.topic };
   if (event.kind === 'offset-sent') return { kind: 'send-offsets' };
   if (event.kind === 'transaction-ended' && event.outcome === 'commit') return { kind: 'commit-transaction' };
   return event.kind === 'batch-appended' && !isInput(event) ? { kind: 'produce', topic: event.topic } : null;
 }
 
-export const isInput = ({ clientId }: { readonly clientId: string }): boolean => clientId === ownClientId;
+export const isInput = ({ clientId }: { readonly clientId: string }): boolean => clientId === internalClientId;

@@ -1,6 +1,6 @@
 import type { RowChange } from '../common/model/sql.js';
-import type { JournalChange, JournalStatement } from './harness/journal.js';
-import type { Lag, Reader } from './harness/kafka-view.js';
+import type { JournalStatement, RecordedSideEffect } from './harness/journal.js';
+import type { GroupSubscription, Lag } from './harness/kafka-view.js';
 import type { Subscriptions } from './harness/subscriptions.js';
 import type { InputStep } from './input-steps.js';
 import type { Shift, State } from './state.js';
@@ -8,7 +8,7 @@ import type { Shift, State } from './state.js';
 /** A snapshot of the idle service, taken before the first input and after each input. */
 export interface Checkpoint {
   readonly state: State;
-  readonly changes: readonly JournalChange[];
+  readonly changes: readonly RecordedSideEffect[];
   readonly statements: readonly JournalStatement[];
   readonly hasLoggedIn: boolean;
   /** The HTTP status of the response, if the input is a request. */
@@ -25,7 +25,7 @@ export interface Checkpoint {
   readonly lagging: readonly Lag[];
 }
 
-export interface CleanPlay {
+export interface BaselineRun {
   readonly checkpoints: readonly Checkpoint[];
   /** The state at the end of the observation period. `lags` has the records that were still uncommitted then. */
   readonly end: State;
@@ -60,10 +60,10 @@ export interface CleanPlay {
   readonly sessions: number;
   /** The last lines of the service's output. `fullLog` has all retained lines. */
   readonly log: readonly string[];
-  readonly wholeLog: readonly string[];
+  readonly fullLog: readonly string[];
 }
 
-export function isSameReader(one: Reader, other: Reader): boolean {
+export function isSameReader(one: GroupSubscription, other: GroupSubscription): boolean {
   return one.group === other.group && one.topic === other.topic;
 }
 
@@ -71,10 +71,10 @@ export function isSameReader(one: Reader, other: Reader): boolean {
  * Whether this lag also occurs in the baseline. For example, a relay may confirm a transaction only when the next one
  * arrives.
  */
-export function isUsualLag(lag: Lag, usual: readonly Lag[]): boolean {
-  const covers = (other: Lag) => isSameReader(lag, other) && (!lag.isOfSlot || lag.records <= other.records);
-  return lag.isFetched && usual.some(covers);
+export function isBaselineLag(lag: Lag, baselineLags: readonly Lag[]): boolean {
+  const covers = (other: Lag) => isSameReader(lag, other) && (!lag.isSlot || lag.records <= other.records);
+  return lag.isFetched && baselineLags.some(covers);
 }
 
-export const commitsOf = (changes: readonly JournalChange[]): (readonly RowChange[])[] =>
+export const extractCommits = (changes: readonly RecordedSideEffect[]): (readonly RowChange[])[] =>
   changes.flatMap(({ rows }) => (rows.length > 0 ? [rows] : []));

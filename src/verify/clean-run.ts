@@ -1,21 +1,21 @@
 import { present } from '../common/base/assert.js';
 import type { RowChange } from '../common/model/sql.js';
-import { type Checkpoint, type CleanPlay, commitsOf, isSameReader, isUsualLag } from './checkpoint.js';
-import { restlessness, unhandledRecord } from './clean-verdict.js';
+import { type BaselineRun, type Checkpoint, extractCommits, isBaselineLag, isSameReader } from './checkpoint.js';
+import { findUnhandledRecord, neverIdleError } from './clean-verdict.js';
 import { Harness } from './harness/harness.js';
 import type { Lag } from './harness/kafka-view.js';
 import type { SharedResources } from './harness/servers.js';
 import { awaitRelay, mayLackRelay, startService } from './harness/start-service.js';
 import type { Subscriptions } from './harness/subscriptions.js';
 import { stepsSince } from './input-steps.js';
-import type { Judge } from './judge/judge.js';
-import { guessTopics, MissingTopics, tellsOfUnknownTopic, UnnamedTopic } from './missing-topics.js';
+import type { StateChecker } from './judge/judge.js';
+import { guessTopics, MissingTopics, mentionsUnknownTopic, UnnamedTopic } from './missing-topics.js';
 import { CannotVerify } from './result.js';
 import type { Shift, State } from './state.js';
 import { repeatedErrors, timing } from './timing.js';
 
 /** Thrown when the service keeps changing these tables without any input. */
-export class Restless extends Error {
+export class BackgroundWritesError extends Error {
   constructor(
     readonly tables: readonly string[],
     readonly commits: readonly (readonly RowChange[])[],
@@ -24,8 +24,8 @@ export class Restless extends Error {
   }
 }
 
-export interface CleanOptions {
-  readonly judge: Judge;
+export interface BaselineRunOptions {
+  readonly checker: StateChecker;
   readonly subscriptions: Subscriptions;
   /**
    * The idle time after which an input counts as handled. It is extended if the service turns out to poll less often.
@@ -50,11 +50,11 @@ export interface CleanOptions {
 const shiftedOffset = 37;
 
 /** Runs the inputs without faults, and records a checkpoint each time the service becomes idle. */
-export function playClean(resources: SharedResources, options: CleanOptions): Promise<CleanPlay> {
+export function runBaseline(resources: SharedResources, options: BaselineRunOptions): Promise<BaselineRun> {
   const firstOffset = options.shifts ? shiftedOffset : 0;
   const checkpoints: Checkpoint[] = [];
-  return Harness.with({ ...resources, firstOffset }, options.judge, options.subscriptions, (harness) =>
-    playInputs(harness, options, checkpoints).finally(async () => {
+  return Harness.with({ ...resources, firstOffset }, options.checker, options.subscriptions, (harness) =>
+    runInputs(harness, options, checkpoints).finally(async () => {
       const { kafka } = harness.journal;
       if (resources.signal.aborted) return;
       // A missing topic may be the real cause of any setup error, or of a run in which the relay published nothing.
@@ -62,7 +62,7 @@ export function playClean(resources: SharedResources, options: CleanOptions): Pr
         .missingTopics()
         .filter((topic) => !resources.service.topics.some(({ name }) => name === topic));
       if (missing.length > 0) throw new MissingTopics(missing);
-      if (kafka.records.length === 0 && tellsOfUnknownTopic(harness.log()) && kafka.listsTopics)
+      if (kafka.records.length === 0 && mentionsUnknownTopic(harness.log()) && kafka.listsTopics)
         throw new UnnamedTopic(await topicGuesses(harness, checkpoints), harness.log());
     }),
   );
@@ -75,23 +75,27 @@ async function topicGuesses(harness: Harness, [first]: readonly Checkpoint[]): P
   return guesses.filter((name) => !input.some((each) => each.kind === 'send' && each.topic === name));
 }
 
-async function playInputs(harness: Harness, options: CleanOptions, checkpoints: Checkpoint[]): Promise<CleanPlay> {
+async function runInputs(
+  harness: Harness,
+  options: BaselineRunOptions,
+  checkpoints: Checkpoint[],
+): Promise<BaselineRun> {
   const { coldQuietTime, tail, isSecond, onInput } = options;
   const { journal, resources } = harness;
   const startMilliseconds = await startWithRelay(harness);
   await harness.watchTables();
-  journal.active();
+  journal.markActive();
   const quietTime = await watchIdle(harness, options, checkpoints);
-  const shift = options.shifts ? await shiftOf(harness) : null;
-  const [early, exitsAtStart] = [subscriptionsOf(harness), journal.exits.length];
+  const shift = options.shifts ? await applyShift(harness) : null;
+  const [early, exitsAtStart] = [currentSubscriptions(harness), journal.exits.length];
   // A topic that is read only at startup, such as a snapshot topic, does not indicate whether the service is ready.
-  journal.kafka.fetchedLately.clear();
+  journal.kafka.recentlyFetched.clear();
   for (const index of resources.service.input.keys()) {
     onInput(index);
     const response = await feedOrFail(harness, index);
     const isCold = index === 0 || (index === 1 && checkpoints[1]?.changes.length === 0);
     const silence = isCold ? Math.max(quietTime, coldQuietTime) : quietTime;
-    const checkpoint = await comeToRest(harness, index, silence, checkpoints.at(-1)?.lagging ?? []);
+    const checkpoint = await waitForCheckpoint(harness, index, silence, checkpoints.at(-1)?.lagging ?? []);
     checkpoints.push({ ...checkpoint, ...response });
   }
   onInput(resources.service.input.length);
@@ -103,8 +107,8 @@ async function playInputs(harness: Harness, options: CleanOptions, checkpoints: 
   if (resources.service.processes.length > 1 && tail > 0 && mayLackRelay(journal.kafka)) await awaitRelay(harness);
   const exit = journal.exits[exitsAtStart];
   if (exit) throw new CannotVerify({ kind: 'exits', process: exit.process, status: exit.status });
-  const [late, end, idle] = [subscriptionsOf(harness), await harness.state(), journal.takeChanges()];
-  const play = {
+  const [late, end, idle] = [currentSubscriptions(harness), await harness.state(), journal.takeChanges()];
+  const baselineRun = {
     ...{ checkpoints, end, shift, startMilliseconds, quietTime, longestPause, readsSnapshots },
     lags: journal.lags(),
     subscriptions: late,
@@ -113,17 +117,17 @@ async function playInputs(harness: Harness, options: CleanOptions, checkpoints: 
       late.readers.length > early.readers.length ||
       late.slots.length > early.slots.length,
     idleWrites: tablesWritten(idle, 2),
-    idleCommits: commitsOf(idle),
-    polled: [...journal.tablesAsked(end.tables), ...journal.slots.tables()],
+    idleCommits: extractCommits(idle),
+    polled: [...journal.queriedTables(end.tables), ...journal.slots.tables()],
     topicGuesses: await topicGuesses(harness, checkpoints),
     recordCounts: new Map(late.topics.map((topic) => [topic, journal.kafka.recordsIn(topic)])),
     withoutAcks: [...journal.kafka.withoutAcks].sort(),
     sessions: harness.servers.proxy?.sessions() ?? 0,
     streamsSlot: (harness.servers.proxy?.streams().length ?? 0) > 0,
     log: harness.log(),
-    wholeLog: harness.first.copy.log(Number.POSITIVE_INFINITY),
+    fullLog: harness.first.instance.log(Number.POSITIVE_INFINITY),
   };
-  return { ...play, startWrites: isSecond ? await tablesOfStart(harness, checkpoints, quietTime) : [] };
+  return { ...baselineRun, startWrites: isSecond ? await findStartupWrites(harness, checkpoints, quietTime) : [] };
 }
 
 /**
@@ -138,9 +142,9 @@ async function feedOrFail(
   if (!reply) return { status: null };
   if (reply.isCommand ? reply.status !== 0 : reply.status === null || reply.status >= 500)
     throw new CannotVerify({ kind: reply.isCommand ? 'command-failed' : 'request-failed', input: index, ...reply });
-  const part = harness.client.unsaved(present(harness.service.input[index], 'input'));
+  const part = harness.client.findUnsavedPart(present(harness.service.input[index], 'input'));
   if (part) throw new CannotVerify({ kind: 'not-saved', input: index, from: part.from, ...reply });
-  if (reply.isCommand) return { status: null, beforeReply: stepsSince(harness.journal.happenings, index).steps };
+  if (reply.isCommand) return { status: null, beforeReply: stepsSince(harness.journal.timeline, index).steps };
   return { status: reply.status, ...(reply.hasError && { hasError: true }) };
 }
 
@@ -150,20 +154,29 @@ async function feedOrFail(
  */
 async function startWithRelay(harness: Harness): Promise<number> {
   const { setup, elsewhere } = harness.service;
-  const begun = harness.now;
+  const startedAt = harness.now;
   await startService(harness);
   const started = harness.now;
   const files = setup.flatMap((step) => (step.kind === 'sql' && !elsewhere.relay ? step.files : []));
   if (files.some(({ text }) => /\bcreate\s+publication\b/i.test(text))) await awaitRelay(harness);
-  return (harness.journal.slots.sources().length > 0 ? harness.now : started) - begun;
+  return (harness.journal.slots.sources().length > 0 ? harness.now : started) - startedAt;
 }
 
 /** Records the first checkpoint. Returns the quiet time, extended to cover any polling interval seen meanwhile. */
-async function watchIdle(harness: Harness, { quietTime, watch, isSecond }: CleanOptions, checkpoints: Checkpoint[]) {
+async function watchIdle(
+  harness: Harness,
+  { quietTime, watch, isSecond }: BaselineRunOptions,
+  checkpoints: Checkpoint[],
+) {
   const { journal } = harness;
   // Pauses between migration statements must not be mistaken for a polling interval.
   journal.statements.clear();
-  const start = await comeToRest(harness, -1, Math.max(quietTime, watch) + (isSecond ? timing.secondRunLater : 0), []);
+  const start = await waitForCheckpoint(
+    harness,
+    -1,
+    Math.max(quietTime, watch) + (isSecond ? timing.secondRunDelay : 0),
+    [],
+  );
   checkpoints.push(start);
   const pauses = journal.statementsAbout(start.state.tables).map(({ longestPause }) => longestPause);
   const [first, second] = timing.firstQuietTimes;
@@ -173,7 +186,7 @@ async function watchIdle(harness: Harness, { quietTime, watch, isSecond }: Clean
 /** Returns a quiet time that exceeds the pause, with a margin for jitter. */
 export const quietTimeFor = (pause: number): number => Math.round(1.25 * pause) + 200;
 
-async function shiftOf({ servers: { database } }: Harness): Promise<Shift> {
+async function applyShift({ servers: { database } }: Harness): Promise<Shift> {
   return { offsets: shiftedOffset, sequences: (await database?.shiftSequences()) ?? [] };
 }
 
@@ -184,16 +197,16 @@ async function shiftOf({ servers: { database } }: Harness): Promise<Shift> {
  */
 async function awaitLastRecords(harness: Harness, checkpoints: readonly Checkpoint[]): Promise<number> {
   const { journal, service } = harness;
-  const unhandled = unhandledRecord(checkpoints, service);
+  const unhandled = findUnhandledRecord(checkpoints, service);
   const hasWorked = checkpoints.slice(1).some(({ changes }) => changes.length > 0);
   if (!unhandled || !hasWorked) return 0;
   const { lag, input } = unhandled;
   // A group that stores its offsets outside Kafka may have handled the record and found nothing to do.
   if (!lag.hasCommitted && lag.isFetched && journal.sqlErrors < repeatedErrors) return 0;
-  const [since, fingerprint] = [journal.activeAt, harness.judge.fingerprint(await harness.state())];
-  const hasChanged = async () => harness.judge.fingerprint(await harness.state()) !== fingerprint;
+  const [since, fingerprint] = [journal.activeAt, harness.checker.fingerprint(await harness.state())];
+  const hasChanged = async () => harness.checker.fingerprint(await harness.state()) !== fingerprint;
   const isBehind = () => journal.kafka.lags().some((each) => isSameReader(each, lag));
-  await harness.waitWhile(async () => isBehind() && !(await hasChanged()), service.patience);
+  await harness.waitWhile(async () => isBehind() && !(await hasChanged()), service.recoveryTimeout);
   if (await hasChanged()) return harness.now - since;
   if (!isBehind()) return 0;
   throw new CannotVerify({ kind: 'unhandled', input, group: lag.group, topic: lag.topic });
@@ -203,17 +216,19 @@ async function awaitLastRecords(harness: Harness, checkpoints: readonly Checkpoi
  * Restarts the service and returns the tables that it writes at startup. A change after a restart could also be
  * duplicated work, so a table counts only if it already had rows after the first startup.
  */
-async function tablesOfStart(
+async function findStartupWrites(
   harness: Harness,
   [first, ...later]: readonly Checkpoint[],
   quietTime: number,
 ): Promise<string[]> {
   const { journal, service } = harness;
-  const ofInput = tablesWritten(
+  const writtenByInput = tablesWritten(
     later.flatMap(({ changes }) => changes),
     1,
   );
-  const candidates = (first?.state.tables ?? []).filter(({ name, rows }) => rows.length > 0 && !ofInput.includes(name));
+  const candidates = (first?.state.tables ?? []).filter(
+    ({ name, rows }) => rows.length > 0 && !writtenByInput.includes(name),
+  );
   if (candidates.length === 0 || journal.lags().length > 0) return [];
   const before = await harness.state();
   await harness.restart('stopped');
@@ -222,16 +237,18 @@ async function tablesOfStart(
     service.startTimeout,
   );
   await harness.pause(Math.min(quietTime, timing.reread));
-  const changed = changedTables(harness.judge, before, await harness.state());
+  const changed = changedTables(harness.checker, before, await harness.state());
   return candidates.map(({ name }) => name).filter((name) => changed.includes(name));
 }
 
-export function changedTables(judge: Judge, before: State, after: State): string[] {
-  return [...new Set(judge.compare(before, after).flatMap(({ place }) => (place.kind === 'table' ? place.name : [])))];
+export function changedTables(checker: StateChecker, before: State, after: State): string[] {
+  return [
+    ...new Set(checker.compare(before, after).flatMap(({ place }) => (place.kind === 'table' ? place.name : []))),
+  ];
 }
 
-function subscriptionsOf({ journal: { kafka, slots } }: Harness): Subscriptions {
-  const topics = kafka.fetchedTopics().filter((topic) => kafka.fetchedLately.has(topic));
+function currentSubscriptions({ journal: { kafka, slots } }: Harness): Subscriptions {
+  const topics = kafka.fetchedTopics().filter((topic) => kafka.recentlyFetched.has(topic));
   return { readers: kafka.readers().filter(({ group }) => kafka.isStable(group)), topics, slots: slots.sources() };
 }
 
@@ -239,27 +256,27 @@ function subscriptionsOf({ journal: { kafka, slots } }: Harness): Subscriptions 
  * Waits until the service is idle, and returns a checkpoint. A consumer with uncommitted records gets extra time,
  * unless it also lagged at the previous checkpoint.
  */
-async function comeToRest(
+async function waitForCheckpoint(
   harness: Harness,
   input: number,
   quietTime: number,
   lagging: readonly Lag[],
 ): Promise<Checkpoint> {
   const { journal, service } = harness;
-  const begun = harness.now;
-  const limit = 3 * quietTime + (input < 0 ? timing.tail : timing.tail + service.patience);
+  const startedAt = harness.now;
+  const limit = 3 * quietTime + (input < 0 ? timing.tail : timing.tail + service.recoveryTimeout);
   let previous = await harness.state();
   let [silence, longestPause] = [0, 0];
   for (let state = previous; ; state = await harness.state()) {
     const lags = journal.lags();
-    const awaitsCommit = journal.kafka.hasOpenTransaction || lags.some((lag) => !isUsualLag(lag, lagging));
+    const awaitsCommit = journal.kafka.hasOpenTransaction || lags.some((lag) => !isBaselineLag(lag, lagging));
     const exit = harness.crashLoop();
     if (exit) throw new CannotVerify({ kind: 'exits', process: exit.process, status: exit.status });
     if (journal.idleFor < silence) longestPause = Math.max(longestPause, silence);
     silence = awaitsCommit ? 0 : journal.idleFor;
     const isSilent = journal.idleFor >= (awaitsCommit ? Math.max(quietTime, timing.tail) : quietTime);
     if (isSilent && !(await harness.notReady())) {
-      const milliseconds = Math.max(0, journal.activeAt - begun);
+      const milliseconds = Math.max(0, journal.activeAt - startedAt);
       return {
         state,
         changes: journal.takeChanges(),
@@ -271,13 +288,13 @@ async function comeToRest(
       };
     }
     // On a busy machine, waiting for the quiet time may by itself exceed the limit.
-    if ((isSilent ? harness.now : journal.activeAt) - begun > limit + (awaitsCommit ? service.startTimeout : 0)) {
+    if ((isSilent ? harness.now : journal.activeAt) - startedAt > limit + (awaitsCommit ? service.startTimeout : 0)) {
       const changes = input < 0 ? journal.takeChanges() : [];
       const tables = tablesWritten(changes, 3);
-      if (tables.length > 0) throw new Restless(tables, commitsOf(changes));
-      throw restlessness(service, input, harness.judge.compare(previous, state));
+      if (tables.length > 0) throw new BackgroundWritesError(tables, extractCommits(changes));
+      throw neverIdleError(service, input, harness.checker.compare(previous, state));
     }
-    if (harness.now - begun < limit / 2) previous = state;
+    if (harness.now - startedAt < limit / 2) previous = state;
     await harness.pause();
   }
 }
@@ -290,7 +307,7 @@ async function watchTail(harness: Harness, tail: number): Promise<number> {
   while (harness.now < end) {
     await harness.pause();
     const next = await harness.state();
-    if (next !== state && harness.judge.fingerprint(next) !== harness.judge.fingerprint(state)) {
+    if (next !== state && harness.checker.fingerprint(next) !== harness.checker.fingerprint(state)) {
       [longest, activeAt] = [Math.max(longest, harness.now - activeAt), harness.now];
       // This change is delayed work for the input. Only later writes count as background writes.
       journal.takeChanges();

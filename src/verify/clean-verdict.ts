@@ -1,13 +1,13 @@
 // Sanity checks for the baseline itself, before any fault is injected.
 
-import type { Checkpoint, CleanPlay } from './checkpoint.js';
+import type { BaselineRun, Checkpoint } from './checkpoint.js';
 import type { Lag } from './harness/kafka-view.js';
-import { valuesOf } from './inputs.js';
+import { inputValues } from './inputs.js';
 import type { Difference } from './judge/difference.js';
 import { groupBy } from './judge/groups.js';
-import type { Judge } from './judge/judge.js';
-import { copiesEntry } from './judge/roles/user-list.js';
-import { CannotVerify, type CleanWarning } from './result.js';
+import type { StateChecker } from './judge/judge.js';
+import { duplicatesEntry } from './judge/roles/user-list.js';
+import { type BaselineWarning, CannotVerify } from './result.js';
 import type { Service } from './service-file/service.js';
 import type { State } from './state.js';
 
@@ -22,7 +22,7 @@ function isRepeat({ input }: Service, index: number): boolean {
  * Returns the inputs that contributed to a lag that remains at the end of the run. Repeated inputs are excluded,
  * because a consumer may skip a duplicate without committing.
  */
-function inputsBehind(lag: Lag, checkpoints: readonly Checkpoint[], service: Service): number[] {
+function laggingInputs(lag: Lag, checkpoints: readonly Checkpoint[], service: Service): number[] {
   const lags = checkpoints.map(({ lagging }) => lagging.find((each) => isSamePartition(each, lag))?.records ?? 0);
   const caughtUp = lags.lastIndexOf(0);
   return lags.flatMap((records, at) =>
@@ -34,32 +34,36 @@ function inputsBehind(lag: Lag, checkpoints: readonly Checkpoint[], service: Ser
  * Finds the first input whose record is still uncommitted at the end, where neither it nor any later record of its
  * partition had an effect.
  */
-export function unhandledRecord(
+export function findUnhandledRecord(
   checkpoints: readonly Checkpoint[],
   service: Service,
 ): { lag: Lag; input: number } | null {
   const isHandled = (input: number) => checkpoints[input + 1]?.changes.some(({ followsFetch }) => followsFetch);
-  for (const lag of checkpoints.at(-1)?.lagging.filter(({ isOfSlot }) => !isOfSlot) ?? []) {
-    const inputs = inputsBehind(lag, checkpoints, service);
+  for (const lag of checkpoints.at(-1)?.lagging.filter(({ isSlot }) => !isSlot) ?? []) {
+    const inputs = laggingInputs(lag, checkpoints, service);
     const input = inputs[inputs.findLastIndex(isHandled) + 1];
     if (input !== undefined) return { lag, input };
   }
   return null;
 }
 
-export function cleanWarningsOf(service: Service, { checkpoints, lags, end }: CleanPlay, judge: Judge): CleanWarning[] {
-  const outboxes = service.elsewhere.relay ? [] : judge.roles.tablesOf('unsent-outbox');
+export function findBaselineWarnings(
+  service: Service,
+  { checkpoints, lags, end }: BaselineRun,
+  checker: StateChecker,
+): BaselineWarning[] {
+  const outboxes = service.elsewhere.relay ? [] : checker.roles.tablesWithRole('unsent-outbox');
   const behind = service.elsewhere.offsets
     ? []
     : // A relay may confirm each transaction only with the next, as Debezium does.
-      lags.filter((lag) => inputsBehind(lag, checkpoints, service).length > (lag.isOfSlot ? 1 : 0));
+      lags.filter((lag) => laggingInputs(lag, checkpoints, service).length > (lag.isSlot ? 1 : 0));
   const readers = new Map(behind.map((lag) => [JSON.stringify([lag.group, lag.topic]), lag]));
   return [
     ...outboxes.map((table) => ({ kind: 'unsent-outbox', table }) as const),
-    ...repeatsOf(service, checkpoints[0]?.state ?? end, end),
+    ...findRepublishedEvents(service, checkpoints[0]?.state ?? end, end),
     ...[...readers.values()].map(
-      ({ group, topic, hasCommitted, isOfSlot }): CleanWarning =>
-        isOfSlot ? { kind: 'slot-lag', source: topic } : { kind: 'uncommitted', group, topic, hasCommitted },
+      ({ group, topic, hasCommitted, isSlot }): BaselineWarning =>
+        isSlot ? { kind: 'slot-lag', source: topic } : { kind: 'uncommitted', group, topic, hasCommitted },
     ),
   ];
 }
@@ -68,13 +72,15 @@ export function cleanWarningsOf(service: Service, { checkpoints, lags, end }: Cl
  * Warns about events that are published over and over. The checker deduplicates events, so a relay that never marks its
  * rows as sent would otherwise pass. Topics written before any input, such as heartbeats, are excluded.
  */
-function repeatsOf({ input, ignore }: Service, start: State, end: State): CleanWarning[] {
-  const isLeftOut = (topic: string) =>
-    ignore.includes(topic) || ignore.includes(copiesEntry(topic)) || start.records.some((each) => each.topic === topic);
+function findRepublishedEvents({ input, ignore }: Service, start: State, end: State): BaselineWarning[] {
+  const isIgnored = (topic: string) =>
+    ignore.includes(topic) ||
+    ignore.includes(duplicatesEntry(topic)) ||
+    start.records.some((each) => each.topic === topic);
   return [...groupBy(end.records, ({ topic }) => topic)].flatMap(([topic, records]) => {
     const same = groupBy(records, ({ key, value }) => JSON.stringify([key, value]));
     const copies = [...same.values()].reduce((most, { length }) => Math.max(most, length), 0);
-    return copies > Math.max(2, input.length) && !isLeftOut(topic) ? { kind: 'sent-again', topic, copies } : [];
+    return copies > Math.max(2, input.length) && !isIgnored(topic) ? { kind: 'sent-again', topic, copies } : [];
   });
 }
 
@@ -82,8 +88,8 @@ function repeatsOf({ input, ignore }: Service, start: State, end: State): CleanW
  * Builds the error for a service that never becomes idle. If it keeps duplicating an item that contains an input value,
  * it is repeating work. Anything else may be background activity.
  */
-export function restlessness(service: Service, input: number, differences: readonly Difference[]): CannotVerify {
-  const values = valuesOf(service.input[input]).filter((value) => Number.isNaN(Number(value)));
+export function neverIdleError(service: Service, input: number, differences: readonly Difference[]): CannotVerify {
+  const values = inputValues(service.input[input]).filter((value) => Number.isNaN(Number(value)));
   const isRepeat = (each: Difference) =>
     each.kind === 'extra' && each.isCopy && each.item.some(([, text]) => values.includes(text ?? ''));
   return new CannotVerify({ kind: differences.some(isRepeat) ? 'work-repeats' : 'never-quiet', input, differences });
@@ -93,15 +99,15 @@ export function restlessness(service: Service, input: number, differences: reado
  * Builds the error for two fault-free runs that differ after an input. If one run merely lacks work that the other did,
  * this is a finding.
  */
-export function disagreement(
-  judge: Judge,
+export function baselineMismatchError(
+  checker: StateChecker,
   { before, expected, found }: { readonly before: State | undefined; readonly expected: State; readonly found: State },
   log: readonly string[] = [],
 ): CannotVerify {
-  const differences = judge.compare(expected, found);
+  const differences = checker.compare(expected, found);
   const has = (kind: string) => differences.some((each) => each.kind === kind);
   const { name } =
-    before && differences.length > 0 ? judge.diagnose({ before, expected, found }) : { name: 'different' };
+    before && differences.length > 0 ? checker.diagnose({ before, expected, found }) : { name: 'different' };
   const lacksWork = name !== 'different' && !(has('missing') && has('extra'));
   return new CannotVerify({ kind: lacksWork ? 'work-varies' : 'clean-runs-differ', differences }, log);
 }

@@ -5,14 +5,14 @@
 import type { Service } from './service-file/service.js';
 
 /** Returns the database names if the service has more than one, and an empty list otherwise. */
-export function severalDatabases({ databases = [] }: Pick<Service, 'databases'>): readonly string[] {
+export function multiDatabaseNames({ databases = [] }: Pick<Service, 'databases'>): readonly string[] {
   return databases.length > 1 ? databases : [];
 }
 
 /** The number of databases, at least 1. Used to scale per-database limits. */
-export const databaseCount = (service: Service): number => Math.max(1, severalDatabases(service).length);
+export const databaseCount = (service: Service): number => Math.max(1, multiDatabaseNames(service).length);
 
-export const tableIn = (database: string | null, table: string): string =>
+export const qualifyTable = (database: string | null, table: string): string =>
   database === null ? table : `${database}/${table}`;
 
 /**
@@ -24,7 +24,7 @@ export function splitTable(name: string): { database: string; table: string } {
   return { database: name.slice(0, Math.max(0, at)), table: name.slice(at + 1) };
 }
 
-export const statementIn = (database: string | null | undefined, sql: string): string =>
+export const qualifyStatement = (database: string | null | undefined, sql: string): string =>
   database ? `${database}: ${sql}` : sql;
 
 /** Splits off the database prefix. This is unambiguous, because no SQL statement starts with a word and a colon. */
@@ -35,6 +35,6 @@ export function splitStatement(text: string): { database: string | null; sql: st
 
 /** Returns the table name without its database and schema, or null if the table is not in `database`. */
 export function localName(name: string, database: string | null): string | null {
-  const { table, database: own } = database === null ? { table: name, database } : splitTable(name);
-  return own === database ? table.slice(table.indexOf('.') + 1) : null;
+  const { table, database: tableDatabase } = database === null ? { table: name, database } : splitTable(name);
+  return tableDatabase === database ? table.slice(table.indexOf('.') + 1) : null;
 }

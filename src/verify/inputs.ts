@@ -1,9 +1,9 @@
 // How the inputs of a service relate to each other.
 
 import { murmur2Partition } from '../servers/kafka/producer/murmur2.js';
-import { leavesOfValue } from './judge/entries.js';
-import { isBlank } from './judge/given.js';
-import { bytesOfContent } from './service-file/bytes.js';
+import { flattenValue } from './judge/entries.js';
+import { isTrivialValue } from './judge/given.js';
+import { contentToBytes } from './service-file/bytes.js';
 import type { HttpInput, Input, RunInput, SendInput, Service } from './service-file/service.js';
 
 export function mayRepeat(input: Input): boolean {
@@ -14,10 +14,10 @@ export function mayRepeat(input: Input): boolean {
  * Returns a key shared by similar inputs: records for the same topic, requests with the same method and path, or
  * commands that differ only in digits.
  */
-export function kindOf(input: Input | undefined): string {
+export function inputKindKey(input: Input | undefined): string {
   if (input?.kind === 'run') return JSON.stringify([input.run.replace(/\d+/g, '')]);
-  const pathOf = (path: string) => path.replace(/\$\{[^}]*\}|\d+/g, '');
-  return JSON.stringify(input?.kind === 'http' ? [input.to, input.method, pathOf(input.path)] : input?.topic);
+  const normalizePath = (path: string) => path.replace(/\$\{[^}]*\}|\d+/g, '');
+  return JSON.stringify(input?.kind === 'http' ? [input.to, input.method, normalizePath(input.path)] : input?.topic);
 }
 
 /** Whether the input is an HTTP request or a command, so that its sender waits for a reply. */
@@ -26,13 +26,13 @@ export function isRequest(input: Input | undefined): input is HttpInput | RunInp
 }
 
 /** Returns the processes that must be listening before the input can be sent. */
-export function receiversOf({ input }: Service): string[] {
+export function requestTargets({ input }: Service): string[] {
   return [...new Set(input.flatMap((each) => (isRequest(each) ? each.to : [])))];
 }
 
 /** If the key contains a saved value, its template is hashed, because the value may differ between runs. */
-export function partitionOf({ partition, key, binary }: SendInput, partitions: number): number {
-  return partition ?? (key === null ? 0 : murmur2Partition(bytesOfContent(key, binary?.includes('key')), partitions));
+export function choosePartition({ partition, key, binary }: SendInput, partitions: number): number {
+  return partition ?? (key === null ? 0 : murmur2Partition(contentToBytes(key, binary?.includes('key')), partitions));
 }
 
 /** Whether both inputs are records in the same partition, so that Kafka preserves their order. */
@@ -40,33 +40,33 @@ export function sharePartition({ input, topics }: Service, one: number, other: n
   const [first, second] = [input[one], input[other]];
   if (first?.kind !== 'send' || second?.kind !== 'send' || first.topic !== second.topic) return false;
   const partitions = topics.find(({ name }) => name === first.topic)?.partitions ?? 1;
-  return partitionOf(first, partitions) === partitionOf(second, partitions);
+  return choosePartition(first, partitions) === choosePartition(second, partitions);
 }
 
 /** Whether two inputs cannot be reordered: they share a partition, or the later one uses the earlier one's reply. */
-export function keepOrder(service: Service, one: number, other: number): boolean {
+export function mustKeepOrder(service: Service, one: number, other: number): boolean {
   const [earlier, later] = [service.input[Math.min(one, other)], service.input[Math.max(one, other)]];
   const usesReply = isRequest(earlier) && earlier.saves?.some(({ name }) => later?.uses?.includes(name));
   return usesReply === true || sharePartition(service, one, other);
 }
 
 /** Returns all permutations of the inputs that respect `mustKeepOrder`, starting with the original order. */
-export function ordersOf(service: Service, inputs: readonly number[]): number[][] {
+export function validOrders(service: Service, inputs: readonly number[]): number[][] {
   if (inputs.length === 0) return [[]];
   return inputs.flatMap((head, at) =>
-    inputs.slice(0, at).some((earlier) => keepOrder(service, earlier, head))
+    inputs.slice(0, at).some((earlier) => mustKeepOrder(service, earlier, head))
       ? []
-      : ordersOf(service, inputs.toSpliced(at, 1)).map((rest) => [head, ...rest]),
+      : validOrders(service, inputs.toSpliced(at, 1)).map((rest) => [head, ...rest]),
   );
 }
 
-export function valuesOf(input: Input | undefined): string[] {
+export function inputValues(input: Input | undefined): string[] {
   const content = input?.kind === 'http' ? input.body : input?.kind === 'send' ? input.value : null;
-  return leavesOfValue('', content).flatMap(({ text }) => (text === null || isBlank(text) ? [] : text));
+  return flattenValue('', content).flatMap(({ text }) => (text === null || isTrivialValue(text) ? [] : text));
 }
 
 /** The values in the body of an input that no other input has. */
-export function ownValuesOf({ input }: Service, index: number): string[] {
-  const others = new Set(input.toSpliced(index, 1).flatMap(valuesOf));
-  return valuesOf(input[index]).filter((value) => !others.has(value));
+export function uniqueInputValues({ input }: Service, index: number): string[] {
+  const others = new Set(input.toSpliced(index, 1).flatMap(inputValues));
+  return inputValues(input[index]).filter((value) => !others.has(value));
 }

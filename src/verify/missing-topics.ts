@@ -21,9 +21,9 @@ export class UnnamedTopic extends Error {
   }
 }
 
-const mostGuesses = 60;
+const maxGuesses = 60;
 
-export const tellsOfUnknownTopic = (log: readonly string[]): boolean =>
+export const mentionsUnknownTopic = (log: readonly string[]): boolean =>
   log.some((line) => /unknown.?topic/i.test(line));
 
 /** Returns the words in the service file, the new rows and the log that could be topic names. */
@@ -44,5 +44,5 @@ export function guessTopics(
   // Kafka rejects two topic names that differ only in `.` and `_`.
   return [...new Map(names.toReversed().map((name) => [name.replaceAll('.', '_'), name])).values()]
     .reverse()
-    .slice(0, mostGuesses);
+    .slice(0, maxGuesses);
 }

@@ -1,21 +1,21 @@
 import { present } from '../common/base/assert.js';
-import { type CleanPlay, commitsOf } from './checkpoint.js';
-import { type CleanOptions, playClean, quietTimeFor, Restless } from './clean-run.js';
-import { disagreement } from './clean-verdict.js';
-import { severalDatabases } from './database-names.js';
+import { type BaselineRun, extractCommits } from './checkpoint.js';
+import { BackgroundWritesError, type BaselineRunOptions, quietTimeFor, runBaseline } from './clean-run.js';
+import { baselineMismatchError } from './clean-verdict.js';
+import { multiDatabaseNames } from './database-names.js';
 import type { SharedResources } from './harness/servers.js';
 import type { Subscriptions } from './harness/subscriptions.js';
-import { Judge, type JudgeOptions } from './judge/judge.js';
-import { MissingTopics, tellsOfUnknownTopic, UnnamedTopic } from './missing-topics.js';
+import { StateChecker, type StateCheckerOptions } from './judge/judge.js';
+import { MissingTopics, mentionsUnknownTopic, UnnamedTopic } from './missing-topics.js';
 import { CannotVerify, type Progress } from './result.js';
 import { timing } from './timing.js';
 
 /** The expected behavior that schedules are compared with, taken from two fault-free runs that agree. */
-export interface Reference {
+export interface Baseline {
   /** The shared resources. Their `service` includes the topics that the baseline runs found missing. */
   readonly resources: SharedResources;
-  readonly plays: readonly [CleanPlay, CleanPlay];
-  readonly judge: Judge;
+  readonly runs: readonly [BaselineRun, BaselineRun];
+  readonly checker: StateChecker;
   readonly subscriptions: Subscriptions;
   /** The idle time after which the service is assumed to have finished its work. */
   readonly quietTime: number;
@@ -23,10 +23,10 @@ export interface Reference {
   /** Whether a run with shifted sequences and offsets matched the unshifted run. */
   readonly mayShift: boolean;
   /** The entries of questions that arise even between the baseline runs, and so are not caused by a fault. */
-  readonly unsteady: readonly string[];
+  readonly unstableEntries: readonly string[];
 }
 
-const attempts = 8;
+const maxAttempts = 8;
 
 const union = <Value>(...lists: (readonly Value[])[]): Value[] => [...new Set(lists.flat())];
 
@@ -35,23 +35,23 @@ const union = <Value>(...lists: (readonly Value[])[]): Value[] => [...new Set(li
  * longer ones if the service needs them, for example because a relay polls rarely or a consumer starts late.
  * @throws CannotVerify
  */
-export async function learnReference(
+export async function recordBaseline(
   resources: SharedResources,
   isParallel: boolean,
   onProgress: (progress: Progress) => void,
 ) {
-  const runs = new CleanRuns(resources, isParallel, onProgress);
-  for (let attempt = 1; attempt <= attempts; attempt++) {
+  const recorder = new BaselineRecorder(resources, isParallel, onProgress);
+  for (let attempt = 1; attempt <= maxAttempts; attempt++) {
     onProgress({ phase: 'starting' });
-    const plays = await runs.play();
-    const reference = plays && runs.judge(plays, attempt === attempts);
-    if (reference) return reference;
+    const runs = await recorder.run();
+    const baseline = runs && recorder.evaluate(runs, attempt === maxAttempts);
+    if (baseline) return baseline;
   }
   throw new CannotVerify({ kind: 'never-quiet', input: -1, differences: [] });
 }
 
 /** Makes attempts to record the baseline, and adjusts each attempt using what the previous ones revealed. */
-class CleanRuns {
+class BaselineRecorder {
   #subscriptions: Subscriptions = { readers: [], topics: [], slots: [] };
   #quietTimes: readonly number[] = timing.firstQuietTimes;
   readonly #fullTail: number;
@@ -61,7 +61,7 @@ class CleanRuns {
    * order 1.
    */
   #shifts = true;
-  #seen: Pick<JudgeOptions, 'background' | 'idleCommits' | 'polled' | 'shifted'> = {
+  #observations: Pick<StateCheckerOptions, 'background' | 'idleCommits' | 'polled' | 'shifted'> = {
     background: [],
     idleCommits: [],
     polled: [],
@@ -75,23 +75,24 @@ class CleanRuns {
     private readonly isParallel: boolean,
     private readonly onProgress: (progress: Progress) => void,
   ) {
-    this.#fullTail = Math.min(timing.tail, resources.service.patience);
+    this.#fullTail = Math.min(timing.tail, resources.service.recoveryTimeout);
     this.#tails = [this.#fullTail, 0];
   }
 
   /** Performs both runs. Returns null if the attempt must be repeated with adjusted settings. */
-  async play(): Promise<[CleanPlay, CleanPlay] | null> {
+  async run(): Promise<[BaselineRun, BaselineRun] | null> {
     const [[quietTime = 0, slower = 0], [tail, secondTail], shifts] = [this.#quietTimes, this.#tails, this.#shifts];
     const coldQuietTime = Math.max(slower, Math.min(timing.coldQuietTime, this.#fullTail / 2));
     const watch = Math.min(timing.idleWatch, tail / 2);
     const inputs = this.resources.service.input.length;
     const onInput = (input: number) => this.onProgress({ phase: 'clean-run', input, inputs });
-    const playing = (options: Omit<CleanOptions, 'judge' | 'subscriptions' | 'watch'>) => (signal: AbortSignal) =>
-      playClean(
-        { ...this.resources, signal },
-        { judge: this.#judgeOf([]), subscriptions: this.#subscriptions, watch, ...options },
-      );
-    const second = playing({
+    const runWith =
+      (options: Omit<BaselineRunOptions, 'checker' | 'subscriptions' | 'watch'>) => (signal: AbortSignal) =>
+        runBaseline(
+          { ...this.resources, signal },
+          { checker: this.#createChecker([]), subscriptions: this.#subscriptions, watch, ...options },
+        );
+    const second = runWith({
       quietTime: slower,
       coldQuietTime,
       tail: secondTail,
@@ -100,8 +101,8 @@ class CleanRuns {
       onInput() {},
     });
     try {
-      const [one, other] = await both(
-        playing({ quietTime, coldQuietTime: quietTime, tail, isSecond: false, shifts: false, onInput }),
+      const [one, other] = await runBoth(
+        runWith({ quietTime, coldQuietTime: quietTime, tail, isSecond: false, shifts: false, onInput }),
         (signal) =>
           second(signal).catch((error: unknown) =>
             shifts && error instanceof CannotVerify ? null : Promise.reject(error),
@@ -112,16 +113,16 @@ class CleanRuns {
       if (other) return [one, other];
       this.#shifts = false;
     } catch (error) {
-      if (error instanceof Restless) {
-        const { background, idleCommits } = this.#seen;
-        this.#seen = {
-          ...this.#seen,
+      if (error instanceof BackgroundWritesError) {
+        const { background, idleCommits } = this.#observations;
+        this.#observations = {
+          ...this.#observations,
           background: union(background, error.tables),
           idleCommits: [...idleCommits, ...error.commits],
         };
       } else if (error instanceof MissingTopics) this.#addTopics(error.topics);
       else if (!(error instanceof UnnamedTopic)) throw error;
-      else if (!this.#guess(error.guesses)) throw new CannotVerify({ kind: 'unknown-topic' }, error.log);
+      else if (!this.#addGuessedTopics(error.guesses)) throw new CannotVerify({ kind: 'unknown-topic' }, error.log);
     }
     return null;
   }
@@ -130,28 +131,28 @@ class CleanRuns {
    * Compares the two runs. Returns the baseline, or null if they must be repeated.
    * @throws CannotVerify
    */
-  judge(plays: readonly [CleanPlay, CleanPlay], isLast: boolean): Reference | null {
-    const [first, second] = plays;
-    const [{ quietTime }, fullTail, { patience }] = [first, this.#fullTail, this.resources.service];
+  evaluate(runs: readonly [BaselineRun, BaselineRun], isLast: boolean): Baseline | null {
+    const [first, second] = runs;
+    const [{ quietTime }, fullTail, { recoveryTimeout }] = [first, this.#fullTail, this.resources.service];
     this.#quietTimes = [quietTime, second.quietTime];
-    this.#learn(plays);
-    const judge = this.#judgeOf(plays);
+    this.#learn(runs);
+    const checker = this.#createChecker(runs);
     const pairs = first.checkpoints.map(({ state }, index) => ({
       before: first.checkpoints[index - 1]?.state,
       expected: state,
       found: present(second.checkpoints[index], 'checkpoint').state,
     }));
-    const differing = pairs.find(({ expected, found }) => judge.compare(expected, found).length > 0);
+    const differing = pairs.find(({ expected, found }) => checker.compare(expected, found).length > 0);
     const pauses = differing ? second.checkpoints.map(({ longestPause }) => longestPause) : [];
     const longest = Math.max(first.longestPause, ...pauses);
     const needed = Math.round(1.25 * longest);
-    const hasLateReader = plays.some((play) => play.hasLateReader);
+    const hasLateReader = runs.some((run) => run.hasLateReader);
     const isExplained = hasLateReader || needed > quietTime;
     if (!differing && (!isExplained || isLast)) {
-      const unsteady = union(
-        pairs.flatMap(({ expected, found }) => judge.questions(expected, found).map(({ entry }) => entry)),
+      const unstableEntries = union(
+        pairs.flatMap(({ expected, found }) => checker.questions(expected, found).map(({ entry }) => entry)),
       );
-      return this.#lacksTopic(first, judge) && !isLast ? null : this.#referenceOf(plays, judge, unsteady);
+      return this.#lacksTopic(first, checker) && !isLast ? null : this.#buildBaseline(runs, checker, unstableEntries);
     }
     if (differing && !isExplained && this.#shifts && !isLast) {
       [this.#shifts, this.#tails] = [false, [0, 0]];
@@ -159,29 +160,31 @@ class CleanRuns {
     }
     const atEnd =
       differing &&
-      disagreement(judge, { before: differing.before, expected: first.end, found: second.end }, second.log);
-    const lacksWork = atEnd?.obstacle.kind === 'work-varies';
-    const hasWaited = this.#tails[1] >= patience;
+      baselineMismatchError(checker, { before: differing.before, expected: first.end, found: second.end }, second.log);
+    const lacksWork = atEnd?.setupError.kind === 'work-varies';
+    const hasWaited = this.#tails[1] >= recoveryTimeout;
     if (atEnd && lacksWork && hasWaited) throw atEnd;
     if (differing && (isLast || (!isExplained && quietTime >= fullTail && !lacksWork)))
       throw new CannotVerify({
         kind: 'clean-runs-differ',
-        differences: judge.compare(differing.expected, differing.found),
+        differences: checker.compare(differing.expected, differing.found),
       });
     const next = isExplained ? Math.max(quietTime, quietTimeFor(longest)) : fullTail;
     this.#quietTimes = [next, next + 600];
     // Skip the observation after the last input if it was already long enough to reveal the pauses. Work counts as
     // missing only after the recovery timeout.
     this.#tails =
-      lacksWork && !isExplained ? [patience, patience] : [hasLateReader || needed > fullTail ? fullTail : 0, 0];
+      lacksWork && !isExplained
+        ? [recoveryTimeout, recoveryTimeout]
+        : [hasLateReader || needed > fullTail ? fullTail : 0, 0];
     return null;
   }
 
-  #learn([first, second]: readonly [CleanPlay, CleanPlay]): void {
-    const seen = this.#seen;
+  #learn([first, second]: readonly [BaselineRun, BaselineRun]): void {
+    const seen = this.#observations;
     const background = union(seen.background, second.startWrites);
     const run = second.checkpoints.map(({ state }) => state);
-    this.#seen = {
+    this.#observations = {
       background,
       idleCommits: [...seen.idleCommits, ...first.idleCommits],
       polled: union(seen.polled, first.polled),
@@ -193,12 +196,12 @@ class CleanRuns {
     this.#idleWrites = union(this.#idleWrites, background, first.idleWrites);
   }
 
-  #judgeOf(plays: readonly CleanPlay[]): Judge {
+  #createChecker(runs: readonly BaselineRun[]): StateChecker {
     const { input, stubs, ignore, compare } = this.resources.service;
-    const changes = plays[0]?.checkpoints.slice(1).flatMap((each) => each.changes) ?? [];
+    const changes = runs[0]?.checkpoints.slice(1).flatMap((each) => each.changes) ?? [];
     const fetchedBefore = changes.flatMap(({ rows, fetched }) => (rows.length > 0 ? fetched : []));
-    return new Judge({
-      ...this.#seen,
+    return new StateChecker({
+      ...this.#observations,
       ...{
         input,
         ignore,
@@ -206,23 +209,24 @@ class CleanRuns {
         answers: stubs.flatMap(({ routes }) => routes.map(({ body }) => body)),
         readTopics: this.#subscriptions.topics,
       },
-      runs: plays.map(({ checkpoints }) => checkpoints.map(({ state }) => state)),
-      commits: commitsOf(changes),
-      ...(severalDatabases(this.resources.service).length > 0 && { fetchedBefore }),
-      shifted: plays.length > 0 ? this.#seen.shifted : null,
+      runs: runs.map(({ checkpoints }) => checkpoints.map(({ state }) => state)),
+      commits: extractCommits(changes),
+      ...(multiDatabaseNames(this.resources.service).length > 0 && { fetchedBefore }),
+      shifted: runs.length > 0 ? this.#observations.shifted : null,
     });
   }
 
   /** Whether a relay may be waiting for a missing topic that the next attempt will create. */
-  #lacksTopic({ topicGuesses, log }: CleanPlay, judge: Judge): boolean {
-    if (this.resources.service.elsewhere.relay || judge.roles.tablesOf('unsent-outbox').length === 0) return false;
-    if (this.#guess(topicGuesses)) return true;
-    if (tellsOfUnknownTopic(log)) throw new CannotVerify({ kind: 'unknown-topic' }, log);
+  #lacksTopic({ topicGuesses, log }: BaselineRun, checker: StateChecker): boolean {
+    if (this.resources.service.elsewhere.relay || checker.roles.tablesWithRole('unsent-outbox').length === 0)
+      return false;
+    if (this.#addGuessedTopics(topicGuesses)) return true;
+    if (mentionsUnknownTopic(log)) throw new CannotVerify({ kind: 'unknown-topic' }, log);
     return false;
   }
 
   /** Adds guessed topics, at most once and never on a real cluster. Returns whether any topic was added. */
-  #guess(names: readonly string[]): boolean {
+  #addGuessedTopics(names: readonly string[]): boolean {
     const { service, realKafka } = this.resources;
     if (this.#guesses !== null || realKafka) return false;
     const spelling = (name: string) => name.replaceAll('.', '_');
@@ -238,29 +242,33 @@ class CleanRuns {
     [this.resources, this.#tails] = [{ ...this.resources, service: { ...service, topics } }, [this.#fullTail, 0]];
   }
 
-  #referenceOf(plays: readonly [CleanPlay, CleanPlay], judge: Judge, unsteady: readonly string[]): Reference {
+  #buildBaseline(
+    runs: readonly [BaselineRun, BaselineRun],
+    checker: StateChecker,
+    unstableEntries: readonly string[],
+  ): Baseline {
     const { service } = this.resources;
-    const isUsed = (topic: string) => plays[0].end.records.some((record) => record.topic === topic);
+    const isUsed = (topic: string) => runs[0].end.records.some((record) => record.topic === topic);
     const topics = service.topics.filter(({ name }) => !this.#guesses?.includes(name) || isUsed(name));
     // If baseline startup was allowed to exceed the timeout, an equally slow restart after a kill must not count as
     // stuck.
-    const startTimeout = Math.max(service.startTimeout, ...plays.map((play) => 2 * play.startMilliseconds));
+    const startTimeout = Math.max(service.startTimeout, ...runs.map((run) => 2 * run.startMilliseconds));
     const resources = { ...this.resources, service: { ...service, topics, startTimeout } };
     return {
       resources,
-      plays,
-      judge,
+      runs,
+      checker,
       subscriptions: this.#subscriptions,
       quietTime: this.#quietTimes[0] ?? 0,
       idleWrites: this.#idleWrites,
       mayShift: this.#shifts,
-      unsteady,
+      unstableEntries,
     };
   }
 }
 
 /** Runs both tasks. If one fails, the other is aborted and awaited before this rejects. */
-async function both<One, Other>(
+async function runBoth<One, Other>(
   one: (signal: AbortSignal) => Promise<One>,
   other: (signal: AbortSignal) => Promise<Other>,
   isParallel: boolean,

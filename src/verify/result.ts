@@ -4,12 +4,12 @@ import type { Refusal } from '../servers/wire/kafka/port-event.js';
 import type { ProxyRefusal } from '../servers/wire/postgres-proxy/proxy-event.js';
 import type { Clock } from './clock.js';
 import type { Reply } from './harness/reply.js';
-import type { Diagnosis, Difference, Place, Question, SetAside } from './judge/difference.js';
-import type { LastingChange, Schedule, ServerRestart, Site } from './schedule.js';
+import type { Diagnosis, Difference, IgnoredItem, Place, Question } from './judge/difference.js';
+import type { FaultPoint, Schedule, ServerRestart, SideEffect } from './schedule.js';
 import type { Call, State } from './state.js';
 
 /** An event during a schedule. `at` is the time since the first input, in milliseconds. */
-export type Happening = { readonly at: number } & (
+export type TimelineEvent = { readonly at: number } & (
   | { readonly kind: 'input'; readonly index: number; readonly isRepeat: boolean; readonly toSecond?: true }
   | { readonly kind: 'garbage'; readonly topic: string }
   | { readonly kind: 'backlog'; readonly what: 'grows' | 'is-free' }
@@ -28,10 +28,10 @@ export type Happening = { readonly at: number } & (
   /** A fault hit a side effect. If the side effect was applied, its event directly precedes this one. */
   | {
       readonly kind: 'fault';
-      readonly change: LastingChange;
+      readonly change: SideEffect;
       readonly fault: 'lost-request' | 'lost-reply' | 'held' | 'released';
     }
-  | { readonly kind: 'fault'; readonly change: LastingChange; readonly fault: 'error'; readonly code: string }
+  | { readonly kind: 'fault'; readonly change: SideEffect; readonly fault: 'error'; readonly code: string }
   /** `shape` is the normalized statement, or null for a login. `code` is null for a dropped connection. */
   | { readonly kind: 'statement-fault'; readonly shape: string | null; readonly code: string | null }
   | { readonly kind: 'server'; readonly server: ServerRestart['server']; readonly what: 'away' | 'back' | 'silent' }
@@ -52,7 +52,7 @@ export type Happening = { readonly at: number } & (
 );
 
 /** Why a service makes no progress. */
-export type Stuck =
+export type StuckDiagnosis =
   | { readonly name: 'stuck'; readonly how: 'crash-loop'; readonly process: string }
   /** The service is running, but did not become ready again. */
   | { readonly name: 'stuck'; readonly how: 'no-start' }
@@ -66,7 +66,7 @@ export type Stuck =
     };
 
 export interface Finding {
-  readonly diagnosis: Diagnosis | Stuck;
+  readonly diagnosis: Diagnosis | StuckDiagnosis;
   /** The index of the input after which the state differs from the baseline. */
   readonly input: number;
   readonly differences: readonly Difference[];
@@ -83,12 +83,12 @@ export interface Finding {
 }
 
 /** What the service did with a poison record, provided that no other record was lost or duplicated. */
-export type Fate = { readonly name: 'blocks' | 'drops' } | { readonly name: 'parks'; readonly place: Place };
+export type PoisonHandling = { readonly name: 'blocks' | 'drops' } | { readonly name: 'parks'; readonly place: Place };
 
 export type Outcome =
   | { readonly kind: 'same' }
   /** `isMeant` is true if the service kept the record, or behaved as the service file declares. */
-  | { readonly kind: 'poison'; readonly fate: Fate; readonly isMeant: boolean }
+  | { readonly kind: 'poison'; readonly fate: PoisonHandling; readonly isMeant: boolean }
   /**
    * The final state is correct, but the fault never triggered. For example, it targets a second COMMIT, but the whole
    * backlog was committed at once.
@@ -112,24 +112,24 @@ export type Outcome =
    */
   | { readonly kind: 'out-of-time'; readonly unconfirmed?: Finding };
 
-export interface Played {
+export interface ScheduleResult {
   readonly schedule: Schedule;
   readonly outcome: Outcome;
   /** Open questions, which turn a pass into a warning. */
   readonly questions: readonly Question[];
   /** The state before the first input; null if the schedule did not run. */
   readonly start: State | null;
-  readonly happenings: readonly Happening[];
+  readonly timeline: readonly TimelineEvent[];
   readonly milliseconds: number;
 }
 
 /** What the baseline revealed about the service. */
-export interface CleanRun {
+export interface BaselineSummary {
   /** All fault points in order, including those that get no schedules because equivalent ones do. */
-  readonly sites: readonly Site[];
+  readonly sites: readonly FaultPoint[];
   readonly groups: readonly { readonly group: string; readonly topics: readonly string[] }[];
   /** The fault points that get schedules. Schedule ids number them from 1. */
-  readonly numbered: readonly Site[];
+  readonly numbered: readonly FaultPoint[];
   /** For each input, its response status and the normalized write statements that it caused. */
   readonly inputs: readonly { readonly status: number | null; readonly writes: readonly string[] }[];
   /** The tables detected as inboxes. */
@@ -140,11 +140,11 @@ export interface CleanRun {
   /** Set if the service may keep state in a helper process, where its writes are not observed. */
   readonly hasHelpers?: true;
   readonly hints: readonly Hint[];
-  readonly warnings: readonly CleanWarning[];
+  readonly warnings: readonly BaselineWarning[];
 }
 
 /** Baseline behavior that is a bug, unless a component outside the service file takes care of it. */
-export type CleanWarning =
+export type BaselineWarning =
   | { readonly kind: 'unsent-outbox'; readonly table: string }
   /** The same event was published more times than there are inputs. */
   | { readonly kind: 'sent-again'; readonly topic: string; readonly copies: number }
@@ -153,7 +153,7 @@ export type CleanWarning =
   /** The group handled records from the topic, but did not commit their offsets. */
   | { readonly kind: 'uncommitted'; readonly group: string; readonly topic: string; readonly hasCommitted: boolean };
 
-export type Refused =
+export type RejectedRequest =
   | { readonly server: 'kafka'; readonly refusal: Refusal }
   | { readonly server: 'postgres'; readonly refusal: ProxyRefusal }
   | {
@@ -184,7 +184,7 @@ export type Hint =
 /**
  * Why no baseline could be established. `unhandled`, `work-varies` and `work-repeats` count as failures of the service.
  */
-export type Obstacle =
+export type SetupError =
   | { readonly kind: 'setup-failed'; readonly step: string; readonly detail: string }
   | { readonly kind: 'port-taken'; readonly port: number }
   | { readonly kind: 'exits'; readonly process: string; readonly status: string }
@@ -225,16 +225,16 @@ export type Obstacle =
   /** The service logs an unknown topic error, but never sent the topic name to the broker. */
   | { readonly kind: 'unknown-topic' }
   /** The service requested a feature that our servers do not support. */
-  | ({ readonly kind: 'refused' } & Refused)
+  | ({ readonly kind: 'refused' } & RejectedRequest)
   | { readonly kind: 'too-many-rows'; readonly table: string; readonly limit: number };
 
 export class CannotVerify extends Error {
   constructor(
-    readonly obstacle: Obstacle,
+    readonly setupError: SetupError,
     /** The last lines of the service's output. */
     readonly log: readonly string[] = [],
   ) {
-    super(obstacle.kind);
+    super(setupError.kind);
   }
 }
 
@@ -283,18 +283,18 @@ export interface VerifyOptions {
   readonly clock?: Clock;
   onProgress(progress: Progress): void;
   /** Called after the baseline, with the selected schedules and the full plan. */
-  onCleanRun(clean: CleanRun, schedules: readonly Schedule[], plan: readonly Schedule[]): void;
+  onBaseline(baselineSummary: BaselineSummary, schedules: readonly Schedule[], plan: readonly Schedule[]): void;
   /** Called with the recovery schedules that were planned from earlier results. */
   onFollowUps(schedules: readonly Schedule[]): void;
   /** Called just before the verification ends, even if it fails. */
-  onCompared(compared: Compared): void;
+  onCompared(compared: ComparisonSummary): void;
   /**
    * Called when a schedule first shows a difference, with the result to report if the verification ends before
    * confirming it.
    */
-  onSuspected(played: Played): void;
+  onSuspected(result: ScheduleResult): void;
   /** Called once per schedule, when its outcome is final. */
-  onPlayed(played: Played): void;
+  onResult(result: ScheduleResult): void;
 }
 
 export class UnknownSchedule extends Error {
@@ -306,21 +306,21 @@ export class UnknownSchedule extends Error {
   }
 }
 
-export interface Compared {
-  readonly setAside: readonly SetAside[];
+export interface ComparisonSummary {
+  readonly setAside: readonly IgnoredItem[];
   /** The `ignore` and `compare` entries that matched nothing. */
   readonly unusedEntries: readonly { readonly list: 'ignore' | 'compare'; readonly entry: string }[];
   /** The requests that our servers rejected, one per reason. */
-  readonly refused: readonly Refused[];
+  readonly refused: readonly RejectedRequest[];
   /** How many schedules passed on a reused instance. */
   readonly reuses: number;
 }
 
-export const nothingCompared: Compared = { setAside: [], unusedEntries: [], refused: [], reuses: 0 };
+export const emptyComparisonSummary: ComparisonSummary = { setAside: [], unusedEntries: [], refused: [], reuses: 0 };
 
 export interface Verification {
   /** Null if the time budget ran out before the baseline finished. */
-  readonly clean: CleanRun | null;
+  readonly baselineSummary: BaselineSummary | null;
   /** The schedule results, in plan order. */
-  readonly played: readonly Played[];
+  readonly results: readonly ScheduleResult[];
 }

@@ -4,7 +4,7 @@ import type { RowChange } from '../common/model/sql.js';
 import type { KnownBug } from './service-file/service.js';
 
 /** A durable write or external call by the service, described by its kind and target rather than its data. */
-export type LastingChange =
+export type SideEffect =
   | { readonly kind: 'commit'; readonly writes: readonly Write[] }
   | { readonly kind: 'produce'; readonly topic: string }
   | { readonly kind: 'offset-commit'; readonly group: string; readonly topic: string }
@@ -24,27 +24,27 @@ export interface Write {
 }
 
 /** One occurrence of a side effect in the baseline, where a fault can be injected. */
-export interface Site {
-  readonly change: LastingChange;
+export interface FaultPoint {
+  readonly change: SideEffect;
   /** The index of the input that causes the side effect. */
   readonly input: number;
   /** The 1-based position among this input's identical side effects. */
   readonly occurrence: number;
   /** The input's next side effect, or null if this is its last. */
-  readonly next: LastingChange | null;
+  readonly next: SideEffect | null;
 }
 
 /**
  * How inputs are sent. `serial` sends each one after the previous one is handled. `twice` also sends each repeatable
  * input a second time.
  */
-export type Feed = { readonly way: 'serial' | 'twice' } | Overlap;
+export type Feed = { readonly way: 'serial' | 'twice' } | OverlapFeed;
 
 /**
  * Sends `inputs` so that they overlap. Other inputs that precede the last of them are sent first, one at a time. Later
  * inputs are not sent.
  */
-export interface Overlap {
+export interface OverlapFeed {
   /**
    * With `backlog`, the service cannot fetch or read its outbox until all `inputs` are sent. With `race`, the second
    * input is sent while a fault holds the first.
@@ -62,9 +62,9 @@ export interface Overlap {
   readonly interleaves: boolean;
 }
 
-export type Fault = ChangeFault | StatementFault | ServerRestart | Poison;
+export type Fault = SideEffectFault | StatementFault | ServerRestart | PoisonFault;
 
-export interface ChangeFault {
+export interface SideEffectFault {
   /**
    * - `kill` kills the service after the side effect is applied, but before the reply. `kill-process` kills only
    *   `process`.
@@ -77,7 +77,7 @@ export interface ChangeFault {
   readonly kind:
     | ('kill' | 'lost-request' | 'lost-reply' | 'error' | 'outage' | 'hold' | 'takeover')
     | ('delay' | 'sigterm' | 'join' | 'leave' | 'kill-process');
-  readonly site: Site;
+  readonly site: FaultPoint;
   /** How many identical side effects the earlier inputs in the backlog cause. */
   readonly earlier?: number;
   readonly process?: string;
@@ -104,7 +104,7 @@ export interface ServerRestart {
  * `garbage` inserts a malformed record before the input. `refusal` makes PostgreSQL reject this write whenever it
  * contains this input value.
  */
-export type Poison =
+export type PoisonFault =
   | { readonly kind: 'garbage'; readonly input: number }
   | { readonly kind: 'refusal'; readonly input: number; readonly shape: string; readonly value: string };
 
@@ -125,10 +125,10 @@ export interface Schedule {
 
 export const serial: Feed = { way: 'serial' };
 
-export const overlaps = (feed: Feed): feed is Overlap => 'inputs' in feed;
-export const isPoison = (fault: Fault | undefined): fault is Poison =>
+export const overlaps = (feed: Feed): feed is OverlapFeed => 'inputs' in feed;
+export const isPoison = (fault: Fault | undefined): fault is PoisonFault =>
   fault?.kind === 'garbage' || fault?.kind === 'refusal';
-export const inputOf = (fault: Fault): number => ('site' in fault ? fault.site.input : fault.input);
+export const faultedInput = (fault: Fault): number => ('site' in fault ? fault.site.input : fault.input);
 
 type Trigger = KnownBug['after'][number];
 
@@ -140,11 +140,11 @@ const triggerByFault: Readonly<Record<Fault['kind'], Trigger>> = {
 };
 
 /** Returns the category of event that triggers a difference in this schedule, as used in `known`. */
-export function triggerOf({ feed, faults: [fault] }: Schedule): Trigger {
+export function scheduleTrigger({ feed, faults: [fault] }: Schedule): Trigger {
   return fault ? triggerByFault[fault.kind] : feed.way === 'twice' ? 'repeat' : 'overlap';
 }
 
 /** Returns null if the first fault does not target a side effect. */
-export function siteOf({ faults: [first] }: Schedule): Site | null {
+export function firstFaultPoint({ faults: [first] }: Schedule): FaultPoint | null {
   return first && 'site' in first ? first.site : null;
 }

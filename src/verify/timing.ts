@@ -6,7 +6,7 @@ export const timing = {
    * A poll that is delayed by more than this indicates a busy machine, where the service may be waiting for us or for
    * the CPU.
    */
-  lateLook: 75,
+  maxPollDelay: 75,
   /** A table without our trigger changes unnoticed, so the tables are read at least this often. */
   reread: 1000,
   /**
@@ -26,7 +26,7 @@ export const timing = {
   /**
    * The second baseline run delays its input by this much, so that the two runs get timestamps in different seconds.
    */
-  secondRunLater: 1500,
+  secondRunDelay: 1500,
   /** How long a baseline run keeps observing after its last input. Relays are assumed to poll more often than this. */
   tail: 8000,
   /** The minimum time without progress before a service whose state differs is restarted. */
@@ -40,7 +40,7 @@ export const timing = {
   /** How long a side effect is still held after SIGTERM, so that shutdown has begun when it is released. */
   signal: 300,
   /** How long a restarting server is unavailable. */
-  away: 1500,
+  serverDowntime: 1500,
   /** The maximum time that a backlog waits at each of its two gates: fetches and outbox reads. */
   gate: 2000,
   /** If startup takes at least this long, instances are reused across schedules. */

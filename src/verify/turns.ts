@@ -1,13 +1,13 @@
-export interface Turn {
+export interface RunPermit {
   /** Whether only one schedule can run at a time, for example because of a fixed port. */
-  readonly isSole: boolean;
+  readonly isExclusive: boolean;
   /** Declares that the schedule will only wait from now on, so that another can become active. */
-  rest(): void;
+  markWaiting(): void;
   /** Runs the service's CPU-intensive startup, and then lets another schedule start up. */
   starting(start: () => Promise<void>): Promise<void>;
 }
 
-export interface TurnLimits {
+export interface ConcurrencyLimits {
   /** The maximum number of schedules in progress, each of which holds processes and connections. */
   readonly live: number;
   /** The maximum number of schedules that are active rather than just waiting. */
@@ -19,28 +19,28 @@ export interface TurnLimits {
 /** `first` skips the queue. `alone` also skips it, and runs while no other schedule is active. */
 export type Priority = 'usual' | 'first' | 'alone';
 
-export interface Wish {
+export interface QueueOptions {
   /** Aborting removes the run from the queue. */
   readonly signal?: AbortSignal;
   /** Whether all other queued runs may now go ahead of this one. */
-  mayWait?(): boolean;
+  canBeDeferred?(): boolean;
 }
 
-interface Queued extends Wish {
+interface QueuedRun extends QueueOptions {
   readonly priority: Priority;
   admit(): void;
 }
 
 /** A priority queue that limits how many schedules run in parallel. */
-export class Turns {
-  readonly #queue: Queued[] = [];
+export class RunQueue {
+  readonly #queue: QueuedRun[] = [];
   readonly #counts = { live: 0, working: 0, starting: 0 };
   #isAlone = false;
   #isBusy = false;
   /** How many schedules may currently be active beyond the `working` limit. */
   #extra = 0;
 
-  constructor(readonly limits: TurnLimits) {}
+  constructor(readonly limits: ConcurrencyLimits) {}
 
   get working(): number {
     return this.#counts.working;
@@ -64,10 +64,14 @@ export class Turns {
     this.#admit();
   }
 
-  async take<Result>(priority: Priority, use: (turn: Turn) => Promise<Result>, wish: Wish = {}): Promise<Result> {
-    await this.#wait(priority, wish);
+  async withPermit<Result>(
+    priority: Priority,
+    use: (permit: RunPermit) => Promise<Result>,
+    options: QueueOptions = {},
+  ): Promise<Result> {
+    await this.#wait(priority, options);
     const held = new Set(['live', 'working', 'starting'] as const);
-    const release = (...names: (keyof TurnLimits)[]) => {
+    const release = (...names: (keyof ConcurrencyLimits)[]) => {
       for (const name of names.filter((each) => held.delete(each))) {
         this.#counts[name]--;
         if (name === 'working' && priority === 'alone') this.#isAlone = false;
@@ -76,8 +80,8 @@ export class Turns {
     };
     try {
       return await use({
-        isSole: this.limits.live === 1,
-        rest: () => release('starting', 'working'),
+        isExclusive: this.limits.live === 1,
+        markWaiting: () => release('starting', 'working'),
         starting: (start) => start().finally(() => release('starting')),
       });
     } finally {
@@ -85,14 +89,14 @@ export class Turns {
     }
   }
 
-  #wait(priority: Priority, wish: Wish): Promise<void> {
+  #wait(priority: Priority, options: QueueOptions): Promise<void> {
     return new Promise<void>((admit, reject) => {
-      const queued = { ...wish, priority, admit };
-      wish.signal?.throwIfAborted();
-      wish.signal?.addEventListener('abort', () => {
+      const queued = { ...options, priority, admit };
+      options.signal?.throwIfAborted();
+      options.signal?.addEventListener('abort', () => {
         if (!this.#queue.includes(queued)) return;
         this.#queue.splice(this.#queue.indexOf(queued), 1);
-        reject(wish.signal?.reason);
+        reject(options.signal?.reason);
         this.#admit();
       });
       this.#queue.push(queued);
@@ -100,9 +104,11 @@ export class Turns {
     });
   }
 
-  #next(): Queued | undefined {
+  #next(): QueuedRun | undefined {
     const queue = this.#queue;
-    return queue.find(({ priority }) => priority !== 'usual') ?? queue.find((each) => !each.mayWait?.()) ?? queue[0];
+    return (
+      queue.find(({ priority }) => priority !== 'usual') ?? queue.find((each) => !each.canBeDeferred?.()) ?? queue[0]
+    );
   }
 
   #admit(): void {

@@ -1,7 +1,7 @@
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { advisedCommand } from '../../src/cli/advised-command.js';
+import { suggestCommand } from '../../src/cli/advised-command.js';
 import { launcher } from '../../src/cli/launcher.js';
 import { wrap } from '../../src/common/text/layout.js';
 import { shellWord } from '../../src/common/text/visible.js';
@@ -16,14 +16,14 @@ test.each([
   ['postgres://ann:x@db/shop', { npm_config_db: 'postgres://ann:x@db/shop' }, 'postgres://ann@db/shop'],
   ['local', { STAGE: 'local' }, 'local'],
 ])('advice repeats --postgres %s without its password', { tags: 'posix' }, (postgres, env, word) => {
-  expect(advisedCommand('test', { postgres }, env)).toBe(`inbox-sim test --postgres ${word}`);
+  expect(suggestCommand('test', { postgres }, env)).toBe(`inbox-sim test --postgres ${word}`);
 });
 
 test("advice from a package script goes to the package's folder, and leaves the shell where it is", {
   tags: 'posix',
 }, () => {
   const env = { INIT_CWD: join(process.cwd(), 'test'), npm_config_user_agent: 'pnpm/10.1.0' };
-  expect(advisedCommand('test', {}, env)).toBe('(cd .. && pnpm exec inbox-sim test)');
+  expect(suggestCommand('test', {}, env)).toBe('(cd .. && pnpm exec inbox-sim test)');
 });
 
 test('a command starts with the name only if PATH leads to this installation', { tags: 'posix' }, () =>

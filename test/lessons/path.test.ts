@@ -1,9 +1,9 @@
 import { afterAll, describe, expect, test } from 'vitest';
 import { present } from '../../src/common/base/assert.js';
-import { entrancesOf } from '../../src/output/picture/entrances.js';
-import { pictureOf } from '../../src/output/report/picture/picture.js';
+import { findFirstAppearances } from '../../src/output/picture/entrances.js';
+import { buildPicture } from '../../src/output/report/picture/picture.js';
 import { renderText } from '../../src/output/report/story/render.js';
-import { screensOf } from '../../src/page/player/screens.js';
+import { buildScreens } from '../../src/page/player/screens.js';
 import { bundledScenario } from '../support/bundled.js';
 import { played } from '../support/played.js';
 import { openServer } from '../support/server.js';
@@ -30,20 +30,20 @@ async function firstBranch(id: string) {
   const runs = await played(scenario, null, server, { withPicture: true });
   const run = present(runs[0], 'run');
   const report = { scenario, runs, options: { target: id, variant: null, lang: 'en' } } as const;
-  return { report, picture: pictureOf(report, run, present(run.sessions, 'session history')) };
+  return { report, picture: buildPicture(report, run, present(run.sessions, 'session history')) };
 }
 
 describe.each(PATH)('%s', (id) => {
   test('takes at most 25 presses, and asks a question with answers', async () => {
     const { moments } = (await firstBranch(id)).picture;
-    const presses = screensOf([moments]).length - 1;
+    const presses = buildScreens([moments]).length - 1;
     expect(presses).toBeLessThanOrEqual(25);
     expect(moments.some(({ question }) => question?.quiz)).toBe(true);
   });
 
   test('shows both ends of each request', async () => {
     const { picture } = await firstBranch(id);
-    const entrances = entrancesOf(picture);
+    const entrances = findFirstAppearances(picture);
     const early = picture.moments.flatMap(({ actor, message }, index) =>
       [actor, message?.to].filter((member) => (entrances.get(member ?? '') ?? 0) > index + 1),
     );
@@ -52,7 +52,7 @@ describe.each(PATH)('%s', (id) => {
 });
 
 test('a participant enters when it first acts or is named', async () => {
-  const entrances = async (id: string) => Object.fromEntries(entrancesOf((await firstBranch(id)).picture));
+  const entrances = async (id: string) => Object.fromEntries(findFirstAppearances((await firstBranch(id)).picture));
   expect(await entrances('kafka-from-zero')).toEqual({ 'db:billing': 6 });
   expect(await entrances('outbox-keeps-the-order')).toEqual({ relay: 6, ':kafka': 6, billing: 10, 'db:billing': 11 });
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { recordOf, rememberSolution, rememberWin } from '../../src/page/course/lesson-page.js';
+import { challengeStatus, rememberSolution, rememberWin } from '../../src/page/course/lesson-page.js';
 import { StoredProgress } from '../../src/page/course/stored-progress.js';
 import { endOfLine, lineAt, withLineMoved } from '../../src/page/lab/challenge/lines.js';
 import { StoredWork } from '../../src/page/lab/challenge/stored-work.js';
@@ -25,10 +25,10 @@ test('a line changes places with its neighbour, and never leaves the text', () =
 test('a win after the solution is not stored until the progress is cleared, and one before it stays', () => {
   const store = new StoredProgress('spring', storageWith());
   for (const remember of [rememberSolution, rememberWin]) remember(course, store);
-  expect(recordOf(course, store)).toEqual({ isWon: false, hasSeenSolution: true, isAtStake: false });
+  expect(challengeStatus(course, store)).toEqual({ isWon: false, hasSeenSolution: true, isAtStake: false });
   store.clear();
   for (const remember of [rememberWin, rememberSolution]) remember(course, store);
-  expect(recordOf(course, store)).toEqual({ isWon: true, hasSeenSolution: false, isAtStake: false });
+  expect(challengeStatus(course, store)).toEqual({ isWon: true, hasSeenSolution: false, isAtStake: false });
 });
 
 test.each(['{', 'null', '{"texts":{"a":1},"hints":-1}'])('damaged work is no work: %s', (text) => {

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import {
-  onwardLink,
+  courseSuggestions,
+  nextLink,
   rememberAnswer,
   rememberRead,
   rememberWin,
-  suggestionsIn,
 } from '../../src/page/course/lesson-page.js';
 import { StoredProgress } from '../../src/page/course/stored-progress.js';
 import { courseQuestions } from '../../src/simulator/course/questions.js';
@@ -57,8 +57,8 @@ test('a browser that forbids storage breaks no lesson', () => {
 test('the course of the page names the next lesson, whatever the simulator suggests', () => {
   const compare = { text: both(''), command: 'inbox-sim compare a x y', lesson: 'a', variant: 'y' };
   const bundled = { text: both(''), command: 'inbox-sim run z', lesson: 'z' };
-  expect(suggestionsIn(course, [compare, bundled])).toEqual([compare, ...next]);
-  expect(suggestionsIn(undefined, [compare, bundled])).toEqual([compare, bundled]);
+  expect(courseSuggestions(course, [compare, bundled])).toEqual([compare, ...next]);
+  expect(courseSuggestions(undefined, [compare, bundled])).toEqual([compare, bundled]);
 });
 
 const lessons = [
@@ -79,5 +79,5 @@ test.each([
   [{ text: both(''), command: 'inbox-sim list deeper' }, 'index.html#lang=en&to=path_end', 'Finish'],
   [{ text: both(''), command: 'inbox-sim new my-scenario' }, 'index.html#lang=en&to=your_results', 'Results'],
 ])('on the path, Next follows suggestion %#', (first, href, label) => {
-  expect(onwardLink({ ...course, lessons, isOnPath: true, next: [first] }, 'en')).toMatchObject({ href, label });
+  expect(nextLink({ ...course, lessons, isOnPath: true, next: [first] }, 'en')).toMatchObject({ href, label });
 });

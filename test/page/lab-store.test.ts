@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import type { Played } from '../../src/app/lab/play.js';
+import type { PlaygroundRunResult } from '../../src/app/lab/play.js';
 import type { Edit, RunSpec } from '../../src/app/lab/run-spec.js';
 import { type Draft, Drafts } from '../../src/page/lab/state/drafts.js';
 import { textOf } from '../../src/page/lab/state/run-set.js';
-import { LabStore } from '../../src/page/lab/state/store.js';
+import { PlaygroundStore } from '../../src/page/lab/state/store.js';
 import type { Tab } from '../../src/page/lab/state/tab.js';
 import type { Address } from '../../src/page/player/use-address.js';
 
@@ -12,7 +12,7 @@ const edits: Edit[] = [{ kind: 'wait', at: 'end' }];
 const variants = ['good', 'bad', 'bad.v2'];
 
 /** Three variants with three branches. The text `broken` does not play, and `plain` refuses a variant. */
-function simulate({ source, variant, branch, edits }: RunSpec): Played {
+function simulate({ source, variant, branch, edits }: RunSpec): PlaygroundRunResult {
   if (textOf(source) === 'broken' || (textOf(source) === 'plain' && variant))
     throw Object.assign(new Error('Line 1 is wrong'), { kind: 'scenario' });
   const [first, ...branches] = (edits.length > 0 ? [branch] : ['one', 'two', 'changed']).map((name) => ({
@@ -20,7 +20,7 @@ function simulate({ source, variant, branch, edits }: RunSpec): Played {
     picture: { moments: [] },
   }));
   const trace = { ...first, branches, scenario: { id: 'demo' }, options: { variant: variant ?? 'good' } };
-  return { trace, variants: variants.map((name) => ({ name })) } as unknown as Played;
+  return { trace, variants: variants.map((name) => ({ name })) } as unknown as PlaygroundRunResult;
 }
 
 function memory(): Tab['storage'] {
@@ -40,7 +40,7 @@ function newTab(address: Address = {}) {
   };
   const load = async () => {
     const lab = { source: lesson.source, assets: '', variants, asWritten: true };
-    const store = new LabStore({ traces: [simulate(lesson).trace], lang: 'en', lab }, tab, async (spec) =>
+    const store = new PlaygroundStore({ traces: [simulate(lesson).trace], lang: 'en', lab }, tab, async (spec) =>
       simulate(spec),
     );
     await store.open();
@@ -49,12 +49,12 @@ function newTab(address: Address = {}) {
   return { load, back: () => entries.shift() };
 }
 
-function type(store: LabStore, text: string) {
+function type(store: PlaygroundStore, text: string) {
   store.setDraft(text);
   return store.show({ source: { text } });
 }
 
-const seen = ({ run, state: { origin, draft, isOutdated } }: LabStore) => ({
+const seen = ({ run, state: { origin, draft, isOutdated } }: PlaygroundStore) => ({
   ...run.spec,
   origin,
   draft: draft?.text,

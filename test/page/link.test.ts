@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { deflateSync } from 'node:zlib';
 import { expect, it } from 'vitest';
-import { frameCode, reachOf } from '../../src/page/lab/share/addresses.js';
+import { classifyHost, frameCode } from '../../src/page/lab/share/addresses.js';
 import { type LinkedRun, packRun, TOO_LONG, unpackRun } from '../../src/page/lab/state/link.js';
 
 const plain = { variant: null, branch: null, edits: [] };
@@ -50,7 +50,7 @@ it.each([
   ['network', ['192.168.1.5', '172.20.0.1', 'laptop', 'laptop.local']],
   [null, ['example.org', '10.example.org', 'localhost.example.org']],
 ])('knows the hosts with the reach %s', (reach, hosts) => {
-  expect(hosts.map((host) => reachOf(new URL(`http://${host}/`)))).toEqual(hosts.map(() => reach));
+  expect(hosts.map((host) => classifyHost(new URL(`http://${host}/`)))).toEqual(hosts.map(() => reach));
 });
 
 it('keeps a title as text in the code of a frame', () => {

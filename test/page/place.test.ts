@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import type { Message, Picture, PictureChange, PictureRowChange } from '../../src/output/picture/picture.js';
-import { sceneAt, tableOf } from '../../src/output/picture/scene.js';
-import { legsOf as timelineLegsOf } from '../../src/output/report/timeline/legs.js';
-import { legsOf } from '../../src/page/diagram/legs.js';
-import { cellOf, roomOf, windowStart } from '../../src/page/diagram/room.js';
-import { firstHalf, parallel, routeOf } from '../../src/page/diagram/route.js';
+import { getOrAddTable, sceneAt } from '../../src/output/picture/scene.js';
+import { classifyLegs as timelineLegsOf } from '../../src/output/report/timeline/legs.js';
+import { messageLegs } from '../../src/page/diagram/legs.js';
+import { cellIndex, measureReservedSpace, windowStart } from '../../src/page/diagram/room.js';
+import { computeRoute, firstHalf, parallel } from '../../src/page/diagram/route.js';
 import { describeColumns, fitColumns } from '../../src/page/diagram/table-columns.js';
-import { linesOf, windowOf } from '../../src/page/diagram/table-lines.js';
+import { buildTableLines, selectVisibleLines } from '../../src/page/diagram/table-lines.js';
 
 const text = { en: '', ru: '' };
 const log = { topic: 'orders', partition: 0 };
@@ -39,7 +39,7 @@ function row(before: string | null, after: string | null): PictureChange & Pictu
 function shownRows(picture: Picture): string[] {
   return [null, ...picture.moments].map((_, at) => {
     const scene = sceneAt(picture, at);
-    const lines = windowOf(linesOf(scene, tableOf(scene, 'db', 't')));
+    const lines = selectVisibleLines(buildTableLines(scene, getOrAddTable(scene, 'db', 't')));
     return lines.map(({ session, sign, values }) => [session, sign, ...values].join('')).join(' ');
   });
 }
@@ -67,7 +67,7 @@ test('uncommitted rows stand under their session, and the table reserves room fo
     [open('T', null)],
   );
   expect(shownRows(picture)).toEqual(['a', 'a S+c T-a', 'a +c T-a', 'a c']);
-  expect(roomOf(picture).tables.map(({ height }) => height)).toEqual([5]);
+  expect(measureReservedSpace(picture).tables.map(({ height }) => height)).toEqual([5]);
 });
 
 test('a long table shows the rows around its last change', () => {
@@ -95,7 +95,7 @@ test('UUIDs that differ only at the end look different in a table', () => {
 
 test('a long log shows the records around the pin that moved', () => {
   const picture = pictureOf(records(20), [{ kind: 'position', ...log, consumer: 'C1', offset: 7 }]);
-  const [room] = roomOf(picture).logs;
+  const [room] = measureReservedSpace(picture).logs;
   expect(
     [0, 1].flatMap((at) => sceneAt(picture, at).partitions.map((each) => room && windowStart(each, room, 4))),
   ).toEqual([17, 5]);
@@ -104,9 +104,11 @@ test('a long log shows the records around the pin that moved', () => {
 test('a gap in a log takes one cell, and a pin inside it points at that cell', () => {
   const record = (offset: number): PictureChange => ({ kind: 'record', ...log, offset, key: null, event: null });
   const picture = pictureOf([record(3), record(4)], [record(1e9), { kind: 'log-end', ...log, offset: 1e9 + 5 }]);
-  const [room] = roomOf(picture).logs;
+  const [room] = measureReservedSpace(picture).logs;
   expect(room?.cells).toEqual([0, 3, 4, 5, 1e9, 1e9 + 1, 1e9 + 5]);
-  expect([2, 4, 700, 1e9, 1e9 + 5, 1e9 + 6].map((offset) => room && cellOf(room, offset))).toEqual([0, 2, 3, 4, 6, 7]);
+  expect([2, 4, 700, 1e9, 1e9 + 5, 1e9 + 6].map((offset) => room && cellIndex(room, offset))).toEqual([
+    0, 2, 3, 4, 6, 7,
+  ]);
 });
 
 test('a log loses records at both ends', () => {
@@ -127,7 +129,7 @@ test.each([
   ['waiting', 'pending', 'delay', 'hanging', 'none'],
   ['waiting', 'blocked', null, 'arrived', 'hanging'],
 ])('client %s, server %s, fault %s: request %s, reply %s', (client, server, fault, request, reply) => {
-  expect(legsOf({ client, server, fault } as Message)).toEqual({ request, reply });
+  expect(messageLegs({ client, server, fault } as Message)).toEqual({ request, reply });
 });
 
 test('a crash after begin-transaction loses no request, because none is sent', () => {
@@ -137,12 +139,12 @@ test('a crash after begin-transaction loses no request, because none is sent', (
     server: 'nothing',
     fault: 'crash-after',
   } as Message;
-  expect([legsOf(message).request, timelineLegsOf(message, undefined).request]).toEqual(['none', 'unsent']);
+  expect([messageLegs(message).request, timelineLegsOf(message, undefined).request]).toEqual(['none', 'unsent']);
 });
 
 test('an arrow to a far column passes above the cards, and a lost one stops half way', () => {
   const card = (left: number) => ({ left, right: left + 100, top: 60, bottom: 200, port: 120 });
-  const route = parallel(routeOf(card(0), card(320), 60, 20), -10);
+  const route = parallel(computeRoute(card(0), card(320), 60, 20), -10);
   expect(route.join(' ')).toBe('100,110 120,110 120,10 300,10 300,110 320,110');
   expect(firstHalf(route).at(-1)).toEqual([210, 10]);
 });

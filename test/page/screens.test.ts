@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Moment } from '../../src/output/picture/picture.js';
-import { inStep, sharedLength } from '../../src/page/player/align.js';
-import { jumpTarget, partingOf, screensOf } from '../../src/page/player/screens.js';
+import { alignRuns, sharedLength } from '../../src/page/player/align.js';
+import { buildScreens, firstDifferenceScreen, jumpTarget } from '../../src/page/player/screens.js';
 
 const both = (text: string) => ({ en: text, ru: text });
 
@@ -29,13 +29,13 @@ it.each([
   ['a replaced operation', 'begin commit fetch', 'begin rollback fetch', '1,1 2,2 3,3'],
   ['a retry', 'fetch save', 'fetch save fetch save', '1,1 2,2 2,3 2,4'],
 ])('keeps two runs in step across %s', (_, one, other, pairs) => {
-  expect(inStep(run(one), run(other)).join(' ')).toBe(pairs);
+  expect(alignRuns(run(one), run(other)).join(' ')).toBe(pairs);
 });
 
 it('plays every moment of both runs in order, however long they are', () => {
   const words = fc.array(fc.constantFrom('a', 'b', 'c')).map((all) => all.join(' '));
   const property = fc.property(words, words, (one, other) => {
-    const pairs = inStep(run(one), run(other));
+    const pairs = alignRuns(run(one), run(other));
     const played = [0, 1].map((side) => [...new Set(pairs.map((pair) => pair[side]))].filter(Boolean));
     expect(played).toEqual([one, other].map((each) => run(each).map((_, index) => index + 1)));
   });
@@ -56,14 +56,14 @@ it.each([
   [[''], '0:0 end:0'],
 ])('asks each question of %j once, before its moment', (sides, screens) => {
   expect(
-    screensOf(sides.map(run))
+    buildScreens(sides.map(run))
       .map(({ id, at }) => `${id}:${at}`)
       .join(' '),
   ).toBe(screens);
 });
 
 it('stops a jump at the question of an unseen moment, but only once', () => {
-  const screens = screensOf([run('a b?x')]);
+  const screens = buildScreens([run('a b?x')]);
   expect([jumpTarget(screens, 3, 0, false), jumpTarget(screens, 3, 2, false), jumpTarget(screens, 3, 0, true)]).toEqual(
     [2, 3, 3],
   );
@@ -82,6 +82,6 @@ it.each([
   );
   // The retry has the step number of the other run's first attempt.
   sides[1] = sides[1]?.map((moment, index) => ({ ...moment, step: index < 2 ? 0 : 1 })) ?? [];
-  const screens = screensOf(sides);
-  expect(screens.find((screen) => screen.id === partingOf(sides[0] ?? [], sides[1]))?.id).toBe(id);
+  const screens = buildScreens(sides);
+  expect(screens.find((screen) => screen.id === firstDifferenceScreen(sides[0] ?? [], sides[1]))?.id).toBe(id);
 });

@@ -5,19 +5,19 @@ import { Ajv } from 'ajv';
 import { afterAll, describe, expect, test } from 'vitest';
 import { present } from '../../src/common/base/assert.js';
 import { traceSchema } from '../../src/output/json-trace/document-schema.js';
-import { picturesOf } from '../../src/output/json-trace/pictures.js';
-import { harmfulMoments } from '../../src/output/picture/harm.js';
-import { inHindsight, lastLateBreach } from '../../src/output/picture/hindsight.js';
+import { extractPictures } from '../../src/output/json-trace/pictures.js';
+import { findViolatingMoments } from '../../src/output/picture/harm.js';
+import { lastDeferredViolation, revealDeferredViolations } from '../../src/output/picture/hindsight.js';
 import type { Picture } from '../../src/output/picture/picture.js';
 import { type Scene, sceneAt } from '../../src/output/picture/scene.js';
 import { traceDocument } from '../../src/output/report/json-trace.js';
 import { formats } from '../../src/output/report/picture/local-text.js';
-import { differingEnds } from '../../src/output/report/story/branch-ends.js';
+import { finalStateDifferences } from '../../src/output/report/story/branch-ends.js';
 import { layOut } from '../../src/output/report/timeline/layout.js';
-import { briefValues, spreadValue } from '../../src/page/diagram/record-value.js';
-import { roomOf, topicsIn } from '../../src/page/diagram/room.js';
-import { linesOf, notesOf } from '../../src/page/diagram/table-lines.js';
-import { playScenario } from '../../src/simulator/suite/play.js';
+import { createValueSummarizer, prettyPrintValue } from '../../src/page/diagram/record-value.js';
+import { measureReservedSpace, topicsIn } from '../../src/page/diagram/room.js';
+import { buildTableLines, buildTableNotes } from '../../src/page/diagram/table-lines.js';
+import { runAllBranches } from '../../src/simulator/suite/play.js';
 import { bundledText } from '../support/bundled.js';
 import { expectPicturesToFit } from '../support/picture.js';
 import { scenarioOf } from '../support/play.js';
@@ -29,12 +29,12 @@ const validate = new Ajv().compile(traceSchema);
 
 async function picturesFor(text: string): Promise<[Picture, ...Picture[]]> {
   const scenario = scenarioOf(text);
-  const runs = await playScenario(scenario, server, { withPicture: true });
+  const runs = await runAllBranches(scenario, server, { withPicture: true });
   const document = traceDocument({ scenario, runs, options: { target: scenario.id, variant: null, lang: 'en' } });
   expectPicturesToFit(document);
   validate(document);
   expect(validate.errors).toBeNull();
-  const [first, ...others] = picturesOf(document);
+  const [first, ...others] = extractPictures(document);
   return [present(first, 'picture'), ...others];
 }
 
@@ -48,10 +48,10 @@ function transcript(picture: Picture, describe: (scene: Scene) => string[]): str
 
 function marksOnRows(scene: Scene): string[] {
   return scene.tables.flatMap((table) => [
-    ...linesOf(scene, table).flatMap(({ values, holder, breach }) =>
+    ...buildTableLines(scene, table).flatMap(({ values, holder, breach }) =>
       holder || breach ? `${values[0]} ${holder ?? breach?.invariant}` : [],
     ),
-    ...notesOf(scene, table).flatMap((note) =>
+    ...buildTableNotes(scene, table).flatMap((note) =>
       note.kind === 'wait' ? `${note.waiter} waits for ${note.holders}` : [],
     ),
   ]);
@@ -62,9 +62,9 @@ test('the moment that stores a duplicate marks both rows, and they stay marked',
   expect(transcript(picture, marksOnRows)).toEqual([
     expect.stringMatching(/^\d+ INSERT: order-2 one-row-per-event, order-2 one-row-per-event$/),
   ]);
-  expect([...harmfulMoments(picture.moments)].map(({ breaches }) => breaches?.map(({ text }) => text.en))).toEqual([
-    ['An event is stored more than once.'],
-  ]);
+  expect(
+    [...findViolatingMoments(picture.moments)].map(({ breaches }) => breaches?.map(({ text }) => text.en)),
+  ).toEqual([['An event is stored more than once.']]);
   const terms = picture.terms?.map(({ term }) => term);
   expect(terms).toEqual(expect.arrayContaining(['offset', 'position', 'committed offset', 'invariant']));
   expect(terms).not.toContain('compaction');
@@ -90,13 +90,16 @@ steps:
 
   test('is told at once if no question follows', async () => {
     const [picture] = await picturesFor(lesson(''));
-    expect([told(picture), lastLateBreach(picture)]).toEqual([['crash: e1 is lost.'], 0]);
+    expect([told(picture), lastDeferredViolation(picture)]).toEqual([['crash: e1 is lost.'], 0]);
   });
 
   test('waits for a question, and in hindsight is on the moment that loses it', async () => {
     const [picture] = await picturesFor(lesson(', ask: What comes?'));
-    expect([told(picture), lastLateBreach(picture)]).toEqual([['fetch: Step 4: e1 is lost.'], picture.moments.length]);
-    expect(told(inHindsight(picture))).toEqual(['crash: e1 is lost.']);
+    expect([told(picture), lastDeferredViolation(picture)]).toEqual([
+      ['fetch: Step 4: e1 is lost.'],
+      picture.moments.length,
+    ]);
+    expect(told(revealDeferredViolations(picture))).toEqual(['crash: e1 is lost.']);
   });
 });
 
@@ -112,10 +115,15 @@ branches:
   parked: { steps: [publisher: { produce: b1 }, publisher: { produce: dead }] }
   waiting: { steps: [publisher: { produce: a1 }, B: fetch] }`;
   const pictures = await picturesFor(text);
-  expect(pictures.map((picture) => topicsIn(roomOf(picture)))).toEqual([['a'], ['b'], ['b', 'b.dlq'], ['a', 'b']]);
+  expect(pictures.map((picture) => topicsIn(measureReservedSpace(picture)))).toEqual([
+    ['a'],
+    ['b'],
+    ['b', 'b.dlq'],
+    ['a', 'b'],
+  ]);
   const scenario = scenarioOf(text);
-  const runs = await playScenario(scenario, server, {});
-  expect(differingEnds(scenario, runs.slice(0, 3), formats.en)).toEqual([
+  const runs = await runAllBranches(scenario, server, {});
+  expect(finalStateDifferences(scenario, runs.slice(0, 3), formats.en)).toEqual([
     ['a 1 record'],
     ['b 1 record', 'b.dlq empty'],
     ['b 1 record', 'b.dlq 1 record'],
@@ -207,7 +215,7 @@ test('a cell has first what tells its value from the others', () => {
   const order = (id: string, amount: number) =>
     JSON.stringify({ id, user: 'u', at: '2026-10-03T08:00:00Z', state: 'new', amount });
   const values = [order('e1', 1), order('e2', 2), '{"id": ', null];
-  const brief = briefValues(values);
+  const brief = createValueSummarizer(values);
   expect(values.map((value, index) => brief({ offset: 0, key: 'u', event: `e${index + 1}`, value }))).toEqual([
     'amount 1, new',
     'amount 2, new',
@@ -217,7 +225,7 @@ test('a cell has first what tells its value from the others', () => {
 });
 
 test('a value is spread over lines without losing a digit', () => {
-  expect(spreadValue('{"n":12345678901234567890,"s":"a, {b}: \\"c\\"","o":{"x":[1,2]}}')).toBe(
+  expect(prettyPrintValue('{"n":12345678901234567890,"s":"a, {b}: \\"c\\"","o":{"x":[1,2]}}')).toBe(
     '{\n  "n": 12345678901234567890,\n  "s": "a, {b}: \\"c\\"",\n  "o": {"x": [1, 2]}\n}',
   );
 });

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { translationsIn } from '../../src/page/lab/write/translations.js';
+import { findTranslations } from '../../src/page/lab/write/translations.js';
 
 const long = 'слово '.repeat(12).trim();
 const folded = (text: string, lang: 'en' | 'ru') =>
-  translationsIn(text, lang).map(({ from, to }) => text.slice(from, to));
+  findTranslations(text, lang).map(({ from, to }) => text.slice(from, to));
 
 test('the long texts of the other language are folded, up to the next key', () => {
   const text = `title:\n  en: Short\n  ru: Коротко\nteaches:\n  en: Short\n  ru: >-\n    ${long}\n    ещё\nsteps: []\n`;

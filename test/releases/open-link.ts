@@ -1,13 +1,13 @@
-import type { LabContext } from '../../src/app/lab/context.js';
+import type { PlaygroundContext } from '../../src/app/lab/context.js';
 import { play } from '../../src/app/lab/play.js';
 import type { RunSpec } from '../../src/app/lab/run-spec.js';
-import { LabStore } from '../../src/page/lab/state/store.js';
+import { PlaygroundStore } from '../../src/page/lab/state/store.js';
 import type { Tab } from '../../src/page/lab/state/tab.js';
 import type { DatabaseServer } from '../../src/servers/postgres/database.js';
 
 /** Opens the page of a bundled lesson at a URL fragment, without a browser. */
-export async function openLink(lesson: string, fragment: string, server: DatabaseServer): Promise<LabStore> {
-  const context: LabContext = {
+export async function openLink(lesson: string, fragment: string, server: DatabaseServer): Promise<PlaygroundStore> {
+  const context: PlaygroundContext = {
     lang: 'en',
     signal: new AbortController().signal,
     engine: async () => ({ server, about: null, warning: null, close: async () => {} }),
@@ -21,13 +21,13 @@ export async function openLink(lesson: string, fragment: string, server: Databas
   const spec: RunSpec = { source: { lesson }, variant: null, branch: null, edits: [] };
   const lab = { source: spec.source, assets: '', variants: [], asWritten: true };
   const page = { traces: [(await play(spec, context)).trace], lang: 'en', lab } as const;
-  const store = new LabStore(page, tab, (changed) => play(changed, context));
+  const store = new PlaygroundStore(page, tab, (changed) => play(changed, context));
   await store.open();
   return store;
 }
 
 /** What the page shows, without the sentences that a later release may reword. */
-export function summarizeRun({ run }: LabStore) {
+export function summarizeRun({ run }: PlaygroundStore) {
   const { moments, end } = run.picture;
   return {
     run: run.id,

@@ -4,7 +4,7 @@ import { Ajv } from 'ajv';
 import { afterAll, expect, test } from 'vitest';
 import { readTraceFile } from '../../src/app/trace-file.js';
 import { traceSchema } from '../../src/output/json-trace/document-schema.js';
-import { picturesOf } from '../../src/output/json-trace/pictures.js';
+import { extractPictures } from '../../src/output/json-trace/pictures.js';
 import { cli } from '../support/cli.js';
 import { openServer } from '../support/server.js';
 import { openLink, summarizeRun } from './open-link.js';
@@ -19,7 +19,7 @@ const traceFile = '077754c/traces/pay-once.no-claim.en.json';
 
 test('a trace opens with its own picture, and fits the schema', () => {
   const trace = readTraceFile(pathOf(traceFile));
-  expect(picturesOf(trace)).toEqual([JSON.parse(stored(traceFile)).picture]);
+  expect(extractPictures(trace)).toEqual([JSON.parse(stored(traceFile)).picture]);
   const validate = new Ajv({ allErrors: true }).compile(traceSchema);
   validate(trace);
   expect(validate.errors).toBeNull();

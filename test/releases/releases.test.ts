@@ -9,7 +9,7 @@ import { renderJson } from '../../src/output/report/json-trace.js';
 import type { PgliteServer } from '../../src/servers/postgres/pglite/pglite-server.js';
 import { loadScenario } from '../../src/simulator/scenario/load.js';
 import type { Scenario } from '../../src/simulator/scenario/scenario.js';
-import { caseOf, caseOfVariant } from '../../src/simulator/suite/cases.js';
+import { createCase, findVariantCase } from '../../src/simulator/suite/cases.js';
 import { compareSnapshot, type SnapshotFile } from '../../src/simulator/suite/snapshot.js';
 import { inFolder } from '../support/cli.js';
 import { played } from '../support/played.js';
@@ -90,7 +90,7 @@ describe.each(releases)('the stored output of release %s', (release, digest) => 
   withSlowRows(test, { except: names.filter(isQuick) }).each(names)('%s', async (name) => {
     const [id = '', variant] = name.split('.');
     const scenario = scenarioIn(pathOf(`${release}/scenarios/${id}.yaml`));
-    const suiteCase = (variant === undefined ? null : caseOfVariant(scenario, variant)) ?? caseOf(scenario, null);
+    const suiteCase = (variant === undefined ? null : findVariantCase(scenario, variant)) ?? createCase(scenario, null);
 
     const runs = await played(scenario, suiteCase.variant, server);
     const result = toScenarioResult(suiteCase, runs, variant ?? null, '');

@@ -11,7 +11,7 @@ import { missingPaths } from './typed-paths.js';
 test.each(['service', 'defaults'])('%s.yaml loads as the same service', (name) => {
   const file = `5ca1a44/service/${name}.yaml`;
   const loaded = parseServiceFile({ path: pathOf(file), text: stored(file) }, 'run');
-  const then = JSON.parse(stored(`5ca1a44/service/${name}.json`), (_, value) =>
+  const { patience: recoveryTimeout, ...then } = JSON.parse(stored(`5ca1a44/service/${name}.json`), (_, value) =>
     typeof value === 'string'
       ? value.replace(/^FOLDER(.*)/, (_, rest) => join(pathOf('5ca1a44/service'), rest))
       : value,
@@ -21,7 +21,7 @@ test.each(['service', 'defaults'])('%s.yaml loads as the same service', (name) =
     ...{ name, port },
     routes: [{ method: null, path: '**', ...answer }],
   }));
-  expect(loaded).toMatchObject({ kind: 'service', service: { ...then, stubs, file: pathOf(file) } });
+  expect(loaded).toMatchObject({ kind: 'service', service: { ...then, recoveryTimeout, stubs, file: pathOf(file) } });
 });
 
 describe.concurrent('the JSON of verify', { tags: 'posix' }, () => {

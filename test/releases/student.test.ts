@@ -3,7 +3,7 @@
 import { cpSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { flawsOf } from '../../src/app/challenge/soundness.js';
+import { validateChallenge } from '../../src/app/challenge/soundness.js';
 import { loadFile } from '../../src/app/load.js';
 import { readScenario } from '../../src/app/scenario-files.js';
 import { StoredProgress } from '../../src/page/course/stored-progress.js';
@@ -24,7 +24,7 @@ withSlowRows(test, { except: ['challenge-make-boris-pay-twice.yaml'] }).each(rea
   '%s is lost at the start and won by its solution',
   async (file) => {
     const loaded = loadFile(readScenario(pathOf(`fb89b83/scenarios/${file}`)), 'en');
-    expect(await flawsOf(loaded, server)).toEqual([]);
+    expect(await validateChallenge(loaded, server)).toEqual([]);
   },
 );
 

@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { lessonsOf } from '../../src/simulator/course/course.js';
+import { courseLessons } from '../../src/simulator/course/course.js';
 import { bundledCourse } from '../../src/simulator/course/current-course.js';
 import type { Scenario } from '../../src/simulator/scenario/scenario.js';
 import { scenarioOf } from './play.js';
@@ -27,7 +27,7 @@ export function bundledChallengeIds(): string[] {
 
 /** The ids in the order of the course. */
 export function courseIds(): string[] {
-  return lessonsOf(bundledCourse()).map(({ id }) => id);
+  return courseLessons(bundledCourse()).map(({ id }) => id);
 }
 
 const scenarios = new Map<string, Scenario>();

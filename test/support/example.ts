@@ -2,7 +2,7 @@ import { readAttached } from '../../src/app/attached-files.js';
 import { type Diagnostic, SERVICE_CODES } from '../../src/common/model/diagnostic.js';
 import { loadScenario } from '../../src/simulator/scenario/load.js';
 import { loadService } from '../../src/verify/service-file/load.js';
-import type { Surroundings } from '../../src/verify/service-file/service-files.js';
+import type { LoaderHost } from '../../src/verify/service-file/service-files.js';
 
 /** The files that the examples refer to. */
 export const exampleFiles = readAttached({
@@ -45,7 +45,7 @@ export function diagnoseExample(
   return { text, diagnostics: loaded.kind === 'diagnostics' ? loaded.diagnostics : loaded.warnings };
 }
 
-export const exampleSurroundings: Surroundings = {
+export const exampleSurroundings: LoaderHost = {
   readFile: exampleFiles,
   readBytes: () => ({ problem: 'missing' }),
   absolutePath: (name) => name,

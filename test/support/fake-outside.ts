@@ -1,4 +1,4 @@
-import { eventIdOf } from '../../src/common/model/event-id.js';
+import { extractEventId } from '../../src/common/model/event-id.js';
 import type { NewRecord } from '../../src/common/model/record.js';
 import type { SqlResult } from '../../src/common/model/sql.js';
 import {
@@ -40,7 +40,7 @@ export function fakeOutside(script: OutsideScript): { ports: Ports; calls: strin
   };
   const sql = async (name: string, detail = '') => call(name, detail, (code) => new SqlError(code, null, 'no answer'));
   const produce = async (record: NewRecord) => {
-    call('produce', eventIdOf(record) ?? '-', () => new KafkaError('REQUEST_TIMED_OUT', 'no answer'));
+    call('produce', extractEventId(record) ?? '-', () => new KafkaError('REQUEST_TIMED_OUT', 'no answer'));
     records.push(record);
   };
   const unused = (): never => {
@@ -62,7 +62,7 @@ export function fakeOutside(script: OutsideScript): { ports: Ports; calls: strin
       topic: 't',
       send: produce,
       enqueue: (record) => {
-        calls.push(`enqueue ${eventIdOf(record) ?? '-'}`);
+        calls.push(`enqueue ${extractEventId(record) ?? '-'}`);
         return { deliver: () => produce(record) };
       },
     },

@@ -1,9 +1,9 @@
 import type { Outcome } from '../../src/common/model/names.js';
 import type {
   DeliveredRecord,
+  ExternalHandler,
   HostResult,
   HostSession,
-  OwnProgram,
   ProgramFailure,
   SqlHost,
 } from '../../src/common/model/own-program.js';
@@ -37,7 +37,7 @@ export function queryOn(connect: () => HostSession, log: string[] = []): Query {
 }
 
 /** An own program without a process or a port. If the handler throws, it answers `unknown`. */
-export function fakeProgram(handler: FakeHandler = inboxHandler): OwnProgram & { starts: number; kills: number } {
+export function fakeProgram(handler: FakeHandler = inboxHandler): ExternalHandler & { starts: number; kills: number } {
   return {
     command: 'fake',
     starts: 0,

@@ -8,7 +8,7 @@ import {
   type Session,
   type SessionResult,
 } from '../../src/servers/postgres/database.js';
-import { hostResultOf, shapeOf } from '../../src/servers/postgres/driver/driver-reply.js';
+import { toHostResult, toStatementShape } from '../../src/servers/postgres/driver/driver-reply.js';
 
 type Waiters = Map<Session, (ended: ResumedStatement) => void>;
 
@@ -56,9 +56,9 @@ function hostSession(session: DriverSession, waiters: Waiters): HostSession {
     get transaction() {
       return transaction;
     },
-    describe: (statement, types) => reply(session.describe(statement, types), shapeOf),
+    describe: (statement, types) => reply(session.describe(statement, types), toStatementShape),
     execute: ({ statement, parameters, parameterTypes, binaryColumns }) =>
-      reply(session.execute(statement, parameters, parameterTypes, binaryColumns), hostResultOf),
+      reply(session.execute(statement, parameters, parameterTypes, binaryColumns), toHostResult),
     toText: (type, value) => session.toText(type, value),
     toBinary: (type, value) => session.toBinary(type, value),
     abort,

@@ -2,7 +2,7 @@ import { afterAll } from 'vitest';
 import type { DatabaseServer } from '../../src/servers/postgres/database.js';
 import type { Run } from '../../src/simulator/engine/run.js';
 import type { Scenario } from '../../src/simulator/scenario/scenario.js';
-import { playScenario } from '../../src/simulator/suite/play.js';
+import { runAllBranches } from '../../src/simulator/suite/play.js';
 
 /** The runs are large, and no test needs them after this file. */
 afterAll(() => known.clear());
@@ -21,7 +21,7 @@ export async function played(
 ): Promise<readonly Run[]> {
   const key = JSON.stringify([{ ...scenario, id: null, hash: null }, variant]);
   // Always with a picture, so that the snapshots show that recording one changes no result.
-  const runs = known.get(key) ?? playScenario(scenario, server, { variant: variant ?? undefined, withPicture: true });
+  const runs = known.get(key) ?? runAllBranches(scenario, server, { variant: variant ?? undefined, withPicture: true });
   known.set(key, runs);
   // A report looks up the branch in its own scenario object.
   return (await runs).map(({ sessions, ...run }, index) => ({

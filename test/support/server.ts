@@ -1,9 +1,9 @@
-import { postponeOptimisation } from '../../src/cli/wasm-tiering.js';
+import { postponeOptimization } from '../../src/cli/wasm-tiering.js';
 import { nodeHost } from '../../src/common/platform/node/host.js';
 import { type PgliteOptions, PgliteServer } from '../../src/servers/postgres/pglite/pglite-server.js';
 import type { EngineLimits } from '../../src/servers/postgres/watchdog.js';
 
-postponeOptimisation();
+postponeOptimization();
 
 /** Its thread runs the built code, because a worker cannot load TypeScript. */
 const options = { host: nodeHost, worker: new URL('../../out/servers/postgres/pglite/worker.js', import.meta.url) };

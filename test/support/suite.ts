@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { filesBeside } from '../../src/app/scenario-files.js';
-import { kindOfFile } from '../../src/simulator/scenario/expand/definitions.js';
+import { detectFileKind } from '../../src/simulator/scenario/expand/definitions.js';
 import { loadScenario } from '../../src/simulator/scenario/load.js';
 import { declaredCases, type SuiteCase } from '../../src/simulator/suite/cases.js';
 
@@ -23,7 +23,7 @@ function loadCases(folder: URL, prefix: string): SuiteCase[] {
   return files.sort().flatMap((file) => {
     const path = fileURLToPath(new URL(file, folder));
     const source = readFileSync(path, 'utf8');
-    if (kindOfFile(source) === 'definitions') return [];
+    if (detectFileKind(source) === 'definitions') return [];
     const loaded = loadScenario(source, filesBeside(path));
     // This warning is not needed here: SQL that needs a server stops a run on the embedded PostgreSQL.
     const found = loaded.kind === 'scenario' ? loaded.warnings : loaded.diagnostics;

@@ -10,7 +10,7 @@ import { startServer } from '../support/embedded-server.js';
 import { shop, verdictsOf, verified } from './shop.js';
 
 function relay(words: string): Service {
-  const service = shop('outbox', { patience: 3000 });
+  const service = shop('outbox', { recoveryTimeout: 3000 });
   const text = readFileSync(`${service.folder}/cdc.sql`, 'utf8');
   return {
     ...service,
@@ -38,8 +38,12 @@ describe('a CDC relay', { tags: 'slow' }, () => {
         const options = { replay: ids.split(' '), reuse: true, workers: 2, onCompared };
         const verification = await verified(relay(`right ${way}`), databases, options);
         expect({ ...verdictsOf(verification), reuses }).toEqual({ same: ids, reuses: 0 });
-        expect(verification.clean).toMatchObject({ warnings: [], hints: [{ kind: 'one-copy' }], outboxes: ['outbox'] });
-        const changes = verification.clean?.numbered.map(({ change }) => change.kind);
+        expect(verification.baselineSummary).toMatchObject({
+          warnings: [],
+          hints: [{ kind: 'one-copy' }],
+          outboxes: ['outbox'],
+        });
+        const changes = verification.baselineSummary?.numbered.map(({ change }) => change.kind);
         expect(changes).toEqual(['commit', 'produce', 'confirm', 'commit', 'produce', 'confirm']);
       });
 

@@ -9,7 +9,7 @@ import { fileURLToPath } from 'node:url';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { loadServiceOrFail } from '../../src/app/load-service.js';
 import { type Databases, openDatabases } from '../../src/verify/database/databases.js';
-import { CannotVerify, type Refused, type VerifyOptions } from '../../src/verify/result.js';
+import { CannotVerify, type RejectedRequest, type VerifyOptions } from '../../src/verify/result.js';
 import { inFolder } from '../support/cli.js';
 import { startServer } from '../support/embedded-server.js';
 import { verdictsOf, verified } from './shop.js';
@@ -47,8 +47,8 @@ describe('a service as companies build it', { tags: 'slow' }, () => {
       return verified(service, databases, { replay: ids.split(' '), ...options });
     });
   const verdicts = async (text: string, ids: string) => verdictsOf(await run(text, ids));
-  const obstacle = (text: string, options: Partial<VerifyOptions> = {}) =>
-    run(text, '1a', options).catch((error: unknown) => (error instanceof CannotVerify ? error.obstacle : error));
+  const setupError = (text: string, options: Partial<VerifyOptions> = {}) =>
+    run(text, '1a', options).catch((error: unknown) => (error instanceof CannotVerify ? error.setupError : error));
 
   describe.concurrent('is verified', { timeout: 240_000 }, () => {
     test("behind the JWT of the manual's recipe", { tags: 'slow' }, async () =>
@@ -58,12 +58,12 @@ describe('a service as companies build it', { tags: 'slow' }, () => {
     );
 
     test('with an id from a reply, also when a fault costs that reply', { tags: 'slow' }, async () => {
-      const { played } = await run(
+      const { results } = await run(
         api('outbox') + blockAfter('### Saved replies', 'yaml'),
         '1a 4a 6c backlog-1 backlog-3',
       );
-      const fed = played.map(({ schedule, outcome, happenings }) => {
-        const inputs = happenings.flatMap((each) => (each.kind === 'input' ? each.index : []));
+      const fed = results.map(({ schedule, outcome, timeline }) => {
+        const inputs = timeline.flatMap((each) => (each.kind === 'input' ? each.index : []));
         return `${schedule.id} ${outcome.kind} ${inputs.join('')}`;
       });
       expect(fed).toEqual(['1a same 0', '4a same 01', '6c same 01', 'backlog-1 same 01', 'backlog-3 same 01']);
@@ -112,30 +112,33 @@ describe('a service as companies build it', { tags: 'slow' }, () => {
     );
 
     test("with a command whose records are input, and whose group is not the service's", { tags: 'slow' }, async () => {
-      const { clean, played } = await run(`${withCache('key-first')}input: [{ run: ${node('tester.mjs e1')} }]`, '1b');
-      expect(clean?.sites.map(({ change }) => change.kind)).toEqual(['commit', 'offset-commit']);
-      expect(clean?.groups).toEqual([{ group: 'billing', topics: ['in'] }]);
-      expect(verdictsOf({ clean, played })).toEqual({ lost: '1b' });
+      const { baselineSummary, results } = await run(
+        `${withCache('key-first')}input: [{ run: ${node('tester.mjs e1')} }]`,
+        '1b',
+      );
+      expect(baselineSummary?.sites.map(({ change }) => change.kind)).toEqual(['commit', 'offset-commit']);
+      expect(baselineSummary?.groups).toEqual([{ group: 'billing', topics: ['in'] }]);
+      expect(verdictsOf({ baselineSummary, results })).toEqual({ lost: '1b' });
     });
   });
 
   describe.concurrent('cannot be verified', { timeout: 120_000 }, () => {
     test('if a command fails without faults', { tags: 'slow' }, async () =>
-      expect(await obstacle(`${api('outbox')}input: [{ run: "echo out; echo no such user >&2; exit 3" }]`)).toEqual({
+      expect(await setupError(`${api('outbox')}input: [{ run: "echo out; echo no such user >&2; exit 3" }]`)).toEqual({
         ...{ kind: 'command-failed', input: 0 },
         ...{ status: 3, body: 'no such user', isCommand: true },
       }),
     );
 
     test('if a reply lacks what is saved', { tags: 'slow' }, async () =>
-      expect(await obstacle(`${api('outbox')}input: [{ run: "echo {}", save: { order: json.id } }]`)).toEqual({
+      expect(await setupError(`${api('outbox')}input: [{ run: "echo {}", save: { order: json.id } }]`)).toEqual({
         ...{ kind: 'not-saved', input: 0, from: 'json.id' },
         ...{ status: 0, body: '{}\n', isCommand: true },
       }),
     );
 
     test('if a helper exits', { tags: 'slow' }, async () =>
-      expect(await obstacle(withCache('key-last').replace('sleep 1', 'exit 4') + records)).toEqual({
+      expect(await setupError(withCache('key-last').replace('sleep 1', 'exit 4') + records)).toEqual({
         kind: 'helper-failed',
         process: 'cache',
         status: 'exit 4',
@@ -144,10 +147,10 @@ describe('a service as companies build it', { tags: 'slow' }, () => {
     );
 
     test('if its stub has no route for the keys, which a warning says', { tags: 'slow' }, async () => {
-      const refused: Refused[] = [];
+      const refused: RejectedRequest[] = [];
       const text = api('outbox') + blockAfter('### A service behind JWT', 'yaml').replace('GET /keys', 'GET /certs');
       const onCompared: VerifyOptions['onCompared'] = (compared) => refused.push(...compared.refused);
-      expect(await obstacle(text, { onCompared })).toEqual({ kind: 'exits', process: 'api', status: 'exit 1' });
+      expect(await setupError(text, { onCompared })).toEqual({ kind: 'exits', process: 'api', status: 'exit 1' });
       expect(refused).toEqual([
         { server: 'stub', refusal: { reason: 'no-route', stub: 'auth', request: 'GET /keys' } },
       ]);

@@ -3,7 +3,7 @@ import { realClock } from '../../src/verify/clock.js';
 import { Harness } from '../../src/verify/harness/harness.js';
 import type { KafkaView } from '../../src/verify/harness/kafka-view.js';
 import { mayLackRelay } from '../../src/verify/harness/start-service.js';
-import type { Judge } from '../../src/verify/judge/judge.js';
+import type { StateChecker } from '../../src/verify/judge/judge.js';
 import { openLauncher } from '../../src/verify/launch/launcher.js';
 import { shop } from './shop.js';
 
@@ -14,8 +14,8 @@ async function withStarted(run: string, use: (harness: Harness) => Promise<void>
   const service = { ...plain, processes: plain.processes.map((each) => ({ ...each, run })) };
   const launcher = await openLauncher();
   const { signal } = new AbortController();
-  const resources = { service, launcher, postgres: null, realKafka: null, signal, onRefused() {}, clock: realClock };
-  await Harness.with(resources, {} as Judge, { readers: [], topics: [], slots: [] }, (harness) => {
+  const resources = { service, launcher, postgres: null, realKafka: null, signal, onRejected() {}, clock: realClock };
+  await Harness.with(resources, {} as StateChecker, { readers: [], topics: [], slots: [] }, (harness) => {
     harness.first.startAll();
     return use(harness);
   }).finally(() => launcher.close());

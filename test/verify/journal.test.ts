@@ -6,11 +6,11 @@ test('a silence counts only while the looks come in time', () => {
   const journal = new Journal({ now: () => now, sleep: async () => {} });
   const idleAfter = (planned: number, real: number) => {
     now += real;
-    journal.look(planned);
+    journal.recordPoll(planned);
     return journal.idleFor;
   };
   expect([idleAfter(25, 30), idleAfter(250, 260), idleAfter(25, 2000)]).toEqual([30, 290, 390]);
   now += 10;
-  journal.active();
+  journal.markActive();
   expect([journal.idleFor, idleAfter(25, 15)]).toEqual([0, 15]);
 });

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { LogNews } from '../../src/verify/harness/log-news.js';
-import type { ServiceCopy } from '../../src/verify/launch/service-copy.js';
+import { FaultLog } from '../../src/verify/harness/log-news.js';
+import type { ServiceInstance } from '../../src/verify/launch/service-copy.js';
 
 const usual = ['10:00:01 INFO handled e1 in 12ms', '10:00:02 WARN the cache is off'];
 
-function following(lines: string[]): LogNews {
-  const news = new LogNews();
-  news.begin({ followLog: () => () => [...lines] } as ServiceCopy);
+function following(lines: string[]): FaultLog {
+  const news = new FaultLog();
+  news.begin({ followLog: () => () => [...lines] } as ServiceInstance);
   return news;
 }
 
@@ -15,7 +15,7 @@ test('news is a line like none of the clean run, once, and without its stack', (
     ...['11:30:07 INFO handled e2 in 340ms', '11:30:07 WARN the cache is off', '11:30:08 retrying e2'],
     ...['11:30:08 ERROR saving e2', '\tat Error.java:1', 'api:     at failed.js:2', '11:30:09 ERROR saving e2'],
   ];
-  expect([lines, lines.slice(0, 3)].map((some) => following(some).beside(usual))).toEqual([
+  expect([lines, lines.slice(0, 3)].map((some) => following(some).linesNotIn(usual))).toEqual([
     ['11:30:08 ERROR saving e2'],
     ['11:30:08 retrying e2'],
   ]);
@@ -24,8 +24,8 @@ test('news is a line like none of the clean run, once, and without its stack', (
 test('a start after a kill is no news, nor is anything after our own restart', () => {
   const lines = ['the schema is up to date'];
   const news = following(lines);
-  news.restarts();
+  news.onRestart();
   news.end();
   lines.push('ERROR context canceled');
-  expect(news.beside(usual)).toEqual([]);
+  expect(news.linesNotIn(usual)).toEqual([]);
 });

@@ -22,14 +22,14 @@ describe('with PostgreSQL', { tags: 'slow' }, () => {
       ['checks-triggers', '1d', ['57P01']],
     ] as const)
       test(`that ${mode} passes ${replay}, and the journal has the code that was sent`, { tags: 'slow' }, async () => {
-        const service = shop('right', { patience: 3000 });
+        const service = shop('right', { recoveryTimeout: 3000 });
         const processes = service.processes.map((each) => ({
           ...each,
           run: `exec "${process.execPath}" strict.mjs ${mode}`,
         }));
         const verification = await verified({ ...service, processes }, databases, { replay: [replay] });
         expect(verdictsOf(verification)).toEqual({ same: replay });
-        const sent = verification.played[0]?.happenings.flatMap((each) => ('code' in each ? [each.code] : []));
+        const sent = verification.results[0]?.timeline.flatMap((each) => ('code' in each ? [each.code] : []));
         expect([...new Set(sent)]).toEqual(codes);
       });
   });

@@ -4,7 +4,7 @@ import { type AddressInfo, connect } from 'node:net';
 import { expect, test } from 'vitest';
 import { sendRequest } from '../../src/verify/harness/http-input.js';
 import type { Reply } from '../../src/verify/harness/reply.js';
-import type { ServiceCopy } from '../../src/verify/launch/service-copy.js';
+import type { ServiceInstance } from '../../src/verify/launch/service-copy.js';
 import { type Goal, succeeded } from '../../src/verify/play/goal.js';
 import type { HttpInput } from '../../src/verify/service-file/service.js';
 import { request } from './shop.js';
@@ -13,12 +13,12 @@ async function replyOf(status: number, body: string): Promise<Reply> {
   const server = createServer((_, response) => response.writeHead(status).end(body)).listen(0, '127.0.0.1');
   await once(server, 'listening');
   const { port } = server.address() as AddressInfo;
-  const copy = { portOf: () => port, connect: async () => connect(port, '127.0.0.1') } as unknown as ServiceCopy;
+  const copy = { portOf: () => port, connect: async () => connect(port, '127.0.0.1') } as unknown as ServiceInstance;
   const sent = sendRequest(request('anna') as HttpInput, copy, new AbortController().signal);
   return (await sent.finally(() => server.close())).reply;
 }
 
-const goalAfter = (clean: Omit<Reply, 'body'>) => ({ after: clean }) as Goal;
+const goalAfter = (baseline: Omit<Reply, 'body'>) => ({ after: baseline }) as Goal;
 
 test.each([
   [false, 207, '[{"code":500,"message":"Unexpected error"}]'],

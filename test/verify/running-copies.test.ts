@@ -17,7 +17,7 @@ describe('on a running copy', { tags: 'slow' }, () => {
   });
 
   /** One at a time, so that each schedule but the first gets the copy of the one before it. */
-  async function played(service: Service, ids: string) {
+  async function result(service: Service, ids: string) {
     let reuses = 0;
     const onCompared = (compared: { reuses: number }) => (reuses = compared.reuses);
     const verification = await verified(service, databases, {
@@ -32,20 +32,20 @@ describe('on a running copy', { tags: 'slow' }, () => {
   describe.concurrent('a service', { timeout: 240_000 }, () => {
     test('that is right passes, also after a kill and a second copy', { tags: 'slow' }, async () => {
       const ids = '1a 1c 3d twice two-copies-1 backlog-1';
-      expect(await played(shop('right', { patience: 3000 }), ids)).toEqual({ same: ids, reuses: 5 });
+      expect(await result(shop('right', { recoveryTimeout: 3000 }), ids)).toEqual({ same: ids, reuses: 5 });
     });
 
     // `twice` comes first, and leaves its copy with a committed offset.
     test('that begins at the newest offset still loses its first record', { tags: 'slow' }, async () =>
-      expect(await played(shop('latest'), 'twice hold-1')).toEqual({ same: 'twice', lost: 'hold-1', reuses: 0 }),
+      expect(await result(shop('latest'), 'twice hold-1')).toEqual({ same: 'twice', lost: 'hold-1', reuses: 0 }),
     );
 
     test('that remembers its inputs gets fresh starts, and is caught', { tags: 'slow' }, async () =>
-      expect(await played(shop('remembers'), '1b 2b 1c')).toEqual({ doubled: '1c', same: '1b 2b', reuses: 0 }),
+      expect(await result(shop('remembers'), '1b 2b 1c')).toEqual({ doubled: '1c', same: '1b 2b', reuses: 0 }),
     );
 
     test('that runs alone gets none', { tags: 'slow' }, async () =>
-      expect(await played(shop('right', { parallel: false }), '1c 2d')).toEqual({ same: '1c 2d', reuses: 0 }),
+      expect(await result(shop('right', { parallel: false }), '1c 2d')).toEqual({ same: '1c 2d', reuses: 0 }),
     );
   });
 
@@ -62,7 +62,7 @@ describe('on a running copy', { tags: 'slow' }, () => {
       CREATE FUNCTION note() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN INSERT INTO audit DEFAULT VALUES; RETURN NULL; END';
       CREATE TRIGGER note AFTER INSERT OR DELETE ON "a b" FOR EACH ROW EXECUTE FUNCTION note();`);
     await database.watch();
-    const [before, kept] = [await database.tables(), await database.keepRows()];
+    const [before, kept] = [await database.tables(), await database.snapshotRows()];
     await run(`INSERT INTO "a b" (f) VALUES (1); UPDATE child SET t = 3; DELETE FROM "a b" WHERE id = 1`);
     expect([await database.restoreRows(kept!), await database.tables()]).toEqual([true, before]);
     await run('ALTER TABLE audit ADD what text');

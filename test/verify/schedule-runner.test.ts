@@ -2,39 +2,39 @@
 
 import { expect, test } from 'vitest';
 import type { UnconfirmedFinding } from '../../src/verify/play/last-chance.js';
-import type { Play } from '../../src/verify/play/play-schedule.js';
-import { Plays as Player } from '../../src/verify/play/plays.js';
-import { RunningCopies } from '../../src/verify/play/running-copies.js';
-import type { Reference } from '../../src/verify/reference.js';
+import type { ScheduleRun } from '../../src/verify/play/play-schedule.js';
+import { RunExecutor as Player } from '../../src/verify/play/plays.js';
+import { InstancePool } from '../../src/verify/play/running-copies.js';
+import type { Baseline } from '../../src/verify/reference.js';
 import { CannotVerify, type Finding } from '../../src/verify/result.js';
 import type { Schedule } from '../../src/verify/schedule.js';
 import { ScheduleRunner } from '../../src/verify/schedule-runner.js';
 import type { KnownBug } from '../../src/verify/service-file/service.js';
 import type { State } from '../../src/verify/state.js';
-import type { Priority, Turns } from '../../src/verify/turns.js';
+import type { Priority, RunQueue } from '../../src/verify/turns.js';
 import { judgeWith, state, table } from './judge/states.js';
 import { shop } from './shop.js';
 
 const stock = (reserved: number) => state(table('stock: product key, reserved int4', ['tea', reserved]));
-const [start, clean] = [stock(0), stock(2)];
-const judge = judgeWith({ runs: [[start, clean]] });
+const [start, baselineSummary] = [stock(0), stock(2)];
+const checker = judgeWith({ runs: [[start, baselineSummary]] });
 
-const same: Play = {
+const same: ScheduleRun = {
   end: 'same',
   hasFired: true,
   faults: 0,
-  revived: null,
+  fixedByRestart: null,
   fate: null,
   questions: [],
   start,
-  happenings: [],
+  timeline: [],
 };
 
-function endingIn(found: State, diagnosis?: Finding['diagnosis'], mayBeUndone = false): Play {
+function endingIn(found: State, diagnosis?: Finding['diagnosis'], mayBeUndone = false): ScheduleRun {
   const finding: Finding = {
-    diagnosis: diagnosis ?? judge.diagnose({ before: start, expected: clean, found }),
+    diagnosis: diagnosis ?? checker.diagnose({ before: start, expected: baselineSummary, found }),
     input: 0,
-    differences: judge.compare(clean, found),
+    differences: checker.compare(baselineSummary, found),
     startsAtLatest: false,
     hasReadAborted: false,
     mayIgnore: [],
@@ -46,20 +46,20 @@ function endingIn(found: State, diagnosis?: Finding['diagnosis'], mayBeUndone = 
 
 const doubled = endingIn(stock(4));
 const lost = endingIn(start);
-const noStart = endingIn(clean, { name: 'stuck', how: 'no-start' });
-const revived: Play = { ...same, revived: (endingIn(start).end as UnconfirmedFinding).finding };
-const asking = (play: Play): Play => ({
+const noStart = endingIn(baselineSummary, { name: 'stuck', how: 'no-start' });
+const revived: ScheduleRun = { ...same, fixedByRestart: (endingIn(start).end as UnconfirmedFinding).finding };
+const asking = (play: ScheduleRun): ScheduleRun => ({
   ...play,
-  end: { ...(play.end as UnconfirmedFinding), asksFor: [{ inputs: [1, 0] }] },
+  end: { ...(play.end as UnconfirmedFinding), neededControlRuns: [{ inputs: [1, 0] }] },
 });
-const early = (play: Play): Play => ({ ...play, hasFired: false });
+const early = (play: ScheduleRun): ScheduleRun => ({ ...play, hasFired: false });
 
 interface Plays {
   /** The first play of each schedule; their ids are 1, 2 and so on. */
-  readonly usual: readonly Play[];
-  readonly alone?: readonly Play[];
+  readonly usual: readonly ScheduleRun[];
+  readonly alone?: readonly ScheduleRun[];
   /** The second plays that need not be alone. */
-  readonly again?: readonly Play[];
+  readonly again?: readonly ScheduleRun[];
   /** The states of the control run, which has no fault, and of the one that stops an input earlier. */
   readonly control?: readonly State[];
   readonly earlier?: readonly State[];
@@ -73,7 +73,7 @@ async function outcomesOf({
   usual,
   alone = [],
   again = [],
-  control = [clean],
+  control = [baselineSummary],
   earlier = [],
   swapped,
   known = [],
@@ -86,18 +86,18 @@ async function outcomesOf({
       ? swapped
       : (String(use).includes('playControl') ? controls : queues[priority]).shift();
   const outcomes: string[] = [];
-  const reference = {
+  const baseline = {
     resources: { service: shop('right', { known }), signal: new AbortController().signal },
-    ...{ judge, plays: [{ checkpoints: [{ state: start }, { state: clean }] }] },
-  } as unknown as Reference;
-  const turns = { limits: { live }, take } as unknown as Turns;
-  const runner = new ScheduleRunner(new Player(reference, turns, new RunningCopies(reference, false)), {
-    onPlayed({ schedule, outcome }) {
+    ...{ checker, plays: [{ checkpoints: [{ state: start }, { state: baselineSummary }] }] },
+  } as unknown as Baseline;
+  const turns = { limits: { live }, take } as unknown as RunQueue;
+  const runner = new ScheduleRunner(new Player(baseline, turns, new InstancePool(baseline, false)), {
+    onResult({ schedule, outcome }) {
       const name = 'finding' in outcome ? [outcome.finding.diagnosis.name] : [];
       outcomes.push([`${schedule.id}:`, outcome.kind, ...name].join(' '));
     },
     onSuspected() {},
-    fail: (error) => void outcomes.push(error instanceof CannotVerify ? error.obstacle.kind : String(error)),
+    fail: (error) => void outcomes.push(error instanceof CannotVerify ? error.setupError.kind : String(error)),
   });
   await runner.run(
     usual.map((_, at): Schedule => ({ id: `${at + 1}`, kind: 'twice', feed: { way: 'twice' }, faults: [] })),
@@ -121,7 +121,7 @@ test.each<[string, Plays, string[]]>([
   ],
   [
     'one that comes without a fault too is none',
-    { usual: [doubled], alone: [doubled], control: [clean, stock(4)] },
+    { usual: [doubled], alone: [doubled], control: [baselineSummary, stock(4)] },
     ['1: same'],
   ],
   [
@@ -172,7 +172,7 @@ test.each<[string, Plays, string[]]>([
   ],
   [
     'a schedule that ends before its fault has not passed',
-    { usual: [early(doubled)], control: [clean, stock(4)] },
+    { usual: [early(doubled)], control: [baselineSummary, stock(4)] },
     ['1: not-fired'],
   ],
   ['nor has one that is stuck before its fault', { usual: [early(noStart)] }, ['1: not-fired']],

@@ -55,14 +55,14 @@ export function shop(mode: string, changed: Partial<Service> = {}): Service {
     compare: [],
     ordered: [],
     elsewhere: { relay: false, offsets: false },
-    hasCopies: true,
+    allowsMultipleInstances: true,
     poison: null,
     known: [],
     isolate: false,
     sources: [],
     postgres: { port: null, connects: 'at-start' },
     kafka: { port: null },
-    patience: 1000,
+    recoveryTimeout: 1000,
     startTimeout: 30_000,
     parallel: true,
     ...changed,
@@ -90,7 +90,7 @@ export async function caseOf(name: string, changed: Partial<Service> = {}): Prom
     env: hasPeer ? { PEER: '${stubs.payments.url}' } : {},
     processes: service.processes.map((each) => ({ ...each, run: `exec "${process.execPath}" cases/run.mjs ${name}` })),
     input: input.map((value) => ({ ...record('', 0, 'in'), key: null, value: JSON.stringify(value) })),
-    patience: 3000,
+    recoveryTimeout: 3000,
     ...changed,
   };
 }
@@ -98,20 +98,20 @@ export async function caseOf(name: string, changed: Partial<Service> = {}): Prom
 export function verified(service: Service, databases: Databases, changed: Partial<VerifyOptions> = {}) {
   const quiet = {
     onProgress() {},
-    onCleanRun() {},
+    onBaseline() {},
     onFollowUps() {},
     onCompared() {},
     onSuspected() {},
-    onPlayed() {},
+    onResult() {},
   };
   const all = { replay: null, shard: null, budget: 230_000, workers: null, kafka: null };
   return verify(service, databases, { ...all, signal: new AbortController().signal, ...quiet, ...changed });
 }
 
 /** The ids of the schedules by their outcome, or by the name of their finding. */
-export function verdictsOf({ played }: Verification): Record<string, string> {
+export function verdictsOf({ results }: Verification): Record<string, string> {
   const verdicts: Record<string, string> = {};
-  for (const { schedule, outcome, questions } of played) {
+  for (const { schedule, outcome, questions } of results) {
     const isFinding = outcome.kind === 'finding';
     const name = isFinding
       ? Object.values(outcome.finding.diagnosis)

@@ -14,14 +14,14 @@ describe.concurrent('a slow service', { tags: 'slow', timeout }, () => {
     { mode: 'drop-after-pause', verdict: 'lost' },
     { mode: 'retry-after-pause', verdict: 'same' },
   ])('that pauses beyond its Kafka session timeout in an outage: $mode', async ({ mode, verdict }) => {
-    expect(await verdicts(shop(mode, { patience: 3000 }), 'outage-1')).toEqual({ [verdict]: 'outage-1' });
+    expect(await verdicts(shop(mode, { recoveryTimeout: 3000 }), 'outage-1')).toEqual({ [verdict]: 'outage-1' });
   });
 
   test.each([
     { relay: 'hand-over-relay', verdict: 'half-done lost' },
     { relay: 'hand-over-relay fixed', verdict: 'same' },
   ])('whose relay is notified long before the reply to COMMIT: $relay', async ({ relay, verdict }) => {
-    const service = busy(`${relay}, late-commit-reply`, requests().slice(0, 1), { patience: 3000 });
+    const service = busy(`${relay}, late-commit-reply`, requests().slice(0, 1), { recoveryTimeout: 3000 });
     expect(await verdicts(service, 'process-1')).toEqual({ [verdict]: 'process-1' });
   });
 

@@ -1,13 +1,19 @@
 import { setImmediate as tick } from 'node:timers/promises';
 import { expect, test } from 'vitest';
-import { type Priority, type Turn, type TurnLimits, Turns, type Wish } from '../../src/verify/turns.js';
+import {
+  type ConcurrencyLimits,
+  type Priority,
+  type QueueOptions,
+  type RunPermit,
+  RunQueue,
+} from '../../src/verify/turns.js';
 
-function turnsWith(limits: Partial<TurnLimits>) {
-  const turns = new Turns({ live: 9, working: 9, starting: 9, ...limits });
-  const running = new Map<string, { turn: Turn; end(): void }>();
-  const take = (name: string, priority: Priority = 'usual', wish: Wish = {}) =>
+function turnsWith(limits: Partial<ConcurrencyLimits>) {
+  const turns = new RunQueue({ live: 9, working: 9, starting: 9, ...limits });
+  const running = new Map<string, { turn: RunPermit; end(): void }>();
+  const take = (name: string, priority: Priority = 'usual', wish: QueueOptions = {}) =>
     void turns
-      .take(priority, (turn) => new Promise<void>((end) => running.set(name, { turn, end })), wish)
+      .withPermit(priority, (turn) => new Promise<void>((end) => running.set(name, { turn, end })), wish)
       .then(
         () => running.delete(name),
         () => {},
@@ -24,9 +30,9 @@ test('a schedule that rests makes room for another, as long as few enough are al
   const { take, of, now } = turnsWith({ live: 2, working: 1 });
   for (const name of 'abc') take(name);
   expect(await now()).toBe('a');
-  of('a').turn.rest();
+  of('a').turn.markWaiting();
   expect(await now()).toBe('a b');
-  of('b').turn.rest();
+  of('b').turn.markWaiting();
   expect(await now()).toBe('a b');
   of('a').end();
   expect(await now()).toBe('b c');
@@ -37,7 +43,7 @@ test('while this process is busy, a schedule begins only if no other works', asy
   turns.setBusy(true);
   for (const name of 'abcd') take(name);
   expect(await now()).toBe('a');
-  of('a').turn.rest();
+  of('a').turn.markWaiting();
   expect(await now()).toBe('a b');
   turns.setBusy(false);
   expect(await now()).toBe('a b c d');
@@ -58,9 +64,9 @@ test('a schedule that is played alone goes first, when no other works', async ()
   await now();
   of('a').end();
   expect(await now()).toBe('b');
-  of('b').turn.rest();
+  of('b').turn.markWaiting();
   expect(await now()).toBe('b alone');
-  of('alone').turn.rest();
+  of('alone').turn.markWaiting();
   expect(await now()).toBe('b alone c');
 });
 
@@ -79,7 +85,7 @@ test('a schedule that may wait goes last, and one that is called off holds nobod
   const end = new AbortController();
   take('a');
   take('alone', 'alone', { signal: end.signal });
-  take('again', 'usual', { mayWait: () => true });
+  take('again', 'usual', { canBeDeferred: () => true });
   take('b');
   expect(await now()).toBe('a');
   end.abort();

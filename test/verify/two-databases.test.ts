@@ -7,12 +7,12 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { parseServiceFile } from '../../src/app/load-service.js';
-import { entryOf } from '../../src/output/report/verify/bug-entry.js';
-import { bugsOf } from '../../src/output/report/verify/bugs.js';
-import { obstacleSentence } from '../../src/output/report/verify/obstacle.js';
+import { buildBugEntry } from '../../src/output/report/verify/bug-entry.js';
+import { groupIntoBugs } from '../../src/output/report/verify/bugs.js';
+import { setupErrorSentence } from '../../src/output/report/verify/obstacle.js';
 import { schedulePicture } from '../../src/output/report/verify/page.js';
 import { scheduleText } from '../../src/output/report/verify/phrases.js';
-import { View } from '../../src/output/report/verify/view.js';
+import { ReportView } from '../../src/output/report/verify/view.js';
 import { DatabaseGroup } from '../../src/verify/database/database-group.js';
 import { type Databases, openDatabases } from '../../src/verify/database/databases.js';
 import type { CannotVerify, VerifyOptions } from '../../src/verify/result.js';
@@ -47,12 +47,12 @@ describe('with a database each', { tags: 'slow' }, () => {
   });
 
   async function bugOf(service: Service, id: string) {
-    const { clean, played } = await verified(service, databases, { replay: [id] });
+    const { baselineSummary, results } = await verified(service, databases, { replay: [id] });
     const subject = { ...ofFile, service };
-    const [bug] = bugsOf(played, clean, subject);
-    const { name, facts } = entryOf(bug!, clean!, new View(subject, 'en'));
+    const [bug] = groupIntoBugs(results, baselineSummary, subject);
+    const { name, facts } = buildBugEntry(bug!, baselineSummary!, new ReportView(subject, 'en'));
     const lines = Object.fromEntries(facts.map(({ key, lines }) => [key, lines[0]]));
-    return { name, ...lines, cure: bug?.cure, picture: schedulePicture(played[0]!, clean!, subject) };
+    return { name, ...lines, fix: bug?.fix, picture: schedulePicture(results[0]!, baselineSummary!, subject) };
   }
 
   describe('a shop and its billing', { timeout: 240_000 }, () => {
@@ -63,13 +63,13 @@ describe('with a database each', { tags: 'slow' }, () => {
       const verification = await verified(service, databases, {
         ...{ replay: ['1c', '5a', 'statement-2'], workers: 1, reuse: true },
         onCompared: (each) => (compared = each),
-        onCleanRun(_, __, all) {
-          const view = new View({ ...ofFile, service }, 'en');
+        onBaseline(_, __, all) {
+          const view = new ReportView({ ...ofFile, service }, 'en');
           statements = all.flatMap((each) => (each.kind === 'statement' ? scheduleText(each, view) : []));
         },
       });
       expect(verdictsOf(verification)).toEqual({ same: '1c 5a statement-2' });
-      expect(verification.clean).toMatchObject({
+      expect(verification.baselineSummary).toMatchObject({
         inboxes: ['billing/inbox'],
         outboxes: ['shop/outbox', 'billing/outbox'],
         senders: [
@@ -105,7 +105,7 @@ describe('with a database each', { tags: 'slow' }, () => {
         expect(await bugOf(pair(['shop.mjs right', 'shop.mjs marks-first'], hurried), '4a')).toMatchObject({
           name: 'Half done in orders',
           database: 'The difference originates in shop.',
-          cure: 'marks-first',
+          fix: 'marks-first',
         }),
     );
 
@@ -127,7 +127,9 @@ describe('with a database each', { tags: 'slow' }, () => {
         ['billing.mjs right', 'logs-in.mjs'],
       );
       const error = await verified(service, databases, { replay: ['1a'] }).catch((each: unknown) => each);
-      expect(obstacleSentence(error as CannotVerify, new View({ ...ofFile, service }, 'en'))).toContain(sentence);
+      expect(setupErrorSentence(error as CannotVerify, new ReportView({ ...ofFile, service }, 'en'))).toContain(
+        sentence,
+      );
     });
 
     test('pass in isolation, with a fixed port, names in their configs and setup commands, and leave nothing behind', (context) =>
@@ -166,7 +168,7 @@ describe('with a database each', { tags: 'slow' }, () => {
   });
 
   test('no two sequences are shifted by the same step', { tags: 'slow' }, async () => {
-    const sequences = await (await DatabaseGroup.templatesOf(pair(), databases)).shiftSequences();
+    const sequences = await (await DatabaseGroup.createTemplates(pair(), databases)).shiftSequences();
     expect(sequences.map(({ name, steps }) => `${name} ${steps[0]}`)).toEqual([
       'shop/orders_id_seq 1009',
       'shop/outbox_id_seq 2018',

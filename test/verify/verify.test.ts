@@ -47,7 +47,7 @@ describe.concurrent('a schedule', { timeout }, () => {
     ['copier-without-inbox', '2a', 'doubled'],
     ['reads-uncommitted', '2a', 'half-done phantom'],
   ])('of the mode %s, %s, ends %s', async (mode, replay, verdict) => {
-    const service = shop(mode, verdict === 'same' ? { patience: 3000 } : {});
+    const service = shop(mode, verdict === 'same' ? { recoveryTimeout: 3000 } : {});
     expect(verdictsOf(await verified(service, databases, { replay: [replay] }))).toEqual({ [verdict]: replay });
   });
 
@@ -56,8 +56,8 @@ describe.concurrent('a schedule', { timeout }, () => {
     ['is slow only at first', 'cold-outbox'],
   ] as const)
     test(`meets the commits of a relay that ${what}`, { tags: 'slow' }, async () => {
-      const { clean } = await verified(shop(mode, { patience: 8000 }), databases, { shard: nothing });
-      expect(clean?.sites.filter(({ input }) => input === 0).map(({ change }) => change)).toEqual([
+      const { baselineSummary } = await verified(shop(mode, { recoveryTimeout: 8000 }), databases, { shard: nothing });
+      expect(baselineSummary?.sites.filter(({ input }) => input === 0).map(({ change }) => change)).toEqual([
         { kind: 'commit', writes: ['orders', 'outbox'].map((table) => ({ table, kind: 'insert' })) },
         { kind: 'produce', topic: 'order-events' },
         { kind: 'commit', writes: [{ table: 'outbox', kind: 'update' }] },
@@ -66,13 +66,13 @@ describe.concurrent('a schedule', { timeout }, () => {
 
   test('meets its fault although the service is slow before it', { tags: 'slow' }, async () => {
     const file = join(folder, 'slow');
-    const service = shop('slows-down', { env: { SLOW_FILE: file, SLOW_MILLISECONDS: '4500' }, patience: 6000 });
+    const service = shop('slows-down', { env: { SLOW_FILE: file, SLOW_MILLISECONDS: '4500' }, recoveryTimeout: 6000 });
     const verification = await verified(service, databases, {
       replay: ['3a'],
-      onCleanRun: () => writeFileSync(file, ''),
+      onBaseline: () => writeFileSync(file, ''),
     });
     expect(verdictsOf(verification)).toEqual({ same: '3a' });
-    expect(verification.played[0]?.happenings.flatMap((each) => (each.kind === 'service' ? each.what : []))).toEqual([
+    expect(verification.results[0]?.timeline.flatMap((each) => (each.kind === 'service' ? each.what : []))).toEqual([
       'killed',
       'restarted',
     ]);
@@ -97,15 +97,15 @@ describe.concurrent('a schedule', { timeout }, () => {
   test('is not played if the input changes nothing, and the obstacle has the log', { tags: 'slow' }, async () => {
     const service = shop('swallow', { input: [{ ...record('e1', 2), value: '{"id":"e1"}' } as Input] });
     await expect(verified(service, databases)).rejects.toMatchObject({
-      obstacle: { kind: 'nothing-changed' },
+      setupError: { kind: 'nothing-changed' },
       log: expect.arrayContaining([expect.stringContaining('violates not-null constraint')]),
     });
   });
 
   test('meets the produce to a topic that the client does not create', { tags: 'slow' }, async () => {
-    const service = shop('outbox', { env: { CREATES_TOPICS: 'no' }, patience: 3000 });
+    const service = shop('outbox', { env: { CREATES_TOPICS: 'no' }, recoveryTimeout: 3000 });
     const verification = await verified(service, databases, { replay: ['3a'] });
-    expect(verification.played.map(({ schedule, outcome }) => [schedule, outcome])).toMatchObject([
+    expect(verification.results.map(({ schedule, outcome }) => [schedule, outcome])).toMatchObject([
       [{ faults: [{ site: { change: { kind: 'produce', topic: 'order-events' } } }] }, { kind: 'same' }],
     ]);
   });

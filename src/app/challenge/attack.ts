@@ -12,14 +12,14 @@ import { explore, type Progress } from '../../simulator/explore/explore.js';
 import type { Challenge } from '../../simulator/scenario/challenge.js';
 import type { BranchSpec, Scenario } from '../../simulator/scenario/scenario.js';
 import { eventsOf } from '../../simulator/trace/steps.js';
-import { boundOf } from '../explore.js';
+import { resolveBound } from '../explore.js';
 import type { LoadedScenario } from '../load.js';
-import { type Mended, mend, type Texts } from './mended.js';
-import { Mistake, mistakeInRun, mistakeInSetup, openTransactionIn, whyStuck } from './mistakes.js';
+import { applyPartTexts, type EditedChallenge, type PartTexts } from './mended.js';
+import { explainStuckRun, findCodeError, openTransactionRemark, StudentCodeError, setupCodeError } from './mistakes.js';
 import { challengeTexts } from './texts.js';
 
 /** The result of an attack. It is plain data, so that a worker can send it to the page. */
-export type Attack =
+export type AttackResult =
   /**
    * The search completed without a violation. `schedules` is a count, stored as a string because it may be huge.
    * `remark` points out a weakness in the code.
@@ -46,124 +46,128 @@ export type Attack =
 export interface AttackOptions {
   readonly signal?: AbortSignal;
   /** Called with the number of schedules run so far. */
-  onProgress?(played: number): void;
+  onProgress?(executed: number): void;
 }
 
 /** Limits on the number of schedules. After an attack succeeds, the search only looks for a shorter one. */
-const most = { played: 30_000, afterViolation: 150 };
+const searchLimits = { played: 30_000, afterViolation: 150 };
 const progressMilliseconds = 80;
 
 /** Runs each branch without faults, and then explores it. Each branch has different input. */
 export async function attack(
   loaded: LoadedScenario,
-  texts: Texts,
+  texts: PartTexts,
   server: DatabaseServer,
   options: AttackOptions = {},
-): Promise<Attack> {
-  let mended: Mended | null = null;
+): Promise<AttackResult> {
+  let edited: EditedChallenge | null = null;
   try {
-    mended = mend(loaded, texts);
-    return await new Attacker(mended, server, options).all();
+    edited = applyPartTexts(loaded, texts);
+    return await new Attacker(edited, server, options).attackAllBranches();
   } catch (thrown) {
-    const error = thrown instanceof ScenarioFailed && mended ? mistakeInSetup(thrown, mended.scenario) : thrown;
-    if (error instanceof Mistake) return { kind: 'mistake', part: error.part, line: error.line, why: error.why };
-    if (error instanceof StepRefused) return cannotPlay(error.refusal.reason);
-    if (error instanceof EngineRefusal) return cannotPlay(error.reason);
-    if (error instanceof SetupStopped || error instanceof LimitExceeded) return cannotPlay('limit');
+    const error = thrown instanceof ScenarioFailed && edited ? setupCodeError(thrown, edited.scenario) : thrown;
+    if (error instanceof StudentCodeError)
+      return { kind: 'mistake', part: error.part, line: error.line, why: error.why };
+    if (error instanceof StepRefused) return cannotRun(error.refusal.reason);
+    if (error instanceof EngineRefusal) return cannotRun(error.reason);
+    if (error instanceof SetupStopped || error instanceof LimitExceeded) return cannotRun('limit');
     throw error;
   }
 }
 
-const cannotPlay = (reason: string): Attack => ({
+const cannotRun = (reason: string): AttackResult => ({
   kind: 'undecided',
-  why: reason === 'limit' ? challengeTexts.endless : challengeTexts.cannotPlay(reason),
+  why: reason === 'limit' ? challengeTexts.endless : challengeTexts.cannotRun(reason),
 });
 
 class Attacker {
   readonly #challenge: Challenge & { readonly kind: 'mend' };
-  #played = 0;
+  #runCount = 0;
   #schedules = 0n;
   #reportedAt = 0;
 
   constructor(
-    readonly mended: Mended,
+    readonly edited: EditedChallenge,
     readonly server: DatabaseServer,
     readonly options: AttackOptions,
   ) {
-    const { challenge } = mended.scenario;
+    const { challenge } = edited.scenario;
     this.#challenge = present(challenge?.kind === 'mend' ? challenge : null, 'challenge to mend');
   }
 
   /** A loss in a later branch counts even if an earlier one is undecided. */
-  async all(): Promise<Attack> {
-    let open: Attack | null = null;
-    for (const branch of this.mended.scenario.branches) {
-      const end = await this.#one(branch);
+  async attackAllBranches(): Promise<AttackResult> {
+    let open: AttackResult | null = null;
+    for (const branch of this.edited.scenario.branches) {
+      const end = await this.#attackBranch(branch);
       if (end?.kind === 'lost') return end;
       open ??= end;
     }
-    const remark = openTransactionIn(this.mended.scenario);
+    const remark = openTransactionRemark(this.edited.scenario);
     return open ?? { kind: 'won', schedules: String(this.#schedules), ...(remark && { remark }) };
   }
 
   /** Null if no attack succeeds in this branch. */
-  async #one(branch: BranchSpec): Promise<Attack | null> {
-    const { source, scenario } = this.mended;
+  async #attackBranch(branch: BranchSpec): Promise<AttackResult | null> {
+    const { source, scenario } = this.edited;
     const { faults, maxFaults, copies } = this.#challenge;
-    const lost = (text: string, name: string | null, count: number, why: LocalText | null): Attack => ({
-      ...{ kind: 'lost', source: this.#shown(text), branch: name, faults: count },
+    const lost = (text: string, name: string | null, count: number, why: LocalText | null): AttackResult => ({
+      ...{ kind: 'lost', source: this.#asPlainScenario(text), branch: name, faults: count },
       ...{ isOtherInput: branch !== scenario.branches[0], ...(why && { why }) },
     });
     // `violates` describes the author's starting code, not the student's.
-    const [withoutFaults, stuck] = await this.#play(scenario, { ...branch, end: { ...branch.end, violates: null } });
-    if (eventsOf(withoutFaults.trace, 'run-stopped').length > 0) return cannotPlay('limit');
+    const [withoutFaults, stuck] = await this.#run(scenario, { ...branch, end: { ...branch.end, violates: null } });
+    if (eventsOf(withoutFaults.trace, 'run-stopped').length > 0) return cannotRun('limit');
     const lacksWork = eventsOf(withoutFaults.trace, 'expectation').some(({ met }) => !met);
     if (lacksWork || withoutFaults.invariants.some(({ verdict }) => verdict === 'violated'))
       return lost(source, branch.name, 0, stuck);
     const base = { source, scenario, branch: branch.name, variant: null, processes: copies };
     const { signal } = this.options;
     const search = await explore(base, this.server, {
-      bound: boundOf({ faults, maxFaults }),
-      shouldStop: this.#stopper(),
+      bound: resolveBound({ faults, maxFaults }),
+      shouldStop: this.#createStopCheck(),
       signal,
     });
-    [this.#played, this.#schedules] = [this.#played + search.played, this.#schedules + search.schedules];
+    [this.#runCount, this.#schedules] = [this.#runCount + search.played, this.#schedules + search.schedules];
     const { counterexample } = search;
     if (counterexample) {
-      const [, why] = await this.#play(counterexample.scenario, counterexample.run.branch);
+      const [, why] = await this.#run(counterexample.scenario, counterexample.run.branch);
       return lost(counterexample.text, null, counterexample.faults, why);
     }
     const [refusal] = search.refused.keys();
     if (signal?.aborted) return { kind: 'undecided', why: challengeTexts.stopped };
-    if (refusal || search.ends.some(({ violated }) => violated.length > 0)) return cannotPlay(refusal ?? 'other');
+    if (refusal || search.ends.some(({ violated }) => violated.length > 0)) return cannotRun(refusal ?? 'other');
     if (!search.complete) return { kind: 'undecided', why: challengeTexts.tooLarge };
     const idle = withoutFaults.invariants.find(({ verdict, applies }) => applies && verdict === 'not-exercised');
     return idle ? { kind: 'undecided', why: challengeTexts.unchecked(idle.name) } : null;
   }
 
   /** @throws StudentCodeError */
-  async #play(scenario: Scenario, branch: BranchSpec): Promise<[Run, whyStuck: LocalText | null]> {
+  async #run(scenario: Scenario, branch: BranchSpec): Promise<[Run, whyStuck: LocalText | null]> {
     let messages: ReadonlyMap<number, string> = new Map();
     const run = await runBranch(scenario, branch, this.server, {
       onStart: (world) => {
         messages = world.recorder.serverMessages;
       },
     });
-    const mistake = mistakeInRun(run, messages, this.mended.scenario);
+    const mistake = findCodeError(run, messages, this.edited.scenario);
     if (mistake) throw mistake;
-    return [run, whyStuck(run, messages, this.mended.scenario)];
+    return [run, explainStuckRun(run, messages, this.edited.scenario)];
   }
 
-  #stopper(): (progress: Progress) => Promise<boolean> {
+  #createStopCheck(): (progress: Progress) => Promise<boolean> {
     let foundAt = Number.POSITIVE_INFINITY;
     return async ({ played, foundViolation }) => {
       if (foundViolation) foundAt = Math.min(foundAt, played);
       if (platform.host.milliseconds() - this.#reportedAt >= progressMilliseconds) {
-        this.options.onProgress?.(this.#played + played);
+        this.options.onProgress?.(this.#runCount + played);
         await platform.host.nextTurn();
         this.#reportedAt = platform.host.milliseconds();
       }
-      return this.options.signal?.aborted === true || played >= Math.min(most.played, foundAt + most.afterViolation);
+      return (
+        this.options.signal?.aborted === true ||
+        played >= Math.min(searchLimits.played, foundAt + searchLimits.afterViolation)
+      );
     };
   }
 
@@ -171,7 +175,7 @@ class Attacker {
    * The source as an ordinary scenario with the challenge's title. It drops `teaches`, which describes the starting
    * code.
    */
-  #shown(source: string): string {
-    return withKeys(source, { challenge: null, teaches: null, title: this.mended.scenario.title });
+  #asPlainScenario(source: string): string {
+    return withKeys(source, { challenge: null, teaches: null, title: this.edited.scenario.title });
   }
 }

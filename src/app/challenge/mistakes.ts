@@ -4,25 +4,25 @@ import { textOffset } from '../../common/model/sql.js';
 import type { LocalText } from '../../common/model/text.js';
 import { problemText } from '../../output/report/errors/failures.js';
 import { wordings } from '../../output/wording/wordings.js';
-import { tokensOf } from '../../servers/postgres/sql/lexer.js';
+import { tokenize } from '../../servers/postgres/sql/lexer.js';
 import type { Run } from '../../simulator/engine/run.js';
 import type { ScenarioFailed } from '../../simulator/engine/scenario-failed.js';
 import {
   type Code,
   type CodeRole,
   leavesTransactionOpen,
+  listSqlStatements,
   parseCode,
-  statementsOf,
 } from '../../simulator/programs/written/code.js';
-import { sectionFor } from '../../simulator/programs/written/pass.js';
+import { findErrorSection } from '../../simulator/programs/written/pass.js';
 import type { Scenario } from '../../simulator/scenario/scenario.js';
 import type { OperationDone } from '../../simulator/trace/event.js';
 import { eventsOf } from '../../simulator/trace/steps.js';
-import { fieldsOf } from './fields.js';
+import { availableFields } from './fields.js';
 import { challengeTexts } from './texts.js';
 
 /** Thrown if the student's code cannot run at all. `line` is 1-based within the part. */
-export class Mistake extends Error {
+export class StudentCodeError extends Error {
   constructor(
     readonly part: string | null,
     readonly line: number | null,
@@ -35,9 +35,10 @@ export class Mistake extends Error {
 export const lineAt = (text: string, offset: number) => text.slice(0, offset).split('\n').length;
 
 /** A remark for code that leaves a transaction open. Such code wins only because the program rolls back after it. */
-export function openTransactionIn({ processes }: Scenario): LocalText | null {
+export function openTransactionRemark({ processes }: Scenario): LocalText | null {
   const open = processes.find(
-    ({ knobs: { code }, program }) => code !== undefined && leavesTransactionOpen(parseCode(code, program as CodeRole)),
+    ({ programOptions: { code }, program }) =>
+      code !== undefined && leavesTransactionOpen(parseCode(code, program as CodeRole)),
   );
   return open ? challengeTexts.openTransaction(open.name) : null;
 }
@@ -47,79 +48,89 @@ export function aboutTables({ en, ru }: LocalText): LocalText {
 }
 
 /** Builds the error for a schema that PostgreSQL rejected, or a table that an invariant could not find. */
-export function mistakeInSetup({ subject, problem, statement }: ScenarioFailed, { databases }: Scenario): Mistake {
+export function setupCodeError(
+  { subject, problem, statement }: ScenarioFailed,
+  { databases }: Scenario,
+): StudentCodeError {
   const why = { en: problemText(problem, wordings.en), ru: problemText(problem, wordings.ru) };
   const database = databases.find(({ name }) => subject === `databases: ${name}`);
   if (database?.schema.kind !== 'custom' || problem.kind.startsWith('no-'))
-    return new Mistake(null, null, aboutTables(why));
+    return new StudentCodeError(null, null, aboutTables(why));
   const { sql } = database.schema;
   const start = statement ? sql.indexOf(statement.text) : -1;
   const offset = statement && start >= 0 ? start + textOffset(statement.text, statement.position ?? 1) : null;
   const last = sql.replace(/\s*;\s*--\s*$/, '').length;
-  return new Mistake(`schema:${database.name}`, offset === null ? null : lineAt(sql, Math.min(offset, last)), why);
+  return new StudentCodeError(
+    `schema:${database.name}`,
+    offset === null ? null : lineAt(sql, Math.min(offset, last)),
+    why,
+  );
 }
 
 /** These classes of SQLSTATE mean that the statement itself is wrong, so no retry helps. */
-const wrongStatement = /^(?:42|0A|3F)/;
-const shapeOf = (text: string) => text.replace(/\$\d+(?:::text(?=\s+is\s))?|(?<!:):\w+/gi, '?');
+const invalidStatementCodes = /^(?:42|0A|3F)/;
+const normalizePlaceholders = (text: string) => text.replace(/\$\d+(?:::text(?=\s+is\s))?|(?<!:):\w+/gi, '?');
 
 /** PostgreSQL's error messages, by operation id. */
 type Messages = ReadonlyMap<number, string>;
 
 /** Finds the first statement that PostgreSQL rejected as invalid. */
-export function mistakeInRun({ trace }: Run, messages: Messages, scenario: Scenario): Mistake | null {
+export function findCodeError({ trace }: Run, messages: Messages, scenario: Scenario): StudentCodeError | null {
   const failed = eventsOf(trace, 'operation').find(
-    ({ error, fault }) => !fault && wrongStatement.test(error?.code ?? ''),
+    ({ error, fault }) => !fault && invalidStatementCodes.test(error?.code ?? ''),
   );
-  return failed ? mistakeAt(failed, messages, scenario) : null;
+  return failed ? codeErrorAt(failed, messages, scenario) : null;
 }
 
 /** Explains why work remains at the end: a statement fails on every attempt, or a code path has no `commit offset`. */
-export function whyStuck({ trace, invariants }: Run, messages: Messages, scenario: Scenario): LocalText | null {
+export function explainStuckRun({ trace, invariants }: Run, messages: Messages, scenario: Scenario): LocalText | null {
   if (!invariants.some(({ name, verdict }) => name === 'drained' && verdict === 'violated')) return null;
   const operations = eventsOf(trace, 'operation');
   const statements = operations.filter(({ name }) => name === 'sql');
   const failed = statements.findLast(({ error, fault }) => error && !fault);
   const tries = statements.filter(({ actor, sql }) => actor === failed?.actor && sql?.text === failed.sql?.text);
-  const code = failed && codeOf(failed.actor, scenario)?.code;
+  const code = failed && findProcessCode(failed.actor, scenario)?.code;
   const failsAgain = failed && tries.at(-1) === failed && tries.at(-2)?.error;
   // An `on` section does not catch errors raised inside it.
-  const isCaught = code && sectionFor(failed.error?.code ?? '', code) && statementAt(failed, { ...code, catches: [] });
-  const mistake = failsAgain && !isCaught ? mistakeAt(failed, messages, scenario) : null;
+  const isCaught =
+    code && findErrorSection(failed.error?.code ?? '', code) && statementAt(failed, { ...code, catches: [] });
+  const mistake = failsAgain && !isCaught ? codeErrorAt(failed, messages, scenario) : null;
   if (failed && mistake?.line) return challengeTexts.failsAgain(mistake.line, failed.actor, mistake.why);
-  const last = statements.findLast(({ actor }) => codeOf(actor, scenario)?.role === 'handler');
+  const last = statements.findLast(({ actor }) => findProcessCode(actor, scenario)?.role === 'handler');
   const hasCommitted = operations.some(({ name, id }) => name === 'commit-offset' && id > (last?.id ?? 0));
   return last && !hasCommitted ? challengeTexts.noOffsetCommit(last.actor) : null;
 }
 
-function codeOf(actor: string, { processes }: Scenario) {
+function findProcessCode(actor: string, { processes }: Scenario) {
   // An additional instance is named after its process, with a numeric suffix.
   const process = processes.findLast(({ name }) => actor === name || actor.startsWith(`${name}-`));
-  if (process?.knobs.code === undefined) return null;
+  if (process?.programOptions.code === undefined) return null;
   const role = process.program as CodeRole;
-  return { name: process.name, role, code: parseCode(process.knobs.code, role) };
+  return { name: process.name, role, code: parseCode(process.programOptions.code, role) };
 }
 
 function statementAt({ sql }: OperationDone, code: Code) {
-  return statementsOf(code).find(({ text }) => shapeOf(text) === shapeOf(sql?.text ?? ''));
+  return listSqlStatements(code).find(
+    ({ text }) => normalizePlaceholders(text) === normalizePlaceholders(sql?.text ?? ''),
+  );
 }
 
-function mistakeAt(failed: OperationDone, messages: Messages, scenario: Scenario): Mistake | null {
-  const process = codeOf(failed.actor, scenario);
+function codeErrorAt(failed: OperationDone, messages: Messages, scenario: Scenario): StudentCodeError | null {
+  const process = findProcessCode(failed.actor, scenario);
   if (!failed.sql || !process) return null;
   const { text } = failed.sql;
   const statement = statementAt(failed, process.code);
   const offset = textOffset(text, failed.error?.position ?? 1);
   const line = statement ? statement.line + lineAt(text, offset) - 1 : null;
-  const [colon, name] = tokensOf(text.slice(offset));
+  const [colon, name] = tokenize(text.slice(offset));
   const why =
     colon?.text === ':' && name
       ? noValue(name.text, process.name, scenario)
       : challengeTexts.postgres(messages.get(failed.id) ?? failed.error?.code ?? '');
-  return new Mistake(`code:${process.name}`, line, why);
+  return new StudentCodeError(`code:${process.name}`, line, why);
 }
 
 function noValue(name: string, process: string, scenario: Scenario): LocalText {
-  const known = fieldsOf(process, scenario).map((each) => `:${each}`);
+  const known = availableFields(process, scenario).map((each) => `:${each}`);
   return known.length > 0 ? challengeTexts.noValue(name, known.join(', ')) : challengeTexts.noField(name);
 }

@@ -4,7 +4,7 @@ import { present } from '../../common/base/assert.js';
 import type { FaultKind } from '../../common/model/fault.js';
 import type { DatabaseServer } from '../../servers/postgres/database.js';
 import { type Run, runBranch } from '../../simulator/engine/run.js';
-import type { Challenge, Move } from '../../simulator/scenario/challenge.js';
+import type { Challenge, ChallengeMove } from '../../simulator/scenario/challenge.js';
 import { possibleFaults } from '../../simulator/stepping/by-hand.js';
 import type { FaultEdit, Point } from '../../simulator/stepping/edit.js';
 import { type EditedRun, uneditedRun, withEdit } from '../../simulator/stepping/edited-run.js';
@@ -20,7 +20,7 @@ export interface MoveTarget {
 }
 
 /** Runs the first branch without any moves. */
-export async function startOf({ scenario, file }: LoadedScenario, server: DatabaseServer): Promise<EditedRun> {
+export async function runWithoutMoves({ scenario, file }: LoadedScenario, server: DatabaseServer): Promise<EditedRun> {
   const branch = present(scenario.branches[0], 'branch');
   const base = { source: file.text, scenario, branch: branch.name, variant: null, processes: 1 };
   return uneditedRun(base, await runBranch(scenario, branch, server, { withPicture: true }));
@@ -30,7 +30,7 @@ export async function startOf({ scenario, file }: LoadedScenario, server: Databa
  * Returns the operations into which a student may inject a fault: process operations that have none yet. Actors only
  * supply the input.
  */
-export function targetsOf({ points, scenario }: EditedRun, { faults }: Pick<Challenge, 'faults'>): MoveTarget[] {
+export function findMoveTargets({ points, scenario }: EditedRun, { faults }: Pick<Challenge, 'faults'>): MoveTarget[] {
   return points.flatMap(({ at, operation }) => {
     if (at === 'end' || !operation || operation.fault) return [];
     const own = possibleFaults(operation.name).filter((kind) => faults.includes(kind));
@@ -40,7 +40,7 @@ export function targetsOf({ points, scenario }: EditedRun, { faults }: Pick<Chal
   });
 }
 
-export function editOf({ step, actor, operation, occurrence, fault }: Move): FaultEdit {
+export function moveToEdit({ step, actor, operation, occurrence, fault }: ChallengeMove): FaultEdit {
   return { kind: 'fault', at: { step, actor, operation, nth: occurrence }, fault };
 }
 
@@ -51,7 +51,7 @@ export function violatesGoal({ invariants }: Run, { invariant }: BreakChallenge)
 /**
  * Scores the student's edits. They may come from a URL, so an edit that the challenge does not allow prevents a win.
  */
-export function scoreOf(
+export function scoreMoves(
   edited: EditedRun,
   challenge: BreakChallenge,
 ): { readonly isWon: boolean; readonly moves: number } {
@@ -74,7 +74,7 @@ export async function winningMoves(
   server: DatabaseServer,
 ): Promise<FaultEdit[] | null> {
   if (violatesGoal(from.run, challenge)) return [];
-  for (const { at, faults } of count > 0 ? targetsOf(from, challenge) : [])
+  for (const { at, faults } of count > 0 ? findMoveTargets(from, challenge) : [])
     for (const fault of faults) {
       const edit: FaultEdit = { kind: 'fault', at, fault };
       const rest = await winningMoves(await withEdit(from, edit, server), challenge, count - 1, server);

@@ -9,7 +9,7 @@ const engineRefusals = {
 };
 
 export const challengeTexts = {
-  cannotPlay: (reason: string) => {
+  cannotRun: (reason: string) => {
     const why = reason === 'isolation' ? engineRefusals.isolation : engineRefusals.other;
     return {
       en: `The embedded PostgreSQL cannot run this solution: ${why.en}. The solution may be correct on a real server. Try another approach.`,

@@ -4,13 +4,13 @@ import type { Picture } from '../../output/picture/picture.js';
 import type { Report } from '../../output/report/report.js';
 import { type Point, pointKey } from '../../simulator/stepping/edit.js';
 import { type EditedRun, uneditedRun } from '../../simulator/stepping/edited-run.js';
-import { fieldsOf } from '../challenge/fields.js';
-import { type BreakChallenge, editOf, targetsOf } from '../challenge/moves.js';
+import { availableFields } from '../challenge/fields.js';
+import { type BreakChallenge, findMoveTargets, moveToEdit } from '../challenge/moves.js';
 import type { LoadedScenario } from '../load.js';
-import { momentsOf } from './choices.js';
+import { indexMoments } from './choices.js';
 
 /** Returns undefined if the scenario is not a challenge. `picture` shows the report's first run. */
-export function pageChallengeOf(
+export function toPageChallenge(
   { scenario, file }: LoadedScenario,
   { runs: [run] }: Pick<Report, 'runs'>,
   picture: Picture | undefined,
@@ -22,38 +22,45 @@ export function pageChallengeOf(
     start: part.start.trimEnd(),
     solution: part.solution?.trimEnd() ?? null,
     program: (part.kind === 'code' && processes.find(({ name }) => name === part.of)?.program) || null,
-    fields: part.kind === 'code' ? fieldsOf(part.of, scenario) : [],
+    fields: part.kind === 'code' ? availableFields(part.of, scenario) : [],
   }));
   const shared = { goal: challenge.goal, hints: challenge.hints, teaches, parts };
   if (challenge.kind === 'mend') return { ...shared, kind: 'mend' };
   const start = uneditedRun({ source: file.text, scenario, branch: run.branch.name, variant: null, processes: 1 }, run);
-  const solution = challenge.solution.map((move) => ({ at: placeOf(editOf(move).at), fault: move.fault }));
-  return { ...shared, kind: 'break', operations: operationsOf(start, challenge, picture), solution };
+  const solution = challenge.solution.map((move) => ({
+    at: toOperationPosition(moveToEdit(move).at),
+    fault: move.fault,
+  }));
+  return { ...shared, kind: 'break', operations: listFaultableOperations(start, challenge, picture), solution };
 }
 
 /** Returns the operations that can take a fault or already have one. */
-export function operationsOf(edited: EditedRun, challenge: BreakChallenge, picture: Picture): PageOperation[] {
-  const allowed = new Map(targetsOf(edited, challenge).map(({ at, faults }) => [pointKey(at), faults]));
-  const moments = momentsOf(picture);
+export function listFaultableOperations(
+  edited: EditedRun,
+  challenge: BreakChallenge,
+  picture: Picture,
+): PageOperation[] {
+  const allowed = new Map(findMoveTargets(edited, challenge).map(({ at, faults }) => [pointKey(at), faults]));
+  const moments = indexMoments(picture);
   const records = new Map<string, string | null>();
   return edited.points.flatMap(({ at, operation }) => {
     const moment = moments.ofOperation(operation);
     if (at === 'end' || !operation || moment === null) return [];
     const { message } = present(picture.moments[moment - 1], 'moment');
     const unit = `${at.step} ${operation.actor} ${operation.unit}`;
-    if (operation.name === 'fetch') records.set(unit, valuesOf(message?.record?.value));
+    if (operation.name === 'fetch') records.set(unit, formatValues(message?.record?.value));
     const [faults, fault] = [allowed.get(pointKey(at)) ?? [], operation.fault?.kind ?? null];
     if (faults.length === 0 && !fault) return [];
     const sql = (message?.to.startsWith('db:') && message.request) || null;
-    return { at: placeOf(at), moment, unit, record: records.get(unit) ?? null, sql, fault, faults };
+    return { at: toOperationPosition(at), moment, unit, record: records.get(unit) ?? null, sql, fault, faults };
   });
 }
 
-function placeOf({ step, actor, operation, nth }: Point): PageOperation['at'] {
+function toOperationPosition({ step, actor, operation, nth }: Point): PageOperation['at'] {
   return { step, actor: present(actor, 'actor'), operation: present(operation, 'operation'), nth };
 }
 
-function valuesOf(value: string | null | undefined): string | null {
+function formatValues(value: string | null | undefined): string | null {
   if (!value) return null;
   try {
     const values = value.startsWith('{') ? Object.values(JSON.parse(value)) : [value];

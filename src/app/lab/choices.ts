@@ -8,12 +8,12 @@ import { possibleFaults } from '../../simulator/stepping/by-hand.js';
 import { type Action, type Point, pointKey } from '../../simulator/stepping/edit.js';
 import { type AppliedEdit, type EditedRun, isChanged, operationsIn } from '../../simulator/stepping/edited-run.js';
 import type { OperationDone } from '../../simulator/trace/event.js';
-import { describeEdit, whyLeftOut } from './edit-texts.js';
-import { type EditVerdict, namesOf, scriptNotes, verdictOf } from './edited-picture.js';
-import type { PlayedSpec } from './played-spec.js';
+import { describeEdit, explainSkippedEdit } from './edit-texts.js';
+import { type EditVerdict, evaluateEdits, invariantNames, scriptNotes } from './edited-picture.js';
+import type { SpecResult } from './played-spec.js';
 
 /** An operation that a fault can hit. */
-export interface Target {
+export interface FaultTarget {
   readonly at: Point;
   readonly moment: number;
   readonly name: string;
@@ -22,7 +22,7 @@ export interface Target {
 }
 
 /** A place where a step can be inserted, before `moment`. */
-export interface Gap {
+export interface InsertionPoint {
   readonly at: Point | 'end';
   readonly moment: number;
   readonly actions: readonly Action[];
@@ -30,9 +30,9 @@ export interface Gap {
 
 export interface Choices {
   readonly branch: string | null;
-  readonly targets: readonly Target[];
+  readonly targets: readonly FaultTarget[];
   /** The insertion points. The last one follows the final step. */
-  readonly gaps: readonly Gap[];
+  readonly gaps: readonly InsertionPoint[];
   /**
    * One entry per edit. `moment` is null if the picture does not show the edit, for example because a later edit
    * replaced it.
@@ -52,11 +52,11 @@ export interface Choices {
   readonly notes: readonly LocalText[];
 }
 
-export function choicesOf(played: PlayedSpec, picture: Picture): Choices {
-  const { edited } = played;
-  const moments = momentsOf(picture);
-  const targets: Target[] = [];
-  const gaps: Gap[] = [];
+export function listEditChoices(executed: SpecResult, picture: Picture): Choices {
+  const { edited } = executed;
+  const moments = indexMoments(picture);
+  const targets: FaultTarget[] = [];
+  const gaps: InsertionPoint[] = [];
   for (const { at, step, operation, actions } of edited.points) {
     const moment = operation ? moments.ofOperation(operation) : moments.ofStep(step);
     if (moment === null) continue;
@@ -72,17 +72,17 @@ export function choicesOf(played: PlayedSpec, picture: Picture): Choices {
       text: describeEdit(each),
       moment,
       replaces: each.operation?.fault?.kind ?? null,
-      leftOut: whyLeftOut(each),
+      leftOut: explainSkippedEdit(each),
     };
   });
   const violated = picture.end.invariants.filter((each) => each.verdict === 'violated');
-  const earlier = namesOf(played.original, 'violated');
+  const earlier = invariantNames(executed.original, 'violated');
   const violation = (violated.find(({ name }) => !earlier.includes(name)) ?? violated[0])?.text ?? null;
-  const verdict = isChanged(edited) ? verdictOf(played) : null;
-  return { branch: edited.base.branch, targets, gaps, changes, verdict, violation, notes: scriptNotes(played) };
+  const verdict = isChanged(edited) ? evaluateEdits(executed) : null;
+  return { branch: edited.base.branch, targets, gaps, changes, verdict, violation, notes: scriptNotes(executed) };
 }
 
-export function momentsOf({ moments }: Picture) {
+export function indexMoments({ moments }: Picture) {
   const operations = new Map<number | undefined, number>();
   const steps = new Map<number, number>();
   for (const [index, { step, message }] of moments.entries()) {

@@ -1,8 +1,8 @@
 import { describeWord } from './completion/descriptions.js';
 import { type Cursor, ITEM, Outline, pathOf } from './completion/outline.js';
-import { placeBelow, type SchemaPlace, schemaPlace, typesOf } from './completion/schema-place.js';
-import { keysAt, type Surroundings, valuesAt, type Word } from './completion/words.js';
-import type { LabContext } from './context.js';
+import { allowedTypes, placeBelow, type SchemaPlace, schemaPlace } from './completion/schema-place.js';
+import { type CompletionContext, keysAt, valuesAt, type Word } from './completion/words.js';
+import type { PlaygroundContext } from './context.js';
 
 export interface Suggestion extends Word {
   readonly kind: 'key' | 'value';
@@ -24,7 +24,7 @@ type Style = Pick<Cursor, 'slot' | 'isInFlow' | 'hasColon'> & { readonly column:
 /** Returns the completions at `offset`. The text need not be valid YAML, but must have LF line endings. */
 export async function complete(
   { text, offset }: { readonly text: string; readonly offset: number },
-  { lang }: Pick<LabContext, 'lang'>,
+  { lang }: Pick<PlaygroundContext, 'lang'>,
 ): Promise<Completion> {
   const { root, cursor } = new Outline(text, offset);
   if (!cursor) return { from: offset, to: offset, suggestions: [] };
@@ -40,8 +40,8 @@ export async function complete(
   return { from, to: offset + cursor.after.length, suggestions: [...suggestions.values()] };
 }
 
-function candidates(at: Surroundings, style: Style): Candidate[] {
-  const types = typesOf(at.place);
+function candidates(at: CompletionContext, style: Style): Candidate[] {
+  const types = allowedTypes(at.place);
   const written = new Set(at.node.children.map(({ key }) => key));
   const isList = written.has(ITEM);
   const isMapping = style.slot === 'key' || (written.size > 0 && !isList);
@@ -60,14 +60,14 @@ function keyCandidate(word: Word, below: SchemaPlace, style: Style): Candidate {
     return wrap('{ ', keyCandidate(word, below, { ...style, slot: 'key', isInFlow: true }), ' }');
   const key = (rest: string, after = ''): Candidate => ({ ...word, kind: 'key', insert: [word.label + rest, after] });
   if (style.hasColon) return key('');
-  const types = typesOf(below);
+  const types = allowedTypes(below);
   if (types.size !== 1 || types.has('scalar')) return key(': ');
   if (style.isInFlow) return types.has('array') ? key(': [', ']') : key(': { ', ' }');
   return key(`:\n${' '.repeat(style.column + 2)}${types.has('array') ? '- ' : ''}`);
 }
 
 /** Returns the completions for a list item, adding the dash or brackets if they are missing. */
-function itemCandidates({ root, node: parent, place }: Surroundings, style: Style): Candidate[] {
+function itemCandidates({ root, node: parent, place }: CompletionContext, style: Style): Candidate[] {
   const item = { root, node: { key: ITEM, parent, children: [], value: '' }, place: placeBelow(place, ITEM) };
   return style.slot === 'value'
     ? candidates(item, style).map((each) => wrap('[', each, ']'))

@@ -2,7 +2,7 @@ import type { Language } from '../../common/model/text.js';
 import type { PostgresEngine } from '../engine.js';
 
 /** The context passed to every playground method. */
-export interface LabContext<Progress = never> {
+export interface PlaygroundContext<Progress = never> {
   /** The language of error messages. */
   readonly lang: Language;
   /** Asks the method to return early. */

@@ -5,28 +5,28 @@ import type { Wording } from '../../output/wording/wordings.js';
 import { LimitExceeded } from '../../servers/postgres/database.js';
 import { ScenarioFailed, SetupStopped } from '../../simulator/engine/scenario-failed.js';
 import { StepRefused } from '../../simulator/engine/step-player.js';
-import { variantsOf } from '../../simulator/suite/cases.js';
-import { playScenario } from '../../simulator/suite/play.js';
-import type { LabContext } from './context.js';
+import { listVariantNames } from '../../simulator/suite/cases.js';
+import { runAllBranches } from '../../simulator/suite/play.js';
+import type { PlaygroundContext } from './context.js';
 import type { RunSpec } from './run-spec.js';
 import { loadSource } from './source.js';
-import { inBothLanguages, spanOfFailure, type TextProblem } from './text-problem.js';
+import { findFailureSpan, inBothLanguages, type TextProblem } from './text-problem.js';
 
 /** Reruns a valid scenario after `play` failed, to locate the cause in the text. Returns nothing if it runs. */
 export async function diagnoseRun(
   { source, variant }: Pick<RunSpec, 'source' | 'variant'>,
-  context: Pick<LabContext, 'lang' | 'engine'>,
+  context: Pick<PlaygroundContext, 'lang' | 'engine'>,
 ): Promise<TextProblem[]> {
   const { scenario, file } = loadSource(source, context.lang);
   const { server } = await context.engine();
   try {
-    await playScenario(scenario, server, { variant: variantsOf(scenario).find((name) => name === variant) });
+    await runAllBranches(scenario, server, { variant: listVariantNames(scenario).find((name) => name === variant) });
     return [];
   } catch (error) {
     if (!(error instanceof StepRefused || error instanceof ScenarioFailed || error instanceof SetupStopped))
       throw error;
     const message = inBothLanguages((wording) => sentence(error, wording));
-    return [{ severity: 'error', message, span: spanOfFailure(normalizeSource(file.text), error) }];
+    return [{ severity: 'error', message, span: findFailureSpan(normalizeSource(file.text), error) }];
   }
 }
 

@@ -3,25 +3,25 @@ import type { Language } from '../../common/model/text.js';
 import { includedPrefix } from '../../output/report/errors/diagnostic-place.js';
 import { diagnosticSentence } from '../../output/report/errors/diagnostics.js';
 import { parseFile } from '../load.js';
-import { editWords } from './edit-texts.js';
+import { editMessages } from './edit-texts.js';
 import type { Source } from './run-spec.js';
-import { fileOf } from './source.js';
+import { toScenarioFile } from './source.js';
 import type { TextProblem } from './text-problem.js';
-import { withoutUnfitExpectations } from './unfit-expectations.js';
+import { withoutStaleExpectations } from './unfit-expectations.js';
 
 /** The loader's errors and warnings, in the order of the text. Does not need PostgreSQL. */
 export async function diagnose({ source }: { readonly source: Source }): Promise<TextProblem[]> {
-  const file = fileOf(source);
+  const file = toScenarioFile(source);
   const parsed = parseFile(file);
   if (parsed.kind === 'scenario') return parsed.warnings.map((warning) => toProblem(warning, true));
-  const isPlayable = withoutUnfitExpectations(file, parsed.diagnostics) !== null;
+  const isPlayable = withoutStaleExpectations(file, parsed.diagnostics) !== null;
   return parsed.diagnostics.map((diagnostic) => toProblem(diagnostic, isPlayable));
 }
 
 function toProblem(diagnostic: Diagnostic, isPlayable: boolean): TextProblem {
   const isError = !isWarning(diagnostic.code);
   const sentence = (lang: Language) =>
-    (isError && isPlayable ? `${editWords[lang].unfitExpectation} ` : '') +
+    (isError && isPlayable ? `${editMessages[lang].unfitExpectation} ` : '') +
     includedPrefix(diagnostic) +
     diagnosticSentence(diagnostic, lang);
   return {

@@ -5,12 +5,12 @@ import { stepping as steppingEn } from '../../output/wording/en/stepping.js';
 import { edits as ru } from '../../output/wording/ru/edits.js';
 import { stepping as steppingRu } from '../../output/wording/ru/stepping.js';
 import type { AppliedEdit, EditedRun } from '../../simulator/stepping/edited-run.js';
-import { whyNotPlayed } from '../error-texts.js';
+import { explainStepFailure } from '../error-texts.js';
 
-export const editWords = { en: { ...en, stepping: steppingEn }, ru: { ...ru, stepping: steppingRu } };
+export const editMessages = { en: { ...en, stepping: steppingEn }, ru: { ...ru, stepping: steppingRu } };
 
-export function editText(write: (words: typeof editWords.en, lang: Language) => string): LocalText {
-  return { en: write(editWords.en, 'en'), ru: write(editWords.ru, 'ru') };
+export function editText(write: (words: typeof editMessages.en, lang: Language) => string): LocalText {
+  return { en: write(editMessages.en, 'en'), ru: write(editMessages.ru, 'ru') };
 }
 
 export function describeEdit({ edit, operation }: AppliedEdit): LocalText {
@@ -23,15 +23,16 @@ export function describeEdit({ edit, operation }: AppliedEdit): LocalText {
   });
 }
 
-export function whyLeftOut({ leftOut }: AppliedEdit): LocalText | null {
+export function explainSkippedEdit({ leftOut }: AppliedEdit): LocalText | null {
   return (
-    leftOut && editText(({ why }, lang) => (typeof leftOut === 'string' ? why[leftOut] : whyNotPlayed(leftOut, lang)))
+    leftOut &&
+    editText(({ why }, lang) => (typeof leftOut === 'string' ? why[leftOut] : explainStepFailure(leftOut, lang)))
   );
 }
 
-export function leftOutNotices({ edits }: EditedRun): LocalText[] {
+export function skippedEditNotices({ edits }: EditedRun): LocalText[] {
   return edits.flatMap((each) => {
-    const why = whyLeftOut(each);
+    const why = explainSkippedEdit(each);
     return why ? editText(({ leftOut }, lang) => leftOut(describeEdit(each)[lang], why[lang])) : [];
   });
 }

@@ -5,46 +5,51 @@ import { present } from '../../common/base/assert.js';
 import type { LocalText } from '../../common/model/text.js';
 import type { Picture } from '../../output/picture/picture.js';
 import { sentences } from '../../output/report/picture/local-text.js';
-import { pictureOf } from '../../output/report/picture/picture.js';
+import { buildPicture } from '../../output/report/picture/picture.js';
 import { stopText } from '../../output/stored/problems/stop.js';
 import type { Run } from '../../simulator/engine/run.js';
 import { type EditedRun, isChanged } from '../../simulator/stepping/edited-run.js';
-import { eventsOf, stepsOf } from '../../simulator/trace/steps.js';
-import { editText, type editWords } from './edit-texts.js';
-import { isStopped, type PlayedSpec } from './played-spec.js';
+import { eventsOf, groupBySteps } from '../../simulator/trace/steps.js';
+import { type editMessages, editText } from './edit-texts.js';
+import { isStopped, type SpecResult } from './played-spec.js';
 
-export type EditVerdict = keyof typeof editWords.en.summary;
+export type EditVerdict = keyof typeof editMessages.en.summary;
 
 /** The edited run under the name of its branch. */
-export function shownRun({ original, edited: { run } }: PlayedSpec): Run {
+export function shownRun({ original, edited: { run } }: SpecResult): Run {
   const { name, title } = original.branch;
   return { ...run, variant: original.variant, branch: { ...run.branch, name, title } };
 }
 
-export function shownPicture(played: PlayedSpec): Picture {
-  const { report, edited } = played;
-  const run = shownRun(played);
-  const picture = pictureOf(report, run, present(run.sessions, 'session history'));
+export function shownPicture(executed: SpecResult): Picture {
+  const { report, edited } = executed;
+  const run = shownRun(executed);
+  const picture = buildPicture(report, run, present(run.sessions, 'session history'));
   if (!isChanged(edited)) return picture;
-  const summary = editText((words) => words.summary[verdictOf(played)]);
-  const problems = [...scriptNotes(played), ...problemsOf(run)];
+  const summary = editText((words) => words.summary[evaluateEdits(executed)]);
+  const problems = [...scriptNotes(executed), ...describeRunProblems(run)];
   return { ...picture, end: { ...picture.end, summary, problems, teaches: null, next: [] } };
 }
 
-export function verdictOf({ original, edited: { run } }: PlayedSpec): EditVerdict {
-  const [before, violated, held] = [namesOf(original, 'violated'), namesOf(run, 'violated'), namesOf(run, 'holds')];
-  const known = harmsOf(original);
-  if (violated.length > 0) return harmsOf(run).every((harm) => known.includes(harm)) ? 'still-violated' : 'violated';
+export function evaluateEdits({ original, edited: { run } }: SpecResult): EditVerdict {
+  const [before, violated, held] = [
+    invariantNames(original, 'violated'),
+    invariantNames(run, 'violated'),
+    invariantNames(run, 'holds'),
+  ];
+  const known = violationKeys(original);
+  if (violated.length > 0)
+    return violationKeys(run).every((harm) => known.includes(harm)) ? 'still-violated' : 'violated';
   if (isStopped(run)) return 'stopped';
   if (held.length === 0) return 'unchecked';
-  return before.length > 0 && before.every((name) => held.includes(name)) ? 'mended' : 'holds';
+  return before.length > 0 && before.every((name) => held.includes(name)) ? 'fixed' : 'holds';
 }
 
 /**
  * Returns the violated invariants with their events, because an edit may violate the same invariant for a different
  * event.
  */
-function harmsOf({ invariants }: Run): string[] {
+function violationKeys({ invariants }: Run): string[] {
   return invariants
     .filter(({ applies, verdict }) => applies && verdict === 'violated')
     .flatMap(({ name, evidence }) => [
@@ -53,7 +58,7 @@ function harmsOf({ invariants }: Run): string[] {
     ]);
 }
 
-export function namesOf({ invariants }: Run, wanted: 'holds' | 'violated'): string[] {
+export function invariantNames({ invariants }: Run, wanted: 'holds' | 'violated'): string[] {
   return invariants.filter(({ applies, verdict }) => applies && verdict === wanted).map(({ name }) => name);
 }
 
@@ -61,8 +66,8 @@ export function namesOf({ invariants }: Run, wanted: 'holds' | 'violated'): stri
  * Warns that a new violation may be caused by a scripted actor that ignores failures, rather than by the design being
  * demonstrated.
  */
-export function scriptNotes(played: PlayedSpec): LocalText[] {
-  const actors = verdictOf(played) === 'violated' ? scriptedActors(played.edited).join(', ') : '';
+export function scriptNotes(executed: SpecResult): LocalText[] {
+  const actors = evaluateEdits(executed) === 'violated' ? scriptedActors(executed.edited).join(', ') : '';
   return actors ? [editText(({ scripted }) => scripted(actors))] : [];
 }
 
@@ -73,8 +78,8 @@ function scriptedActors({ scenario, run, edits }: EditedRun): string[] {
   return scenario.actors.map(({ name }) => name).filter((name) => named.includes(name) || active.includes(name));
 }
 
-function problemsOf({ trace }: Run): LocalText[] {
-  const skipped = stepsOf(trace).flatMap(({ began, events }) =>
+function describeRunProblems({ trace }: Run): LocalText[] {
+  const skipped = groupBySteps(trace).flatMap(({ began, events }) =>
     eventsOf(events, 'step-skipped').map(({ of }) => (of ?? began).step),
   );
   const blocked = eventsOf(trace, 'run-ended')

@@ -3,10 +3,10 @@ import { scheduleToYaml } from '../../simulator/explore/counterexample/counterex
 import { describeRun } from '../../simulator/explore/counterexample/description.js';
 import { scenarioToSave } from '../../simulator/stepping/by-hand.js';
 import { eventsOf } from '../../simulator/trace/steps.js';
-import type { LabContext } from './context.js';
-import { editWords } from './edit-texts.js';
-import { namesOf } from './edited-picture.js';
-import { explained, playSpec } from './played-spec.js';
+import type { PlaygroundContext } from './context.js';
+import { editMessages } from './edit-texts.js';
+import { invariantNames } from './edited-picture.js';
+import { executeSpec, withExplainedErrors } from './played-spec.js';
 import type { RunSpec } from './run-spec.js';
 
 /**
@@ -14,24 +14,27 @@ import type { RunSpec } from './run-spec.js';
  * them would change the run.
  * @throws UsageError or NothingPlayed
  */
-export async function keep(spec: RunSpec, context: LabContext): Promise<string> {
-  const { loaded, edited, server } = await playSpec(spec, context);
+export async function keep(spec: RunSpec, context: PlaygroundContext): Promise<string> {
+  const { loaded, edited, server } = await executeSpec(spec, context);
   const { steps, scenario, run } = edited;
   const base = { ...edited.base, asWritten: true };
-  const saved = await explained(scenarioToSave(base, steps, server), loaded);
-  if (saved && outlineOf(saved.run) === outlineOf(run)) return saved.text;
+  const saved = await withExplainedErrors(scenarioToSave(base, steps, server), loaded);
+  if (saved && summarizeRun(saved.run) === summarizeRun(run)) return saved.text;
   const text = scheduleToYaml(
     base,
     { steps, without: {} },
-    { violates: namesOf(run, 'violated') },
+    { violates: invariantNames(run, 'violated') },
     describeRun(base, scenario, run),
   );
-  return `# ${editWords[context.lang].keptAsIs}\n${text}`;
+  return `# ${editMessages[context.lang].keptAsIs}\n${text}`;
 }
 
 /** Omits the drain phase, because a saved scenario has none if `drained` had nothing to check. */
-function outlineOf(run: Run): string {
+function summarizeRun(run: Run): string {
   const drain = run.trace.findIndex(({ kind }) => kind === 'drain-began');
   const operations = eventsOf(drain < 0 ? run.trace : run.trace.slice(0, drain), 'operation');
-  return JSON.stringify([namesOf(run, 'violated'), operations.map(({ actor, name, client }) => [actor, name, client])]);
+  return JSON.stringify([
+    invariantNames(run, 'violated'),
+    operations.map(({ actor, name, client }) => [actor, name, client]),
+  ]);
 }

@@ -1,6 +1,6 @@
 import { attackCode, playMoves } from './challenge.js';
 import { complete } from './complete.js';
-import type { LabContext } from './context.js';
+import type { PlaygroundContext } from './context.js';
 import { diagnose } from './diagnose.js';
 import { diagnoseRun } from './diagnose-run.js';
 import { keep } from './keep.js';
@@ -11,7 +11,7 @@ import { search } from './search.js';
 import { sourceText } from './source.js';
 
 /** The simulator methods that the page can call. Arguments, progress and results are plain data. */
-export const labMethods = {
+export const playgroundMethods = {
   attackCode,
   complete,
   diagnose,
@@ -23,12 +23,12 @@ export const labMethods = {
   report,
   search,
   sourceText,
-} satisfies Record<string, (args: never, context: LabContext<unknown>) => Promise<unknown>>;
+} satisfies Record<string, (args: never, context: PlaygroundContext<unknown>) => Promise<unknown>>;
 
-type Methods = typeof labMethods;
+type Methods = typeof playgroundMethods;
 
 export type MethodName = keyof Methods;
 export type ArgsOf<Name extends MethodName> = Parameters<Methods[Name]>[0];
 export type ResultOf<Name extends MethodName> = Awaited<ReturnType<Methods[Name]>>;
 export type ProgressOf<Name extends MethodName> =
-  Parameters<Methods[Name]> extends [unknown, LabContext<infer Progress>] ? Progress : never;
+  Parameters<Methods[Name]> extends [unknown, PlaygroundContext<infer Progress>] ? Progress : never;

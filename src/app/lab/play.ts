@@ -4,17 +4,17 @@ import type { TraceDocument } from '../../output/json-trace/document.js';
 import { traceDocument } from '../../output/report/json-trace.js';
 import type { VariantInfo } from '../../simulator/scenario/variants.js';
 import { uneditedRun } from '../../simulator/stepping/edited-run.js';
-import { variantsOf } from '../../simulator/suite/cases.js';
+import { listVariantNames } from '../../simulator/suite/cases.js';
 import { findScenarioVariant } from '../variants.js';
-import { type Choices, choicesOf } from './choices.js';
-import type { LabContext } from './context.js';
-import { leftOutNotices } from './edit-texts.js';
+import { type Choices, listEditChoices } from './choices.js';
+import type { PlaygroundContext } from './context.js';
+import { skippedEditNotices } from './edit-texts.js';
 import { shownPicture, shownRun } from './edited-picture.js';
-import { type PlayedSpec, playSpec } from './played-spec.js';
+import { executeSpec, type SpecResult } from './played-spec.js';
 import { type RunMarks, runMarks } from './run-marks.js';
 import type { RunSpec } from './run-spec.js';
 
-export interface Played {
+export interface PlaygroundRunResult {
   /** The trace of all branches, or only of the edited one. */
   readonly trace: TraceDocument;
   /** The available edits for each branch of the trace. */
@@ -27,32 +27,35 @@ export interface Played {
 }
 
 /** @throws UsageError or NothingPlayed */
-export async function play(spec: RunSpec, context: LabContext): Promise<Played> {
-  const played = await playSpec(spec, context);
-  const { loaded, edited } = played;
+export async function play(spec: RunSpec, context: PlaygroundContext): Promise<PlaygroundRunResult> {
+  const executed = await executeSpec(spec, context);
+  const { loaded, edited } = executed;
   const { scenario } = loaded;
-  const variants = [...new Set(variantsOf(scenario))].map((name) => {
+  const variants = [...new Set(listVariantNames(scenario))].map((name) => {
     const { correct, summary } = findScenarioVariant(scenario, name);
     return { name, correct, summary };
   });
-  const shown = spec.edits.length === 0 ? everyBranch(played) : editedBranch(played);
-  return { ...shown, variants, marks: runMarks(loaded, played.report.runs), notices: leftOutNotices(edited) };
+  const shown = spec.edits.length === 0 ? everyBranch(executed) : editedBranch(executed);
+  return { ...shown, variants, marks: runMarks(loaded, executed.report.runs), notices: skippedEditNotices(edited) };
 }
 
-function everyBranch(played: PlayedSpec): Pick<Played, 'trace' | 'choices'> {
-  const trace = traceDocument(played.report);
-  const choices = played.report.runs.map((original, index) => {
-    const edited = uneditedRun({ ...played.edited.base, branch: original.branch.name }, original);
-    return choicesOf({ ...played, original, edited }, present((trace.branches[index - 1] ?? trace).picture, 'picture'));
+function everyBranch(executed: SpecResult): Pick<PlaygroundRunResult, 'trace' | 'choices'> {
+  const trace = traceDocument(executed.report);
+  const choices = executed.report.runs.map((original, index) => {
+    const edited = uneditedRun({ ...executed.edited.base, branch: original.branch.name }, original);
+    return listEditChoices(
+      { ...executed, original, edited },
+      present((trace.branches[index - 1] ?? trace).picture, 'picture'),
+    );
   });
   return { trace, choices };
 }
 
-function editedBranch(played: PlayedSpec): Pick<Played, 'trace' | 'choices'> {
-  const { sessions, ...run } = shownRun(played);
-  const picture = shownPicture(played);
+function editedBranch(executed: SpecResult): Pick<PlaygroundRunResult, 'trace' | 'choices'> {
+  const { sessions, ...run } = shownRun(executed);
+  const picture = shownPicture(executed);
   return {
-    trace: { ...traceDocument({ ...played.report, runs: [run] }), picture },
-    choices: [choicesOf(played, picture)],
+    trace: { ...traceDocument({ ...executed.report, runs: [run] }), picture },
+    choices: [listEditChoices(executed, picture)],
   };
 }

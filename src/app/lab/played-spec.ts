@@ -8,14 +8,14 @@ import { type EditedRun, uneditedRun, withEdit } from '../../simulator/stepping/
 import { explainError } from '../error-texts.js';
 import { UsageError } from '../errors.js';
 import type { LoadedScenario } from '../load.js';
-import { playLoaded } from '../play.js';
+import { runLoadedScenario } from '../play.js';
 import { checkVariant } from '../variants.js';
-import type { LabContext } from './context.js';
-import { editWords } from './edit-texts.js';
+import type { PlaygroundContext } from './context.js';
+import { editMessages } from './edit-texts.js';
 import type { RunSpec } from './run-spec.js';
 import { loadSource } from './source.js';
 
-export interface PlayedSpec {
+export interface SpecResult {
   readonly loaded: LoadedScenario;
   /** Every branch without the edits. */
   readonly report: Report;
@@ -29,10 +29,10 @@ export interface PlayedSpec {
 let cache: { readonly key: string; readonly runs: readonly Run[]; readonly chain: readonly EditedRun[] } | null = null;
 
 /** @throws UsageError or NothingPlayed */
-export async function playSpec(spec: RunSpec, context: LabContext): Promise<PlayedSpec> {
+export async function executeSpec(spec: RunSpec, context: PlaygroundContext): Promise<SpecResult> {
   const { source, variant } = spec;
   const { lang, signal } = context;
-  const words = editWords[lang];
+  const words = editMessages[lang];
   const edits = readEdits(spec.edits);
   if (!edits) throw new UsageError(words.invalid(maxEdits));
   const loaded = loadSource(source, lang);
@@ -44,7 +44,8 @@ export async function playSpec(spec: RunSpec, context: LabContext): Promise<Play
   const { server, about } = await context.engine();
   const key = JSON.stringify([scenario.hash, variant]);
   const known = cache?.key === key ? cache : null;
-  const runs = known?.runs ?? (await playLoaded(loaded, server, { variant: variant ?? undefined, withPicture: true }));
+  const runs =
+    known?.runs ?? (await runLoadedScenario(loaded, server, { variant: variant ?? undefined, withPicture: true }));
   const original = present(runs[Math.max(0, index)], 'run');
   const base = { source: file.text, scenario, branch: original.branch.name, variant, processes: 1 };
   let edited = uneditedRun(base, original);
@@ -54,7 +55,7 @@ export async function playSpec(spec: RunSpec, context: LabContext): Promise<Play
     if (signal.aborted) throw new UsageError(words.cancelled);
     const cached = known?.chain[number];
     isKnown &&= JSON.stringify(cached?.edits[number]?.edit) === JSON.stringify(edit);
-    edited = (isKnown && cached) || (await explained(withEdit(edited, edit, server), loaded));
+    edited = (isKnown && cached) || (await withExplainedErrors(withEdit(edited, edit, server), loaded));
     chain.push(edited);
   }
   // Do not cache a run that hit a time or memory limit, because it may succeed next time.
@@ -68,7 +69,7 @@ export function isStopped({ trace }: Run): boolean {
 }
 
 /** Turns the engine's errors into messages for the user. */
-export function explained<T>(work: Promise<T>, { file, lang }: LoadedScenario): Promise<T> {
+export function withExplainedErrors<T>(work: Promise<T>, { file, lang }: LoadedScenario): Promise<T> {
   return work.catch((error) => {
     throw explainError(error, file.name, lang);
   });

@@ -7,12 +7,12 @@ import { wordings } from '../../output/wording/wordings.js';
 import { EngineBroken } from '../../servers/postgres/database.js';
 import { queryAt } from '../../simulator/stepping/query-at.js';
 import type { TraceEvent } from '../../simulator/trace/event.js';
-import { whyNotPlayed } from '../error-texts.js';
+import { explainStepFailure } from '../error-texts.js';
 import { UsageError } from '../errors.js';
-import type { LabContext } from './context.js';
-import { editWords } from './edit-texts.js';
+import type { PlaygroundContext } from './context.js';
+import { editMessages } from './edit-texts.js';
 import { shownPicture } from './edited-picture.js';
-import { explained, playSpec } from './played-spec.js';
+import { executeSpec, withExplainedErrors } from './played-spec.js';
 import type { RunSpec } from './run-spec.js';
 
 export interface Query {
@@ -39,23 +39,25 @@ const shownChars = 1000;
  * Runs one statement in a separate session, which sees only committed rows. The run is not affected.
  * @throws UsageError with PostgreSQL's message, or NothingPlayed
  */
-export async function query({ spec, at, database, sql }: Query, context: LabContext): Promise<QueryResult> {
+export async function query({ spec, at, database, sql }: Query, context: PlaygroundContext): Promise<QueryResult> {
   const { lang } = context;
-  const words = editWords[lang];
+  const words = editMessages[lang];
   if (sql.length > maxSqlChars) throw new UsageError(words.longSql(maxSqlChars));
   if (sql.trim() === '') throw new UsageError(words.notSql);
-  const played = await playSpec(spec, context);
-  const { loaded, edited, server } = played;
+  const executed = await executeSpec(spec, context);
+  const { loaded, edited, server } = executed;
   if (!loaded.scenario.databases.some(({ name }) => name === database))
     throw new UsageError(words.noDatabase(visible(database)));
   const { trace } = edited.run;
-  const length = eventsShown(trace, shownPicture(played), at);
+  const length = eventsShown(trace, shownPicture(executed), at);
   if (trace.slice(0, length).some(({ kind }) => kind === 'run-stopped')) throw new UsageError(words.noQuery);
-  const answer = await explained(queryAt(edited, length, { database, sql }, server), loaded).catch((error) => {
-    throw error instanceof EngineBroken ? new UsageError(limitText(null, wordings[lang])) : error;
-  });
+  const answer = await withExplainedErrors(queryAt(edited, length, { database, sql }, server), loaded).catch(
+    (error) => {
+      throw error instanceof EngineBroken ? new UsageError(limitText(null, wordings[lang])) : error;
+    },
+  );
   if (!answer) throw new UsageError(words.notSql);
-  if ('problems' in answer) throw new UsageError(whyNotPlayed(answer, lang));
+  if ('problems' in answer) throw new UsageError(explainStepFailure(answer, lang));
   const { result, error, blockedBy } = answer.operation;
   if (blockedBy) throw new UsageError(words.blocked(blockedBy.join(', ')));
   if (result?.kind !== 'sql') throw new UsageError(`ERROR ${error?.code}: ${cut(answer.message ?? '')}`);

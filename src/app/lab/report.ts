@@ -1,7 +1,7 @@
 import { renderText } from '../../output/report/story/render.js';
-import { playLoaded } from '../play.js';
+import { runLoadedScenario } from '../play.js';
 import { checkVariant } from '../variants.js';
-import type { LabContext } from './context.js';
+import type { PlaygroundContext } from './context.js';
 import type { RunSpec } from './run-spec.js';
 import { loadSource } from './source.js';
 
@@ -11,12 +11,15 @@ interface ReportRequest extends Pick<RunSpec, 'source' | 'variant'> {
 }
 
 /** What `inbox-sim run` writes to a file or a pipe. @throws UsageError or NothingPlayed */
-export async function report({ source, variant, allBranches }: ReportRequest, context: LabContext): Promise<string> {
+export async function report(
+  { source, variant, allBranches }: ReportRequest,
+  context: PlaygroundContext,
+): Promise<string> {
   const loaded = loadSource(source, context.lang);
   const { scenario, file, lang } = loaded;
   checkVariant(scenario, variant ?? undefined);
   const { server, about } = await context.engine();
-  const runs = await playLoaded(loaded, server, { variant: variant ?? undefined, withBreaches: true });
+  const runs = await runLoadedScenario(loaded, server, { variant: variant ?? undefined, withViolationSteps: true });
   return renderText(
     { scenario, runs, options: { target: file.target, variant, lang, server: about } },
     {

@@ -7,7 +7,7 @@ import { wordings } from '../../output/wording/wordings.js';
 import type { Run } from '../../simulator/engine/run.js';
 import { eventsOf } from '../../simulator/trace/steps.js';
 import type { LoadedScenario } from '../load.js';
-import { type FailurePlace, inBothLanguages, spanOfFailure, type TextProblem } from './text-problem.js';
+import { type FailurePlace, findFailureSpan, inBothLanguages, type TextProblem } from './text-problem.js';
 
 /** The editor annotations for a scenario after it has run. */
 export interface RunMarks {
@@ -25,17 +25,17 @@ export function runMarks({ file }: Pick<LoadedScenario, 'file'>, runs: readonly 
       branch: branch.name,
       lines: eventsOf(trace, 'step-began').map(({ line }) => line),
     })),
-    problems: findingsOfAll(runs)
+    problems: collectFindings(runs)
       .slice(0, limits.diagnostics)
-      .map(({ severity, message, ...place }) => ({ severity, message, span: spanOfFailure(text, place) })),
+      .map(({ severity, message, ...place }) => ({ severity, message, span: findFailureSpan(text, place) })),
   };
 }
 
 /** A shared step fails in every branch and is listed once. Other findings name their branch. */
-function findingsOfAll(runs: readonly Run[]): Finding[] {
+function collectFindings(runs: readonly Run[]): Finding[] {
   const keyOf = ({ line, message }: Finding) => `${line} ${message.en}`;
   const byBranch = runs.map(
-    (run) => new Map([...sqlErrors(run), ...surprises(run)].map((each) => [keyOf(each), each])),
+    (run) => new Map([...sqlErrors(run), ...unexpectedResults(run)].map((each) => [keyOf(each), each])),
   );
   return byBranch.flatMap((findings, index) =>
     [...findings].flatMap(([key, finding]) => {
@@ -59,7 +59,7 @@ function sqlErrors({ notes }: Run): Finding[] {
   });
 }
 
-function surprises(run: Run): Finding[] {
+function unexpectedResults(run: Run): Finding[] {
   const unnamed = { ...run, branch: { ...run.branch, name: null } };
   const findings = inBothLanguages((wording) => runFindings([unnamed], wording, limits.report));
   return findings.en.flatMap(({ code, line }, index) => {

@@ -1,15 +1,15 @@
 import { platform } from '#platform';
 import type { FaultKind } from '../../common/model/fault.js';
 import type { Language } from '../../common/model/text.js';
-import { leavesOutPart, violatedInvariants } from '../../output/report/explore/summary.js';
+import { hasCoverageGaps, violatedInvariants } from '../../output/report/explore/summary.js';
 import { type ExplorationView, explorationView } from '../../output/report/explore/view.js';
 import { type Exploration, explore, type Progress } from '../../simulator/explore/explore.js';
 import { programOf } from '../../simulator/programs/registry.js';
 import { expectedViolationsFor } from '../../simulator/scenario/expectation.js';
-import { ownVariants, type VariantInfo } from '../../simulator/scenario/variants.js';
-import { baseToExplore, boundOf, exploredName, withAuthorsLines } from '../explore.js';
-import type { LabContext } from './context.js';
-import { explained } from './played-spec.js';
+import { scenarioVariants, type VariantInfo } from '../../simulator/scenario/variants.js';
+import { baseToExplore, exploredName, resolveBound, withOriginalLineNumbers } from '../explore.js';
+import type { PlaygroundContext } from './context.js';
+import { withExplainedErrors } from './played-spec.js';
 import type { RunSpec } from './run-spec.js';
 import { loadSource } from './source.js';
 
@@ -48,7 +48,7 @@ export interface SearchResult {
 const progressMilliseconds = 80;
 
 /** This variant fails without any fault, so it does not show the effect of faults. */
-const breaksAtOnce = 'no-inbox';
+const variantFailingWithoutFaults = 'no-inbox';
 
 /**
  * Runs `explore` for the page. If aborted, returns the partial result.
@@ -56,7 +56,7 @@ const breaksAtOnce = 'no-inbox';
  */
 export async function search(
   { source, variant, branch, processes, budget, faults, maxFaults }: SearchTarget & SearchOptions,
-  context: LabContext<SearchProgress>,
+  context: PlaygroundContext<SearchProgress>,
 ): Promise<SearchResult> {
   const { signal } = context;
   const target = { processes, ...(variant !== null && { variant }), ...(branch !== null && { branch }) };
@@ -75,11 +75,14 @@ export async function search(
     return signal.aborted || progress.played >= budget;
   };
   const onShorten = () => context.onProgress({ ...latest, foundViolation: true, isShortening: true });
-  const options = { bound: boundOf({ faults, maxFaults }), shouldStop, signal, onShorten };
-  const exploration = await explained(withAuthorsLines(explore(base, server, options), base, server), loaded);
+  const options = { bound: resolveBound({ faults, maxFaults }), shouldStop, signal, onShorten };
+  const exploration = await withExplainedErrors(
+    withOriginalLineNumbers(explore(base, server, options), base, server),
+    loaded,
+  );
   const { complete, counterexample } = exploration;
   const name = exploredName(base);
-  const verdict = verdictOfSearch(exploration);
+  const verdict = searchVerdict(exploration);
   const shown = 'lesson' in source ? withoutAuthorHints(exploration) : exploration;
   return {
     verdict,
@@ -91,7 +94,7 @@ export async function search(
           : null,
     report: { en: explorationView(name, shown, 'en'), ru: explorationView(name, shown, 'ru') },
     counterexample: counterexample?.text ?? null,
-    wrongVariant: verdict === 'holds' ? findWrongVariant(exploration) : null,
+    wrongVariant: verdict === 'holds' ? findBuggyVariant(exploration) : null,
   };
 }
 
@@ -100,18 +103,19 @@ function withoutAuthorHints(exploration: Exploration): Exploration {
   return { ...exploration, actors: exploration.actors.map((actor) => ({ ...actor, hints: [] })) };
 }
 
-function verdictOfSearch(exploration: Exploration): SearchResult['verdict'] {
+function searchVerdict(exploration: Exploration): SearchResult['verdict'] {
   if (violatedInvariants(exploration).length > 0) return 'breaks';
   const { complete, ends, expected } = exploration;
-  return complete && ends.length > 0 && !leavesOutPart(exploration) && expected !== 'breaks' ? 'holds' : 'open';
+  return complete && ends.length > 0 && !hasCoverageGaps(exploration) && expected !== 'breaks' ? 'holds' : 'open';
 }
 
 /** Prefers a variant that the branch expects to break, unless it leaves nothing to search for. */
-function findWrongVariant({ base: { scenario, variant }, branch }: Exploration): SearchResult['wrongVariant'] {
-  const wrong = [...ownVariants(scenario), ...scenario.processes.flatMap((spec) => programOf(spec).variants)].filter(
-    ({ name, correct }) => !correct && name !== variant,
-  );
+function findBuggyVariant({ base: { scenario, variant }, branch }: Exploration): SearchResult['wrongVariant'] {
+  const wrong = [
+    ...scenarioVariants(scenario),
+    ...scenario.processes.flatMap((spec) => programOf(spec).variants),
+  ].filter(({ name, correct }) => !correct && name !== variant);
   const expected = wrong.find(({ name }) => expectedViolationsFor(branch.end.violates, name).length > 0);
-  const found = expected && expected.name !== breaksAtOnce ? expected : wrong[0];
+  const found = expected && expected.name !== variantFailingWithoutFaults ? expected : wrong[0];
   return found ? { name: found.name, summary: found.summary } : null;
 }

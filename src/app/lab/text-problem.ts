@@ -29,7 +29,7 @@ export interface FailurePlace {
  * Returns the span of the word that PostgreSQL's error points to, if the statement is found at or after the line.
  * Otherwise returns the whole line.
  */
-export function spanOfFailure(text: string, { line, statement }: FailurePlace): Span | null {
+export function findFailureSpan(text: string, { line, statement }: FailurePlace): Span | null {
   if (line === null) return null;
   const lines = text.split('\n', line);
   const last = lines.at(-1) ?? '';

@@ -8,7 +8,7 @@ import type { ScenarioFile } from '../scenario-files.js';
  * Removes expectations that refer to something that an edit deleted, so that the playground can still run the scenario.
  * Returns null if there are other errors.
  */
-export function withoutUnfitExpectations(file: ScenarioFile, diagnostics: readonly Diagnostic[]): ScenarioFile | null {
+export function withoutStaleExpectations(file: ScenarioFile, diagnostics: readonly Diagnostic[]): ScenarioFile | null {
   const errors = diagnostics.filter(({ code }) => !isWarning(code)).map(({ span }) => span);
   const source = normalizeSource(file.text);
   const rest = { ...file, text: blankExpectations(source, errors) };

@@ -1,4 +1,4 @@
-import { catalogue } from '../../app/catalogue.js';
+import { catalog } from '../../app/catalogue.js';
 import { UsageError } from '../../app/errors.js';
 import { bundledLessonTexts } from '../../app/lesson-texts.js';
 import type { Language } from '../../common/model/text.js';
@@ -8,10 +8,10 @@ import { renderFoundLessons, renderTermList, renderTerms } from '../../output/ex
 import { searchLessons } from '../../output/explain/lesson-search.js';
 import { findMeanings, isKey, suggestedNames } from '../../output/explain/meanings.js';
 import { explainWordings, findTerms } from '../../output/explain/terms.js';
-import { isOfVerify } from '../../output/explain/verify-terms.js';
+import { isVerifyTerm } from '../../output/explain/verify-terms.js';
 import { withLauncher } from '../launcher.js';
 import { standardOutput } from '../output.js';
-import { displayOf, languageOf } from '../terminal/terminal.js';
+import { detectDisplay, resolveLanguage } from '../terminal/terminal.js';
 
 export interface ExplainFlags {
   readonly lang?: string;
@@ -22,16 +22,16 @@ export interface ExplainFlags {
  * @throws UsageError for an unknown term that no lesson mentions, with suggestions.
  */
 export async function explain(words: readonly string[], flags: ExplainFlags): Promise<number> {
-  const lang = languageOf(flags.lang, process.stdout, process.env);
-  const { columns } = displayOf(process.stdout, process.env, false);
+  const lang = resolveLanguage(flags.lang, process.stdout, process.env);
+  const { columns } = detectDisplay(process.stdout, process.env, false);
   const name = words.join(' ').trim();
   const output = standardOutput(process.stdout);
-  output.write(name === '' ? renderTermList(lang, columns) : explanationOf(name, lang, columns));
+  output.write(name === '' ? renderTermList(lang, columns) : buildExplanation(name, lang, columns));
   await output.finish();
   return 0;
 }
 
-function explanationOf(name: string, lang: Language, columns: number): string {
+function buildExplanation(name: string, lang: Language, columns: number): string {
   const wording = explainWordings[lang];
   const terms = findMeanings(name, lang);
   // A report may suggest several terms in one command. Show the first meaning of each.
@@ -40,7 +40,7 @@ function explanationOf(name: string, lang: Language, columns: number): string {
     return withLauncher(renderTerms(each, lang, columns));
   const lessons = searchLessons(name, bundledLessonTexts())
     .filter((id) => !terms.some(({ shownBy }) => shownBy === id))
-    .flatMap((id) => catalogue().filter((entry) => entry.id === id));
+    .flatMap((id) => catalog().filter((entry) => entry.id === id));
   if (terms.length > 0) {
     // Listing every use of a key such as "partition" would push the term off the screen.
     const key = terms[0]?.kind === 'word' && !name.endsWith(':') ? terms.find(isKey) : undefined;
@@ -49,7 +49,7 @@ function explanationOf(name: string, lang: Language, columns: number): string {
     // A YAML keyword, such as "from" or "course", means something else in the lesson text.
     const isInLessons =
       lessons.length > 0 &&
-      (terms.every(isOfVerify) ||
+      (terms.every(isVerifyTerm) ||
         findTerms(name.replace(/:$/, ''), lang).some(({ kind }) => kind === 'word' || kind === 'identifier'));
     return isInLessons ? `${text}\n${renderFoundLessons(wording.mentionedIn, lessons, lang, columns)}` : text;
   }

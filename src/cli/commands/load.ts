@@ -5,7 +5,7 @@ import type { Language } from '../../common/model/text.js';
 import { withoutSignalHandlers } from '../interrupt.js';
 import type { ProgramFlags } from '../own-program/program-options.js';
 import { writeStderr } from '../stderr.js';
-import { diagnosticLayoutOf } from '../terminal/terminal.js';
+import { detectDiagnosticLayout } from '../terminal/terminal.js';
 
 /** Loads a scenario and prints its warnings to stderr. @throws UsageError if it has errors. */
 export function loadAndWarn(
@@ -16,7 +16,7 @@ export function loadAndWarn(
   ignored: Diagnostic['code'] | undefined = program ? 'fault-never-fires' : undefined,
 ): Promise<LoadedScenario> {
   return withoutSignalHandlers(() => {
-    const loaded = loadFile(file, lang, diagnosticLayoutOf(process.stderr, process.env), ignored);
+    const loaded = loadFile(file, lang, detectDiagnosticLayout(process.stderr, process.env), ignored);
     writeStderr(loaded.warnings);
     return loaded;
   });

@@ -1,27 +1,27 @@
 import { spawn } from 'node:child_process';
 import { courseLessonTexts } from '../../app/lesson-texts.js';
-import { setLanguage, words } from '../../app/words.js';
+import { cliMessages, setLanguage } from '../../app/words.js';
 import type { Language } from '../../common/model/text.js';
 import { quoteArgument } from '../../common/text/shell.js';
 import { searchLessons } from '../../output/explain/lesson-search.js';
 import { renderHomework } from '../../output/report/listing/lesson-list.js';
 import { pathWordings } from '../../output/wording/path-wordings.js';
-import { type CatalogueEntry, type Chapter, isChallenge, lessonsOf } from '../../simulator/course/course.js';
+import { type CatalogEntry, type Chapter, courseLessons, isChallenge } from '../../simulator/course/course.js';
 import { currentCourse } from '../../simulator/course/current-course.js';
-import { minutesOf, placeOnPath } from '../../simulator/course/path.js';
-import { scoreOf, withDone } from '../../simulator/course/progress.js';
+import { findPathPosition, totalMinutes } from '../../simulator/course/path.js';
+import { computeScore, withDone } from '../../simulator/course/progress.js';
 import { resultsFileName } from '../../simulator/course/results-file.js';
 import { exitCodes } from '../exit-codes.js';
 import { ignoreCtrlCDuring } from '../interrupt.js';
 import { launcher } from '../launcher.js';
 import { changeProgress, inMemoryProgress, openProgressFile, type ProgressStore, progressIn } from '../progress.js';
 import { Pager, pagerPrompt } from '../terminal/pager.js';
-import { PromptCancelled, unlessLeft } from '../terminal/prompt-cancelled.js';
+import { PromptCancelled, unlessDismissed } from '../terminal/prompt-cancelled.js';
 import { type Choice, createPrompter, menuLines, type Prompter } from '../terminal/prompter.js';
-import { languageOf } from '../terminal/terminal.js';
+import { resolveLanguage } from '../terminal/terminal.js';
 import { rememberLanguage } from './course/chosen-language.js';
 import { listOptions } from './course/list.js';
-import { chapterChoices, lessonChoice, lineOf, pathChoices } from './course/menu-choices.js';
+import { chapterChoices, lessonChoice, localizedLine, pathChoices } from './course/menu-choices.js';
 import { askName } from './course/own-results.js';
 
 export interface MenuFlags {
@@ -35,7 +35,7 @@ export interface MenuFlags {
 /** Runs the interactive menu. Returns the exit code. */
 export async function menu(flags: MenuFlags): Promise<number> {
   const progress = flags.progress ? openProgressFile(process.env) : inMemoryProgress();
-  const lang = languageOf(flags.lang, process.stdout, process.env, progress);
+  const lang = resolveLanguage(flags.lang, process.stdout, process.env, progress);
   setLanguage(lang);
   rememberLanguage(flags);
   const session = new Menu(createPrompter(flags.plain === true), progress, lang, flags);
@@ -54,7 +54,7 @@ type Action = () => Promise<unknown> | false;
 
 class Menu {
   readonly #course = currentCourse();
-  readonly #lessons = lessonsOf(this.#course);
+  readonly #lessons = courseLessons(this.#course);
 
   constructor(
     readonly prompter: Prompter,
@@ -65,7 +65,7 @@ class Menu {
 
   /** Shows the main menu and runs the chosen action. Returns false if the user quits. */
   async runNextAction(): Promise<boolean> {
-    const texts = words().menu;
+    const texts = cliMessages().menu;
     const { done } = this.#progress();
     const next = this.#place().next ?? this.#lessons.find(({ id }) => !done.includes(id));
     const nameNext = next && isChallenge(next) ? pathWordings[this.lang].menu.nextChallenge : texts.next;
@@ -73,7 +73,7 @@ class Menu {
       this.#course.homework.length > 0 ? [{ value: () => this.#showHomework(), name: texts.homework }] : [];
     const choices: Choice<Action>[] = [
       ...(next ? [{ value: () => this.#openLesson(next), name: nameNext(this.#titleOf(next)) }] : homework),
-      ...this.#waysToBrowse(),
+      ...this.#browseChoices(),
       { value: () => this.#search(), name: texts.search },
       { value: () => this.#spawnCommand(['play']), name: texts.sandbox },
       { value: () => this.#explore(), name: texts.explore },
@@ -83,7 +83,7 @@ class Menu {
       { value: () => false, name: texts.quit },
     ];
     const action = await this.prompter.choose(`${texts.mainPrompt} (${this.#status()})`, choices);
-    return (await unlessLeft(Promise.resolve(action()))) !== false;
+    return (await unlessDismissed(Promise.resolve(action()))) !== false;
   }
 
   #progress() {
@@ -91,7 +91,7 @@ class Menu {
   }
 
   #place() {
-    return placeOnPath(this.#course.path ?? [], this.#progress());
+    return findPathPosition(this.#course.path ?? [], this.#progress());
   }
 
   /** Describes how many lessons are done, counting only the learning path if the course has one. */
@@ -101,22 +101,22 @@ class Menu {
     if (path && !next) return pathWordings[this.lang].finished;
     const { done } = this.#progress();
     const lessons = path?.map(({ lesson }) => lesson) ?? this.#lessons;
-    const count = words().menu.done(lessons.filter(({ id }) => done.includes(id)).length, lessons.length);
+    const count = cliMessages().menu.done(lessons.filter(({ id }) => done.includes(id)).length, lessons.length);
     return path ? `${count}, ${pathWordings[this.lang].left(minutesLeft)}` : count;
   }
 
-  #waysToBrowse(): Choice<Action>[] {
+  #browseChoices(): Choice<Action>[] {
     const { path, chapters } = this.#course;
-    if (!path) return [{ value: () => this.#browse(this.#lessons), name: words().menu.course }];
+    if (!path) return [{ value: () => this.#browse(this.#lessons), name: cliMessages().menu.course }];
     const { menu, size } = pathWordings[this.lang];
     return [
-      { value: () => this.#browsePath(), name: menu.path(size(path.length, minutesOf(path))) },
+      { value: () => this.#browsePath(), name: menu.path(size(path.length, totalMinutes(path))) },
       ...(chapters.length > 0 ? [{ value: () => this.#browseChapters(), name: menu.deeper }] : []),
     ];
   }
 
-  #titleOf({ title }: CatalogueEntry): string {
-    return lineOf(title, this.lang);
+  #titleOf({ title }: CatalogEntry): string {
+    return localizedLine(title, this.lang);
   }
 
   /** Uses the pager, because the next menu would push the start of the text off a small screen. */
@@ -141,15 +141,15 @@ class Menu {
     this.progress.write({ ...this.progress.read(), lang });
   }
 
-  async #browse(lessons: readonly CatalogueEntry[]): Promise<void> {
+  async #browse(lessons: readonly CatalogEntry[]): Promise<void> {
     const entry = await this.#chooseLesson(lessons);
     if (entry) await this.#openLesson(entry);
   }
 
   async #browsePath(): Promise<void> {
-    const chosen = await this.prompter.choose<CatalogueEntry | 'homework' | null>(
+    const chosen = await this.prompter.choose<CatalogEntry | 'homework' | null>(
       pathWordings[this.lang].menu.whichStop,
-      [...pathChoices(this.#course, this.#progress(), this.lang), { value: null, name: words().menu.back }],
+      [...pathChoices(this.#course, this.#progress(), this.lang), { value: null, name: cliMessages().menu.back }],
       this.#place().next ?? this.#lessons[0],
     );
     if (chosen === 'homework') await this.#showHomework();
@@ -160,7 +160,7 @@ class Menu {
     const progress = this.#progress();
     const chapter = await this.prompter.choose<Chapter | null>(
       pathWordings[this.lang].menu.whichChapter,
-      [...chapterChoices(this.#course, progress, this.lang), { value: null, name: words().menu.back }],
+      [...chapterChoices(this.#course, progress, this.lang), { value: null, name: cliMessages().menu.back }],
       this.#course.chapters.find(({ lessons }) => lessons.some(({ id }) => id === progress.last)),
     );
     if (chapter) await this.#browse(chapter.lessons);
@@ -172,7 +172,7 @@ class Menu {
   }
 
   async #search(): Promise<void> {
-    const { wordToSearch, nothingFound } = words().menu;
+    const { wordToSearch, nothingFound } = cliMessages().menu;
     const texts = courseLessonTexts();
     const find = (query: string) =>
       searchLessons(query, texts).flatMap((id) => this.#lessons.filter((each) => each.id === id));
@@ -183,25 +183,25 @@ class Menu {
   }
 
   /** Returns null if the user goes back. */
-  #chooseLesson(entries: readonly CatalogueEntry[]): Promise<CatalogueEntry | null> {
-    const { back, whichLesson } = words().menu;
+  #chooseLesson(entries: readonly CatalogEntry[]): Promise<CatalogEntry | null> {
+    const { back, whichLesson } = cliMessages().menu;
     const progress = this.#progress();
     const choices = entries.map((entry) => lessonChoice(this.#course, entry, progress, this.lang));
     const lastChosen = entries.find(({ id }) => id === progress.last) ?? null;
-    return this.prompter.choose<CatalogueEntry | null>(
+    return this.prompter.choose<CatalogEntry | null>(
       whichLesson,
       [...choices, { value: null, name: back }],
       lastChosen,
     );
   }
 
-  async #openLesson(entry: CatalogueEntry): Promise<void> {
+  async #openLesson(entry: CatalogEntry): Promise<void> {
     const { id } = entry;
     // Only the challenge itself knows whether it was won.
     if (isChallenge(entry)) return void (await this.#spawnCommand(['run', id]));
-    const { whichMode, modes, back } = words().menu;
+    const { whichMode, modes, back } = cliMessages().menu;
     const all = (Object.keys(modes) as LessonMode[]).map((mode) => ({ value: mode, name: modes[mode] }));
-    const { answered, questions } = scoreOf(this.#progress(), entry.questions);
+    const { answered, questions } = computeScore(this.#progress(), entry.questions);
     const mode = await this.prompter.choose<LessonMode | null>(
       whichMode(this.#titleOf(entry)),
       [...all, { value: null, name: back }],

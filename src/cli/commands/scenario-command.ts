@@ -3,7 +3,7 @@ import { readScenario, type ScenarioFile } from '../../app/scenario-files.js';
 import type { Language } from '../../common/model/text.js';
 import { startEngine } from '../engine.js';
 import type { ForceFlag } from '../files/named-output.js';
-import { languageOf } from '../terminal/terminal.js';
+import { resolveLanguage } from '../terminal/terminal.js';
 
 export interface ScenarioFlags extends EngineOptions, ForceFlag {
   readonly lang?: string;
@@ -27,7 +27,7 @@ export async function withCommand<Flags extends ScenarioFlags>(
   flags: Flags,
   run: (command: ScenarioCommand<Flags>) => Promise<number>,
 ): Promise<number> {
-  const lang = languageOf(flags.lang, process.stdout, process.env);
+  const lang = resolveLanguage(flags.lang, process.stdout, process.env);
   const file = readScenario(target);
   const engine = startEngine(flags);
   try {

@@ -12,13 +12,13 @@ import {
   type ValidatedFile,
   warningCount,
 } from '../../output/report/errors/validation.js';
-import { kindOfFile } from '../../simulator/scenario/expand/definitions.js';
+import { detectFileKind } from '../../simulator/scenario/expand/definitions.js';
 import { exitCodes } from '../exit-codes.js';
 import { withoutSignalHandlers } from '../interrupt.js';
 import { withLauncher } from '../launcher.js';
 import { standardOutput } from '../output.js';
 import { expandTargets, readTarget } from '../scenario-paths.js';
-import { diagnosticLayoutOf, languageOf } from '../terminal/terminal.js';
+import { detectDiagnosticLayout, resolveLanguage } from '../terminal/terminal.js';
 
 export interface ValidateFlags {
   readonly format: 'text' | 'json';
@@ -28,13 +28,13 @@ export interface ValidateFlags {
 
 /** Validates scenarios, service files and courses without running them; by default, all lessons. Returns the exit code. */
 export async function validate(paths: readonly string[], flags: ValidateFlags): Promise<number> {
-  const lang = languageOf(flags.lang, process.stdout, process.env);
+  const lang = resolveLanguage(flags.lang, process.stdout, process.env);
   const files = await withoutSignalHandlers(() => validateAll(expandTargets(paths, 'keep')));
   const output = standardOutput(process.stdout);
   output.write(
     flags.format === 'json'
       ? renderValidationJson(files, lang)
-      : withLauncher(renderValidation(files, lang, diagnosticLayoutOf(process.stdout, process.env))),
+      : withLauncher(renderValidation(files, lang, detectDiagnosticLayout(process.stdout, process.env))),
   );
   await output.finish();
   const passes = files.every(isValid) && !(flags.strict && warningCount(files) > 0);
@@ -55,7 +55,7 @@ function validateAll(targets: readonly string[]): ValidatedFile[] {
 function validateFile(target: string, onLesson?: (path: string) => void): ValidatedFile {
   try {
     const { path, name, text } = readTarget(target);
-    const kind = kindOfFile(text);
+    const kind = detectFileKind(text);
     // A typo in "chapters" must not cause a course to be treated as a scenario.
     const isCourse =
       kind === 'course' || (/(?:^|[/\\])course\.ya?ml$/.test(path) && !/^(?:steps|branches):/m.test(text));

@@ -1,10 +1,10 @@
 import { type BigIntStats, existsSync, mkdirSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { UsageError } from '../../app/errors.js';
-import { words } from '../../app/words.js';
+import { cliMessages } from '../../app/words.js';
 import { visible } from '../../common/text/visible.js';
-import { destinationOf, fileOutput, type Output, withWriteError } from '../output.js';
-import { type Protection, protectionOf } from './protection.js';
+import { fileOutput, type Output, resolveDestination, withWriteError } from '../output.js';
+import { detectProtection, type Protection } from './protection.js';
 
 export interface ForceFlag {
   readonly force?: boolean | undefined;
@@ -29,13 +29,14 @@ export function namedOutput(
   const name = visible(path);
   withWriteError(path, () => {
     const stats = statSync(path, { throwIfNoEntry: false, bigint: true });
-    if (stats?.isDirectory() || /(?:^|[/\\])$/.test(path)) throw new UsageError(words().outIsFolder(name || '.', flag));
-    const { names, file } = destinationOf(path);
+    if (stats?.isDirectory() || /(?:^|[/\\])$/.test(path))
+      throw new UsageError(cliMessages().outIsFolder(name || '.', flag));
+    const { names, file } = resolveDestination(path);
     if (file === null) return;
-    if (stats && inputs.some((input) => isSameFile(input, stats))) throw new UsageError(words().outIsInput(name));
-    const protection = force ? null : protectionOf(names, file);
+    if (stats && inputs.some((input) => isSameFile(input, stats))) throw new UsageError(cliMessages().outIsInput(name));
+    const protection = force ? null : detectProtection(names, file);
     if (protection && protection !== replaces)
-      throw new UsageError(words().needsForce(name, words().protections[protection]));
+      throw new UsageError(cliMessages().needsForce(name, cliMessages().protections[protection]));
     if (flag === '--reporter') mkdirSync(dirname(path), { recursive: true });
   });
   return fileOutput(path);

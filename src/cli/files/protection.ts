@@ -35,7 +35,7 @@ const projectFile = new RegExp(
  * Returns why the file is protected, or null. `names` are its absolute paths: as the user wrote it, and after each
  * symlink.
  */
-export function protectionOf(names: readonly string[], file: string): Protection | null {
+export function detectProtection(names: readonly string[], file: string): Protection | null {
   // Even a new file there would be mistaken for a snapshot.
   if (names.some((name) => basename(dirname(name)) === snapshotFolder && /\.(?:txt|snap)$/i.test(name)))
     return 'snapshot';
@@ -43,7 +43,7 @@ export function protectionOf(names: readonly string[], file: string): Protection
   if (!stats) return null;
   if (isReadOnly(file)) return 'read-only';
   if (stats.size === 0) return null;
-  const text = startOf(file, stats.size);
+  const text = readFileStart(file, stats.size);
   if (isSnapshot(basename(file), text)) return 'snapshot';
   if (typeof parseResultsFile(text) !== 'string') return 'results';
   if (outputStart.test(text) || isUneditedSave(text)) return null;
@@ -65,7 +65,7 @@ export function isReadOnly(file: string): boolean {
 }
 
 /** Reads up to the maximum scenario size. Returns an empty string if the file cannot be read. */
-function startOf(file: string, size: number): string {
+function readFileStart(file: string, size: number): string {
   const bytes = Buffer.alloc(Math.min(size, limits.scenarioBytes));
   try {
     const descriptor = openSync(file, 'r');

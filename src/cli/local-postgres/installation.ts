@@ -5,7 +5,7 @@ import { existsSync, readdirSync, realpathSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { delimiter, dirname, isAbsolute, join } from 'node:path';
 import { UsageError } from '../../app/errors.js';
-import { fileErrorText, words } from '../../app/words.js';
+import { cliMessages, fileErrorText } from '../../app/words.js';
 import { visible } from '../../common/text/visible.js';
 import { oldestVersion } from '../../servers/postgres/server/unavailable.js';
 import { withCmdShim } from '../launcher.js';
@@ -30,7 +30,7 @@ export interface Machine {
 }
 
 /** Each `*` is a version. */
-const usualPlaces = [
+const standardLocations = [
   // Debian and Ubuntu
   '/usr/lib/postgresql/*/bin',
   // Fedora and Red Hat: their own packages, and those of postgresql.org
@@ -66,14 +66,14 @@ export function findInstallation(machine: Machine, prefersContrib = false): Inst
     first ??= installation;
   }
   if (first) return first;
-  const { passedOver, notFound } = words().server.local;
+  const { passedOver, notFound } = cliMessages().server.local;
   const lines = [...reasons].map(([place, reason]) => passedOver(visible(place), visible(reason)));
   throw new UsageError([notFound(installCommand(machine), withCmdShim('npm', machine.env)), ...lines].join('\n'));
 }
 
 /** Records in `reasons` why each unusable location was skipped. */
 function* usableInstallations(machine: Machine, reasons: Map<string, string>): Generator<Installation> {
-  const { tooOld } = words().server.local;
+  const { tooOld } = cliMessages().server.local;
   for (const bin of serverFolders(machine)) {
     if (reasons.has(bin)) continue;
     const version = versionIn(bin, machine);
@@ -117,7 +117,7 @@ function* candidateFolders({ env, root }: Machine): Generator<string> {
     const { status, stdout } = spawnSync(executable(folder, 'pg_config'), ['--bindir'], options);
     if (status === 0 && isAbsolute(stdout)) yield stdout.trim();
   }
-  for (const place of usualPlaces) {
+  for (const place of standardLocations) {
     const pattern = root + place.replace(/^~/, () => env.HOME ?? homedir());
     if (isAbsolute(pattern)) yield* newestFirst(pattern);
   }
@@ -149,7 +149,7 @@ function versionIn(bin: string, { env, user }: Machine): number | string {
   const [, major] = /\(PostgreSQL\) (\d+)/.exec(stdout ?? '') ?? [];
   if (major !== undefined) return Number(major);
   const reason = error ? fileErrorText(error) : stderr.trim().split('\n')[0];
-  return words().server.local.cannotRun(user?.name ?? null, reason ?? '');
+  return cliMessages().server.local.cannotRun(user?.name ?? null, reason ?? '');
 }
 
 /** Returns the command that installs PostgreSQL, or null if no supported package manager is found. */

@@ -3,9 +3,9 @@ import { chmodSync, chownSync, mkdirSync, mkdtempSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { UsageError } from '../../app/errors.js';
-import { fileErrorText, words } from '../../app/words.js';
+import { cliMessages, fileErrorText } from '../../app/words.js';
 import { removeRecursively } from '../../common/platform/node/remove.js';
-import { Keeper } from '../../common/processes/keeper.js';
+import { ProcessReaper } from '../../common/processes/keeper.js';
 import { visible } from '../../common/text/visible.js';
 import { markKnown } from '../../servers/postgres/server/connect-time.js';
 import type { Installation } from './installation.js';
@@ -70,16 +70,16 @@ export async function startLocalServer(
   const all = { ...settings, ...limits, ...(allowsReplication && replicationSettings) };
   const plan: ServerPlan = { ...files, installation, user, settings: all };
   const job = { module: new URL('./server-job.js', import.meta.url).href, argument: plan };
-  const keeper = new Keeper({ folder: plan.folder, job });
-  const stop = () => keeper.close();
+  const reaper = new ProcessReaper({ folder: plan.folder, job });
+  const stop = () => reaper.close();
   const giveUp = () => void stop();
   signal?.addEventListener('abort', giveUp);
-  const report = await keeper.jobReport<{ readonly port: number }>();
+  const report = await reaper.jobReport<{ readonly port: number }>();
   signal?.removeEventListener('abort', giveUp);
   if ('failure' in report || signal?.aborted) await stop();
   signal?.throwIfAborted();
   if ('failure' in report) {
-    throw new UsageError(words().server.local.notStarted(visible(installation.bin), visible(report.failure)));
+    throw new UsageError(cliMessages().server.local.notStarted(visible(installation.bin), visible(report.failure)));
   }
   const { port } = report.result;
   markKnown({ place: `127.0.0.1:${port}/postgres` });
@@ -105,6 +105,6 @@ function createFolder(password: string, user: ServerUser | null): Pick<ServerPla
   } catch (error) {
     if (folder !== null) removeRecursively(folder);
     const variable = process.platform === 'win32' ? 'TEMP' : 'TMPDIR';
-    throw new UsageError(words().server.local.noFolder(visible(parent), fileErrorText(error), variable));
+    throw new UsageError(cliMessages().server.local.noFolder(visible(parent), fileErrorText(error), variable));
   }
 }

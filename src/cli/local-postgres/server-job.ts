@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { closeSync, openSync, readFileSync, unlinkSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
-import type { KeeperJob } from '../../common/processes/keeper.js';
+import type { ReaperJob } from '../../common/processes/keeper.js';
 import { copyPackage } from './embedded-package.js';
 import type { ServerPlan } from './local-server.js';
 
@@ -17,11 +17,11 @@ const portAttempts = 5;
 /** The locales to try. The embedded PostgreSQL uses the first, which older versions of macOS and glibc lack. */
 const characterLocales = ['C.UTF-8', 'en_US.UTF-8', 'C'];
 
-export function createJob(plan: ServerPlan): KeeperJob {
+export function createJob(plan: ServerPlan): ReaperJob {
   return new ServerJob(plan);
 }
 
-class ServerJob implements KeeperJob {
+class ServerJob implements ReaperJob {
   readonly #log: string;
   #bin: string;
 
@@ -33,7 +33,7 @@ class ServerJob implements KeeperJob {
   async start(ending: AbortSignal): Promise<{ readonly port: number }> {
     const { installation, folder, settings, data } = this.plan;
     if (installation.needsCopy) this.#bin = copyPackage(this.#bin, folder);
-    await this.#initialise(ending);
+    await this.#initialize(ending);
     for (let attempt = 1; ; attempt++) {
       ending.throwIfAborted();
       const port = await freePort();
@@ -42,7 +42,7 @@ class ServerJob implements KeeperJob {
       // Never cancel this, because `pg_ctl stop` cannot find a server that is just starting.
       if (await this.#run('pg_ctl', args)) return { port };
       // Another process may have taken the port meanwhile.
-      if (attempt === portAttempts || !this.#logText().includes('could not bind')) throw this.#failureOf('pg_ctl');
+      if (attempt === portAttempts || !this.#logText().includes('could not bind')) throw this.#errorFromLog('pg_ctl');
     }
   }
 
@@ -53,7 +53,7 @@ class ServerJob implements KeeperJob {
     await once(child, 'exit').catch(() => {});
   }
 
-  async #initialise(ending: AbortSignal): Promise<void> {
+  async #initialize(ending: AbortSignal): Promise<void> {
     const { passwordFile, installation, data } = this.plan;
     const options = ['--username=postgres', `--pwfile=${passwordFile}`, '--auth=scram-sha-256', '--no-sync'];
     // A random password of this length needs no slow hash, and a run opens many connections.
@@ -64,7 +64,7 @@ class ServerJob implements KeeperJob {
         return unlinkSync(passwordFile);
       if (!this.#logText().includes('invalid locale')) break;
     }
-    throw this.#failureOf('initdb');
+    throw this.#errorFromLog('initdb');
   }
 
   /** Runs a PostgreSQL tool with its output redirected to the log. Returns whether it succeeded. */
@@ -110,7 +110,7 @@ class ServerJob implements KeeperJob {
   }
 
   /** Uses the first error in the log, because the later ones are its consequences. */
-  #failureOf(name: string): Error {
+  #errorFromLog(name: string): Error {
     const lines = this.#logText().trim().split('\n');
     const line = lines.find((each) => /FATAL|PANIC|error:|could not/.test(each)) ?? lines.at(-1);
     return new Error(line?.replace(/^.*(?=FATAL|PANIC)/, '') || `${name} failed`);

@@ -1,7 +1,7 @@
 import { readFileSync, realpathSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { UsageError } from '../../app/errors.js';
-import { words } from '../../app/words.js';
+import { cliMessages } from '../../app/words.js';
 
 /** The user that a server runs as when root starts it. PostgreSQL refuses to run as root. */
 export interface ServerUser {
@@ -20,7 +20,7 @@ const preferredNames = ['nobody', 'daemon', 'postgres'];
 export function serverUser(): ServerUser | null {
   if (process.geteuid?.() !== 0) return null;
   const user = unprivilegedUserIn(readUsers());
-  if (!user) throw new UsageError(words().server.local.noUser);
+  if (!user) throw new UsageError(cliMessages().server.local.noUser);
   return user;
 }
 

@@ -1,4 +1,4 @@
-import { words } from '../../app/words.js';
+import { cliMessages } from '../../app/words.js';
 import { StatusLine } from '../terminal/status-line.js';
 import { findInstallation } from './installation.js';
 import { type LocalServer, type StartOptions, startLocalServer } from './local-server.js';
@@ -13,7 +13,7 @@ export async function startOnThisMachine(
   prefersContrib = false,
   options: StartOptions = {},
 ): Promise<LocalServer> {
-  const status = new StatusLine().follow(() => words().server.local.starting);
+  const status = new StatusLine().follow(() => cliMessages().server.local.starting);
   try {
     const user = serverUser();
     const installation = findInstallation({ env: process.env, cwd: process.cwd(), root: '', user }, prefersContrib);

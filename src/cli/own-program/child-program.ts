@@ -1,12 +1,12 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { stripVTControlCharacters } from 'node:util';
-import { currentLanguage, words } from '../../app/words.js';
+import { cliMessages, currentLanguage } from '../../app/words.js';
 import { limits } from '../../common/base/limits.js';
 import { formatDuration } from '../../common/base/time.js';
 import { intendedAnswer } from '../../common/model/intended-answer.js';
 import type {
   DeliveredRecord,
-  OwnProgram,
+  ExternalHandler,
   ProgramAnswer,
   ProgramFailure,
   RunningProgram,
@@ -26,7 +26,7 @@ export interface ChildOptions {
 }
 
 /** Creates an external handler that runs as a shell command. */
-export function childProgram(command: string, options: ChildOptions = {}): OwnProgram {
+export function childProgram(command: string, options: ChildOptions = {}): ExternalHandler {
   return {
     command,
     language: currentLanguage(),
@@ -38,7 +38,8 @@ type Reply = ProgramAnswer | ProgramFailure;
 type StreamName = 'stdout' | 'stderr';
 
 const streamNames = ['stdout', 'stderr'] as const;
-const { startMilliseconds, answerMilliseconds, logLines, rejectionMilliseconds, pausesAfterErrors } = limits.ownProgram;
+const { startMilliseconds, answerMilliseconds, logLines, rejectionMilliseconds, pausesAfterErrors } =
+  limits.externalHandler;
 const tickMilliseconds = 50;
 const longestTickMilliseconds = 250;
 
@@ -59,7 +60,7 @@ class RunningChild implements RunningProgram {
   /** A `rejected: TEXT` line, which counts as the answer unless another answer follows immediately. */
   #rejection: { readonly line: string; readonly timer: NodeJS.Timeout } | null = null;
   /** The output line to show as the likely cause if the current record gets no answer. */
-  #tellingLine: string | null = null;
+  #suspectLine: string | null = null;
   #failure: ProgramFailure | null = null;
   #onReply: ((reply: Reply) => void) | null = null;
 
@@ -78,7 +79,7 @@ class RunningChild implements RunningProgram {
   async handle(record: DeliveredRecord): Promise<Reply> {
     await this.#launched;
     if (this.#failure) return this.#failure;
-    this.#tellingLine = null;
+    this.#suspectLine = null;
     [this.#waitedMilliseconds, this.#errors, this.#lastTick] = [0, 0, performance.now()];
     const status = new StatusLine();
     const timer = setInterval(() => this.#tick(status), tickMilliseconds);
@@ -139,7 +140,7 @@ class RunningChild implements RunningProgram {
     const answer = stream === 'stdout' ? parseAnswer(line, this.options.deadLetter !== undefined) : null;
     if (!answer) {
       this.#addToLog(stream, line);
-      this.#considerBlaming(stream, line);
+      this.#updateSuspectLine(stream, line);
       return;
     }
     this.#markStarted();
@@ -167,11 +168,11 @@ class RunningChild implements RunningProgram {
   }
 
   /** A line on either stream that resembles an answer is a better clue than the first log line. */
-  #considerBlaming(stream: StreamName, line: string): void {
+  #updateSuspectLine(stream: StreamName, line: string): void {
     if (intendedAnswer(line) !== null) {
       this.#markStarted();
-      this.#tellingLine = line;
-    } else if (stream === 'stdout' && line !== '') this.#tellingLine ??= line;
+      this.#suspectLine = line;
+    } else if (stream === 'stdout' && line !== '') this.#suspectLine ??= line;
   }
 
   #markStarted(): void {
@@ -193,10 +194,10 @@ class RunningChild implements RunningProgram {
     this.#waitedMilliseconds += elapsed;
     const limit = this.options.programTimeout ?? (this.#hasStarted ? answerMilliseconds : startMilliseconds);
     const seconds = Math.round(this.#waitedMilliseconds / 1000);
-    status.update(() => words().programFlag.waiting(this.#hasStarted, `${seconds}s`, formatDuration(limit)));
+    status.update(() => cliMessages().programFlag.waiting(this.#hasStarted, `${seconds}s`, formatDuration(limit)));
     if (this.#waitedMilliseconds < limit) return;
-    this.#considerBlaming('stdout', this.#readers.stdout?.unfinished ?? '');
-    const line = this.#tellingLine;
+    this.#updateSuspectLine('stdout', this.#readers.stdout?.unfinished ?? '');
+    const line = this.#suspectLine;
     this.#fail(line === null ? { kind: 'silent', milliseconds: limit } : { kind: 'garbage', line });
   }
 

@@ -1,7 +1,7 @@
 import type { Readable } from 'node:stream';
 import { limits } from '../../common/base/limits.js';
 
-const { lineChars } = limits.ownProgram;
+const { lineChars } = limits.externalHandler;
 const floodChars = 4096;
 
 /** Splits a program's output into lines of bounded length, without a BOM or trailing white space. */

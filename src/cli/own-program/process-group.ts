@@ -1,7 +1,7 @@
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import type { Writable } from 'node:stream';
-import { Keeper, removeFolder } from '../../common/processes/keeper.js';
-import { groupOf, killMilliseconds, ProcessTree } from '../../common/processes/process-tree.js';
+import { ProcessReaper, removeFolder } from '../../common/processes/keeper.js';
+import { identifyGroup, killMilliseconds, ProcessTree } from '../../common/processes/process-tree.js';
 import { toCmdSyntax } from '../../common/text/windows-shell.js';
 import { goBuildFolder } from './go-build-folder.js';
 
@@ -22,22 +22,22 @@ const gate = 'read -r line <&3 || exit; exec /bin/sh -c "$1" sh 3<&-';
 const closeMilliseconds = 500;
 
 /** A handler is restarted for every run, so all runs share one process reaper. */
-let sharedKeeper: Keeper | undefined;
+let sharedReaper: ProcessReaper | undefined;
 
 /** A shell command with all the processes that it starts, such as the binary behind `go run`. */
 export class ProcessGroup {
   readonly child: ChildProcessWithoutNullStreams;
   /** Resolves once the command has ended and its output has been read, or when {@link kill} times out. */
   readonly ended: Promise<ProcessExit>;
-  readonly #keeper: Keeper;
+  readonly #reaper: ProcessReaper;
   readonly #buildFolder: string | null;
   /** Null once the group has been killed. */
   #tree: ProcessTree | null = null;
   #startKillTimeout = () => {};
 
   constructor(command: string, programEnv: NodeJS.ProcessEnv, cwd: string | undefined) {
-    sharedKeeper ??= new Keeper();
-    this.#keeper = sharedKeeper;
+    sharedReaper ??= new ProcessReaper();
+    this.#reaper = sharedReaper;
     this.#buildFolder = goBuildFolder(command, programEnv);
     const env = this.#buildFolder ? { ...programEnv, GOTMPDIR: this.#buildFolder } : programEnv;
     const child = isWindows
@@ -52,8 +52,8 @@ export class ProcessGroup {
     // A broken pipe is detected as a handler exit or timeout instead.
     for (const stream of child.stdio ?? []) stream?.on('error', () => {});
     if (child.pid !== undefined) {
-      this.#tree = new ProcessTree(groupOf(child.pid, this.#keeper.newMark()));
-      this.#keeper.keep(this.#tree, () => (child.stdio[3] as Writable | undefined)?.end('\n'), this.#buildFolder);
+      this.#tree = new ProcessTree(identifyGroup(child.pid, this.#reaper.newMark()));
+      this.#reaper.register(this.#tree, () => (child.stdio[3] as Writable | undefined)?.end('\n'), this.#buildFolder);
     }
     this.ended = new Promise((resolve) => {
       let timer: NodeJS.Timeout | undefined;
@@ -90,7 +90,7 @@ export class ProcessGroup {
 
   #forget(): void {
     removeFolder(this.#buildFolder);
-    if (this.#tree) this.#keeper.forget(this.#tree);
+    if (this.#tree) this.#reaper.unregister(this.#tree);
     this.#tree = null;
   }
 }

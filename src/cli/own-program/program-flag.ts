@@ -1,10 +1,10 @@
 import { UsageError } from '../../app/errors.js';
 import type { LoadedScenario } from '../../app/load.js';
-import { words } from '../../app/words.js';
-import type { OwnProgram } from '../../common/model/own-program.js';
+import { cliMessages } from '../../app/words.js';
+import type { ExternalHandler } from '../../common/model/own-program.js';
 import { adaptExample } from '../../common/text/shell.js';
 import { programOf } from '../../simulator/programs/registry.js';
-import { replacedProgram, withOwnPrograms } from '../../simulator/scenario/own-programs.js';
+import { replacedProgram, withExternalHandlers } from '../../simulator/scenario/own-programs.js';
 import type { Scenario } from '../../simulator/scenario/scenario.js';
 import type { ProcessSpec } from '../../simulator/scenario/setup.js';
 import { childProgram } from './child-program.js';
@@ -20,9 +20,9 @@ export function applyProgramFlags(loaded: LoadedScenario, flags: ProgramFlags): 
 /** @throws UsageError if `--variant` names a variant of a program that `--program` has replaced. */
 export function checkVariantNotReplaced({ processes }: Scenario, variant: string | undefined): void {
   const spec = processes.find(
-    (each) => each.ownProgram && programOf(each).variants.some(({ name }) => name === variant),
+    (each) => each.externalHandler && programOf(each).variants.some(({ name }) => name === variant),
   );
-  if (spec) throw new UsageError(words().programFlag.variantReplaced(spec.name));
+  if (spec) throw new UsageError(cliMessages().programFlag.variantReplaced(spec.name));
 }
 
 /**
@@ -33,11 +33,11 @@ export function programReplacer(
   scenarios: readonly Scenario[],
   flags: ProgramFlags,
 ): (scenario: Scenario) => Scenario | null {
-  const texts = words().programFlag;
+  const texts = cliMessages().programFlag;
   const processes = scenarios.flatMap((scenario) => scenario.processes);
   const consumers = processes.filter(isConsumer);
   if (consumers.length === 0) throw new UsageError(texts.noConsumer);
-  const byProcess = new Map<string | null, OwnProgram>();
+  const byProcess = new Map<string | null, ExternalHandler>();
   for (const text of flags.program ?? []) {
     const { name, command } = splitValue(text, processes);
     if (byProcess.has(name)) throw new UsageError(adaptExample(texts.twice(name)));
@@ -49,7 +49,7 @@ export function programReplacer(
       const own = byProcess.get(name) ?? (program === replaced ? byProcess.get(null) : undefined);
       return own ? [[name, own] as const] : [];
     });
-    return programs.length === 0 ? null : withOwnPrograms(scenario, new Map(programs));
+    return programs.length === 0 ? null : withExternalHandlers(scenario, new Map(programs));
   };
 }
 
@@ -63,7 +63,7 @@ function splitValue(text: string, processes: readonly ProcessSpec[]): { name: st
   if (name === undefined || (named.length === 0 && /^[A-Z_][A-Z\d_]*$/.test(name)))
     return { name: null, command: text };
   if (named.some(isConsumer)) return { name, command };
-  const { noProcess, notConsumer } = words().programFlag;
+  const { noProcess, notConsumer } = cliMessages().programFlag;
   throw new UsageError((named.length === 0 ? noProcess : notConsumer)(name, namesOf(processes.filter(isConsumer))));
 }
 
@@ -72,9 +72,9 @@ function splitValue(text: string, processes: readonly ProcessSpec[]): { name: st
  * programs.
  */
 function defaultProgram(consumers: readonly ProcessSpec[]): string {
-  if (consumers.length === 0) throw new UsageError(adaptExample(words().programFlag.twice(null)));
+  if (consumers.length === 0) throw new UsageError(adaptExample(cliMessages().programFlag.twice(null)));
   const program = replacedProgram(consumers);
-  if (program === null) throw new UsageError(adaptExample(words().programFlag.whichProcess(namesOf(consumers))));
+  if (program === null) throw new UsageError(adaptExample(cliMessages().programFlag.whichProcess(namesOf(consumers))));
   return program;
 }
 

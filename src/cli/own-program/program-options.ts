@@ -1,7 +1,7 @@
 // Keep the imports of this file light: help loads it.
 
 import { InvalidArgumentError, Option } from 'commander';
-import { words } from '../../app/words.js';
+import { cliMessages } from '../../app/words.js';
 import { limits } from '../../common/base/limits.js';
 import { formatDuration } from '../../common/base/time.js';
 import { adaptExample } from '../../common/text/shell.js';
@@ -15,16 +15,20 @@ export interface ProgramFlags {
 }
 
 export function programOption(): Option {
-  return new Option('--program <command>', words().programFlag.help).argParser(collectCommand);
+  return new Option('--program <command>', cliMessages().programFlag.help).argParser(collectCommand);
 }
 
 export function programTimeoutOption(): Option {
-  const { startMilliseconds, answerMilliseconds } = limits.ownProgram;
-  const help = words().programFlag.timeoutHelp(formatDuration(startMilliseconds), formatDuration(answerMilliseconds));
+  const { startMilliseconds, answerMilliseconds } = limits.externalHandler;
+  const help = cliMessages().programFlag.timeoutHelp(
+    formatDuration(startMilliseconds),
+    formatDuration(answerMilliseconds),
+  );
   return new Option('--program-timeout <duration>', help).argParser(parseTimeout);
 }
 
 function collectCommand(text: string, previous: readonly string[] = []): readonly string[] {
-  if (/^([\w.-]+=)?\s*$|^-/.test(text)) throw new InvalidArgumentError(adaptExample(words().programFlag.noCommand));
+  if (/^([\w.-]+=)?\s*$|^-/.test(text))
+    throw new InvalidArgumentError(adaptExample(cliMessages().programFlag.noCommand));
   return [...previous, text];
 }

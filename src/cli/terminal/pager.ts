@@ -5,7 +5,7 @@ import { wordings } from '../../output/wording/wordings.js';
 import { exitCodes } from '../exit-codes.js';
 import type { Output } from '../output.js';
 import { PromptCancelled } from './prompt-cancelled.js';
-import { displayOf, isInCi } from './terminal.js';
+import { detectDisplay, isInCi } from './terminal.js';
 
 type Move = 'next' | 'back' | 'all' | 'quit';
 
@@ -33,7 +33,7 @@ export function pagerPrompt({ pager, format, plain, out }: PagerFlags, lang: Lan
   const { stdin, stdout, env } = process;
   if (!pager || plain || format !== 'text' || out !== undefined) return null;
   if (!(stdin.isTTY && stdout.isTTY && stdout.rows > 0) || isInCi(env) || env.TERM === 'dumb') return null;
-  const { color, columns } = displayOf(stdout, env, false);
+  const { color, columns } = detectDisplay(stdout, env, false);
   // A prompt that wraps could not be erased.
   return paintFor(color).prompt(wordings[lang].story.pager.keys.slice(0, columns - 1));
 }
@@ -88,7 +88,7 @@ export class Pager {
         resolve(this.#isAtEnd);
       };
       const onKeypress = (text: string | undefined, key: Key) => {
-        const move = moveOf(text, key);
+        const move = moveForKey(text, key);
         this.write(clearLine);
         if (key.ctrl && key.name === 'c') reject(new PromptCancelled(exitCodes.interrupted));
         if (move) this.#move(move);
@@ -125,7 +125,7 @@ export class Pager {
   }
 }
 
-function moveOf(text: string | undefined, { name, ctrl }: Key): Move | undefined {
+function moveForKey(text: string | undefined, { name, ctrl }: Key): Move | undefined {
   if (ctrl) return name === 'c' || name === 'd' ? 'quit' : undefined;
   return (Object.keys(keys) as Move[]).find((move) => keys[move].includes(name ?? text?.toLowerCase() ?? ''));
 }

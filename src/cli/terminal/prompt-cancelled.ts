@@ -12,18 +12,18 @@ export class PromptCancelled extends Error {
 /**
  * Thrown when the user presses Esc or `q`. It ends the command like Ctrl-D, unless {@link unlessDismissed} catches it.
  */
-export class PromptLeft extends PromptCancelled {
+export class PromptDismissed extends PromptCancelled {
   constructor() {
     super(exitCodes.success);
   }
 }
 
 /** Resolves to null if the user dismisses the prompt, so that the caller can return to the previous menu. */
-export async function unlessLeft<T>(answer: Promise<T>): Promise<T | null> {
+export async function unlessDismissed<T>(answer: Promise<T>): Promise<T | null> {
   try {
     return await answer;
   } catch (error) {
-    if (error instanceof PromptLeft) return null;
+    if (error instanceof PromptDismissed) return null;
     throw error;
   }
 }

@@ -1,13 +1,13 @@
 import { createInterface, emitKeypressEvents, type Key } from 'node:readline';
 import { PassThrough } from 'node:stream';
 import { input, select } from '@inquirer/prompts';
-import { words } from '../../app/words.js';
+import { cliMessages } from '../../app/words.js';
 import { paintFor } from '../../common/text/paint.js';
 import { visible } from '../../common/text/visible.js';
 import { exitCodes } from '../exit-codes.js';
 import { LineInput } from './line-input.js';
-import { PromptCancelled, PromptLeft } from './prompt-cancelled.js';
-import { displayOf } from './terminal.js';
+import { PromptCancelled, PromptDismissed } from './prompt-cancelled.js';
+import { detectDisplay } from './terminal.js';
 
 export interface Choice<T> {
   readonly value: T;
@@ -57,7 +57,7 @@ function asksToLeave(text: string): boolean {
 
 const menuPrompter: TextPrompter = {
   choose: <T>(message: string, all: readonly Choice<T>[], defaultValue?: T | null, mark?: string) => {
-    const { keys, unavailable } = words().prompts;
+    const { keys, unavailable } = cliMessages().prompts;
     const choices = all.map(({ disabled, ...choice }) => ({ ...choice, disabled: disabled ? `(${disabled})` : false }));
     const prefix = mark ? { prefix: { done: mark } } : {};
     const theme = { style: { keysHelpTip: () => keys }, i18n: { disabledError: unavailable }, ...prefix };
@@ -76,15 +76,15 @@ async function readText(
   isEdited: boolean,
 ): Promise<string> {
   const validate = (text: string) => asksToLeave(text) || (findProblem?.(text) ?? true);
-  const { heading, quiet } = paintFor(displayOf(process.stdout, process.env, false).color);
-  const hint = quiet(`(${words().prompts.leaveText})`) + (isEdited ? '\n' : '');
+  const { heading, quiet } = paintFor(detectDisplay(process.stdout, process.env, false).color);
+  const hint = quiet(`(${cliMessages().prompts.leaveText})`) + (isEdited ? '\n' : '');
   const style = { message: (text: string, status: string) => heading(text) + (status === 'done' ? '' : ` ${hint}`) };
   const config = { message, validate, theme: { style }, ...(defaultText ? { default: defaultText } : {}) };
   const text = await runPrompt(
     (context) => input({ ...config, prefill: isEdited ? 'editable' : 'tab' }, context),
     () => false,
   );
-  if (asksToLeave(text)) throw new PromptLeft();
+  if (asksToLeave(text)) throw new PromptDismissed();
   return text;
 }
 
@@ -101,7 +101,7 @@ async function runPrompt<T>(
   const onKeypress = (character: string | undefined, { name }: Key) => {
     if (name !== 'escape' && !isLeaveKey(character ?? '')) return;
     context.clearPromptOnDone = true;
-    closed.abort(new PromptLeft());
+    closed.abort(new PromptDismissed());
   };
   emitKeypressEvents(stdin, createInterface({ input: new PassThrough(), escapeCodeTimeout: escapeMilliseconds }));
   try {
@@ -109,7 +109,7 @@ async function runPrompt<T>(
     stdin.on('keypress', onKeypress);
     return await answer;
   } catch (error) {
-    if (closed.signal.reason instanceof PromptLeft) throw closed.signal.reason;
+    if (closed.signal.reason instanceof PromptDismissed) throw closed.signal.reason;
     if (error instanceof Error && error.name === 'ExitPromptError') throw new PromptCancelled(exitCodes.interrupted);
     if (error instanceof Error && error.name === 'AbortPromptError') throw new PromptCancelled(exitCodes.success);
     throw error;
@@ -132,7 +132,7 @@ class LinePrompter implements TextPrompter {
       ({ name, description }, index) => `${index + 1} ${name}${description ? `\n   ${description}` : ''}`,
     );
     const isNumber = (text: string) => /^\d+$/.test(text) && Number(text) >= 1 && Number(text) <= enabled.length;
-    const { number, leaveMenu, unavailable } = words().prompts;
+    const { number, leaveMenu, unavailable } = cliMessages().prompts;
     const defaultIndex = Math.max(
       0,
       enabled.findIndex(({ value }) => value === defaultValue),
@@ -148,7 +148,7 @@ class LinePrompter implements TextPrompter {
   }
 
   input(message: string, defaultText = '', findProblem: (text: string) => string | null = () => null): Promise<string> {
-    return this.#read(`${message} (${words().prompts.leaveLine})`, defaultText, findProblem);
+    return this.#read(`${message} (${cliMessages().prompts.leaveLine})`, defaultText, findProblem);
   }
 
   edit(message: string, text: string): Promise<string> {
@@ -162,7 +162,7 @@ class LinePrompter implements TextPrompter {
       const line = await this.#lines.next();
       if (this.piped) process.stdout.write(`${visible(line ?? '')}\n`);
       if (line === null) throw new PromptCancelled(exitCodes.success);
-      if (asksToLeave(line)) throw new PromptLeft();
+      if (asksToLeave(line)) throw new PromptDismissed();
       const text = line.trim() || defaultText;
       const problem = findProblem(text);
       if (problem === null) return text;

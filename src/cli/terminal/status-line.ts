@@ -46,7 +46,7 @@ export class StatusLine {
     const line = text();
     if (line === null) return;
     if (hasStatusLine()) {
-      process.stderr.write(clearLine + fitted(line, (process.stderr.columns || 80) - 1));
+      process.stderr.write(clearLine + fitToWidth(line, (process.stderr.columns || 80) - 1));
       this.#isShown = true;
     } else writeStderr(`${line}\n`);
     this.#nextDrawAt = now + refreshMilliseconds;
@@ -80,6 +80,6 @@ export class StatusLine {
 }
 
 /** A line that wraps could not be erased. */
-function fitted(line: string, width: number): string {
+function fitToWidth(line: string, width: number): string {
   return line.length <= width ? line : excerpt(line, width - 1, { furtherCharacters: () => '…' });
 }

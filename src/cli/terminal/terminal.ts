@@ -16,7 +16,7 @@ type Environment = Readonly<Record<string, string | undefined>>;
 const defaultColumns = 80;
 
 /** Pass `toFile` if the output goes to a file instead of `stream`. */
-export function displayOf(stream: NodeJS.WriteStream, environment: Environment, toFile: boolean): Display {
+export function detectDisplay(stream: NodeJS.WriteStream, environment: Environment, toFile: boolean): Display {
   const isTerminal = stream.isTTY === true && !toFile;
   return {
     columns: isTerminal && stream.columns > 0 ? Math.min(stream.columns, limits.widestColumns) : defaultColumns,
@@ -25,8 +25,8 @@ export function displayOf(stream: NodeJS.WriteStream, environment: Environment, 
 }
 
 /** Diagnostics wrap only on a terminal, so that a script gets each message on one line. */
-export function diagnosticLayoutOf(stream: NodeJS.WriteStream, environment: Environment): DiagnosticLayout {
-  return { columns: displayOf(stream, environment, false).columns, wraps: stream.isTTY === true };
+export function detectDiagnosticLayout(stream: NodeJS.WriteStream, environment: Environment): DiagnosticLayout {
+  return { columns: detectDisplay(stream, environment, false).columns, wraps: stream.isTTY === true };
 }
 
 /** FORCE_COLOR overrides NO_COLOR, and both override the terminal's capabilities. */
@@ -46,7 +46,7 @@ export function isInCi({ CI = '' }: Environment): boolean {
 }
 
 /** In order of priority: the flag, INBOX_SIM_LANG, the menu's choice and the locale (terminals only), English. */
-export function languageOf(
+export function resolveLanguage(
   flag: string | undefined,
   stream: NodeJS.WriteStream,
   environment: Environment,

@@ -52,7 +52,7 @@ export const limits = {
     /** The number of candidates to run when shortening a counterexample without the caches. */
     shorteningRuns: 80,
   },
-  ownProgram: {
+  externalHandler: {
     /** The time until the program first connects or responds. The first compilation can be slow. */
     startMilliseconds: 60_000,
     /** The response time per record, excluding time spent waiting for the database. */

@@ -2,7 +2,7 @@ import type { Expected, Found, NameKind } from './expected.js';
 import type { FaultKind } from './fault.js';
 import type { NotSimulated, SettingConflict } from './kafka-setting.js';
 import type { Operation, StepModifier } from './names.js';
-import type { MistakenWord, TransactionOrder } from './not-a-step.js';
+import type { MistypedStep, TransactionOrder } from './not-a-step.js';
 import type { RefusalCode, ServerOnlyCode } from './refusal.js';
 import type { LocalText } from './text.js';
 import type { YamlProblem } from './yaml-problem.js';
@@ -78,7 +78,7 @@ export interface ErrorArgs {
   readonly 'look-alike-letter': LookAlike & { readonly name: string };
   readonly 'actor-runs': { readonly actor: string; readonly example: string };
   readonly 'operation-as-sql': { readonly actor: string; readonly found: string; readonly right: string };
-  readonly 'not-a-step': MistakenWord;
+  readonly 'not-a-step': MistypedStep;
   readonly 'comment-cuts-text': NoArgs;
   readonly 'odd-character': { readonly kind: OddCharacter; readonly character: string };
   readonly 'each-missing': NoArgs;

@@ -18,7 +18,7 @@ type Content = Pick<NewRecord, 'key' | 'value' | 'headers'>;
  * Extracts a record's event id, or returns null if it has none. A numeric id is accepted only if the topic configures
  * the location.
  */
-export function eventIdOf(record: Content, places?: EventIdPlaces): string | null {
+export function extractEventId(record: Content, places?: EventIdPlaces): string | null {
   for (const place of places ?? [defaultEventIdPlace]) {
     const id = places ? readPlace(record, place) : memberOf(parseOrNull(record.value), 'event_id');
     if (typeof id === 'number' && places) return String(id);
@@ -39,17 +39,17 @@ export function withEventId<R extends Content>(record: R, places: EventIdPlaces 
 /** Finds a location that appears to hold an event id, for use in a hint. Returns null if there is none. */
 export function guessEventIdPlace(record: Content): string | null {
   const headers = record.headers.map(([name]) => `header.${name}`);
-  const places = [...placesIn(parseOrNull(record.value), 'value', 3), ...headers];
+  const places = [...listPlaces(parseOrNull(record.value), 'value', 3), ...headers];
   const matching = (pattern: RegExp) => places.find((place) => pattern.test(place) && eventIdPlacePattern.test(place));
   return matching(/[._-](event|message|msg|ce)[._-]?(uu)?id$/i) ?? matching(/\.(uu)?id$/i) ?? null;
 }
 
-function placesIn(value: unknown, prefix: string, depth: number): string[] {
+function listPlaces(value: unknown, prefix: string, depth: number): string[] {
   if (!isJsonObject(value) || depth === 0) return [];
   const members = Object.entries(value).map(([name, member]) => [`${prefix}.${name}`, member] as const);
   return [
     ...members.flatMap(([place, member]) => (['string', 'number'].includes(typeof member) ? place : [])),
-    ...members.flatMap(([place, member]) => placesIn(member, place, depth - 1)),
+    ...members.flatMap(([place, member]) => listPlaces(member, place, depth - 1)),
   ];
 }
 

@@ -56,7 +56,7 @@ type Name = string | null | undefined;
 const traitsByName = new Map<Name, FaultTraits>(Object.entries(faultTraits));
 
 /** Returns what the fault does to the request, or undefined if `name` is not a fault. */
-export function requestUnder(name: Name): FaultTraits['request'] | undefined {
+export function effectOnRequest(name: Name): FaultTraits['request'] | undefined {
   return traitsByName.get(name)?.request;
 }
 
@@ -88,6 +88,6 @@ export const DELAY_KINDS: readonly DelayKind[] = FAULT_KINDS.filter(isDelay);
 /** The fault that looks the same to the client, but keeps the server from executing the request now. */
 export function withoutExecution(kind: FaultKind): FaultKind {
   const { request, client } = faultTraits[kind];
-  const isTwin = (other: FaultKind) => faultTraits[other].client === client && requestUnder(other) !== 'executed';
+  const isTwin = (other: FaultKind) => faultTraits[other].client === client && effectOnRequest(other) !== 'executed';
   return request === 'executed' ? (FAULT_KINDS.find(isTwin) ?? kind) : kind;
 }

@@ -13,7 +13,7 @@ export type NotAStep =
   /** The word is SQL, and the actor has no database. */
   | 'sql-word';
 
-export interface MistakenWord {
+export interface MistypedStep {
   readonly word: string;
   readonly why: NotAStep;
   /** Set for `world-step` and `sql-word`. `sql-word` also names the operation that the author may have meant. */

@@ -1,7 +1,7 @@
 // Converts an outbox row into the records that a relay publishes. The invariants also use this to find a row's
 // unpublished records.
 
-import { type EventIdPlaces, eventIdOf, withEventId } from './event-id.js';
+import { type EventIdPlaces, extractEventId, withEventId } from './event-id.js';
 import { isJsonObject } from './json.js';
 import type { NewRecord } from './record.js';
 import type { SqlValue } from './sql.js';
@@ -46,7 +46,7 @@ function elementRow(row: OutboxRow, element: unknown, places: EventIdPlaces | un
   const own = ['event_id', 'ticket_id' in row ? 'ticket_id' : 'aggregate_id']
     .filter((column) => ['string', 'number'].includes(typeof fields[column]))
     .map((column) => [column, String(fields[column])]);
-  const id = eventIdOf({ key: null, value: JSON.stringify(fields), headers: [] }, places);
+  const id = extractEventId({ key: null, value: JSON.stringify(fields), headers: [] }, places);
   return { ...row, ...Object.fromEntries(own), ...(id !== null && { event_id: id }) };
 }
 

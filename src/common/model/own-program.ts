@@ -8,9 +8,9 @@ import type { Row, SqlFailure, SqlValue } from './sql.js';
 import type { Language } from './text.js';
 
 /** The variant name that traces and reports use for a process with an external handler. */
-export const ownVariantName = 'own-program';
+export const externalHandlerVariantName = 'own-program';
 
-export interface OwnProgram {
+export interface ExternalHandler {
   /** The command as the user typed it. */
   readonly command: string;
   /** The language of the hints in the simulator's SQL errors. The default is English. */
@@ -73,7 +73,7 @@ export interface HostSession {
    * Parses a statement without running it. This does not count as an operation. A type of 0 lets PostgreSQL infer the
    * type.
    */
-  describe(statement: string, parameterTypes: readonly number[]): Promise<HostReply<StatementShape>>;
+  describe(statement: string, parameterTypes: readonly number[]): Promise<HostReply<StatementDescription>>;
   /** Runs one statement. The reply stays pending while the process is paused or the statement waits for a lock. */
   execute(request: HostRequest): Promise<HostReply<HostResult>>;
   /** Converts a value of the type with this OID from PostgreSQL's binary format. */
@@ -104,7 +104,7 @@ export type HostReply<Value> =
   /** The connection closes without a reply. */
   | { readonly kind: 'lost' };
 
-export interface StatementShape {
+export interface StatementDescription {
   readonly parameterTypes: readonly number[];
   /** The result columns; null if the statement returns no rows. */
   readonly columns: readonly TypedColumn[] | null;
@@ -116,7 +116,7 @@ export interface TypedColumn {
   readonly type: number;
 }
 
-export interface HostResult extends Pick<StatementShape, 'columns'> {
+export interface HostResult extends Pick<StatementDescription, 'columns'> {
   readonly tag: string;
   readonly rows: readonly Row[];
   /** The settings for which PostgreSQL sent ParameterStatus. */

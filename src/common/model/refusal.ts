@@ -48,7 +48,7 @@ export function isServerOnly(code: RefusalCode): code is ServerOnlyCode {
 }
 
 /** Why a statement cannot wait for a lock in the embedded PostgreSQL. */
-export interface WaitObstacle {
+export interface UnsupportedWait {
   readonly kind:
     | 'statement'
     /** A clause that brings in another table. */

@@ -46,7 +46,7 @@ export function textOffset(text: string, position: number): number {
 }
 
 /** The row count in a command tag, such as 2 in `INSERT 0 2`; null if it has none, as in `COMMIT`. */
-export function rowCountOf(tag: string): number | null {
+export function parseRowCount(tag: string): number | null {
   const match = /^(?:INSERT 0|SELECT|UPDATE|DELETE|MERGE|FETCH|MOVE|COPY) (\d+)$/.exec(tag);
   return match ? Number(match[1]) : null;
 }

@@ -5,19 +5,19 @@
 
 import { createInterface } from 'node:readline';
 import { parseOrNull } from '../model/json.js';
-import { type JobReport, type KeeperJob, type KeeperOrder, type KeeperPlan, removeFolder } from './keeper.js';
+import { type JobReport, type ReaperCommand, type ReaperJob, type ReaperPlan, removeFolder } from './keeper.js';
 import { ProcessTree } from './process-tree.js';
 
-const plan: KeeperPlan = JSON.parse(process.argv[2] ?? '');
-const kept = new Map<string, { readonly tree: ProcessTree; readonly folder: string | null }>();
+const plan: ReaperPlan = JSON.parse(process.argv[2] ?? '');
+const registered = new Map<string, { readonly tree: ProcessTree; readonly folder: string | null }>();
 const ending = new AbortController();
 
 // A signal sent to every process in a CI job or container must not stop the reaper before inbox-sim exits.
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => {});
 process.stdout.on('error', () => {});
 
-async function startJob({ module, argument }: NonNullable<KeeperPlan['job']>): Promise<KeeperJob> {
-  const job: KeeperJob = (await import(module)).createJob(argument);
+async function startJob({ module, argument }: NonNullable<ReaperPlan['job']>): Promise<ReaperJob> {
+  const job: ReaperJob = (await import(module)).createJob(argument);
   const report: JobReport<unknown> = await job.start(ending.signal).then(
     (result) => ({ result }),
     ({ message }: Error) => ({ failure: message }),
@@ -30,15 +30,15 @@ const job = plan.job && startJob(plan.job);
 try {
   for await (const line of createInterface(process.stdin)) {
     // The last line may be truncated.
-    const order = parseOrNull(line) as KeeperOrder | null;
-    if (order && 'keep' in order)
-      kept.set(order.keep.mark, { tree: new ProcessTree(order.keep), folder: order.folder });
-    else if (order) kept.delete(order.forget);
+    const command = parseOrNull(line) as ReaperCommand | null;
+    if (command && 'keep' in command)
+      registered.set(command.keep.mark, { tree: new ProcessTree(command.keep), folder: command.folder });
+    else if (command) registered.delete(command.forget);
   }
 } finally {
   ending.abort();
   // Windows has already terminated inbox-sim's children, and may have reused their process ids.
-  if (process.platform !== 'win32') await Promise.all([...kept.values()].map(({ tree }) => tree.kill()));
+  if (process.platform !== 'win32') await Promise.all([...registered.values()].map(({ tree }) => tree.kill()));
   await (await job)?.stop();
-  for (const { folder } of [...kept.values(), plan]) removeFolder(folder);
+  for (const { folder } of [...registered.values(), plan]) removeFolder(folder);
 }

@@ -9,7 +9,7 @@ import { removeRecursively } from '../platform/node/remove.js';
 import type { ProcessTree, TreeRoot } from './process-tree.js';
 
 /** The reaper's configuration. It is passed on the command line, so it must not contain secrets. */
-export interface KeeperPlan {
+export interface ReaperPlan {
   /** A directory to remove after all other cleanup. */
   readonly folder?: string;
   /** The URL of a module that exports `createJob(argument): KeeperJob`. The job needs a `folder`. */
@@ -17,14 +17,14 @@ export interface KeeperPlan {
 }
 
 /** A job that runs in the reaper process, for a server that needs a clean shutdown. */
-export interface KeeperJob {
+export interface ReaperJob {
   /** Starts the job. The result is sent to the parent as JSON. `ending` aborts the start. */
   start(ending: AbortSignal): Promise<unknown>;
   /** Called after `start`, even if it failed. */
   stop(): Promise<void>;
 }
 
-export type KeeperOrder = { readonly keep: TreeRoot; readonly folder: string | null } | { readonly forget: string };
+export type ReaperCommand = { readonly keep: TreeRoot; readonly folder: string | null } | { readonly forget: string };
 
 /** The single line that a reaper with a job prints. */
 export type JobReport<Result> = { readonly result: Result } | { readonly failure: string };
@@ -39,8 +39,8 @@ const exitMilliseconds = 3000;
  * Kills child processes and removes their directories no matter how this process exits. A separate process does the
  * cleanup.
  */
-export class Keeper {
-  readonly #plan: KeeperPlan;
+export class ProcessReaper {
+  readonly #plan: ReaperPlan;
   /** The registered process trees, each with its directory, if any. */
   readonly #trees = new Map<ProcessTree, string | null>();
   readonly #child: ChildProcessByStdio<Writable, Readable, null>;
@@ -50,7 +50,7 @@ export class Keeper {
   /** When to stop waiting for the job; null until shutdown is requested. */
   #deadline: number | null = null;
 
-  constructor(plan: KeeperPlan = {}) {
+  constructor(plan: ReaperPlan = {}) {
     this.#plan = plan;
     const script = fileURLToPath(new URL('./keeper-process.js', import.meta.url));
     this.#child = spawn(process.execPath, [script, JSON.stringify(plan)], {
@@ -86,14 +86,14 @@ export class Keeper {
    * Registers a process tree for cleanup. Calls `onRegistered` once the registration is written to the reaper's input.
    * The user's command must not start before then.
    */
-  keep(tree: ProcessTree, onKept: () => void, folder: string | null = null): void {
+  register(tree: ProcessTree, onRegistered: () => void, folder: string | null = null): void {
     this.#trees.set(tree, folder);
-    this.#order({ keep: tree.root, folder }, onKept);
+    this.#send({ keep: tree.root, folder }, onRegistered);
   }
 
   /** Call this when the tree has exited, because the OS reuses its process ids. */
-  forget(tree: ProcessTree): void {
-    if (this.#trees.delete(tree)) this.#order({ forget: tree.root.mark });
+  unregister(tree: ProcessTree): void {
+    if (this.#trees.delete(tree)) this.#send({ forget: tree.root.mark });
   }
 
   /** Resolves when the processes, the job and the folders are gone. */
@@ -111,8 +111,8 @@ export class Keeper {
     for (const handle of [this.#child, this.#child.stdin as Socket, this.#child.stdout as Socket]) handle.unref();
   }
 
-  #order(order: KeeperOrder, onWritten?: () => void): void {
-    this.#child.stdin.write(`${JSON.stringify(order)}\n`, onWritten);
+  #send(command: ReaperCommand, onWritten?: () => void): void {
+    this.#child.stdin.write(`${JSON.stringify(command)}\n`, onWritten);
   }
 
   /** Cleans up synchronously on exit. The reaper would do the same, but only after the shell prompt returns. */

@@ -14,7 +14,7 @@ export interface TreeRoot {
   readonly started: number | null;
 }
 
-interface Entry {
+interface ProcessEntry {
   readonly pid: number;
   readonly parent: number;
   readonly group: number;
@@ -36,15 +36,15 @@ const toolMilliseconds = 5000;
 const searchRounds = 10;
 
 /** Identifies the whole tree under `pid`. Call this before the leader can be reaped. */
-export function rootOf(pid: number, mark: string): TreeRoot {
-  return { pid, mark, started: entryOf(pid)?.started ?? null };
+export function identifyTree(pid: number, mark: string): TreeRoot {
+  return { pid, mark, started: readProcessEntry(pid)?.started ?? null };
 }
 
 /**
  * Identifies only the process group. This excludes processes that leave it, such as a build daemon that the next start
  * reuses.
  */
-export function groupOf(pid: number, mark: string): TreeRoot {
+export function identifyGroup(pid: number, mark: string): TreeRoot {
   return { pid, mark, started: null };
 }
 
@@ -53,7 +53,7 @@ export function groupOf(pid: number, mark: string): TreeRoot {
  * `setsid` and daemons do.
  */
 export class ProcessTree {
-  #members: readonly Entry[] = [];
+  #members: readonly ProcessEntry[] = [];
 
   constructor(readonly root: TreeRoot) {}
 
@@ -113,25 +113,25 @@ export class ProcessTree {
 
   #isAlive(): boolean {
     if (this.root.started === null) return send(-this.root.pid, 0);
-    const isStillThere = ({ pid, started }: Entry) => {
-      const now = entryOf(pid);
+    const isStillThere = ({ pid, started }: ProcessEntry) => {
+      const now = readProcessEntry(pid);
       return now?.started === started && !now.hasEnded;
     };
     return this.#members.some(isStillThere) || this.#search().length > 0;
   }
 
-  #search(): readonly Entry[] {
+  #search(): readonly ProcessEntry[] {
     const { pid: leader, mark, started } = this.root;
     if (started === null) return [];
     const younger = readdirSync('/proc')
-      .flatMap((name) => (/^\d+$/.test(name) ? (entryOf(Number(name)) ?? []) : []))
+      .flatMap((name) => (/^\d+$/.test(name) ? (readProcessEntry(Number(name)) ?? []) : []))
       .filter((entry) => entry.started >= started && !entry.hasEnded);
     const youngerIds = new Set(younger.map(({ pid }) => pid));
-    const isKnown = (entry: Entry) =>
+    const isKnown = (entry: ProcessEntry) =>
       this.#members.some(({ pid, started }) => pid === entry.pid && started === entry.started);
     // An orphan is reparented to an older process. If it also left the session, only `markVariable` identifies its
     // tree.
-    const isMarked = ({ pid, parent }: Entry) =>
+    const isMarked = ({ pid, parent }: ProcessEntry) =>
       !youngerIds.has(parent) &&
       parent !== process.pid &&
       `\0${readProc(pid, 'environ')}`.includes(`\0${markVariable}=${mark}\0`);
@@ -176,7 +176,7 @@ function readProc(pid: number, file: string): string {
 }
 
 /** Parses the fields described in proc_pid_stat(5). The process name before them may contain spaces and parentheses. */
-function entryOf(pid: number): Entry | null {
+function readProcessEntry(pid: number): ProcessEntry | null {
   const stat = readProc(pid, 'stat');
   if (stat === '') return null;
   const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');

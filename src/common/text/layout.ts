@@ -22,7 +22,7 @@ const chunkLength = 500;
 export function widthOf(text: string): number {
   if (oneColumnEach.test(text)) return text.length;
   let width = 0;
-  for (const grapheme of graphemesOf(text)) width += graphemeWidth(grapheme);
+  for (const grapheme of splitGraphemes(text)) width += graphemeWidth(grapheme);
   return width;
 }
 
@@ -52,7 +52,7 @@ function* splitIntoChunks(text: string): Generator<string> {
   }
 }
 
-export function* graphemesOf(text: string): Generator<string> {
+export function* splitGraphemes(text: string): Generator<string> {
   if (oneGraphemeEach.test(text)) yield* text;
   else for (const chunk of splitIntoChunks(text)) for (const { segment } of segmentText(chunk)) yield segment;
 }
@@ -98,7 +98,7 @@ function wrapWords(words: readonly string[], columns: number): string[] {
       return;
     }
     let width = widthOf(line);
-    for (const segment of graphemesOf(piece)) {
+    for (const segment of splitGraphemes(piece)) {
       const segmentWidth = widthOf(segment);
       if (line !== '' && width + segmentWidth > columns) {
         lines.push(line);
@@ -159,7 +159,7 @@ export function differenceLine(line: string, indent: number, columns: number): s
   if (sign === undefined) return paragraph(line, indent, columns);
   const width = Math.max(10, columns - indent - sign.length);
   const lines = [''];
-  for (const segment of graphemesOf(visible(line.slice(sign.length)))) {
+  for (const segment of splitGraphemes(visible(line.slice(sign.length)))) {
     const last = lines.length - 1;
     if (widthOf(lines[last] + segment) > width) lines.push(segment);
     else lines[last] += segment;

@@ -1,25 +1,25 @@
 import { Chalk, type ColorSupportLevel } from 'chalk';
 
 /** The output's color support level; 0 means no color. */
-export type ColourLevel = ColorSupportLevel;
+export type ColorLevel = ColorSupportLevel;
 
-type Colour = (text: string) => string;
+type Color = (text: string) => string;
 
 /** Semantic colors. Output must be clear without them, so always print a symbol or word too. */
 export interface Paint {
-  readonly heading: Colour;
-  readonly quiet: Colour;
-  readonly code: Colour;
-  readonly question: Colour;
-  readonly prompt: Colour;
-  readonly added: Colour;
-  readonly changed: Colour;
-  readonly removed: Colour;
-  readonly good: Colour;
-  readonly bad: Colour;
-  readonly warning: Colour;
+  readonly heading: Color;
+  readonly quiet: Color;
+  readonly code: Color;
+  readonly question: Color;
+  readonly prompt: Color;
+  readonly added: Color;
+  readonly changed: Color;
+  readonly removed: Color;
+  readonly good: Color;
+  readonly bad: Color;
+  readonly warning: Color;
   /** The strongest highlight, for the line that contrasts the client's view with the server's state. */
-  readonly alarm: Colour;
+  readonly alarm: Color;
 }
 
 /** Level 0 disables colors. */

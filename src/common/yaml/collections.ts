@@ -120,7 +120,7 @@ export function mapping<F extends Fields>(
   return {
     fields,
     expects,
-    schema: schemaOf(fields, aliases),
+    schema: buildMappingSchema(fields, aliases),
     read: (node, reader) => {
       if (!isMap(node)) return reader.wrongType(node, expects);
       const values = new Map<string, unknown>();
@@ -158,7 +158,7 @@ export function mapping<F extends Fields>(
   };
 }
 
-function schemaOf(fields: Fields, aliases: Aliases): JsonSchema {
+function buildMappingSchema(fields: Fields, aliases: Aliases): JsonSchema {
   const all = Object.entries(fields);
   const requiredKeys = all.filter(([, field]) => field.required).map(([name]) => name);
   const schema = {

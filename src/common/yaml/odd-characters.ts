@@ -24,7 +24,7 @@ export function findOddCharacters(text: string): Diagnostic<'odd-character'>[] {
   for (const { index, 0: characters } of text.matchAll(candidates)) {
     const end = index + characters.length;
     const before = text.slice(Math.max(0, index - contextChars), index).replace(/^[\s\S]*\n/, '');
-    const kind = kindOf(characters, before, text.slice(end, end + contextChars));
+    const kind = classifyCharacters(characters, before, text.slice(end, end + contextChars));
     if (kind === null) continue;
     found.push({
       code: 'odd-character',
@@ -36,7 +36,7 @@ export function findOddCharacters(text: string): Diagnostic<'odd-character'>[] {
   return found;
 }
 
-function kindOf(characters: string, before: string, after: string): OddCharacter | null {
+function classifyCharacters(characters: string, before: string, after: string): OddCharacter | null {
   const is = (set: string) => new RegExp(`^${set}`).test(characters);
   if (/^ *[`~]/.test(characters)) return 'fence';
   if (is(colon)) return afterKey.test(before) ? 'colon' : null;

@@ -29,7 +29,7 @@ export function withKeys(source: string, values: Readonly<Record<string, unknown
 }
 
 /** Returns the source range of the scalar at `path`. */
-export function rangeOf(source: string, path: Path): readonly [start: number, end: number] {
+export function findSourceRange(source: string, path: Path): readonly [start: number, end: number] {
   const [start = 0, end = 0] = (parseDocument(source).getIn(path, true) as Scalar).range ?? [];
   return [start, end];
 }

@@ -77,7 +77,7 @@ function toDiagnostic(
   text: string,
   lexemes: string[],
 ) {
-  const problem = problemOf(code, message);
+  const problem = classifyParserError(code, message);
   const span = clampSpan(text, { start, end: Math.max(end, start) });
   if (problem === 'unclosed-quote') {
     const opened = findOpeningQuote(lexemes, start);
@@ -167,7 +167,7 @@ const problems: readonly (readonly [code: string, pattern: RegExp, problem: Yaml
   ['UNEXPECTED_TOKEN', /./, 'out-of-place'],
 ];
 
-function problemOf(code: string, message: string): YamlProblem {
+function classifyParserError(code: string, message: string): YamlProblem {
   return problems.find(([known, pattern]) => known === code && pattern.test(message))?.[2] ?? 'other';
 }
 

@@ -39,7 +39,7 @@ export function parseTemplate(text: string): ParsedTemplate {
     if (end < 0 || !referencePattern.test(inside)) return { kind: 'wrong', text: `\${${inside}` };
     if (plain !== '') parts.push(plain);
     plain = '';
-    parts.push(referenceOf(inside));
+    parts.push(parseReference(inside));
     rest = rest.slice(end + 1);
   }
   plain += rest;
@@ -47,7 +47,7 @@ export function parseTemplate(text: string): ParsedTemplate {
   return { kind: 'template', template: parts };
 }
 
-function referenceOf(inside: string): Reference {
+function parseReference(inside: string): Reference {
   const [name = '', ...path] = inside.split('.');
   return { name, path };
 }

@@ -1,6 +1,6 @@
 import type { Language } from '../../common/model/text.js';
 import { padEnd, paragraph, widthOf } from '../../common/text/layout.js';
-import type { CatalogueEntry } from '../../simulator/course/course.js';
+import type { CatalogEntry } from '../../simulator/course/course.js';
 import { TERM_KINDS, type TermKind } from '../wording/term-kinds.js';
 import { allMeanings } from './meanings.js';
 import type { Term } from './term.js';
@@ -37,7 +37,7 @@ const listedLessons = 5;
 /** Renders the top lesson search results under `heading`. */
 export function renderFoundLessons(
   heading: string,
-  lessons: readonly CatalogueEntry[],
+  lessons: readonly CatalogEntry[],
   language: Language,
   columns: number,
 ): string {

@@ -30,7 +30,7 @@ export function grammarKeys(root: JsonSchema = scenario.schema): GrammarKey[] {
   const pathsByMapping = new Map<unknown, Path[]>();
   const queue: [JsonSchema, Path][] = [[root, []]];
   for (const [schema, path] of queue) {
-    for (const form of formsOf(schema)) {
+    for (const form of expandAlternatives(schema)) {
       const known = pathsByMapping.get(form.properties);
       if (known) {
         known.push(path);
@@ -58,9 +58,9 @@ export function grammarKeys(root: JsonSchema = scenario.schema): GrammarKey[] {
 }
 
 function describeValue(schema: JsonSchema): Pick<GrammarKey, 'description' | 'values' | 'innerKeys'> {
-  const forms = formsOf(schema);
+  const forms = expandAlternatives(schema);
   const named = forms.flatMap((form) =>
-    form.properties ? [form] : schemasIn(form.additionalProperties).flatMap(formsOf),
+    form.properties ? [form] : schemasIn(form.additionalProperties).flatMap(expandAlternatives),
   );
   return {
     description: schema.description as string | undefined,
@@ -80,10 +80,10 @@ function withoutAliases(schema: JsonSchema, names: readonly string[]): string[] 
 }
 
 /** Returns every schema that a key's value can match: the schema itself, its alternatives and its list items. */
-function formsOf(schema: JsonSchema): JsonSchema[] {
+function expandAlternatives(schema: JsonSchema): JsonSchema[] {
   // A definition only repeats the keys of a step.
   if (schema === definedStep.schema) return [];
-  return [schema, ...schemasIn(schema.oneOf, schema.anyOf, schema.allOf, schema.items).flatMap(formsOf)];
+  return [schema, ...schemasIn(schema.oneOf, schema.anyOf, schema.allOf, schema.items).flatMap(expandAlternatives)];
 }
 
 function schemasIn(...members: unknown[]): JsonSchema[] {

@@ -1,6 +1,6 @@
 import { DELAY_KINDS, FAULT_KINDS } from '../../common/model/fault.js';
 import { ACTOR_STEPS, INVARIANTS, OUTCOMES, RESET_POLICIES, WORLD_STEPS } from '../../common/model/names.js';
-import { allOperations, operationsOf } from '../../simulator/programs/operations.js';
+import { allOperations, programOperations } from '../../simulator/programs/operations.js';
 import { programs } from '../../simulator/programs/registry.js';
 import { builtInSchemas } from '../../simulator/programs/schemas.js';
 import { oneWordStatements } from '../../simulator/scenario/grammar/step.js';
@@ -36,17 +36,17 @@ const kindOfValue = new Map<string, TermKind>([
   ...INVARIANTS.map((name) => [name, 'invariant'] as const),
   ...OUTCOMES.map((name) => [name, 'outcome'] as const),
 ]);
-const stepWords: readonly string[] = [...WORLD_STEPS, ...ACTOR_STEPS, 'do'];
-const knobNames = programs.flatMap(({ knobs }) => knobs.map(({ name }) => name));
+const stepTypes: readonly string[] = [...WORLD_STEPS, ...ACTOR_STEPS, 'do'];
+const optionNames = programs.flatMap(({ programOptions }) => programOptions.map(({ name }) => name));
 
 /**
  * Builds the terms for steps, operations, keys and values. Terms for faults, invariants, outcomes and program options
  * get only key paths here, because `termsIn` provides their text.
  */
 export function grammarTerms(wording: ExplainWording): Term[] {
-  const lasting = [...DELAY_KINDS, 'noticed'].map((key) => `steps.fault.<operation>.${key}: later`);
+  const delayPaths = [...DELAY_KINDS, 'noticed'].map((key) => `steps.fault.<operation>.${key}: later`);
   return [
-    ...grammarKeys().flatMap((key) => termsOfKey(key, wording)),
+    ...grammarKeys().flatMap((key) => buildKeyTerms(key, wording)),
     {
       ...plainTerm('step', 'sql', [wording.keys['steps.sql'] ?? ''], ['steps.<actor>', 'define.<name>.sql']),
       right: stepExamples.sql ?? null,
@@ -56,12 +56,12 @@ export function grammarTerms(wording: ExplainWording): Term[] {
       ...plainTerm('value', name, [wording.builtInSchema(tables.join(', '))], [`databases.<name>.schema: ${name}`]),
       right: `schema: |\n  ${sql.replace(/\n+/g, '\n  ')}`,
     })),
-    plainTerm('value', 'later', [wording.later], lasting),
+    plainTerm('value', 'later', [wording.later], delayPaths),
     ...Object.entries(wording.selectors).map(([name, text]) => plainTerm('word', name, [text])),
   ];
 }
 
-function termsOfKey(key: GrammarKey, wording: ExplainWording): Term[] {
+function buildKeyTerms(key: GrammarKey, wording: ExplainWording): Term[] {
   const { name, parents, innerKeys } = key;
   const owners = parents.map((path) => path.findLast((part) => !part.startsWith('<')) ?? '');
   const isInStep = owners.includes('steps');
@@ -73,13 +73,13 @@ function termsOfKey(key: GrammarKey, wording: ExplainWording): Term[] {
   }
   if (owners.includes('fault') && FAULT_KINDS.some((kind) => kind === name))
     return [plainTerm('fault', name, [], places)];
-  if (owners.includes('processes') && knobNames.includes(name)) return [plainTerm('knob', name, [], places)];
-  const text = textOf(key, owners, wording);
+  if (owners.includes('processes') && optionNames.includes(name)) return [plainTerm('knob', name, [], places)];
+  const text = describeKey(key, owners, wording);
   const paragraphs = [text, ...(innerKeys.length > 0 ? [wording.innerKeys(innerKeys.join(', '))] : [])];
   const values = [...key.values, ...(unlistedValues[`${owners[0]}.${name}`] ?? [])];
   return [
     {
-      ...plainTerm(isInStep && stepWords.includes(name) ? 'step' : 'key', name, paragraphs, places),
+      ...plainTerm(isInStep && stepTypes.includes(name) ? 'step' : 'key', name, paragraphs, places),
       otherNames: key.aliases,
       right: isInStep ? (stepExamples[name] ?? null) : null,
     },
@@ -97,7 +97,7 @@ function termsOfKey(key: GrammarKey, wording: ExplainWording): Term[] {
 }
 
 /** Returns a key's description, falling back to the grammar's English text if there is no translation. */
-function textOf({ name, description }: GrammarKey, owners: readonly string[], { keys }: ExplainWording): string {
+function describeKey({ name, description }: GrammarKey, owners: readonly string[], { keys }: ExplainWording): string {
   // A mapping that appears under several keys uses the first one that has a description.
   const candidates = [...owners, ...owners.flatMap((owner) => sharesKeysWith[owner] ?? [])];
   const [text] = candidates.flatMap((owner) => keys[owner === '' ? name : `${owner}.${name}`] ?? []);
@@ -106,7 +106,9 @@ function textOf({ name, description }: GrammarKey, owners: readonly string[], { 
 
 function operationTerm(name: string, places: readonly string[], wording: ExplainWording): Term {
   const text = wording.operations[name] ?? '';
-  const senders = programs.filter((program) => operationsOf(program).includes(name)).map((program) => program.name);
+  const senders = programs
+    .filter((program) => programOperations(program).includes(name))
+    .map((program) => program.name);
   if (senders.length === 0) return plainTerm('operation', name, [text], places);
   return plainTerm(
     'operation',

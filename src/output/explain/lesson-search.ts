@@ -10,7 +10,7 @@ export interface SearchedLesson {
 }
 
 /** Collects a lesson's searchable text in both languages, excluding wrong quiz answers. */
-export function textsOf({ title, teaches, branches }: Scenario): string[] {
+export function collectLessonTexts({ title, teaches, branches }: Scenario): string[] {
   const texts: (LocalText | null | undefined)[] = [
     title,
     teaches,
@@ -29,9 +29,9 @@ export function textsOf({ title, teaches, branches }: Scenario): string[] {
  */
 export function searchLessons(query: string, lessons: readonly SearchedLesson[]): string[] {
   const terms = LANGUAGES.flatMap((language) => findTerms(query, language));
-  const phrases = [query, ...terms.map(({ displayName }) => displayName)].map(stemsOf).filter(({ length }) => length);
+  const phrases = [query, ...terms.map(({ displayName }) => displayName)].map(stemWords).filter(({ length }) => length);
   const matches = (text: string) => {
-    const words = ` ${wordsOf(text).join(' ')}`;
+    const words = ` ${splitWords(text).join(' ')}`;
     return phrases.some((stems) => stems.every((stem) => words.includes(` ${stem}`)));
   };
   return lessons
@@ -46,7 +46,7 @@ export function searchLessons(query: string, lessons: readonly SearchedLesson[])
     .map(({ id }) => id);
 }
 
-function wordsOf(text: string): readonly string[] {
+function splitWords(text: string): readonly string[] {
   return (
     text
       .toLowerCase()
@@ -57,6 +57,6 @@ function wordsOf(text: string): readonly string[] {
 
 const stemAndEnding = new RegExp(`^(.{4,}?)(?:${wordEndings.en}|${wordEndings.ru})$`, 'u');
 
-function stemsOf(phrase: string): readonly string[] {
-  return wordsOf(phrase).map((word) => stemAndEnding.exec(word)?.[1] ?? word);
+function stemWords(phrase: string): readonly string[] {
+  return splitWords(phrase).map((word) => stemAndEnding.exec(word)?.[1] ?? word);
 }

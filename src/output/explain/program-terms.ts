@@ -1,12 +1,14 @@
 import type { Language } from '../../common/model/text.js';
-import type { Knob } from '../../simulator/programs/knob.js';
+import type { ProgramOption } from '../../simulator/programs/knob.js';
 import { programs } from '../../simulator/programs/registry.js';
 import { wordings } from '../wording/wordings.js';
 import { plainTerm, type Term } from './term.js';
 
 /** The terms for programs and their options. */
 export function programTerms(language: Language): readonly Term[] {
-  const knobs = new Map(programs.flatMap((program) => program.knobs.map((knob) => [knob.name, knob] as const)));
+  const programOptions = new Map(
+    programs.flatMap((program) => program.programOptions.map((option) => [option.name, option] as const)),
+  );
   return [
     ...programs.map(({ name, summary, variants }) =>
       plainTerm(
@@ -22,12 +24,14 @@ export function programTerms(language: Language): readonly Term[] {
         [`processes.<name>.program: ${name}`],
       ),
     ),
-    ...[...knobs.values()].map((knob) => plainTerm('knob', knob.name, knobTexts(knob, language))),
+    ...[...programOptions.values()].map((option) => plainTerm('knob', option.name, describeOption(option, language))),
   ];
 }
 
-function knobTexts({ name, summary, range }: Knob, language: Language): string[] {
-  const users = programs.filter(({ knobs }) => knobs.some((knob) => knob.name === name)).map((program) => program.name);
+function describeOption({ name, summary, range }: ProgramOption, language: Language): string[] {
+  const users = programs
+    .filter(({ programOptions }) => programOptions.some((option) => option.name === name))
+    .map((program) => program.name);
   const words = range.kind === 'words' ? Object.entries(range.words) : [];
   return [
     `${users.join(', ')}: ${summary[language]}.`,
@@ -42,7 +46,7 @@ export function programValueTerms(language: Language): readonly Term[] {
       const text = `${program.name}: ${summary[language]}${correct ? '' : ` (${wordings[language].wrongOnPurpose})`}.`;
       return plainTerm('variant', name, [text], [`processes.<name>.variant: ${name}`]);
     }),
-    ...program.knobs.flatMap(({ name, summary, range }) =>
+    ...program.programOptions.flatMap(({ name, summary, range }) =>
       Object.entries(range.kind === 'words' ? range.words : {}).map(([word, meaning]) =>
         plainTerm(
           'value',

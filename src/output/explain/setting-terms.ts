@@ -18,14 +18,14 @@ const parentsOfSettings: readonly (readonly [Settings, readonly string[]])[] = [
 /** The terms for Kafka settings and their values. If a setting is not simulated, its entry explains why. */
 export function settingTerms(language: Language): Term[] {
   return parentsOfSettings.flatMap(([{ of, known, notSimulated }, parents]) => [
-    ...Object.entries(known).flatMap(([name, setting]) => termsOfSetting(name, setting, parents, language)),
+    ...Object.entries(known).flatMap(([name, setting]) => buildSettingTerms(name, setting, parents, language)),
     ...Object.entries(notSimulated).map(([name, reason]) =>
       plainTerm('setting', name, [`${of}: ${whyNotSimulated(name, null, reason, language)}`]),
     ),
   ]);
 }
 
-function termsOfSetting(name: string, setting: Setting, parents: readonly string[], language: Language): Term[] {
+function buildSettingTerms(name: string, setting: Setting, parents: readonly string[], language: Language): Term[] {
   const wording = explainWordings[language];
   const text = wording.settings[name] ?? '';
   const places = (value: string) => parents.map((parent) => `${parent}: {${name}: ${value}}`);

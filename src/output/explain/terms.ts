@@ -89,9 +89,11 @@ function createTerms(language: Language): readonly Term[] {
 export function findTerms(input: string, language: Language): readonly Term[] {
   const wanted = normalizeName(input);
   const names = new Set(
-    LANGUAGES.flatMap((each) => termsIn(each).flatMap((term) => (namesOf(term).includes(wanted) ? [term.name] : []))),
+    LANGUAGES.flatMap((each) =>
+      termsIn(each).flatMap((term) => (searchNames(term).includes(wanted) ? [term.name] : [])),
+    ),
   );
-  if (names.size === 0) names.add(termWrittenAs(wanted));
+  if (names.size === 0) names.add(resolveWordForm(wanted));
   return termsIn(language).filter(({ name }) => names.has(name));
 }
 
@@ -99,7 +101,7 @@ export function findTerms(input: string, language: Language): readonly Term[] {
  * Resolves an inflected form, such as a plural or a Russian case, to the term's name. Returns `wanted` if nothing
  * matches.
  */
-function termWrittenAs(wanted: string): string {
+function resolveWordForm(wanted: string): string {
   const [mention] = [wanted, wanted.replaceAll('-', ' ')]
     .flatMap((text) => LANGUAGES.flatMap((language) => termsInSentence(text, language)))
     .filter(({ start, end }) => end - start === wanted.length);
@@ -108,10 +110,10 @@ function termWrittenAs(wanted: string): string {
 
 /** All search names in `language`, normalized. */
 export function knownNames(language: Language): readonly string[] {
-  return [...new Set(termsIn(language).flatMap(namesOf))];
+  return [...new Set(termsIn(language).flatMap(searchNames))];
 }
 
-function namesOf({ name, displayName, otherNames }: Term): readonly string[] {
+function searchNames({ name, displayName, otherNames }: Term): readonly string[] {
   return [name, displayName, ...otherNames].map(normalizeName);
 }
 

@@ -42,19 +42,19 @@ const synonyms: Readonly<Record<string, readonly string[]>> = {
  * The terms for `verify` outcomes and schedule kinds. They can also be found by their report labels, in both languages.
  */
 export function verifyTerms({ verify }: ExplainWording): Term[] {
-  const termsOf = (kind: TermKind, texts: Texts, inReports: readonly Texts[]) =>
+  const buildTerms = (kind: TermKind, texts: Texts, inReports: readonly Texts[]) =>
     Object.entries(texts).map(([name, text]) => ({
       ...plainTerm(kind, outcomeAliases.get(name) ?? name, [text]),
       otherNames: [...inReports.flatMap((names) => names[name] ?? []), ...(synonyms[name] ?? [])],
       shownBy: lessons[name] ?? null,
     }));
   return [
-    ...termsOf('word', verify.concepts, []),
-    ...termsOf('verify-outcome', verify.outcomes, [en.names, ru.names]),
-    ...termsOf('verify-schedule', verify.schedules, [en.kinds, ru.kinds]),
+    ...buildTerms('word', verify.concepts, []),
+    ...buildTerms('verify-outcome', verify.outcomes, [en.names, ru.names]),
+    ...buildTerms('verify-schedule', verify.schedules, [en.kinds, ru.kinds]),
   ];
 }
 
-export function isOfVerify({ kind }: Term): boolean {
+export function isVerifyTerm({ kind }: Term): boolean {
   return kind === 'verify-outcome' || kind === 'verify-schedule';
 }

@@ -28,7 +28,7 @@ const definitions = traceSchema.definitions as Readonly<Record<string, Schema>>;
 
 export function firstMismatch(value: unknown, schema = traceSchema as Schema, path = ''): Mismatch | null {
   if (schema.$ref) return firstMismatch(value, definitions[schema.$ref.replace('#/definitions/', '')], path);
-  if (!fits(value, schema)) return { path, isMissing: false };
+  if (!matchesSchema(value, schema)) return { path, isMissing: false };
   if (typeof value !== 'object' || value === null) return null;
   const missing = schema.required?.find((key) => !Object.hasOwn(value, key));
   if (missing) return { path: `${path}.${missing}`, isMissing: true };
@@ -46,7 +46,7 @@ function childSchema({ items, properties, additionalProperties }: Schema, key: s
   return typeof additionalProperties === 'object' ? additionalProperties : undefined;
 }
 
-function fits(value: unknown, schema: Schema): boolean {
+function matchesSchema(value: unknown, schema: Schema): boolean {
   const { type, minimum = -Infinity, maximum = Infinity } = schema;
   if (type && !(typeof type === 'string' ? [type] : type).some((name) => hasType(value, name))) return false;
   if ('const' in schema && value !== schema.const) return false;

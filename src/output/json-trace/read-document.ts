@@ -5,7 +5,7 @@ import type { TraceDocument } from './document.js';
 import { firstMismatch, type Mismatch } from './read-document-shape.js';
 
 /** The parsed trace, or an error message. The message does not include the file name. */
-export type TraceReading = { readonly document: TraceDocument } | { readonly problem: LocalText };
+export type TraceReadResult = { readonly document: TraceDocument } | { readonly problem: LocalText };
 
 const command = 'inbox-sim run <scenario> --format json --out trace.json';
 const megabytes = limits.traceBytes / 1024 / 1024;
@@ -48,7 +48,7 @@ export function traceSizeProblem(bytes: number): LocalText | null {
 }
 
 /** Reads a stored trace of any release. Pass a file as bytes: `>` in Windows PowerShell writes UTF-16. */
-export function readTraceDocument(content: Uint8Array | string): TraceReading {
+export function readTraceDocument(content: Uint8Array | string): TraceReadResult {
   if (traceSizeProblem(content.length)) return { problem: problems.tooLarge };
   // `trim` also removes a BOM.
   const text = (typeof content === 'string' ? content : decodeText(content))?.trim();

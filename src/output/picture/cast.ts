@@ -1,15 +1,15 @@
 import { isKafkaOperation, type Operation } from '../../common/model/names.js';
-import type { CastMember, Message, Moment, Picture } from './picture.js';
+import type { Message, Moment, Picture, PictureNode } from './picture.js';
 
 export const brokerId = ':kafka';
-export const outsideId = ':outside';
+export const externalSystemId = ':outside';
 
 export function databaseId(name: string): string {
   return `db:${name}`;
 }
 
 export function serverOf(operation: Operation, database: string): string {
-  if (operation === 'effect') return outsideId;
+  if (operation === 'effect') return externalSystemId;
   return isKafkaOperation(operation) ? brokerId : databaseId(database);
 }
 
@@ -25,7 +25,7 @@ export function isLocalCall({ operation }: Message): boolean {
  * Returns the participants and servers, except databases that the run never queries or changes. A replica and its
  * primary are kept together.
  */
-export function activeCast({ cast, moments }: Picture): CastMember[] {
+export function activeNodes({ cast, moments }: Picture): PictureNode[] {
   // The request that stopped the run may have gone to any database.
   if (moments.some(({ stopped }) => stopped)) return [...cast];
   const used = new Set(
@@ -43,7 +43,7 @@ export function activeCast({ cast, moments }: Picture): CastMember[] {
 }
 
 /** The ids of the primary and the replica, if the replica applies a commit in this moment. */
-export function replicationOf(
+export function findReplication(
   { cast }: Pick<Picture, 'cast'>,
   moment: Moment | undefined,
 ): { from: string; to: string } | null {

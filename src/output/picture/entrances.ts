@@ -1,12 +1,12 @@
 import { LANGUAGES, type LocalText } from '../../common/model/text.js';
-import { brokerId, databaseId, replicationOf } from './cast.js';
-import type { CastMember, Moment, Picture, PictureChange } from './picture.js';
+import { brokerId, databaseId, findReplication } from './cast.js';
+import type { Moment, Picture, PictureChange, PictureNode } from './picture.js';
 
 /**
  * Maps each participant or server that a lesson introduces to the moment at which it first appears. Nodes without an
  * entry are visible from the start, as are all nodes in a run without author remarks.
  */
-export function entrancesOf(picture: Picture): Map<string, number> {
+export function findFirstAppearances(picture: Picture): Map<string, number> {
   const { cast, moments } = picture;
   if (!moments.some(({ say }) => say)) return new Map();
   const entrances = cast.flatMap((member): [string, number][] => {
@@ -20,23 +20,23 @@ export function entrancesOf(picture: Picture): Map<string, number> {
   return new Map(entrances.filter(([, at]) => at > first));
 }
 
-function storeOf(change: PictureChange): string[] {
+function changedServerIds(change: PictureChange): string[] {
   if (change.kind === 'row') return [databaseId(change.database)];
   return change.kind === 'record' ? [brokerId] : [];
 }
 
-function isNeeded(picture: Picture, moment: Moment, member: CastMember): boolean {
+function isNeeded(picture: Picture, moment: Moment, member: PictureNode): boolean {
   const { actor, message, changes, text, notes = [], say, question } = moment;
-  const involved = [actor, message?.to, replicationOf(picture, moment)?.from, ...changes.flatMap(storeOf)];
+  const involved = [actor, message?.to, findReplication(picture, moment)?.from, ...changes.flatMap(changedServerIds)];
   if (involved.includes(member.id)) return true;
-  return [text, ...notes, say, question?.text].some((each) => each && mentions(each, namesOf(member)));
+  return [text, ...notes, say, question?.text].some((each) => each && mentions(each, mentionNames(member)));
 }
 
 /**
  * Returns the names by which a text can mention a node. A database often shares its service's name, so its table names
  * are used instead.
  */
-function namesOf(member: CastMember): string[] {
+function mentionNames(member: PictureNode): string[] {
   if (member.kind === 'database') return member.tables.map(({ name }) => name);
   return [member.kind === 'broker' ? 'Kafka' : member.name];
 }

@@ -1,15 +1,15 @@
 import type { Moment } from './picture.js';
 
 /** Finds the moments that must not be drawn as successes: each invariant violation, and the outcome that follows it. */
-export function harmfulMoments(moments: readonly Moment[]): Set<Moment> {
-  const harmful = new Set<Moment>();
-  const culprits = new Set<string | null>();
+export function findViolatingMoments(moments: readonly Moment[]): Set<Moment> {
+  const violating = new Set<Moment>();
+  const violators = new Set<string | null>();
   for (const moment of moments) {
     const { actor, breaches, message, outcome } = moment;
-    if (message?.operation === 'fetch') culprits.delete(actor);
+    if (message?.operation === 'fetch') violators.delete(actor);
     const isCause = breaches?.some(({ step }) => step === moment.step);
-    if (isCause) culprits.add(actor);
-    if ((outcome && culprits.delete(actor)) || isCause) harmful.add(moment);
+    if (isCause) violators.add(actor);
+    if ((outcome && violators.delete(actor)) || isCause) violating.add(moment);
   }
-  return harmful;
+  return violating;
 }

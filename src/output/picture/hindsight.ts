@@ -4,7 +4,7 @@ import type { Picture } from './picture.js';
  * Moves each deferred violation back to the moment that caused it. Use this when the reader has no questions left to
  * answer.
  */
-export function inHindsight(picture: Picture): Picture {
+export function revealDeferredViolations(picture: Picture): Picture {
   const breaches = picture.moments.flatMap(
     (moment, index) => moment.breaches?.map((breach) => ({ index, breach })) ?? [],
   );
@@ -22,6 +22,6 @@ export function inHindsight(picture: Picture): Picture {
  * Returns the 1-based number of the last moment that reports a violation deferred until a question, or 0 if there is
  * none.
  */
-export function lastLateBreach({ moments }: Picture): number {
+export function lastDeferredViolation({ moments }: Picture): number {
   return moments.findLastIndex(({ breaches }) => breaches?.some(({ earlier }) => earlier)) + 1;
 }

@@ -13,7 +13,7 @@ export interface Picture {
   /** What the variant that ran does; null without variants. */
   readonly variantSummary: LocalText | null;
   /** The participants and servers in data flow order: producers, then the broker, then consumers. */
-  readonly cast: readonly CastMember[];
+  readonly cast: readonly PictureNode[];
   /** The changes that turn an empty world into the state before the first step. */
   readonly initial: readonly PictureChange[];
   readonly steps: readonly { readonly index: number; readonly heading: LocalText }[];
@@ -42,7 +42,7 @@ export interface PictureTerm {
  * A participant or server in a picture. A participant's id is its name. Server ids are `:kafka`, `:outside` and
  * `db:<name>`.
  */
-export type CastMember = { readonly id: string; readonly name: string } & (
+export type PictureNode = { readonly id: string; readonly name: string } & (
   | {
       readonly kind: 'participant';
       readonly role: 'producer' | 'relay' | 'consumer' | 'client' | 'service';
@@ -93,11 +93,11 @@ export interface Moment {
   /** Whether the run stopped here. A request that was in flight gets no moment. */
   readonly stopped?: boolean;
   /** The invariants that this moment permanently violates. */
-  readonly breaches?: readonly PictureBreach[];
+  readonly breaches?: readonly PictureViolation[];
   readonly changes: readonly PictureChange[];
 }
 
-export interface PictureBreach {
+export interface PictureViolation {
   readonly invariant: string;
   /**
    * The step that violated the invariant. A lost event is reported later if it would reveal the answer to an upcoming
@@ -107,7 +107,7 @@ export interface PictureBreach {
   /** A short description of the violation. */
   readonly text: LocalText;
   readonly evidence: readonly LocalText[];
-  readonly subjects: readonly BreachSubject[];
+  readonly subjects: readonly ViolationSubject[];
   /**
    * Present if reporting was deferred until a question: the 1-based moment that caused the violation, and the evidence
    * to show there.
@@ -115,7 +115,7 @@ export interface PictureBreach {
   readonly earlier?: { readonly at: number; readonly evidence: readonly LocalText[] };
 }
 
-export type BreachSubject =
+export type ViolationSubject =
   | { readonly kind: 'row'; readonly database: string; readonly table: string; readonly row: Row }
   | ({ readonly kind: 'record'; readonly offset: number } & AtPartition)
   /** `index` is the 0-based position among the run's external calls. */

@@ -1,7 +1,7 @@
 import { OffsetLog } from '../../common/model/offset-log.js';
 import type { PictureChange, PictureMarker, PictureRecord, PictureReplicas } from './picture.js';
 
-export interface Pin {
+export interface OffsetPointer {
   readonly offset: number;
   readonly before: number | null;
   readonly at: number;
@@ -12,18 +12,18 @@ export type SceneRecord = PictureRecord & { readonly at: number };
 /** One partition of a scene. Every `at` is the moment of the last change. */
 export class ScenePartition extends OffsetLog<SceneRecord> {
   /** Committed offsets, keyed by group. */
-  readonly committed = new Map<string, Pin>();
+  readonly committed = new Map<string, OffsetPointer>();
   /** Offsets in open transactions, keyed by group. */
-  readonly pending = new Map<string, Pin & { readonly transaction: string }>();
+  readonly pending = new Map<string, OffsetPointer & { readonly transaction: string }>();
   /** Read positions, keyed by consumer. */
-  readonly positions = new Map<string, Pin>();
+  readonly positions = new Map<string, OffsetPointer>();
   /** Transaction markers, keyed by offset, oldest first. */
   readonly markers = new Map<number, PictureMarker & { readonly at: number }>();
   /** Entries removed by compaction, keyed by offset. `record` is undefined for a transaction marker. */
   readonly compacted = new Map<number, { readonly record: SceneRecord | undefined; readonly at: number }>();
   /** Records lost in a leader change, keyed by offset. Each is kept until its offset is reused. */
   readonly lost = new Map<number, SceneRecord>();
-  lastStable: Pin | undefined;
+  lastStable: OffsetPointer | undefined;
   replicas: (PictureReplicas & { readonly at: number }) | undefined;
 
   constructor(
@@ -80,16 +80,16 @@ export class ScenePartition extends OffsetLog<SceneRecord> {
         this.replicas = { ...change, at };
         break;
       case 'last-stable':
-        this.lastStable = moved(this.lastStable, change.offset, at);
+        this.lastStable = updatedPointer(this.lastStable, change.offset, at);
         break;
       case 'pending':
         this.pending.set(change.group, { ...change, before: null, at });
         break;
       case 'committed':
-        movePin(this.committed, change.group, change.offset, at);
+        movePointer(this.committed, change.group, change.offset, at);
         break;
       case 'position':
-        movePin(this.positions, change.consumer, change.offset, at);
+        movePointer(this.positions, change.consumer, change.offset, at);
         break;
       default:
         change satisfies never;
@@ -102,13 +102,17 @@ export class ScenePartition extends OffsetLog<SceneRecord> {
   }
 }
 
-function moved(pin: Pin | undefined, offset: number | null, at: number): Pin | undefined {
+function updatedPointer(
+  pointer: OffsetPointer | undefined,
+  offset: number | null,
+  at: number,
+): OffsetPointer | undefined {
   if (offset === null) return undefined;
-  return offset === pin?.offset ? pin : { offset, before: pin?.offset ?? null, at };
+  return offset === pointer?.offset ? pointer : { offset, before: pointer?.offset ?? null, at };
 }
 
-function movePin(pins: Map<string, Pin>, owner: string, offset: number | null, at: number): void {
-  const pin = moved(pins.get(owner), offset, at);
-  if (pin) pins.set(owner, pin);
-  else pins.delete(owner);
+function movePointer(pointers: Map<string, OffsetPointer>, owner: string, offset: number | null, at: number): void {
+  const pointer = updatedPointer(pointers.get(owner), offset, at);
+  if (pointer) pointers.set(owner, pointer);
+  else pointers.delete(owner);
 }

@@ -7,9 +7,9 @@ import type {
   Moment,
   ParticipantState,
   Picture,
-  PictureBreach,
   PictureChange,
   PictureRowChange,
+  PictureViolation,
 } from './picture.js';
 import { ScenePartition } from './scene-partition.js';
 
@@ -29,7 +29,7 @@ export interface SceneTable {
   readonly rows: SceneRow[];
   readonly deleted: SceneRow[];
   /** Violations, keyed by row id. */
-  readonly breaches: Map<number, PictureBreach>;
+  readonly breaches: Map<number, PictureViolation>;
 }
 
 export interface SceneTransaction {
@@ -68,9 +68,9 @@ export interface Scene {
   readonly memory: Map<string, Moment>;
   /** The statements that wait for a lock, by message id. */
   readonly waits: Map<number, { readonly actor: string; readonly message: Message }>;
-  readonly breaches: PictureBreach[];
+  readonly breaches: PictureViolation[];
   /** The moment that caused each violation. */
-  readonly brokenAt: Map<PictureBreach, number>;
+  readonly brokenAt: Map<PictureViolation, number>;
 }
 
 /** The state after the first `at` moments. */
@@ -96,7 +96,7 @@ export function sceneAt(picture: Picture, at: number): Scene {
     brokenAt: new Map(),
   };
   for (const member of picture.cast) {
-    if (member.kind === 'database') for (const { name } of member.tables) tableOf(scene, member.name, name);
+    if (member.kind === 'database') for (const { name } of member.tables) getOrAddTable(scene, member.name, name);
   }
   for (const change of picture.initial) applyChange(scene, change);
   for (const moment of picture.moments.slice(0, Math.max(0, at))) advance(scene, moment);
@@ -121,16 +121,16 @@ export function advance(scene: Scene, moment: Moment): void {
     );
     holder?.locks.push(locks);
   }
-  for (const breach of moment.breaches ?? []) addBreach(scene, breach);
+  for (const breach of moment.breaches ?? []) addViolation(scene, breach);
 }
 
 /** Records a violation. An affected row stays highlighted after later updates. */
-function addBreach(scene: Scene, breach: PictureBreach): void {
+function addViolation(scene: Scene, breach: PictureViolation): void {
   scene.breaches.push(breach);
   scene.brokenAt.set(breach, breach.earlier?.at ?? scene.at);
   for (const subject of breach.subjects) {
     if (subject.kind !== 'row') continue;
-    const { rows, breaches } = tableOf(scene, subject.database, subject.table);
+    const { rows, breaches } = getOrAddTable(scene, subject.database, subject.table);
     for (const { id, values } of rows) if (isSameRow(values, subject.row)) breaches.set(id, breach);
   }
 }
@@ -139,7 +139,7 @@ export function isSameRow(left: Row | null, right: Row | null): boolean {
   return left !== null && left.length === right?.length && left.every((value, index) => value === right[index]);
 }
 
-export function tableOf({ tables }: Scene, database: string, name: string): SceneTable {
+export function getOrAddTable({ tables }: Scene, database: string, name: string): SceneTable {
   let table = tables.find((other) => other.database === database && other.name === name);
   if (!table) {
     table = { database, name, rows: [], deleted: [], breaches: new Map() };
@@ -148,7 +148,7 @@ export function tableOf({ tables }: Scene, database: string, name: string): Scen
   return table;
 }
 
-function partitionOf({ partitions }: Scene, topic: string, partition: number): ScenePartition {
+function getOrAddPartition({ partitions }: Scene, topic: string, partition: number): ScenePartition {
   let log = partitions.find((other) => other.partition === partition && other.topic === topic);
   if (!log) {
     log = new ScenePartition(topic, partition);
@@ -160,7 +160,7 @@ function partitionOf({ partitions }: Scene, topic: string, partition: number): S
 function applyChange(scene: Scene, change: PictureChange): void {
   switch (change.kind) {
     case 'row':
-      changeRow(tableOf(scene, change.database, change.table), change, scene.at);
+      changeRow(getOrAddTable(scene, change.database, change.table), change, scene.at);
       break;
     case 'transaction': {
       const { database, session, rows } = change;
@@ -171,7 +171,7 @@ function applyChange(scene: Scene, change: PictureChange): void {
       break;
     }
     case 'partitions':
-      for (let partition = 0; partition < change.count; partition++) partitionOf(scene, change.topic, partition);
+      for (let partition = 0; partition < change.count; partition++) getOrAddPartition(scene, change.topic, partition);
       break;
     case 'assignment':
     case 'paused': {
@@ -202,7 +202,7 @@ function applyChange(scene: Scene, change: PictureChange): void {
       scene.elapsed = change.elapsed;
       break;
     default:
-      partitionOf(scene, change.topic, change.partition).apply(change, scene.at);
+      getOrAddPartition(scene, change.topic, change.partition).apply(change, scene.at);
   }
 }
 

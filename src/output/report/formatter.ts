@@ -3,7 +3,7 @@ import { type PartitionPlace, type PlaceForm, partitionText, recordText } from '
 import type { Language } from '../../common/model/text.js';
 import { excerpt } from '../../common/text/excerpt.js';
 import { hanging, packItems, paragraph } from '../../common/text/layout.js';
-import { type ColourLevel, type Paint, paintFor } from '../../common/text/paint.js';
+import { type ColorLevel, type Paint, paintFor } from '../../common/text/paint.js';
 import { type GridRow, grid } from '../../common/text/table.js';
 import { visible } from '../../common/text/visible.js';
 import type { StoryWording } from '../wording/en/story.js';
@@ -14,7 +14,7 @@ export type TableChoice = 'all' | 'changed' | 'none';
 
 export interface TextOptions {
   readonly columns: number;
-  readonly color: ColourLevel;
+  readonly color: ColorLevel;
   readonly tables: TableChoice;
   /** Shows the SQL that programs send. */
   readonly sql?: boolean | undefined;

@@ -3,8 +3,8 @@ import { overallVerdict } from '../../simulator/engine/run.js';
 import type { BranchDocument, TraceDocument } from '../json-trace/document.js';
 import { branchDocument } from '../stored/trace-document.js';
 import { wordings } from '../wording/wordings.js';
-import { ownProcesses, programSummaries } from './findings/own-program.js';
-import { pictureOf } from './picture/picture.js';
+import { externalHandlerProcesses, programSummaries } from './findings/own-program.js';
+import { buildPicture } from './picture/picture.js';
 import type { Report } from './report.js';
 
 /** The JSON trace, indented so that its diffs are readable. */
@@ -17,9 +17,9 @@ export function traceDocument(report: Report): TraceDocument {
   const { scenario, runs, options } = report;
   const [first, ...others] = runs.map((run) => ({
     ...branchDocument(run, options.lang, wordings[options.lang].programFailure),
-    ...(ownProcesses(run.world).length > 0 && { programs: programSummaries(run) }),
+    ...(externalHandlerProcesses(run.world).length > 0 && { programs: programSummaries(run) }),
     verdict: run.verdict,
-    ...(run.sessions && { picture: pictureOf(report, run, run.sessions) }),
+    ...(run.sessions && { picture: buildPicture(report, run, run.sessions) }),
   }));
   return {
     format: 'inbox-sim/trace',

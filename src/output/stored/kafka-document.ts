@@ -45,7 +45,7 @@ export function kafkaFinal(world: WorldState): KafkaFinalDocument {
     return (group ? topicsOf(group) : []).map((topic) => ({
       process,
       topic,
-      partitions: world.pausedOf(process, topic),
+      partitions: world.pausedPartitions(process, topic),
     }));
   });
   return withoutEmpty({

@@ -7,17 +7,17 @@ import { storedWords } from './words/en.js';
 
 /** The result of `runScenario`. Users snapshot its enumerable properties, so every other one goes into `hidden`. */
 export function storedResult<Hidden extends object>(
-  played: Played,
+  executed: Played,
   runs: readonly Run[],
   variant: string | null,
   hidden: Hidden,
 ) {
   const result = {
-    id: played.scenario.id,
+    id: executed.scenario.id,
     variant,
     verdict: overallVerdict(runs),
     problems: runFindings(runs, storedWords, storedLimits).map(({ text }) => text),
-    text: renderSnapshot(played, runs),
+    text: renderSnapshot(executed, runs),
     ...hidden,
   };
   for (const key of Object.keys(hidden)) Object.defineProperty(result, key, { enumerable: false });

@@ -5,10 +5,10 @@ import type { Row, TableInfo } from '../../common/model/sql.js';
 import type { Language } from '../../common/model/text.js';
 import type { Run } from '../../simulator/engine/run.js';
 import type { OperationDone } from '../../simulator/trace/event.js';
-import { runsOwnProgram } from '../../simulator/trace/own-program.js';
-import { parkedRecords } from '../../simulator/trace/parked-records.js';
+import { runsExternalHandler } from '../../simulator/trace/own-program.js';
+import { deadLetteredRecords } from '../../simulator/trace/parked-records.js';
 import type { ProgramFailed } from '../../simulator/trace/program-event.js';
-import { eventsOf, type StepEvents, stepsOf } from '../../simulator/trace/steps.js';
+import { eventsOf, groupBySteps, type StepEvents } from '../../simulator/trace/steps.js';
 import { topicsOf } from '../../simulator/trace/world-event.js';
 import type { WorldState } from '../../simulator/trace/world-state.js';
 import type {
@@ -38,7 +38,7 @@ export function branchDocument(
   const wording = { ...traceWords[language], programFailure };
   return {
     branch: run.branch.name,
-    steps: stepsOf(run.trace).map((step) => stepDocument(step, run.world, language)),
+    steps: groupBySteps(run.trace).map((step) => stepDocument(step, run.world, language)),
     final: finalDocument(run),
     invariants: run.invariants.map(({ name, verdict, announced, evidence }) => ({
       name,
@@ -66,7 +66,7 @@ export function stepDocument({ began, events }: StepEvents, world: WorldState, l
       ...record,
       process,
       outcome,
-      ...(reason && runsOwnProgram(process, world) && { reason }),
+      ...(reason && runsExternalHandler(process, world) && { reason }),
     })),
     changes: changesDocument(events, world),
   };
@@ -86,7 +86,7 @@ function operationDocument(event: OperationDone, world: WorldState): OperationDo
     blockedBy: blockedBy ?? null,
     resumed: resumed ?? null,
     result: resultDocument(event),
-    ...(event.sql && runsOwnProgram(actor, world) && { sql: { text: event.sql.text, values: event.sql.values } }),
+    ...(event.sql && runsExternalHandler(actor, world) && { sql: { text: event.sql.text, values: event.sql.values } }),
     ...(event.writes ? { writes: event.writes } : {}),
     ...(event.reads ? { reads: event.reads } : {}),
   };
@@ -101,7 +101,7 @@ function replicaDocuments(world: WorldState): NonNullable<FinalDocument['replica
 
 function parkedDocuments(world: WorldState): NonNullable<FinalDocument['parked']> {
   const place = ({ topic, partition, offset }: LogRecord) => ({ topic, partition, offset });
-  return parkedRecords(world).map(({ group, event, record, copy }) => ({
+  return deadLetteredRecords(world).map(({ group, event, record, copy }) => ({
     group,
     ...place(record),
     event,

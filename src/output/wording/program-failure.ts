@@ -4,27 +4,27 @@ import { toOneLine } from '../../common/model/text.js';
 import type { ProgramFailed, ProgramProblem } from '../../simulator/trace/program-event.js';
 import type { programReport } from './en/program-report.js';
 
-type Words = { readonly programReport: typeof programReport };
+type Messages = { readonly programReport: typeof programReport };
 
 /** Explains why an external handler cannot continue, and how to fix it. The caller must escape the text. */
 export function programFailureText(
   failed: Pick<ProgramFailed, 'problem' | 'log' | 'missingTable' | 'answers'>,
-  { programReport: texts }: Words,
+  { programReport: texts }: Messages,
 ): string {
   const { problem, log, missingTable, answers = 0 } = failed;
   // The handler responded before, so unflushed output is not the cause.
   if (problem.kind === 'silent' && answers > 0) return texts.fellSilent(formatDuration(problem.milliseconds));
   const givesUp = problem.kind === 'exited' || problem.kind === 'silent' || problem.kind === 'garbage';
-  const isKafka = log.some((line) => wantsBroker.test(line));
+  const isKafka = log.some((line) => noBrokerPattern.test(line));
   const cause = isKafka ? texts.wantsBroker : missingTable && texts.missingTable(missingTable);
   return [problemText(problem, texts), ...(givesUp && cause ? [cause] : [])].join(' ');
 }
 
 /** Matches what Kafka clients log when a broker is unreachable or not configured. */
-const wantsBroker =
+const noBrokerPattern =
   /NoBrokersAvailable|KafkaJS|rdkafka|kafka[\w.]*(?:error|exception)|kafka: |kafka_\w+|bootstrap.servers?|\bbrokers?\b|:9092\b/i;
 
-function problemText(problem: ProgramProblem, texts: Words['programReport']): string {
+function problemText(problem: ProgramProblem, texts: Messages['programReport']): string {
   switch (problem.kind) {
     case 'exited': {
       const { code, signal } = problem;

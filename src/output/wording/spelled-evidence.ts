@@ -7,7 +7,7 @@ import { type EvidenceSentences, evidenceSentences } from '../../simulator/invar
  * Returns evidence messages with human-readable record and partition names. The raw arguments use the stored output
  * format.
  */
-export function spelledEvidence(language: Language): EvidenceSentences {
+export function readableEvidence(language: Language): EvidenceSentences {
   const spell = ({ record, partition, ...others }: EvidenceArgs): EvidenceArgs => ({
     ...others,
     ...(record !== undefined && { record: placeText(record, language, 'inside') }),

@@ -4,7 +4,7 @@ import type { Language } from '../../common/model/text.js';
 import type { PageCourse } from '../../output/json-trace/page-data.js';
 import type { PictureEnd, PictureQuestion } from '../../output/picture/picture.js';
 import { withAnswer, withDone, withWin } from '../../simulator/course/progress.js';
-import { signatureOf } from '../../simulator/course/questions.js';
+import { questionSignature } from '../../simulator/course/questions.js';
 import { StoredProgress } from './stored-progress.js';
 
 export function rememberRead(course: PageCourse, store = new StoredProgress(course.id)): void {
@@ -15,19 +15,19 @@ export function rememberRead(course: PageCourse, store = new StoredProgress(cour
  * Records that the user won this page's challenge. Does nothing on other pages, or if the user has seen the solution.
  */
 export function rememberWin(course: PageCourse | undefined, store = course && new StoredProgress(course.id)): void {
-  if (course && recordOf(course, store).isAtStake) store?.change((progress) => withWin(progress, course.lesson));
+  if (course && challengeStatus(course, store).isAtStake) store?.change((progress) => withWin(progress, course.lesson));
 }
 
 export function rememberSolution(
   course: PageCourse | undefined,
   store = course && new StoredProgress(course.id),
 ): void {
-  if (course && recordOf(course, store).isAtStake)
+  if (course && challengeStatus(course, store).isAtStake)
     store?.change((progress) => ({ ...progress, solutions: [...(progress.solutions ?? []), course.lesson] }));
 }
 
 /** Returns the stored status of this page's challenge. `isAtStake` is true if a win would be recorded now. */
-export function recordOf(course: PageCourse | undefined, store = course && new StoredProgress(course.id)) {
+export function challengeStatus(course: PageCourse | undefined, store = course && new StoredProgress(course.id)) {
   if (!course || !store || !isChallengePage(course)) return { isWon: false, hasSeenSolution: false, isAtStake: false };
   const { wins = [], solutions = [] } = store.read();
   const [isWon, hasSeenSolution] = [wins.includes(course.lesson), solutions.includes(course.lesson)];
@@ -45,7 +45,7 @@ export function rememberAnswer(
   choice: number,
   store = new StoredProgress(course.id),
 ): void {
-  const signature = quiz && signatureOf({ ...quiz, text, right: quiz.right + 1 });
+  const signature = quiz && questionSignature({ ...quiz, text, right: quiz.right + 1 });
   const key = course.questions.find((each) => each.signature === signature)?.key;
   if (key === undefined) return;
   store.change((progress) => {
@@ -60,13 +60,13 @@ export function rememberAnswer(
  * Returns the suggested next steps. The simulator in the browser knows only the bundled course, so other lessons are
  * taken from the page's course.
  */
-export function suggestionsIn(course: PageCourse | undefined, ofRun: PictureEnd['next']): PictureEnd['next'] {
+export function courseSuggestions(course: PageCourse | undefined, ofRun: PictureEnd['next']): PictureEnd['next'] {
   if (!course) return ofRun;
-  const here = ofRun.filter((next) => !leadsOn(next));
+  const here = ofRun.filter((next) => !leavesLesson(next));
   return course.isOnPath ? [...course.next, ...here] : [...here, ...course.next];
 }
 
-function leadsOn({ lesson, variant, command }: PictureEnd['next'][number]): boolean {
+function leavesLesson({ lesson, variant, command }: PictureEnd['next'][number]): boolean {
   return lesson ? !variant : /^inbox-sim (?:list|new) /.test(command);
 }
 
@@ -118,7 +118,7 @@ export function pathLinks(course: PageCourse | undefined, lang: Language): PathL
 }
 
 /** Returns the Next button's target on the learning path or in a course's last lesson; null on any other page. */
-export function onwardLink(course: PageCourse | undefined, lang: Language) {
+export function nextLink(course: PageCourse | undefined, lang: Language) {
   const [onPath] = pathLinks(course, lang);
   if (onPath) return onPath;
   if (!course || course.lessons.at(-1)?.id !== course.lesson) return null;

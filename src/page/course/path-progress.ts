@@ -2,7 +2,7 @@
 
 import type { Language } from '../../common/model/text.js';
 import { pathWordings } from '../../output/wording/path-wordings.js';
-import { placeOnPath } from '../../simulator/course/path.js';
+import { findPathPosition } from '../../simulator/course/path.js';
 import type { PageProgress } from './stored-progress.js';
 
 const stops = [...document.querySelectorAll<HTMLElement>('.path [data-minutes]')].map((card) => ({
@@ -20,7 +20,7 @@ export function showPath(progress: PageProgress) {
   const words = pathWordings[document.documentElement.lang as Language];
   // A challenge whose solution was opened can no longer be won, so the path must not wait for it.
   const wins = [...(progress.wins ?? []), ...(progress.solutions ?? [])];
-  const { next, hasBegun, minutesLeft } = placeOnPath(stops, { ...progress, wins });
+  const { next, hasBegun, minutesLeft } = findPathPosition(stops, { ...progress, wins });
   for (const { lesson, challenges } of stops) {
     for (const entry of [lesson, ...challenges]) entry.element.toggleAttribute('data-next', entry === next);
     for (const { id, element } of challenges) {

@@ -1,5 +1,5 @@
 import type { Message } from '../../output/picture/picture.js';
-import { type Leg, legsOf, replyLabel } from './legs.js';
+import { type Leg, messageLegs, replyLabel } from './legs.js';
 import { firstHalf, type Point, parallel, spread } from './route.js';
 import type { View } from './view.js';
 import './arrows.css';
@@ -10,10 +10,10 @@ import './arrows.css';
  */
 export function Arrows({ view, message, route, gap }: { view: View; message: Message; route: Point[]; gap: number }) {
   const { words, moment, picture, scene } = view;
-  const { request, reply } = legsOf(message);
+  const { request, reply } = messageLegs(message);
   const isCurrent = moment?.message === message;
   const earlier = picture.moments.slice(0, scene.at - 1).findLast((other) => other.message?.id === message.id)?.message;
-  const was = earlier && legsOf(earlier);
+  const was = earlier && messageLegs(earlier);
   const [[startX, startY] = [0, 0], [nextX] = [0]] = route;
   const [middleX, middleY] = firstHalf(route).at(-1) ?? [0, 0];
   const turnY = route[2]?.[1] ?? startY;

@@ -1,4 +1,4 @@
-import type { CastMember, Moment } from '../../output/picture/picture.js';
+import type { Moment, PictureNode } from '../../output/picture/picture.js';
 import { Prose } from '../popup/terms.js';
 import { clientFact, type Fact, Slot, serverFact } from './slot.js';
 import { Broker, Database, Ledger } from './stores.js';
@@ -6,10 +6,10 @@ import { titleOf, type View } from './view.js';
 
 interface CardProps {
   readonly view: View;
-  readonly member: CastMember;
+  readonly member: PictureNode;
 }
 
-function stateOf({ scene }: View, { kind, id }: CastMember) {
+function stateOf({ scene }: View, { kind, id }: PictureNode) {
   return kind === 'broker' && !scene.isBrokerUp ? 'down' : (scene.states.get(id) ?? 'running');
 }
 
@@ -31,7 +31,7 @@ export function Card({ view, member, isLater }: CardProps & { readonly isLater?:
       <div class="place-title">
         <div class="place-name">{title}</div>
         <div class="place-role">
-          <Prose text={roleOf(view, member)} />
+          <Prose text={describeRole(view, member)} />
         </div>
       </div>
       {member.kind === 'participant' ? <Memory view={view} member={member} /> : <Result view={view} member={member} />}
@@ -42,7 +42,7 @@ export function Card({ view, member, isLater }: CardProps & { readonly isLater?:
   );
 }
 
-function roleOf(view: View, member: CastMember): string {
+function describeRole(view: View, member: PictureNode): string {
   const { words, picture } = view;
   if (member.kind === 'database' && member.replicaOf) return words.replica(member.replicaOf);
   if (member.kind === 'database')
@@ -66,12 +66,12 @@ export function Badge({ view, member }: CardProps) {
   );
 }
 
-function volumeOf({ moment }: View, source: Moment | undefined) {
+function emphasisFor({ moment }: View, source: Moment | undefined) {
   if (source !== moment) return 'past';
   return moment?.message?.differs ? 'loud' : 'now';
 }
 
-function Memory({ view, member: { id, group } }: { view: View; member: CastMember & { kind: 'participant' } }) {
+function Memory({ view, member: { id, group } }: { view: View; member: PictureNode & { kind: 'participant' } }) {
   const { picture, scene, moment, room, words } = view;
   const source = moment?.actor === id && moment.message ? moment : scene.memory.get(id);
   const lost: Fact = { tone: 'lost', text: words.memoryLost };
@@ -91,7 +91,7 @@ function Memory({ view, member: { id, group } }: { view: View; member: CastMembe
   );
   return (
     <>
-      <Slot label={words.knows} fact={fact} facts={facts} volume={source ? volumeOf(view, source) : 'past'} />
+      <Slot label={words.knows} fact={fact} facts={facts} volume={source ? emphasisFor(view, source) : 'past'} />
       {sharesGroup && topics.map((topic) => <Note text={listed(topic, assigned?.get(topic))} />)}
       {room.pausing.has(id) && <Note isOpen text={paused.length > 0 ? words.paused(paused.join('; ')) : ''} />}
     </>
@@ -119,5 +119,5 @@ function Result({ view, member: { id } }: CardProps) {
   const isShown = (each: Moment) => isHere(each) && (each === moment || each.message?.client !== 'not-sent');
   const source = picture.moments.slice(0, scene.at).findLast(isShown);
   const label = source && source !== moment ? words.earlier : words.has;
-  return <Slot label={label} fact={serverFact(view, source)} facts={facts} volume={volumeOf(view, source)} />;
+  return <Slot label={label} fact={serverFact(view, source)} facts={facts} volume={emphasisFor(view, source)} />;
 }

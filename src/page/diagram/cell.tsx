@@ -1,10 +1,10 @@
 import type { ComponentChildren } from 'preact';
-import type { PictureBreach } from '../../output/picture/picture.js';
+import type { PictureViolation } from '../../output/picture/picture.js';
 import type { Scene } from '../../output/picture/scene.js';
 import type { ScenePartition, SceneRecord } from '../../output/picture/scene-partition.js';
 import { useOpenPopup } from '../popup/popup.js';
 import { Term } from '../popup/terms.js';
-import { spreadValue } from './record-value.js';
+import { prettyPrintValue } from './record-value.js';
 import { shortenIds } from './short-id.js';
 import type { View } from './view.js';
 import './cell.css';
@@ -23,11 +23,11 @@ interface CellProps extends Place {
 }
 
 /** Returns the violations that refer to any record in the log, or only to the record at `offset`. */
-export function breachesIn(
+export function violationsIn(
   { breaches }: Scene,
   log: { topic: string; partition: number },
   offset?: number,
-): PictureBreach[] {
+): PictureViolation[] {
   return breaches.filter(({ subjects }) =>
     subjects.some(
       (each) =>
@@ -55,7 +55,9 @@ export function Cell({ view, log, offset, last, order, brief }: CellProps) {
   const [record, marker, compacted] = [log.at(offset), log.markers.get(offset), log.compacted.get(offset)];
   const status = record && statusOf(log, record);
   // After an election, another record may have the offset of a lost one.
-  const breach = breachesIn(scene, log, offset).find((each) => !record || record.at <= (scene.brokenAt.get(each) ?? 0));
+  const breach = violationsIn(scene, log, offset).find(
+    (each) => !record || record.at <= (scene.brokenAt.get(each) ?? 0),
+  );
   const head = (
     <div class="place-offset">
       <b>{last > offset ? `${offset}–${last}` : offset}</b>
@@ -127,7 +129,7 @@ function Details({ view: { words }, log, record }: Place & { readonly record: Sc
     [words.event, event],
     [words.transaction, state && `${transaction}: ${words.transactionStates[state]}`],
     [words.key, key ?? 'null'],
-    [words.value, value === null ? 'null (tombstone)' : value && spreadValue(value)],
+    [words.value, value === null ? 'null (tombstone)' : value && prettyPrintValue(value)],
   ];
   return (
     <dl class="place-details">

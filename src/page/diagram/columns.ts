@@ -1,16 +1,16 @@
-import { activeCast, replicationOf } from '../../output/picture/cast.js';
-import type { CastMember, Picture } from '../../output/picture/picture.js';
+import { activeNodes, findReplication } from '../../output/picture/cast.js';
+import type { Picture, PictureNode } from '../../output/picture/picture.js';
 
 /**
  * Arranges the cards in at most five columns: the producers' servers, producers, Kafka, consumers, their servers.
  * Participants and servers alternate, so that most requests run between neighbors.
  */
-export function columnsOf(picture: Picture): CastMember[][] {
-  const cast = activeCast(picture);
+export function arrangeColumns(picture: Picture): PictureNode[][] {
+  const cast = activeNodes(picture);
   const broker = cast.findIndex(({ kind }) => kind === 'broker');
   const sideOf = (id: string) => Math.sign(cast.findIndex((member) => member.id === id) - broker);
   const servers = cast.filter(({ kind }) => kind !== 'participant');
-  const columnOf = (member: CastMember) => {
+  const columnOf = (member: PictureNode) => {
     // Without Kafka, place the servers on both sides of the participants, which halves the height.
     if (broker < 0 && servers.slice(0, Math.floor(servers.length / 2)).includes(member)) return -2;
     if (member.kind !== 'participant') return 2 * sideOf(member.id);
@@ -27,18 +27,18 @@ export function columnsOf(picture: Picture): CastMember[][] {
     .filter((members) => members.length > 0);
 }
 
-function indexOf(columns: readonly CastMember[][], id: string | null): number {
+function columnIndex(columns: readonly PictureNode[][], id: string | null): number {
   return columns.findIndex((members) => members.some((member) => member.id === id));
 }
 
-export function areNeighbours(columns: readonly CastMember[][], one: string | null, other: string): boolean {
-  return Math.abs(indexOf(columns, one) - indexOf(columns, other)) === 1;
+export function areNeighbors(columns: readonly PictureNode[][], one: string | null, other: string): boolean {
+  return Math.abs(columnIndex(columns, one) - columnIndex(columns, other)) === 1;
 }
 
 /** Whether an arrow of the run has to pass above other columns. */
-export function needsLane(picture: Picture, columns: readonly CastMember[][]): boolean {
+export function needsLane(picture: Picture, columns: readonly PictureNode[][]): boolean {
   return picture.moments.some((moment) => {
-    const other = moment.message?.to ?? replicationOf(picture, moment)?.from;
-    return other !== undefined && Math.abs(indexOf(columns, moment.actor) - indexOf(columns, other)) > 1;
+    const other = moment.message?.to ?? findReplication(picture, moment)?.from;
+    return other !== undefined && Math.abs(columnIndex(columns, moment.actor) - columnIndex(columns, other)) > 1;
   });
 }

@@ -2,7 +2,7 @@ import { useMemo, useRef } from 'preact/hooks';
 import { Card } from './card.js';
 import { needsLane } from './columns.js';
 import { Exchange } from './exchange.js';
-import { gridOf } from './grid.js';
+import { computeGrid } from './grid.js';
 import { IdleDatabases } from './idle.js';
 import { useFit } from './use-fit.js';
 import type { View } from './view.js';
@@ -19,7 +19,7 @@ export function Diagram({ view, later }: { view: View; later: readonly string[] 
   const last = useRef({ at, isForward: false });
   if (last.current.at !== at) last.current = { at, isForward: at === last.current.at + 1 };
   const ref = useFit([picture, lang]);
-  const { tracks, least, most } = useMemo(() => gridOf(columns, room), [columns, room]);
+  const { tracks, least, most } = useMemo(() => computeGrid(columns, room), [columns, room]);
   const hasLane = useMemo(() => needsLane(picture, columns), [picture, columns]);
   return (
     <div

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
-import { replicationOf } from '../../output/picture/cast.js';
-import type { BreachSubject } from '../../output/picture/picture.js';
+import { findReplication } from '../../output/picture/cast.js';
+import type { ViolationSubject } from '../../output/picture/picture.js';
 import { Arrows, ReplicationArrow } from './arrows.js';
 import { Badge } from './card.js';
 import type { Point } from './route.js';
@@ -11,7 +11,7 @@ import { nameOf, type View } from './view.js';
 const gap = 64;
 const replicationGap = 88;
 const port = 58;
-const maxBrokenRows = 3;
+const maxViolatingRows = 3;
 const across = (width: number, y: number): Point[] => [
   [0, y],
   [width, y],
@@ -20,7 +20,7 @@ const across = (width: number, y: number): Point[] => [
 /** Shows the current sender and receiver side by side. Used instead of `Wires` when the cards do not fit in one row. */
 export function Exchange({ view }: { view: View }) {
   const { picture, moment, scene, words } = view;
-  const replication = replicationOf(picture, moment);
+  const replication = findReplication(picture, moment);
   if (replication)
     return (
       <div class="place-exchange">
@@ -49,15 +49,17 @@ export function Exchange({ view }: { view: View }) {
       <Side view={view} id={message.to}>
         <Slot label={words.has} fact={serverFact(view, moment)} facts={[]} volume={volume} />
       </Side>
-      <BrokenRows view={view} />
+      <ViolatingRows view={view} />
     </div>
   );
 }
 
 /** Repeats the rows that violate an invariant, because their table or log may be off screen. */
-function BrokenRows({ view }: { view: View }) {
+function ViolatingRows({ view }: { view: View }) {
   const [breach] = view.moment?.breaches ?? [];
-  const lines = (breach?.subjects ?? []).flatMap((subject) => lineOf(view, subject)).slice(0, maxBrokenRows);
+  const lines = (breach?.subjects ?? [])
+    .flatMap((subject) => describeSubject(view, subject))
+    .slice(0, maxViolatingRows);
   if (lines.length === 0) return null;
   return (
     <div class="place-broken" aria-hidden="true">
@@ -68,7 +70,7 @@ function BrokenRows({ view }: { view: View }) {
   );
 }
 
-function lineOf({ scene }: View, subject: BreachSubject): string[] {
+function describeSubject({ scene }: View, subject: ViolationSubject): string[] {
   if (subject.kind === 'call') return [];
   if (subject.kind === 'row') return [`${subject.table}: ${subject.row.map((value) => value ?? 'NULL').join(', ')}`];
   const { topic, partition, offset } = subject;

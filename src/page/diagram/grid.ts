@@ -1,6 +1,6 @@
-import type { CastMember } from '../../output/picture/picture.js';
-import { emptyTableRoom, type Room, topicsIn, topicWidth } from './room.js';
-import { describeColumns, firstColumnWidth, tellingWidth } from './table-columns.js';
+import type { PictureNode } from '../../output/picture/picture.js';
+import { emptyTableSpace, type ReservedSpace, topicsIn, topicWidth } from './room.js';
+import { describeColumns, firstColumnWidth, informativeWidth } from './table-columns.js';
 
 /** Card widths in pixels. At `enough`, a card shows every column that distinguishes its rows. */
 type Widths = readonly [least: number, enough: number, most: number];
@@ -9,7 +9,7 @@ const gap: Widths = [58, 58, 100];
 const padding = 24;
 const clamp = (least: number, value: number, most: number) => Math.max(least, Math.min(value, most));
 
-function widthsOf(member: CastMember, room: Room): Widths {
+function measureCard(member: PictureNode, room: ReservedSpace): Widths {
   if (member.kind === 'participant') return [130, 130, 290];
   if (member.kind === 'outside') return [220, 280, 420];
   if (member.kind === 'broker') {
@@ -20,12 +20,12 @@ function widthsOf(member: CastMember, room: Room): Widths {
   }
   const tables = member.tables.map(({ name, columns }) => {
     const index = room.last.tables.findIndex((each) => each.database === member.name && each.name === name);
-    const table = room.tables[index] ?? emptyTableRoom();
+    const table = room.tables[index] ?? emptyTableSpace();
     return { first: firstColumnWidth(table), columns: describeColumns(columns, [...table.rows], table.updated) };
   });
   const enough = clamp(
     196,
-    Math.max(...tables.map(({ first, columns }) => first + tellingWidth(columns))) + padding,
+    Math.max(...tables.map(({ first, columns }) => first + informativeWidth(columns))) + padding,
     380,
   );
   const whole = Math.max(...tables.map(({ columns }) => columns.reduce((sum, { width }) => sum + width, 0)));
@@ -36,10 +36,13 @@ function widthsOf(member: CastMember, room: Room): Widths {
  * Computes the CSS grid for the columns, and the range of widths that it supports. Spare width goes first to columns
  * narrower than `enough`.
  */
-export function gridOf(columns: readonly CastMember[][], room: Room): { tracks: string; least: number; most: number } {
+export function computeGrid(
+  columns: readonly PictureNode[][],
+  room: ReservedSpace,
+): { tracks: string; least: number; most: number } {
   const tracks = columns
     .flatMap((members): Widths[] => {
-      const all = members.map((member) => widthsOf(member, room));
+      const all = members.map((member) => measureCard(member, room));
       const widest = (index: 0 | 1 | 2) => Math.ceil(Math.max(...all.map((widths) => widths[index])));
       return [gap, [widest(0), widest(1), widest(2)]];
     })

@@ -1,4 +1,4 @@
-import { requestUnder } from '../../common/model/fault.js';
+import { effectOnRequest } from '../../common/model/fault.js';
 import { isLocalCall } from '../../output/picture/cast.js';
 import type { Message } from '../../output/picture/picture.js';
 import type { Labels } from './labels.js';
@@ -6,9 +6,9 @@ import type { Labels } from './labels.js';
 /** The delivery state of a request or reply. */
 export type Leg = 'arrived' | 'lost' | 'hanging' | 'none';
 
-export function legsOf(message: Message): { request: Leg; reply: Leg } {
+export function messageLegs(message: Message): { request: Leg; reply: Leg } {
   const { client, server, fault, oneWay } = message;
-  if (client === 'not-sent' || requestUnder(fault) === 'unsent' || isLocalCall(message))
+  if (client === 'not-sent' || effectOnRequest(fault) === 'unsent' || isLocalCall(message))
     return { request: 'none', reply: 'none' };
   if (server === 'pending') return { request: 'hanging', reply: 'none' };
   if (client === 'ok' && (oneWay || server !== 'done'))
@@ -19,7 +19,7 @@ export function legsOf(message: Message): { request: Leg; reply: Leg } {
 }
 
 export function replyLabel(message: Message, words: Labels): string {
-  const { reply } = legsOf(message);
+  const { reply } = messageLegs(message);
   if (message.oneWay) return words.oneWay;
   if (message.client === 'error') return words.error;
   if (reply === 'hanging' && message.server === 'blocked') return words.blocked;

@@ -1,10 +1,10 @@
 import type { ComponentChildren } from 'preact';
-import type { PictureBreach } from '../../output/picture/picture.js';
+import type { PictureViolation } from '../../output/picture/picture.js';
 import type { Labels } from './labels.js';
 import type { View } from './view.js';
 
 /** Reserves the height of the longest of `texts`, so that the layout does not shift when the text changes. */
-export function Steady(props: { class: string; texts: readonly string[]; children: ComponentChildren }) {
+export function StableHeight(props: { class: string; texts: readonly string[]; children: ComponentChildren }) {
   const longest = [...new Set(props.texts)].sort((one, other) => other.length - one.length).slice(0, 12);
   return (
     <div class={`place-steady ${props.class}`}>
@@ -34,7 +34,7 @@ export function ShowAll(props: { name: string; isOpen: boolean; words: Labels; o
 }
 
 /** Describes the violation for the highlighted rows or records above it. */
-export function Alarm({ view: { moment, lang }, breach }: { view: View; breach: PictureBreach }) {
+export function ViolationNote({ view: { moment, lang }, breach }: { view: View; breach: PictureViolation }) {
   return (
     <div class="place-note place-alarm" data-alarm={moment?.breaches?.includes(breach) ?? false}>
       <span aria-hidden="true">✗</span> {breach.text[lang]}

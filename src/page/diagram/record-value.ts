@@ -5,7 +5,7 @@ type Fields = Readonly<Record<string, unknown>>;
 
 const timestamp = /^\d{4}-\d\d-\d\d[ T]\d\d:/;
 
-function fieldsOf(value: string | null): Fields | null {
+function parseFields(value: string | null): Fields | null {
   try {
     const parsed: unknown = JSON.parse(value ?? '');
     return typeof parsed === 'object' && !Array.isArray(parsed) ? (parsed as Fields | null) : null;
@@ -18,18 +18,18 @@ function fieldsOf(value: string | null): Fields | null {
  * Returns a function that summarizes a record value in a few words. Cells are narrow, so it puts the fields that differ
  * among `values` first, and omits timestamps and fields that repeat the event id or key.
  */
-export function briefValues(values: Iterable<string | null>): (record: PictureRecord) => string {
-  const all = [...values].map(fieldsOf).filter((fields) => fields !== null);
+export function createValueSummarizer(values: Iterable<string | null>): (record: PictureRecord) => string {
+  const all = [...values].map(parseFields).filter((fields) => fields !== null);
   const differs = (name: string) => all.some((each) => JSON.stringify(each[name]) !== JSON.stringify(all[0]?.[name]));
   return ({ value, event, key }) => {
     if (value === null) return 'tombstone';
-    const fields = fieldsOf(value ?? '');
+    const fields = parseFields(value ?? '');
     if (!fields) return value ?? '';
-    const telling = Object.entries(fields)
+    const informative = Object.entries(fields)
       .filter(([, field]) => field !== null && ![event, key].includes(String(field)) && !timestamp.test(String(field)))
       .sort(([one], [other]) => Number(differs(other)) - Number(differs(one)));
     // A word such as "paid" explains itself, but a number does not.
-    const texts = telling.map(([name, field]) =>
+    const texts = informative.map(([name, field]) =>
       typeof field === 'string' ? field : `${name} ${JSON.stringify(field)}`,
     );
     return shortenIds(texts.join(', '));
@@ -37,8 +37,8 @@ export function briefValues(values: Iterable<string | null>): (record: PictureRe
 }
 
 /** Formats JSON with one field per line. Works on the original text, because parsing would round large numbers. */
-export function spreadValue(value: string): string {
-  if (!fieldsOf(value)) return value;
+export function prettyPrintValue(value: string): string {
+  if (!parseFields(value)) return value;
   let depth = 0;
   return value.replace(/"(?:[^"\\]|\\.)*"|[{}[\],:]|\s+/g, (token) => {
     if (token === '{' || token === '[') return depth++ === 0 ? '{\n  ' : token;

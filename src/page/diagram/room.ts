@@ -2,14 +2,14 @@
 // shifts.
 
 import type { Row } from '../../common/model/sql.js';
-import { harmfulMoments } from '../../output/picture/harm.js';
+import { findViolatingMoments } from '../../output/picture/harm.js';
 import type { Moment, Picture } from '../../output/picture/picture.js';
 import { advance, type Scene, type SceneTable, sceneAt } from '../../output/picture/scene.js';
 import type { ScenePartition } from '../../output/picture/scene-partition.js';
 import { shortenIds } from './short-id.js';
-import { heightOf, linesOf, notesOf } from './table-lines.js';
+import { buildTableLines, buildTableNotes, measureHeight } from './table-lines.js';
 
-export interface TableRoom {
+export interface TableSpace {
   height: number;
   readonly rows: Set<Row>;
   /** The indexes of the columns that an update changes. */
@@ -18,7 +18,7 @@ export interface TableRoom {
   holderLength: number;
 }
 
-export interface LogRoom {
+export interface LogSpace {
   readonly topic: string;
   readonly partition: number;
   /** The offset at which each cell begins, in order. A gap is one cell, however wide it is. */
@@ -36,10 +36,10 @@ export interface LogRoom {
   replicas: number;
 }
 
-export interface Room {
+export interface ReservedSpace {
   /** The space for each table and log, in the same order as the scene's append-only lists. */
-  readonly tables: TableRoom[];
-  readonly logs: LogRoom[];
+  readonly tables: TableSpace[];
+  readonly logs: LogSpace[];
   readonly unusedTopics: readonly string[];
   readonly last: Scene;
   /** The consumers that ever pause a partition. */
@@ -47,19 +47,19 @@ export interface Room {
   readonly harmful: ReadonlySet<Moment>;
 }
 
-export function emptyTableRoom(): TableRoom {
+export function emptyTableSpace(): TableSpace {
   return { height: 1, rows: new Set(), updated: new Set(), holderLength: 0 };
 }
 
-export function roomOf(picture: Picture): Room {
+export function measureReservedSpace(picture: Picture): ReservedSpace {
   const scene = sceneAt(picture, 0);
-  const room: Room = {
+  const room: ReservedSpace = {
     tables: [],
     logs: [],
     unusedTopics: picture.cast.find((member) => member.kind === 'broker')?.unusedTopics ?? [],
     last: scene,
     pausing: new Set(),
-    harmful: harmfulMoments(picture.moments),
+    harmful: findViolatingMoments(picture.moments),
   };
   for (const moment of [null, ...picture.moments]) {
     if (moment) advance(scene, moment);
@@ -73,9 +73,9 @@ export function roomOf(picture: Picture): Room {
   return room;
 }
 
-function growTable(scene: Scene, table: SceneTable, room = emptyTableRoom()): TableRoom {
-  const lines = linesOf(scene, table);
-  room.height = Math.max(room.height, heightOf(lines) + notesOf(scene, table).length);
+function growTable(scene: Scene, table: SceneTable, room = emptyTableSpace()): TableSpace {
+  const lines = buildTableLines(scene, table);
+  room.height = Math.max(room.height, measureHeight(lines) + buildTableNotes(scene, table).length);
   for (const { values, before, holder } of lines) {
     room.holderLength = Math.max(room.holderLength, holder?.length ?? 0);
     room.rows.add(values);
@@ -84,7 +84,7 @@ function growTable(scene: Scene, table: SceneTable, room = emptyTableRoom()): Ta
   return room;
 }
 
-function growLog(log: ScenePartition, known: LogRoom | undefined): LogRoom {
+function growLog(log: ScenePartition, known: LogSpace | undefined): LogSpace {
   const { topic, partition, start, end, positions, committed } = log;
   const room = known ?? {
     topic,
@@ -115,27 +115,27 @@ function growLog(log: ScenePartition, known: LogRoom | undefined): LogRoom {
 }
 
 /** The index of the cell that covers `offset`; -1 before the first cell, and the number of cells after the last. */
-export function cellOf({ cells }: LogRoom, offset: number): number {
+export function cellIndex({ cells }: LogSpace, offset: number): number {
   return offset > (cells.at(-1) ?? 0) ? cells.length : cells.findLastIndex((first) => first <= offset);
 }
 
 /** Returns the width in pixels needed to draw the log in one row, with two text lines per cell for the event. */
-export function logWidth(room: LogRoom): number {
+export function logWidth(room: LogSpace): number {
   return room.cells.length * Math.max(room.hasLastStable || room.replicas > 0 ? 92 : 66, 15 + 4 * room.characters);
 }
 
 /** Returns the width in pixels needed for a topic's logs and pin labels. */
-export function topicWidth({ logs }: Room, topic: string): number {
+export function topicWidth({ logs }: ReservedSpace, topic: string): number {
   return Math.max(180, ...logs.filter((log) => log.topic === topic).map(logWidth));
 }
 
 /** The topics that are drawn. */
-export function topicsIn({ logs, unusedTopics }: Room): string[] {
+export function topicsIn({ logs, unusedTopics }: ReservedSpace): string[] {
   return [...new Set(logs.map(({ topic }) => topic))].filter((topic) => !unusedTopics.includes(topic));
 }
 
 /** The index of the first of `size` cells around the latest change of the log. */
-export function windowStart(log: ScenePartition, room: LogRoom, size: number): number {
+export function windowStart(log: ScenePartition, room: LogSpace, size: number): number {
   const marks = [
     ...log.records.slice(-1),
     ...log.markers.values(),
@@ -143,5 +143,5 @@ export function windowStart(log: ScenePartition, room: LogRoom, size: number): n
     ...log.positions.values(),
   ];
   const focus = marks.sort((one, other) => one.at - other.at).at(-1)?.offset ?? log.end;
-  return Math.max(0, Math.min(cellOf(room, focus) - Math.floor(size / 2), cellOf(room, log.end) + 1 - size));
+  return Math.max(0, Math.min(cellIndex(room, focus) - Math.floor(size / 2), cellIndex(room, log.end) + 1 - size));
 }

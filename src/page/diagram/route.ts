@@ -16,7 +16,7 @@ export const spread = 19;
 const margin = spread + 12;
 
 /** The route from a client to a server. With `lane`, it passes above the columns between them at that height. */
-export function routeOf(client: Box, server: Box, gap: number, lane: number | null): Point[] {
+export function computeRoute(client: Box, server: Box, gap: number, lane: number | null): Point[] {
   const [start, end, turn] =
     client.left < server.left ? [client.right, server.left, gap / 2] : [client.left, server.right, -gap / 2];
   const at = (y: number, ...xs: number[]) => xs.map((x): Point => [x, y]);
@@ -28,7 +28,7 @@ export function routeOf(client: Box, server: Box, gap: number, lane: number | nu
 }
 
 /** The route between two cards of one column, through the gap that faces the other columns. */
-export function loopOf(from: Box, to: Box, gap: number): Point[] {
+export function computeLoop(from: Box, to: Box, gap: number): Point[] {
   const [edge, turn] = from.left < gap ? [from.right, gap / 2] : [from.left, -gap / 2];
   return [
     [edge, from.port],

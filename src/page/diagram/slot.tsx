@@ -2,7 +2,7 @@
 
 import { isApplied } from '../../common/model/names.js';
 import type { Moment } from '../../output/picture/picture.js';
-import { Steady } from './parts.js';
+import { StableHeight } from './parts.js';
 import { shortenIds } from './short-id.js';
 import type { View } from './view.js';
 
@@ -53,7 +53,7 @@ export function serverFact(view: View, moment: Moment | undefined): Fact | undef
 }
 
 /** Splits a long name, such as `unique_violation` or `TimeoutException`, at its possible line breaks. */
-const partsOf = (text: string) => text.split(/(?<=_)|(?<=[a-z]{4})(?=[A-Z])/);
+const splitAtBreaks = (text: string) => text.split(/(?<=_)|(?<=[a-z]{4})(?=[A-Z])/);
 
 interface SlotProps {
   readonly label: string;
@@ -67,13 +67,13 @@ export function Slot({ label, fact, facts, volume }: SlotProps) {
   return (
     <div class="place-slot" data-tone={fact?.tone} data-volume={fact ? volume : 'past'}>
       <div class="place-note">{label}</div>
-      <Steady
+      <StableHeight
         class="place-fact"
-        texts={facts.flatMap((each) => (each ? `${signs[each.tone]} ${partsOf(each.text).join('\u200b')}` : []))}
+        texts={facts.flatMap((each) => (each ? `${signs[each.tone]} ${splitAtBreaks(each.text).join('\u200b')}` : []))}
       >
         <span aria-hidden="true">{fact ? signs[fact.tone] : '—'}</span>{' '}
-        {partsOf(fact?.text ?? '').flatMap((part) => [part, <wbr />])}
-      </Steady>
+        {splitAtBreaks(fact?.text ?? '').flatMap((part) => [part, <wbr />])}
+      </StableHeight>
     </div>
   );
 }

@@ -1,15 +1,15 @@
 // The contents of the servers' cards.
 
-import type { CastMember } from '../../output/picture/picture.js';
+import type { PictureNode } from '../../output/picture/picture.js';
 import type { Scene } from '../../output/picture/scene.js';
 import { Term } from '../popup/terms.js';
-import { emptyTableRoom, topicsIn } from './room.js';
+import { emptyTableSpace, topicsIn } from './room.js';
 import { Table } from './table.js';
-import { heightOf, type Line, linesOf, notesOf } from './table-lines.js';
+import { buildTableLines, buildTableNotes, type Line, measureHeight } from './table-lines.js';
 import { Topic } from './topic.js';
 import type { View } from './view.js';
 
-export function Broker({ view, member }: { view: View; member: CastMember & { kind: 'broker' } }) {
+export function Broker({ view, member }: { view: View; member: PictureNode & { kind: 'broker' } }) {
   const groupsOf = (topic: string) => member.groups.filter((group) => group.topic === topic).map(({ name }) => name);
   return (
     <div class="place-topics">
@@ -33,7 +33,7 @@ export function Broker({ view, member }: { view: View; member: CastMember & { ki
   );
 }
 
-export function Database({ view, member }: { view: View; member: CastMember & { kind: 'database' } }) {
+export function Database({ view, member }: { view: View; member: PictureNode & { kind: 'database' } }) {
   const { scene, room, words } = view;
   const sessions = scene.transactions.filter(({ database }) => database === member.name).map(({ session }) => session);
   const hasTransactions = view.picture.moments.some(({ changes }) =>
@@ -54,9 +54,9 @@ export function Database({ view, member }: { view: View; member: CastMember & { 
                 name={table.name}
                 database={member.name}
                 columns={member.tables.find(({ name }) => name === table.name)?.columns ?? []}
-                lines={linesOf(scene, table)}
-                room={room.tables[sourceOf(table.name)] ?? emptyTableRoom()}
-                notes={notesOf(scene, table)}
+                lines={buildTableLines(scene, table)}
+                room={room.tables[sourceOf(table.name)] ?? emptyTableSpace()}
+                notes={buildTableNotes(scene, table)}
                 view={view}
               />
             ),
@@ -73,12 +73,12 @@ export function Database({ view, member }: { view: View; member: CastMember & { 
 
 export function Ledger({ view }: { view: View }) {
   const { scene, room, words } = view;
-  const [all, lines] = [callsOf(room.last), callsOf(scene)];
+  const [all, lines] = [externalCallLines(room.last), externalCallLines(scene)];
   const notesOn = (calls: readonly Line[]) =>
     [...new Set(calls.flatMap(({ breach }) => breach ?? []))].map((breach) => ({ kind: 'breach', breach }) as const);
   const reserved = {
-    ...emptyTableRoom(),
-    height: heightOf(all) + notesOn(all).length,
+    ...emptyTableSpace(),
+    height: measureHeight(all) + notesOn(all).length,
     rows: new Set(all.map(({ values }) => values)),
   };
   return (
@@ -93,7 +93,7 @@ export function Ledger({ view }: { view: View }) {
   );
 }
 
-function callsOf(scene: Scene): Line[] {
+function externalCallLines(scene: Scene): Line[] {
   return scene.effects.map(({ effect, event, actor, at }, index) => ({
     values: [effect, event, actor],
     before: null,

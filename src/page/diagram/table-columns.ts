@@ -14,7 +14,7 @@ export interface Column {
 
 const timestamp = /^(\d{4}-\d\d-\d\d)[ T](\d\d:\d\d:\d\d)(?:\+00|Z)?$/;
 /** Columns up to this rank are informative: they identify a row, change over time, or differ between rows. */
-const lastTellingRank = 3;
+const lastInformativeRank = 3;
 const maxCharacters = 24;
 const pixels = { value: 7.3, heading: 6.7, padding: 10 };
 
@@ -46,10 +46,10 @@ export function describeColumns(names: readonly string[], rows: readonly Row[], 
   });
 }
 
-export function tellingWidth(columns: readonly Column[]): number {
+export function informativeWidth(columns: readonly Column[]): number {
   const ranked = columns.toSorted((one, other) => one.rank - other.rank);
   return ranked
-    .filter(({ rank }, index) => index < 2 || rank <= lastTellingRank)
+    .filter(({ rank }, index) => index < 2 || rank <= lastInformativeRank)
     .reduce((sum, { width }) => sum + width, 0);
 }
 

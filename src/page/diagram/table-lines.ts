@@ -1,6 +1,6 @@
 import type { Row } from '../../common/model/sql.js';
 import { databaseId } from '../../output/picture/cast.js';
-import type { PictureBreach } from '../../output/picture/picture.js';
+import type { PictureViolation } from '../../output/picture/picture.js';
 import { isSameRow, type Scene, type SceneTable } from '../../output/picture/scene.js';
 
 export interface Line {
@@ -13,18 +13,18 @@ export interface Line {
   readonly at: number;
   /** The session that has locked the stored row with `FOR UPDATE`. */
   readonly holder?: string | undefined;
-  readonly breach?: PictureBreach | undefined;
+  readonly breach?: PictureViolation | undefined;
 }
 
 /** A line below the rows. */
 export type TableNote =
-  | { readonly kind: 'breach'; readonly breach: PictureBreach }
+  | { readonly kind: 'breach'; readonly breach: PictureViolation }
   | { readonly kind: 'wait'; readonly waiter: string; readonly holders: readonly string[] };
 
 export const maxLines = 6;
 
 /** Lists the committed rows, including those deleted at this moment, followed by each session's uncommitted changes. */
-export function linesOf(scene: Scene, table: SceneTable): Line[] {
+export function buildTableLines(scene: Scene, table: SceneTable): Line[] {
   const isNew = (at: number) => at > 0 && at === scene.at;
   const deleted = new Set(table.deleted.filter(({ at }) => isNew(at)));
   const locks = scene.transactions.flatMap(({ database, locks }) =>
@@ -69,7 +69,7 @@ export function linesOf(scene: Scene, table: SceneTable): Line[] {
  * Returns the notes below a table. A lock wait is shown if its statement names the table and a blocking session holds
  * rows in it.
  */
-export function notesOf(scene: Scene, { database, name, rows, breaches }: SceneTable): TableNote[] {
+export function buildTableNotes(scene: Scene, { database, name, rows, breaches }: SceneTable): TableNote[] {
   const holding = scene.transactions
     .filter((open) => open.database === database && [...open.rows, ...open.locks].some(({ table }) => table === name))
     .map(({ session }) => session);
@@ -90,7 +90,7 @@ export function notesOf(scene: Scene, { database, name, rows, breaches }: SceneT
 }
 
 /** Picks the visible lines: the most recently changed ones and their nearest neighbors. */
-export function windowOf(lines: readonly Line[]): Line[] {
+export function selectVisibleLines(lines: readonly Line[]): Line[] {
   const latest = lines.reduce((most, { at }) => Math.max(most, at), 0);
   const focus = lines.findLastIndex(({ at }) => at === latest);
   const distance = (line: Line, index: number) =>
@@ -104,8 +104,8 @@ export function windowOf(lines: readonly Line[]): Line[] {
 }
 
 /** Returns the height in text lines, including the session headings and the note about hidden rows. */
-export function heightOf(lines: readonly Line[]): number {
-  const shown = windowOf(lines);
+export function measureHeight(lines: readonly Line[]): number {
+  const shown = selectVisibleLines(lines);
   const sessions = new Set(shown.flatMap(({ session }) => session ?? []));
   return Math.max(1, shown.length + sessions.size + Number(shown.length < lines.length));
 }

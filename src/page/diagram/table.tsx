@@ -1,9 +1,9 @@
 import { useMemo, useState } from 'preact/hooks';
 import type { Labels } from './labels.js';
-import { Alarm, ShowAll, scrollable } from './parts.js';
-import type { TableRoom } from './room.js';
+import { ShowAll, scrollable, ViolationNote } from './parts.js';
+import type { TableSpace } from './room.js';
 import { type Column, describeColumns, firstColumnWidth, fitColumns } from './table-columns.js';
-import { type Line, type TableNote, windowOf } from './table-lines.js';
+import { type Line, selectVisibleLines, type TableNote } from './table-lines.js';
 import { useWidth } from './use-width.js';
 import type { View } from './view.js';
 import './table.css';
@@ -14,7 +14,7 @@ interface TableProps {
   readonly database?: string;
   readonly columns: readonly string[];
   readonly lines: readonly Line[];
-  readonly room: TableRoom;
+  readonly room: TableSpace;
   readonly notes: readonly TableNote[];
   readonly view: View;
 }
@@ -30,7 +30,7 @@ export function Table({ name, database, columns, lines, room, notes, view }: Tab
   const all = useMemo(() => describeColumns(columns, [...room.rows], room.updated), [columns, room]);
   const kept = isOpen ? all : fitColumns(all, width - firstWidth);
   const total = kept.reduce((sum, column) => sum + column.width, 0);
-  const shown = isOpen ? lines : windowOf(lines);
+  const shown = isOpen ? lines : selectVisibleLines(lines);
   const isLedger = database === undefined;
   const isCut =
     shown.length < lines.length ||
@@ -89,7 +89,7 @@ export function Table({ name, database, columns, lines, room, notes, view }: Tab
         </table>
         {notes.map((note) =>
           note.kind === 'breach' ? (
-            <Alarm view={view} breach={note.breach} />
+            <ViolationNote view={view} breach={note.breach} />
           ) : (
             <div class="place-note place-wait" data-waiter={note.waiter} data-new={Boolean(moment?.message?.blockedBy)}>
               {words.waitsFor(note.waiter, note.holders.join(', '))}

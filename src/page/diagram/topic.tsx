@@ -1,11 +1,11 @@
 import { useMemo, useState } from 'preact/hooks';
-import type { Pin, ScenePartition } from '../../output/picture/scene-partition.js';
+import type { OffsetPointer, ScenePartition } from '../../output/picture/scene-partition.js';
 import { Prose, Term } from '../popup/terms.js';
-import { breachesIn, Cell } from './cell.js';
-import { Alarm, ShowAll, scrollable } from './parts.js';
-import { briefValues } from './record-value.js';
+import { Cell, violationsIn } from './cell.js';
+import { ShowAll, scrollable, ViolationNote } from './parts.js';
+import { createValueSummarizer } from './record-value.js';
 import { Replicas } from './replicas.js';
-import { cellOf, type LogRoom, logWidth, topicWidth, windowStart } from './room.js';
+import { cellIndex, type LogSpace, logWidth, topicWidth, windowStart } from './room.js';
 import { useWidth } from './use-width.js';
 import type { View } from './view.js';
 import './topic.css';
@@ -66,7 +66,7 @@ export function Topic({ view, name, groups }: { view: View; name: string; groups
             '--cells': String(size),
             '--positions': String(consumers.length + Number(room.hasLastStable)),
             '--groups': String(owners.length + room.pending.size),
-            '--notes': String(breachesIn(view.room.last, room).length + (room.replicas && room.replicas + 1)),
+            '--notes': String(violationsIn(view.room.last, room).length + (room.replicas && room.replicas + 1)),
             '--group-lines': owners.length > 1 ? '2' : '1',
           };
           return (
@@ -100,7 +100,7 @@ export function Topic({ view, name, groups }: { view: View; name: string; groups
 
 interface LogWindow {
   readonly view: View;
-  readonly room: LogRoom;
+  readonly room: LogSpace;
   /** The index of the first cell. */
   readonly from: number;
   readonly size: number;
@@ -116,7 +116,7 @@ function Log({
   const { words, scene } = view;
   const count = log.records.length;
   const isPaused = (consumer: string) => scene.paused.get(consumer)?.get(log.topic)?.includes(log.partition) ?? false;
-  const brief = useMemo(() => briefValues(room.values), [room]);
+  const brief = useMemo(() => createValueSummarizer(room.values), [room]);
   const offsets = room.cells.slice(from, from + size).filter((offset) => offset <= log.end || log.lost.has(offset));
   const shown = offsets.filter((offset) => log.at(offset)).length;
   return (
@@ -179,8 +179,8 @@ function Log({
       {log.replicas && (
         <Replicas view={view} state={log.replicas} minInSync={settingsOf(view, log.topic)?.minInSync ?? 1} />
       )}
-      {breachesIn(scene, log).map((breach) => (
-        <Alarm view={view} breach={breach} />
+      {violationsIn(scene, log).map((breach) => (
+        <ViolationNote view={view} breach={breach} />
       ))}
     </>
   );
@@ -207,7 +207,7 @@ const pinTerms = {
 interface PinProps extends LogWindow {
   readonly kind: keyof typeof pinTerms;
   readonly owner?: string;
-  readonly pin: Pin;
+  readonly pin: OffsetPointer;
   readonly text: string;
   readonly isPaused?: boolean;
 }
@@ -216,7 +216,7 @@ interface PinProps extends LogWindow {
  * Draws an offset pin. In a list, it appears before its record, or at the edge of the window if that record is hidden.
  */
 function PinMark({ view, room, from, size, kind, owner, pin, text, isPaused }: PinProps) {
-  const index = cellOf(room, pin.offset) - from;
+  const index = cellIndex(room, pin.offset) - from;
   const share = (index + 0.5) / size;
   return (
     <div

@@ -1,19 +1,19 @@
 import { useMemo } from 'preact/hooks';
 import type { Language } from '../../common/model/text.js';
-import type { CastMember, Moment, Picture } from '../../output/picture/picture.js';
+import type { Moment, Picture, PictureNode } from '../../output/picture/picture.js';
 import { type Scene, sceneAt } from '../../output/picture/scene.js';
-import { columnsOf } from './columns.js';
+import { arrangeColumns } from './columns.js';
 import { type Labels, labels } from './labels.js';
-import { type Room, roomOf } from './room.js';
+import { measureReservedSpace, type ReservedSpace } from './room.js';
 
 /** The data shared by all diagram components. */
 export interface View {
   readonly picture: Picture;
   /** The participants and servers that have a card in the diagram. */
-  readonly cast: readonly CastMember[];
-  readonly columns: readonly CastMember[][];
+  readonly cast: readonly PictureNode[];
+  readonly columns: readonly PictureNode[][];
   readonly scene: Scene;
-  readonly room: Room;
+  readonly room: ReservedSpace;
   /** The current moment; undefined at the start of the run. */
   readonly moment: Moment | undefined;
   readonly lang: Language;
@@ -21,8 +21,8 @@ export interface View {
 }
 
 export function useView({ picture, at, lang }: { picture: Picture; at: number; lang: Language }): View {
-  const room = useMemo(() => roomOf(picture), [picture]);
-  const columns = useMemo(() => columnsOf(picture), [picture]);
+  const room = useMemo(() => measureReservedSpace(picture), [picture]);
+  const columns = useMemo(() => arrangeColumns(picture), [picture]);
   const scene = useMemo(() => sceneAt(picture, at), [picture, at]);
   const moment = picture.moments[scene.at - 1];
   return { picture, cast: columns.flat(), columns, scene, room, moment, lang, words: labels[lang] };
@@ -39,7 +39,7 @@ export function nameOf(view: View, id: string | null | undefined): string | unde
   return isShared ? view.words.databaseOf(member.name) : title;
 }
 
-export function titleOf({ cast, words }: View, member: CastMember): string {
+export function titleOf({ cast, words }: View, member: PictureNode): string {
   if (member.kind === 'participant') return member.name;
   if (member.kind !== 'database') return member.kind === 'broker' ? 'Kafka' : words.outside;
   return cast.some((other) => other.kind === 'database' && other !== member) || !cast.includes(member)

@@ -1,9 +1,9 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { replicationOf } from '../../output/picture/cast.js';
+import { findReplication } from '../../output/picture/cast.js';
 import type { Moment } from '../../output/picture/picture.js';
 import { Arrows, ReplicationArrow } from './arrows.js';
-import { areNeighbours } from './columns.js';
-import { type Box, loopOf, type Point, routeOf, spread } from './route.js';
+import { areNeighbors } from './columns.js';
+import { type Box, computeLoop, computeRoute, type Point, spread } from './route.js';
 import type { View } from './view.js';
 
 /** An overlay that connects the cards: a thin line for each pair that communicates, and arrows for the messages. */
@@ -15,7 +15,7 @@ export function Wires({ view, later }: { view: View; later: readonly string[] })
     const stage = ref.current?.parentElement;
     if (!stage) return;
     const cards = Array.from(stage.querySelectorAll<HTMLElement>('[data-member]'));
-    const measure = () => setBoxes(new Map(cards.map((card) => [card.getAttribute('data-member'), boxOf(card)])));
+    const measure = () => setBoxes(new Map(cards.map((card) => [card.getAttribute('data-member'), measureBox(card)])));
     const observer = new ResizeObserver(measure);
     for (const element of [stage, ...cards]) observer.observe(element);
     measure();
@@ -27,18 +27,23 @@ export function Wires({ view, later }: { view: View; later: readonly string[] })
     const [client, server] = [boxes.get(actor), boxes.get(message?.to ?? null)];
     if (!message || !client || !server) return [];
     return [
-      { message, route: routeOf(client, server, gap, areNeighbours(columns, actor, message.to) ? null : spread + 4) },
+      {
+        message,
+        route: computeRoute(client, server, gap, areNeighbors(columns, actor, message.to) ? null : spread + 4),
+      },
     ];
   };
   const active = [...new Set([...scene.inFlight.values(), ...(moment ? [moment] : [])])].flatMap(wireOf);
   const gapsOf = ({ route }: { route: Point[] }) =>
     route.length > 4 ? route.slice(2, 4).map(([x]) => x) : [((route[0]?.[0] ?? 0) + (route.at(-1)?.[0] ?? 0)) / 2];
-  const replication = replicationOf(picture, moment);
+  const replication = findReplication(picture, moment);
   const [primary, replica] = [replication?.from, replication?.to].map((id) => boxes.get(id ?? null));
   const copy =
     primary &&
     replica &&
-    (primary.left === replica.left ? loopOf(primary, replica, gap) : routeOf(primary, replica, gap, spread + 4));
+    (primary.left === replica.left
+      ? computeLoop(primary, replica, gap)
+      : computeRoute(primary, replica, gap, spread + 4));
   const busy = [...active, ...(copy ? [{ route: copy }] : [])].flatMap(gapsOf);
   // A thin line in a gap with arrows could run through their labels.
   const idle = picture.moments
@@ -60,7 +65,7 @@ export function Wires({ view, later }: { view: View; later: readonly string[] })
   );
 }
 
-function boxOf(card: HTMLElement): Box {
+function measureBox(card: HTMLElement): Box {
   const { offsetLeft: left, offsetTop: top, offsetWidth, offsetHeight } = card;
   const slot = card.querySelector<HTMLElement>('.place-slot') ?? card;
   return { left, top, right: left + offsetWidth, bottom: top + offsetHeight, port: slot.offsetTop + 24 };

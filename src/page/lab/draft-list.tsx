@@ -1,7 +1,7 @@
-import type { Lab } from './use-lab.js';
+import type { Playground } from './use-lab.js';
 
 /** Lists the user's saved drafts, except the one in the editor. */
-export function DraftList({ lab: { store, words } }: { lab: Lab }) {
+export function DraftList({ playground: { store, words } }: { playground: Playground }) {
   const others = store.drafts.list().filter(({ id }) => id !== store.state.draft?.id);
   if (others.length === 0) return null;
   const remove = (id: number) => {

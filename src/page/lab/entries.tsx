@@ -1,5 +1,5 @@
 import { PANELS, type PanelName } from './labels.js';
-import type { Lab } from './use-lab.js';
+import type { Playground } from './use-lab.js';
 
 const icons: Record<PanelName, string> = {
   break: 'M9 1.5 3 9h4.5L7 14.5 13 7H8.5z',
@@ -9,9 +9,9 @@ const icons: Record<PanelName, string> = {
 };
 
 /** The buttons that open and close the panels. */
-export function Entries({ lab: { words, panel, openPanel } }: { lab: Lab }) {
+export function PanelButtons({ playground: { words, panel, openPanel } }: { playground: Playground }) {
   return (
-    <nav class="lab-entries" aria-label={words.laboratory}>
+    <nav class="lab-entries" aria-label={words.playground}>
       {PANELS.map((name) => (
         <button
           key={name}

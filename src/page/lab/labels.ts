@@ -2,7 +2,7 @@ export const PANELS = ['break', 'write', 'search', 'share'] as const;
 export type PanelName = (typeof PANELS)[number];
 
 const en = {
-  laboratory: 'Playground',
+  playground: 'Playground',
   panels: { break: 'Break it', write: 'Write it', search: 'Search it', share: 'Share it' },
   purposes: {
     break: 'Inject a fault',
@@ -49,7 +49,7 @@ const en = {
 };
 
 const ru: typeof en = {
-  laboratory: 'Плейграунд',
+  playground: 'Плейграунд',
   panels: { break: 'Сломать', write: 'Редактор', search: 'Найти баг', share: 'Поделиться' },
   purposes: {
     break: 'Устроить свой сбой',

@@ -1,45 +1,45 @@
 import { PlayerView } from '../player/player.js';
 import { addressUrl } from '../player/use-address.js';
 import { EngineStatus } from './client/status.js';
-import { Entries } from './entries.js';
+import { PanelButtons } from './entries.js';
 import { Notices } from './notices.js';
 import { Opening } from './opening.js';
 import { PanelSlot } from './panel-slot.js';
-import type { LabData } from './state/run-set.js';
-import { type Lab, useLab } from './use-lab.js';
+import type { PlaygroundData } from './state/run-set.js';
+import { type Playground, usePlayground } from './use-lab.js';
 import './laboratory.css';
 
 /** The player with the four panels around it. */
-export function Laboratory(data: LabData) {
-  const lab = useLab(data);
-  const { opening, isOutdated } = lab.store.state;
-  if (opening) return <Opening lab={lab} />;
+export function PlaygroundPage(data: PlaygroundData) {
+  const playground = usePlayground(data);
+  const { opening, isOutdated } = playground.store.state;
+  if (opening) return <Opening playground={playground} />;
   return (
     <div
       class="lab"
-      data-open={lab.panel}
-      data-embedded={lab.isEmbedded}
+      data-open={playground.panel}
+      data-embedded={playground.isEmbedded}
       data-outdated={isOutdated}
-      data-playing={lab.isPlaying}
+      data-playing={playground.isPlaying}
     >
       <PlayerView
-        playback={lab.playback}
-        home={lab.isEmbedded ? <FullPageLink lab={lab} /> : undefined}
+        playback={playground.playback}
+        home={playground.isEmbedded ? <FullPageLink playground={playground} /> : undefined}
         tools={
           <>
-            {!lab.panel && <EngineStatus client={lab.client} lang={lab.lang} />}
-            <Entries lab={lab} />
+            {!playground.panel && <EngineStatus client={playground.client} lang={playground.lang} />}
+            <PanelButtons playground={playground} />
           </>
         }
       >
-        <PanelSlot lab={lab} />
-        <Notices lab={lab} />
+        <PanelSlot playground={playground} />
+        <Notices playground={playground} />
       </PlayerView>
     </div>
   );
 }
 
-function FullPageLink({ lab: { store, words } }: { lab: Lab }) {
+function FullPageLink({ playground: { store, words } }: { playground: Playground }) {
   const url = addressUrl(store.state.address);
   url.searchParams.delete('embed');
   return (

@@ -1,31 +1,35 @@
 import type { Run } from '../player/runs.js';
-import { partingOf } from '../player/screens.js';
-import { useLabStatus } from './client/status.js';
-import type { Lab } from './use-lab.js';
+import { firstDifferenceScreen } from '../player/screens.js';
+import { usePlaygroundStatus } from './client/status.js';
+import type { Playground } from './use-lab.js';
 
 /** Shows notices about the displayed run. Renders nothing for the unmodified lesson. */
-export function Notices({ lab }: { lab: Lab }) {
-  const { store, words, panel } = lab;
+export function Notices({ playground }: { playground: Playground }) {
+  const { store, words, panel } = playground;
   const { address, set } = store.state;
   const isUnknown = [address.run, address.vs].some((id) => id && !set.runs.some((run) => run.id === id));
-  const notices = lab.played?.notices.map((notice) => notice[lab.lang]) ?? [];
+  const notices = playground.played?.notices.map((notice) => notice[playground.lang]) ?? [];
   const warnings = [...notices, isUnknown && words.unknownRun, !store.drafts.isStored && words.notStored].filter(
     Boolean,
   );
   return (
     <div class="lab-notices">
-      <ChangeMark lab={lab} />
+      <ChangeMark playground={playground} />
       {warnings.map((text) => (
         <p class="lab-notice" data-kind="warning" role="alert">
           {text}
         </p>
       ))}
-      {!panel && <PlayError lab={lab} />}
+      {!panel && <RunError playground={playground} />}
     </div>
   );
 }
 
-function ChangeMark({ lab: { store, words, origin, playback, lesson, draft, reset } }: { lab: Lab }) {
+function ChangeMark({
+  playground: { store, words, origin, playback, lesson, draft, reset },
+}: {
+  playground: Playground;
+}) {
   const { set, isOutdated } = store.state;
   const changed = set.runs.find(({ original }) => original);
   const original = set.runs.find(({ id }) => id === changed?.original?.id);
@@ -37,7 +41,12 @@ function ChangeMark({ lab: { store, words, origin, playback, lesson, draft, rese
   if (marks.length === 0) return null;
   // Close the panel to make room for two diagrams.
   const compare = (one: Run, other: Run) => {
-    store.update({ run: one.id, vs: other.id, at: partingOf(one.picture.moments, other.picture.moments), panel: '' });
+    store.update({
+      run: one.id,
+      vs: other.id,
+      at: firstDifferenceScreen(one.picture.moments, other.picture.moments),
+      panel: '',
+    });
     scrollTo(0, 0);
   };
   const lastDraft = origin === 'search' && draft === null && store.drafts.list()[0];
@@ -65,8 +74,8 @@ function ChangeMark({ lab: { store, words, origin, playback, lesson, draft, rese
   );
 }
 
-export function PlayError({ lab: { error, words, store, client } }: { lab: Lab }) {
-  const status = useLabStatus(client);
+export function RunError({ playground: { error, words, store, client } }: { playground: Playground }) {
+  const status = usePlaygroundStatus(client);
   // The status line already shows this message.
   if (!error || (status.kind === 'ended' && status.reason === error.kind)) return null;
   return (

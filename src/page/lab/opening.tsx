@@ -1,10 +1,14 @@
 import { EngineStatus } from './client/status.js';
 import { LinkError } from './state/link.js';
 import { isSameSource, textOf } from './state/run-set.js';
-import type { Lab } from './use-lab.js';
+import type { Playground } from './use-lab.js';
 
 /** Shown instead of the player while a linked run is loading, or if it cannot be run. */
-export function Opening({ lab: { store, client, lang, words, lesson, draft, reset } }: { lab: Lab }) {
+export function Opening({
+  playground: { store, client, lang, words, lesson, draft, reset },
+}: {
+  playground: Playground;
+}) {
   const { error, opening } = store.state;
   const source = opening?.source ?? lesson;
   const text = draft ?? (isSameSource(source, lesson) ? null : textOf(source));

@@ -2,13 +2,13 @@ import { useLayoutEffect, useState } from 'preact/hooks';
 import { EngineStatus } from './client/status.js';
 import { DraftList } from './draft-list.js';
 import { PANELS, type PanelName } from './labels.js';
-import { PlayError } from './notices.js';
+import { RunError } from './notices.js';
 import { type Panel, panels } from './panels.js';
-import type { Lab } from './use-lab.js';
+import type { Playground } from './use-lab.js';
 
 /** A closed panel is only hidden, so that it keeps its undo history or its search. */
-export function PanelSlot({ lab }: { lab: Lab }) {
-  const { words, panel, isPanelLarge: isLarge, setPanelLarge } = lab;
+export function PanelSlot({ playground }: { playground: Playground }) {
+  const { words, panel, isPanelLarge: isLarge, setPanelLarge } = playground;
   // On a phone, scroll the title away so that the diagram gets the little space above the panel.
   useLayoutEffect(() => {
     const top = document.querySelector('.runs')?.getBoundingClientRect().bottom ?? 0;
@@ -16,7 +16,7 @@ export function PanelSlot({ lab }: { lab: Lab }) {
   }, [panel]);
   const close = () => {
     document.querySelector<HTMLElement>('.lab-entries [aria-expanded=true]')?.focus({ preventScroll: true });
-    lab.openPanel(null);
+    playground.openPanel(null);
   };
   // In the editor, Escape closes the autocomplete list and releases the Tab key.
   const onKeyDown = ({ key, target, defaultPrevented }: KeyboardEvent) => {
@@ -50,20 +50,20 @@ export function PanelSlot({ lab }: { lab: Lab }) {
           </svg>
         </button>
       </div>
-      {panel && <EngineStatus client={lab.client} lang={lab.lang} />}
-      {panel === 'write' ? <DraftList lab={lab} /> : panel && <PlayError lab={lab} />}
+      {panel && <EngineStatus client={playground.client} lang={playground.lang} />}
+      {panel === 'write' ? <DraftList playground={playground} /> : panel && <RunError playground={playground} />}
       {PANELS.map((name) => (
         <div key={name} class="lab-panel-body" hidden={name !== panel}>
-          <LoadedPanel lab={lab} name={name} />
+          <LoadedPanel playground={playground} name={name} />
         </div>
       ))}
     </section>
   );
 }
 
-function LoadedPanel({ lab, name }: { lab: Lab; name: PanelName }) {
+function LoadedPanel({ playground, name }: { playground: Playground; name: PanelName }) {
   const [loaded, setLoaded] = useState<{ Panel: Panel } | 'failed' | null>(null);
-  const isOpen = lab.panel === name;
+  const isOpen = playground.panel === name;
   useLayoutEffect(() => {
     if (!isOpen) return;
     panels[name]().then(
@@ -71,14 +71,14 @@ function LoadedPanel({ lab, name }: { lab: Lab; name: PanelName }) {
       () => setLoaded('failed'),
     );
   }, [isOpen, name]);
-  if (loaded === null) return isOpen ? <p class="lab-hint">{lab.words.loading}</p> : null;
-  if (loaded !== 'failed') return <loaded.Panel lab={lab} />;
+  if (loaded === null) return isOpen ? <p class="lab-hint">{playground.words.loading}</p> : null;
+  if (loaded !== 'failed') return <loaded.Panel playground={playground} />;
   // A browser remembers a failed import until the page is reloaded.
   return (
     <p class="lab-notice" data-kind="error" role="alert">
-      {lab.words.notLoaded}{' '}
+      {playground.words.notLoaded}{' '}
       <button type="button" class="link" onClick={() => location.reload()}>
-        {lab.words.reload}
+        {playground.words.reload}
       </button>
     </p>
   );

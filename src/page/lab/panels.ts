@@ -1,8 +1,8 @@
 import type { FunctionComponent } from 'preact';
 import type { PanelName } from './labels.js';
-import type { Lab } from './use-lab.js';
+import type { Playground } from './use-lab.js';
 
-export type Panel = FunctionComponent<{ lab: Lab }>;
+export type Panel = FunctionComponent<{ playground: Playground }>;
 
 /** A panel's code is loaded when the user first opens it. */
 export const panels: Record<PanelName, () => Promise<Panel>> = {

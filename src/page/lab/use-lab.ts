@@ -1,22 +1,22 @@
 import { useEffect, useLayoutEffect, useReducer, useState } from 'preact/hooks';
 import type { RunSpec } from '../../app/lab/run-spec.js';
-import { languageOf, usePlayback } from '../player/use-playback.js';
-import { LabClient } from './client/client.js';
-import type { LabError } from './client/lab-error.js';
+import { resolveLanguage, usePlayback } from '../player/use-playback.js';
+import { PlaygroundClient } from './client/client.js';
+import type { PlaygroundError } from './client/lab-error.js';
 import { labels, PANELS, type PanelName } from './labels.js';
-import type { LabData } from './state/run-set.js';
-import { LabStore, type Target, type TextState } from './state/store.js';
+import type { PlaygroundData } from './state/run-set.js';
+import { PlaygroundStore, type Target, type TextState } from './state/store.js';
 import { browserTab } from './state/tab.js';
 
 /** The state and actions available to the panels. */
-export type Lab = ReturnType<typeof useLab>;
+export type Playground = ReturnType<typeof usePlayground>;
 
-export function useLab(data: LabData) {
-  const [client] = useState(() => new LabClient(new URL(data.lab.assets, location.href)));
+export function usePlayground(data: PlaygroundData) {
+  const [client] = useState(() => new PlaygroundClient(new URL(data.lab.assets, location.href)));
   const store = useStore(data, client);
   const { address, set, origin, draft, opening, isPlaying, error } = store.state;
   const isEmbedded = new URLSearchParams(location.search).has('embed');
-  const words = labels[languageOf(address, data)];
+  const words = labels[resolveLanguage(address, data)];
   const openPanel = (name: PanelName | null) => store.update({ panel: name ?? '' });
   const [isPanelLarge, setPanelLarge] = useState(false);
   const offered = (['break', 'search'] as const).filter((name) => name !== address.panel);
@@ -52,7 +52,7 @@ export function useLab(data: LabData) {
     spec: store.run.spec,
     /** The result for `spec`; null until the simulator has run it. */
     played,
-    error: opening ? null : (error as LabError | null),
+    error: opening ? null : (error as PlaygroundError | null),
     /** The editor's text, if the user has changed it. */
     draft: draft?.text ?? null,
     show: (change: Partial<RunSpec>, at?: Target, textState?: TextState) => store.show(change, at, textState),
@@ -62,11 +62,11 @@ export function useLab(data: LabData) {
   };
 }
 
-function useStore(data: LabData, client: LabClient): LabStore {
+function useStore(data: PlaygroundData, client: PlaygroundClient): PlaygroundStore {
   const [, redraw] = useReducer<number, void>((count) => count + 1, 0);
   const [store] = useState(() => {
-    const created: LabStore = new LabStore(data, browserTab, (spec, signal) =>
-      client.call('play', spec, { lang: languageOf(created.state.address, data), signal }),
+    const created: PlaygroundStore = new PlaygroundStore(data, browserTab, (spec, signal) =>
+      client.call('play', spec, { lang: resolveLanguage(created.state.address, data), signal }),
     );
     void created.open();
     return created;

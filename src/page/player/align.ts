@@ -6,7 +6,7 @@ const MAX_SCORES = 1_000_000;
 
 /** The number of moments before the first difference. The author's remarks and questions do not count. */
 export function sharedLength(one: readonly Moment[], other: readonly Moment[]): number {
-  const index = one.findIndex((moment, at) => facts(moment) !== facts(other[at]));
+  const index = one.findIndex((moment, at) => momentKey(moment) !== momentKey(other[at]));
   return index < 0 ? one.length : index;
 }
 
@@ -17,7 +17,7 @@ export function sharedLength(one: readonly Moment[], other: readonly Moment[]): 
 export function sharedPairs(one: readonly Moment[], other: readonly Moment[]): [number, number][] {
   const pairs: [number, number][] = [];
   for (let [a, b] = [0, 0]; ; pairs.push([a, b])) {
-    if (one[a] && facts(one[a]) === facts(other[b])) [a, b] = [a + 1, b + 1];
+    if (one[a] && momentKey(one[a]) === momentKey(other[b])) [a, b] = [a + 1, b + 1];
     else if (isExtraComment(one, a, other[b])) a++;
     else if (isExtraComment(other, b, one[a])) b++;
     else return pairs;
@@ -28,7 +28,7 @@ export function sharedPairs(one: readonly Moment[], other: readonly Moment[]): [
  * Aligns two runs like the two sides of a diff. Each pair holds the number of moments played in each run. Matching
  * operations share a pair, and one run waits while the other does something extra.
  */
-export function inStep(one: readonly Moment[], other: readonly Moment[]): [number, number][] {
+export function alignRuns(one: readonly Moment[], other: readonly Moment[]): [number, number][] {
   const pairs = sharedPairs(one, other);
   let [a, b] = pairs.at(-1) ?? [0, 0];
   if (differInFault(one[a], other[b])) pairs.push([++a, ++b]);
@@ -42,12 +42,12 @@ function isExtraComment(moments: readonly Moment[], at: number, next?: Moment): 
   let after = at;
   while (moments[after]?.actor === null && moments[after]?.changes.length === 0) {
     after++;
-    if (facts(moments[after]) === facts(next) || differInFault(moments[after], next)) return true;
+    if (momentKey(moments[after]) === momentKey(next) || differInFault(moments[after], next)) return true;
   }
   return false;
 }
 
-function facts(moment?: Moment): string {
+function momentKey(moment?: Moment): string {
   return JSON.stringify([moment?.text.en, moment?.message, moment?.changes]);
 }
 

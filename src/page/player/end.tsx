@@ -1,7 +1,7 @@
 import type { PictureEnd } from '../../output/picture/picture.js';
-import { sectionLink, suggestionsIn } from '../course/lesson-page.js';
+import { courseSuggestions, sectionLink } from '../course/lesson-page.js';
 import { Prose, Term } from '../popup/terms.js';
-import { branchesOf, branchName, type Run, variantsOf } from './runs.js';
+import { branchName, type Run, siblingBranches, siblingVariants } from './runs.js';
 import type { Playback } from './use-playback.js';
 import './end.css';
 
@@ -11,7 +11,7 @@ const order = Object.keys(signs);
 export function End({ playback, run, side }: { playback: Playback; run: Run; side: number }) {
   const { lang, words, runs, nextBranch } = playback;
   const { summary, problems, invariants } = run.picture.end;
-  const branches = branchesOf(runs, run);
+  const branches = siblingBranches(runs, run);
   // The lesson summary covers all branches, so it would give away the answers in later branches.
   const teaches = nextBranch ? null : run.picture.end.teaches;
   const worstFirst = invariants.toSorted((one, other) => order.indexOf(one.verdict) - order.indexOf(other.verdict));
@@ -86,7 +86,7 @@ function Verdicts({
 
 function Suggestions({ playback }: { playback: Playback }) {
   const { lang, words, runs, run, other, course, offers, show, go } = playback;
-  const branches = branchesOf(runs, run);
+  const branches = siblingBranches(runs, run);
   const branch = branches
     .slice(branches.findIndex((each) => each.branch === run.branch) + 1)
     .find((each) => each !== other);
@@ -102,7 +102,7 @@ function Suggestions({ playback }: { playback: Playback }) {
       <h3>{words.tryNext}</h3>
       <ul>
         {!course?.isOnPath && branchOffer}
-        {suggestionsIn(course, run.picture.end.next)
+        {courseSuggestions(course, run.picture.end.next)
           .filter(({ variant }) => !other || variant !== other.variant)
           .filter((next) => next.lesson || !offers || sectionLink(course, next, lang))
           .filter(({ variant }) => variant || !playback.nextBranch)
@@ -141,7 +141,9 @@ function Target({ playback, next }: { playback: Playback; next: PictureEnd['next
         {section.label}
       </a>
     );
-  const here = variantsOf(runs, run).find(({ lesson, variant }) => lesson === next.lesson && variant === next.variant);
+  const here = siblingVariants(runs, run).find(
+    ({ lesson, variant }) => lesson === next.lesson && variant === next.variant,
+  );
   const variant = next.lesson === run.lesson && variants?.names.find((name) => name === next.variant);
   if (here ? here !== run : variant) {
     const compare = async () => {

@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { LANGUAGES } from '../../common/model/text.js';
-import { onwardLink } from '../course/lesson-page.js';
+import { nextLink } from '../course/lesson-page.js';
 import { GlossaryButton } from '../popup/terms.js';
 import { languageNames } from './labels.js';
 import type { Playback } from './use-playback.js';
@@ -51,7 +51,7 @@ function Controls({ playback }: { playback: Playback }) {
   const last = screens.length - 1;
   const isFinished = index === last && (!nextBranch || Boolean(playback.course));
   const lesson = isFinished && nextLesson(playback);
-  const afterCourse = isFinished && !playback.other ? onwardLink(playback.course, lang) : null;
+  const afterCourse = isFinished && !playback.other ? nextLink(playback.course, lang) : null;
   const address = afterCourse?.href ?? (lesson ? `${lesson.address}#lang=${lang}` : undefined);
   const onward = lesson ? 'lesson' : index === last && !isFinished && 'branch';
   return (

@@ -28,7 +28,7 @@ const en = {
   playing: 'Running…',
   changed: 'Changed',
   unchanged: 'Original',
-  needsLab:
+  needsPlayground:
     'This link contains a modified run, which needs the playground. Open the link in a separate tab, from a web server.',
   withoutChanges: 'Show the lesson without the changes',
   compare: 'Compare',
@@ -87,7 +87,7 @@ const ru: typeof en = {
   playing: 'Запускаем…',
   changed: 'Изменённый',
   unchanged: 'Исходный',
-  needsLab:
+  needsPlayground:
     'В ссылке изменённый прогон, для него нужен плейграунд. Откройте ссылку в отдельной вкладке, с веб-сервера.',
   withoutChanges: 'Показать урок без изменений',
   compare: 'Сравнить',

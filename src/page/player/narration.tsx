@@ -1,10 +1,10 @@
 import './narration.css';
 import type { ComponentChildren } from 'preact';
-import type { Moment, PictureBreach } from '../../output/picture/picture.js';
+import type { Moment, PictureViolation } from '../../output/picture/picture.js';
 import { Prose } from '../popup/terms.js';
 import { End } from './end.js';
 import { Answer, Question } from './quiz.js';
-import { branchesOf, branchName, type Run } from './runs.js';
+import { branchName, type Run, siblingBranches } from './runs.js';
 import type { Playback } from './use-playback.js';
 
 interface Props {
@@ -54,7 +54,7 @@ function Content({ playback, run, side, moment, children }: Props) {
           <Prose text={moment.text} />
         </h2>
         {moment.breaches?.map((breach) => (
-          <Breach playback={playback} breach={breach} />
+          <Violation playback={playback} breach={breach} />
         ))}
         {moment.notes?.map((note) => (
           <p class="narration-note">
@@ -75,7 +75,7 @@ function Content({ playback, run, side, moment, children }: Props) {
   );
 }
 
-function Breach({ playback: { lang, words }, breach }: { playback: Playback; breach: PictureBreach }) {
+function Violation({ playback: { lang, words }, breach }: { playback: Playback; breach: PictureViolation }) {
   const text = breach.text[lang];
   // The message for a custom invariant says only that it is violated.
   const title = text.includes(breach.invariant) ? text : `${words.breach} ${text}`;
@@ -111,7 +111,7 @@ function Start({ playback: { words, other, invitation }, run: { picture } }: Pro
 
 /** Explains why the run jumped back, for a user arriving from the previous branch. */
 function Fork({ playback: { lang, words, runs, screen }, run }: Props) {
-  const branches = branchesOf(runs, run);
+  const branches = siblingBranches(runs, run);
   return (
     <p class="narration-fork">
       <b>

@@ -2,8 +2,8 @@ import './player.css';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useMemo } from 'preact/hooks';
 import type { PageData } from '../../output/json-trace/page-data.js';
-import { entrancesOf } from '../../output/picture/entrances.js';
-import { inHindsight, lastLateBreach } from '../../output/picture/hindsight.js';
+import { findFirstAppearances } from '../../output/picture/entrances.js';
+import { lastDeferredViolation, revealDeferredViolations } from '../../output/picture/hindsight.js';
 import { Diagram } from '../diagram/diagram.js';
 import { Request } from '../diagram/request.js';
 import { useView } from '../diagram/view.js';
@@ -13,7 +13,7 @@ import { Timeline } from '../timeline/timeline.js';
 import { Header } from './header.js';
 import { Narration } from './narration.js';
 import { RunChoice, SideChoice } from './run-choice.js';
-import { type Run, runName, runsOf } from './runs.js';
+import { extractRuns, type Run, runName } from './runs.js';
 import { useAddress } from './use-address.js';
 import { useFollow } from './use-follow.js';
 import { useKeys } from './use-keys.js';
@@ -22,12 +22,12 @@ import { type Playback, usePlayback } from './use-playback.js';
 /** The plain player, which shows only the traces stored in the page. */
 export function Player(data: PageData) {
   const [address, update] = useAddress();
-  const runs = useMemo(() => runsOf(data.traces), [data.traces]);
+  const runs = useMemo(() => extractRuns(data.traces), [data.traces]);
   const playback = usePlayback(data, { runs, address, update });
   if (!address.own) return <PlayerView playback={playback} />;
   return (
     <main class="player-refusal" lang={playback.lang}>
-      <h1>{playback.words.needsLab}</h1>
+      <h1>{playback.words.needsPlayground}</h1>
       <button type="button" class="link" onClick={() => update({ own: '', run: '', vs: '', at: '' })}>
         {playback.words.withoutChanges}
       </button>
@@ -50,7 +50,7 @@ export function PlayerView({ playback, home, tools, children }: ViewProps) {
   const { lang, words, run, runs, sides, screen } = playback;
   useKeys(playback);
   const isPinned = useFollow(playback);
-  const terms = useMemo(() => termsOf(sides), [sides]);
+  const terms = useMemo(() => collectTerms(sides), [sides]);
   useLayoutEffect(() => {
     document.documentElement.lang = lang;
     document.title = run.picture.title[lang];
@@ -80,19 +80,19 @@ export function PlayerView({ playback, home, tools, children }: ViewProps) {
   );
 }
 
-function termsOf(sides: readonly Run[]) {
+function collectTerms(sides: readonly Run[]) {
   return [...new Map(sides.flatMap(({ picture }) => picture.terms ?? []).map((each) => [each.term, each])).values()];
 }
 
 function Side({ playback, run, side }: { playback: Playback; run: Run; side: number }) {
   const { lang, words, runs, other, screen, screens, reached, jump } = playback;
   const [at, seen] = [screen.at[side] ?? 0, reached[side] ?? 0];
-  const hindsight = useMemo(() => inHindsight(run.picture), [run]);
-  const told = lastLateBreach(run.picture);
+  const hindsight = useMemo(() => revealDeferredViolations(run.picture), [run]);
+  const told = lastDeferredViolation(run.picture);
   // Once the user is past the question, the loss can be shown at the moment that caused it.
   const known = seen >= told ? hindsight : run.picture;
   const view = useView({ picture: at < told ? known : run.picture, at, lang });
-  const entrances = useMemo(() => entrancesOf(run.picture), [run]);
+  const entrances = useMemo(() => findFirstAppearances(run.picture), [run]);
   const later = [...entrances].flatMap(([id, from]) => (from > seen && !run.original ? id : []));
   const name = words.side('AB'.charAt(side));
   const onSelect = (target: number) => jump(screens.findIndex((each) => each.at[side] === target));

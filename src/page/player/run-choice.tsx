@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks';
 import { useOpenPopup } from '../popup/popup.js';
-import { branchesOf, branchName, type Run, runName, variantsOf } from './runs.js';
+import { branchName, type Run, runName, siblingBranches, siblingVariants } from './runs.js';
 import type { Playback } from './use-playback.js';
 import './run-choice.css';
 
@@ -15,7 +15,7 @@ interface Choice {
 
 export function RunChoice({ playback }: { playback: Playback }) {
   const { lang, words, runs, run, other, variants, show } = playback;
-  const partner = [...runs.filter(({ id }) => id === run.original?.id), ...variantsOf(runs, run), ...runs].find(
+  const partner = [...runs.filter(({ id }) => id === run.original?.id), ...siblingVariants(runs, run), ...runs].find(
     (each) => each !== run,
   );
   const unplayed = variantChoices(playback).find((choice) => !choice.run);
@@ -23,7 +23,7 @@ export function RunChoice({ playback }: { playback: Playback }) {
     const second = partner ?? (unplayed && (await variants?.load(unplayed.value)));
     if (second) show(run, second);
   };
-  const branches = branchesOf(runs, run).map((each) => ({
+  const branches = siblingBranches(runs, run).map((each) => ({
     value: each.branch,
     label: branchName(each, lang),
     run: each,
@@ -31,7 +31,7 @@ export function RunChoice({ playback }: { playback: Playback }) {
   return (
     <>
       {other ? (
-        <Parting playback={playback} />
+        <DivergenceLink playback={playback} />
       ) : (
         <>
           <Choices playback={playback} kind="branch" choices={branches} />
@@ -53,7 +53,7 @@ export function RunChoice({ playback }: { playback: Playback }) {
 }
 
 function variantChoices({ runs, run, variants }: Playback): Choice[] {
-  const played = variantsOf(runs, run);
+  const played = siblingVariants(runs, run);
   const names = new Set([...(variants?.names ?? []), ...played.map(({ variant }) => variant)]);
   return [...names].map((name) => ({
     value: name,
@@ -72,7 +72,7 @@ function Choices({ playback, kind, choices }: { playback: Playback; kind: 'branc
   return <RunList {...{ playback, label, choices }} name={kind} value={run[kind]} onChoose={show} />;
 }
 
-function Parting({ playback: { words, index, parting, jump } }: { playback: Playback }) {
+function DivergenceLink({ playback: { words, index, parting, jump } }: { playback: Playback }) {
   const state = parting < 0 ? 'identical' : index < parting ? 'same' : index === parting ? 'parting' : 'parted';
   return (
     <>

@@ -1,6 +1,6 @@
 import type { Language } from '../../common/model/text.js';
 import type { TraceDocument } from '../../output/json-trace/document.js';
-import { picturesOf } from '../../output/json-trace/pictures.js';
+import { extractPictures } from '../../output/json-trace/pictures.js';
 import type { Picture } from '../../output/picture/picture.js';
 import { labels } from './labels.js';
 
@@ -15,10 +15,10 @@ export interface Run {
   readonly original?: { readonly id: string };
 }
 
-export function runsOf(traces: readonly TraceDocument[]): Run[] {
+export function extractRuns(traces: readonly TraceDocument[]): Run[] {
   const runs: Run[] = [];
   for (const trace of traces) {
-    for (const [index, picture] of picturesOf(trace).entries()) {
+    for (const [index, picture] of extractPictures(trace).entries()) {
       const variant = trace.options.variant ?? '';
       const branch = (trace.branches[index - 1] ?? trace).branch ?? '';
       const id = [variant, branch].filter(Boolean).join('.') || 'main';
@@ -28,17 +28,17 @@ export function runsOf(traces: readonly TraceDocument[]): Run[] {
   return runs;
 }
 
-export function branchesOf(runs: readonly Run[], run: Run): Run[] {
+export function siblingBranches(runs: readonly Run[], run: Run): Run[] {
   return runs.filter(({ variant, original }) => variant === run.variant && !original);
 }
 
 /** Returns the branch `distance` positions after this one. An edited run has no neighbors. */
 export function branchAfter(runs: readonly Run[], run: Run, distance = 1): Run | undefined {
-  const branches = branchesOf(runs, run);
+  const branches = siblingBranches(runs, run);
   return branches.includes(run) ? branches[branches.indexOf(run) + distance] : undefined;
 }
 
-export function variantsOf(runs: readonly Run[], run: Run): Run[] {
+export function siblingVariants(runs: readonly Run[], run: Run): Run[] {
   return runs.filter(({ branch, original }) => branch === run.branch && !original);
 }
 

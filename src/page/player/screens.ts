@@ -1,5 +1,5 @@
 import type { Moment, PictureQuestion } from '../../output/picture/picture.js';
-import { inStep, sharedPairs } from './align.js';
+import { alignRuns, sharedPairs } from './align.js';
 
 /** What the player shows between two presses of Next. The arrays have one entry for each side. */
 export interface Screen {
@@ -17,9 +17,9 @@ export function questionKey(question: PictureQuestion, at: number): string {
   return JSON.stringify([at, question]);
 }
 
-export function screensOf(sides: readonly (readonly Moment[])[]): Screen[] {
+export function buildScreens(sides: readonly (readonly Moment[])[]): Screen[] {
   const [one = [], other] = sides;
-  const rows = other ? inStep(one, other) : one.map((_, index) => [index + 1]);
+  const rows = other ? alignRuns(one, other) : one.map((_, index) => [index + 1]);
   const acts = sides.map(() => true);
   let before = sides.map(() => 0);
   const screens: Screen[] = [{ id: '0', kind: 'start', at: before, acts }];
@@ -45,7 +45,7 @@ export function screensOf(sides: readonly (readonly Moment[])[]): Screen[] {
 }
 
 /** The id of the screen with the first difference. Equal runs have no such screen. */
-export function partingOf(one: readonly Moment[], other = one): string {
+export function firstDifferenceScreen(one: readonly Moment[], other = one): string {
   return String(sharedPairs(one, other).length + 1);
 }
 

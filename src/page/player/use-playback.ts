@@ -5,7 +5,7 @@ import { rememberAnswer, rememberRead } from '../course/lesson-page.js';
 import { sharedLength } from './align.js';
 import { labels } from './labels.js';
 import { branchAfter, type Run } from './runs.js';
-import { jumpTarget, partingOf, questionKey, type Screen, screensOf } from './screens.js';
+import { buildScreens, firstDifferenceScreen, jumpTarget, questionKey, type Screen } from './screens.js';
 import type { Address } from './use-address.js';
 
 export type Playback = ReturnType<typeof usePlayback>;
@@ -35,24 +35,24 @@ export interface GivenAnswer {
   readonly isLate: boolean;
 }
 
-export function languageOf(address: Address, page: PageData): Language {
+export function resolveLanguage(address: Address, page: PageData): Language {
   return LANGUAGES.find((each) => each === address.lang) ?? page.lang;
 }
 
 /** The player's state and the actions that change it. */
 export function usePlayback(page: PageData, { runs, address, update, variants, offers, invitation }: RunSource) {
   const [answers, setAnswers] = useState<Readonly<Record<string, GivenAnswer>>>({});
-  const lang = languageOf(address, page);
+  const lang = resolveLanguage(address, page);
   const run = (runs.find(({ id }) => id === address.run) ?? runs[0]) as Run;
   const other = runs.find(({ id }) => id === address.vs && id !== run.id);
   const sides = useMemo(() => (other ? [run, other] : [run]), [run, other]);
-  const screens = useMemo(() => screensOf(sides.map(({ picture }) => picture.moments)), [sides]);
+  const screens = useMemo(() => buildScreens(sides.map(({ picture }) => picture.moments)), [sides]);
   const index = Math.max(
     0,
     screens.findIndex(({ id }) => id === address.at),
   );
   const screen = screens[index] as Screen;
-  const parting = useMemo(() => partingOf(run.picture.moments, other?.picture.moments), [run, other]);
+  const parting = useMemo(() => firstDifferenceScreen(run.picture.moments, other?.picture.moments), [run, other]);
   const reached = useReached(sides, screen);
   const go = (target: number) => update({ at: (screens[target] ?? screen).id });
   const question = questionOf(sides, screen);

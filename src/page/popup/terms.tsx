@@ -10,15 +10,19 @@ interface TermsProps {
   readonly lang: Language;
 }
 
-const Terms = createContext(termsOf({ terms: [], lang: 'en' }));
+const Terms = createContext(createTermsContext({ terms: [], lang: 'en' }));
 
-function termsOf({ terms, lang }: TermsProps) {
+function createTermsContext({ terms, lang }: TermsProps) {
   const forms = terms.map(({ term, forms }) => ({ term, forms: forms[lang] }));
   return { terms, lang, find: termFinder(forms, lang) };
 }
 
 export function TermsProvider({ terms, lang, children }: TermsProps & { readonly children: ComponentChildren }) {
-  return <Terms.Provider value={useMemo(() => termsOf({ terms, lang }), [terms, lang])}>{children}</Terms.Provider>;
+  return (
+    <Terms.Provider value={useMemo(() => createTermsContext({ terms, lang }), [terms, lang])}>
+      {children}
+    </Terms.Provider>
+  );
 }
 
 /** A text in which the first mention of each term opens its explanation. */

@@ -5,7 +5,7 @@ import { serviceWorkerAddress } from '../../output/report/html/offline.js';
 /** The files that lab.js imports statically. The build fills them in. */
 declare const FIRST_CHUNKS: readonly string[];
 
-const withoutLab = {
+const withoutPlayground = {
   file: {
     en: 'To inject your own faults, use “inbox-sim open” or put this folder on a web server.',
     ru: 'Чтобы устраивать свои сбои, запустите «inbox-sim open» или выложите эту папку на веб-сервер.',
@@ -21,10 +21,10 @@ const { lab = '', style = '', script = '' } = document.currentScript?.dataset ??
 const parsed = new Promise((resolve) => addEventListener('DOMContentLoaded', resolve));
 
 // A page opened from `file://` or in a sandboxed frame has no origin, so it can load neither modules nor workers.
-if (origin.startsWith('http')) void startLab();
+if (origin.startsWith('http')) void startPlayground();
 else void startPlayer(location.protocol === 'file:' ? 'file' : 'unsupported');
 
-async function startLab(): Promise<void> {
+async function startPlayground(): Promise<void> {
   const sheet = append('link', { rel: 'stylesheet', href: `${lab}lab.css` });
   for (const name of ['lab.js', ...FIRST_CHUNKS]) append('link', { rel: 'modulepreload', href: lab + name });
   try {
@@ -40,7 +40,7 @@ async function startLab(): Promise<void> {
   await storeForOffline().catch(() => {});
 }
 
-async function startPlayer(reason: keyof typeof withoutLab): Promise<void> {
+async function startPlayer(reason: keyof typeof withoutPlayground): Promise<void> {
   await Promise.all([loaded(append('link', { rel: 'stylesheet', href: style })), parsed]);
   await loaded(append('script', { src: script }));
   // The embedding site chose the iframe's sandbox, so the user cannot do anything about it.
@@ -48,7 +48,7 @@ async function startPlayer(reason: keyof typeof withoutLab): Promise<void> {
   const note = document.body.appendChild(document.createElement('footer'));
   note.style.cssText = 'padding: 12px 16px; color: var(--soft); font-size: 14px; text-align: center';
   const translate = () =>
-    note.replaceChildren(withoutLab[reason][document.documentElement.lang === 'ru' ? 'ru' : 'en']);
+    note.replaceChildren(withoutPlayground[reason][document.documentElement.lang === 'ru' ? 'ru' : 'en']);
   new MutationObserver(translate).observe(document.documentElement, { attributeFilter: ['lang'] });
   translate();
 }

@@ -4,9 +4,9 @@ import { durationText } from '../../common/text/duration.js';
 import { visible } from '../../common/text/visible.js';
 import type { Moment, Picture } from '../../output/picture/picture.js';
 import { HEADER, type Layout, layOut } from '../../output/report/timeline/layout.js';
-import { sectionOf } from '../../output/report/timeline/section.js';
-import { mark, SAMPLE, type Shape, sampleOf } from '../../output/report/timeline/shapes.js';
-import { signWords } from '../../output/report/timeline/words.js';
+import { drawSection } from '../../output/report/timeline/section.js';
+import { drawLegendSample, mark, SAMPLE, type Shape } from '../../output/report/timeline/shapes.js';
+import { symbolLabels } from '../../output/report/timeline/words.js';
 import { useScroller } from './use-scroller.js';
 import './timeline.css';
 
@@ -96,7 +96,7 @@ export function Timeline({ picture, at: wanted, reached, later, lang, onSelect }
                 <title>{describe(column.at)}</title>
               </rect>
             ))}
-          <Shapes shapes={sectionOf(layout, left, Math.min(right, width), drawn)} />
+          <Shapes shapes={drawSection(layout, left, Math.min(right, width), drawn)} />
         </svg>
       </div>
       <Legend layout={layout} drawn={drawn} lang={lang} />
@@ -168,9 +168,9 @@ function Legend({ layout, drawn, lang }: { readonly layout: Layout; readonly dra
         .map(({ sign, at }) => (
           <li key={sign} class={at > drawn ? 'time-later' : undefined}>
             <svg {...SAMPLE} aria-hidden="true">
-              <Shapes shapes={sampleOf(sign)} />
+              <Shapes shapes={drawLegendSample(sign)} />
             </svg>
-            {signWords[sign][lang]}
+            {symbolLabels[sign][lang]}
           </li>
         ))}
     </ul>

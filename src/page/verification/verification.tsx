@@ -4,7 +4,7 @@ import type { Picture } from '../../output/picture/picture.js';
 import type { VerificationData } from '../../output/report/html/verification-data.js';
 import { PlayerView } from '../player/player.js';
 import { type Address, useAddress } from '../player/use-address.js';
-import { languageOf, usePlayback } from '../player/use-playback.js';
+import { resolveLanguage, usePlayback } from '../player/use-playback.js';
 import type { Report } from './report.js';
 
 const backLabels = { en: 'All results', ru: 'Все результаты' };
@@ -14,14 +14,14 @@ export function Verification({ data, report }: { data: VerificationData; report:
   const [address, update] = useAddress();
   // Remember the language, because the report's links do not include it.
   const chosen = useRef(data.lang);
-  const lang = languageOf(address, { traces: [], lang: chosen.current });
+  const lang = resolveLanguage(address, { traces: [], lang: chosen.current });
   chosen.current = lang;
-  const story = data.stories.find(({ id }) => id === address.run);
+  const story = data.timelines.find(({ id }) => id === address.run);
   useLayoutEffect(() => (story ? report.hide() : report.show(lang)), [story, lang]);
-  return story ? <Story key={story.id} {...story} {...{ lang, address, update }} /> : null;
+  return story ? <TimelinePlayer key={story.id} {...story} {...{ lang, address, update }} /> : null;
 }
 
-interface StoryProps {
+interface TimelinePlayerProps {
   readonly id: string;
   readonly picture: Picture;
   readonly lang: Language;
@@ -29,7 +29,7 @@ interface StoryProps {
   update(change: Address): void;
 }
 
-function Story({ id, picture, lang, address, update }: StoryProps) {
+function TimelinePlayer({ id, picture, lang, address, update }: TimelinePlayerProps) {
   const runs = useMemo(() => [{ id, lesson: id, variant: '', branch: '', picture }], [picture]);
   const playback = usePlayback({ traces: [], lang }, { runs, address, update });
   useLayoutEffect(

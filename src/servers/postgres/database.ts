@@ -2,7 +2,7 @@
 // real PostgreSQL).
 
 import type { Instant } from '../../common/base/time.js';
-import type { WaitObstacle } from '../../common/model/refusal.js';
+import type { UnsupportedWait } from '../../common/model/refusal.js';
 import type { Row, RowChange, SqlFailure, SqlResult, SqlValue } from '../../common/model/sql.js';
 
 /** The reply to a statement, or the notice that it is blocked. */
@@ -82,7 +82,7 @@ export class EngineRefusal extends Error {
      */
     readonly sessions: readonly string[],
     /** The part of the statement that prevents it from waiting, if known. */
-    readonly obstacle: WaitObstacle | null = null,
+    readonly obstacle: UnsupportedWait | null = null,
   ) {
     super(`${reason}: ${sessions.join(', ')}`);
   }

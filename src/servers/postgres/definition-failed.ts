@@ -40,14 +40,14 @@ function describeProblem(problem: DefinitionProblem): string {
 }
 
 /** Checks `definition` for unsupported SQL without running it. */
-export function refusalOfDefinition(database: string, definition: string): DefinitionFailed | null {
+export function checkDefinition(database: string, definition: string): DefinitionFailed | null {
   const { refusal } = describeDefinition(definition);
   if (!refusal) return null;
   return new DefinitionFailed(database, { kind: 'refused', refusal }, statementAt(definition, refusal.start));
 }
 
 /** The error for a definition that has run; null if it succeeded. `done` counts the completed statements. */
-export function failureOfDefinition(
+export function toDefinitionError(
   database: string,
   definition: string,
   { done, failure, open }: { readonly done: number; readonly failure: SqlFailure | null; readonly open: boolean },

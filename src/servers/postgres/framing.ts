@@ -6,7 +6,7 @@ export const headerBytes = 5;
 
 const utf8 = new TextEncoder();
 
-export function typeOf(message: Uint8Array): string {
+export function messageType(message: Uint8Array): string {
   return String.fromCharCode(message[0] ?? 0);
 }
 

@@ -80,14 +80,14 @@ export class ServerIds {
     const [bounds = ''] = arrayBounds.exec(text) ?? [];
     const renumbered = text.slice(bounds.length).replaceAll(/\d+/g, (id) => {
       if (id === '0') return id;
-      const known = numbers.get(id) ?? (kind === 'object' ? String(numbers.size + 1) : this.#numberOf(Number(id)));
+      const known = numbers.get(id) ?? (kind === 'object' ? String(numbers.size + 1) : this.#assignNumber(Number(id)));
       numbers.set(id, known);
       return known;
     });
     return bounds + renumbered;
   }
 
-  #numberOf(id: number): string {
+  #assignNumber(id: number): string {
     const [first, next] = this.#idRange;
     // `next()` itself counts as a server id, because a snapshot contains it.
     if ((id < first || id > next()) && this.#literals.has(String(id))) return String(id);

@@ -18,15 +18,15 @@ export interface WireRule<Request> {
 }
 
 /** The maximum `setTimeout` delay. Node fires a timer with a longer delay immediately. */
-const longestTimer = 2 ** 31 - 1;
+const maxTimerMilliseconds = 2 ** 31 - 1;
 
 /** Tracks the armed fault rules and the messages that faults are currently holding. */
 export class ArmedFaults<Rule extends WireRule<Request>, Request> {
   #rules: { readonly rule: Rule; left: number }[] = [];
-  readonly #held = new Set<(goesOn: boolean) => void>();
+  readonly #held = new Set<(isReleased: boolean) => void>();
 
   /** `matches` checks a rule's protocol-specific conditions. */
-  constructor(private readonly meets: (rule: Rule, request: Request) => boolean) {}
+  constructor(private readonly matches: (rule: Rule, request: Request) => boolean) {}
 
   /** Adds a rule. If several rules match a request, the oldest one wins. */
   arm(rule: Rule): void {
@@ -42,7 +42,7 @@ export class ArmedFaults<Rule extends WireRule<Request>, Request> {
     this.#rules = [];
   }
 
-  holding(): number {
+  heldCount(): number {
     return this.#held.size;
   }
 
@@ -60,10 +60,10 @@ export class ArmedFaults<Rule extends WireRule<Request>, Request> {
    * Returns the first rule that matches the request, and decrements its count. `describeRequest` is called only if a
    * rule is armed.
    */
-  take(meaningOf: () => Request | null): { readonly rule: Rule; readonly request: Request } | null {
-    const request = this.#rules.length > 0 ? meaningOf() : null;
+  take(describeRequest: () => Request | null): { readonly rule: Rule; readonly request: Request } | null {
+    const request = this.#rules.length > 0 ? describeRequest() : null;
     const armed =
-      request && this.#rules.find(({ rule }) => this.meets(rule, request) && (rule.picks?.(request) ?? true));
+      request && this.#rules.find(({ rule }) => this.matches(rule, request) && (rule.picks?.(request) ?? true));
     if (!request || !armed) return null;
     if (--armed.left <= 0) this.#rules = this.#rules.filter((other) => other !== armed);
     return { rule: armed.rule, request };
@@ -73,11 +73,11 @@ export class ArmedFaults<Rule extends WireRule<Request>, Request> {
   hold(milliseconds: number | null): Promise<boolean> {
     return new Promise((resolve) => {
       const timer =
-        milliseconds === null ? undefined : setTimeout(() => end(true), Math.min(milliseconds, longestTimer));
-      const end = (goesOn: boolean) => {
+        milliseconds === null ? undefined : setTimeout(() => end(true), Math.min(milliseconds, maxTimerMilliseconds));
+      const end = (isReleased: boolean) => {
         clearTimeout(timer);
         this.#held.delete(end);
-        resolve(goesOn);
+        resolve(isReleased);
       };
       this.#held.add(end);
     });

@@ -1,9 +1,9 @@
 import { programs } from '../programs/registry.js';
 import type { Scenario } from '../scenario/scenario.js';
-import type { CatalogueEntry } from './course.js';
-import { courseQuestions, type WrittenQuestion } from './questions.js';
+import type { CatalogEntry } from './course.js';
+import { type AuthoredQuestion, courseQuestions } from './questions.js';
 
-export function catalogueEntry({ id, title, teaches, processes, branches, challenge }: Scenario): CatalogueEntry {
+export function toCatalogEntry({ id, title, teaches, processes, branches, challenge }: Scenario): CatalogEntry {
   const defaults = processes.map(({ variant }) => variant);
   const all = processes.flatMap(({ program }) => programs.find(({ name }) => name === program)?.variants ?? []);
   return {
@@ -11,11 +11,11 @@ export function catalogueEntry({ id, title, teaches, processes, branches, challe
     title,
     teaches: teaches ?? title,
     variants: [...new Set([...defaults, ...all.map(({ name }) => name)])],
-    questions: courseQuestions(id, writtenQuestionsOf(branches)),
+    questions: courseQuestions(id, collectAuthoredQuestions(branches)),
     ...(challenge && { challenge: challenge.kind }),
   };
 }
 
-export function writtenQuestionsOf(branches: Scenario['branches']): WrittenQuestion[] {
+export function collectAuthoredQuestions(branches: Scenario['branches']): AuthoredQuestion[] {
   return branches.flatMap(({ steps }) => steps.flatMap(({ ask, quiz }) => (ask && quiz ? { text: ask, ...quiz } : [])));
 }

@@ -1,5 +1,5 @@
-import { type Course, lessonsOf } from './course.js';
-import { type CheckScore, type CourseProgress, type Score, scoreOf } from './progress.js';
+import { type Course, courseLessons } from './course.js';
+import { type CheckScore, type CourseProgress, computeScore, type Score } from './progress.js';
 import { cleanName, type Results } from './results-file.js';
 
 export interface LessonResult extends Score {
@@ -27,7 +27,7 @@ export interface StudentResult extends CourseResult {
   readonly conflicts: number;
 }
 
-export interface HandedIn {
+export interface Submission {
   readonly file: string;
   readonly results: Results;
 }
@@ -35,9 +35,9 @@ export interface HandedIn {
 /** Scores a student's progress. Only wins of the course's challenges, listed by id in `challenges`, count. */
 export function courseResult(course: Course, progress: CourseProgress, challenges: readonly string[]): CourseResult {
   const done = new Set(progress.done);
-  const all = lessonsOf(course);
-  const lessons = all.map(({ id, questions }) => ({ id, isRead: done.has(id), ...scoreOf(progress, questions) }));
-  const score = scoreOf(
+  const all = courseLessons(course);
+  const lessons = all.map(({ id, questions }) => ({ id, isRead: done.has(id), ...computeScore(progress, questions) }));
+  const score = computeScore(
     progress,
     all.flatMap(({ questions }) => questions),
   );
@@ -55,21 +55,21 @@ export function courseResult(course: Course, progress: CourseProgress, challenge
 /** Returns one result per student name, in alphabetical order. The file order does not affect the scores. */
 export function classResults(
   course: Course,
-  files: readonly HandedIn[],
+  files: readonly Submission[],
   challenges: readonly string[],
 ): StudentResult[] {
-  return byStudent(files).map((own) => studentResult(course, own, challenges));
+  return groupByStudent(files).map((own) => studentResult(course, own, challenges));
 }
 
 /** Returns each student's answers, merged across that student's files. */
-export function classAnswers(files: readonly HandedIn[]): ReadonlyMap<string, number>[] {
-  return byStudent(files).map(answersIn);
+export function classAnswers(files: readonly Submission[]): ReadonlyMap<string, number>[] {
+  return groupByStudent(files).map(mergeAnswers);
 }
 
 /**
  * Finds groups of names that differ only in word order. They may belong to one student, which the teacher must decide.
  */
-export function reorderedNames(students: readonly StudentResult[]): string[][] {
+export function findReorderedNames(students: readonly StudentResult[]): string[][] {
   const byWords = new Map<string, string[]>();
   for (const { name } of students) {
     const key = nameKey(name).split(/[ ,]+/).sort().join(' ');
@@ -78,8 +78,8 @@ export function reorderedNames(students: readonly StudentResult[]): string[][] {
   return [...byWords.values()].filter((names) => names.length > 1);
 }
 
-function byStudent(files: readonly HandedIn[]): HandedIn[][] {
-  const byName = new Map<string, HandedIn[]>();
+function groupByStudent(files: readonly Submission[]): Submission[][] {
+  const byName = new Map<string, Submission[]>();
   for (const file of files) {
     const key = nameKey(file.results.name);
     byName.set(key, byName.get(key) ?? []);
@@ -89,8 +89,8 @@ function byStudent(files: readonly HandedIn[]): HandedIn[][] {
 }
 
 /** Returns the ids of the lessons that have outdated answers, including removed lessons, in alphabetical order. */
-export function outdatedLessons(course: Course, files: readonly HandedIn[]): string[] {
-  const current = new Set(lessonsOf(course).flatMap(({ questions }) => questions.map(({ key }) => key)));
+export function outdatedLessons(course: Course, files: readonly Submission[]): string[] {
+  const current = new Set(courseLessons(course).flatMap(({ questions }) => questions.map(({ key }) => key)));
   const outdated = files
     .flatMap(({ results }) => Object.keys(results.answers ?? {}))
     .filter((key) => !current.has(key));
@@ -123,7 +123,7 @@ function nameKey(name: string): string {
 /** Marks conflicting answers. It is never a valid answer number. */
 const conflicting = -1;
 
-function answersIn(files: readonly HandedIn[]): Map<string, number> {
+function mergeAnswers(files: readonly Submission[]): Map<string, number> {
   const answers = new Map<string, number>();
   for (const [key, given] of files.flatMap(({ results }) => Object.entries(results.answers ?? {})))
     answers.set(key, (answers.get(key) ?? given) === given ? given : conflicting);
@@ -131,21 +131,21 @@ function answersIn(files: readonly HandedIn[]): Map<string, number> {
 }
 
 /** Results files have no timestamp, so the best `check` score is assumed to be the latest. */
-function bestCheck(files: readonly HandedIn[]): CheckScore | undefined {
+function bestCheck(files: readonly Submission[]): CheckScore | undefined {
   return files
     .flatMap(({ results }) => results.check ?? [])
     .sort((one, other) => other.passed / other.total - one.passed / one.total || other.total - one.total)[0];
 }
 
-function studentResult(course: Course, files: readonly HandedIn[], challenges: readonly string[]): StudentResult {
-  const [answers, check] = [answersIn(files), bestCheck(files)];
+function studentResult(course: Course, files: readonly Submission[], challenges: readonly string[]): StudentResult {
+  const [answers, check] = [mergeAnswers(files), bestCheck(files)];
   const progress = {
     done: files.flatMap(({ results }) => results.done),
     answers: Object.fromEntries(answers),
     wins: files.flatMap(({ results }) => results.wins ?? []),
     ...(check && { check }),
   };
-  const questions = lessonsOf(course).flatMap((lesson) => lesson.questions);
+  const questions = courseLessons(course).flatMap((lesson) => lesson.questions);
   return {
     name: files[0]?.results.name ?? '',
     files: files.map(({ file }) => file),

@@ -2,7 +2,7 @@ import type { LocalText } from '../../common/model/text.js';
 import type { CourseQuestion } from './questions.js';
 
 /** A lesson or a challenge in the index that the build writes, so that `list` need not parse YAML. */
-export interface CatalogueEntry {
+export interface CatalogEntry {
   readonly id: string;
   readonly title: LocalText;
   readonly teaches: LocalText;
@@ -14,11 +14,11 @@ export interface CatalogueEntry {
   readonly challenge?: 'break' | 'mend';
 }
 
-export type ChallengeEntry = CatalogueEntry & Required<Pick<CatalogueEntry, 'challenge'>>;
+export type ChallengeEntry = CatalogEntry & Required<Pick<CatalogEntry, 'challenge'>>;
 
 /** One stop on the learning path: a lesson, followed by its challenges and homework. */
 export interface PathStop {
-  readonly lesson: CatalogueEntry;
+  readonly lesson: CatalogEntry;
   /** The estimated time for the lesson and its challenges, excluding homework. */
   readonly minutes: number;
   readonly challenges: readonly ChallengeEntry[];
@@ -32,7 +32,7 @@ export interface Chapter {
   /** Describes who the chapter is for. */
   readonly audience?: LocalText;
   /** The lessons, in reading order. */
-  readonly lessons: readonly CatalogueEntry[];
+  readonly lessons: readonly CatalogEntry[];
 }
 
 /** A task assigned after a stop on the learning path, or after the last lesson. */
@@ -61,20 +61,20 @@ export interface Course {
 export const bundledCourseId = 'inbox-sim';
 
 /** Returns all lessons in reading order: the learning path first, then the chapters. Excludes challenges. */
-export function lessonsOf({ path = [], chapters }: Pick<Course, 'path' | 'chapters'>): CatalogueEntry[] {
+export function courseLessons({ path = [], chapters }: Pick<Course, 'path' | 'chapters'>): CatalogEntry[] {
   return [...path.map(({ lesson }) => lesson), ...chapters.flatMap(({ lessons }) => lessons)];
 }
 
 /** Returns the challenges in learning path order. */
-export function challengesOf({ path = [] }: Pick<Course, 'path' | 'chapters'>): ChallengeEntry[] {
+export function courseChallenges({ path = [] }: Pick<Course, 'path' | 'chapters'>): ChallengeEntry[] {
   return path.flatMap(({ challenges }) => challenges);
 }
 
 /** Lessons and challenges in reading order. */
-export function entriesOf({ path = [], chapters }: Pick<Course, 'path' | 'chapters'>): CatalogueEntry[] {
-  return [...path.flatMap(({ lesson, challenges }) => [lesson, ...challenges]), ...lessonsOf({ chapters })];
+export function courseEntries({ path = [], chapters }: Pick<Course, 'path' | 'chapters'>): CatalogEntry[] {
+  return [...path.flatMap(({ lesson, challenges }) => [lesson, ...challenges]), ...courseLessons({ chapters })];
 }
 
-export function isChallenge(entry: CatalogueEntry): entry is ChallengeEntry {
+export function isChallenge(entry: CatalogEntry): entry is ChallengeEntry {
   return entry.challenge !== undefined;
 }

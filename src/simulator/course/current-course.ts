@@ -4,7 +4,7 @@ import type { Course } from './course.js';
 const { files } = platform;
 
 /** A custom course, loaded with `--course`. */
-export interface OwnCourse {
+export interface CustomCourse {
   readonly course: Course;
   /** The path of the course file, as the user typed it. */
   readonly path: string;
@@ -15,7 +15,7 @@ export interface OwnCourse {
 let bundled: Course | null = null;
 
 /** The active custom course. Like the language, it is global to the process. */
-let own: OwnCourse | null = null;
+let custom: CustomCourse | null = null;
 
 /** Returns the package's `course.yaml`. The build converts it to JSON, so that commands need not parse YAML. */
 export function bundledCourse(): Course {
@@ -23,19 +23,19 @@ export function bundledCourse(): Course {
   return bundled;
 }
 
-export function setOwnCourse(course: OwnCourse | null): void {
-  own = course;
+export function setCustomCourse(course: CustomCourse | null): void {
+  custom = course;
 }
 
-export function ownCourse(): OwnCourse | null {
-  return own;
+export function customCourse(): CustomCourse | null {
+  return custom;
 }
 
 export function currentCourse(): Course {
-  return own?.course ?? bundledCourse();
+  return custom?.course ?? bundledCourse();
 }
 
 /** Returns the file path if `target` is the id of a custom lesson. Otherwise returns `target` unchanged. */
 export function resolveLesson(target: string): string {
-  return own?.lessonPaths.get(target) ?? target;
+  return custom?.lessonPaths.get(target) ?? target;
 }

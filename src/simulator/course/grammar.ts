@@ -72,7 +72,7 @@ export const courseFile = mapping({
   homework: key('Tasks that follow the last lesson.', located(list(task))),
 });
 
-export type ReadCourse = Read<typeof courseFile>;
-export type ReadStop = Read<typeof stop>;
-export type ReadTask = Read<typeof task>;
-export type ReadChapter = Read<typeof chapter>;
+export type ParsedCourse = Read<typeof courseFile>;
+export type ParsedStop = Read<typeof stop>;
+export type ParsedTask = Read<typeof task>;
+export type ParsedChapter = Read<typeof chapter>;

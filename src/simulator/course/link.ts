@@ -5,14 +5,14 @@ import { toLocalText } from '../../common/yaml/collections.js';
 import { nearest } from '../../common/yaml/nearest.js';
 import type { Located, Reader } from '../../common/yaml/reader.js';
 import {
-  type CatalogueEntry,
+  type CatalogEntry,
   type ChallengeEntry,
   type Chapter,
   type Course,
   isChallenge,
   type PathStop,
 } from './course.js';
-import type { ReadChapter, ReadCourse, ReadStop, ReadTask } from './grammar.js';
+import type { ParsedChapter, ParsedCourse, ParsedStop, ParsedTask } from './grammar.js';
 import { courseLimits } from './limits.js';
 import { expected, lessonProblems } from './texts.js';
 
@@ -22,9 +22,9 @@ type EntryKind = 'lesson' | 'challenge';
 
 /** Where a course finds its lessons and challenges. */
 export interface LessonSources {
-  readonly bundled: readonly CatalogueEntry[];
+  readonly bundled: readonly CatalogEntry[];
   /** Loads a lesson by its path as written in the course file. */
-  load(path: string): CatalogueEntry | LessonProblem;
+  load(path: string): CatalogEntry | LessonProblem;
   exists(path: string): boolean;
 }
 
@@ -41,7 +41,7 @@ export class CourseLinker {
     private readonly sources: LessonSources,
   ) {}
 
-  link(read: ReadCourse): Course | undefined {
+  link(read: ParsedCourse): Course | undefined {
     const { id, title, about, path, chapters, twins = [], homework } = read;
     const { reader } = this;
     if (!this.#checkSizes(read)) return undefined;
@@ -55,9 +55,9 @@ export class CourseLinker {
       id: id?.value ?? `course-${platform.sha256(title.en.trim()).slice(0, 8)}`,
       title: toLocalText(title),
       about: about ? toLocalText(about) : null,
-      ...(path && { path: stops.flatMap((stop) => this.#stop(stop, tasks) ?? []) }),
-      chapters: chapters.value.map((chapter, index) => this.#chapter(chapter, index + 1)),
-      twins: twins.map((pair) => this.#twins(pair)),
+      ...(path && { path: stops.flatMap((stop) => this.#linkStop(stop, tasks) ?? []) }),
+      chapters: chapters.value.map((chapter, index) => this.#linkChapter(chapter, index + 1)),
+      twins: twins.map((pair) => this.#linkTwins(pair)),
       homework: tasks.map((task) => ({
         title: toLocalText(task.title),
         text: toLocalText(task.text),
@@ -67,7 +67,7 @@ export class CourseLinker {
   }
 
   /** Returns false if the course names too many files to load them. */
-  #checkSizes({ path, chapters, homework }: ReadCourse): boolean {
+  #checkSizes({ path, chapters, homework }: ParsedCourse): boolean {
     const { reader } = this;
     const stops = path?.value ?? [];
     const lessons = [...stops.map(({ lesson }) => lesson), ...chapters.value.flatMap(({ lessons }) => lessons.value)];
@@ -85,16 +85,19 @@ export class CourseLinker {
     return true;
   }
 
-  #stop({ lesson, minutes, challenge = [], homework }: ReadStop, tasks: readonly ReadTask[]): PathStop | undefined {
-    const entry = this.#lesson(lesson);
-    const challenges = challenge.flatMap((name) => this.#challenge(name) ?? []);
+  #linkStop(
+    { lesson, minutes, challenge = [], homework }: ParsedStop,
+    tasks: readonly ParsedTask[],
+  ): PathStop | undefined {
+    const entry = this.#linkLesson(lesson);
+    const challenges = challenge.flatMap((name) => this.#linkChallenge(name) ?? []);
     if (!entry) return undefined;
     this.#onPath.add(entry.id);
     const indexes = (homework?.value ?? []).map((task) => tasks.indexOf(task));
     return { lesson: entry, minutes: minutes.value, challenges, homework: indexes };
   }
 
-  #chapter({ id, title, audience, lessons }: ReadChapter, number: number): Chapter {
+  #linkChapter({ id, title, audience, lessons }: ParsedChapter, number: number): Chapter {
     const name = id?.value ?? `chapter-${number}`;
     if (this.#chapterIds.has(name)) this.reader.report('duplicate-name', (id ?? title).span, { what: 'chapter', name });
     this.#chapterIds.add(name);
@@ -104,11 +107,11 @@ export class CourseLinker {
       id: name,
       title: toLocalText(title),
       ...(audience && { audience: toLocalText(audience) }),
-      lessons: lessons.value.flatMap((each) => this.#lesson(each, true) ?? []),
+      lessons: lessons.value.flatMap((each) => this.#linkLesson(each, true) ?? []),
     };
   }
 
-  #lesson(name: Located<string>, isInChapter = false): CatalogueEntry | undefined {
+  #linkLesson(name: Located<string>, isInChapter = false): CatalogEntry | undefined {
     let entry = this.#entry(name, 'lesson');
     if (entry && isChallenge(entry)) entry = this.reader.wrongValue(name.span, expected.notChallenge, name.value);
     if (!entry) this.#isLessonMissing = true;
@@ -118,7 +121,7 @@ export class CourseLinker {
     return entry;
   }
 
-  #challenge(name: Located<string>): ChallengeEntry | undefined {
+  #linkChallenge(name: Located<string>): ChallengeEntry | undefined {
     const entry = this.#entry(name, 'challenge');
     if (!entry) return undefined;
     if (!isChallenge(entry)) return this.reader.wrongValue(name.span, expected.notLesson, name.value);
@@ -127,17 +130,17 @@ export class CourseLinker {
   }
 
   /** Lessons and challenges share one id namespace, because commands and URLs accept both. */
-  #isNew({ id, challenge }: CatalogueEntry, { span }: Located<string>): boolean {
+  #isNew({ id, challenge }: CatalogEntry, { span }: Located<string>): boolean {
     const isNew = !this.#lessonIds.has(id) && !this.#challengeIds.has(id);
     if (!isNew) this.reader.report('duplicate-name', span, { what: challenge ? 'challenge' : 'lesson', name: id });
     return isNew;
   }
 
-  #entry(name: Located<string>, kind: EntryKind): CatalogueEntry | undefined {
-    return /[/\\]|\.ya?ml$/i.test(name.value) ? this.#ownEntry(name, kind) : this.#bundledEntry(name, kind);
+  #entry(name: Located<string>, kind: EntryKind): CatalogEntry | undefined {
+    return /[/\\]|\.ya?ml$/i.test(name.value) ? this.#customEntry(name, kind) : this.#bundledEntry(name, kind);
   }
 
-  #bundledEntry(name: Located<string>, kind: EntryKind): CatalogueEntry | undefined {
+  #bundledEntry(name: Located<string>, kind: EntryKind): CatalogEntry | undefined {
     const { bundled } = this.sources;
     const entry = bundled.find(({ id }) => id === name.value);
     if (entry) return entry;
@@ -147,7 +150,7 @@ export class CourseLinker {
     return this.reader.wrongValue(name.span, known(nearest(name.value, ids)[0]), name.value);
   }
 
-  #ownEntry(name: Located<string>, kind: EntryKind): CatalogueEntry | undefined {
+  #customEntry(name: Located<string>, kind: EntryKind): CatalogEntry | undefined {
     const loaded = this.sources.load(name.value);
     if (typeof loaded !== 'string' && loaded.id !== 'index') return loaded;
     if (loaded === 'missing' && this.#suggestPath(name, kind)) return undefined;
@@ -166,7 +169,7 @@ export class CourseLinker {
     return path !== undefined;
   }
 
-  #twins({ value: pair, span }: Located<readonly Located<string>[]>): string[] {
+  #linkTwins({ value: pair, span }: Located<readonly Located<string>[]>): string[] {
     const ids = pair.map(({ value }) => value);
     if ((ids.length !== 2 || ids[0] === ids[1]) && !this.reader.hasReportedIn(span))
       this.reader.wrongValue(span, expected.pair);

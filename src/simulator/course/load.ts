@@ -12,7 +12,7 @@ export type LoadedCourse =
 /** Parses and validates a course file. For an invalid file, returns diagnostics in source order instead of throwing. */
 export function loadCourse(source: string, sources: LessonSources): LoadedCourse {
   const opened = openDocument(source);
-  if (opened.kind === 'diagnostics') return { ...opened, diagnostics: opened.diagnostics.map(explained) };
+  if (opened.kind === 'diagnostics') return { ...opened, diagnostics: opened.diagnostics.map(adaptToCourse) };
   const { root, reader, lost } = opened;
   const read = courseFile.read(root, reader);
   const course = read && new CourseLinker(reader, sources).link(read);
@@ -25,7 +25,7 @@ export function loadCourse(source: string, sources: LessonSources): LoadedCourse
 }
 
 /** Replaces the `empty` diagnostic, because its message refers to a scenario. */
-function explained(diagnostic: Diagnostic): Diagnostic {
+function adaptToCourse(diagnostic: Diagnostic): Diagnostic {
   const { code, span } = diagnostic;
   return code === 'empty' ? { code: 'wrong-type', span, args: { expected: expected.course, found: null } } : diagnostic;
 }

@@ -2,35 +2,35 @@
 
 import type { CourseProgress } from './progress.js';
 
-interface Named {
+interface EntryRef {
   readonly id: string;
 }
 
 /** The fields of a stop that are needed to compute progress. */
-export interface Stop<Entry extends Named = Named> {
+export interface Stop<Entry extends EntryRef = EntryRef> {
   readonly lesson: Entry;
   readonly minutes: number;
   readonly challenges: readonly Entry[];
 }
 
-export interface PathPlace<Entry> {
+export interface PathPosition<Entry> {
   /** The next lesson or challenge; undefined once all are completed. */
   readonly next: Entry | undefined;
   readonly hasBegun: boolean;
   readonly minutesLeft: number;
 }
 
-export function minutesOf(path: readonly Stop[]): number {
+export function totalMinutes(path: readonly Stop[]): number {
   return path.reduce((sum, { minutes }) => sum + minutes, 0);
 }
 
 /**
  * Finds the student's position on the learning path. A skipped challenge is suggested again only after the last lesson.
  */
-export function placeOnPath<Entry extends Named>(
+export function findPathPosition<Entry extends EntryRef>(
   path: readonly Stop<Entry>[],
   { done, wins = [] }: Pick<CourseProgress, 'done' | 'wins'>,
-): PathPlace<Entry> {
+): PathPosition<Entry> {
   const isRead = ({ lesson }: Stop) => done.includes(lesson.id);
   const notWon = (stop: Stop<Entry> | undefined) => stop?.challenges.filter(({ id }) => !wins.includes(id)) ?? [];
   const unread = path.findIndex((stop) => !isRead(stop));

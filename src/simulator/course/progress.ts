@@ -75,7 +75,7 @@ export function withCheck<Progress extends CourseProgress>(
   return isSame ? progress : { ...progress, check: { passed, total } };
 }
 
-export function scoreOf({ answers = {} }: CourseProgress, questions: readonly CourseQuestion[]): Score {
+export function computeScore({ answers = {} }: CourseProgress, questions: readonly CourseQuestion[]): Score {
   return {
     questions: questions.length,
     answered: questions.filter(({ key }) => answers[key]).length,

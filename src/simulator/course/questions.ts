@@ -3,7 +3,7 @@
 import type { LocalText } from '../../common/model/text.js';
 
 /** A multiple-choice question as its author wrote it. `right` is the 1-based number of the correct answer. */
-export interface WrittenQuestion {
+export interface AuthoredQuestion {
   readonly text: LocalText;
   readonly answers: readonly LocalText[];
   readonly right: number;
@@ -21,19 +21,19 @@ export interface CourseQuestion {
   readonly right: number;
 }
 
-export function signatureOf({ text, answers, right, because }: WrittenQuestion): string {
-  return hashOf([...wordsOf([text, ...answers]), right, because?.en, because?.ru]);
+export function questionSignature({ text, answers, right, because }: AuthoredQuestion): string {
+  return fnv1a([...normalizeTexts([text, ...answers]), right, because?.en, because?.ru]);
 }
 
 /**
  * Lists a lesson's distinct questions. A question shared by several branches counts once, but branches may also ask the
  * same question with different correct answers.
  */
-export function courseQuestions(lesson: string, written: readonly WrittenQuestion[]): CourseQuestion[] {
-  const distinct = new Map(written.map((question) => [signatureOf(question), question]));
+export function courseQuestions(lesson: string, written: readonly AuthoredQuestion[]): CourseQuestion[] {
+  const distinct = new Map(written.map((question) => [questionSignature(question), question]));
   const timesAsked = new Map<string, number>();
   return [...distinct].map(([signature, { text, answers, right }]) => {
-    const wording = hashOf(wordsOf([text, ...answers]));
+    const wording = fnv1a(normalizeTexts([text, ...answers]));
     const count = (timesAsked.get(wording) ?? 0) + 1;
     timesAsked.set(wording, count);
     return { key: `${lesson}/${wording}${count > 1 ? `-${count}` : ''}`, signature, right };
@@ -41,12 +41,12 @@ export function courseQuestions(lesson: string, written: readonly WrittenQuestio
 }
 
 /** Collapses whitespace, so that rewrapping a text in the YAML does not change the question's key. */
-function wordsOf(texts: readonly LocalText[]): string[] {
+function normalizeTexts(texts: readonly LocalText[]): string[] {
   return texts.flatMap(({ en, ru }) => [en, ru]).map((text) => text.trim().replace(/\s+/g, ' '));
 }
 
 /** The FNV-1a hash. Students' stored answers are keyed by it, so it must never change. */
-function hashOf(value: unknown): string {
+function fnv1a(value: unknown): string {
   let hash = 0x811c9dc5;
   for (const byte of new TextEncoder().encode(JSON.stringify(value))) hash = Math.imul(hash ^ byte, 0x01000193);
   return (hash >>> 0).toString(16).padStart(8, '0');

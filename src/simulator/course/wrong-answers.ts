@@ -1,7 +1,7 @@
 import type { LocalText } from '../../common/model/text.js';
-import { classAnswers, type HandedIn } from './class-results.js';
-import { type Course, lessonsOf } from './course.js';
-import { signatureOf, type WrittenQuestion } from './questions.js';
+import { classAnswers, type Submission } from './class-results.js';
+import { type Course, courseLessons } from './course.js';
+import { type AuthoredQuestion, questionSignature } from './questions.js';
 
 export interface WrongAnswer {
   readonly lesson: string;
@@ -17,15 +17,15 @@ export interface WrongAnswer {
  */
 export function commonWrongAnswers(
   course: Course,
-  files: readonly HandedIn[],
-  questionsOf: (lesson: string) => readonly WrittenQuestion[],
+  files: readonly Submission[],
+  questionsOf: (lesson: string) => readonly AuthoredQuestion[],
 ): WrongAnswer[] {
   const students = classAnswers(files);
-  return lessonsOf(course).flatMap(({ id, questions }) => {
+  return courseLessons(course).flatMap(({ id, questions }) => {
     const missed = questions.filter(({ key, right }) => students.some((own) => (own.get(key) ?? right) !== right));
     const written = missed.length > 0 ? questionsOf(id) : [];
     const wrong = missed.flatMap(({ key, signature, right }) => {
-      const question = written.find((each) => signatureOf(each) === signature);
+      const question = written.find((each) => questionSignature(each) === signature);
       if (!question) return [];
       return question.answers.flatMap((answer, index) => {
         const chosenBy = students.filter((own) => own.get(key) === index + 1).length;

@@ -1,5 +1,5 @@
 import { type Instant, scenarioStart } from '../../common/base/time.js';
-import { requestUnder } from '../../common/model/fault.js';
+import { effectOnRequest } from '../../common/model/fault.js';
 import type { LogRecord } from '../../common/model/record.js';
 import type { BranchSpec, Scenario, Step } from '../scenario/scenario.js';
 import type { ConfigValues, TopicSpec } from '../scenario/setup.js';
@@ -7,7 +7,7 @@ import { FaultPlan } from './operations/fault-plan.js';
 import { Actor } from './participants/actor.js';
 import { NoValue } from './participants/memory.js';
 import { Recorder } from './recorder.js';
-import { castOf } from './world/cast.js';
+import { describeParticipants } from './world/cast.js';
 import { Servers } from './world/servers.js';
 
 /** The broker's contents before the first real client connects. */
@@ -28,12 +28,12 @@ export interface KafkaContents {
  * Sets up a scenario's Kafka without PostgreSQL, and runs the initial steps that need only producers. Timestamps are
  * shifted as if the scenario started at `now`, which preserves each record's age.
  */
-export async function leadingContents(
+export async function buildInitialContents(
   scenario: Scenario,
   { groups, steps }: BranchSpec,
   now: Instant,
   onRecord: (count: number) => void = () => {},
-): Promise<{ readonly contents: KafkaContents; readonly playedSteps: number }> {
+): Promise<{ readonly contents: KafkaContents; readonly executedSteps: number }> {
   const { broker, topics } = scenario;
   const records: LogRecord[] = [];
   const recorder = new Recorder({}, (event) => {
@@ -41,23 +41,29 @@ export async function leadingContents(
     const timestamp = Math.max(0, event.record.timestamp - scenarioStart + now);
     onRecord(records.push({ ...event.record, timestamp }));
   });
-  const servers = await Servers.start({ recorder, broker, topics, groups, clients: castOf(scenario, undefined) });
+  const servers = await Servers.start({
+    recorder,
+    broker,
+    topics,
+    groups,
+    clients: describeParticipants(scenario, undefined),
+  });
   const actors = new Map(scenario.actors.map((spec) => [spec.name, new Actor(servers, spec, new Map(), null)]));
   for (const actor of actors.values()) actor.start();
-  let playedSteps = 0;
+  let executedSteps = 0;
   for (const step of steps) {
-    if (!(await playWithoutDatabase(step, actors))) break;
-    playedSteps++;
+    if (!(await runWithoutDatabase(step, actors))) break;
+    executedSteps++;
   }
   servers.recordKafkaEvents();
   const offsets = groups.flatMap(({ name, topic, committed }) =>
     committed.map((each) => ({ group: name, topic, ...each })),
   );
-  return { contents: { settings: broker, topics, records, offsets }, playedSteps };
+  return { contents: { settings: broker, topics, records, offsets }, executedSteps };
 }
 
 /** Returns false if the step needs more than a producer: a database, a consumer, a program or the clock. */
-async function playWithoutDatabase(step: Step, actors: ReadonlyMap<string, Actor>): Promise<boolean> {
+async function runWithoutDatabase(step: Step, actors: ReadonlyMap<string, Actor>): Promise<boolean> {
   if (step.action === 'say' || step.action === 'check') return true;
   if (step.action !== 'produce' && step.action !== 'crash' && step.action !== 'restart') return false;
   const actor = actors.get(step.actor);
@@ -65,7 +71,7 @@ async function playWithoutDatabase(step: Step, actors: ReadonlyMap<string, Actor
   if (
     !actor ||
     actor.spec.producer['transactional.id'] !== undefined ||
-    step.faults.some(({ fault }) => requestUnder(fault.kind) === 'delayed')
+    step.faults.some(({ fault }) => effectOnRequest(fault.kind) === 'delayed')
   )
     return false;
   try {

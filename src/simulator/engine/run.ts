@@ -11,13 +11,13 @@ import type { TraceEvent } from '../trace/event.js';
 import type { SessionHistory } from '../trace/session-history.js';
 import type { WorldState } from '../trace/world-state.js';
 import { ExpectationChecker } from './expectations/expectation-checker.js';
-import { judgeOwnPrograms } from './own-program/built-in-reference.js';
+import { checkExternalHandlers } from './own-program/built-in-reference.js';
 import { ProgramStopped } from './own-program/program-stopped.js';
 import { type ErrorNote, Recorder, type Statement } from './recorder.js';
 import { SessionLog } from './session-log.js';
-import { answersAfterSteps } from './step-answers.js';
-import { StepPlayer } from './step-player.js';
-import { schemaOf } from './world/databases.js';
+import { queryAfterEachStep } from './step-answers.js';
+import { StepRunner } from './step-player.js';
+import { resolveSchema } from './world/databases.js';
 import { World } from './world/world.js';
 
 export interface CheckedInvariant {
@@ -53,7 +53,7 @@ export interface Run {
   readonly notes: readonly ErrorNote[];
   /** Present only with `withPicture`. */
   readonly sessions?: SessionHistory;
-  /** Present only with `withBreaches`, if a custom invariant is violated. */
+  /** Present only with `withViolationSteps`, if a custom invariant is violated. */
   readonly stepAnswers?: readonly StepAnswer[];
 }
 
@@ -67,7 +67,7 @@ export interface RunOptions {
   /** Also records the data for the diagram, so that the run's JSON trace includes it. */
   readonly withPicture?: boolean;
   /** Reruns the branch to find the exact step at which a custom invariant was violated. Defaults to `withPicture`. */
-  readonly withBreaches?: boolean;
+  readonly withViolationSteps?: boolean;
   readonly onStatement?: (statement: Statement) => void;
   /** Called for each event, with the state after it. */
   readonly onEvent?: (event: TraceEvent, world: WorldState) => void;
@@ -83,21 +83,29 @@ export async function runBranch(
   scenario: Scenario,
   written: BranchSpec,
   server: DatabaseServer,
-  { variant, onStart, visit, onEvent, onStatement, withPicture = false, withBreaches = withPicture }: RunOptions = {},
+  {
+    variant,
+    onStart,
+    visit,
+    onEvent,
+    onStatement,
+    withPicture = false,
+    withViolationSteps = withPicture,
+  }: RunOptions = {},
 ): Promise<Run> {
   const branch = branchInVariant(written, variant);
   const sessions = withPicture
-    ? new SessionLog(scenario.databases.map((spec) => schemaOf(spec, scenario.processes, variant).sql))
+    ? new SessionLog(scenario.databases.map((spec) => resolveSchema(spec, scenario.processes, variant).sql))
     : null;
   const recorder = new Recorder(branch, onEvent, onStatement, sessions);
   const world = await World.create({ scenario, branch, variant, server, recorder });
   onStart?.(world);
   const defaultVariant = writtenVariant(scenario, variant);
-  const player = new StepPlayer(
+  const player = new StepRunner(
     world,
     new ExpectationChecker(recorder, variant, defaultVariant, branch.end.violates, branch !== written),
   );
-  const end = await playToTheEnd(scenario, branch, world, player, visit).finally(() => world.close());
+  const end = await runToCompletion(scenario, branch, world, player, visit).finally(() => world.close());
   const complete = end !== 'stopped';
   if (complete) {
     recorder.emit({ kind: 'run-ended', unfinished: world.unfinishedParticipants(), blocked: world.blockedSessions() });
@@ -113,12 +121,13 @@ export async function runBranch(
       const isExpected = expected.includes(invariant.name);
       return { ...invariant, needed: invariant.applies && (isExpected || !isWrongVariant), announced: isExpected };
     });
-  for (const verdict of complete ? await judgeOwnPrograms(world) : [])
+  for (const verdict of complete ? await checkExternalHandlers(world) : [])
     invariants.push({ ...verdict, needed: false, announced: false });
   const broken = branch.customInvariants.filter(({ name }) =>
     invariants.some((each) => each.name === name && each.verdict === 'violated'),
   );
-  const playsAgain = withBreaches && broken.length > 0 && !scenario.processes.some(({ ownProgram }) => ownProgram);
+  const runsAgain =
+    withViolationSteps && broken.length > 0 && !scenario.processes.some(({ externalHandler }) => externalHandler);
   return {
     branch,
     variant: variant ?? defaultVariant ?? null,
@@ -128,7 +137,7 @@ export async function runBranch(
     verdict: runVerdict(recorder.events, invariants),
     notes: recorder.notes,
     ...(sessions && { sessions: sessions.history }),
-    ...(playsAgain && { stepAnswers: await answersAfterSteps({ scenario, branch, variant, server }, broken) }),
+    ...(runsAgain && { stepAnswers: await queryAfterEachStep({ scenario, branch, variant, server }, broken) }),
   };
 }
 
@@ -136,15 +145,15 @@ export async function runBranch(
  * Returns `invariants-skipped` if an open transaction prevented the final invariant queries, and `stopped` if
  * PostgreSQL or an external handler became unusable.
  */
-async function playToTheEnd(
+async function runToCompletion(
   { databases, processes }: Scenario,
   { invariants, customInvariants, steps }: BranchSpec,
   world: World,
-  player: StepPlayer,
+  player: StepRunner,
   visit: RunOptions['visit'],
 ): Promise<'complete' | 'invariants-skipped' | 'stopped'> {
   try {
-    for (const step of steps) await player.play(step);
+    for (const step of steps) await player.run(step);
     visit?.(world);
     await player.finish(invariants.includes('drained'));
     await world.verifyTables();
@@ -153,7 +162,7 @@ async function playToTheEnd(
     // If built-in SQL alone crashes PostgreSQL, that is our bug: rethrow.
     const hasUserSql =
       customInvariants.length > 0 ||
-      processes.some(({ ownProgram }) => ownProgram) ||
+      processes.some(({ externalHandler }) => externalHandler) ||
       databases.some(({ schema }) => schema.kind === 'custom') ||
       steps.some(({ action }) => action === 'sql');
     const stopsRun =

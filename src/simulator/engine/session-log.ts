@@ -1,4 +1,4 @@
-import { type RowChange, rowCountOf } from '../../common/model/sql.js';
+import { parseRowCount, type RowChange } from '../../common/model/sql.js';
 import type { SessionResult } from '../../servers/postgres/database.js';
 import { isString, someCode } from '../../servers/postgres/sql/code.js';
 import { describeStatement } from '../../servers/postgres/sql/statement.js';
@@ -20,7 +20,7 @@ export interface LoggedConnection {
  * Whether an extra query could change a run that uses this SQL: transaction ids are numbered in the order they are
  * read, and a SERIALIZABLE read takes predicate locks. If so, uncommitted rows are read only at the end of each step.
  */
-function isSensitive(sql: string): boolean {
+function isAffectedByExtraQueries(sql: string): boolean {
   if (usesTransactionIds(sql)) return true;
   return someCode(sql, (tokens, index) => {
     const value = tokens[index]?.value.toLowerCase();
@@ -44,7 +44,7 @@ export class SessionLog {
   #canQuery: boolean;
 
   constructor(schemas: readonly string[]) {
-    this.#canQuery = !schemas.some(isSensitive);
+    this.#canQuery = !schemas.some(isAffectedByExtraQueries);
   }
 
   addOperation(id: number, { database, name }: LoggedConnection): void {
@@ -53,12 +53,12 @@ export class SessionLog {
 
   async addStatement(connection: LoggedConnection, statement: string, executed: SessionResult): Promise<void> {
     const { answer, transaction, resumed, changes } = executed;
-    this.#canQuery &&= !isSensitive(statement);
+    this.#canQuery &&= !isAffectedByExtraQueries(statement);
     const rows = (changes.length === 0 && this.#rows.get(connection)) || [];
     this.setRows(connection, rows);
     if (!this.#canQuery || transaction !== 'open' || answer.kind !== 'done' || resumed.length > 0) return;
     // A query right after BEGIN or SET would take the transaction's snapshot too early.
-    const mayHaveWritten = rowCountOf(answer.result.tag) !== null && rows.length < maxUncommittedRows;
+    const mayHaveWritten = parseRowCount(answer.result.tag) !== null && rows.length < maxUncommittedRows;
     if (mayHaveWritten || (rows.length > 0 && describeStatement(statement).kind === 'rollback-to'))
       this.setRows(connection, await connection.session.uncommitted());
   }

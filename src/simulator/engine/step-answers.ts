@@ -5,14 +5,14 @@ import { queryInvariant } from './expectations/custom-invariants.js';
 import { ExpectationChecker } from './expectations/expectation-checker.js';
 import { Recorder } from './recorder.js';
 import { ScenarioFailed } from './scenario-failed.js';
-import { StepPlayer } from './step-player.js';
+import { StepRunner } from './step-player.js';
 import { World, type WorldOptions } from './world/world.js';
 
 /**
  * Reruns a branch and executes the invariant queries after each step that may change their results. The main run omits
  * these queries, because a query can affect a run, for example through `random()` or a limit.
  */
-export async function answersAfterSteps(
+export async function queryAfterEachStep(
   options: Omit<WorldOptions, 'recorder'>,
   invariants: readonly CustomInvariantSpec[],
 ): Promise<StepAnswer[]> {
@@ -28,11 +28,11 @@ export async function answersAfterSteps(
     for (const each of invariants)
       answers.push({ ...(await queryInvariant(each, world.database(each.database))), step });
   };
-  const player = new StepPlayer(world, new ExpectationChecker(recorder, undefined, undefined, null, false));
+  const player = new StepRunner(world, new ExpectationChecker(recorder, undefined, undefined, null, false));
   try {
     await query(0);
     for (const [index, step] of options.branch.steps.entries()) {
-      await player.play(step);
+      await player.run(step);
       await query(index + 1);
     }
     return answers;

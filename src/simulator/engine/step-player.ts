@@ -3,11 +3,11 @@ import { KafkaRefusal } from '../../servers/kafka/errors.js';
 import { type EngineBroken, EngineRefusal, LimitExceeded } from '../../servers/postgres/database.js';
 import { ServerUnavailable } from '../../servers/postgres/server/unavailable.js';
 import type { Step } from '../scenario/scenario.js';
-import { subjectOf } from '../scenario/steps/registry.js';
+import { toStepSubject } from '../scenario/steps/registry.js';
 import type { StepBegan, StepSubject } from '../trace/event.js';
 import { errorNotes } from './expectations/error-notes.js';
 import type { ExpectationChecker } from './expectations/expectation-checker.js';
-import { checkStep, operationsOf } from './expectations/step-expectations.js';
+import { checkStep, findStepOperations } from './expectations/step-expectations.js';
 import { checkWaits } from './expectations/wait-expectations.js';
 import { FaultPlan } from './operations/fault-plan.js';
 import { ProgramStopped } from './own-program/program-stopped.js';
@@ -41,7 +41,7 @@ interface OpenStep {
 }
 
 /** Runs a scenario's steps in order and checks their expectations. */
-export class StepPlayer {
+export class StepRunner {
   readonly #executor: StepExecutor;
   #step = 0;
   #open: OpenStep[] = [];
@@ -55,7 +55,7 @@ export class StepPlayer {
     this.#executor = new StepExecutor(world, checker);
   }
 
-  async play(step: Step): Promise<void> {
+  async run(step: Step): Promise<void> {
     const { world } = this;
     const { recorder } = world;
     await yieldIfDue();
@@ -126,7 +126,7 @@ export class StepPlayer {
   }
 
   #subjectOf(step: Step): StepSubject {
-    const subject = subjectOf(step);
+    const subject = toStepSubject(step);
     if (!isActorStep(step)) return subject;
     const actor = this.world.participant(step.actor);
     if (!(actor instanceof Actor)) return subject;
@@ -134,7 +134,7 @@ export class StepPlayer {
       return Object.defineProperty({ ...subject }, 'emptyEach', { value: step.each });
     const text = subject.text ?? subject.event ?? '';
     if (step.action === 'sql' || !text.includes('${')) return subject;
-    return Object.defineProperty({ ...subject }, 'values', { value: actor.valuesIn(text, step.each) });
+    return Object.defineProperty({ ...subject }, 'values', { value: actor.evaluateReferences(text, step.each) });
   }
 
   /** Whether the step's process or session still waits for a reply. */
@@ -149,7 +149,7 @@ export class StepPlayer {
   async #checkFinishedSteps(isFinished: (open: OpenStep) => boolean): Promise<void> {
     const { recorder } = this.world;
     for (const { number, step, plan, firstEvent } of this.#open.filter(isFinished)) {
-      const isOwn = 'actor' in step && this.world.processes.get(step.actor)?.spec.ownProgram;
+      const isOwn = 'actor' in step && this.world.processes.get(step.actor)?.spec.externalHandler;
       const own = isOwn && ({ ofOwnProgram: true } as const);
       for (const { line, operation, fault, occurrence } of plan.unfired()) {
         recorder.emit({ kind: 'fault-unfired', step: number, line, operation, fault: fault.kind, occurrence, ...own });
@@ -157,7 +157,7 @@ export class StepPlayer {
       const events = recorder.events.slice(firstEvent);
       // Query the invariants only now, so that they see the changes of a delayed request.
       const queried = !step.expect?.state.violates || (await this.world.queryInvariants());
-      const operations = operationsOf(step, events, plan.operationIds);
+      const operations = findStepOperations(step, events, plan.operationIds);
       // An external handler deals with errors itself, including when a `thaw` or `kill-session` step resumes it.
       if (!isOwn) checkStep(this.checker, queried ? step : withoutViolates(step), events, operations);
       recorder.notes.push(...errorNotes(step, number, operations, recorder.serverMessages));

@@ -12,21 +12,21 @@ import type { BranchSpec, Scenario, Step } from '../scenario/scenario.js';
 import type { Counterexample } from './counterexample/counterexample.js';
 import { findCounterexample } from './counterexample/find-counterexample.js';
 import { actorCallSites, type ExploredActor, exploredActors } from './explored-actors.js';
-import { branchOf, notGuaranteedBy, prepareSetup, type RunSetup, runsWrongVariant } from './free-run/setup.js';
+import { notGuaranteedBy, prepareSetup, type RunSetup, runsBuggyVariant, selectedBranch } from './free-run/setup.js';
 import { CachingServer } from './reply-cache/caching-server.js';
 import type { Bound } from './search/bound.js';
 import type { Chooser } from './search/chooser.js';
 import { Explorer } from './search/explorer.js';
 import {
+  buildFaultMatrix,
   type CallSiteCell,
   type Cell,
-  cellsOf,
-  type End,
-  endsOf,
+  collectUnavoidable,
+  countSchedules,
   postOrder,
+  type ScheduleCount,
   type State,
-  type Unavoidable,
-  unavoidableOf,
+  type UnavoidableViolations,
 } from './search/state-graph.js';
 import type { Divergence } from './stateless/divergence.js';
 
@@ -69,7 +69,7 @@ export interface Exploration {
   readonly played: number;
   /** The number of queries that missed the reply cache. */
   readonly queries: number;
-  readonly ends: readonly End[];
+  readonly ends: readonly ScheduleCount[];
   /** The fault matrix. `cells` groups operations by name; `callSites` also by program and occurrence. */
   readonly cells: readonly Cell[];
   readonly callSites: readonly CallSiteCell[];
@@ -88,7 +88,7 @@ export interface Exploration {
    */
   readonly time: 'explored' | 'unread' | null;
   /** Violations caused by Kafka retention or offset expiration. They are excluded from all other results. */
-  readonly unavoidable: Unavoidable;
+  readonly unavoidable: UnavoidableViolations;
   /** The expected result: `breaks` if a variant is deliberately buggy. Null if there are no processes. */
   readonly expected: 'breaks' | 'holds' | null;
   /** Invariants that the running variants do not guarantee, even if they are correct. */
@@ -133,10 +133,10 @@ export async function explore(
   const { root, space, played } = explorer;
   for (let more = true; more && space.size < limits.explore.states; ) {
     if (await shouldStop({ played: played.schedules, states: space.size, foundViolation: space.foundViolation })) break;
-    more = await (chooser ? explorer.playChosen(chooser) : explorer.explore());
+    more = await (chooser ? explorer.runWithChooser(chooser) : explorer.explore());
   }
   const states = postOrder(root);
-  const ends = endsOf(root, states);
+  const ends = countSchedules(root, states);
   const foundViolation = ends.some(({ violated }) => violated.length > 0);
   if (foundViolation) onShorten?.();
   const counterexample = foundViolation
@@ -160,13 +160,13 @@ export function summarizeGraph(
   bound: Bound,
   root: State,
   states: State[],
-  ends: readonly End[],
+  ends: readonly ScheduleCount[],
   counterexample: Counterexample | null,
 ): Omit<Exploration, 'complete' | 'hitStateLimit' | 'states' | 'played' | 'queries' | 'refused' | 'endless'> {
   const { base } = setup;
   const programs = new Map(setup.scenario.processes.map(({ name, program }) => [name, program]));
   const faultFreeViolations = counterexample?.faults === 0 ? counterexample.violated : [];
-  const { byOperation: cells, byCallSite: callSites } = cellsOf(
+  const { byOperation: cells, byCallSite: callSites } = buildFaultMatrix(
     root,
     programs,
     faultFreeViolations,
@@ -175,7 +175,7 @@ export function summarizeGraph(
   );
   return {
     base,
-    branch: branchOf(base),
+    branch: selectedBranch(base),
     scenario: setup.scenario,
     bound,
     ends,
@@ -187,8 +187,8 @@ export function summarizeGraph(
     actors: exploredActors(setup),
     omittedSteps: setup.script.omitted,
     time: setup.script.advances.length === 0 ? null : setup.time.matters ? 'explored' : 'unread',
-    unavoidable: unavoidableOf(root, states),
-    expected: setup.scenario.processes.length === 0 ? null : runsWrongVariant(setup) ? 'breaks' : 'holds',
+    unavoidable: collectUnavoidable(root, states),
+    expected: setup.scenario.processes.length === 0 ? null : runsBuggyVariant(setup) ? 'breaks' : 'holds',
     notGuaranteed: notGuaranteedBy(setup),
   };
 }

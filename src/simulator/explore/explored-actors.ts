@@ -1,8 +1,8 @@
 import { present } from '../../common/base/assert.js';
 import type { Step } from '../scenario/scenario.js';
 import { type ActorRole, commitsFixedOffset } from './free-run/actor-plan.js';
-import { branchOf, type RunSetup } from './free-run/setup.js';
-import { ignoresConflict, operationOf, tableOf, wordsOf } from './free-run/step-facts.js';
+import { type RunSetup, selectedBranch } from './free-run/setup.js';
+import { faultableOperation, ignoresConflict, sqlWords, stepTable } from './free-run/step-facts.js';
 import type { CallSite } from './search/state-graph.js';
 
 /** How the search treated an actor. */
@@ -22,7 +22,7 @@ export interface ExploredActor {
 
 /** Describes the explored actors, except those that only produce input records. */
 export function exploredActors({ base, script, plans }: RunSetup): ExploredActor[] {
-  const written = branchOf(base).steps;
+  const written = selectedBranch(base).steps;
   return [...plans].flatMap(([name, { role, joins }]) => {
     const steps = (script.steps.get(name) ?? []).map(({ index }) => present(written[index], 'step'));
     const found = [
@@ -32,7 +32,7 @@ export function exploredActors({ base, script, plans }: RunSetup): ExploredActor
     const consumes = steps.some(({ action }) => action === 'fetch');
     const hints = found.flatMap(([kind, step]) => (step && consumes ? { kind, line: step.line } : []));
     const missesFaults = joins || (role === null && steps.some(({ faults }) => faults.length > 0));
-    return steps.every((step) => (operationOf(step) ?? 'produce') === 'produce')
+    return steps.every((step) => (faultableOperation(step) ?? 'produce') === 'produce')
       ? []
       : { name, role, missesFaults, joins, hints };
   });
@@ -40,14 +40,14 @@ export function exploredActors({ base, script, plans }: RunSetup): ExploredActor
 
 /** The row of the fault table for each step of an actor, by the step's index in the original branch. */
 export function actorCallSites({ base, script }: RunSetup): Map<number, CallSite> {
-  const written = branchOf(base).steps;
+  const written = selectedBranch(base).steps;
   const sites = new Map<number, CallSite>();
   for (const [program, steps] of script.steps) {
     const counts = new Map<string, number>();
     for (const { index, step } of steps) {
-      const operation = operationOf(step);
+      const operation = faultableOperation(step);
       if (operation === null) continue;
-      const label = labelOf(step);
+      const label = stepLabel(step);
       const occurrence = (counts.get(label) ?? 0) + 1;
       counts.set(label, occurrence);
       const { line } = present(written[index], 'step');
@@ -58,7 +58,7 @@ export function actorCallSites({ base, script }: RunSetup): Map<number, CallSite
 }
 
 /** Returns a short label, such as `INSERT inbox`, `COMMIT` or `fetch`. */
-function labelOf(step: Step): string {
-  const [verb] = wordsOf(step);
-  return verb === undefined ? step.action : `${verb.toUpperCase()} ${tableOf(step) ?? ''}`.trim();
+function stepLabel(step: Step): string {
+  const [verb] = sqlWords(step);
+  return verb === undefined ? step.action : `${verb.toUpperCase()} ${stepTable(step) ?? ''}`.trim();
 }

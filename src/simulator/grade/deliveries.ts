@@ -70,7 +70,7 @@ type IgnoredKind =
   | 'commit-refused';
 
 /** Extracts the deliveries to `history` processes from a trace, in fetch order. */
-export function deliveriesOf(trace: readonly TraceEvent[]): Delivery[] {
+export function extractDeliveries(trace: readonly TraceEvent[]): Delivery[] {
   const world = trace.find((event) => event.kind === 'world-began');
   const consumers = new Map(
     world?.processes.filter((each) => each.program === 'history').map((each) => [each.name, each]),
@@ -94,7 +94,7 @@ export function deliveriesOf(trace: readonly TraceEvent[]): Delivery[] {
     } else if (event.kind === 'record-appended') {
       records.set(recordName(event.record), event.record);
     } else if (event.kind === 'rows-committed') {
-      committed = rowsOf(event, world?.databases ?? []);
+      committed = changedRows(event, world?.databases ?? []);
       for (const row of committed.filter(({ role, change }) => role === 'effect' && change === 'insert')) {
         const key = `${row.database} ${row.event}`;
         rowCounts.set(key, (rowCounts.get(key) ?? 0) + 1);
@@ -106,7 +106,7 @@ export function deliveriesOf(trace: readonly TraceEvent[]): Delivery[] {
         const { key = null, value = null } = records.get(recordName(record)) ?? {};
         const isInvalid = hasTickets && !isTicketEvent(value, record.event);
         const wasStored = rowCount(process, record) > 0;
-        const delivery = { process, record, key, isInvalid, wasStored, step, ...nothingYet() };
+        const delivery = { process, record, key, isInvalid, wasStored, step, ...emptyDeliveryFields() };
         deliveries.push(delivery);
         current.set(process, delivery);
       }
@@ -123,7 +123,7 @@ export function deliveriesOf(trace: readonly TraceEvent[]): Delivery[] {
   return deliveries;
 }
 
-function nothingYet() {
+function emptyDeliveryFields() {
   return {
     statements: [],
     afterAnswer: [],
@@ -159,7 +159,7 @@ function addStatement(delivery: Delivery, event: OperationDone, committed: reado
 }
 
 /** Returns the changed rows, ignoring updates that change no value. */
-function rowsOf({ database, changes }: RowsCommitted, databases: readonly DatabaseInfo[]): StoredRow[] {
+function changedRows({ database, changes }: RowsCommitted, databases: readonly DatabaseInfo[]): StoredRow[] {
   const tables = databases.find(({ name }) => name === database)?.tables;
   return changes.flatMap(({ table, before, after }) => {
     const info = tables?.find(({ name }) => name === table);

@@ -1,11 +1,11 @@
 // Detects common history consumer bugs in a single delivery.
 
 import { isApplied } from '../../common/model/names.js';
-import { closesSession, rowCountOf } from '../../common/model/sql.js';
+import { closesSession, parseRowCount } from '../../common/model/sql.js';
 import type { OperationDone } from '../trace/event.js';
 import type { Delivery } from './deliveries.js';
 
-export type DeliveryMistake =
+export type DeliveryBug =
   | 'offset-as-key'
   | 'ticket-as-key'
   | 'other-key'
@@ -34,7 +34,7 @@ export type DeliveryMistake =
   | 'other-duplicate-test'
   | 'nothing-stored';
 
-type Found = DeliveryMistake | null;
+type Detection = DeliveryBug | null;
 
 const uniqueViolation = '23505';
 const foreignKeyViolation = '23503';
@@ -53,13 +53,13 @@ const detectors = [
 ];
 
 /** Finds the bug that a delivery shows, if any. `previous` is the preceding delivery to the same process. */
-export function mistakeIn(delivery: Delivery, previous: Delivery | undefined): Found {
+export function detectBug(delivery: Delivery, previous: Delivery | undefined): Detection {
   if (delivery.isInvalid) return mishandledInvalid(delivery) ?? openTransaction(delivery);
   if (delivery.record.event === null) return null;
   return detectors.map((detect) => detect(delivery, previous)).find((each) => each !== null) ?? null;
 }
 
-function mishandledInvalid({ statements, commits, outcome, hasExited }: Delivery): Found {
+function mishandledInvalid({ statements, commits, outcome, hasExited }: Delivery): Detection {
   if (hasExited) return 'exits-on-invalid';
   if (outcome === null || !isApplied(outcome)) {
     return commits.some((rows) => rows.every(({ role }) => role === 'marker')) ? 'two-transactions' : null;
@@ -71,9 +71,9 @@ function breaksOtherConstraint({ error }: OperationDone): boolean {
   return error?.code.startsWith('23') === true && error.code !== uniqueViolation;
 }
 
-function wrongKey({ record, key, statements, commits }: Delivery): Found {
+function wrongKey({ record, key, statements, commits }: Delivery): Detection {
   const stored = commits.flat().flatMap(({ role, event }) => (role === 'marker' ? [event ?? ''] : []));
-  const sent = statements.flatMap((each) => (each.name === 'tryInbox' ? valuesOf(each) : []));
+  const sent = statements.flatMap((each) => (each.name === 'tryInbox' ? statementValues(each) : []));
   const event = record.event ?? '';
   // A statement may extract the id from a longer value, such as the whole JSON.
   const isRight = stored.length > 0 ? stored.includes(event) : sent.some((value) => value.includes(event));
@@ -85,7 +85,7 @@ function wrongKey({ record, key, statements, commits }: Delivery): Found {
 }
 
 /** Returns a statement's parameters and string literals, because some drivers inline the parameters. */
-function valuesOf({ sql }: OperationDone): string[] {
+function statementValues({ sql }: OperationDone): string[] {
   const literals = [...(sql?.text ?? '').matchAll(/'([^']*)'/g)].map(([, value]) => value);
   return [...(sql?.values ?? []), ...literals].filter((value) => value != null);
 }
@@ -94,7 +94,7 @@ function valuesOf({ sql }: OperationDone): string[] {
  * Detects statements sent on a different connection than the transaction. A session gets a distinct name only while
  * another connection of its program is in a transaction.
  */
-function otherConnection({ statements }: Delivery): Found {
+function otherConnection({ statements }: Delivery): Detection {
   const sessionsOf = (...names: string[]) =>
     new Set(statements.flatMap(({ name, ofProgram }) => (ofProgram && names.includes(name) ? ofProgram.session : [])));
   const [writers, begun] = [sessionsOf('tryInbox', 'saveHistory'), sessionsOf('begin')];
@@ -103,7 +103,7 @@ function otherConnection({ statements }: Delivery): Found {
   return writers.size > 1 || (needsBoth && [...writers].some((each) => !begun.has(each))) ? 'other-connection' : null;
 }
 
-function wrongTransactions({ statements, commits, outcome, wasStored }: Delivery): Found {
+function wrongTransactions({ statements, commits, outcome, wasStored }: Delivery): Detection {
   const [first = []] = commits.filter((rows) => rows.length > 0);
   const commitsOnly = (role: string) => first.length > 0 && first.every((row) => row.role === role);
   const save = statements.find(({ name }) => name === 'saveHistory');
@@ -117,7 +117,7 @@ function wrongTransactions({ statements, commits, outcome, wasStored }: Delivery
   return commitsOnly('effect') || save?.error?.code === foreignKeyViolation ? 'no-inbox' : null;
 }
 
-function mishandledDuplicate({ statements, commits, outcome, storedRows }: Delivery): Found {
+function mishandledDuplicate({ statements, commits, outcome, storedRows }: Delivery): Detection {
   const marker = statements.findLast(({ name }) => name === 'tryInbox');
   if (!marker) return null;
   const failure = statements.findLast((each) => hasFailed(each) && each.name !== 'rollback');
@@ -129,11 +129,11 @@ function mishandledDuplicate({ statements, commits, outcome, storedRows }: Deliv
     statements.some(({ id, name, sql }) => id < marker.id && name === 'sql' && /\bfrom\b/i.test(sql?.text ?? ''));
   if (looksFirst && (hitsKey || addsSecondRow)) return 'select-then-insert';
   if (hitsKey) return failure === marker ? 'duplicate-is-error' : 'saves-duplicate';
-  const isEmpty = marker.result?.kind === 'sql' && rowCountOf(marker.result.tag) === 0;
+  const isEmpty = marker.result?.kind === 'sql' && parseRowCount(marker.result.tag) === 0;
   return isEmpty && outcome === 'unknown' && !statements.some(hasFailed) ? 'no-rows-is-error' : null;
 }
 
-function ignoredFailure({ statements, outcome, storedRows }: Delivery): Found {
+function ignoredFailure({ statements, outcome, storedRows }: Delivery): Detection {
   if (outcome === null || !isApplied(outcome)) return null;
   const failures = statements.filter((each) => hasFailed(each) && each.name !== 'rollback');
   const last = statements.findLast(({ name }) => name !== 'rollback');
@@ -152,7 +152,7 @@ function repeatedWork({
   commits,
   storedRows,
   statements,
-}: Delivery): Found {
+}: Delivery): Detection {
   if (deletesRow) return 'deletes-row';
   if (wasStored && changesRow) return 'overwrites-duplicate';
   // A concurrent consumer may have stored the event during this delivery.
@@ -163,7 +163,7 @@ function repeatedWork({
   return ignoresFault ? 'swallowed-error' : 'applied-for-duplicate';
 }
 
-function openTransaction({ statements, afterAnswer, outcome }: Delivery): Found {
+function openTransaction({ statements, afterAnswer, outcome }: Delivery): Detection {
   const begin = statements.findLastIndex((each) => each.name === 'begin' && !hasFailed(each));
   const ends = ({ name, client, error }: OperationDone) =>
     name === 'commit' || name === 'rollback' || client === 'no-reply' || closesSession(error?.code ?? '');
@@ -173,7 +173,7 @@ function openTransaction({ statements, afterAnswer, outcome }: Delivery): Found 
   return outcome !== null && staysOpen ? 'transaction-left-open' : null;
 }
 
-function noRecovery({ statements, outcome, hasExited }: Delivery, previous?: Delivery): Found {
+function noRecovery({ statements, outcome, hasExited }: Delivery, previous?: Delivery): Detection {
   if (hasExited && statements.some(hasFailed)) return 'exits-on-error';
   const followsLoss = previous?.statements.some(
     ({ client, error }) => client === 'no-reply' || closesSession(error?.code ?? ''),
@@ -181,7 +181,7 @@ function noRecovery({ statements, outcome, hasExited }: Delivery, previous?: Del
   return followsLoss && outcome === 'unknown' && statements.length === 0 ? 'no-reconnect' : null;
 }
 
-function nothingStored({ outcome, storedRows, statements }: Delivery): Found {
+function nothingStored({ outcome, storedRows, statements }: Delivery): Detection {
   if (storedRows > 0 || outcome === null || !isApplied(outcome)) return null;
   if (outcome === 'applied') return 'nothing-stored';
   return statements.length === 0 ? 'memory-decides' : 'other-duplicate-test';

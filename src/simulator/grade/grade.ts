@@ -1,17 +1,17 @@
 import { present } from '../../common/base/assert.js';
 import type { Fault } from '../../common/model/fault.js';
 import type { Operation } from '../../common/model/names.js';
-import { type OwnProgram, ownVariantName } from '../../common/model/own-program.js';
+import { type ExternalHandler, externalHandlerVariantName } from '../../common/model/own-program.js';
 import type { DatabaseServer } from '../../servers/postgres/database.js';
 import { canBuiltInRun } from '../engine/own-program/built-in-reference.js';
 import { type CheckedInvariant, type Run, runBranch } from '../engine/run.js';
 import { StepRefused } from '../engine/step-player.js';
 import { matchesBuiltIn } from '../invariants/matches-built-in.js';
-import { replacedProgram, withBuiltInHandlers, withOwnPrograms } from '../scenario/own-programs.js';
+import { replacedProgram, withBuiltInHandlers, withExternalHandlers } from '../scenario/own-programs.js';
 import type { Scenario } from '../scenario/scenario.js';
 import { eventsOf } from '../trace/steps.js';
-import { type MistakeKind, mistakesOf } from './mistakes.js';
-import { type Parting, partingOf } from './parting.js';
+import { type BugPatternKind, findBugPatterns } from './mistakes.js';
+import { findRunDivergence, type RunDivergence } from './parting.js';
 import {
   applyVariation,
   extraVariations,
@@ -27,7 +27,7 @@ export interface LessonGrade {
   /** The first schedule that the program did not pass; null if it passed the lesson. */
   readonly failure: Failure | null;
   /** The bugs found in the failing schedule, or in any schedule if none failed. */
-  readonly mistakes: readonly MistakeKind[];
+  readonly mistakes: readonly BugPatternKind[];
   /** For a passed lesson, the variation in which each of `mistakes` first appears. */
   readonly seenIn?: readonly Variation[];
   readonly schedules: number;
@@ -49,7 +49,7 @@ export interface Failure {
   readonly run: Run;
   readonly violated: readonly CheckedInvariant[];
   /** Set if a second run did not fail in the same way. */
-  readonly parting?: Parting | null;
+  readonly parting?: RunDivergence | null;
 }
 
 export interface GradeOptions {
@@ -62,39 +62,41 @@ export interface GradeOptions {
   /** Whether the program has already answered in another lesson. */
   readonly hasStarted?: boolean;
   /** Called before each schedule. `planned` grows as the runs reveal which statements the program sends. */
-  readonly onSchedule?: (played: number, planned: number) => void;
+  readonly onSchedule?: (executed: number, planned: number) => void;
 }
 
 /** Runs a lesson with `program` as its consumers, and stops at the first failure. Errors from `runBranch` propagate. */
 export async function gradeLesson(
   lesson: Scenario,
-  program: OwnProgram,
+  program: ExternalHandler,
   server: DatabaseServer,
   options: GradeOptions = {},
 ): Promise<LessonGrade> {
   const { kind = 'lesson', hasStarted, onSchedule } = options;
   const replaced = lesson.processes.filter((each) => each.program === replacedProgram(lesson.processes));
-  const own = withOwnPrograms(lesson, new Map(replaced.map(({ name }) => [name, program])));
+  const own = withExternalHandlers(lesson, new Map(replaced.map(({ name }) => [name, program])));
   const written = lesson.branches.map((_, branch): Variation => ({ branch }));
   const keyless = written.filter(({ branch }) => kind === 'lesson' && usesKeylessTables(lesson, branch));
   const queue = written.filter((each) => !keyless.includes(each));
-  const seen = new Map<MistakeKind, Variation>();
-  const played: Pick<Failure, 'variation' | 'run'>[] = [];
-  const summary = () => ({ schedules, ...notComparedIn(played) });
+  const seen = new Map<BugPatternKind, Variation>();
+  const executed: Pick<Failure, 'variation' | 'run'>[] = [];
+  const summary = () => ({ schedules, ...notComparedIn(executed) });
   let schedules = 0;
   for (let variation = queue.shift(); variation; variation = queue.shift()) {
     onSchedule?.(schedules, schedules + queue.length + 1);
     schedules++;
-    const run = await play(own, variation, server);
-    const failure = await judge(own, variation, run, server);
-    const mistakes = mistakesOf({ trace: run.trace, invariants: failure?.violated ?? [] }).map((each) => each.kind);
-    if (isAsWritten(variation)) played.push({ variation, run });
+    const run = await runVariation(own, variation, server);
+    const failure = await findFailure(own, variation, run, server);
+    const mistakes = findBugPatterns({ trace: run.trace, invariants: failure?.violated ?? [] }).map(
+      (each) => each.kind,
+    );
+    if (isAsWritten(variation)) executed.push({ variation, run });
     if (failure?.kind === 'stopped') return { failure, mistakes, ...summary() };
     if (failure?.kind === 'program' && !hasStarted && schedules === 1 && failsAtOnce(run))
       return { failure: { ...failure, kind: 'no-start' }, mistakes: [], schedules };
     if (failure) {
-      const again = await play(own, variation, server);
-      const parting = endOf(again) === endOf(run) ? null : partingOf(run, again);
+      const again = await runVariation(own, variation, server);
+      const parting = summarizeResult(again) === summarizeResult(run) ? null : findRunDivergence(run, again);
       return { failure: { ...failure, parting }, mistakes, ...summary() };
     }
     for (const each of mistakes) if (!seen.has(each)) seen.set(each, variation);
@@ -102,37 +104,42 @@ export async function gradeLesson(
     if (!isAsWritten(variation)) continue;
     // A correct program relies on the unique key, so only one that relies on a SELECT is tested without that key.
     if (seen.has('select-then-insert')) queue.unshift(...keyless.splice(0));
-    queue.push(...variationsOf(lesson, variation.branch, run, options));
+    queue.push(...planVariations(lesson, variation.branch, run, options));
   }
-  const notJudged = kind === 'file' && !played.some(({ run }) => isJudged(run)) ? played[0] : undefined;
-  const failure = notJudged ? ({ kind: 'not-judged', ...notJudged, violated: [] } as const) : null;
+  const notChecked = kind === 'file' && !executed.some(({ run }) => wasExercised(run)) ? executed[0] : undefined;
+  const failure = notChecked ? ({ kind: 'not-judged', ...notChecked, violated: [] } as const) : null;
   // A pool may return a broken connection once. It is a bug only if the program never recovers, and a trial catches
   // that.
   seen.delete('no-reconnect');
   return { failure, mistakes: [...seen.keys()], ...(seen.size > 0 && { seenIn: [...seen.values()] }), ...summary() };
 }
 
-function variationsOf({ id }: Scenario, branch: number, run: Run, options: GradeOptions): Variation[] {
+function planVariations({ id }: Scenario, branch: number, run: Run, options: GradeOptions): Variation[] {
   const { kind, everyFault, faultsOf = () => [] } = options;
   if (kind === 'trial') return id === 'each-fault' ? lastStepVariations(branch, run, faultsOf) : [];
   return [...extraVariations(branch, run), ...(everyFault ? singleFaultVariations(branch, run, faultsOf) : [])];
 }
 
-function play(scenario: Scenario, variation: Variation, server: DatabaseServer): Promise<Run> {
+function runVariation(scenario: Scenario, variation: Variation, server: DatabaseServer): Promise<Run> {
   const processes = scenario.processes.filter(({ name }) => !variation.withDrain?.without.includes(name));
   const branch = applyVariation(present(scenario.branches[variation.branch], 'branch'), variation);
   return runBranch({ ...scenario, processes }, branch, server);
 }
 
-async function judge(own: Scenario, variation: Variation, run: Run, server: DatabaseServer): Promise<Failure | null> {
+async function findFailure(
+  own: Scenario,
+  variation: Variation,
+  run: Run,
+  server: DatabaseServer,
+): Promise<Failure | null> {
   const [stop] = eventsOf(run.trace, 'run-stopped');
   if (stop) return { kind: stop.why === 'program' ? 'program' : 'stopped', variation, run, violated: [] };
-  if (violationsOf(run).length === 0) return null;
-  const reference = canBuiltInRun(run.invariants) ? await playReference(own, variation, server) : null;
+  if (violatedInvariants(run).length === 0) return null;
+  const reference = canBuiltInRun(run.invariants) ? await runReference(own, variation, server) : null;
   if (reference?.trace.some(({ kind }) => kind === 'run-stopped'))
     return { kind: 'stopped', variation, run: reference, violated: [] };
-  const unavoidable = reference ? violationsOf(reference).map(({ name }) => name) : [];
-  const violated = violationsOf(run).filter(({ name }) => !unavoidable.includes(name));
+  const unavoidable = reference ? violatedInvariants(reference).map(({ name }) => name) : [];
+  const violated = violatedInvariants(run).filter(({ name }) => !unavoidable.includes(name));
   return violated.length > 0 ? { kind: 'violation', variation, run, violated } : null;
 }
 
@@ -140,42 +147,49 @@ async function judge(own: Scenario, variation: Variation, run: Run, server: Data
  * Runs the variation with the built-in consumer. If that consumer never sends the statement with the added fault, the
  * fault moves to its BEGIN. Returns null if the embedded PostgreSQL cannot run the steps with that consumer.
  */
-async function playReference(own: Scenario, variation: Variation, server: DatabaseServer): Promise<Run | null> {
+async function runReference(own: Scenario, variation: Variation, server: DatabaseServer): Promise<Run | null> {
   const { added } = variation;
   const scenario = withBuiltInHandlers(own);
   try {
-    const run = await play(scenario, variation, server);
+    const run = await runVariation(scenario, variation, server);
     const isUnfired = eventsOf(run.trace, 'fault-unfired').some(
       ({ step, operation }) => step === added?.step && operation === added.operation,
     );
     if (!added || !isUnfired) return run;
-    return await play(scenario, { ...variation, added: { ...added, operation: 'begin', occurrence: 1 } }, server);
+    return await runVariation(
+      scenario,
+      { ...variation, added: { ...added, operation: 'begin', occurrence: 1 } },
+      server,
+    );
   } catch (error) {
     if (error instanceof StepRefused) return null;
     throw error;
   }
 }
 
-function violationsOf({ invariants }: Run): CheckedInvariant[] {
+function violatedInvariants({ invariants }: Run): CheckedInvariant[] {
   return invariants.filter(({ verdict }) => verdict === 'violated');
 }
 
-function notComparedIn(played: readonly Pick<Failure, 'run'>[]): Pick<LessonGrade, 'notCompared'> {
-  const notCompared = played.flatMap(({ run }) => run.invariants).find((it) => it.name === matchesBuiltIn && it.reason);
+function notComparedIn(executed: readonly Pick<Failure, 'run'>[]): Pick<LessonGrade, 'notCompared'> {
+  const notCompared = executed
+    .flatMap(({ run }) => run.invariants)
+    .find((it) => it.name === matchesBuiltIn && it.reason);
   return notCompared ? { notCompared } : {};
 }
 
 /** Whether the program resolved a record and at least one of the scenario's invariants was exercised. */
-function isJudged({ trace, invariants, world }: Run): boolean {
+function wasExercised({ trace, invariants, world }: Run): boolean {
   const hasResolved = eventsOf(trace, 'concluded').some(
-    ({ process, outcome }) => outcome !== 'unknown' && world.processes.get(process)?.variant === ownVariantName,
+    ({ process, outcome }) =>
+      outcome !== 'unknown' && world.processes.get(process)?.variant === externalHandlerVariantName,
   );
   return hasResolved && invariants.some(({ name, verdict }) => name !== matchesBuiltIn && verdict !== 'not-exercised');
 }
 
-function endOf(run: Run): string {
+function summarizeResult(run: Run): string {
   const problems = eventsOf(run.trace, 'program-failed').map(({ problem }) => problem.kind);
-  return [...problems, ...violationsOf(run).map(({ name }) => name)].join();
+  return [...problems, ...violatedInvariants(run).map(({ name }) => name)].join();
 }
 
 function failsAtOnce({ trace }: Run): boolean {

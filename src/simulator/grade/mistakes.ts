@@ -4,8 +4,8 @@
 import type { CheckedInvariant } from '../engine/run.js';
 import type { EvidenceCode } from '../invariants/registry.js';
 import type { TraceEvent } from '../trace/event.js';
-import { type Delivery, deliveriesOf } from './deliveries.js';
-import { type DeliveryMistake, mistakeIn } from './detectors.js';
+import { type Delivery, extractDeliveries } from './deliveries.js';
+import { type DeliveryBug, detectBug } from './detectors.js';
 
 /** Bugs that can be detected only from a violated invariant, keyed by evidence code. */
 const byEvidence = {
@@ -20,40 +20,40 @@ const byEvidence = {
 /** The invariant used by the trials that allow no restart. */
 const storedInTrial = 'valid-events-stored';
 
-export type MistakeKind = DeliveryMistake | (typeof byEvidence)[keyof typeof byEvidence];
+export type BugPatternKind = DeliveryBug | (typeof byEvidence)[keyof typeof byEvidence];
 
-export interface Mistake {
-  readonly kind: MistakeKind;
+export interface BugPattern {
+  readonly kind: BugPatternKind;
   readonly process: string;
   /** The step at which the bug first appears. */
   readonly step: number;
 }
 
-interface JudgedRun {
+interface CheckedRun {
   readonly trace: readonly TraceEvent[];
   readonly invariants?: readonly CheckedInvariant[];
 }
 
 /** Returns the first occurrence of each kind of bug, in delivery order. */
-export function mistakesOf({ trace, invariants = [] }: JudgedRun): Mistake[] {
-  const mistakes = new Map<MistakeKind, Mistake>();
+export function findBugPatterns({ trace, invariants = [] }: CheckedRun): BugPattern[] {
+  const mistakes = new Map<BugPatternKind, BugPattern>();
   const latest = new Map<string, Delivery>();
-  const deliveries = deliveriesOf(trace);
+  const deliveries = extractDeliveries(trace);
   for (const delivery of deliveries) {
-    const kind = mistakeIn(delivery, latest.get(delivery.process));
+    const kind = detectBug(delivery, latest.get(delivery.process));
     latest.set(delivery.process, delivery);
     if (kind && !mistakes.has(kind)) mistakes.set(kind, { kind, process: delivery.process, step: delivery.step });
   }
   // These are symptoms of most other bugs.
   for (const kind of ['nothing-stored', 'other-duplicate-test'] as const) if (mistakes.size > 1) mistakes.delete(kind);
   const found = [...mistakes.values()];
-  const [shown] = shownByInvariants(invariants, deliveries);
+  const [shown] = bugsFromInvariants(invariants, deliveries);
   // An incorrect value is a separate bug, unless that value is the key or the record is invalid.
-  const isApart = shown?.kind === 'wrong-values' && !found.some(({ kind }) => /key$|invalid|overwrites/.test(kind));
-  return shown && (found.length === 0 || isApart) ? [shown, ...found] : found;
+  const isSeparate = shown?.kind === 'wrong-values' && !found.some(({ kind }) => /key$|invalid|overwrites/.test(kind));
+  return shown && (found.length === 0 || isSeparate) ? [shown, ...found] : found;
 }
 
-function shownByInvariants(invariants: readonly CheckedInvariant[], deliveries: readonly Delivery[]): Mistake[] {
+function bugsFromInvariants(invariants: readonly CheckedInvariant[], deliveries: readonly Delivery[]): BugPattern[] {
   const evidence = invariants.flatMap((each) => (each.verdict === 'violated' && !each.announced ? each.evidence : []));
   const named = Object.entries(byEvidence).flatMap(([code, kind]) => {
     const { step, args } = evidence.find((each) => each.code === code) ?? {};

@@ -1,9 +1,9 @@
 import type { Run } from '../engine/run.js';
 import type { TraceEvent } from '../trace/event.js';
-import { stepsOf } from '../trace/steps.js';
+import { groupBySteps } from '../trace/steps.js';
 
 /** The first point at which a program acted differently in two runs of one schedule. */
-export interface Parting {
+export interface RunDivergence {
   readonly step: number;
   /** A statement or an answer; null if the program did nothing more in that step. */
   readonly first: string | null;
@@ -14,10 +14,10 @@ export interface Parting {
  * Finds where two runs diverge. Parameters are compared last, because timestamps differ in every run and are rarely the
  * cause.
  */
-export function partingOf(first: Run, second: Run): Parting | null {
+export function findRunDivergence(first: Run, second: Run): RunDivergence | null {
   for (const withValues of [false, true]) {
     const [one = [], other = []] = [first, second].map(({ trace }) =>
-      stepsOf(trace).map(({ events }) => events.flatMap((event) => actionOf(event, withValues) ?? [])),
+      groupBySteps(trace).map(({ events }) => events.flatMap((event) => describeAction(event, withValues) ?? [])),
     );
     for (const [index, actions] of one.entries()) {
       const others = other[index] ?? [];
@@ -28,7 +28,7 @@ export function partingOf(first: Run, second: Run): Parting | null {
   return null;
 }
 
-function actionOf(event: TraceEvent, withValues: boolean): string | null {
+function describeAction(event: TraceEvent, withValues: boolean): string | null {
   if (event.kind === 'concluded') return event.outcome;
   if (event.kind !== 'operation' || !event.sql) return null;
   const text = event.sql.text.replace(/\s+/g, ' ').trim();

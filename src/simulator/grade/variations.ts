@@ -1,15 +1,15 @@
 // The schedules that `check` runs in addition to a lesson's branches.
 
-import { type Fault, isCrash, requestUnder } from '../../common/model/fault.js';
+import { effectOnRequest, type Fault, isCrash } from '../../common/model/fault.js';
 import { isSqlOperation, type Operation } from '../../common/model/names.js';
-import { ownVariantName } from '../../common/model/own-program.js';
+import { externalHandlerVariantName } from '../../common/model/own-program.js';
 import { recordName } from '../../common/model/record.js';
 import { canBuiltInRun } from '../engine/own-program/built-in-reference.js';
 import type { Run } from '../engine/run.js';
 import type { OperationOccurrence, Schedule, ScheduledFault } from '../scenario/generate/schedule.js';
 import type { BranchSpec, Step } from '../scenario/scenario.js';
-import { eventsOf, stepsOf } from '../trace/steps.js';
-import { deliveriesOf } from './deliveries.js';
+import { eventsOf, groupBySteps } from '../trace/steps.js';
+import { extractDeliveries } from './deliveries.js';
 
 /** A branch of a lesson, as written or with one change. Steps count from 1. */
 export interface Variation {
@@ -28,7 +28,7 @@ export function isAsWritten({ added, withDrain }: Variation): boolean {
 }
 
 /** An operation of the consumer that a fault of `step` can hit. */
-interface Site extends OperationOccurrence {
+interface FaultPoint extends OperationOccurrence {
   readonly step: number;
   readonly fault: Fault | null;
 }
@@ -61,7 +61,7 @@ export function applyVariation(branch: BranchSpec, { added, earlier, withDrain }
 }
 
 /** The variation as a schedule over the steps as written, for a replay token. */
-export function scheduleOf(branch: BranchSpec, variation: Variation): Schedule {
+export function variationToSchedule(branch: BranchSpec, variation: Variation): Schedule {
   const steps = applyVariation(branch, variation).steps.map(({ faults }, step) =>
     variation.added?.step === step + 1 ? { step, faults: faults.map(({ line: _, ...fault }) => fault) } : { step },
   );
@@ -70,10 +70,10 @@ export function scheduleOf(branch: BranchSpec, variation: Variation): Schedule {
 
 /** Returns variations that catch bugs the unmodified branch would miss. `run` is the program's run of that branch. */
 export function extraVariations(branch: number, run: Run): Variation[] {
-  const sites = sitesOf(run).filter(({ operation }) => isSqlOperation(operation));
+  const faultPoints = findFaultPoints(run).filter(({ operation }) => isSqlOperation(operation));
   // Without COMMIT, the statement that writes is the one that commits.
   const moved = run.branch.steps.flatMap(({ faults }, index) => {
-    const sent = sites.filter(({ step }) => step === index + 1);
+    const sent = faultPoints.filter(({ step }) => step === index + 1);
     const planned = faults.find(({ operation }) => operation === 'commit')?.fault;
     const last = sent.findLast(({ operation }) => operation !== 'sql') ?? sent.at(-1);
     if (!planned || !last || sent.some(({ fault }) => fault !== null)) return [];
@@ -82,7 +82,7 @@ export function extraVariations(branch: number, run: Run): Variation[] {
   // The database failure lesson injects no error into COMMIT or a query. Add those errors to its timeout branch, which
   // sends both.
   const timeoutStep = run.branch.steps.findIndex(({ faults }) => faults.some(({ fault }) => 'connection' in fault)) + 1;
-  const refused = sites
+  const refused = faultPoints
     .filter(({ step, operation }) => step === timeoutStep && (operation === 'commit' || operation === 'sql'))
     .map((site) => ({ ...site, fault: serverError }));
   // Only `drained` catches a program that keeps reporting `unknown`.
@@ -95,7 +95,7 @@ export function extraVariations(branch: number, run: Run): Variation[] {
     canBuiltInRun(run.invariants);
   return [
     ...(needsDrain ? [{ branch, withDrain: { without } }] : []),
-    ...[...moved, ...refused, ...lostBeforeDuplicate(run, sites)].map((added) => ({ branch, added })),
+    ...[...moved, ...refused, ...lostBeforeDuplicate(run, faultPoints)].map((added) => ({ branch, added })),
   ];
 }
 
@@ -104,11 +104,14 @@ export function extraVariations(branch: number, run: Run): Variation[] {
  * which hides that state. So if a branch only delivers one event twice, the last statement of the first delivery is
  * dropped.
  */
-function lostBeforeDuplicate({ trace, branch }: Run, sites: readonly Site[]): NonNullable<Variation['added']>[] {
-  const [first, second, third] = deliveriesOf(trace);
+function lostBeforeDuplicate(
+  { trace, branch }: Run,
+  faultPoints: readonly FaultPoint[],
+): NonNullable<Variation['added']>[] {
+  const [first, second, third] = extractDeliveries(trace);
   if (!first || third || first.process !== second?.process || first.record.event !== second.record.event) return [];
   if (branch.steps.some((step) => step.action === 'restart' && step.actor === first.process)) return [];
-  const last = sites.findLast(({ step, operation }) => step === first.step && operation !== 'rollback');
+  const last = faultPoints.findLast(({ step, operation }) => step === first.step && operation !== 'rollback');
   return last ? [{ ...last, fault: { kind: 'lost-request' } }] : [];
 }
 
@@ -118,7 +121,7 @@ export function singleFaultVariations(
   run: Run,
   faultsOf: (operation: Operation) => readonly Fault[],
 ): Variation[] {
-  return sitesOf(run).flatMap((site) =>
+  return findFaultPoints(run).flatMap((site) =>
     faultsOf(site.operation)
       .filter((fault) => JSON.stringify(fault) !== JSON.stringify(site.fault))
       .map((fault) => ({ branch, added: { ...site, fault } })),
@@ -136,11 +139,11 @@ export function lastStepVariations(
   faultsOf: (operation: Operation) => readonly Fault[],
 ): Variation[] {
   const last = run.branch.steps.length;
-  const isDuplicate = deliveriesOf(run.trace).some(({ step, wasStored }) => step === last && wasStored);
+  const isDuplicate = extractDeliveries(run.trace).some(({ step, wasStored }) => step === last && wasStored);
   const faultsAt = (operation: Operation): readonly Fault[] => {
     if (!isSqlOperation(operation) || (isDuplicate && operation === 'begin')) return [];
     const faults = faultsOf(operation).filter((fault) => !('until' in fault));
-    if (isDuplicate) return faults.filter(({ kind }) => !isCrash(kind) && requestUnder(kind) !== 'executed');
+    if (isDuplicate) return faults.filter(({ kind }) => !isCrash(kind) && effectOnRequest(kind) !== 'executed');
     return [...faults, ...(specialErrors[operation] ?? []).map((code): Fault => ({ kind: 'error', code }))];
   };
   return singleFaultVariations(branch, run, faultsAt).filter(({ added }) => added?.step === last);
@@ -155,8 +158,8 @@ export function retryVariations({ branch, added, earlier }: Variation, run: Run)
     added?.fault.kind === 'lost-reply' || (added?.fault.kind === 'error' && added.fault.code === '40001');
   if (!added || earlier || !isRetried || added.operation !== 'commit') return [];
   const { step, ...first } = added;
-  const sites = sitesOf(run).filter((site) => site.step === step && isSqlOperation(site.operation));
-  const retried = sites.slice(sites.findIndex(({ fault }) => fault !== null) + 1);
+  const faultPoints = findFaultPoints(run).filter((site) => site.step === step && isSqlOperation(site.operation));
+  const retried = faultPoints.slice(faultPoints.findIndex(({ fault }) => fault !== null) + 1);
   return retried
     .filter(({ operation }) => operation !== 'rollback' && operation !== 'begin')
     .flatMap((site) =>
@@ -172,20 +175,20 @@ export function retryVariations({ branch, added, earlier }: Variation, run: Run)
  * Lists a run's fault points. A statement sent after a wait belongs to the step that ran its process, not to the step
  * that ended the wait.
  */
-function sitesOf({ trace, world }: Run): Site[] {
-  const sites: Site[] = [];
+function findFaultPoints({ trace, world }: Run): FaultPoint[] {
+  const faultPoints: FaultPoint[] = [];
   const runSteps = new Map<string | null, number>();
-  for (const { began, events } of stepsOf(trace)) {
+  for (const { began, events } of groupBySteps(trace)) {
     if (began.line === null) break;
     const isSkipped = eventsOf(events, 'step-skipped').some(({ why }) => why === 'waiting');
-    const isOwn = world.processes.get(began.actor ?? '')?.variant === ownVariantName;
+    const isOwn = world.processes.get(began.actor ?? '')?.variant === externalHandlerVariantName;
     if (began.action === 'run' && isOwn && !isSkipped) runSteps.set(began.actor, began.step);
     for (const { actor, name: operation, arrived, client, fault, ofProgram } of eventsOf(events, 'operation')) {
       const step = runSteps.get(actor);
       if (step === undefined || arrived || client === 'not-sent' || ofProgram?.isPassive) continue;
-      const earlier = sites.filter((site) => site.step === step && site.operation === operation);
-      sites.push({ step, operation, occurrence: earlier.length + 1, fault });
+      const earlier = faultPoints.filter((site) => site.step === step && site.operation === operation);
+      faultPoints.push({ step, operation, occurrence: earlier.length + 1, fault });
     }
   }
-  return sites;
+  return faultPoints;
 }

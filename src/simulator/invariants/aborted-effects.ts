@@ -5,8 +5,8 @@ import { fetchedRecords } from '../trace/fetched-records.js';
 import { topicsOf } from '../trace/world-event.js';
 import type { WorldState } from '../trace/world-state.js';
 import { type Evidence, newDictionary } from './invariant.js';
-import type { JudgedEvent } from './judged-event.js';
-import { isSettled, isVoid } from './transactions.js';
+import type { CheckedEvent } from './judged-event.js';
+import { isAbortedOrAbandoned, isSettled } from './transactions.js';
 
 interface DirtyRead {
   readonly group: string;
@@ -28,11 +28,11 @@ export function newDirtyReads(): DirtyReads {
   return { hasTransactions: false, reads: newDictionary() };
 }
 
-export function mayReadDirty({ hasTransactions }: DirtyReads, event: JudgedEvent): boolean {
+export function mayReadDirty({ hasTransactions }: DirtyReads, event: CheckedEvent): boolean {
   return hasTransactions && event.kind === 'operation' && (event.name === 'fetch' || event.name === 'produce');
 }
 
-export function trackDirtyReads(state: DirtyReads, event: JudgedEvent, world: WorldState): void {
+export function trackDirtyReads(state: DirtyReads, event: CheckedEvent, world: WorldState): void {
   if (event.kind === 'world-began') state.hasTransactions = event.processes.some((each) => each.transactionalId);
   if (event.kind !== 'operation' || !mayReadDirty(state, event)) return;
   const group = world.groupOf(event.actor);
@@ -53,7 +53,11 @@ export function* findAbortedEffects({ reads }: DirtyReads, world: WorldState): G
   for (const { group, event, record: read, sentTo } of Object.values(reads)) {
     const records = world.recordsOf(event);
     const topics = topicsOf(world.groups.get(group) ?? read).filter((topic) => !sentTo.includes(topic));
-    if (!isVoid(world, read) || records.some((each) => topics.includes(each.topic) && !isVoid(world, each))) continue;
+    if (
+      !isAbortedOrAbandoned(world, read) ||
+      records.some((each) => topics.includes(each.topic) && !isAbortedOrAbandoned(world, each))
+    )
+      continue;
     const args = { event, record: recordName(read), group };
     for (const { database, table } of world.effectTablesOf(group)) {
       const [row] = table.ofEvent(event);

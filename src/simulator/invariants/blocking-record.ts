@@ -5,7 +5,7 @@ import { fetchedRecords } from '../trace/fetched-records.js';
 import type { StoredRecord } from '../trace/partition-state.js';
 import type { WorldState } from '../trace/world-state.js';
 import { type EvidenceArgs, newDictionary } from './invariant.js';
-import type { JudgedEvent } from './judged-event.js';
+import type { CheckedEvent } from './judged-event.js';
 import { recordKey } from './record-key.js';
 
 // Finds the record that blocks a group. It is not always at the committed offset, because a later record can fail the
@@ -25,7 +25,7 @@ export function newRecordErrors(): RecordErrors {
   return { fetched: newDictionary(), codes: newDictionary() };
 }
 
-export function trackRecordErrors({ fetched, codes }: RecordErrors, event: JudgedEvent, world: WorldState): void {
+export function trackRecordErrors({ fetched, codes }: RecordErrors, event: CheckedEvent, world: WorldState): void {
   if (event.kind !== 'operation') return;
   const actor = world.processes.get(event.actor);
   if (actor?.group == null || actor.program !== null) return;

@@ -1,7 +1,7 @@
 import { isApplied } from '../../common/model/names.js';
 import { partitionKey, recordName } from '../../common/model/record.js';
 import { isAborted, type PartitionState } from '../trace/partition-state.js';
-import { addEvidence, type Findings, newFindings, verdictOf } from './findings.js';
+import { addEvidence, type Findings, newFindings, toVerdict } from './findings.js';
 import { type BuiltInInvariant, type InvariantTexts, newDictionary } from './invariant.js';
 import { type Copies, changesCopies, isSentToRetry, trackCopies } from './passed-on.js';
 
@@ -74,7 +74,7 @@ export const contiguousCheckpoint: BuiltInInvariant<State, Code> = {
         const group = world.processes.get(event.process)?.group;
         if (group == null) return;
         const { topic, partition, offset } = event.record;
-        const resolved = resolvedOf(state, group, topic, partition);
+        const resolved = resolvedOffsets(state, group, topic, partition);
         const { unknown } = prefixOf(state, event.process, topic, partition);
         if (isApplied(event.outcome)) {
           resolved[offset] = true;
@@ -88,7 +88,7 @@ export const contiguousCheckpoint: BuiltInInvariant<State, Code> = {
           if (group == null) continue;
           const prefix = prefixOf(state, name, event.topic, event.partition);
           prefix.next = Math.min(prefix.next, event.offset);
-          for (const outcomes of [prefix.unknown, resolvedOf(state, group, event.topic, event.partition)]) {
+          for (const outcomes of [prefix.unknown, resolvedOffsets(state, group, event.topic, event.partition)]) {
             for (const offset of Object.keys(outcomes).map(Number)) if (offset >= event.offset) delete outcomes[offset];
           }
         }
@@ -98,7 +98,7 @@ export const contiguousCheckpoint: BuiltInInvariant<State, Code> = {
         if (event.process === null) return resolveInitial(state, event, world.partition(topic, partition));
         state.findings.exercised = true;
         const prefix = prefixOf(state, event.process, topic, partition);
-        const resolved = resolvedOf(state, event.group, topic, partition);
+        const resolved = resolvedOffsets(state, event.group, topic, partition);
         const [group, log] = [world.groups.get(event.group), world.partition(topic, partition)];
         // A copier's output commits together with its offset, so it cannot report an outcome earlier.
         const copied = event.transactionalId
@@ -110,7 +110,7 @@ export const contiguousCheckpoint: BuiltInInvariant<State, Code> = {
           if (!stored || resolved[offset] || isAborted(stored)) return true;
           if (from <= offset && offset < to && !prefix.unknown[offset]) return true;
           if (!group) return false;
-          return world.deadLetters.copyOf(group, stored) !== undefined || isSentToRetry(world, group, stored);
+          return world.deadLetters.findCopy(group, stored) !== undefined || isSentToRetry(world, group, stored);
         };
         const unresolved = findFirstUnresolved(prefix, isResolved, log, event.offset);
         if (unresolved === null) return;
@@ -128,7 +128,7 @@ export const contiguousCheckpoint: BuiltInInvariant<State, Code> = {
       }
     }
   },
-  verdict: ({ findings }) => verdictOf(findings),
+  verdict: ({ findings }) => toVerdict(findings),
   interest: (event, { copied }) => {
     const { kind } = event;
     if (kind === 'offset-committed' || changesCopies(copied, event)) return 'logs';
@@ -139,7 +139,7 @@ export const contiguousCheckpoint: BuiltInInvariant<State, Code> = {
 /** The initial records below a group's initial offset were handled before the run. */
 function resolveInitial(state: State, committed: { group: string; offset: number }, log: PartitionState): void {
   for (const { record } of log.between(0, committed.offset)) {
-    resolvedOf(state, committed.group, log.topic, log.partition)[record.offset] = true;
+    resolvedOffsets(state, committed.group, log.topic, log.partition)[record.offset] = true;
   }
 }
 
@@ -150,7 +150,7 @@ function prefixOf(state: State, process: string, topic: string, partition: numbe
   return prefix;
 }
 
-function resolvedOf(state: State, group: string, topic: string, partition: number): Record<number, true> {
+function resolvedOffsets(state: State, group: string, topic: string, partition: number): Record<number, true> {
   const key = partitionKey(group, topic, partition);
   const resolved = state.resolved[key] ?? {};
   state.resolved[key] = resolved;

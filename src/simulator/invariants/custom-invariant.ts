@@ -1,6 +1,6 @@
 import { type LocalText, toOneLine } from '../../common/model/text.js';
 import type { QueryAnswered } from '../trace/store-event.js';
-import { addEvidence, newFindings, verdictOf } from './findings.js';
+import { addEvidence, newFindings, toVerdict } from './findings.js';
 import type { EvidenceTexts, Invariant } from './invariant.js';
 
 export const customEvidence = {
@@ -35,7 +35,7 @@ export function createCustomInvariant({ name, message }: CustomInvariantInfo): I
     interest: ({ kind }) => (kind === 'query-answered' || kind === 'step-skipped' ? 'event' : 'nothing'),
     verdict: ({ last }) => {
       const findings = newFindings<Code>();
-      if (!last) return verdictOf(findings);
+      if (!last) return toVerdict(findings);
       findings.exercised = true;
       const { columns, rows } = last;
       for (const row of rows) {
@@ -43,7 +43,7 @@ export function createCustomInvariant({ name, message }: CustomInvariantInfo): I
         // A query result does not show which step caused the violation.
         addEvidence(findings, { code: 'query-found-rows', step: 0, args: { ...message, row: rowText } });
       }
-      return verdictOf(findings);
+      return toVerdict(findings);
     },
   };
 }

@@ -5,10 +5,10 @@ import { isAborted, type PartitionState } from '../trace/partition-state.js';
 import { restartPosition } from '../trace/restart-position.js';
 import type { WorldState } from '../trace/world-state.js';
 import { findBlockingRecord, newRecordErrors, type RecordErrors, trackRecordErrors } from './blocking-record.js';
-import { addEvidence, newFindings, verdictOf } from './findings.js';
+import { addEvidence, newFindings, toVerdict } from './findings.js';
 import { type BuiltInInvariant, type Evidence, type InvariantTexts, newDictionary } from './invariant.js';
-import type { JudgedEvent } from './judged-event.js';
-import { logsOf } from './read-offsets.js';
+import type { CheckedEvent } from './judged-event.js';
+import { groupLogs } from './read-offsets.js';
 import { forgetTruncated, recordKey } from './record-key.js';
 import { openTransactions } from './transactions.js';
 
@@ -109,19 +109,19 @@ export const drained: BuiltInInvariant<State, Code> = {
   },
   verdict: (state, world) => {
     const findings = newFindings<Code>();
-    if (!state.drained) return verdictOf(findings);
+    if (!state.drained) return toVerdict(findings);
     for (const evidence of findRemainingWork(state, world)) addEvidence(findings, evidence);
     findings.exercised ||=
       [...world.partitions.values()].flat().some(({ records }) => records.length > 0) ||
       world.tablesOf('source').some(({ table }) => table.size > 0);
-    return verdictOf(findings);
+    return toVerdict(findings);
   },
   // The rest of the state affects only the evidence, not the verdict.
   fingerprint: ({ drained: isDrained, unfinished }) => [isDrained, unfinished],
   interest: ({ kind }) => (kind === 'drain-began' || kind === 'run-ended' ? 'event' : 'nothing'),
 };
 
-function trackError(state: State, { actor, id, name }: JudgedEvent & { kind: 'operation' }, code: string): void {
+function trackError(state: State, { actor, id, name }: CheckedEvent & { kind: 'operation' }, code: string): void {
   state.errors[actor] = { ...state.errors[actor], [id]: code };
   // A rejected record blocks its group because of the failed send, not because of its content.
   const key = name === 'produce' ? state.rejected[actor] : undefined;
@@ -129,7 +129,7 @@ function trackError(state: State, { actor, id, name }: JudgedEvent & { kind: 'op
   if (key !== undefined && attempt) state.unknown[key] = { ...attempt, code };
 }
 
-function trackOutcome(state: State, event: JudgedEvent & { kind: 'concluded' }, world: WorldState): void {
+function trackOutcome(state: State, event: CheckedEvent & { kind: 'concluded' }, world: WorldState): void {
   const group = world.processes.get(event.process)?.group;
   if (group == null) return;
   const key = recordKey(group, event.record);
@@ -158,7 +158,7 @@ function* findRemainingWork(state: State, world: WorldState): Generator<Evidence
   }
   for (const group of world.groups.values()) {
     if (world.consumersOf(group.name).length === 0) continue;
-    for (const log of logsOf(world, group)) {
+    for (const log of groupLogs(world, group)) {
       if (log.records.length === 0) continue;
       const position = restartPosition(world, group, log.partition, log.topic);
       if (position === null) {
@@ -188,7 +188,7 @@ function explainLag(
   const unresolved = log
     .between(position, log.highWatermark)
     .filter((stored) => !isAborted(stored))
-    .filter((stored) => !state.resolved[recordKey(group, stored.record)] && !world.deadLetters.copyOf(info, stored));
+    .filter((stored) => !state.resolved[recordKey(group, stored.record)] && !world.deadLetters.findCopy(info, stored));
   const [first] = unresolved;
   if (first) {
     const last = state.unknown[recordKey(group, first.record)];

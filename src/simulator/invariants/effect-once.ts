@@ -1,4 +1,4 @@
-import { addEvidence, newFindings, verdictOf } from './findings.js';
+import { addEvidence, newFindings, toVerdict } from './findings.js';
 import type { BuiltInInvariant, InvariantTexts } from './invariant.js';
 
 const texts = {
@@ -41,6 +41,6 @@ export const effectOnce: BuiltInInvariant<null, Code> = {
       if (firstActor === undefined) first.set(key, actor);
       else addEvidence(findings, { code: 'effect-again', step, args: { effect, event, actor, first: firstActor } });
     }
-    return verdictOf(findings);
+    return toVerdict(findings);
   },
 };

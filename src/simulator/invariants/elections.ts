@@ -8,19 +8,19 @@ import { topicsOf } from '../trace/world-event.js';
 import type { WorldState } from '../trace/world-state.js';
 import { addEvidence, type Findings } from './findings.js';
 import { newDictionary } from './invariant.js';
-import type { JudgedEvent } from './judged-event.js';
-import { isVoid } from './transactions.js';
+import type { CheckedEvent } from './judged-event.js';
+import { isAbortedOrAbandoned } from './transactions.js';
 
-interface Sent extends PartitionOffset {
+interface SentRecord extends PartitionOffset {
   readonly event: string;
 }
 
 export interface Elections {
   readonly topics: string[];
   /** The latest acknowledged record, by topic and event. */
-  readonly acknowledged: Record<string, Sent>;
+  readonly acknowledged: Record<string, SentRecord>;
   /** The records in each producer's open transaction. They count as acknowledged when it commits. */
-  readonly inTransaction: Record<string, Sent[]>;
+  readonly inTransaction: Record<string, SentRecord[]>;
   /** The step at which a leader election lost an event's record, keyed by topic and event. */
   readonly lostAt: Record<string, number>;
 }
@@ -29,14 +29,14 @@ export function newElections(): Elections {
   return { topics: [], acknowledged: newDictionary(), inTransaction: newDictionary(), lostAt: newDictionary() };
 }
 
-export function mayAcknowledge({ topics }: Elections, event: JudgedEvent): boolean {
+export function mayAcknowledge({ topics }: Elections, event: CheckedEvent): boolean {
   if (topics.length === 0) return false;
   if (event.kind === 'transaction-began') return true;
   if (event.kind === 'record-appended') return event.transactionalId !== undefined;
   return event.kind === 'operation' && (event.name === 'produce' || event.name === 'commit-transaction');
 }
 
-export function trackElections(state: Elections, event: JudgedEvent, world: WorldState): void {
+export function trackElections(state: Elections, event: CheckedEvent, world: WorldState): void {
   if (event.kind === 'world-began')
     state.topics.push(...event.topics.flatMap((each) => (each.replicas ? each.name : [])));
   if (state.topics.length === 0) return;
@@ -74,17 +74,17 @@ function trackReply(state: Elections, { actor, name, subject, result }: Operatio
 function acknowledge({ topics, acknowledged, lostAt }: Elections, records: readonly RecordRef[]): void {
   for (const { topic, partition, offset, event } of records) {
     if (event === null || !topics.includes(topic)) continue;
-    acknowledged[keyOf(topic, event)] = { topic, partition, offset, event };
-    delete lostAt[keyOf(topic, event)];
+    acknowledged[topicEventKey(topic, event)] = { topic, partition, offset, event };
+    delete lostAt[topicEventKey(topic, event)];
   }
 }
 
 export function isAcknowledged({ acknowledged }: Elections, topic: string, event: string): boolean {
-  return acknowledged[keyOf(topic, event)] !== undefined;
+  return acknowledged[topicEventKey(topic, event)] !== undefined;
 }
 
 /** Reports events lost in a leader election, unless a relay will resend them or every consumer already stored them. */
-export function judgeElections<Code extends string>(
+export function checkElections<Code extends string>(
   findings: Findings<Code | 'lost-in-election'>,
   { acknowledged, lostAt }: Elections,
   world: WorldState,
@@ -93,7 +93,10 @@ export function judgeElections<Code extends string>(
   for (const [key, sent] of Object.entries(acknowledged)) {
     const { topic, event } = sent;
     findings.exercised = true;
-    if (pending.has(event) || world.recordsOf(event).some((each) => each.topic === topic && !isVoid(world, each)))
+    if (
+      pending.has(event) ||
+      world.recordsOf(event).some((each) => each.topic === topic && !isAbortedOrAbandoned(world, each))
+    )
       continue;
     const readers = [...world.groups.values()].filter((group) => topicsOf(group).includes(topic));
     const tables = readers.map(({ name }) => world.effectTablesOf(name)).filter(({ length }) => length > 0);
@@ -103,6 +106,6 @@ export function judgeElections<Code extends string>(
   }
 }
 
-function keyOf(topic: string, event: string): string {
+function topicEventKey(topic: string, event: string): string {
   return `${topic} ${event}`;
 }

@@ -19,7 +19,7 @@ export function addEvidence<Code extends string>(findings: Findings<Code>, evide
   else findings.furtherEvidence++;
 }
 
-export function verdictOf<Code extends string>({
+export function toVerdict<Code extends string>({
   exercised,
   evidence,
   furtherEvidence,
@@ -28,6 +28,6 @@ export function verdictOf<Code extends string>({
   return { verdict: evidence.length > 0 ? 'violated' : 'holds', evidence, furtherEvidence };
 }
 
-export function notJudged<Code extends string>(reason: Omit<Evidence<Code>, 'step'>): Verdict<Code> {
+export function notExercisedVerdict<Code extends string>(reason: Omit<Evidence<Code>, 'step'>): Verdict<Code> {
   return { verdict: 'not-exercised', evidence: [], furtherEvidence: 0, reason };
 }

@@ -1,6 +1,6 @@
 import { partitionKey } from '../../common/model/record.js';
 import type { RecordAppended } from '../trace/store-event.js';
-import type { JudgedEvent } from './judged-event.js';
+import type { CheckedEvent } from './judged-event.js';
 
 /**
  * For each partition, the records from the first record of an open transaction onward. `open` is the transactional id,
@@ -9,7 +9,7 @@ import type { JudgedEvent } from './judged-event.js';
 export type HeldRecords = Record<string, { readonly appended: RecordAppended; readonly open: string | undefined }[]>;
 
 /** Returns the records that the event makes visible to a `read_committed` consumer, in log order. */
-export function releaseRecords(held: HeldRecords, event: JudgedEvent): RecordAppended[] {
+export function releaseRecords(held: HeldRecords, event: CheckedEvent): RecordAppended[] {
   if (event.kind !== 'record-appended' && event.kind !== 'marker-appended' && event.kind !== 'log-truncated') return [];
   const { topic, partition } = event.kind === 'record-appended' ? event.record : event;
   const key = partitionKey('', topic, partition);

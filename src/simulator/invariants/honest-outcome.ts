@@ -1,6 +1,6 @@
 import { isApplied } from '../../common/model/names.js';
 import { recordName } from '../../common/model/record.js';
-import { addEvidence, type Findings, newFindings, verdictOf } from './findings.js';
+import { addEvidence, type Findings, newFindings, toVerdict } from './findings.js';
 import type { BuiltInInvariant, InvariantTexts } from './invariant.js';
 
 const texts = {
@@ -50,6 +50,6 @@ export const honestOutcome: BuiltInInvariant<Findings<Code>, Code> = {
       },
     });
   },
-  verdict: verdictOf,
+  verdict: toVerdict,
   interest: ({ kind }) => (kind === 'concluded' ? 'rows' : 'nothing'),
 };

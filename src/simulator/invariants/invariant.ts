@@ -2,7 +2,7 @@ import type { InvariantVerdict } from '../../common/model/names.js';
 import type { LocalText } from '../../common/model/text.js';
 import type { Observation } from '../trace/event.js';
 import type { WorldState } from '../trace/world-state.js';
-import type { JudgedEvent } from './judged-event.js';
+import type { CheckedEvent } from './judged-event.js';
 
 export type EvidenceArgs = Readonly<Record<string, string>>;
 
@@ -53,7 +53,7 @@ export interface Invariant<State, Code extends string> {
   /** No later event can undo a violation, so a run that stops early still reports it. */
   readonly isViolationFinal?: true;
   initial(): State;
-  step(state: State, event: JudgedEvent, world: WorldState): void;
+  step(state: State, event: CheckedEvent, world: WorldState): void;
   verdict(state: State, world: WorldState): Verdict<Code>;
   /**
    * The part of the state that can still affect the verdict (default: all of it). `explore` uses it to recognize equal
@@ -65,7 +65,7 @@ export interface Invariant<State, Code extends string> {
    * Lets `explore` skip the invariant for events that cannot change its fingerprint. It may read only the parts of
    * `state` that the first event has set. Default: `everything`.
    */
-  interest?(event: JudgedEvent, state: State): Interest;
+  interest?(event: CheckedEvent, state: State): Interest;
 }
 
 export interface BuiltInInvariant<State, Code extends string> extends Invariant<State, Code> {

@@ -5,7 +5,7 @@ import type { ItemRead, ItemWrite } from '../../common/model/item.js';
 import type { SqlValue } from '../../common/model/sql.js';
 import type { WorldState } from '../trace/world-state.js';
 import { type Interest, newDictionary } from './invariant.js';
-import type { JudgedEvent } from './judged-event.js';
+import type { CheckedEvent } from './judged-event.js';
 
 /** An item's versions count from 1, in the order in which the server applied the writes. 0 is the initial state. */
 export interface ItemVersions {
@@ -33,7 +33,7 @@ export function withoutOperationIds(state: { readonly versions: ItemVersions }):
 }
 
 /** Updates `versions`. Returns the version that the event's operation wrote, now or earlier; otherwise null. */
-export function trackWrites(versions: ItemVersions, event: JudgedEvent, world: WorldState): number | null {
+export function trackWrites(versions: ItemVersions, event: CheckedEvent, world: WorldState): number | null {
   if (event.kind === 'rows-committed') {
     for (const item of Object.keys(versions.written)) {
       const isDeleted = event.changes.some(
@@ -55,7 +55,7 @@ export function trackWrites(versions: ItemVersions, event: JudgedEvent, world: W
 }
 
 /** Returns `rows` for an operation on an item, because `trackWrites` reads the tables to fill `initialValues`. */
-export function interestInItems(event: JudgedEvent): Interest {
+export function interestInItems(event: CheckedEvent): Interest {
   if (event.kind === 'operation') return event.reads || event.writes ? 'rows' : 'event';
   return event.kind === 'process' || event.kind === 'rows-committed' ? 'event' : 'nothing';
 }

@@ -4,7 +4,7 @@ import type { TraceEvent } from '../trace/event.js';
  * Which event kinds are passed to the invariants. They see every event's effect on the world regardless. When adding a
  * kind, review `step` and `interest` in every invariant.
  */
-const judged = {
+const checkedKinds = {
   'world-began': true,
   'step-began': true,
   'step-ended': false,
@@ -48,12 +48,12 @@ const judged = {
   'run-ended': true,
 } as const satisfies Record<TraceEvent['kind'], boolean>;
 
-type JudgedKind = {
-  [Kind in keyof typeof judged]: (typeof judged)[Kind] extends true ? Kind : never;
-}[keyof typeof judged];
+type CheckedKind = {
+  [Kind in keyof typeof checkedKinds]: (typeof checkedKinds)[Kind] extends true ? Kind : never;
+}[keyof typeof checkedKinds];
 
-export type JudgedEvent = Extract<TraceEvent, { readonly kind: JudgedKind }>;
+export type CheckedEvent = Extract<TraceEvent, { readonly kind: CheckedKind }>;
 
-export function isJudged(event: TraceEvent): event is JudgedEvent {
-  return judged[event.kind];
+export function isCheckedEvent(event: TraceEvent): event is CheckedEvent {
+  return checkedKinds[event.kind];
 }

@@ -1,9 +1,9 @@
 import { sourceEventOf } from '../../common/model/sql.js';
 import type { WorldState } from '../trace/world-state.js';
-import { addEvidence, type Findings, newFindings, verdictOf } from './findings.js';
+import { addEvidence, type Findings, newFindings, toVerdict } from './findings.js';
 import { type HeldRecords, releaseRecords } from './held-records.js';
 import { type BuiltInInvariant, type InvariantTexts, newDictionary } from './invariant.js';
-import type { JudgedEvent } from './judged-event.js';
+import type { CheckedEvent } from './judged-event.js';
 import { newRetryOrder, type RetryOrder, trackRetryOrder } from './retry-order.js';
 
 const texts = {
@@ -72,11 +72,11 @@ export const keyOrder: BuiltInInvariant<State, Code> = {
         if (event.name === 'produce' && event.subject !== null) assignRank(state, event.subject);
         break;
       case 'concluded':
-        if (event.outcome === 'applied') judgeApplied(state, world, event);
+        if (event.outcome === 'applied') checkApplied(state, world, event);
         break;
     }
     for (const { record, event: id, initial } of releaseRecords(state.held, event)) {
-      if (id !== null && record.key !== null) judgeArrival(state, world, id, record.topic, record.key, null);
+      if (id !== null && record.key !== null) checkArrival(state, world, id, record.topic, record.key, null);
       // The initial records define the order, so they cannot violate it.
       if (initial) state.findings = newFindings();
     }
@@ -84,7 +84,7 @@ export const keyOrder: BuiltInInvariant<State, Code> = {
   },
   // Both checks can find the same swap, so the evidence comes from one of them.
   verdict: ({ findings, retries }) =>
-    verdictOf<Code>(findings.evidence.length === 0 && retries.findings.exercised ? retries.findings : findings),
+    toVerdict<Code>(findings.evidence.length === 0 && retries.findings.exercised ? retries.findings : findings),
   interest: (event) => {
     if (event.kind === 'concluded') return 'logs';
     if (event.kind === 'operation') return event.name === 'produce' ? 'event' : 'nothing';
@@ -107,16 +107,20 @@ function assignRank(state: State, event: string): number {
   return rank;
 }
 
-function judgeApplied(state: State, world: WorldState, { process, record }: JudgedEvent & { kind: 'concluded' }): void {
+function checkApplied(
+  state: State,
+  world: WorldState,
+  { process, record }: CheckedEvent & { kind: 'concluded' },
+): void {
   const group = world.processes.get(process)?.group;
   const log = world.partitions.get(record.topic)?.[record.partition];
-  const key = log?.everAt(record.offset)?.record.key;
+  const key = log?.atIncludingRemoved(record.offset)?.record.key;
   if (group == null || key == null || record.event === null) return;
-  judgeArrival(state, world, record.event, record.topic, key, group);
+  checkArrival(state, world, record.event, record.topic, key, group);
 }
 
 /** Only the first arrival of an event counts, because a redelivery is always late. `group` is null for the log. */
-function judgeArrival(
+function checkArrival(
   state: State,
   world: WorldState,
   event: string,

@@ -1,6 +1,6 @@
 import type { TableRows } from '../trace/table-rows.js';
 import type { WorldState } from '../trace/world-state.js';
-import { addEvidence, type Findings, newFindings, verdictOf } from './findings.js';
+import { addEvidence, type Findings, newFindings, toVerdict } from './findings.js';
 import type { BuiltInInvariant, InvariantTexts } from './invariant.js';
 
 const texts = {
@@ -37,12 +37,12 @@ export const markerWithRow: BuiltInInvariant<null, Code> = {
   interest: () => 'nothing',
   verdict: (_, world) => {
     const findings = newFindings<Code>();
-    for (const database of world.databases.keys()) judgeDatabase(findings, world, database);
-    return verdictOf(findings);
+    for (const database of world.databases.keys()) checkDatabase(findings, world, database);
+    return toVerdict(findings);
   },
 };
 
-function judgeDatabase(findings: Findings<Code>, world: WorldState, database: string): void {
+function checkDatabase(findings: Findings<Code>, world: WorldState, database: string): void {
   const markers = world.tablesOf('marker', database).map(({ table }) => table);
   const effects = world.tablesOf('effect', database).map(({ table }) => table);
   const listNames = (tables: TableRows[]) => tables.map(({ info }) => `${database}.${info.name}`).join(', ');

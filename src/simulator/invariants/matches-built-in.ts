@@ -8,7 +8,7 @@ import type { LocalText } from '../../common/model/text.js';
 import type { RecordConcluded, TraceEvent } from '../trace/event.js';
 import { fetchedRecords } from '../trace/fetched-records.js';
 import type { WorldState } from '../trace/world-state.js';
-import { addEvidence, type Findings, newFindings, notJudged, verdictOf } from './findings.js';
+import { addEvidence, type Findings, newFindings, notExercisedVerdict, toVerdict } from './findings.js';
 import type { EvidenceArgs, EvidenceTexts, Verdict } from './invariant.js';
 
 export const matchesBuiltIn = 'matches-built-in';
@@ -64,20 +64,20 @@ export type Handling =
   | { readonly kind: 'fails'; readonly error: string };
 
 /** The expected results for processes that share a program, a database and a topic. */
-export interface Reference {
+export interface BuiltInReference {
   readonly processes: readonly string[];
   readonly database: string;
   /** How the built-in variant handles each record, keyed by {@link recordContentKey}. */
   readonly handlings: ReadonlyMap<string, Handling>;
 }
 
-export function contentOf({ key, value, headers }: Pick<LogRecord, 'key' | 'value' | 'headers'>): string {
+export function recordContentKey({ key, value, headers }: Pick<LogRecord, 'key' | 'value' | 'headers'>): string {
   return JSON.stringify([key, value, headers]);
 }
 
 /** Compares a run with the built-in variant's results. Returns null if there is nothing to compare or report. */
-export function judgeAgainst(
-  references: readonly Reference[],
+export function compareWithBuiltIn(
+  references: readonly BuiltInReference[],
   trace: readonly TraceEvent[],
   world: WorldState,
 ): Verdict<MatchEvidenceCode> | null {
@@ -92,11 +92,11 @@ export function judgeAgainst(
     }
     const comparison = new Comparison(reference, world, findings);
     for (const event of trace) comparison.observe(event);
-    comparison.judgeRows();
+    comparison.checkRows();
     reason ??= comparison.skipped;
   }
-  if (!findings.exercised) return reason ? notJudged(reason) : null;
-  return { ...verdictOf(findings), ...(reason && { reason }) };
+  if (!findings.exercised) return reason ? notExercisedVerdict(reason) : null;
+  return { ...toVerdict(findings), ...(reason && { reason }) };
 }
 
 class Comparison {
@@ -115,7 +115,7 @@ class Comparison {
   #step = 0;
 
   constructor(
-    readonly reference: Reference,
+    readonly reference: BuiltInReference,
     readonly world: WorldState,
     readonly findings: Findings<MatchEvidenceCode>,
   ) {}
@@ -125,7 +125,7 @@ class Comparison {
     if (event.kind === 'step-began') [this.#step, this.#committed] = [event.step, []];
     else if (event.kind === 'record-appended') this.#records.set(recordName(event.record), event.record);
     else if (event.kind === 'rows-committed' && event.database === database) this.#committed = event.changes;
-    else if (event.kind === 'concluded' && processes.includes(event.process)) this.#judgeOutcome(event);
+    else if (event.kind === 'concluded' && processes.includes(event.process)) this.#checkOutcome(event);
     else if (event.kind === 'operation') {
       if (processes.includes(event.actor)) {
         for (const record of fetchedRecords(event)) this.#deliver(event.actor, recordName(record));
@@ -138,11 +138,11 @@ class Comparison {
 
   #deliver(process: string, name: string): void {
     const record = this.#records.get(name);
-    const handling = record && this.reference.handlings.get(contentOf(record));
+    const handling = record && this.reference.handlings.get(recordContentKey(record));
     this.#handling.set(process, handling);
     if (handling?.kind === 'fails')
       this.skipped ??= { code: 'built-in-fails-record', args: { record: name, error: handling.error } };
-    for (const row of handling?.kind === 'valid' ? handling.rows : []) this.#delivered.set(keyOf(row), row);
+    for (const row of handling?.kind === 'valid' ? handling.rows : []) this.#delivered.set(tableEventKey(row), row);
   }
 
   #noteWrites(process: string): void {
@@ -150,11 +150,11 @@ class Comparison {
     for (const { table, after } of this.#committed) {
       this.#written.add(JSON.stringify([table, after]));
       for (const row of handling?.kind === 'valid' ? handling.rows : [])
-        if (row.table === table && !this.#expected.has(keyOf(row))) this.#expected.set(keyOf(row), row);
+        if (row.table === table && !this.#expected.has(tableEventKey(row))) this.#expected.set(tableEventKey(row), row);
     }
   }
 
-  #judgeOutcome({ process, outcome, reason, record: place }: RecordConcluded): void {
+  #checkOutcome({ process, outcome, reason, record: place }: RecordConcluded): void {
     const { kind } = this.#handling.get(process) ?? {};
     const [record, step] = [recordName(place), this.#step];
     this.findings.exercised ||= kind === 'invalid';
@@ -165,7 +165,7 @@ class Comparison {
     addEvidence(this.findings, { code: 'invalid-accepted', step, args: { process, outcome, record, value } });
   }
 
-  judgeRows(): void {
+  checkRows(): void {
     const { handlings, database } = this.reference;
     const rows = [...handlings.values()].flatMap((each) => (each.kind === 'valid' ? each.rows : []));
     for (const name of new Set(rows.map(({ table }) => table))) {
@@ -174,7 +174,7 @@ class Comparison {
       for (const { values, step } of table.rows()) {
         if (!this.#written.has(JSON.stringify([name, values]))) continue;
         const cell = (column: string) => values[columns.indexOf(column)] ?? null;
-        const key = keyOf({ table: name, event: cell(binding?.eventColumn ?? '') });
+        const key = tableEventKey({ table: name, event: cell(binding?.eventColumn ?? '') });
         const expected = this.#expected.get(key) ?? this.#delivered.get(key);
         const args = { table: `${database}.${name}`, found: rowText(values) };
         if (expected) this.#compare(expected, expected.columns.map(cell), step, args.table);
@@ -193,7 +193,7 @@ class Comparison {
   }
 }
 
-function keyOf({ table, event }: Pick<ReferenceRow, 'table' | 'event'>): string {
+function tableEventKey({ table, event }: Pick<ReferenceRow, 'table' | 'event'>): string {
   return JSON.stringify([table, event]);
 }
 

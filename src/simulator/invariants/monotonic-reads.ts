@@ -1,4 +1,4 @@
-import { addEvidence, type Findings, newFindings, verdictOf } from './findings.js';
+import { addEvidence, type Findings, newFindings, toVerdict } from './findings.js';
 import { type BuiltInInvariant, type InvariantTexts, newDictionary } from './invariant.js';
 import { readPhrase, valueNote } from './item-texts.js';
 import {
@@ -66,7 +66,7 @@ export const monotonicReads: BuiltInInvariant<State, Code> = {
     const args = { client: actor, item: reads.item, before: before.text, saw: current.text };
     addEvidence(findings, { code: 'read-went-back', step: world.step, args });
   },
-  verdict: ({ findings }) => verdictOf(findings),
+  verdict: ({ findings }) => toVerdict(findings),
   fingerprint: withoutOperationIds,
   interest: interestInItems,
 };

@@ -4,19 +4,19 @@ import { restartPosition } from '../trace/restart-position.js';
 import { topicsOf } from '../trace/world-event.js';
 import type { WorldState } from '../trace/world-state.js';
 import {
+  checkElections,
   type Elections,
   isAcknowledged,
-  judgeElections,
   mayAcknowledge,
   newElections,
   trackElections,
 } from './elections.js';
-import { addEvidence, type Findings, newFindings, verdictOf } from './findings.js';
+import { addEvidence, type Findings, newFindings, toVerdict } from './findings.js';
 import { type BuiltInInvariant, type Evidence, newDictionary } from './invariant.js';
 import { texts } from './no-lost-event-texts.js';
 import {
   concludesWithoutId,
-  findParked,
+  findDeadLettered,
   type OutcomesWithoutId,
   trackOutcomeWithoutId,
   unreadableRecords,
@@ -31,9 +31,9 @@ import {
   trackReadOffsets,
   wasReadBeforeRun,
 } from './read-offsets.js';
-import { judgeRowRecords, newRowRecords, type RowRecords, trackRowRecords } from './row-records.js';
+import { checkRowRecords, newRowRecords, type RowRecords, trackRowRecords } from './row-records.js';
 import { type SourceRows, trackSourceRows } from './source-rows.js';
-import { isSettled, isVoid } from './transactions.js';
+import { isAbortedOrAbandoned, isSettled } from './transactions.js';
 
 type Code = keyof typeof texts.evidence;
 
@@ -85,10 +85,10 @@ export const noLostEvent: BuiltInInvariant<State, Code> = {
   },
   verdict: (state, world) => {
     const findings = newFindings<Code>();
-    const pending = judgeSources(findings, state, world);
-    for (const group of world.groups.values()) judgeGroup(findings, state, world, group, pending);
-    judgeElections(findings, state.elections, world, pending);
-    return verdictOf(findings);
+    const pending = checkSources(findings, state, world);
+    for (const group of world.groups.values()) checkGroup(findings, state, world, group, pending);
+    checkElections(findings, state.elections, world, pending);
+    return toVerdict(findings);
   },
   // The rest of the state is constant or affects only the evidence.
   fingerprint: ({ sourceRows, rowRecords, lastRecords, outcomesWithoutId, elections }) => ({
@@ -107,14 +107,14 @@ export const noLostEvent: BuiltInInvariant<State, Code> = {
 };
 
 /** Reports source events that are missing from Kafka. Returns the events that a relay will still publish. */
-function judgeSources(findings: Findings<Code>, state: State, world: WorldState): Set<string> {
+function checkSources(findings: Findings<Code>, state: State, world: WorldState): Set<string> {
   const pending = new Set<string>();
   for (const { table } of world.tablesOf('source')) {
     for (const event of table.events()) {
       if (table.ofEvent(event).some((row) => table.isPending(row))) pending.add(event);
     }
   }
-  const missingParts = judgeRowRecords(state.rowRecords, world);
+  const missingParts = checkRowRecords(state.rowRecords, world);
   for (const [event, { table, step, canCountAsPublished }] of Object.entries(state.sourceRows)) {
     findings.exercised = true;
     if (pending.has(event)) continue;
@@ -124,13 +124,13 @@ function judgeSources(findings: Findings<Code>, state: State, world: WorldState)
       addEvidence(findings, { code: part.value === null ? 'lost-tombstone' : 'lost-part', step, args });
     }
     const records = world.recordsOf(event);
-    if (part !== undefined || records.some((each) => !isVoid(world, each))) continue;
+    if (part !== undefined || records.some((each) => !isAbortedOrAbandoned(world, each))) continue;
     const aborted = records.at(-1);
     if (aborted) {
       addEvidence(findings, { code: 'lost-in-transaction', step, args: { event, table, record: recordName(aborted) } });
       continue;
     }
-    if (isJudgedInTopic(state, world, event)) continue;
+    if (isCheckedInTopic(state, world, event)) continue;
     addEvidence(findings, {
       code: canCountAsPublished ? 'lost-before-publish' : 'never-published',
       step,
@@ -143,7 +143,7 @@ function judgeSources(findings: Findings<Code>, state: State, world: WorldState)
 }
 
 /** Whether the event reached a topic in which its loss is reported, even if the log lost the record since. */
-function isJudgedInTopic({ lastRecords, elections }: State, world: WorldState, event: string): boolean {
+function isCheckedInTopic({ lastRecords, elections }: State, world: WorldState, event: string): boolean {
   const topic = lastRecords[event]?.topic ?? '';
   if (elections.topics.includes(topic)) return isAcknowledged(elections, topic, event);
   return [...world.groups.values()].some(
@@ -151,7 +151,7 @@ function isJudgedInTopic({ lastRecords, elections }: State, world: WorldState, e
   );
 }
 
-function judgeGroup(
+function checkGroup(
   findings: Findings<Code>,
   state: State,
   world: WorldState,
@@ -164,7 +164,7 @@ function judgeGroup(
   const wasRead = (record: PartitionOffset) => wasReadBeforeRun(state.readOffsets, group, record);
   for (const event of world.eventsInLog()) {
     const allRecords = world.recordsOf(event);
-    const records = allRecords.filter((each) => topics.includes(each.topic) && !isVoid(world, each));
+    const records = allRecords.filter((each) => topics.includes(each.topic) && !isAbortedOrAbandoned(world, each));
     const record =
       allRecords.length > 0 ? records.findLast((each) => isSettled(world, each)) : state.lastRecords[event];
     if (!record || !topics.includes(record.topic)) continue;
@@ -173,14 +173,14 @@ function judgeGroup(
     if (effects.some(({ table }) => table.ofEvent(event).length > 0) || pending.has(event)) continue;
     if (records.some((each) => isReachable(world, group, each))) continue;
     if ([...records, record].some(wasRead)) continue;
-    const parked = findParked(world, group, event, records);
+    const parked = findDeadLettered(world, group, event, records);
     if (!parked?.isSafe) addEvidence(findings, explainLoss(state, world, group, event, record, parked?.copy));
   }
   for (const { record } of unreadableRecords(state.outcomesWithoutId, world, group)) {
     if (!isSettled(world, record)) continue;
     findings.exercised = true;
     if (isReachable(world, group, record) || wasRead(record)) continue;
-    const parked = findParked(world, group, null, [record]);
+    const parked = findDeadLettered(world, group, null, [record]);
     if (!parked?.isSafe) addEvidence(findings, explainLoss(state, world, group, null, record, parked?.copy));
   }
 }

@@ -7,9 +7,9 @@ import {
   newDirtyReads,
   trackDirtyReads,
 } from './aborted-effects.js';
-import { addEvidence, newFindings, verdictOf } from './findings.js';
+import { addEvidence, newFindings, toVerdict } from './findings.js';
 import { type BuiltInInvariant, type InvariantTexts, newDictionary } from './invariant.js';
-import { partsOfRows } from './row-records.js';
+import { requiredRecordsByRow } from './row-records.js';
 import { isSettled } from './transactions.js';
 
 const texts = {
@@ -71,7 +71,7 @@ export const noPhantomEvent: BuiltInInvariant<State, Code> = {
       if (id !== null) state.sourceEvents[id] = true;
     }
     // Fan-out records may have their own ids.
-    for (const [, parts] of partsOfRows(event, world)) {
+    for (const [, parts] of requiredRecordsByRow(event, world)) {
       for (const { id } of parts) if (id !== null) state.sourceEvents[id] = true;
     }
   },
@@ -97,6 +97,6 @@ export const noPhantomEvent: BuiltInInvariant<State, Code> = {
         });
       }
     }
-    return verdictOf(findings);
+    return toVerdict(findings);
   },
 };

@@ -1,4 +1,4 @@
-import { addEvidence, newFindings, verdictOf } from './findings.js';
+import { addEvidence, newFindings, toVerdict } from './findings.js';
 import type { BuiltInInvariant, InvariantTexts } from './invariant.js';
 import { timesInRussian } from './russian-times.js';
 
@@ -44,6 +44,6 @@ export const oneRowPerEvent: BuiltInInvariant<null, Code> = {
         });
       }
     }
-    return verdictOf(findings);
+    return toVerdict(findings);
   },
 };

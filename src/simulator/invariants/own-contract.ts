@@ -8,25 +8,30 @@ import type { RowsCommitted } from '../trace/store-event.js';
 import type { WorldState } from '../trace/world-state.js';
 
 /** The events that got a new row in one commit, by table role. */
-export type Gains = Partial<Record<TableRole, string[]>>;
+export type NewRowEvents = Partial<Record<TableRole, string[]>>;
 
 /** What an external handler has done so far in one unit of work. */
-export interface OwnProgress {
+export interface HandlerProgress {
   /** The commits so far. `isKnown` is true if the program received the reply or has queried the database since. */
-  readonly commits: { readonly operation: number; readonly gains: Gains; isKnown: boolean; isConfirmed: boolean }[];
+  readonly commits: {
+    readonly operation: number;
+    readonly gains: NewRowEvents;
+    isKnown: boolean;
+    isConfirmed: boolean;
+  }[];
   /** Set after a failed COMMIT. `checked` means that a later statement may have determined whether it took effect. */
   failedCommit: 'unchecked' | 'checked' | null;
   hasErrors: boolean;
   foundMarker: boolean;
 }
 
-export function newOwnProgress(): OwnProgress {
+export function newHandlerProgress(): HandlerProgress {
   return { commits: [], failedCommit: null, hasErrors: false, foundMarker: false };
 }
 
 /** Finds the events that got a new row. An update does not count, nor does a delete followed by an insert. */
-export function gainsOf({ database, changes }: RowsCommitted, world: WorldState): Gains {
-  const gains: Gains = {};
+export function findNewRowEvents({ database, changes }: RowsCommitted, world: WorldState): NewRowEvents {
+  const gains: NewRowEvents = {};
   for (const [name, { info }] of world.databases.get(database) ?? []) {
     if (!info.binding) continue;
     const column = info.columns.indexOf(info.binding.eventColumn);
@@ -44,7 +49,7 @@ export function gainsOf({ database, changes }: RowsCommitted, world: WorldState)
 }
 
 /** Updates `progress` for one statement. `gains` is null unless the statement committed rows. */
-export function trackStatement(progress: OwnProgress, event: OperationDone, gains: Gains | null): void {
+export function trackStatement(progress: HandlerProgress, event: OperationDone, gains: NewRowEvents | null): void {
   const { id, name, client, result } = event;
   if (gains) progress.commits.push({ operation: id, gains, isKnown: false, isConfirmed: false });
   if (client === 'waiting') return;
@@ -65,12 +70,12 @@ export function trackStatement(progress: OwnProgress, event: OperationDone, gain
  * a record without an id.
  */
 export function allowsOutcome(
-  { commits, failedCommit, hasErrors, foundMarker }: OwnProgress,
+  { commits, failedCommit, hasErrors, foundMarker }: HandlerProgress,
   outcome: Outcome,
   event: string | null,
   roles: readonly TableRole[],
 ): boolean {
-  const has = (gains: Gains, role: TableRole) => event !== null && gains[role]?.includes(event) === true;
+  const has = (gains: NewRowEvents, role: TableRole) => event !== null && gains[role]?.includes(event) === true;
   const mainRole = roles.includes('effect') ? 'effect' : 'marker';
   const isStored = commits.some(({ gains, isConfirmed }) => isConfirmed && has(gains, mainRole));
   if (outcome === 'already-applied') return !isStored;

@@ -6,7 +6,7 @@ import type { GroupInfo } from '../trace/event.js';
 import type { StoredRecord } from '../trace/partition-state.js';
 import { topicsOf } from '../trace/world-event.js';
 import type { WorldState } from '../trace/world-state.js';
-import type { JudgedEvent } from './judged-event.js';
+import type { CheckedEvent } from './judged-event.js';
 import { forgetTruncated, recordKey } from './record-key.js';
 
 /**
@@ -15,11 +15,11 @@ import { forgetTruncated, recordKey } from './record-key.js';
  */
 export type OutcomesWithoutId = Record<string, boolean>;
 
-export function concludesWithoutId(event: JudgedEvent): event is JudgedEvent & { kind: 'concluded' } {
+export function concludesWithoutId(event: CheckedEvent): event is CheckedEvent & { kind: 'concluded' } {
   return event.kind === 'concluded' && event.record.event === null;
 }
 
-export function trackOutcomeWithoutId(outcomes: OutcomesWithoutId, event: JudgedEvent, world: WorldState): void {
+export function trackOutcomeWithoutId(outcomes: OutcomesWithoutId, event: CheckedEvent, world: WorldState): void {
   if (event.kind === 'log-truncated') forgetTruncated(outcomes, event);
   if (!concludesWithoutId(event)) return;
   const group = world.groupOf(event.process);
@@ -37,7 +37,7 @@ export function unreadableRecords(outcomes: OutcomesWithoutId, world: WorldState
     if (stored.event !== null) return false;
     const wasApplied = outcomes[recordKey(group.name, stored.record)];
     if (wasApplied !== undefined) return !wasApplied;
-    return (hasIds && stored.record.value !== null) || world.deadLetters.copyOf(group, stored) !== undefined;
+    return (hasIds && stored.record.value !== null) || world.deadLetters.findCopy(group, stored) !== undefined;
   });
 }
 
@@ -45,14 +45,14 @@ export function unreadableRecords(outcomes: OutcomesWithoutId, world: WorldState
  * Finds a copy of one of an event's records in the dead-letter topic. A copy that was deleted from that topic no longer
  * counts, unless a group that reads the topic stored it.
  */
-export function findParked(
+export function findDeadLettered(
   world: WorldState,
   group: GroupInfo,
   event: string | null,
   records: readonly LogRecord[],
 ): { readonly copy: LogRecord; readonly isSafe: boolean } | undefined {
   if (group.deadLetter === undefined) return undefined;
-  const copies = records.flatMap((record) => world.deadLetters.copyOf(group, { record, event }) ?? []);
+  const copies = records.flatMap((record) => world.deadLetters.findCopy(group, { record, event }) ?? []);
   const [copy] = copies;
   if (!copy) return undefined;
   const isStoredBy = (reader: GroupInfo) =>

@@ -6,14 +6,14 @@ import { fetchedRecords } from '../trace/fetched-records.js';
 import type { StoredRecord } from '../trace/partition-state.js';
 import { topicsOf } from '../trace/world-event.js';
 import type { WorldState } from '../trace/world-state.js';
-import type { JudgedEvent } from './judged-event.js';
-import { logsOf } from './read-offsets.js';
+import type { CheckedEvent } from './judged-event.js';
+import { groupLogs } from './read-offsets.js';
 import { isSettled } from './transactions.js';
 
 /**
  * The progress of a copier (a transactional consumer without a database) in one partition since its last start or seek.
  */
-interface Copied {
+interface CopiedRange {
   /** Committing the transaction resolves the records from `from` up to, but not including, `to`. */
   from: number;
   to: number;
@@ -24,10 +24,10 @@ interface Copied {
 export interface Copies {
   hasCopiers: boolean;
   /** The copied ranges, keyed by process and partition. */
-  readonly ranges: Record<string, Copied>;
+  readonly ranges: Record<string, CopiedRange>;
 }
 
-export function changesCopies({ hasCopiers }: Copies, event: JudgedEvent): boolean {
+export function changesCopies({ hasCopiers }: Copies, event: CheckedEvent): boolean {
   if (!hasCopiers) return false;
   if (event.kind !== 'operation') return event.kind === 'offset-pending';
   return ['fetch', 'produce', 'abort-transaction'].includes(event.name);
@@ -40,13 +40,13 @@ function isCopier(process: ParticipantInfo | undefined): boolean {
 /**
  * An abort does not rewind the position, so a copier that continues fetching drops the aborted transaction's records.
  */
-export function trackCopies(copies: Copies, event: JudgedEvent, world: WorldState): void {
+export function trackCopies(copies: Copies, event: CheckedEvent, world: WorldState): void {
   if (event.kind === 'world-began') copies.hasCopiers = event.processes.some(isCopier);
   if (!changesCopies(copies, event) || (event.kind !== 'operation' && event.kind !== 'offset-pending')) return;
   const name = (event.kind === 'operation' ? event.actor : event.process) ?? '';
   const group = world.groupOf(name);
   if (!group || !isCopier(world.processes.get(name))) return;
-  for (const { topic, partition } of logsOf(world, group)) {
+  for (const { topic, partition } of groupLogs(world, group)) {
     const key = partitionKey(name, topic, partition);
     const copied = copies.ranges[key] ?? { from: 0, to: 0, abortedAt: null };
     const position = world.position(name, topic, partition) ?? 0;

@@ -7,10 +7,10 @@ import { restartPosition } from '../trace/restart-position.js';
 import { topicsOf } from '../trace/world-event.js';
 import type { WorldState } from '../trace/world-state.js';
 import { newDictionary } from './invariant.js';
-import type { JudgedEvent } from './judged-event.js';
+import type { CheckedEvent } from './judged-event.js';
 import { recordKey } from './record-key.js';
 
-type Place = Omit<PartitionOffset, 'offset'>;
+type PartitionRef = Omit<PartitionOffset, 'offset'>;
 
 /** How an offset changed during the run. Each entry has its value at the end of a step. */
 type OffsetHistory = { readonly step: number; readonly offset: number }[];
@@ -39,7 +39,7 @@ export function newReadOffsets(): ReadOffsets {
   };
 }
 
-export function trackReadOffsets(state: ReadOffsets, event: JudgedEvent, world: WorldState): void {
+export function trackReadOffsets(state: ReadOffsets, event: CheckedEvent, world: WorldState): void {
   if (event.kind === 'offset-committed' && event.process === null)
     state.initial[partitionKey(event.group, event.topic, event.partition)] = event.offset;
   switch (event.kind) {
@@ -65,7 +65,7 @@ export function trackReadOffsets(state: ReadOffsets, event: JudgedEvent, world: 
     case 'clock-advanced':
       for (const group of world.groups.values()) {
         if (!group.reset.startsWith('by_duration')) continue;
-        for (const log of logsOf(world, group)) trackGroup(state, world, group, log);
+        for (const log of groupLogs(world, group)) trackGroup(state, world, group, log);
       }
       break;
     case 'operation':
@@ -74,7 +74,7 @@ export function trackReadOffsets(state: ReadOffsets, event: JudgedEvent, world: 
     case 'process': {
       const group = world.groupOf(event.name);
       if (event.state === 'started' || !group) break;
-      for (const { topic, partition } of logsOf(world, group)) {
+      for (const { topic, partition } of groupLogs(world, group)) {
         if (world.everHadPosition(event.name, topic, partition))
           state.consumerStoppedAt[partitionKey(group.name, topic, partition)] = world.step;
       }
@@ -84,7 +84,7 @@ export function trackReadOffsets(state: ReadOffsets, event: JudgedEvent, world: 
 }
 
 /** The partitions of all topics that the group reads. */
-export function logsOf(world: WorldState, group: GroupInfo) {
+export function groupLogs(world: WorldState, group: GroupInfo) {
   return topicsOf(group).flatMap((topic) => world.partitions.get(topic) ?? []);
 }
 
@@ -92,7 +92,7 @@ export function logsOf(world: WorldState, group: GroupInfo) {
  * The first offset of a partition that a group would still read. If no offset is committed, the positions of its
  * running consumers count too, although a restart would lose them.
  */
-export function nextReadOffsetOf(world: WorldState, group: GroupInfo, { topic, partition }: Place): number {
+export function nextReadOffset(world: WorldState, group: GroupInfo, { topic, partition }: PartitionRef): number {
   const afterRestart = restartPosition(world, group, partition, topic) ?? Number.POSITIVE_INFINITY;
   if (world.committed(group.name, topic, partition) !== null) return afterRestart;
   const live = world.consumersOf(group.name).flatMap(({ name }) => world.position(name, topic, partition) ?? []);
@@ -100,7 +100,7 @@ export function nextReadOffsetOf(world: WorldState, group: GroupInfo, { topic, p
 }
 
 export function isReachable(world: WorldState, group: GroupInfo, record: PartitionOffset): boolean {
-  return world.holds(record) && record.offset >= nextReadOffsetOf(world, group, record);
+  return world.holds(record) && record.offset >= nextReadOffset(world, group, record);
 }
 
 export function wasReadBeforeRun({ initial }: ReadOffsets, { name }: GroupInfo, record: PartitionOffset): boolean {
@@ -123,14 +123,14 @@ export function deletionStep(state: ReadOffsets, record: PartitionOffset): numbe
   return compactionStep(state, record) ?? starts?.find(({ offset }) => offset > record.offset)?.step;
 }
 
-function trackGroup(state: ReadOffsets, world: WorldState, group: GroupInfo | undefined, place: Place): void {
+function trackGroup(state: ReadOffsets, world: WorldState, group: GroupInfo | undefined, place: PartitionRef): void {
   if (!group || !topicsOf(group).includes(place.topic)) return;
   const key = partitionKey(group.name, place.topic, place.partition);
-  appendOffset(state.next, key, world.step, nextReadOffsetOf(world, group, place));
+  appendOffset(state.next, key, world.step, nextReadOffset(world, group, place));
 }
 
 /** A change to a partition can move the read offset of every group on its topic. */
-function trackAllGroups(state: ReadOffsets, world: WorldState, place: Place): void {
+function trackAllGroups(state: ReadOffsets, world: WorldState, place: PartitionRef): void {
   for (const group of world.groups.values()) trackGroup(state, world, group, place);
 }
 

@@ -1,4 +1,4 @@
-import { addEvidence, type Findings, newFindings, verdictOf } from './findings.js';
+import { addEvidence, type Findings, newFindings, toVerdict } from './findings.js';
 import { type BuiltInInvariant, type InvariantTexts, newDictionary } from './invariant.js';
 import { readPhrase, valueNote } from './item-texts.js';
 import {
@@ -65,7 +65,7 @@ export const readYourWrites: BuiltInInvariant<State, Code> = {
     const args = { client: actor, item, wrote: versionText(versions, item, wrote), saw: readText(reads) };
     addEvidence(findings, { code: 'own-write-unseen', step: world.step, args });
   },
-  verdict: ({ findings }) => verdictOf(findings),
+  verdict: ({ findings }) => toVerdict(findings),
   fingerprint: withoutOperationIds,
   interest: interestInItems,
 };

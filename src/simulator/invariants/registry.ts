@@ -8,10 +8,10 @@ import { createDataInvariant, type DataEvidenceCode, dataEvidence } from './data
 import type { DataInvariantSpec } from './data/spec.js';
 import { drained } from './drained.js';
 import { effectOnce } from './effect-once.js';
-import { newFindings, verdictOf } from './findings.js';
+import { newFindings, toVerdict } from './findings.js';
 import { honestOutcome } from './honest-outcome.js';
 import type { EvidenceArgs, EvidenceTexts, Interest, Invariant, InvariantTexts, Verdict } from './invariant.js';
-import { isJudged } from './judged-event.js';
+import { isCheckedEvent } from './judged-event.js';
 import { keyOrder } from './key-order.js';
 import { markerWithRow } from './marker-with-row.js';
 import { type MatchEvidenceCode, matchEvidence } from './matches-built-in.js';
@@ -111,7 +111,7 @@ export class InvariantMonitor {
   observe(event: TraceEvent): void {
     if (event.kind === 'world-began') this.#unobserved = event.unobserved ?? [];
     this.world.apply(event);
-    if (!isJudged(event)) return;
+    if (!isCheckedEvent(event)) return;
     for (const { invariant, state } of this.#folds) invariant.step(state, event, this.world);
   }
 
@@ -122,9 +122,9 @@ export class InvariantMonitor {
 
   /** Each invariant's combined {@link Interest} in the events, in registry order. */
   interests(events: readonly TraceEvent[]): Interest[] {
-    const judged = events.filter(isJudged);
+    const checked = events.filter(isCheckedEvent);
     return this.#folds.map(({ invariant, state }) => {
-      const all = new Set(judged.map((event) => invariant.interest?.(event, state) ?? 'everything'));
+      const all = new Set(checked.map((event) => invariant.interest?.(event, state) ?? 'everything'));
       if (all.has('everything') || (all.has('rows') && all.has('logs'))) return 'everything';
       return (['rows', 'logs', 'event'] as const).find((interest) => all.has(interest)) ?? 'nothing';
     });
@@ -140,7 +140,7 @@ export class InvariantMonitor {
         name,
         applies: !requiresClaim || claims.includes(name),
         ...(unobserved.length > 0
-          ? { ...verdictOf(newFindings<EvidenceCode>()), unobserved }
+          ? { ...toVerdict(newFindings<EvidenceCode>()), unobserved }
           : invariant.verdict(state, this.world)),
       };
     });

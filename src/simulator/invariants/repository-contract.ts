@@ -1,16 +1,16 @@
 import { isApplied, isSqlOperation } from '../../common/model/names.js';
-import { ownVariantName } from '../../common/model/own-program.js';
+import { externalHandlerVariantName } from '../../common/model/own-program.js';
 import { recordName } from '../../common/model/record.js';
 import type { WorldState } from '../trace/world-state.js';
-import { addEvidence, type Findings, newFindings, verdictOf } from './findings.js';
+import { addEvidence, type Findings, newFindings, toVerdict } from './findings.js';
 import { type BuiltInInvariant, type InvariantTexts, newDictionary } from './invariant.js';
-import type { JudgedEvent } from './judged-event.js';
+import type { CheckedEvent } from './judged-event.js';
 import {
   allowsOutcome,
-  type Gains,
-  gainsOf,
-  newOwnProgress,
-  type OwnProgress,
+  findNewRowEvents,
+  type HandlerProgress,
+  type NewRowEvents,
+  newHandlerProgress,
   trackStatement,
 } from './own-contract.js';
 
@@ -67,7 +67,7 @@ type Phase =
 interface UnitProgress {
   phase: Phase;
   /** Used instead of `phase` for an external handler. */
-  own?: OwnProgress;
+  own?: HandlerProgress;
   /** The operation whose error decides the outcome. */
   failedOperation: number | null;
 }
@@ -80,7 +80,7 @@ export interface State {
    * For external handlers, the new rows of the latest commit. In the trace, committed rows precede the statement that
    * committed them.
    */
-  gains?: Gains | null;
+  gains?: NewRowEvents | null;
 }
 
 /**
@@ -107,7 +107,7 @@ export const repositoryContract: BuiltInInvariant<State, Code> = {
     }
     const { gains = null } = state;
     if (gains && (event.kind === 'operation' || event.kind === 'step-began')) state.gains = null;
-    if (event.kind === 'rows-committed' && hasOwnProgram(world)) state.gains = gainsOf(event, world);
+    if (event.kind === 'rows-committed' && hasExternalHandler(world)) state.gains = findNewRowEvents(event, world);
     if (event.kind !== 'operation' && event.kind !== 'concluded') return;
     const process = event.kind === 'operation' ? event.actor : event.process;
     if (!world.processes.get(process)?.claims.includes('repository-contract')) return;
@@ -116,8 +116,9 @@ export const repositoryContract: BuiltInInvariant<State, Code> = {
     if (entry && event.unit < entry.unit) return;
     const current = entry?.unit === event.unit ? entry.progress : { phase: 'new' as const, failedOperation: null };
     state.units[process] = { unit: event.unit, progress: current };
-    const judge = world.processes.get(process)?.variant === ownVariantName ? judgeOwnProgram : judgeBuiltIn;
-    const violation = judge(state, current, event, world, gains);
+    const checker =
+      world.processes.get(process)?.variant === externalHandlerVariantName ? checkExternalHandler : checkBuiltIn;
+    const violation = checker(state, current, event, world, gains);
     if (violation === null) return;
     current.phase = 'violated';
     addEvidence(state.findings, {
@@ -131,32 +132,32 @@ export const repositoryContract: BuiltInInvariant<State, Code> = {
       },
     });
   },
-  verdict: ({ findings }) => verdictOf(findings),
+  verdict: ({ findings }) => toVerdict(findings),
   // A unit's phase follows from the replies that its process has received, which `explore` already compares.
   fingerprint: ({ findings }) => findings,
   interest: ({ kind }) => (['operation', 'concluded', 'transaction-left-open'].includes(kind) ? 'event' : 'nothing'),
 };
 
-type UnitEvent = JudgedEvent & { kind: 'operation' | 'concluded' };
+type UnitEvent = CheckedEvent & { kind: 'operation' | 'concluded' };
 
-function judgeBuiltIn(state: State, unit: UnitProgress, event: UnitEvent): Code | null {
-  return event.kind === 'operation' ? judgeCall(state, unit, event) : judgeOutcome(state, unit, event);
+function checkBuiltIn(state: State, unit: UnitProgress, event: UnitEvent): Code | null {
+  return event.kind === 'operation' ? checkCall(state, unit, event) : checkOutcome(state, unit, event);
 }
 
-function hasOwnProgram({ processes }: WorldState): boolean {
-  return [...processes.values()].some(({ variant }) => variant === ownVariantName);
+function hasExternalHandler({ processes }: WorldState): boolean {
+  return [...processes.values()].some(({ variant }) => variant === externalHandlerVariantName);
 }
 
-function judgeOwnProgram(
+function checkExternalHandler(
   state: State,
   unit: UnitProgress,
   event: UnitEvent,
   world: WorldState,
-  gains: Gains | null,
+  gains: NewRowEvents | null,
 ): Code | null {
   if (event.kind === 'operation' && !event.sql) return null;
   state.findings.exercised = true;
-  unit.own ??= newOwnProgress();
+  unit.own ??= newHandlerProgress();
   if (event.kind === 'operation') {
     trackStatement(unit.own, event, gains);
     return null;
@@ -167,11 +168,11 @@ function judgeOwnProgram(
 }
 
 /** Advances the unit's phase. Returns the evidence code if the call violates the contract, or null. */
-function judgeCall(state: State, unit: UnitProgress, event: JudgedEvent & { kind: 'operation' }): Code | null {
+function checkCall(state: State, unit: UnitProgress, event: CheckedEvent & { kind: 'operation' }): Code | null {
   if (!isSqlOperation(event.name) || event.client === 'waiting' || unit.phase === 'violated') return null;
   state.findings.exercised = true;
   const failed = event.client !== 'ok';
-  const next = nextPhaseOf(unit.phase, event, failed);
+  const next = phaseAfter(unit.phase, event, failed);
   if (next === null) {
     return event.name === 'rollback' && unit.phase === 'committed'
       ? 'contract-rollback-after-commit'
@@ -183,7 +184,7 @@ function judgeCall(state: State, unit: UnitProgress, event: JudgedEvent & { kind
 }
 
 /** Returns null if the call is not allowed in `phase`. */
-function nextPhaseOf(phase: Phase, event: JudgedEvent & { kind: 'operation' }, failed: boolean): Phase | null {
+function phaseAfter(phase: Phase, event: CheckedEvent & { kind: 'operation' }, failed: boolean): Phase | null {
   const { name, result } = event;
   if (phase === 'new' && name === 'begin') return failed ? 'begin-failed' : 'begun';
   if (phase === 'begun' && name === 'tryInbox') {
@@ -197,7 +198,7 @@ function nextPhaseOf(phase: Phase, event: JudgedEvent & { kind: 'operation' }, f
   return null;
 }
 
-function judgeOutcome(state: State, unit: UnitProgress, event: JudgedEvent & { kind: 'concluded' }): Code | null {
+function checkOutcome(state: State, unit: UnitProgress, event: CheckedEvent & { kind: 'concluded' }): Code | null {
   if (unit.phase === 'violated') return null;
   // A record that cannot be decoded never reaches the repository.
   if (unit.phase === 'new') return isApplied(event.outcome) ? 'contract-wrong-outcome' : null;

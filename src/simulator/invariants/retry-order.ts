@@ -1,7 +1,7 @@
 import type { WorldState } from '../trace/world-state.js';
 import { addEvidence, type Findings, newFindings } from './findings.js';
 import { newDictionary } from './invariant.js';
-import type { JudgedEvent } from './judged-event.js';
+import type { CheckedEvent } from './judged-event.js';
 
 // The part of key-order that tracks an event through a retry or dead-letter topic. A different group reads that topic,
 // so the order is visible only at a shared destination: a table, an external system or the consumers' database.
@@ -23,7 +23,7 @@ export function newRetryOrder(): RetryOrder {
 export function trackRetryOrder(
   state: RetryOrder,
   ranks: Readonly<Record<string, number>>,
-  event: JudgedEvent,
+  event: CheckedEvent,
   world: WorldState,
 ): void {
   // With one topic there is nothing to track, and skipping this gives `explore` fewer distinct states.
@@ -52,7 +52,7 @@ export function trackRetryOrder(
   }
 }
 
-function* applicationsIn(event: JudgedEvent, world: WorldState): Generator<[event: string, destination: string]> {
+function* applicationsIn(event: CheckedEvent, world: WorldState): Generator<[event: string, destination: string]> {
   if (event.kind === 'effect-done' && event.event !== null) yield [event.event, `effect ${event.effect}`];
   if (event.kind === 'rows-committed') {
     for (const { table, after } of event.changes) {

@@ -1,7 +1,7 @@
 // Tracks outbox rows that a relay turns into several records, or into records with different ids: a fan-out, or a
 // record plus its tombstone.
 
-import { eventIdOf } from '../../common/model/event-id.js';
+import { extractEventId } from '../../common/model/event-id.js';
 import { type OutboxRow, type Publishing, toRecords } from '../../common/model/outbox-records.js';
 import type { NewRecord } from '../../common/model/record.js';
 import { sourceEventOf } from '../../common/model/sql.js';
@@ -9,11 +9,11 @@ import type { RowsCommitted } from '../trace/store-event.js';
 import type { WorldState } from '../trace/world-state.js';
 import { type TopicHistory, trackTopic } from './data/topic-events.js';
 import { newDictionary } from './invariant.js';
-import type { JudgedEvent } from './judged-event.js';
-import { isVoid } from './transactions.js';
+import type { CheckedEvent } from './judged-event.js';
+import { isAbortedOrAbandoned } from './transactions.js';
 
 /** A record that must be published for an outbox row. */
-export interface Part {
+export interface RequiredRecord {
   readonly topic: string;
   readonly key: string | null;
   readonly value: string | null;
@@ -22,13 +22,13 @@ export interface Part {
 
 export interface RowRecords {
   /** The required records for each version of a row, keyed by the row's event. A relay may have read any version. */
-  readonly versions: Record<string, Part[][]>;
+  readonly versions: Record<string, RequiredRecord[][]>;
   /** The history of each topic that such a relay publishes to. */
   readonly logs: Record<string, TopicHistory>;
 }
 
 /** The first record that is missing for a row. `number` is 1-based. */
-export interface MissingPart extends Part {
+export interface MissingRecord extends RequiredRecord {
   readonly number: number;
   readonly count: number;
 }
@@ -37,13 +37,13 @@ export function newRowRecords(): RowRecords {
   return { versions: newDictionary(), logs: newDictionary() };
 }
 
-export function trackRowRecords({ versions, logs }: RowRecords, event: JudgedEvent, world: WorldState): void {
+export function trackRowRecords({ versions, logs }: RowRecords, event: CheckedEvent, world: WorldState): void {
   if (event.kind === 'world-began') {
     for (const { publishes } of event.processes) if (publishes) logs[publishes.topic] = { appended: [] };
   }
   for (const [topic, history] of Object.entries(logs)) trackTopic(history, topic, event);
   if (event.kind !== 'rows-committed') return;
-  for (const [id, parts] of partsOfRows(event, world)) {
+  for (const [id, parts] of requiredRecordsByRow(event, world)) {
     const known = versions[id] ?? [];
     if (known.every((each) => JSON.stringify(each) !== JSON.stringify(parts))) versions[id] = [...known, parts];
   }
@@ -53,7 +53,10 @@ export function trackRowRecords({ versions, logs }: RowRecords, event: JudgedEve
  * Yields the event and the required records for each outbox row in the commit. Skips a row that maps to a single record
  * with the row's id.
  */
-export function* partsOfRows({ database, changes }: RowsCommitted, world: WorldState): Generator<[string, Part[]]> {
+export function* requiredRecordsByRow(
+  { database, changes }: RowsCommitted,
+  world: WorldState,
+): Generator<[string, RequiredRecord[]]> {
   for (const { publishes, database: read } of world.processes.values()) {
     if (!publishes || read !== database) continue;
     for (const { table, kind, after } of changes) {
@@ -62,7 +65,7 @@ export function* partsOfRows({ database, changes }: RowsCommitted, world: WorldS
       const event = sourceEventOf(rows.info, after);
       // A relay never rereads a row that is marked as published.
       const isMarked = kind === 'update' && rows.info.binding?.pendingColumns && !rows.isPending({ values: after });
-      const parts = partsOf(
+      const parts = requiredRecords(
         Object.fromEntries(rows.info.columns.map((name, at) => [name, after[at] ?? null])),
         publishes,
       );
@@ -72,10 +75,10 @@ export function* partsOfRows({ database, changes }: RowsCommitted, world: WorldS
 }
 
 /** Returns the records required for a row, or null if the payload is not JSON and the relay cannot publish it. */
-function partsOf(row: OutboxRow, publishing: Publishing): Part[] | null {
+function requiredRecords(row: OutboxRow, publishing: Publishing): RequiredRecord[] | null {
   const toPart = (record: NewRecord) => {
     const { topic, key, value } = record;
-    return { topic, key, value, id: eventIdOf(record, publishing.eventId) };
+    return { topic, key, value, id: extractEventId(record, publishing.eventId) };
   };
   try {
     return toRecords(row, publishing).map(toPart);
@@ -89,13 +92,13 @@ function partsOf(row: OutboxRow, publishing: Publishing): Part[] | null {
  * Maps each row's event to its first missing record, or to null if all were published. Omits a row with no matching
  * records at all, because it may have been published in another form.
  */
-export function judgeRowRecords({ versions, logs }: RowRecords, world: WorldState): Map<string, MissingPart | null> {
+export function checkRowRecords({ versions, logs }: RowRecords, world: WorldState): Map<string, MissingRecord | null> {
   const positions = positionsByContent(logs, world);
-  const positionsOf = (part: Part) => positions.get(contentKey(part)) ?? [];
-  const firstPosition = (all: readonly Part[][]) =>
+  const positionsOf = (part: RequiredRecord) => positions.get(contentKey(part)) ?? [];
+  const firstPosition = (all: readonly RequiredRecord[][]) =>
     Math.min(...all.map(([first]) => (first && positionsOf(first)[0]) ?? Infinity));
   const rows = Object.entries(versions).map(([event, all]) => ({ event, all, position: firstPosition(all) }));
-  const results = new Map<string, MissingPart | null>();
+  const results = new Map<string, MissingRecord | null>();
   // Tombstones with the same key are identical, so match each to only one row, starting with the latest row.
   for (const { event, all } of rows.sort(
     (one, other) => Number(one.position < other.position) - Number(one.position > other.position),
@@ -103,7 +106,7 @@ export function judgeRowRecords({ versions, logs }: RowRecords, world: WorldStat
     const begun = all.filter(
       (parts) => parts.length === 0 || parts.some((part) => part.value !== null && positionsOf(part).length > 0),
     );
-    let missing: MissingPart | null | undefined;
+    let missing: MissingRecord | null | undefined;
     for (const parts of begun) if (missing !== null) missing = findMissing(parts, positionsOf);
     if (missing !== undefined) results.set(event, missing);
   }
@@ -111,7 +114,10 @@ export function judgeRowRecords({ versions, logs }: RowRecords, world: WorldStat
 }
 
 /** Finds the first missing record. A matched tombstone is removed from `positionsOf`. */
-function findMissing(parts: readonly Part[], positionsOf: (part: Part) => number[]): MissingPart | null {
+function findMissing(
+  parts: readonly RequiredRecord[],
+  positionsOf: (part: RequiredRecord) => number[],
+): MissingRecord | null {
   const used = new Map<string, number>();
   let previous = -1;
   for (const [index, part] of parts.entries()) {
@@ -131,7 +137,7 @@ function positionsByContent(logs: RowRecords['logs'], world: WorldState): Map<st
   const positions = new Map<string, number[]>();
   for (const { appended } of Object.values(logs)) {
     for (const [position, { id, record }] of appended.entries()) {
-      if (isVoid(world, record)) continue;
+      if (isAbortedOrAbandoned(world, record)) continue;
       const key = contentKey({ ...record, id });
       const same = positions.get(key);
       if (same) same.push(position);
@@ -145,6 +151,6 @@ function positionsByContent(logs: RowRecords['logs'], world: WorldState): Map<st
  * The key includes the event id, which may be in a header. It is ignored for tombstones, because one sent manually has
  * no id.
  */
-function contentKey({ topic, key, value, id }: Part): string {
+function contentKey({ topic, key, value, id }: RequiredRecord): string {
   return JSON.stringify([topic, key, value, value === null ? null : id]);
 }

@@ -4,7 +4,7 @@ import type { PartitionOffset } from '../../common/model/record.js';
 import type { WorldState } from '../trace/world-state.js';
 
 /** Whether the record's transaction is aborted, or can only be aborted because its producer has crashed. */
-export function isVoid(world: WorldState, record: PartitionOffset): boolean {
+export function isAbortedOrAbandoned(world: WorldState, record: PartitionOffset): boolean {
   const stored = world.stored(record);
   if (!stored?.transaction) return false;
   const outcome = world.coordinator.outcomeOf(stored);

@@ -3,7 +3,7 @@ import { formatDuration } from '../../common/base/time.js';
 import type { LocalText } from '../../common/model/text.js';
 
 /** The values that an option accepts. */
-export type KnobRange =
+export type OptionRange =
   | { readonly kind: 'words'; readonly words: Readonly<Record<string, LocalText>> }
   | { readonly kind: 'whole'; readonly least: number; readonly most: number }
   | { readonly kind: 'code' }
@@ -11,32 +11,36 @@ export type KnobRange =
   | { readonly kind: 'instant' };
 
 /** A program option. A scenario sets it as a key in the process definition. */
-export interface Knob {
+export interface ProgramOption {
   readonly name: string;
   readonly summary: LocalText;
   /** The default value, in the format of {@link OptionValues}. Null if the option is off until a scenario sets it. */
   readonly initial: string | null;
-  readonly range: KnobRange;
+  readonly range: OptionRange;
 }
 
 /** Values by option name, as a scenario writes them, except that durations are in milliseconds. */
-export type KnobValues = Readonly<Record<string, string>>;
+export type OptionValues = Readonly<Record<string, string>>;
 
 /** Formats a value as a scenario would write it. */
-export function knobText({ range }: Knob, value: string): string {
+export function formatOptionValue({ range }: ProgramOption, value: string): string {
   return range.kind === 'duration' ? formatDuration(Number(value)) : value;
 }
 
 /** Defines an enum option. The keys of `meanings` are the allowed values. The first is the default. */
-export function enumKnob(name: string, summary: LocalText, meanings: Readonly<Record<string, LocalText>>): Knob {
+export function enumOption(
+  name: string,
+  summary: LocalText,
+  meanings: Readonly<Record<string, LocalText>>,
+): ProgramOption {
   return { name, summary, initial: Object.keys(meanings)[0] ?? '', range: { kind: 'words', words: meanings } };
 }
 
-export function rowCountKnob(name: string, summary: LocalText, initial: number): Knob {
+export function rowCountOption(name: string, summary: LocalText, initial: number): ProgramOption {
   return { name, summary, initial: String(initial), range: { kind: 'whole', least: 1, most: limits.recordsPerFetch } };
 }
 
 /** Defines a duration option. `initial` is in milliseconds of virtual time. */
-export function durationKnob(name: string, summary: LocalText, initial: number): Knob {
+export function durationOption(name: string, summary: LocalText, initial: number): ProgramOption {
   return { name, summary, initial: String(initial), range: { kind: 'duration' } };
 }

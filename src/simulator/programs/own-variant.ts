@@ -1,6 +1,6 @@
 import { present } from '../../common/base/assert.js';
 import { isApplied } from '../../common/model/names.js';
-import { ownVariantName } from '../../common/model/own-program.js';
+import { externalHandlerVariantName } from '../../common/model/own-program.js';
 import {
   type ConsumerMemory,
   consume,
@@ -13,18 +13,24 @@ import { asVariant } from './program.js';
 const offsetDesign: OffsetDesign = { commitOffset: 'after', checkpoint: 'contiguous', unknownResolves: false };
 
 /** A variant that runs an external handler inside the correct consumer loop. */
-export const ownVariant = asVariant<ConsumerMemory>({
-  name: ownVariantName,
+export const externalHandlerVariant = asVariant<ConsumerMemory>({
+  name: externalHandlerVariantName,
   correct: true,
   summary: { en: 'passes each record to your handler', ru: 'передаёт каждую запись вашему обработчику' },
   claims: ['repository-contract'],
   newMemory: newConsumerMemory,
-  async unit(ports, memory, knobs) {
+  async unit(ports, memory, programOptions) {
     const handler = present(ports.ownHandler, 'external handler');
-    const end = await consume(ports, memory, offsetDesign, knobs['on-unknown'] as OnUnknown, async (record) => {
-      const { outcome, reason } = await handler.handle(record, ports.consumer.eventId);
-      return isApplied(outcome) ? { outcome } : { outcome, error: new Error(reason ?? '') };
-    });
+    const end = await consume(
+      ports,
+      memory,
+      offsetDesign,
+      programOptions['on-unknown'] as OnUnknown,
+      async (record) => {
+        const { outcome, reason } = await handler.handle(record, ports.consumer.eventId);
+        return isApplied(outcome) ? { outcome } : { outcome, error: new Error(reason ?? '') };
+      },
+    );
     if (end === 'handled') await handler.cleanUp();
     return end;
   },

@@ -143,7 +143,7 @@ export interface Clock {
 }
 
 /** The port for an external handler, which accesses the database through its own driver. */
-export interface OwnHandler {
+export interface ExternalHandlerPort {
   handle(record: ConsumedRecord, eventId: EventIdPlaces | undefined): Promise<ProgramAnswer>;
   /** Waits briefly for the program to end a transaction that was still open when it reported its outcome. */
   cleanUp(): Promise<void>;
@@ -160,7 +160,7 @@ export interface Ports {
   readonly changes: ChangeStream;
   readonly requests: RequestQueue;
   readonly clock: Clock;
-  readonly ownHandler?: OwnHandler | undefined;
+  readonly ownHandler?: ExternalHandlerPort | undefined;
   /** Generates a UUID. */
   newId(): string;
   /** Reports the outcome of handling a record. */

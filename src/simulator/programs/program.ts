@@ -1,7 +1,7 @@
 import type { InvariantName, Operation, StatementName } from '../../common/model/names.js';
 import type { OperationDescription, StatementKind } from '../../common/model/operations.js';
 import type { LocalText } from '../../common/model/text.js';
-import type { Knob, KnobValues } from './knob.js';
+import type { OptionValues, ProgramOption } from './knob.js';
 import type { Ports } from './ports.js';
 import type { SchemaAddition, SchemaDefinition } from './schemas.js';
 
@@ -15,7 +15,7 @@ export type PortName = 'database' | 'consumer' | 'producer' | 'requests' | 'chan
 export type UnitEnd = 'handled' | 'idle' | 'stopped';
 
 /** The maximum count of each operation in one unit of work. Null means unlimited; a missing key means never. */
-export type Sends = Partial<Record<Operation, number | null>>;
+export type OperationCounts = Partial<Record<Operation, number | null>>;
 
 /** Programs that use the same statement name must declare it identically. */
 export interface NamedStatement extends Pick<OperationDescription, 'isFollowUp'> {
@@ -43,15 +43,15 @@ export interface ProgramVariant<Memory = unknown> extends VariantSchema {
   /** Invariants that even a correct variant cannot guarantee, such as `effect-once` for billing. */
   readonly exemptFrom?: readonly InvariantName[];
   /** The option values that select this variant. Absent for the default and for variants that differ in code. */
-  readonly knobs?: KnobValues;
+  readonly programOptions?: OptionValues;
   /** Overrides entries of `Program.sends`. */
-  readonly sends?: Sends;
+  readonly sends?: OperationCounts;
   newMemory(): Memory;
-  unit(ports: Ports, memory: Memory, knobs: KnobValues): Promise<UnitEnd>;
+  unit(ports: Ports, memory: Memory, programOptions: OptionValues): Promise<UnitEnd>;
 }
 
 /** Two options with incompatible values. */
-export interface KnobConflict {
+export interface OptionConflict {
   /** The option that the user should change. It conflicts with `other`. */
   readonly knob: string;
   readonly other: string;
@@ -62,21 +62,21 @@ export interface Program {
   readonly name: string;
   readonly summary: LocalText;
   readonly ports: readonly PortName[];
-  readonly knobs: readonly Knob[];
+  readonly programOptions: readonly ProgramOption[];
   /** The program's named statements. Faults, `until` and reports use these names. */
   readonly statements: Readonly<Record<StatementName, NamedStatement>>;
-  readonly sends: Sends;
+  readonly sends: OperationCounts;
   /** The fields of a client request. Empty if any fields are accepted; absent if the program takes no requests. */
   readonly request?: readonly string[];
   readonly defaultVariant: string;
   readonly variants: readonly ProgramVariant[];
   /** Returns null if the values are compatible. `given` names the options that the scenario sets explicitly. */
-  conflict?(knobs: KnobValues, given: readonly string[]): KnobConflict | null;
+  conflict?(programOptions: OptionValues, given: readonly string[]): OptionConflict | null;
   /**
    * Returns SQL that stores initial values in the process's database, keyed by the option that sets each value. It runs
    * after the schema.
    */
-  startSql?(knobs: KnobValues): Readonly<Record<string, string>>;
+  startSql?(programOptions: OptionValues): Readonly<Record<string, string>>;
 }
 
 /** Erases the memory type. This is safe because the engine passes a memory only to the variant that created it. */

@@ -1,9 +1,9 @@
-import { type EventIdPlaces, eventIdOf } from '../../common/model/event-id.js';
+import { type EventIdPlaces, extractEventId } from '../../common/model/event-id.js';
 import type { ConsumedRecord } from './ports.js';
 
 /** @throws Error if the record has no event id. */
 export function requireEventId(record: ConsumedRecord, places: EventIdPlaces | undefined): string {
-  const id = eventIdOf(record, places);
+  const id = extractEventId(record, places);
   if (id !== null) return id;
   throw new Error(places ? `the record has no event id in ${places[0]}` : 'the value has no text "event_id"');
 }

@@ -1,60 +1,64 @@
 import { present } from '../../common/base/assert.js';
 import type { LocalText } from '../../common/model/text.js';
-import type { KnobValues } from './knob.js';
+import type { OptionValues } from './knob.js';
 import type { Program, ProgramVariant } from './program.js';
 
 /** A variant with a value for every option of its program. */
 export interface ResolvedVariant {
   readonly variant: ProgramVariant;
-  readonly knobs: KnobValues;
+  readonly programOptions: OptionValues;
 }
 
 /**
  * Picks the variant that a process runs: the one called `name`, or the default. If the `given` options contradict that
  * variant, the options win, and the result is the variant or combination of variants that they select.
  */
-export function resolveVariant(program: Program, name: string | null, given: KnobValues): ResolvedVariant {
+export function resolveVariant(program: Program, name: string | null, given: OptionValues): ResolvedVariant {
   const requested = program.variants.find((variant) => variant.name === name) ?? defaultVariantOf(program);
-  const selectors = variantKnobsOf(program);
-  const knobs = { ...defaultKnobsOf(program), ...requested.knobs, ...given };
-  if (selectors.every((knob) => !Object.hasOwn(given, knob) || given[knob] === allKnobsOf(program, requested)[knob])) {
-    return { variant: requested, knobs };
+  const selectors = variantOptionNames(program);
+  const programOptions = { ...defaultOptionValues(program), ...requested.programOptions, ...given };
+  if (
+    selectors.every(
+      (option) => !Object.hasOwn(given, option) || given[option] === allOptionValues(program, requested)[option],
+    )
+  ) {
+    return { variant: requested, programOptions };
   }
   const exact = program.variants.find((variant) => {
-    const all = allKnobsOf(program, variant);
-    return selectors.every((knob) => all[knob] === knobs[knob]);
+    const all = allOptionValues(program, variant);
+    return selectors.every((option) => all[option] === programOptions[option]);
   });
-  return { variant: exact ?? combineVariants(program, knobs), knobs };
+  return { variant: exact ?? combineVariants(program, programOptions), programOptions };
 }
 
 /**
  * Switches to the variant `name`, keeping only the `given` options that neither select a variant nor conflict with this
  * one. Returns null if the program has no such variant.
  */
-export function switchVariant(program: Program, name: string, given: KnobValues): ResolvedVariant | null {
+export function switchVariant(program: Program, name: string, given: OptionValues): ResolvedVariant | null {
   if (program.variants.every((variant) => variant.name !== name)) return null;
-  return resolveVariant(program, name, keptKnobs(program, name, given));
+  return resolveVariant(program, name, retainedOptions(program, name, given));
 }
 
 /** The `given` options that still apply after a switch to the variant `name`. */
-export function keptKnobs(program: Program, name: string, given: KnobValues): KnobValues {
-  const selectors = variantKnobsOf(program);
-  const rest = Object.entries(given).filter(([knob]) => !selectors.includes(knob));
-  const { knobs } = resolveVariant(program, name, Object.fromEntries(rest));
-  return Object.fromEntries(rest.filter(([knob]) => program.conflict?.(knobs, [knob])?.knob !== knob));
+export function retainedOptions(program: Program, name: string, given: OptionValues): OptionValues {
+  const selectors = variantOptionNames(program);
+  const rest = Object.entries(given).filter(([option]) => !selectors.includes(option));
+  const { programOptions } = resolveVariant(program, name, Object.fromEntries(rest));
+  return Object.fromEntries(rest.filter(([option]) => program.conflict?.(programOptions, [option])?.knob !== option));
 }
 
 /** The names of the options that select a variant. */
-export function variantKnobsOf({ variants }: Program): string[] {
-  return [...new Set(variants.flatMap(({ knobs }) => Object.keys(knobs ?? {})))];
+export function variantOptionNames({ variants }: Program): string[] {
+  return [...new Set(variants.flatMap(({ programOptions }) => Object.keys(programOptions ?? {})))];
 }
 
-function defaultKnobsOf({ knobs }: Program): KnobValues {
-  return Object.fromEntries(knobs.flatMap(({ name, initial }) => (initial === null ? [] : [[name, initial]])));
+function defaultOptionValues({ programOptions }: Program): OptionValues {
+  return Object.fromEntries(programOptions.flatMap(({ name, initial }) => (initial === null ? [] : [[name, initial]])));
 }
 
-function allKnobsOf(program: Program, { knobs }: ProgramVariant): KnobValues {
-  return { ...defaultKnobsOf(program), ...knobs };
+function allOptionValues(program: Program, { programOptions }: ProgramVariant): OptionValues {
+  return { ...defaultOptionValues(program), ...programOptions };
 }
 
 function defaultVariantOf({ variants, defaultVariant }: Program): ProgramVariant {
@@ -68,13 +72,13 @@ function defaultVariantOf({ variants, defaultVariant }: Program): ProgramVariant
  * Merges all variants that `knobs` select, for example into `before-send+id-cursor`. The last one's `sends` applies as
  * a whole, because an entry that it omits means the program's count, not an earlier variant's.
  */
-function combineVariants(program: Program, knobs: KnobValues): ProgramVariant {
+function combineVariants(program: Program, programOptions: OptionValues): ProgramVariant {
   const base = defaultVariantOf(program);
   const parts = program.variants.filter(
     (variant) =>
       variant !== base &&
-      variant.knobs !== undefined &&
-      Object.entries(variant.knobs).every(([knob, value]) => knobs[knob] === value),
+      variant.programOptions !== undefined &&
+      Object.entries(variant.programOptions).every(([option, value]) => programOptions[option] === value),
   );
   const joinParts = (text: (variant: ProgramVariant) => string, separator: string) => parts.map(text).join(separator);
   const summary: LocalText = {
@@ -87,6 +91,6 @@ function combineVariants(program: Program, knobs: KnobValues): ProgramVariant {
     name: joinParts((variant) => variant.name, '+'),
     correct: parts.every(({ correct }) => correct),
     summary,
-    knobs: Object.assign({}, ...parts.map((part) => part.knobs)),
+    programOptions: Object.assign({}, ...parts.map((part) => part.programOptions)),
   };
 }

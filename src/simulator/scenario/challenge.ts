@@ -2,7 +2,7 @@ import type { FaultKind } from '../../common/model/fault.js';
 import type { LocalText } from '../../common/model/text.js';
 
 /** A schema or piece of code that is shown to the student without the surrounding YAML. */
-export interface Part {
+export interface ChallengePart {
   /** For example, `schema:billing` or `code:billing`. */
   readonly id: string;
   readonly kind: 'schema' | 'code';
@@ -13,7 +13,7 @@ export interface Part {
   readonly solution: string | null;
 }
 
-export interface Move {
+export interface ChallengeMove {
   readonly step: number;
   readonly actor: string;
   readonly operation: string;
@@ -25,8 +25,8 @@ export type Challenge = {
   readonly goal: LocalText;
   readonly hints: readonly LocalText[];
   readonly faults: readonly FaultKind[];
-  readonly parts: readonly Part[];
+  readonly parts: readonly ChallengePart[];
 } & (
-  | { readonly kind: 'break'; readonly invariant: string; readonly solution: readonly Move[] }
+  | { readonly kind: 'break'; readonly invariant: string; readonly solution: readonly ChallengeMove[] }
   | { readonly kind: 'mend'; readonly maxFaults: number; readonly copies: number }
 );

@@ -15,7 +15,7 @@ export function maxSendsInUnit(spec: ProcessSpec, operation: Operation): number 
   // The settings may turn on auto-commit.
   if (operation === 'commit-offset' && consumer && Object.keys(consumer.config).length > 0) return null;
   const program = programOf(spec);
-  const { variant } = resolveVariant(program, spec.variant, spec.knobs);
+  const { variant } = resolveVariant(program, spec.variant, spec.programOptions);
   const max = variant.sends?.[operation] ?? program.sends[operation];
   return max === undefined ? 0 : max;
 }

@@ -1,21 +1,21 @@
 import { Bug } from '../../common/base/assert.js';
 import type { Operation } from '../../common/model/names.js';
-import { type OwnProgram, ownVariantName } from '../../common/model/own-program.js';
+import { type ExternalHandler, externalHandlerVariantName } from '../../common/model/own-program.js';
 import type { LocalText } from '../../common/model/text.js';
 import { history } from '../programs/history/program.js';
 import { programOf } from '../programs/registry.js';
-import { keptKnobs } from '../programs/resolve-variant.js';
+import { retainedOptions } from '../programs/resolve-variant.js';
 import { emptyStateExpectation, type StepExpectation } from './expectation.js';
 import type { BranchSpec, Scenario, Step } from './scenario.js';
 import type { ProcessSpec } from './setup.js';
 
-type OwnPrograms = ReadonlyMap<string, OwnProgram>;
+type ExternalHandlers = ReadonlyMap<string, ExternalHandler>;
 
 /**
  * Replaces the handlers of the named processes. Drops the expectations and the narration, which describe the built-in
  * programs, and keeps every step at its number. Check the names with {@link whyNotReplaceable} first.
  */
-export function withOwnPrograms(scenario: Scenario, programs: OwnPrograms): Scenario {
+export function withExternalHandlers(scenario: Scenario, programs: ExternalHandlers): Scenario {
   if (programs.size === 0) return scenario;
   for (const name of programs.keys()) {
     const why = whyNotReplaceable(scenario, name);
@@ -31,8 +31,8 @@ export function withOwnPrograms(scenario: Scenario, programs: OwnPrograms): Scen
 
 /** Replaces each external handler with the default variant of the built-in program, such as `inbox`. */
 export function withBuiltInHandlers(scenario: Scenario): Scenario {
-  const processes = scenario.processes.map(({ ownProgram, ...spec }) =>
-    ownProgram ? { ...spec, variant: programOf(spec).defaultVariant } : spec,
+  const processes = scenario.processes.map(({ externalHandler, ...spec }) =>
+    externalHandler ? { ...spec, variant: programOf(spec).defaultVariant } : spec,
   );
   return { ...scenario, processes };
 }
@@ -44,8 +44,8 @@ export function replacedProgram(processes: readonly ProcessSpec[]): string | nul
 }
 
 /** The external handlers of a scenario, by process name. */
-export function ownProgramsOf({ processes }: Scenario): OwnPrograms {
-  return new Map(processes.flatMap(({ name, ownProgram }) => (ownProgram ? [[name, ownProgram]] : [])));
+export function listExternalHandlers({ processes }: Scenario): ExternalHandlers {
+  return new Map(processes.flatMap(({ name, externalHandler }) => (externalHandler ? [[name, externalHandler]] : [])));
 }
 
 /** Explains why an external handler cannot run as the process `name`, or returns null if it can. */
@@ -67,14 +67,14 @@ export function whyNotReplaceable({ processes, actors }: Scenario, name: string)
   return { en: `The scenario has no process ${name}.`, ru: `В сценарии нет процесса ${name}.` };
 }
 
-function replaceHandler(spec: ProcessSpec, ownProgram: OwnProgram | undefined): ProcessSpec {
-  if (!ownProgram) return spec;
+function replaceHandler(spec: ProcessSpec, externalHandler: ExternalHandler | undefined): ProcessSpec {
+  if (!externalHandler) return spec;
   const program = programOf(spec);
-  const knobs = keptKnobs(program, program.defaultVariant, spec.knobs);
-  return { ...spec, variant: ownVariantName, knobs, ownProgram };
+  const programOptions = retainedOptions(program, program.defaultVariant, spec.programOptions);
+  return { ...spec, variant: externalHandlerVariantName, programOptions, externalHandler };
 }
 
-function adaptBranch(branch: BranchSpec, programs: OwnPrograms): BranchSpec {
+function adaptBranch(branch: BranchSpec, programs: ExternalHandlers): BranchSpec {
   const variants = [...(branch.byVariant ?? [])].map(([name, each]) => [name, adaptBranch(each, programs)] as const);
   return {
     ...branch,
@@ -84,7 +84,7 @@ function adaptBranch(branch: BranchSpec, programs: OwnPrograms): BranchSpec {
   };
 }
 
-function adaptStep(written: Step, programs: OwnPrograms): Step {
+function adaptStep(written: Step, programs: ExternalHandlers): Step {
   const step: Step = { ...written, ask: null, quiz: null, say: null, expect: expectedActorError(written) };
   if (step.action === 'check') return { ...step, state: emptyStateExpectation };
   if (step.action !== 'run' || !programs.has(step.actor)) return step;

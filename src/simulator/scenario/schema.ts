@@ -7,7 +7,7 @@ import { record, row, stateExpectation, stepExpectation, violates } from './gram
 import { faultSchema, longForm, operationFaultsSchema } from './grammar/fault.js';
 import { binding, branch, scenario } from './grammar/scenario.js';
 import { step, steps } from './grammar/step.js';
-import { stepWord } from './steps/registry.js';
+import { stepType } from './steps/registry.js';
 
 /** The named parts of the JSON Schema. */
 const definitions: Readonly<Record<string, JsonSchema>> = {
@@ -18,7 +18,7 @@ const definitions: Readonly<Record<string, JsonSchema>> = {
   steps: steps.schema,
   definedStep: definedStep.schema,
   actorAction: step.schema.additionalProperties as JsonSchema,
-  record: stepWord('produce').grammar.schema,
+  record: stepType('produce').grammar.schema,
   branch: branch.schema,
   fault: faultSchema,
   faultOfOperation: operationFaultsSchema,
@@ -28,7 +28,7 @@ const definitions: Readonly<Record<string, JsonSchema>> = {
   row: row.schema,
   expectedRecord: record.schema,
   violates: violates.schema,
-  run: stepWord('run').grammar.schema,
+  run: stepType('run').grammar.schema,
   binding: binding.schema,
   config: config.schema,
   tables: stateExpectation.fields.tables.rule.schema,

@@ -1,11 +1,11 @@
 import type { Instant } from '../../common/base/time.js';
 import type { EventIdPlaces } from '../../common/model/event-id.js';
 import type { ResetPolicy } from '../../common/model/names.js';
-import type { OwnProgram } from '../../common/model/own-program.js';
+import type { ExternalHandler } from '../../common/model/own-program.js';
 import type { Headers, NewRecord } from '../../common/model/record.js';
 import type { RoleBinding, Row } from '../../common/model/sql.js';
 import type { LocalText } from '../../common/model/text.js';
-import type { KnobValues } from '../programs/knob.js';
+import type { OptionValues } from '../programs/knob.js';
 
 /** Settings under their Kafka names. Durations are in the setting's unit, usually milliseconds. */
 export type ConfigValues = Readonly<Record<string, string | number | boolean>>;
@@ -133,9 +133,9 @@ export interface ProcessSpec {
   readonly topic: string | null;
   readonly producer: ConfigValues;
   /** Only the options that the scenario sets. The variant or the program supplies the rest. */
-  readonly knobs: KnobValues;
-  /** Replaces the handler of `program`. Only `withOwnPrograms` sets it, never a file. */
-  readonly ownProgram?: OwnProgram;
+  readonly programOptions: OptionValues;
+  /** Replaces the handler of `program`. Only `withExternalHandlers` sets it, never a file. */
+  readonly externalHandler?: ExternalHandler;
 }
 
 /** A participant without a program: the steps script each of its operations. */

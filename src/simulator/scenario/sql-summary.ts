@@ -1,4 +1,4 @@
-import { type Token, tokensOf } from '../../servers/postgres/sql/lexer.js';
+import { type Token, tokenize } from '../../servers/postgres/sql/lexer.js';
 import { isOperator, isWord } from '../../servers/postgres/sql/split.js';
 
 /** The kinds of statement that step headings distinguish. */
@@ -34,7 +34,7 @@ export function summarizeSql(statement: string): SqlSummary {
 }
 
 export function withoutComments(text: string): Token[] {
-  return tokensOf(text).filter(({ kind }) => kind !== 'comment');
+  return tokenize(text).filter(({ kind }) => kind !== 'comment');
 }
 
 function outsideParentheses(tokens: readonly Token[]): Token[] {

@@ -11,7 +11,7 @@ export type VariantInfo = Pick<ProgramVariant, 'name' | 'correct' | 'summary'>;
  * Returns the variants that the scenario defines, starting with the default. A variant counts as correct unless
  * `violates` expects a violation from it.
  */
-export function ownVariants({ variants, branches }: Scenario): VariantInfo[] {
+export function scenarioVariants({ variants, branches }: Scenario): VariantInfo[] {
   if (!variants) return [];
   return [
     { name: defaultVariantName, summary: { en: 'the steps as written', ru: 'шаги без изменений' } },

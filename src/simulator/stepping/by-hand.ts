@@ -12,13 +12,13 @@ import { type Run, runBranch } from '../engine/run.js';
 import { StepRefused } from '../engine/step-player.js';
 import type { World } from '../engine/world/world.js';
 import { type Counterexample, scheduleToYaml, toScenario } from '../explore/counterexample/counterexample.js';
-import { faultOf } from '../explore/free-run/move.js';
-import { branchOf } from '../explore/free-run/setup.js';
+import { createFault } from '../explore/free-run/move.js';
+import { selectedBranch } from '../explore/free-run/setup.js';
 import { type BaseScenario, guestName } from '../scenario/generate/scenario-yaml.js';
 import type { OperationOccurrence, ScheduledFault, ScheduledStep } from '../scenario/generate/schedule.js';
 import { whyImpossible } from '../scenario/grammar/fault.js';
 import { loadScenario } from '../scenario/load.js';
-import { ownProgramsOf, withOwnPrograms } from '../scenario/own-programs.js';
+import { listExternalHandlers, withExternalHandlers } from '../scenario/own-programs.js';
 import type { BranchSpec, Scenario, Step } from '../scenario/scenario.js';
 import type { TraceEvent } from '../trace/event.js';
 import type { Stop } from './stops.js';
@@ -51,7 +51,7 @@ function withoutLine({ operation, occurrence, fault }: Step['faults'][number]): 
 }
 
 export function possibleFaults(operation: Operation): FaultKind[] {
-  return FAULT_KINDS.filter((kind) => whyImpossible(operation, faultOf(kind, operation)) === null);
+  return FAULT_KINDS.filter((kind) => whyImpossible(operation, createFault(kind, operation)) === null);
 }
 
 /** Replaces the fault of the next operation at `stop`. Null leaves it without one. */
@@ -154,11 +154,13 @@ export async function scenarioToSave(
   all: readonly ScheduledStep[],
   server: DatabaseServer,
 ): Promise<Counterexample | null> {
-  for (let steps = withoutNarration(all, branchOf(base), 0); ; ) {
-    const played = await playByHand(base, steps, server);
-    if ('problems' in played) return null;
+  for (let steps = withoutNarration(all, selectedBranch(base), 0); ; ) {
+    const executed = await runManually(base, steps, server);
+    if ('problems' in executed) return null;
     // A skipped step may set a variable for a later one, which is skipped too and must go first.
-    const cleaned = withoutOneUnplayed(steps, played.run).find((each) => !('problems' in loadByHand(base, each)));
+    const cleaned = withoutOneUnexecuted(steps, executed.run).find(
+      (each) => !('problems' in loadManualRun(base, each)),
+    );
     if (!cleaned || canonicalJson(cleaned) === canonicalJson(steps))
       return toScenario({ ...base, asWritten: true }, { steps, without: {} }, server);
     steps = cleaned;
@@ -166,21 +168,21 @@ export async function scenarioToSave(
 }
 
 /** Returns one candidate list for each skipped step, unreached pause and unfired fault, with that item removed. */
-function withoutOneUnplayed(steps: readonly ScheduledStep[], { branch, trace }: Run): ScheduledStep[][] {
+function withoutOneUnexecuted(steps: readonly ScheduledStep[], { branch, trace }: Run): ScheduledStep[][] {
   let number = 0;
   return trace.flatMap((event) => {
     if (event.kind === 'step-began') number = event.step;
     if (event.kind !== 'step-skipped' && event.kind !== 'fault-unfired') return [];
     const index = (event.kind === 'fault-unfired' ? event.step : (event.of?.step ?? number)) - 1;
-    const [step, played] = [steps[index], branch.steps[index]];
-    if (!step || !played) return [];
+    const [step, executed] = [steps[index], branch.steps[index]];
+    if (!step || !executed) return [];
     if (event.kind === 'fault-unfired') {
-      const faults = played.faults.filter((fault) => !isAt(fault, event)).map(withoutLine);
+      const faults = executed.faults.filter((fault) => !isAt(fault, event)).map(withoutLine);
       return [steps.with(index, { ...step, faults })];
     }
-    if (event.why === 'never-came' && played.action === 'run')
-      return [steps.with(index, toScheduledRun({ ...played, until: null }))];
-    return [steps.toSpliced(index, 1, ...labelOnly(played))];
+    if (event.why === 'never-came' && executed.action === 'run')
+      return [steps.with(index, toScheduledRun({ ...executed, until: null }))];
+    return [steps.toSpliced(index, 1, ...labelOnly(executed))];
   });
 }
 
@@ -193,7 +195,7 @@ export interface ManualRun {
 }
 
 /** Why an edited schedule cannot be run. */
-export interface PlayFailure {
+export interface ManualRunFailure {
   /** Errors from loading the edited scenario. */
   readonly problems: readonly Diagnostic[];
   /** The engine's refusal; null if the scenario did not load. */
@@ -205,21 +207,21 @@ export function guestStep(sql: string): ScheduledStep {
   return { yaml: JSON.stringify({ [guestName]: sql }) };
 }
 
-export function loadByHand(base: BaseScenario, steps: readonly ScheduledStep[]): Scenario | PlayFailure {
+export function loadManualRun(base: BaseScenario, steps: readonly ScheduledStep[]): Scenario | ManualRunFailure {
   const loaded = loadScenario(scheduleToYaml({ ...base, asWritten: true }, { steps, without: {} }, {}));
-  if (loaded.kind === 'scenario') return withOwnPrograms(loaded.scenario, ownProgramsOf(base.scenario));
+  if (loaded.kind === 'scenario') return withExternalHandlers(loaded.scenario, listExternalHandlers(base.scenario));
   return { problems: loaded.diagnostics.filter(({ code }) => !isWarning(code)), refused: null };
 }
 
 /** Runs an edited schedule. `visit` receives the world after the last step. */
-export async function playByHand(
+export async function runManually(
   base: BaseScenario,
   steps: readonly ScheduledStep[],
   server: DatabaseServer,
   visit?: (world: World) => void,
   withPicture = false,
-): Promise<ManualRun | PlayFailure> {
-  const scenario = loadByHand(base, steps);
+): Promise<ManualRun | ManualRunFailure> {
+  const scenario = loadManualRun(base, steps);
   if ('problems' in scenario) return scenario;
   const statements: SentStatement[] = [];
   let at = 0;
@@ -229,9 +231,9 @@ export async function playByHand(
   const onStatement = (statement: Statement) => void statements.push({ at, ...statement });
   const branch = present(scenario.branches[0], 'branch');
   let messages: ManualRun['messages'] = new Map();
-  const atEnd = (played: World) => {
-    messages = played.recorder.serverMessages;
-    visit?.(played);
+  const atEnd = (executed: World) => {
+    messages = executed.recorder.serverMessages;
+    visit?.(executed);
   };
   try {
     const run = await runBranch(scenario, branch, server, {
@@ -239,7 +241,7 @@ export async function playByHand(
       onEvent,
       onStatement,
       withPicture,
-      withBreaches: true,
+      withViolationSteps: true,
     });
     return { scenario, run: withoutExpectations(run), statements, messages };
   } catch (error) {

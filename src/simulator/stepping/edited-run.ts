@@ -5,16 +5,16 @@ import { type Fault, isDelay } from '../../common/model/fault.js';
 import type { DatabaseServer } from '../../servers/postgres/database.js';
 import type { Run } from '../engine/run.js';
 import { isActorStep } from '../engine/steps/actor-steps.js';
-import { faultOf } from '../explore/free-run/move.js';
-import { branchOf } from '../explore/free-run/setup.js';
+import { createFault } from '../explore/free-run/move.js';
+import { selectedBranch } from '../explore/free-run/setup.js';
 import type { BaseScenario } from '../scenario/generate/scenario-yaml.js';
 import type { BranchSpec } from '../scenario/scenario.js';
 import type { OperationDone } from '../trace/event.js';
 import {
   insertBefore,
-  type PlayFailure,
-  playByHand,
+  type ManualRunFailure,
   possibleFaults,
+  runManually,
   splitFaults,
   stepsAsWritten,
   toEditable,
@@ -22,7 +22,7 @@ import {
   withoutNarration,
 } from './by-hand.js';
 import { type Edit, type FaultEdit, pointKey, type StepEdit } from './edit.js';
-import { type EditedStep, pointsOf, type RunPoint, type ScheduledRun } from './points.js';
+import { type EditedStep, findEditPoints, type RunPoint, type ScheduledRun } from './points.js';
 
 export interface AppliedEdit {
   readonly edit: Edit;
@@ -31,7 +31,7 @@ export interface AppliedEdit {
   /** The injected fault. Object identity is used to find it again after its step is split. */
   readonly fault: Fault | null;
   /** Why the edit was skipped; null if it was applied. */
-  readonly leftOut: 'no-point' | 'impossible' | 'follows-left-out' | PlayFailure | null;
+  readonly leftOut: 'no-point' | 'impossible' | 'follows-left-out' | ManualRunFailure | null;
 }
 
 export interface EditedRun extends ScheduledRun {
@@ -47,8 +47,8 @@ export function uneditedRun(base: BaseScenario, run: Run): EditedRun {
     const { concludes, expect } = present(run.branch.steps[index], 'step');
     return { ...step, section: index + 1, ...(concludes && expect?.error && { errors: expect.error.value }) };
   });
-  const played = { scenario: base.scenario, steps, run };
-  return { ...played, base, points: pointsOf(played), edits: [] };
+  const executed = { scenario: base.scenario, steps, run };
+  return { ...executed, base, points: findEditPoints(executed), edits: [] };
 }
 
 export function isChanged({ edits }: EditedRun): boolean {
@@ -60,21 +60,21 @@ export async function withEdit(before: EditedRun, edit: Edit, server: DatabaseSe
   const { base, points, edits } = before;
   const point = points.find(({ at }) => pointKey(at) === pointKey(edit.at));
   const operation = point?.operation ?? null;
-  const fault = edit.kind === 'fault' && edit.fault && operation ? faultOf(edit.fault, operation.name) : null;
+  const fault = edit.kind === 'fault' && edit.fault && operation ? createFault(edit.fault, operation.name) : null;
   const record = (leftOut: AppliedEdit['leftOut']) => ({
     ...before,
     edits: [...edits, { edit, operation, fault, leftOut }],
   });
   if (!point) return record('no-point');
-  if (edits.some((earlier) => mayShift(earlier, edit, branchOf(base)))) return record('follows-left-out');
+  if (edits.some((earlier) => mayShift(earlier, edit, selectedBranch(base)))) return record('follows-left-out');
   const changed = edit.kind === 'fault' ? changeFault(before, point, edit, fault) : insertStep(before, point, edit);
   if (!changed) return record('impossible');
   // Even an early remark may describe the original ending.
-  const steps = withoutNarration(changed, branchOf(base), 0);
-  const result = await playByHand(base, steps, server, undefined, true);
+  const steps = withoutNarration(changed, selectedBranch(base), 0);
+  const result = await runManually(base, steps, server, undefined, true);
   if ('problems' in result) return record(result);
-  const played = { scenario: result.scenario, steps, run: result.run };
-  return { ...record(null), ...played, points: pointsOf(played) };
+  const executed = { scenario: result.scenario, steps, run: result.run };
+  return { ...record(null), ...executed, points: findEditPoints(executed) };
 }
 
 /**
@@ -109,7 +109,12 @@ function changeFault(
 ): EditedStep[] | null {
   if (!operation || !(kind ? possibleFaults(operation.name).includes(kind) : operation.fault)) return null;
   const sent = operationsIn(edited, step);
-  const steps = withFault(edited.steps, branchOf(edited.base), { step, next: occurrenceOf(operation, sent) }, fault);
+  const steps = withFault(
+    edited.steps,
+    selectedBranch(edited.base),
+    { step, next: occurrenceOf(operation, sent) },
+    fault,
+  );
   // Otherwise the actor would report the scripted outcome even though its only request failed.
   const interrupted = sent.length === 1 && kind !== null && !isDelay(kind) && !concludesUnknown(edited, step);
   return steps.with(step, { ...present(steps[step], 'step'), interrupted });
@@ -134,7 +139,7 @@ function insertStep(edited: EditedRun, point: RunPoint, edit: StepEdit): EditedS
     restart: { restart: process },
     wait: { yaml: 'advance: 1m' },
   };
-  const section = sectionOf(edit, branchOf(base));
+  const section = sectionOf(edit, selectedBranch(base));
   const inserted = { ...(steps[moved] ?? forms[edit.kind]), section, edit: edited.edits.length };
   const others = steps.filter((_, index) => index !== moved);
   if (!point.operation) return others.toSpliced(point.step, 0, inserted);
@@ -144,7 +149,7 @@ function insertStep(edited: EditedRun, point: RunPoint, edit: StepEdit): EditedS
 
 /** Splits a `run` step before `next`. A step that runs until idle first gets one step for each finished unit of work. */
 function splitAround(edited: EditedRun, index: number, next: OperationDone, inserted: EditedStep): EditedStep[] {
-  const branch = branchOf(edited.base);
+  const branch = selectedBranch(edited.base);
   const step = toEditable(present(edited.steps[index], 'step'), branch) as Extract<EditedStep, { run: string }>;
   const sent = operationsIn(edited, index);
   const namesIn = (unit: number) =>

@@ -34,11 +34,11 @@ export interface RunPoint {
 }
 
 /** The start of each step, each operation that a fault can hit, and the end of the steps, in trace order. */
-export function pointsOf(played: ScheduledRun): RunPoint[] {
-  const { steps, run } = played;
+export function findEditPoints(executed: ScheduledRun): RunPoint[] {
+  const { steps, run } = executed;
   const { operationsByStep } = present(run.sessions, 'session history');
   const owners = new Map(operationsByStep.flatMap((ids, step) => [...ids].map((id) => [id, step] as const)));
-  const participants = new Participants(played);
+  const participants = new Participants(executed);
   const counts = new Map<string, number>();
   const points: RunPoint[] = [];
   const add = (step: number, actor: string | null, operation: OperationDone | null, canPause: boolean) => {

@@ -11,8 +11,8 @@ import type { World } from '../engine/world/world.js';
 import { guestName } from '../scenario/generate/scenario-yaml.js';
 import type { BranchSpec } from '../scenario/scenario.js';
 import type { OperationDone, TraceEvent } from '../trace/event.js';
-import { eventsOf, stepsOf } from '../trace/steps.js';
-import { guestStep, loadByHand, type PlayFailure } from './by-hand.js';
+import { eventsOf, groupBySteps } from '../trace/steps.js';
+import { guestStep, loadManualRun, type ManualRunFailure } from './by-hand.js';
 import type { EditedRun } from './edited-run.js';
 
 export interface Answer {
@@ -35,9 +35,9 @@ export async function queryAt(
   length: number,
   { database, sql }: { readonly database: string; readonly sql: string },
   server: DatabaseServer,
-): Promise<Answer | PlayFailure | null> {
+): Promise<Answer | ManualRunFailure | null> {
   const { base, scenario, run } = edited;
-  const typed = loadByHand({ ...base, guest: database }, [guestStep(sql)]);
+  const typed = loadManualRun({ ...base, guest: database }, [guestStep(sql)]);
   if ('problems' in typed) return typed.problems.some(({ code }) => notOneStatement.includes(code)) ? null : typed;
   const step = typed.branches[0]?.steps[0];
   if (step?.action !== 'sql') return null;
@@ -48,11 +48,11 @@ export async function queryAt(
     ),
     name: readerName,
   };
-  const played = run.trace.slice(0, length);
-  let left = played.slice(played.findIndex(({ kind }) => kind === 'step-began')).filter(isCounted).length;
+  const executed = run.trace.slice(0, length);
+  let left = executed.slice(executed.findIndex(({ kind }) => kind === 'step-began')).filter(isCounted).length;
   let started: World | undefined;
   const reached = new Error('the run has reached the query');
-  await runBranch({ ...scenario, actors: [...scenario.actors, reader] }, branchUpTo(run.branch, played), server, {
+  await runBranch({ ...scenario, actors: [...scenario.actors, reader] }, branchUpTo(run.branch, executed), server, {
     variant: base.variant ?? undefined,
     onStart: (world) => {
       started = world;
@@ -89,8 +89,8 @@ function isCounted({ kind }: TraceEvent): boolean {
  * Truncates a branch to match a trace prefix. A `replay` step applies all its commits before reporting the first, so it
  * must be shortened too.
  */
-function branchUpTo({ byVariant, ...branch }: BranchSpec, played: readonly TraceEvent[]): BranchSpec {
-  const steps = stepsOf(played);
+function branchUpTo({ byVariant, ...branch }: BranchSpec, executed: readonly TraceEvent[]): BranchSpec {
+  const steps = groupBySteps(executed);
   const last = branch.steps[steps.length - 1];
   if (last?.action !== 'replay') return branch;
   const commits = eventsOf(steps.at(-1)?.events ?? [], 'rows-committed').filter(

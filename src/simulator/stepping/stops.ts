@@ -20,7 +20,7 @@ export interface Stop {
 }
 
 /** Every stop of a run, in order. */
-export function stopsOf(trace: readonly TraceEvent[]): Stop[] {
+export function findStops(trace: readonly TraceEvent[]): Stop[] {
   const stops: Stop[] = [];
   for (const [index, began] of trace.entries()) {
     if (began.kind !== 'step-began' || began.line === null) continue;

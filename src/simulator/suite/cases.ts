@@ -1,6 +1,6 @@
 import { programOf, programs } from '../programs/registry.js';
 import type { Scenario } from '../scenario/scenario.js';
-import { ownVariants, type VariantInfo } from '../scenario/variants.js';
+import { scenarioVariants, type VariantInfo } from '../scenario/variants.js';
 
 /** One test of a suite: a scenario, as written or with another variant. */
 export interface SuiteCase {
@@ -15,16 +15,16 @@ export interface SuiteCase {
 export function declaredCases(scenario: Scenario): SuiteCase[] {
   const named = scenario.branches.flatMap(({ end }) => Object.keys(end.violates?.byVariant ?? {}));
   const others = [...new Set(named)].filter((variant) => !isConfiguredVariant(scenario, variant));
-  return [caseOf(scenario, null), ...others.map((variant) => caseOf(scenario, variant))];
+  return [createCase(scenario, null), ...others.map((variant) => createCase(scenario, variant))];
 }
 
 /** Returns null if neither the scenario nor one of its programs has the variant. */
-export function caseOfVariant(scenario: Scenario, variant: string): SuiteCase | null {
-  if (!variantsOf(scenario).includes(variant)) return null;
-  return caseOf(scenario, isConfiguredVariant(scenario, variant) ? null : variant);
+export function findVariantCase(scenario: Scenario, variant: string): SuiteCase | null {
+  if (!listVariantNames(scenario).includes(variant)) return null;
+  return createCase(scenario, isConfiguredVariant(scenario, variant) ? null : variant);
 }
 
-export function variantsOf(scenario: Scenario): string[] {
+export function listVariantNames(scenario: Scenario): string[] {
   return variantInfos(scenario).map(({ name }) => name);
 }
 
@@ -32,11 +32,15 @@ export function variantInfos(scenario: Scenario): VariantInfo[] {
   const ofPrograms = programs
     .filter(({ name }) => scenario.processes.some(({ program }) => program === name))
     .flatMap(({ variants }) => variants);
-  return [...ownVariants(scenario), ...ofPrograms].map(({ name, correct, summary }) => ({ name, correct, summary }));
+  return [...scenarioVariants(scenario), ...ofPrograms].map(({ name, correct, summary }) => ({
+    name,
+    correct,
+    summary,
+  }));
 }
 
-/** Unlike {@link caseOfVariant}, this does not check that the variant exists. */
-export function caseOf(scenario: Scenario, variant: string | null): SuiteCase {
+/** Unlike {@link findVariantCase}, this does not check that the variant exists. */
+export function createCase(scenario: Scenario, variant: string | null): SuiteCase {
   return { name: variant === null ? scenario.id : `${scenario.id}.${variant}`, scenario, variant };
 }
 

@@ -2,23 +2,23 @@ import type { DatabaseServer } from '../../servers/postgres/database.js';
 import { canBuiltInRun } from '../engine/own-program/built-in-reference.js';
 import { type Run, type RunOptions, runBranch, runVerdict } from '../engine/run.js';
 import { StepRefused } from '../engine/step-player.js';
-import { ownProgramsOf, withBuiltInHandlers } from '../scenario/own-programs.js';
+import { listExternalHandlers, withBuiltInHandlers } from '../scenario/own-programs.js';
 import type { BranchSpec, Scenario } from '../scenario/scenario.js';
 
 /**
  * Like {@link runBranch}, but requires of an external handler only what the correct built-in variant achieves in the
  * same steps. For example, no consumer can prevent retention from deleting a record.
  */
-export async function playBranch(
+export async function runBranchWithReference(
   scenario: Scenario,
   branch: BranchSpec,
   server: DatabaseServer,
   options: RunOptions,
 ): Promise<Run> {
   const run = await runBranch(scenario, branch, server, options);
-  if (run.verdict === 'as-announced' || ownProgramsOf(scenario).size === 0 || isStopped(run)) return run;
+  if (run.verdict === 'as-announced' || listExternalHandlers(scenario).size === 0 || isStopped(run)) return run;
   if (!canBuiltInRun(run.invariants)) return run;
-  const reference = await playBuiltIn(scenario, branch, server, options.variant);
+  const reference = await runBuiltIn(scenario, branch, server, options.variant);
   if (!reference || isStopped(reference)) return run;
   const invariants = run.invariants.map((invariant) => {
     const { name, verdict } = invariant;
@@ -29,7 +29,7 @@ export async function playBranch(
 }
 
 /** Returns null if the embedded PostgreSQL cannot run the steps with the built-in programs. */
-async function playBuiltIn(
+async function runBuiltIn(
   scenario: Scenario,
   branch: BranchSpec,
   server: DatabaseServer,

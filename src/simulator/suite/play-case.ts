@@ -2,10 +2,10 @@ import type { DatabaseServer } from '../../servers/postgres/database.js';
 import type { Run } from '../engine/run.js';
 import { overallVerdict } from '../engine/run.js';
 import type { SuiteCase } from './cases.js';
-import { playScenario } from './play.js';
+import { runAllBranches } from './play.js';
 import { compareSnapshot, type SnapshotFile, type SnapshotPolicy, type SnapshotResult } from './snapshot.js';
 
-export interface PlayedCase {
+export interface ExecutedCase {
   readonly runs: readonly Run[];
   /** The snapshot text of the runs. */
   readonly text: string;
@@ -33,13 +33,13 @@ export interface CaseOptions {
 }
 
 /** Runs a case and compares it with its snapshot. Errors from {@link runAllBranches} propagate. */
-export async function playCase(
+export async function executeCase(
   suiteCase: SuiteCase,
   server: DatabaseServer,
   options: CaseOptions,
-): Promise<PlayedCase> {
+): Promise<ExecutedCase> {
   const { render, snapshotFile, policy, repeat } = options;
-  const play = () => playScenario(suiteCase.scenario, server, { variant: suiteCase.variant ?? undefined });
+  const play = () => runAllBranches(suiteCase.scenario, server, { variant: suiteCase.variant ?? undefined });
   const runs = await play();
   const text = await render(suiteCase, runs);
   let mismatch: RepeatMismatch | null = null;

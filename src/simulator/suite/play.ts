@@ -2,9 +2,9 @@ import type { DatabaseServer } from '../../servers/postgres/database.js';
 import type { Run, RunOptions } from '../engine/run.js';
 import { StepRefused } from '../engine/step-player.js';
 import type { BranchSpec, Scenario } from '../scenario/scenario.js';
-import { playBranch } from './play-branch.js';
+import { runBranchWithReference } from './play-branch.js';
 
-export interface PlayOptions extends RunOptions {
+export interface BranchRunOptions extends RunOptions {
   readonly onBranchStart?: (branch: BranchSpec) => void;
   readonly onBranchEnd?: (run: Run) => void;
   readonly onBranchRefused?: (branch: BranchSpec, refused: StepRefused) => void;
@@ -28,16 +28,16 @@ export class BranchesRefused extends StepRefused {
  * immediately.
  * @throws BranchesRefused after the last branch.
  */
-export async function playScenario(
+export async function runAllBranches(
   scenario: Scenario,
   server: DatabaseServer,
-  options: PlayOptions = {},
+  options: BranchRunOptions = {},
 ): Promise<readonly Run[]> {
   const runs: Run[] = [];
   const refusals = new Map<string, StepRefused>();
   for (const branch of scenario.branches) {
     options.onBranchStart?.(branch);
-    const run = await playBranch(scenario, branch, server, options).catch((error: unknown) => {
+    const run = await runBranchWithReference(scenario, branch, server, options).catch((error: unknown) => {
       if (!(error instanceof StepRefused)) throw error;
       refusals.set(`${error.step} ${error.line} ${error.message}`, error);
       options.onBranchRefused?.(branch, error);

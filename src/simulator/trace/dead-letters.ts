@@ -4,7 +4,7 @@ import type { StoredRecord } from './partition-state.js';
 import type { TransactionStates } from './transaction-states.js';
 import { topicsOf } from './world-event.js';
 
-type Identified = Pick<StoredRecord, 'record' | 'event'>;
+type IdentifiedRecord = Pick<StoredRecord, 'record' | 'event'>;
 
 interface Copy extends StoredRecord {
   /** The group that dead-lettered the record; null if the sender is not in a group with this dead-letter topic. */
@@ -80,7 +80,7 @@ export class DeadLetters {
    * Finds the latest committed copy of a record, even if retention has since deleted it. A copy matches by event id, or
    * else by key and value, unless its id belongs to another record.
    */
-  copyOf({ name, deadLetter }: GroupInfo, original: Identified | undefined): LogRecord | undefined {
+  findCopy({ name, deadLetter }: GroupInfo, original: IdentifiedRecord | undefined): LogRecord | undefined {
     const index = deadLetter === undefined ? undefined : this.#copies.get(deadLetter);
     if (!index || !original) return undefined;
     const { topic } = original.record;
@@ -98,10 +98,10 @@ export class DeadLetters {
   }
 }
 
-function idKey({ event }: Identified): string {
+function idKey({ event }: IdentifiedRecord): string {
   return JSON.stringify([event]);
 }
 
-function contentKey({ record: { key, value } }: Identified): string {
+function contentKey({ record: { key, value } }: IdentifiedRecord): string {
   return JSON.stringify([key, value]);
 }

@@ -9,7 +9,7 @@ import type { DrainBegan, FaultUnfired, RunEnded, RunStopped } from './end-event
 import type {
   AssignmentChanged,
   CommitRefused,
-  FetchObstacle,
+  EmptyFetchReason,
   GroupChanged,
   MemberRemoved,
   MembershipLost,
@@ -168,8 +168,8 @@ export type OperationResult =
       readonly columns: readonly string[];
       readonly rows: readonly (readonly SqlValue[])[];
     }
-  | { readonly kind: 'record'; readonly record: RecordRef | null; readonly obstacle?: FetchObstacle }
-  | { readonly kind: 'records'; readonly records: readonly RecordRef[]; readonly obstacle?: FetchObstacle }
+  | { readonly kind: 'record'; readonly record: RecordRef | null; readonly obstacle?: EmptyFetchReason }
+  | { readonly kind: 'records'; readonly records: readonly RecordRef[]; readonly obstacle?: EmptyFetchReason }
   | { readonly kind: 'offset'; readonly topic: string; readonly partition: number; readonly offset: number }
   | { readonly kind: 'transaction'; readonly transactionalId: string }
   /** The offsets that `send-offsets` has added to a transaction. */

@@ -45,7 +45,7 @@ export interface PauseChanged {
 }
 
 /** Why a fetch returned nothing. The client cannot see this; only the human-readable report shows it. */
-export type FetchObstacle =
+export type EmptyFetchReason =
   | { readonly kind: 'rebalance'; readonly group: string }
   /** `offset` is the consumer's position. For `transaction`, an open transaction holds the last stable offset there. */
   | ({ readonly kind: 'replication' | 'transaction' } & PartitionOffset)

@@ -1,9 +1,9 @@
-import { ownVariantName } from '../../common/model/own-program.js';
+import { externalHandlerVariantName } from '../../common/model/own-program.js';
 import type { TraceEvent } from './event.js';
 import type { WorldState } from './world-state.js';
 
-export function runsOwnProgram(process: string, world: WorldState): boolean {
-  return world.processes.get(process)?.variant === ownVariantName;
+export function runsExternalHandler(process: string, world: WorldState): boolean {
+  return world.processes.get(process)?.variant === externalHandlerVariantName;
 }
 
 /** Whether the event only says that an external handler did not send an operation that the scenario mentions. */

@@ -117,12 +117,12 @@ export class PartitionState extends OffsetLog<StoredRecord> {
   }
 
   /** The record at `offset`, even if retention or compaction removed it. */
-  everAt(offset: number): StoredRecord | undefined {
+  atIncludingRemoved(offset: number): StoredRecord | undefined {
     return this.at(offset) ?? this.#removed.get(offset);
   }
 
   /** The open transaction of `id` in this partition. It begins at `offset` if there is none yet. */
-  transactionOf(id: string, offset: number): RecordTransaction {
+  getOrBeginTransaction(id: string, offset: number): RecordTransaction {
     const transaction = this.#open.get(id) ?? { id, firstOffset: offset, state: 'open' };
     this.#open.set(id, transaction);
     return transaction;

@@ -5,7 +5,7 @@ import { isApplied } from '../../common/model/names.js';
 import type { Row } from '../../common/model/sql.js';
 import type { RecordConcluded, TraceEvent } from './event.js';
 import { fetchedRecords } from './fetched-records.js';
-import type { FetchObstacle, GroupChanged } from './group-event.js';
+import type { EmptyFetchReason, GroupChanged } from './group-event.js';
 import type { PartitionState } from './partition-state.js';
 import { eventsOf } from './steps.js';
 import type { RowsCommitted } from './store-event.js';
@@ -36,7 +36,7 @@ export function isEmptyPoll(event: TraceEvent): boolean {
   );
 }
 
-export function fetchObstacleOf(event: TraceEvent): FetchObstacle | undefined {
+export function emptyFetchReason(event: TraceEvent): EmptyFetchReason | undefined {
   return event.kind === 'operation' && event.result && 'obstacle' in event.result ? event.result.obstacle : undefined;
 }
 

@@ -7,7 +7,7 @@ export interface StepEvents {
 }
 
 /** Groups a trace by step. Omits the events before the first step and after the last. */
-export function stepsOf(trace: readonly TraceEvent[]): StepEvents[] {
+export function groupBySteps(trace: readonly TraceEvent[]): StepEvents[] {
   const steps: { began: StepBegan; events: TraceEvent[] }[] = [];
   let current: TraceEvent[] | null = null;
   for (const event of trace) {
@@ -36,6 +36,6 @@ export function isRequest({ client, server, result }: OperationDone): boolean {
 }
 
 /** The operations that the step itself sent. */
-export function ownOperations({ began, events }: StepEvents): OperationDone[] {
+export function operationsSentByStep({ began, events }: StepEvents): OperationDone[] {
   return eventsOf(events, 'operation').filter(({ actor, arrived }) => actor === began.actor && !arrived);
 }

@@ -1,6 +1,6 @@
 import { present } from '../../common/base/assert.js';
 import type { Instant } from '../../common/base/time.js';
-import { type EventIdPlaces, eventIdOf } from '../../common/model/event-id.js';
+import { type EventIdPlaces, extractEventId } from '../../common/model/event-id.js';
 import { type LogRecord, type NewRecord, type PartitionOffset, partitionKey } from '../../common/model/record.js';
 import type { TableRole } from '../../common/model/sql.js';
 import { ConsumerStates } from './consumer-states.js';
@@ -191,16 +191,16 @@ export class WorldState {
   /** Whether the record is still in the log, rather than removed by retention, `delete-records` or compaction. */
   holds({ topic, partition, offset }: PartitionOffset): boolean {
     const log = this.partition(topic, partition);
-    return offset >= log.start && log.everAt(offset) === log.at(offset);
+    return offset >= log.start && log.atIncludingRemoved(offset) === log.at(offset);
   }
 
   /** The record with its event and transaction, even if the log no longer holds it. */
   stored({ topic, partition, offset }: PartitionOffset): StoredRecord | undefined {
-    return this.partition(topic, partition).everAt(offset);
+    return this.partition(topic, partition).atIncludingRemoved(offset);
   }
 
   eventIdOf(record: Omit<NewRecord, 'partition'>): string | null {
-    return eventIdOf(record, this.eventIdPlaces.get(record.topic));
+    return extractEventId(record, this.eventIdPlaces.get(record.topic));
   }
 
   groupOf(participant: string): GroupInfo | undefined {
@@ -256,7 +256,7 @@ export class WorldState {
     return this.#consumers.assigned(process, topic) ?? manual;
   }
 
-  pausedOf(process: string, topic: string): readonly number[] {
+  pausedPartitions(process: string, topic: string): readonly number[] {
     return this.#consumers.paused(process, topic);
   }
 
@@ -288,7 +288,7 @@ export class WorldState {
 
   #append({ record, event, initial, logEnd = 0, transactionalId: id }: RecordAppended): void {
     const partition = this.partition(record.topic, record.partition);
-    const transaction = id !== undefined && { transaction: partition.transactionOf(id, record.offset) };
+    const transaction = id !== undefined && { transaction: partition.getOrBeginTransaction(id, record.offset) };
     const stored = { record, event, step: this.step, ...transaction };
     partition.append(stored);
     partition.extendTo(logEnd);

@@ -1,11 +1,11 @@
 import type { Upstream } from '../../servers/wire/postgres-proxy/upstream.js';
-import { severalDatabases, splitStatement, tableIn } from '../database-names.js';
+import { multiDatabaseNames, qualifyTable, splitStatement } from '../database-names.js';
 import { CannotVerify } from '../result.js';
 import type { Service, SetupStep } from '../service-file/service.js';
 import type { Shift, Table } from '../state.js';
 import type { Database } from './database.js';
 import type { Databases } from './databases.js';
-import type { KeptRows } from './kept-rows.js';
+import type { RowSnapshot } from './kept-rows.js';
 import { shiftSequences } from './shift-sequences.js';
 
 /** One database of a group. `name` is its name in the service file, or null if the service has only one database. */
@@ -25,20 +25,20 @@ export class DatabaseGroup {
    * Creates the template databases, so that the SQL files at the start of each setup run only once.
    * @throws CannotVerify 'setup-failed'
    */
-  static async templatesOf(service: Service, server: Databases): Promise<DatabaseGroup> {
-    const names = severalDatabases(service);
+  static async createTemplates(service: Service, server: Databases): Promise<DatabaseGroup> {
+    const names = multiDatabaseNames(service);
     const members: Member[] = [];
     for (const name of names.length > 0 ? names : [null]) members.push({ name, database: await server.create(null) });
     const group = new DatabaseGroup(server, members);
     const repeated = repeatedSetup(service);
     for (const step of service.setup) if (step.kind === 'sql' && !repeated.includes(step)) await group.runFiles(step);
-    await group.#each(({ database }) => database.endSessions());
+    await group.#forEachMember(({ database }) => database.endSessions());
     return group;
   }
 
   /** Clones every database. After a failure, the clones already made are dropped at the end of the verification. */
   async copy(): Promise<DatabaseGroup> {
-    const members = await this.#each(async ({ name, database }) => ({
+    const members = await this.#forEachMember(async ({ name, database }) => ({
       name,
       database: await this.server.create(database),
     }));
@@ -50,11 +50,11 @@ export class DatabaseGroup {
   }
 
   async runFiles(step: SetupStep & { readonly kind: 'sql' }): Promise<void> {
-    await this.#named(step.database)?.runFiles(step.files);
+    await this.#findByName(step.database)?.runFiles(step.files);
   }
 
   async watch(): Promise<void> {
-    await this.#each(({ database }) => database.watch());
+    await this.#forEachMember(({ database }) => database.watch());
   }
 
   /**
@@ -62,12 +62,12 @@ export class DatabaseGroup {
    * @throws CannotVerify 'too-many-rows'
    */
   async tables(mayBeLocked?: () => boolean): Promise<Table[]> {
-    const tables = await this.#each(({ name, database }) =>
+    const tables = await this.#forEachMember(({ name, database }) =>
       database.tables(mayBeLocked).then(
-        (own) => (name === null ? own : own.map((table) => withDatabase(name, table))),
+        (memberTables) => (name === null ? memberTables : memberTables.map((table) => withDatabase(name, table))),
         (error: unknown) => {
-          if (!(error instanceof CannotVerify) || error.obstacle.kind !== 'too-many-rows') throw error;
-          throw new CannotVerify({ ...error.obstacle, table: tableIn(name, error.obstacle.table) });
+          if (!(error instanceof CannotVerify) || error.setupError.kind !== 'too-many-rows') throw error;
+          throw new CannotVerify({ ...error.setupError, table: qualifyTable(name, error.setupError.table) });
         },
       ),
     );
@@ -75,14 +75,14 @@ export class DatabaseGroup {
   }
 
   /** Returns null if a table was locked. */
-  async keepRows(): Promise<KeptRows[] | null> {
-    const kept = await this.#each(({ database }) => database.keepRows());
-    return kept.every((rows) => rows !== null) ? kept : null;
+  async snapshotRows(): Promise<RowSnapshot[] | null> {
+    const snapshots = await this.#forEachMember(({ database }) => database.snapshotRows());
+    return snapshots.every((rows) => rows !== null) ? snapshots : null;
   }
 
   /** Returns whether all rows were restored. */
-  async restoreRows(kept: readonly KeptRows[]): Promise<boolean> {
-    return (await this.#each(({ database }, at) => database.restoreRows(kept[at] ?? []))).every(Boolean);
+  async restoreRows(snapshots: readonly RowSnapshot[]): Promise<boolean> {
+    return (await this.#forEachMember(({ database }, at) => database.restoreRows(snapshots[at] ?? []))).every(Boolean);
   }
 
   /** Advances each sequence by an amount that is unique across all databases. */
@@ -91,30 +91,30 @@ export class DatabaseGroup {
     for (const { name, database } of this.members) {
       const highest = Math.max(0, ...all.map(({ steps: [step = 0] }) => step));
       for (const each of await shiftSequences(database.upstream.address, highest))
-        all.push({ ...each, name: tableIn(name, each.name) });
+        all.push({ ...each, name: qualifyTable(name, each.name) });
     }
     return all;
   }
 
-  async showsTriggersTo(shape: string): Promise<boolean> {
+  async exposesTriggersTo(shape: string): Promise<boolean> {
     const { database, sql } = splitStatement(shape);
-    return (await this.#named(database)?.showsTriggersTo(sql)) ?? false;
+    return (await this.#findByName(database)?.exposesTriggersTo(sql)) ?? false;
   }
 
   async hasBlockedSession(): Promise<boolean> {
-    return (await this.#each(({ database }) => database.hasBlockedSession())).includes(true);
+    return (await this.#forEachMember(({ database }) => database.hasBlockedSession())).includes(true);
   }
 
   async drop(): Promise<void> {
-    await this.#each(({ database }) => database.drop());
+    await this.#forEachMember(({ database }) => database.drop());
   }
 
-  #named(name: string | null | undefined): Database | undefined {
+  #findByName(name: string | null | undefined): Database | undefined {
     return this.members.find((each) => each.name === null || each.name === name)?.database;
   }
 
   /** Runs the job on all databases in parallel. Waits for every job to settle, even if one fails. */
-  async #each<Result>(job: (member: Member, at: number) => Promise<Result>): Promise<Result[]> {
+  async #forEachMember<Result>(job: (member: Member, at: number) => Promise<Result>): Promise<Result[]> {
     const jobs = this.members.map(job);
     await Promise.allSettled(jobs);
     return Promise.all(jobs);
@@ -135,11 +135,11 @@ export function repeatedSetup({ setup }: Service): SetupStep[] {
 
 function withDatabase(database: string, { name, columns, rows }: Table): Table {
   return {
-    name: tableIn(database, name),
+    name: qualifyTable(database, name),
     columns: columns.map(({ sequence, references, ...column }) => ({
       ...column,
-      sequence: sequence && tableIn(database, sequence),
-      references: references && { ...references, table: tableIn(database, references.table) },
+      sequence: sequence && qualifyTable(database, sequence),
+      references: references && { ...references, table: qualifyTable(database, references.table) },
     })),
     rows,
   };

@@ -8,8 +8,8 @@ import { slotPrefix } from '../../servers/wire/postgres-proxy/replication/slot-n
 import { slotSql } from '../../servers/wire/postgres-proxy/replication/slot-sql.js';
 import type { Upstream } from '../../servers/wire/postgres-proxy/upstream.js';
 import type { Table } from '../state.js';
-import { type KeptRows, keepRows, restoreRows } from './kept-rows.js';
-import { OwnSession } from './own-session.js';
+import { type RowSnapshot, restoreRows, snapshotRows } from './kept-rows.js';
+import { InternalSession } from './own-session.js';
 import { rollBackPrepared } from './roll-back-prepared.js';
 import { runFile, type SqlFile } from './run-file.js';
 import { TableReader } from './table-reader.js';
@@ -23,7 +23,7 @@ interface DatabaseHost {
   /** Whether the template was watched, in which case the clone already has our triggers. */
   readonly isWatched: boolean;
   /** Runs SQL on an admin connection, outside this database. */
-  ask(sql: string): Promise<TypedResult>;
+  adminQuery(sql: string): Promise<TypedResult>;
   dropped(): void;
 }
 
@@ -39,13 +39,13 @@ const lockedMilliseconds = 60_000;
 /** One database of a run. Every method may throw `ServerUnavailable`. */
 export class Database {
   readonly upstream: Upstream;
-  readonly #session: OwnSession;
+  readonly #session: InternalSession;
   readonly #reader = new TableReader();
   readonly #files: SqlFile[] = [];
   #hadSlots = false;
   #isWatched: boolean;
   /** Set if a lock prevented us from installing the triggers on a table. */
-  #isBehind = false;
+  #hasUnwatchedTables = false;
   #dropping: Promise<void> | null = null;
 
   constructor(
@@ -54,7 +54,7 @@ export class Database {
     private readonly host: DatabaseHost,
   ) {
     const address = inDatabase(server, name);
-    this.#session = new OwnSession(address, 'inbox_sim', settings);
+    this.#session = new InternalSession(address, 'inbox_sim', settings);
     this.#isWatched = host.isWatched;
     const tablesChanged = async () => {
       if (this.#isWatched && !this.#dropping) await this.#watchOnce();
@@ -98,7 +98,7 @@ export class Database {
    */
   async watch(): Promise<void> {
     this.#isWatched = true;
-    await this.#whileLocked(async () => (await this.#watchOnce()) || null);
+    await this.#retryWhileLocked(async () => (await this.#watchOnce()) || null);
   }
 
   /**
@@ -106,23 +106,23 @@ export class Database {
    * @throws CannotVerify 'too-many-rows'
    */
   async tables(mayBeLocked?: () => boolean): Promise<Table[]> {
-    if (this.#isBehind) await this.#watchOnce();
+    if (this.#hasUnwatchedTables) await this.#watchOnce();
     const read = () => this.#use((connection) => this.#reader.read(connection, this.upstream.address));
-    return this.#whileLocked(read, mayBeLocked);
+    return this.#retryWhileLocked(read, mayBeLocked);
   }
 
   /** Returns null if a table was locked. */
-  keepRows(): Promise<KeptRows | null> {
-    return this.#use(keepRows);
+  snapshotRows(): Promise<RowSnapshot | null> {
+    return this.#use(snapshotRows);
   }
 
   /** Returns whether the rows were restored. */
-  restoreRows(kept: KeptRows): Promise<boolean> {
-    return this.#use((connection) => restoreRows(connection, kept));
+  restoreRows(snapshot: RowSnapshot): Promise<boolean> {
+    return this.#use((connection) => restoreRows(connection, snapshot));
   }
 
   /** Whether a statement of the service can see our triggers in the catalog. */
-  async showsTriggersTo(statement: string): Promise<boolean> {
+  async exposesTriggersTo(statement: string): Promise<boolean> {
     const read = this.#isWatched ? triggersReadBy(statement) : null;
     return read === 'all' || (read === 'visible' && (await this.#use(hasVisibleTriggers)));
   }
@@ -145,13 +145,13 @@ export class Database {
   async endSessions(): Promise<void> {
     await this.disconnect();
     const sessions = `FROM pg_stat_activity WHERE datname = ${literal(this.name)} AND pg_has_role(usesysid, 'USAGE')`;
-    await this.#whileLocked(async () => {
-      const { rows } = await this.host.ask(`SELECT pg_terminate_backend(pid) ${sessions}`);
+    await this.#retryWhileLocked(async () => {
+      const { rows } = await this.host.adminQuery(`SELECT pg_terminate_backend(pid) ${sessions}`);
       return rows.length === 0 || null;
     });
-    await rollBackPrepared(this.upstream.address, this.name, this.host.ask);
+    await rollBackPrepared(this.upstream.address, this.name, this.host.adminQuery);
     if (!this.host.ownsServer) return;
-    const { rows } = await this.host.ask(`SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots
+    const { rows } = await this.host.adminQuery(`SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots
       WHERE starts_with(slot_name, '${slotPrefix(this.name)}') AND NOT active`);
     this.#hadSlots ||= rows.length > 0;
   }
@@ -164,13 +164,13 @@ export class Database {
   async #drop(): Promise<void> {
     // DROP DATABASE would check for remaining sessions only every 100 ms, so this is faster.
     await this.endSessions();
-    await this.host.ask(`DROP DATABASE IF EXISTS ${this.name} WITH (FORCE)`);
+    await this.host.adminQuery(`DROP DATABASE IF EXISTS ${this.name} WITH (FORCE)`);
     this.host.dropped();
   }
 
   async #watchOnce(): Promise<boolean> {
-    this.#isBehind = !(await this.#use((connection) => watchTables(connection, this.upstream.address)));
-    return !this.#isBehind;
+    this.#hasUnwatchedTables = !(await this.#use((connection) => watchTables(connection, this.upstream.address)));
+    return !this.#hasUnwatchedTables;
   }
 
   async #use<Result>(job: (connection: ServerConnection) => Promise<Result>): Promise<Result> {
@@ -179,7 +179,7 @@ export class Database {
   }
 
   /** Retries `attempt` while it returns null. */
-  async #whileLocked<Result>(attempt: () => Promise<Result | null>, mayBeLocked?: () => boolean): Promise<Result> {
+  async #retryWhileLocked<Result>(attempt: () => Promise<Result | null>, mayBeLocked?: () => boolean): Promise<Result> {
     let since = performance.now();
     while (performance.now() - since < lockedMilliseconds) {
       const result = await attempt();

@@ -7,7 +7,7 @@ import { literal } from '../../servers/postgres/sql/quote.js';
 import { Rewrites } from '../../servers/wire/postgres-proxy/rewrites.js';
 import type { RunRole } from '../../servers/wire/postgres-proxy/upstream.js';
 import { Database } from './database.js';
-import { OwnSession } from './own-session.js';
+import { InternalSession } from './own-session.js';
 import { rollBackPrepared } from './roll-back-prepared.js';
 import { createRunRole, dropAbandonedRoles, dropRunRole } from './run-role.js';
 
@@ -41,11 +41,11 @@ const adminSessions = 3;
 export async function openDatabases(url: string, { ownsServer = false }: DatabasesOptions = {}): Promise<Databases> {
   const address = readAddress(url);
   const run = `inbox_sim_${randomBytes(12).toString('hex')}`;
-  const admins = Array.from({ length: adminSessions }, () => new OwnSession(address, run));
+  const admins = Array.from({ length: adminSessions }, () => new InternalSession(address, run));
   const admin = () => admins.reduce((best, other) => (other.load < best.load ? other : best));
-  const ask = (sql: string) => admin().use((connection) => connection.runInternal(sql));
+  const adminQuery = (sql: string) => admin().use((connection) => connection.runInternal(sql));
   const closeAdmins = () => Promise.all(admins.map((session) => session.close()));
-  const left = new Set<Database>();
+  const remaining = new Set<Database>();
   const creating = new Set<Promise<unknown>>();
   const rewrites = new Rewrites();
   let role: RunRole | null = null;
@@ -62,16 +62,16 @@ export async function openDatabases(url: string, { ownsServer = false }: Databas
       role,
       rewrites,
       isWatched: template?.isWatched ?? false,
-      ask,
-      dropped: () => left.delete(database),
+      adminQuery,
+      dropped: () => remaining.delete(database),
     });
-    left.add(database);
+    remaining.add(database);
     await template?.disconnect();
     // FILE_COPY is faster, but it forces checkpoints, which would slow down a shared server.
     const strategy = ownsServer ? 'FILE_COPY' : 'WAL_LOG';
     const owner = role ? `OWNER ${role.name}` : '';
-    await ask(`CREATE DATABASE ${name} ${owner} TEMPLATE ${template?.name ?? 'template0'} STRATEGY ${strategy}`);
-    if (template) await ask(copySettings(template.name, name));
+    await adminQuery(`CREATE DATABASE ${name} ${owner} TEMPLATE ${template?.name ?? 'template0'} STRATEGY ${strategy}`);
+    if (template) await adminQuery(copySettings(template.name, name));
     else if (ownsServer) await database.separateSlots();
     return database;
   }
@@ -79,9 +79,9 @@ export async function openDatabases(url: string, { ownsServer = false }: Databas
   async function close(): Promise<void> {
     await Promise.allSettled(creating);
     const drops = await Promise.allSettled(
-      [...left].map((database) => (ownsServer ? database.disconnect() : database.drop())),
+      [...remaining].map((database) => (ownsServer ? database.disconnect() : database.drop())),
     );
-    if (role) drops.push(...(await Promise.allSettled([ask(dropRunRole(role)).then(() => {})])));
+    if (role) drops.push(...(await Promise.allSettled([adminQuery(dropRunRole(role)).then(() => {})])));
     await closeAdmins();
     for (const drop of drops) if (drop.status === 'rejected') throw drop.reason;
   }

@@ -4,14 +4,14 @@ import type { ServerConnection } from '../../servers/postgres/server/connection.
 import { isUserTable } from './user-tables.js';
 
 /** For each ordinary table or partition: its name, its writable columns, and its rows as an array literal. */
-export type KeptRows = readonly { readonly table: string; readonly columns: string; readonly rows: string }[];
+export type RowSnapshot = readonly { readonly table: string; readonly columns: string; readonly rows: string }[];
 
 const tablesQuery = `SELECT c.oid::regclass::text, (SELECT coalesce(string_agg(quote_ident(attname), ', ' ORDER BY attnum), '')
     FROM pg_attribute WHERE attrelid = c.oid AND attnum > 0 AND NOT attisdropped AND attgenerated = '')
   FROM pg_class c WHERE ${isUserTable} AND c.relkind = 'r' ORDER BY c.oid`;
 
 /** Returns null if a table was locked. */
-export async function keepRows(connection: ServerConnection): Promise<KeptRows | null> {
+export async function snapshotRows(connection: ServerConnection): Promise<RowSnapshot | null> {
   const tables = (await connection.runInternal(tablesQuery)).rows;
   const selects = tables.map(([table]) => `SELECT ARRAY(SELECT (t.*)::${table} FROM ONLY ${table} t)::text`);
   const { results, failure } = await connection.script(
@@ -28,12 +28,12 @@ export async function keepRows(connection: ServerConnection): Promise<KeptRows |
  * Restores the rows in one transaction, with the service's triggers and foreign key checks disabled. Returns false if a
  * row was locked, the schema changed, or the user is not allowed to disable triggers.
  */
-export async function restoreRows(connection: ServerConnection, kept: KeptRows): Promise<boolean> {
-  const now = await keepRows(connection);
-  const shapeOf = (some: KeptRows) => JSON.stringify(some.map(({ table, columns }) => [table, columns]));
-  if (!now || shapeOf(now) !== shapeOf(kept)) return false;
+export async function restoreRows(connection: ServerConnection, snapshot: RowSnapshot): Promise<boolean> {
+  const current = await snapshotRows(connection);
+  const schemaKey = (some: RowSnapshot) => JSON.stringify(some.map(({ table, columns }) => [table, columns]));
+  if (!current || schemaKey(current) !== schemaKey(snapshot)) return false;
   let { failure } = await connection.script('BEGIN; SET LOCAL session_replication_role = replica');
-  for (const { table, columns, rows } of kept.filter((each, at) => each.rows !== now[at]?.rows)) {
+  for (const { table, columns, rows } of snapshot.filter((each, at) => each.rows !== current[at]?.rows)) {
     const insert = `INSERT INTO ${table} (${columns}) OVERRIDING SYSTEM VALUE SELECT ${columns} FROM unnest($1::${table}[])`;
     failure ??= (await connection.script(`DELETE FROM ONLY ${table}`)).failure;
     failure ??= (await connection.statement(insert, [rows])).failure;

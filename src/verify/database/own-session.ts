@@ -6,7 +6,7 @@ import { commonSettings } from '../../servers/postgres/server/settings.js';
  * A PostgreSQL session for inbox-sim's internal queries. It connects and reconnects on demand, and runs one job at a
  * time.
  */
-export class OwnSession {
+export class InternalSession {
   #connection: ServerConnection | null = null;
   #queue: Promise<unknown> = Promise.resolve();
   #load = 0;
@@ -24,7 +24,7 @@ export class OwnSession {
 
   /** @throws ServerUnavailable */
   use<Result>(job: (connection: ServerConnection) => Promise<Result>): Promise<Result> {
-    return this.#inTurn(async () => {
+    return this.#enqueue(async () => {
       if (!this.#connection || this.#connection.lost) {
         const settings = { ...commonSettings, ...this.settings };
         this.#connection = await ServerConnection.open(this.address, this.applicationName, settings);
@@ -35,13 +35,13 @@ export class OwnSession {
 
   /** Closes the connection after the queued jobs finish. */
   close(): Promise<void> {
-    return this.#inTurn(async () => {
+    return this.#enqueue(async () => {
       this.#connection?.close();
       await this.#connection?.ended;
     });
   }
 
-  #inTurn<Result>(job: () => Promise<Result>): Promise<Result> {
+  #enqueue<Result>(job: () => Promise<Result>): Promise<Result> {
     this.#load++;
     const result = this.#queue.then(job).finally(() => this.#load--);
     this.#queue = result.catch(() => {});

@@ -18,13 +18,13 @@ const copyBlock = /^([ \t]*COPY\s[^;]*?\sFROM\s+STDIN\b[^;]*;)([^\n]*\n)([\s\S]*
  * The psql meta-commands that are safe to skip: they only affect psql's output or switch databases. Any other is sent
  * to the server, which rejects it.
  */
-const idleCommands =
+const skippedMetaCommands =
   /^[ \t]*\\(?:c|connect|restrict|unrestrict|set|unset|echo|qecho|warn|timing|pset|encoding|[xtl]|d[a-zA-Z]*\+?)(?=[\s;]|$).*$/gm;
 
 const blank = (text: string) => text.replaceAll(/[^\n]/g, ' ');
 
 /** Splits a psql script into statements. Non-SQL text is replaced with spaces, so offsets still refer to `file`. */
-export function statementsOf(file: string, tell: (rewrite: Rewrite) => void): ScriptStatement[] {
+export function parsePsqlScript(file: string, onRewrite: (rewrite: Rewrite) => void): ScriptStatement[] {
   const dataByEnd = new Map<number, string>();
   const gexecs: number[] = [];
   const sql = file
@@ -33,12 +33,12 @@ export function statementsOf(file: string, tell: (rewrite: Rewrite) => void): Sc
       dataByEnd.set(at + copy.slice(0, -1).trimEnd().length, data);
       return copy + blank(whole.slice(copy.length));
     })
-    .replace(idleCommands, (line: string) => {
+    .replace(skippedMetaCommands, (line: string) => {
       // Report only the start of the line, because the rest may contain a password. Other meta-commands do not affect
       // the database.
       const [statement, name] = /\\(c|connect|set)\b(?:[ \t]+\w+(?=[\s;]|$))?/.exec(line) ?? [];
       if (statement && !/ON_ERROR_STOP/i.test(statement))
-        tell({ kind: name === 'set' ? 'client' : 'database', statement });
+        onRewrite({ kind: name === 'set' ? 'client' : 'database', statement });
       return blank(line);
     })
     .replace(/\\gexec\b/g, (command: string, at: number) => {

@@ -1,7 +1,7 @@
 import { inDatabase, type ServerAddress } from '../../servers/postgres/server/address.js';
 import type { TypedResult } from '../../servers/postgres/server-ids.js';
 import { literal } from '../../servers/postgres/sql/quote.js';
-import { OwnSession } from './own-session.js';
+import { InternalSession } from './own-session.js';
 
 /**
  * Rolls back the database's prepared transactions, which outlive their sessions and prevent dropping or cloning it. The
@@ -11,10 +11,10 @@ import { OwnSession } from './own-session.js';
 export async function rollBackPrepared(
   server: ServerAddress,
   database: string,
-  ask: (sql: string) => Promise<TypedResult>,
+  query: (sql: string) => Promise<TypedResult>,
 ): Promise<void> {
-  const { rows } = await ask(`SELECT gid FROM pg_prepared_xacts WHERE database = ${literal(database)}`);
-  const session = new OwnSession(inDatabase(server, database), 'inbox_sim');
+  const { rows } = await query(`SELECT gid FROM pg_prepared_xacts WHERE database = ${literal(database)}`);
+  const session = new InternalSession(inDatabase(server, database), 'inbox_sim');
   try {
     // A failure is ignored, because the transaction may have ended meanwhile.
     for (const [name] of rows) await session.use((each) => each.script(`ROLLBACK PREPARED ${literal(name ?? '')}`));

@@ -1,14 +1,14 @@
-import { headerBytes, typeOf } from '../../servers/postgres/framing.js';
+import { headerBytes, messageType } from '../../servers/postgres/framing.js';
 import { ServerUnavailable } from '../../servers/postgres/server/unavailable.js';
 import { MessageBody } from '../../servers/wire/postgres/message-body.js';
-import { messageOf } from '../../servers/wire/postgres-framing/messages.js';
+import { encodeMessage } from '../../servers/wire/postgres-framing/messages.js';
 import { confine, shownStatement } from '../../servers/wire/postgres-proxy/confine.js';
-import { fieldsOf, send } from '../../servers/wire/postgres-proxy/messages.js';
-import { Refused } from '../../servers/wire/postgres-proxy/proxy-event.js';
+import { parseErrorFields, send } from '../../servers/wire/postgres-proxy/messages.js';
+import { ConnectionRejected } from '../../servers/wire/postgres-proxy/proxy-event.js';
 import { proxyLimits } from '../../servers/wire/postgres-proxy/proxy-limits.js';
 import { logIn, type ServerSide, type Upstream } from '../../servers/wire/postgres-proxy/upstream.js';
 import { CannotVerify } from '../result.js';
-import { type ScriptStatement, statementsOf } from './psql-script.js';
+import { parsePsqlScript, type ScriptStatement } from './psql-script.js';
 
 export interface SqlFile {
   readonly path: string;
@@ -45,15 +45,15 @@ const callsFunction = /^SELECT\b/i;
 export async function runFile(file: SqlFile, upstream: Upstream): Promise<void> {
   const { place } = upstream.address;
   const server = await logIn(upstream, parameters, proxyLimits.messageBytes).catch((error: unknown) => {
-    throw error instanceof Refused ? new ServerUnavailable('other', place, error.message) : error;
+    throw error instanceof ConnectionRejected ? new ServerUnavailable('other', place, error.message) : error;
   });
 
   const { rewrites } = upstream;
   let isInTransaction = false;
 
-  async function ask(sql: string, statement: ScriptStatement): Promise<Reply> {
-    await send(server.socket, [messageOf('Q', Buffer.from(`${sql}\0`))]);
-    const reply = await replyOf(server, statement, place);
+  async function query(sql: string, statement: ScriptStatement): Promise<Reply> {
+    await send(server.socket, [encodeMessage('Q', Buffer.from(`${sql}\0`))]);
+    const reply = await readReply(server, statement, place);
     ({ isInTransaction } = reply);
     return reply;
   }
@@ -62,42 +62,42 @@ export async function runFile(file: SqlFile, upstream: Upstream): Promise<void> 
     const sql = confine(statement.text, upstream, (rewrite) => rewrites.add(rewrite));
     const maySkip = upstream.role !== null && callsFunction.test(sql);
     const hasSavepoint = maySkip && isInTransaction;
-    if (hasSavepoint) await ask('SAVEPOINT inbox_sim', statement);
-    const { error, values } = await ask(sql, statement);
+    if (hasSavepoint) await query('SAVEPOINT inbox_sim', statement);
+    const { error, values } = await query(sql, statement);
     const isDenied = upstream.role !== null && error?.C === insufficientPrivilege;
     if (isDenied && !maySkip) rewrites.add({ kind: 'failed', statement: shownStatement(statement.text) });
-    if (error && !(isDenied && maySkip)) throw failureOf(file, statement, error, sql === statement.text);
-    if (hasSavepoint) await ask(`${error ? 'ROLLBACK TO inbox_sim; ' : ''}RELEASE inbox_sim`, statement);
+    if (error && !(isDenied && maySkip)) throw toSetupFailure(file, statement, error, sql === statement.text);
+    if (hasSavepoint) await query(`${error ? 'ROLLBACK TO inbox_sim; ' : ''}RELEASE inbox_sim`, statement);
     if (error) rewrites.add({ kind: 'denied', statement: `${shownStatement(sql)} (${error.M})` });
     else for (const text of values) await run({ ...statement, text, runsResult: false });
   }
 
   const commit = { text: 'COMMIT', start: file.text.trimEnd().length, data: '', runsResult: false };
   try {
-    await replyOf(server, commit, place);
-    for (const statement of statementsOf(file.text, (rewrite) => rewrites.add(rewrite))) {
+    await readReply(server, commit, place);
+    for (const statement of parsePsqlScript(file.text, (rewrite) => rewrites.add(rewrite))) {
       if (newerSetting.test(statement.text))
         rewrites.add({ kind: 'client', statement: shownStatement(statement.text) });
       else await run(statement);
     }
     if (isInTransaction) await run(commit);
   } finally {
-    server.socket.end(messageOf('X'));
+    server.socket.end(encodeMessage('X'));
     // Wait for the backend to exit and close the socket. Only then can the database be cloned.
     while (await server.reader.messages().catch(() => null));
     server.socket.destroy();
   }
 }
 
-async function replyOf({ socket, reader }: ServerSide, statement: ScriptStatement, place: string): Promise<Reply> {
+async function readReply({ socket, reader }: ServerSide, statement: ScriptStatement, place: string): Promise<Reply> {
   const values: string[] = [];
   let error: Reply['error'] = null;
   for (let batch = await reader.messages(); batch; batch = await reader.messages()) {
     for (const message of batch) {
-      const type = typeOf(message);
-      if (type === 'E') error = fieldsOf(message);
+      const type = messageType(message);
+      if (type === 'E') error = parseErrorFields(message);
       // Not awaited: the server may send notices while it reads.
-      if (type === 'G') void send(socket, [messageOf('d', Buffer.from(statement.data)), messageOf('c')]);
+      if (type === 'G') void send(socket, [encodeMessage('d', Buffer.from(statement.data)), encodeMessage('c')]);
       if (type === 'D' && statement.runsResult) {
         const body = new MessageBody(message.subarray(headerBytes));
         values.push(...body.list(() => body.value()?.toString() ?? ''));
@@ -108,7 +108,7 @@ async function replyOf({ socket, reader }: ServerSide, statement: ScriptStatemen
   throw new ServerUnavailable('gone', place, error?.M ?? null);
 }
 
-function failureOf(
+function toSetupFailure(
   { path, text }: SqlFile,
   statement: ScriptStatement,
   error: Readonly<Record<string, string>>,

@@ -1,7 +1,7 @@
 import type { ServerAddress } from '../../servers/postgres/server/address.js';
 import { tableNameSql } from '../../servers/wire/postgres-proxy/gate-sql.js';
 import type { Shift } from '../state.js';
-import { OwnSession } from './own-session.js';
+import { InternalSession } from './own-session.js';
 
 /** Each sequence advances by a different multiple of this. It is a prime, so that the last digits change too. */
 const STEP = 1009;
@@ -18,7 +18,7 @@ const shiftQuery = (
 
 /** Advances every sequence in the database by more than `above`, except those too close to their maximum. */
 export async function shiftSequences(address: ServerAddress, above = 0): Promise<Shift['sequences']> {
-  const session = new OwnSession(address, 'inbox_sim');
+  const session = new InternalSession(address, 'inbox_sim');
   const { results, failure } = await session
     .use((connection) => connection.script(shiftQuery(above)))
     .finally(() => session.close());

@@ -5,13 +5,13 @@ import { identifier } from '../../servers/postgres/sql/quote.js';
 import { tableNameSql } from '../../servers/wire/postgres-proxy/gate-sql.js';
 import { CannotVerify } from '../result.js';
 import type { Column, Table } from '../state.js';
-import { expectPassing, isUserTable } from './user-tables.js';
+import { isUserTable, throwUnlessTransient } from './user-tables.js';
 
 /** The row limit per table. It exists because all tables are read several times a second. */
 export const maxRows = 50_000;
 
 /** Returns one row per table: its name, its FROM expression, its columns (JSON) and its primary key (JSON). */
-const shapesQuery = `SELECT ${tableNameSql('c')} COLLATE "C", CASE c.relkind WHEN 'r' THEN 'ONLY ' ELSE '' END || c.oid::regclass,
+const schemasQuery = `SELECT ${tableNameSql('c')} COLLATE "C", CASE c.relkind WHEN 'r' THEN 'ONLY ' ELSE '' END || c.oid::regclass,
   (SELECT coalesce(json_agg(json_build_object(
     'name', a.attname,
     'type', (WITH RECURSIVE types AS (
@@ -35,7 +35,7 @@ const shapesQuery = `SELECT ${tableNameSql('c')} COLLATE "C", CASE c.relkind WHE
   FROM pg_class c LEFT JOIN pg_constraint k ON k.conrelid = c.oid AND k.contype = 'p'
   WHERE ${isUserTable} AND NOT c.relispartition ORDER BY 1`;
 
-interface Shape {
+interface TableSchema {
   readonly name: string;
   readonly source: string;
   readonly columns: readonly Column[];
@@ -44,7 +44,7 @@ interface Shape {
 
 /** Reads all tables in one round trip, by assuming that the schema has not changed since the last read. */
 export class TableReader {
-  #shapes: readonly Shape[] = [];
+  #schemas: readonly TableSchema[] = [];
   #preparedOn: ServerConnection | null = null;
 
   /**
@@ -52,28 +52,31 @@ export class TableReader {
    * @throws CannotVerify 'too-many-rows'
    */
   async read(connection: ServerConnection, address: ServerAddress): Promise<Table[] | null> {
-    if (this.#preparedOn !== connection) await connection.runInternal(`PREPARE shapes AS ${shapesQuery}`);
+    if (this.#preparedOn !== connection) await connection.runInternal(`PREPARE shapes AS ${schemasQuery}`);
     this.#preparedOn = connection;
-    const guess = this.#shapes;
+    const cachedSchemas = this.#schemas;
     // Lock before taking the snapshot. Otherwise a table truncated after the snapshot would look empty.
-    const lock = guess.length > 0 ? `LOCK ${guess.map(({ source }) => source).join(', ')} IN ACCESS SHARE MODE` : '';
+    const lock =
+      cachedSchemas.length > 0
+        ? `LOCK ${cachedSchemas.map(({ source }) => source).join(', ')} IN ACCESS SHARE MODE`
+        : '';
     const statements = [
       'BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY',
       lock,
       'EXECUTE shapes',
-      ...guess.map(selectOf),
+      ...cachedSchemas.map(buildSelect),
     ];
     const { results, failure } = await connection.script(`${statements.join('; ')}; COMMIT`);
     if (failure) {
       await connection.runInternal('ROLLBACK');
-      expectPassing(failure, address);
-      this.#shapes = [];
+      throwUnlessTransient(failure, address);
+      this.#schemas = [];
       return null;
     }
-    const [shapes, ...contents] = results.slice(-guess.length - 2, -1);
-    this.#shapes = (shapes?.rows ?? []).map(shapeOf);
-    if (JSON.stringify(this.#shapes) !== JSON.stringify(guess)) return null;
-    return guess.map(({ name, columns }, index) => {
+    const [schemas, ...contents] = results.slice(-cachedSchemas.length - 2, -1);
+    this.#schemas = (schemas?.rows ?? []).map(parseTableSchema);
+    if (JSON.stringify(this.#schemas) !== JSON.stringify(cachedSchemas)) return null;
+    return cachedSchemas.map(({ name, columns }, index) => {
       const rows = contents[index]?.rows ?? [];
       if (rows.length > maxRows) throw new CannotVerify({ kind: 'too-many-rows', table: name, limit: maxRows });
       return { name, columns, rows };
@@ -81,11 +84,11 @@ export class TableReader {
   }
 }
 
-function shapeOf([name, source, columns, key]: Row): Shape {
+function parseTableSchema([name, source, columns, key]: Row): TableSchema {
   return { name: name ?? '', source: source ?? '', columns: JSON.parse(columns ?? ''), key: JSON.parse(key ?? '') };
 }
 
-function selectOf({ source, key }: Shape): string {
+function buildSelect({ source, key }: TableSchema): string {
   const order = key.length > 0 ? key.map((name) => `t.${identifier(name)}`).join(', ') : 'ROW(t.*)::text COLLATE "C"';
   return `SELECT t.* FROM ${source} AS t ORDER BY ${order} LIMIT ${maxRows + 1}`;
 }

@@ -1,4 +1,4 @@
-import { tokensOf } from '../../servers/postgres/sql/lexer.js';
+import { tokenize } from '../../servers/postgres/sql/lexer.js';
 
 /**
  * Which triggers a statement reads from the catalog: `all`, or the `visible` ones, which are not internal. Null if it
@@ -6,15 +6,15 @@ import { tokensOf } from '../../servers/postgres/sql/lexer.js';
  */
 export function triggersReadBy(text: string): 'all' | 'visible' | null {
   if (!/trigger/i.test(text)) return null;
-  const words = wordsOf(text);
+  const words = sqlWords(text);
   if (words.includes('pg_trigger')) return words.includes('tgisinternal') ? 'visible' : 'all';
   const isView = (word: string, at: number) => word === 'triggers' && words[at - 2] === 'information_schema';
   return words.some(isView) ? 'visible' : null;
 }
 
-function wordsOf(text: string): string[] {
-  return tokensOf(text).flatMap((token) => {
+function sqlWords(text: string): string[] {
+  return tokenize(text).flatMap((token) => {
     if (token.kind === 'comment') return [];
-    return token.kind === 'dollar-string' ? wordsOf(token.value) : token.text.toLowerCase().replaceAll('"', '');
+    return token.kind === 'dollar-string' ? sqlWords(token.value) : token.text.toLowerCase().replaceAll('"', '');
   });
 }

@@ -9,10 +9,10 @@ export const isUserTable = `c.relkind IN ('r', 'p') AND c.relpersistence <> 't' 
   AND NOT EXISTS (SELECT FROM pg_depend WHERE classid = 'pg_class'::regclass AND objid = c.oid AND deptype = 'e')`;
 
 /** The SQLSTATEs for a lock timeout, a deadlock, and a concurrently dropped schema, table, column or trigger. */
-const passingCodes = ['55P03', '40P01', '3F000', '42P01', '42703', '42704'];
+const transientCodes = ['55P03', '40P01', '3F000', '42P01', '42703', '42704'];
 
 /** Throws unless the failure was caused by the service's concurrent activity, in which case a retry may succeed. */
-export function expectPassing({ code, message }: SqlFailure, address: ServerAddress): void {
-  if (!passingCodes.includes(code))
+export function throwUnlessTransient({ code, message }: SqlFailure, address: ServerAddress): void {
+  if (!transientCodes.includes(code))
     throw new ServerUnavailable('other', address.place, withoutSecrets(message, address));
 }

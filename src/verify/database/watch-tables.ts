@@ -2,7 +2,7 @@ import type { ServerAddress } from '../../servers/postgres/server/address.js';
 import type { ServerConnection } from '../../servers/postgres/server/connection.js';
 import { gateSchema, gateSql } from '../../servers/wire/postgres-proxy/gate-sql.js';
 import { hasUserTable, hideGate } from './unseen-gate.js';
-import { expectPassing, isUserTable } from './user-tables.js';
+import { isUserTable, throwUnlessTransient } from './user-tables.js';
 
 const reportRow = `${gateSchema}.report_row()`;
 
@@ -53,13 +53,13 @@ export async function watchTables(connection: ServerConnection, address: ServerA
     // A CDC relay's initial snapshot reads the tables in every schema except the system schemas.
     const home = rows[0][1] === 't' ? 'information_schema' : gateSchema;
     const { failure } = await run(`${gateSql(home)}; ${hideGate(home)}`);
-    if (failure) expectPassing(failure, address);
+    if (failure) throwUnlessTransient(failure, address);
   }
   let isComplete = true;
   for (const [script] of (await connection.runInternal(scriptsQuery)).rows) {
     const { failure } = await run(script ?? '');
     if (!failure) continue;
-    expectPassing(failure, address);
+    throwUnlessTransient(failure, address);
     isComplete = false;
   }
   return isComplete;

@@ -3,11 +3,11 @@
 // kills do not affect them.
 
 import type { Address, AnyReply, Cluster, PortHost } from '../../servers/wire/kafka/cluster.js';
-import { ownClientId } from '../../servers/wire/kafka/own-client.js';
+import { internalClientId } from '../../servers/wire/kafka/own-client.js';
 import { type KafkaPort, openKafkaPort } from '../../servers/wire/kafka/port.js';
 import type { PortEvent } from '../../servers/wire/kafka/port-event.js';
 
-const namesBrokers: readonly string[] = ['Metadata', 'FindCoordinator', 'DescribeCluster'];
+const apisWithBrokerAddresses: readonly string[] = ['Metadata', 'FindCoordinator', 'DescribeCluster'];
 
 /**
  * Opens the second port. The service's port at `main` owns `cluster`: it reports the cluster's events and closes it.
@@ -17,17 +17,17 @@ export function openClientPort(
   main: Address,
   onEvent: (event: PortEvent) => void,
 ): Promise<KafkaPort> {
-  let own: PortHost | null = null;
+  let portHost: PortHost | null = null;
 
-  async function redirected(part: object): Promise<object> {
+  async function rewriteAddresses(part: object): Promise<object> {
     const { port, nodeId, brokerId, brokers, coordinators } = part as Record<string, unknown>;
     const node = nodeId ?? brokerId;
     const isBroker = typeof node === 'number' && typeof port === 'number' && port > 0;
     return {
       ...part,
-      ...(isBroker && (port === main.port ? own?.address : await own?.listenerFor(node))),
-      ...(Array.isArray(brokers) && { brokers: await Promise.all(brokers.map(redirected)) }),
-      ...(Array.isArray(coordinators) && { coordinators: await Promise.all(coordinators.map(redirected)) }),
+      ...(isBroker && (port === main.port ? portHost?.address : await portHost?.listenerFor(node))),
+      ...(Array.isArray(brokers) && { brokers: await Promise.all(brokers.map(rewriteAddresses)) }),
+      ...(Array.isArray(coordinators) && { coordinators: await Promise.all(coordinators.map(rewriteAddresses)) }),
     };
   }
 
@@ -36,7 +36,7 @@ export function openClientPort(
     transactionVersion: cluster.transactionVersion,
     nodes: null,
     attach: (host) => {
-      own = host;
+      portHost = host;
     },
     topicName: (id) => cluster.topicName(id),
     members: () => [],
@@ -49,8 +49,8 @@ export function openClientPort(
       return {
         close: () => connection.close(),
         async send(request) {
-          const reply = await connection.send({ ...request, clientId: ownClientId });
-          return namesBrokers.includes(request.api) ? ((await redirected(reply)) as AnyReply) : reply;
+          const reply = await connection.send({ ...request, clientId: internalClientId });
+          return apisWithBrokerAddresses.includes(request.api) ? ((await rewriteAddresses(reply)) as AnyReply) : reply;
         },
       };
     },

@@ -1,13 +1,13 @@
 import { present } from '../../common/base/assert.js';
-import { batchOf } from '../../servers/kafka/protocol/record-text.js';
-import { partitionOf } from '../inputs.js';
-import type { ServiceCopy } from '../launch/service-copy.js';
-import { bytesOfContent } from '../service-file/bytes.js';
-import { partOf, type SavedValue, withSaved } from '../service-file/saved.js';
+import { createBatch } from '../../servers/kafka/protocol/record-text.js';
+import { choosePartition } from '../inputs.js';
+import type { ServiceInstance } from '../launch/service-copy.js';
+import { contentToBytes } from '../service-file/bytes.js';
+import { extractSavedValue, fillSavedValues, type SavedValue } from '../service-file/saved.js';
 import type { Input, SavedPart, SendInput } from '../service-file/service.js';
 import { runCommand } from './command-input.js';
 import { sendRequest } from './http-input.js';
-import { hasGoodStatus, type Reply } from './reply.js';
+import { hasSuccessStatus, type Reply } from './reply.js';
 import type { Servers } from './servers.js';
 
 /** Sends records, requests and commands to the service, and saves the response values that later inputs use. */
@@ -22,26 +22,26 @@ export class Client {
   }
 
   /** Returns the first `save` entry of the input that was not found in its response. */
-  unsaved(input: Input): SavedPart | undefined {
+  findUnsavedPart(input: Input): SavedPart | undefined {
     return input.kind === 'send' ? undefined : input.saves?.find(({ name }) => !this.#saved.has(name));
   }
 
-  forget(): void {
+  clearSaved(): void {
     this.#saved.clear();
   }
 
   /** Returns the reply, or null if the input is a record. */
-  async send(input: Input, copy: ServiceCopy): Promise<Reply | null> {
+  async send(input: Input, instance: ServiceInstance): Promise<Reply | null> {
     const { resources } = this.servers;
     if (input.kind === 'send') return this.produce(input).then(() => null);
     const { reply, text, headers } =
       input.kind === 'run'
-        ? await runCommand(input, this.#saved, copy, resources)
-        : await sendRequest(input.uses ? withSaved(input, this.#saved) : input, copy, resources.signal);
+        ? await runCommand(input, this.#saved, instance, resources)
+        : await sendRequest(input.uses ? fillSavedValues(input, this.#saved) : input, instance, resources.signal);
     const isRedirect = !reply.isCommand && Math.floor((reply.status ?? 0) / 100) === 3;
-    for (const part of hasGoodStatus(reply) || isRedirect ? (input.saves ?? []) : []) {
+    for (const part of hasSuccessStatus(reply) || isRedirect ? (input.saves ?? []) : []) {
       // Like a real client, keep the value from the first response even if a repeated request returns another.
-      const value = this.#saved.get(part.name) ?? partOf(part, text, headers);
+      const value = this.#saved.get(part.name) ?? extractSavedValue(part, text, headers);
       if (value) this.#saved.set(part.name, value);
     }
     // A login response contains a token, which must not appear in reports.
@@ -49,10 +49,10 @@ export class Client {
   }
 
   async produce(input: SendInput): Promise<void> {
-    const { key, value, headers, binary = [] } = input.uses ? withSaved(input, this.#saved) : input;
+    const { key, value, headers, binary = [] } = input.uses ? fillSavedValues(input, this.#saved) : input;
     const encode = (text: string | null, part: (typeof binary)[number]) =>
-      text === null ? null : bytesOfContent(text, binary.includes(part));
-    const batch = batchOf({ key: null, value: null, headers: [] }, Date.now());
+      text === null ? null : contentToBytes(text, binary.includes(part));
+    const batch = createBatch({ key: null, value: null, headers: [] }, Date.now());
     const record = {
       ...present(batch.records[0], 'record'),
       ...{ key: encode(key, 'key'), value: encode(value, 'content') },
@@ -62,6 +62,6 @@ export class Client {
   }
 
   partitionOf(record: SendInput): number {
-    return partitionOf(record, this.servers.journal.kafka.partitionsOf(record.topic));
+    return choosePartition(record, this.servers.journal.kafka.partitionCount(record.topic));
   }
 }

@@ -1,21 +1,21 @@
 import { readOutput } from '../launch/output-file.js';
-import type { ServiceCopy } from '../launch/service-copy.js';
+import type { ServiceInstance } from '../launch/service-copy.js';
 import type { SavedValues } from '../service-file/saved.js';
 import type { RunInput, Service } from '../service-file/service.js';
 import { timing } from '../timing.js';
-import { replyBytes, shownCharacters, type WholeReply } from './reply.js';
+import { type FullReply, replyBytes, shownCharacters } from './reply.js';
 
 /** Runs an input command once, in the environment of this service instance. */
 export async function runCommand(
   input: RunInput,
   saved: SavedValues,
-  copy: ServiceCopy,
+  instance: ServiceInstance,
   { service, signal }: { readonly service: Service; readonly signal: AbortSignal },
-): Promise<WholeReply> {
+): Promise<FullReply> {
   signal.throwIfAborted();
   const lookup = (name: string) =>
     name.startsWith('saved.') ? saved.get(name.slice('saved.'.length))?.text : undefined;
-  const started = copy.runBeside(input, copy.portOf(service.processes[0]?.name ?? ''), lookup, true);
+  const started = instance.runAuxiliary(input, instance.portOf(service.processes[0]?.name ?? ''), lookup, true);
   const kill = () => void started?.running.kill();
   const deadline = setTimeout(kill, Math.max(timing.request, service.startTimeout));
   signal.addEventListener('abort', kill);
@@ -26,7 +26,8 @@ export async function runCommand(
   const status = /^exit \d+$/.test(end) ? Number(end.slice('exit '.length)) : null;
   const text = readOutput(`${output}.out`, 'start', replyBytes);
   // A failing command usually prints the reason last.
-  const said = readOutput(output, 'end', shownCharacters).trim() || readOutput(`${output}.out`, 'end', shownCharacters);
-  const body = status === null ? end : status === 0 ? text.slice(0, shownCharacters) : said;
+  const outputTail =
+    readOutput(output, 'end', shownCharacters).trim() || readOutput(`${output}.out`, 'end', shownCharacters);
+  const body = status === null ? end : status === 0 ? text.slice(0, shownCharacters) : outputTail;
   return { reply: { status, body, isCommand: true }, text, headers: {} };
 }

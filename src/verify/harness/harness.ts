@@ -1,6 +1,6 @@
 import { present } from '../../common/base/assert.js';
-import { receiversOf } from '../inputs.js';
-import type { Judge } from '../judge/judge.js';
+import { requestTargets } from '../inputs.js';
+import type { StateChecker } from '../judge/judge.js';
 import { CannotVerify } from '../result.js';
 import type { Service } from '../service-file/service.js';
 import type { State } from '../state.js';
@@ -25,17 +25,17 @@ export class Harness {
   /** Whether an earlier schedule already used this harness. */
   isReused = false;
   /** The running service instances. Requests go to the first by default. */
-  readonly #copies: Supervisor[] = [];
+  readonly #instances: Supervisor[] = [];
   readonly #failed = new AbortController();
   readonly #listening = new Set<string>();
-  #seen: { state: State; fingerprint: string; version: number; at: number } | null = null;
+  #cachedState: { state: State; fingerprint: string; version: number; at: number } | null = null;
   #isWatching = false;
   #isFrozen = false;
   #isClosed = false;
 
   constructor(
     readonly resources: SharedResources,
-    readonly judge: Judge,
+    readonly checker: StateChecker,
     readonly subscriptions: Subscriptions,
   ) {
     this.journal = new Journal(resources.clock);
@@ -46,19 +46,19 @@ export class Harness {
   /** Opens the servers, runs the setup, calls `use`, and then shuts everything down. */
   static with<Result>(
     resources: SharedResources,
-    judge: Judge,
+    checker: StateChecker,
     subscriptions: Subscriptions,
     use: (harness: Harness) => Promise<Result>,
   ) {
-    const harness = new Harness(resources, judge, subscriptions);
+    const harness = new Harness(resources, checker, subscriptions);
     return harness.run(() => harness.open().then(() => use(harness))).finally(() => harness.close());
   }
 
   async open(): Promise<void> {
     this.resources.signal.throwIfAborted();
     await this.servers.open();
-    const first = await this.#addCopy();
-    await startHelpers(first.copy, this.servers, () => this.pause());
+    const first = await this.#addInstance();
+    await startHelpers(first.instance, this.servers, () => this.pause());
     await setUp(first, this.servers);
   }
 
@@ -66,14 +66,14 @@ export class Harness {
   run<Result>(work: () => Promise<Result>): Promise<Result> {
     return work().catch((error: unknown) => {
       const lacksLog =
-        error instanceof CannotVerify && error.log.length === 0 && error.obstacle.kind !== 'helper-failed';
-      throw lacksLog ? new CannotVerify(error.obstacle, this.log()) : error;
+        error instanceof CannotVerify && error.log.length === 0 && error.setupError.kind !== 'helper-failed';
+      throw lacksLog ? new CannotVerify(error.setupError, this.log()) : error;
     });
   }
 
   async close(): Promise<void> {
     this.#isClosed = true;
-    await Promise.all(this.#copies.map((each) => each.close())).finally(() => this.servers.close());
+    await Promise.all(this.#instances.map((each) => each.close())).finally(() => this.servers.close());
   }
 
   get service(): Service {
@@ -85,11 +85,11 @@ export class Harness {
   }
 
   get second(): Supervisor | undefined {
-    return this.#copies[1];
+    return this.#instances[1];
   }
 
   get first(): Supervisor {
-    return present(this.#copies[0], 'service instance');
+    return present(this.#instances[0], 'service instance');
   }
 
   /**
@@ -97,7 +97,7 @@ export class Harness {
    * out other lines.
    */
   log(): string[] {
-    const lines = this.#copies[0]?.copy.log(Number.POSITIVE_INFINITY) ?? [];
+    const lines = this.#instances[0]?.instance.log(Number.POSITIVE_INFINITY) ?? [];
     return lines.filter((line, at) => line !== lines[at - 1]).slice(-logLines);
   }
 
@@ -109,7 +109,7 @@ export class Harness {
   /** Sleeps. All waits use this method, so that Ctrl-C, the time budget or a failure can interrupt them. */
   async pause(milliseconds: number = timing.tick): Promise<void> {
     await this.resources.clock.sleep(milliseconds);
-    this.journal.look(milliseconds);
+    this.journal.recordPoll(milliseconds);
     this.#throwIfEnded();
   }
 
@@ -123,10 +123,11 @@ export class Harness {
    * Waits while the condition holds. `timeout` is measured in `Journal.observedTime`, so that on a busy machine a fault
    * does not end before the service encounters it.
    */
-  async waitWhile(goesOn: () => boolean | Promise<boolean>, atMost: number): Promise<void> {
+  async waitWhile(condition: () => boolean | Promise<boolean>, timeout: number): Promise<void> {
     const { journal } = this;
-    journal.look(timing.tick);
-    for (const end = journal.watched + atMost; (await goesOn()) && journal.watched < end; ) await this.pause();
+    journal.recordPoll(timing.tick);
+    for (const end = journal.observedTime + timeout; (await condition()) && journal.observedTime < end; )
+      await this.pause();
   }
 
   /**
@@ -136,7 +137,8 @@ export class Harness {
   async state(): Promise<State> {
     const { journal, servers } = this;
     const { version } = journal;
-    if (version === this.#seen?.version && this.now - this.#seen.at < timing.reread) return this.#seen.state;
+    if (version === this.#cachedState?.version && this.now - this.#cachedState.at < timing.reread)
+      return this.#cachedState.state;
     if (this.#isWatching && servers.hasNewTables) await this.watchTables();
     // A migration that is blocked by the frozen instance also blocks every reader of its table.
     const mayBeLocked = () => {
@@ -145,13 +147,13 @@ export class Harness {
     };
     const tables = (await servers.database?.tables(mayBeLocked)) ?? [];
     const { calls, deleted, period } = journal;
-    const lasting = { tables, records: [...journal.kafka.records], calls: [...calls], deleted: [...deleted] };
-    const fingerprint = this.judge.fingerprint({ ...lasting, period });
-    if (fingerprint !== this.#seen?.fingerprint) journal.active();
+    const contents = { tables, records: [...journal.kafka.records], calls: [...calls], deleted: [...deleted] };
+    const fingerprint = this.checker.fingerprint({ ...contents, period });
+    if (fingerprint !== this.#cachedState?.fingerprint) journal.markActive();
     // No commit is reported for a table without our trigger.
-    if (fingerprint !== this.#seen?.fingerprint || !this.#isWatching) period.to = Date.now();
-    const state = { ...lasting, period: { ...period } };
-    this.#seen = { state, fingerprint, version, at: this.now };
+    if (fingerprint !== this.#cachedState?.fingerprint || !this.#isWatching) period.to = Date.now();
+    const state = { ...contents, period: { ...period } };
+    this.#cachedState = { state, fingerprint, version, at: this.now };
     return state;
   }
 
@@ -162,15 +164,15 @@ export class Harness {
   }
 
   /** Whether any of the service's statements could see our triggers in the catalog. */
-  async hasShownTriggers(): Promise<boolean> {
+  async hasExposedTriggers(): Promise<boolean> {
     for (const text of this.journal.statements.keys())
-      if (await this.servers.database?.showsTriggersTo(text)) return true;
+      if (await this.servers.database?.exposesTriggersTo(text)) return true;
     return false;
   }
 
   /** Whether the process accepts connections. */
   async isListening(process: string): Promise<boolean> {
-    if (!this.#listening.has(process) && (await acceptsConnections(this.first.copy, process)))
+    if (!this.#listening.has(process) && (await acceptsConnections(this.first.instance, process)))
       this.#listening.add(process);
     return this.#listening.has(process);
   }
@@ -181,13 +183,13 @@ export class Harness {
     name: string;
   } | null> {
     const { service, journal, subscriptions } = this;
-    if (!this.#copies.every(({ isRunning }) => isRunning)) return { what: 'process', name: '' };
+    if (!this.#instances.every(({ isRunning }) => isRunning)) return { what: 'process', name: '' };
     const database = awaitedDatabase(service, journal);
     if (database !== null) return { what: 'login', name: database };
     const sent = service.input.flatMap((input) => (input.kind === 'send' ? [input.topic] : []));
     const missing = missingSubscription(subscriptions, sent, journal);
     if (missing) return missing;
-    for (const name of receiversOf(service)) if (!(await this.isListening(name))) return { what: 'listener', name };
+    for (const name of requestTargets(service)) if (!(await this.isListening(name))) return { what: 'listener', name };
     return null;
   }
 
@@ -209,23 +211,23 @@ export class Harness {
     if (!this.client.canSend(input)) return { status: null, body: '' };
     const toSecond = input.kind !== 'send' && to !== this.first;
     this.journal.add({ kind: 'input', index, isRepeat, ...(toSecond && { toSecond }) });
-    const reply = await this.client.send(input, to.copy);
+    const reply = await this.client.send(input, to.instance);
     if (reply) this.journal.add({ kind: 'response', index, ...reply });
-    this.journal.active();
+    this.journal.markActive();
     await this.pause(0);
     return reply;
   }
 
   /** Restarts the first instance and removes any second instance. With `killed`, SIGKILL is sent synchronously. */
   async restart(how: 'killed' | 'stopped' | 'terminated'): Promise<void> {
-    const ended = Promise.all(this.#copies.map((each) => (how === 'killed' ? each.kill() : each.stop())));
+    const ended = Promise.all(this.#instances.map((each) => (how === 'killed' ? each.kill() : each.stop())));
     this.journal.add({ kind: 'service', what: how });
     // If the run is aborted, skip the rest of the grace period.
-    const kill = () => void Promise.allSettled(this.#copies.map((each) => each.kill()));
+    const kill = () => void Promise.allSettled(this.#instances.map((each) => each.kill()));
     this.resources.signal.addEventListener('abort', kill);
     await ended.finally(() => this.resources.signal.removeEventListener('abort', kill));
     this.servers.endHolds('drop');
-    for (const second of this.#copies.splice(1)) await second.close();
+    for (const second of this.#instances.splice(1)) await second.close();
     // The ports may still be reading what the processes had sent.
     await this.pause();
     await this.#beforeStart();
@@ -236,19 +238,19 @@ export class Harness {
 
   /** Kills and restarts one process while the others keep running. SIGKILL is sent synchronously. */
   async restartProcess(process: string): Promise<void> {
-    const ended = this.first.copy.kill(process);
+    const ended = this.first.instance.kill(process);
     this.journal.add({ kind: 'service', what: 'killed', process });
     await ended;
     this.servers.endHolds('release');
     await this.pause();
     await this.servers.expireMembers();
     this.#listening.delete(process);
-    if (!this.first.copy.isRunning(process)) this.first.start(process);
+    if (!this.first.instance.isRunning(process)) this.first.start(process);
     this.journal.add({ kind: 'service', what: 'restarted', process });
   }
 
   freeze(): void {
-    this.first.copy.freeze();
+    this.first.instance.freeze();
     this.#isFrozen = true;
     this.journal.add({ kind: 'service', what: 'frozen' });
   }
@@ -256,22 +258,22 @@ export class Harness {
   thaw(): void {
     this.journal.add({ kind: 'service', what: 'thawed' });
     this.#isFrozen = false;
-    this.first.copy.thaw();
+    this.first.instance.thaw();
   }
 
   /** With `takesOver`, Kafka treats the first instance as dead: its group members and transactions expire. */
-  async startSecondCopy(takesOver: boolean): Promise<void> {
+  async startSecondInstance(takesOver: boolean): Promise<void> {
     await this.pause();
     if (takesOver) await this.#beforeStart();
-    (await this.#addCopy()).startAll();
+    (await this.#addInstance()).startAll();
     this.journal.add({ kind: 'service', what: 'second-copy' });
   }
 
-  async stopSecondCopy(): Promise<void> {
+  async stopSecondInstance(): Promise<void> {
     const [second, members] = [this.second, this.servers.members];
     this.journal.add({ kind: 'service', what: 'second-leaves' });
     await second?.stop();
-    for (const each of this.#copies.splice(1)) await each.close();
+    for (const each of this.#instances.splice(1)) await each.close();
     await this.pause();
     if (this.servers.members >= members) await this.servers.expireMembers();
   }
@@ -280,12 +282,12 @@ export class Harness {
     await this.servers.expireMembers();
     await this.servers.timeOutTransactions();
     await this.pause(0);
-    this.journal.serviceStarts();
+    this.journal.onServiceStart();
   }
 
-  async #addCopy(): Promise<Supervisor> {
+  async #addInstance(): Promise<Supervisor> {
     const { launcher, service } = this.resources;
-    const helpers = this.#copies[0] ? await shareHelpers(this.first.copy, this.servers) : {};
+    const helpers = this.#instances[0] ? await shareHelpers(this.first.instance, this.servers) : {};
     const added = await Supervisor.prepare(launcher, service, { ...this.servers.addresses, helpers }, (exit) => {
       this.journal.exits.push({ ...exit, at: this.now });
       this.journal.add({ kind: 'exited', process: exit.process, status: exit.status });
@@ -294,7 +296,7 @@ export class Harness {
       this.servers.expireMembers().catch((error: unknown) => this.fail(error));
     });
     if (this.#isClosed) await added.close();
-    else this.#copies.push(added);
+    else this.#instances.push(added);
     await this.pause(0);
     return added;
   }

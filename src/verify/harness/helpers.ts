@@ -6,7 +6,7 @@ import { type AddressInfo, createServer } from 'node:net';
 import type { Addresses } from '../launch/addresses.js';
 import { bridge } from '../launch/isolation/bridge.js';
 import { readOutput } from '../launch/output-file.js';
-import type { ServiceCopy } from '../launch/service-copy.js';
+import type { ServiceInstance } from '../launch/service-copy.js';
 import { CannotVerify } from '../result.js';
 import { acceptsConnections } from './http-input.js';
 import type { Servers } from './servers.js';
@@ -17,12 +17,16 @@ const log = { lines: 12, bytes: 4096 };
  * Starts the helpers in order, waiting for each to listen. If a helper exits later, the run fails.
  * @throws CannotVerify
  */
-export async function startHelpers(copy: ServiceCopy, servers: Servers, pause: () => Promise<void>): Promise<void> {
+export async function startHelpers(
+  instance: ServiceInstance,
+  servers: Servers,
+  pause: () => Promise<void>,
+): Promise<void> {
   const { service, clock } = servers.resources;
   for (const helper of service.helpers) {
     const { name } = helper;
-    const port = copy.portOf(name);
-    const started = copy.runBeside(helper, port, () => undefined);
+    const port = instance.portOf(name);
+    const started = instance.runAuxiliary(helper, port, () => undefined);
     const failure = (status: string | null) => {
       const lines = readOutput(started?.output ?? '', 'end', log.bytes).split(/\r?\n/);
       const last = lines.filter((line) => line.trim() !== '').slice(-log.lines);
@@ -30,7 +34,7 @@ export async function startHelpers(copy: ServiceCopy, servers: Servers, pause: (
     };
     void started?.running.ended.then((status) => status !== null && servers.fail(failure(status)));
     const end = clock.now() + service.startTimeout;
-    while (helper.listens && !(await acceptsConnections(copy, name))) {
+    while (helper.listens && !(await acceptsConnections(instance, name))) {
       if (clock.now() > end) throw failure(null);
       await pause();
     }
@@ -41,7 +45,10 @@ export async function startHelpers(copy: ServiceCopy, servers: Servers, pause: (
  * Returns the helper addresses for a second instance. With isolation, the helpers are in the first instance's network
  * namespace, so each needs a bridge.
  */
-export async function shareHelpers(first: ServiceCopy, servers: Servers): Promise<NonNullable<Addresses['helpers']>> {
+export async function shareHelpers(
+  first: ServiceInstance,
+  servers: Servers,
+): Promise<NonNullable<Addresses['helpers']>> {
   const { helpers, isolate } = servers.resources.service;
   const bridgeTo = async (name: string) => {
     const listener = createServer();

@@ -1,26 +1,30 @@
 import { request } from 'node:http';
-import type { ServiceCopy } from '../launch/service-copy.js';
-import { bytesOfContent } from '../service-file/bytes.js';
+import type { ServiceInstance } from '../launch/service-copy.js';
+import { contentToBytes } from '../service-file/bytes.js';
 import type { HttpInput } from '../service-file/service.js';
 import { timing } from '../timing.js';
-import { type Reply, replyBytes, reportsError, shownCharacters, type WholeReply } from './reply.js';
+import { type FullReply, type Reply, replyBytes, reportsError, shownCharacters } from './reply.js';
 
-export async function acceptsConnections(copy: ServiceCopy, process: string): Promise<boolean> {
-  const socket = await copy.connect(process);
+export async function acceptsConnections(instance: ServiceInstance, process: string): Promise<boolean> {
+  const socket = await instance.connect(process);
   socket?.destroy();
   return socket !== null;
 }
 
-const noReply = (why: string): WholeReply => ({ reply: { status: null, body: why }, text: '', headers: {} });
+const noReply = (why: string): FullReply => ({ reply: { status: null, body: why }, text: '', headers: {} });
 
 /** Sends the request once, on a new connection. */
-export async function sendRequest(input: HttpInput, copy: ServiceCopy, signal: AbortSignal): Promise<WholeReply> {
+export async function sendRequest(
+  input: HttpInput,
+  instance: ServiceInstance,
+  signal: AbortSignal,
+): Promise<FullReply> {
   const { method, path, headers, body, binary } = input;
   // Only a saved value can introduce an invalid character into a header.
   const [broken] = Object.entries(headers).find(([, value]) => /[^\t -~]/.test(value)) ?? [];
   if (broken !== undefined) return noReply(`ERR_INVALID_CHAR in the header ${broken}`);
-  const port = copy.portOf(input.to);
-  const socket = await copy.connect(input.to);
+  const port = instance.portOf(input.to);
+  const socket = await instance.connect(input.to);
   if (!socket) return noReply(`connect ECONNREFUSED 127.0.0.1:${port}`);
   const target = { host: socket.remoteAddress, port, createConnection: () => socket };
   return new Promise((resolve) => {
@@ -41,6 +45,6 @@ export async function sendRequest(input: HttpInput, copy: ServiceCopy, signal: A
     const deadline = setTimeout(() => sent.destroy(new Error('timeout')), timing.request);
     sent.on('close', () => clearTimeout(deadline));
     sent.on('error', ({ message }) => resolve(noReply(message)));
-    sent.end(body === null ? undefined : bytesOfContent(body, binary?.includes('content')));
+    sent.end(body === null ? undefined : contentToBytes(body, binary?.includes('content')));
   });
 }

@@ -3,20 +3,20 @@ import type { SlotEvent } from '../../servers/wire/postgres-proxy/proxy-event.js
 import type { Statement } from '../../servers/wire/postgres-proxy/statements.js';
 import type { Clock } from '../clock.js';
 import { localName, splitStatement } from '../database-names.js';
-import type { Happening } from '../result.js';
-import type { LastingChange } from '../schedule.js';
+import type { TimelineEvent } from '../result.js';
+import type { SideEffect } from '../schedule.js';
 import type { Call, State } from '../state.js';
-import { shapeOf, tablesNamed } from '../statement.js';
+import { normalizeStatement, referencedTables } from '../statement.js';
 import { timing } from '../timing.js';
 import { KafkaView, type Lag } from './kafka-view.js';
-import { LogNews } from './log-news.js';
+import { FaultLog } from './log-news.js';
 import { SlotView } from './slot-view.js';
 import type { Exit } from './supervisor.js';
 
 type Untimed<Each> = Each extends unknown ? Omit<Each, 'at'> : never;
 
 /** These limits bound memory use if a service never becomes idle. */
-const most = { happenings: 10_000, statements: 1000, parameterBytes: 10_000 };
+const journalLimits = { timeline: 10_000, statements: 1000, parameterBytes: 10_000 };
 
 /** When a statement last ran, and the longest interval between its executions. */
 interface StatementTimes {
@@ -24,8 +24,8 @@ interface StatementTimes {
   readonly longestPause: number;
 }
 
-export interface JournalChange {
-  readonly change: LastingChange;
+export interface RecordedSideEffect {
+  readonly change: SideEffect;
   /** Whether the service fetched a record before this side effect. */
   readonly followsFetch: boolean;
   /** The changed rows, if the side effect is a commit. */
@@ -45,15 +45,15 @@ export interface JournalStatement extends Statement {
 export class Journal {
   readonly kafka = new KafkaView();
   readonly slots = new SlotView();
-  readonly news = new LogNews();
+  readonly faultLog = new FaultLog();
   readonly calls: Call[] = [];
   /** The timeline, starting at the first input. */
-  readonly happenings: Happening[] = [];
+  readonly timeline: TimelineEvent[] = [];
   readonly deleted: State['deleted'][number][] = [];
   /** The time span of the run in wall-clock time, which the service and PostgreSQL also use. */
   readonly period = { from: Date.now(), to: Date.now() };
   /** The side effects since the last `takeChanges` call. */
-  #changes: JournalChange[] = [];
+  #changes: RecordedSideEffect[] = [];
   /** The statements since the last `takeStatements` call, keyed by normalized text. */
   readonly #executed = new Map<string, JournalStatement>();
   #hasLoggedIn = false;
@@ -66,7 +66,7 @@ export class Journal {
   /** The number of database logins since the service last started. */
   logins = 0;
   /** The databases that the service logged in to since it last started, if it has several. */
-  readonly reached = new Set<string>();
+  readonly connectedDatabases = new Set<string>();
   sqlErrors = 0;
   kafkaRequests = 0;
   /** When the service last sent a statement that it had not sent before. */
@@ -77,35 +77,38 @@ export class Journal {
    * Elapsed time, excluding periods when our polling was delayed. On a busy machine it advances more slowly than real
    * time.
    */
-  watched = 0;
-  #watchedWhenActive = 0;
-  #lookedAt: number;
+  observedTime = 0;
+  #observedTimeAtLastActivity = 0;
+  #polledAt: number;
   #firstInputAt: number | null = null;
 
   constructor(readonly clock: Clock) {
-    this.activeAt = this.#lookedAt = clock.now();
+    this.activeAt = this.#polledAt = clock.now();
   }
 
-  add(happening: Untimed<Happening>): void {
-    if (['input', 'backlog', 'server'].includes(happening.kind)) this.#firstInputAt ??= this.clock.now();
-    if (happening.kind === 'service' && happening.what === 'stopped') this.news.end();
-    if (happening.kind === 'service' && happening.what === 'killed') this.news.restarts();
-    if (happening.kind === 'service' && happening.what === 'terminated') this.news.restarts();
-    if (happening.kind === 'fetched') {
+  add(timelineEvent: Untimed<TimelineEvent>): void {
+    if (['input', 'backlog', 'server'].includes(timelineEvent.kind)) this.#firstInputAt ??= this.clock.now();
+    if (timelineEvent.kind === 'service' && timelineEvent.what === 'stopped') this.faultLog.end();
+    if (timelineEvent.kind === 'service' && timelineEvent.what === 'killed') this.faultLog.onRestart();
+    if (timelineEvent.kind === 'service' && timelineEvent.what === 'terminated') this.faultLog.onRestart();
+    if (timelineEvent.kind === 'fetched') {
       this.#hasFetched = true;
-      this.#fetched = new Map(this.#fetched).set(`${happening.topic} ${happening.partition}`, happening.offset);
+      this.#fetched = new Map(this.#fetched).set(
+        `${timelineEvent.topic} ${timelineEvent.partition}`,
+        timelineEvent.offset,
+      );
     }
-    if (this.#firstInputAt === null || this.happenings.length >= most.happenings) return;
-    this.happenings.push({ ...happening, at: Math.round(this.clock.now() - this.#firstInputAt) });
+    if (this.#firstInputAt === null || this.timeline.length >= journalLimits.timeline) return;
+    this.timeline.push({ ...timelineEvent, at: Math.round(this.clock.now() - this.#firstInputAt) });
   }
 
-  changed(change: LastingChange, rows: readonly RowChange[] = []): void {
+  recordSideEffect(change: SideEffect, rows: readonly RowChange[] = []): void {
     this.version++;
     this.period.to = Date.now();
-    if (this.#changes.length < most.happenings)
+    if (this.#changes.length < journalLimits.timeline)
       this.#changes.push({ change, followsFetch: this.#hasFetched, rows, fetched: this.#fetched });
     for (const { table, kind, before } of this.#firstInputAt === null ? [] : rows)
-      if (kind === 'delete' && before && this.deleted.length < most.happenings)
+      if (kind === 'delete' && before && this.deleted.length < journalLimits.timeline)
         this.deleted.push({ table, row: before });
   }
 
@@ -114,9 +117,9 @@ export class Journal {
     this.slots.apply(event);
     if (event.what === 'sent') this.add({ kind: 'decoded', source });
     if (event.what !== 'confirmed') return;
-    this.changed({ kind: 'confirm', source });
+    this.recordSideEffect({ kind: 'confirm', source });
     this.add({ kind: 'confirm', source });
-    this.active();
+    this.markActive();
   }
 
   /** Returns the lags of consumer groups and replication slots. */
@@ -129,16 +132,16 @@ export class Journal {
     return this.#changes.splice(0);
   }
 
-  executes(statement: Statement): void {
-    const shape = shapeOf(statement);
-    if (this.#executed.has(shape) || this.#executed.size >= most.statements) return;
+  recordExecution(statement: Statement): void {
+    const shape = normalizeStatement(statement);
+    if (this.#executed.has(shape) || this.#executed.size >= journalLimits.statements) return;
     // Copy each parameter, because it is a view that would keep the whole network buffer alive.
-    const parameters = statement.parameters.map((each) => Buffer.from(each.subarray(0, most.parameterBytes)));
+    const parameters = statement.parameters.map((each) => Buffer.from(each.subarray(0, journalLimits.parameterBytes)));
     this.#executed.set(shape, { ...statement, parameters, shape, changesBefore: this.#changes.length });
   }
 
-  loggedIn(database?: string): void {
-    if (database !== undefined) this.reached.add(database);
+  recordLogin(database?: string): void {
+    if (database !== undefined) this.connectedDatabases.add(database);
     this.logins++;
     this.#hasLoggedIn = true;
   }
@@ -151,27 +154,27 @@ export class Journal {
   }
 
   /** Advances `observedTime`. Call it after each pause, with the intended length of the pause. */
-  look(pause: number): void {
+  recordPoll(pause: number): void {
     const now = this.clock.now();
-    this.watched += Math.min(now - this.#lookedAt, pause + timing.lateLook);
-    this.#lookedAt = now;
+    this.observedTime += Math.min(now - this.#polledAt, pause + timing.maxPollDelay);
+    this.#polledAt = now;
   }
 
-  active(): void {
-    this.look(timing.tick);
-    [this.activeAt, this.#watchedWhenActive] = [this.clock.now(), this.watched];
+  markActive(): void {
+    this.recordPoll(timing.tick);
+    [this.activeAt, this.#observedTimeAtLastActivity] = [this.clock.now(), this.observedTime];
   }
 
   /** The observed time since the last activity. */
   get idleFor(): number {
-    return this.watched - this.#watchedWhenActive;
+    return this.observedTime - this.#observedTimeAtLastActivity;
   }
 
   statement(text: string, database?: string): void {
-    const shape = shapeOf({ text, database });
+    const shape = normalizeStatement({ text, database });
     const [now, known] = [this.clock.now(), this.statements.get(shape)];
     if (!known) this.newStatementAt = now;
-    if (known || this.statements.size < most.statements)
+    if (known || this.statements.size < journalLimits.statements)
       this.statements.set(shape, {
         last: now,
         longestPause: known ? Math.max(known.longestPause, now - known.last) : 0,
@@ -194,8 +197,8 @@ export class Journal {
   }
 
   /** Returns the tables referenced by any statement since `statements` was last cleared. */
-  tablesAsked(tables: readonly { readonly name: string }[]): string[] {
-    return tablesNamed(
+  queriedTables(tables: readonly { readonly name: string }[]): string[] {
+    return referencedTables(
       [...this.statements.keys()],
       tables.map(({ name }) => name),
     );
@@ -203,20 +206,20 @@ export class Journal {
 
   /** Resets the journal so that the next schedule can reuse the instance. */
   clear(): void {
-    for (const list of [this.calls, this.happenings, this.deleted, this.exits, this.#changes]) list.length = 0;
+    for (const list of [this.calls, this.timeline, this.deleted, this.exits, this.#changes]) list.length = 0;
     this.takeStatements();
     this.statements.clear();
     [this.#firstInputAt, this.#hasFetched, this.sqlErrors] = [null, false, 0];
     this.version++;
-    this.active();
+    this.markActive();
   }
 
-  serviceStarts(): void {
-    this.kafka.serviceStarts();
-    this.slots.serviceStarts();
+  onServiceStart(): void {
+    this.kafka.onServiceStart();
+    this.slots.onServiceStart();
     this.logins = 0;
-    this.reached.clear();
+    this.connectedDatabases.clear();
     this.sqlErrors = 0;
-    this.active();
+    this.markActive();
   }
 }

@@ -2,20 +2,20 @@ import type { LogRecord } from '../../common/model/record.js';
 import type { BrokerEvent } from '../../servers/kafka/broker/broker-event.js';
 import { consumerProtocolType, decodeAssignment } from '../../servers/kafka/protocol/consumer-protocol.js';
 import { lastOffsetOf } from '../../servers/kafka/protocol/record-batch.js';
-import { logRecordOf } from '../../servers/kafka/protocol/record-text.js';
-import { ownClientId } from '../../servers/wire/kafka/own-client.js';
+import { toLogRecord } from '../../servers/kafka/protocol/record-text.js';
+import { internalClientId } from '../../servers/wire/kafka/own-client.js';
 
 /** A consumer group and a topic that it reads. */
-export interface Reader {
+export interface GroupSubscription {
   readonly group: string;
   readonly topic: string;
 }
 
-export interface Lag extends Reader {
+export interface Lag extends GroupSubscription {
   /**
    * Set for a replication slot. Then `group` is empty, `topic` is the slot's source, and `records` counts transactions.
    */
-  readonly isOfSlot?: true;
+  readonly isSlot?: true;
   readonly partition: number;
   readonly records: number;
   /** Whether the consumer has fetched the uncommitted records. */
@@ -24,7 +24,7 @@ export interface Lag extends Reader {
   readonly hasCommitted: boolean;
 }
 
-interface Log {
+interface PartitionState {
   /** The offset after the last record that must be handled. Transaction markers and aborted records do not count. */
   end: number;
   /**
@@ -49,15 +49,15 @@ export class KafkaView {
   /** Whether a client requested the list of all topics. Such a client may never send the name of a missing topic. */
   listsTopics = false;
   /** The topics that have been fetched since this set was last cleared. */
-  readonly fetchedLately = new Set<string>();
+  readonly recentlyFetched = new Set<string>();
   /** The topics to which the service produces with acks=0. */
   readonly withoutAcks = new Set<string>();
-  readonly #topics = new Map<string, Log[]>();
-  readonly #readers = new Map<string, Reader>();
+  readonly #topics = new Map<string, PartitionState[]>();
+  readonly #readers = new Map<string, GroupSubscription>();
   readonly #stableGroups = new Set<string>();
-  readonly #wanted = new Set<string>();
+  readonly #requestedTopics = new Set<string>();
   /** The batches of each open transaction. */
-  readonly #open = new Map<number, Appended[]>();
+  readonly #openTransactions = new Map<number, Appended[]>();
   #hasSkipped = false;
 
   /** Returns whether the event is progress: a committed offset has moved forward. */
@@ -74,15 +74,19 @@ export class KafkaView {
         break;
       case 'batch-appended':
         if (event.transaction === undefined) this.#store(event);
-        else this.#open.set(event.transaction, [...(this.#open.get(event.transaction) ?? []), event]);
+        else
+          this.#openTransactions.set(event.transaction, [
+            ...(this.#openTransactions.get(event.transaction) ?? []),
+            event,
+          ]);
         break;
       case 'transaction-ended':
-        for (const each of this.#open.get(event.transaction) ?? []) {
+        for (const each of this.#openTransactions.get(event.transaction) ?? []) {
           const log = this.#log(each.topic, each.partition);
           if (event.outcome === 'commit') this.#store(each);
           else log.firstAborted = Math.min(log.firstAborted, each.batch.baseOffset);
         }
-        this.#open.delete(event.transaction);
+        this.#openTransactions.delete(event.transaction);
         break;
       case 'offset-committed': {
         const advances = this.advances(event.group, event);
@@ -92,7 +96,7 @@ export class KafkaView {
       case 'group-changed':
         this.#stableGroups[event.state === 'Stable' ? 'add' : 'delete'](event.group);
         if (event.state !== 'Stable' || event.protocolType !== consumerProtocolType) break;
-        if (event.members.every(({ clientId }) => clientId === ownClientId)) break;
+        if (event.members.every(({ clientId }) => clientId === internalClientId)) break;
         for (const topic of event.members.flatMap(({ assignment }) => [...decodeAssignment(assignment).keys()]))
           this.#readers.set(JSON.stringify([event.group, topic]), { group: event.group, topic });
         break;
@@ -107,12 +111,12 @@ export class KafkaView {
   asked(topic: string, partition: number, offset: number): void {
     const log = this.#topics.get(topic)?.[partition];
     if (!log) return;
-    this.fetchedLately.add(topic);
+    this.recentlyFetched.add(topic);
     const { lowest = offset, highest = offset } = log.asked ?? {};
     log.asked = { lowest: Math.min(lowest, offset), highest: Math.max(highest, offset) };
   }
 
-  gotUncommitted(last: { readonly topic: string; readonly partition: number; readonly offset: number | null }): void {
+  recordDirtyRead(last: { readonly topic: string; readonly partition: number; readonly offset: number | null }): void {
     const log = this.#logs(last.topic)[last.partition];
     if (log) log.lastDirtyRead = Math.max(log.lastDirtyRead, last.offset ?? -1);
   }
@@ -123,20 +127,20 @@ export class KafkaView {
 
   /** Whether a transaction has records that may still commit. */
   get hasOpenTransaction(): boolean {
-    return this.#open.size > 0;
+    return this.#openTransactions.size > 0;
   }
 
-  wanted(topic: string): void {
-    if (/^(?!__)[\w.-]{1,249}$/.test(topic) && !/^\.+$/.test(topic)) this.#wanted.add(topic);
+  recordTopicRequest(topic: string): void {
+    if (/^(?!__)[\w.-]{1,249}$/.test(topic) && !/^\.+$/.test(topic)) this.#requestedTopics.add(topic);
   }
 
   /** Returns the topics that the service requested by name but that do not exist. */
   missingTopics(): string[] {
-    return [...this.#wanted].filter((topic) => !this.#topics.has(topic));
+    return [...this.#requestedTopics].filter((topic) => !this.#topics.has(topic));
   }
 
   /** Clears the consumer positions. */
-  serviceStarts(): void {
+  onServiceStart(): void {
     this.#hasSkipped = this.startsAtLatest;
     for (const log of [...this.#topics.values()].flat()) {
       log.asked = null;
@@ -149,7 +153,7 @@ export class KafkaView {
   }
 
   /** Mirrors a broker reset: drops all records, and the committed offsets for which `keeps` returns false. */
-  forget(keeps: (group: string, topic: string) => boolean): void {
+  reset(keeps: (group: string, topic: string) => boolean): void {
     this.records.length = 0;
     this.#hasSkipped = false;
     for (const [topic, logs] of this.#topics)
@@ -164,14 +168,15 @@ export class KafkaView {
 
   /** Whether a group without a committed offset started reading past records that it never handled. */
   get startsAtLatest(): boolean {
-    const skips = (group: string, { asked, resumed }: Log) => !resumed.has(group) && (asked?.lowest ?? 0) > 0;
+    const skips = (group: string, { asked, resumed }: PartitionState) =>
+      !resumed.has(group) && (asked?.lowest ?? 0) > 0;
     return (
       this.#hasSkipped || this.readers().some(({ group, topic }) => this.#logs(topic).some((log) => skips(group, log)))
     );
   }
 
   /** Returns every group and topic pair that has ever had a partition assignment. */
-  readers(): Reader[] {
+  readers(): GroupSubscription[] {
     return [...this.#readers.values()];
   }
 
@@ -179,7 +184,7 @@ export class KafkaView {
     return this.#stableGroups.has(group);
   }
 
-  partitionsOf(topic: string): number {
+  partitionCount(topic: string): number {
     return this.#logs(topic).length;
   }
 
@@ -210,15 +215,15 @@ export class KafkaView {
   #store({ topic, partition, batch, clientId }: Appended): void {
     const log = this.#log(topic, partition);
     log.end = Math.max(log.end, lastOffsetOf(batch) + 1);
-    if (clientId === ownClientId) return;
-    for (const record of batch.records) this.records.push(logRecordOf(topic, partition, batch, record));
+    if (clientId === internalClientId) return;
+    for (const record of batch.records) this.records.push(toLogRecord(topic, partition, batch, record));
   }
 
-  #logs(topic: string): readonly Log[] {
+  #logs(topic: string): readonly PartitionState[] {
     return this.#topics.get(topic) ?? [];
   }
 
-  #log(topic: string, partition: number): Log {
+  #log(topic: string, partition: number): PartitionState {
     const logs = this.#topics.get(topic) ?? [];
     this.#topics.set(topic, logs);
     for (;;) {

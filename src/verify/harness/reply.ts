@@ -12,7 +12,7 @@ export interface Reply {
 }
 
 /** A reply with the body and headers that `save` can read. */
-export interface WholeReply {
+export interface FullReply {
   readonly reply: Reply;
   readonly text: string;
   readonly headers: IncomingHttpHeaders;
@@ -23,16 +23,16 @@ export const shownCharacters = 400;
 export const replyBytes = 1024 * 1024;
 
 export function isSuccess(reply: Reply): boolean {
-  return hasGoodStatus(reply) && !reply.hasError;
+  return hasSuccessStatus(reply) && !reply.hasError;
 }
 
-export function hasGoodStatus({ status, isCommand }: Omit<Reply, 'body'>): boolean {
+export function hasSuccessStatus({ status, isCommand }: Omit<Reply, 'body'>): boolean {
   return isCommand ? status === 0 : status !== null && status >= 200 && status < 300;
 }
 
 /** Detects a failure reported with a 2xx status, as in Multi-Status (RFC 4918), GraphQL and JSON-RPC 2.0. */
 export function reportsError(status: number | null, body: string): boolean {
-  if (!hasGoodStatus({ status })) return false;
+  if (!hasSuccessStatus({ status })) return false;
   if (status === 207) return /:\s*"?[45]\d\d"?\s*[,}]|HTTP\/[\d.]+ [45]\d\d/.test(body);
   try {
     const { errors, jsonrpc, error } = JSON.parse(body);

@@ -3,26 +3,26 @@ import { Broker } from '../../servers/kafka/broker/broker.js';
 import { ArmedFaults } from '../../servers/wire/armed-faults.js';
 import type { Address, Cluster } from '../../servers/wire/kafka/cluster.js';
 import { forwardedCluster } from '../../servers/wire/kafka/forward/forwarded-cluster.js';
-import { OwnClient, ownClientId } from '../../servers/wire/kafka/own-client.js';
+import { InternalClient, internalClientId } from '../../servers/wire/kafka/own-client.js';
 import { type KafkaPort, openKafkaPort } from '../../servers/wire/kafka/port.js';
 import type { PortEvent } from '../../servers/wire/kafka/port-event.js';
 import { simulatedCluster } from '../../servers/wire/kafka/simulated/simulated-cluster.js';
 import { openPostgresProxy, type PostgresProxy } from '../../servers/wire/postgres-proxy/proxy.js';
 import type { ProxyEvent } from '../../servers/wire/postgres-proxy/proxy-event.js';
 import type { StatementWatcher } from '../../servers/wire/postgres-proxy/statements.js';
-import { commitOf } from '../change.js';
+import { toCommitEffect } from '../change.js';
 import type { Clock } from '../clock.js';
 import type { DatabaseGroup } from '../database/database-group.js';
 import type { Databases } from '../database/databases.js';
 import type { Addresses } from '../launch/addresses.js';
 import { addressValues } from '../launch/addresses.js';
-import { routesOf } from '../launch/isolation/routes.js';
+import { planRoutes } from '../launch/isolation/routes.js';
 import type { Launcher } from '../launch/launcher.js';
-import { CannotVerify, type Refused } from '../result.js';
+import { CannotVerify, type RejectedRequest } from '../result.js';
 import type { Service } from '../service-file/service.js';
 import type { Call } from '../state.js';
 import { openClientPort } from './client-port.js';
-import { fatalPostgresRefusals, fatalRefusals } from './fatal-refusals.js';
+import { fatalKafkaRejections, fatalPostgresRejections } from './fatal-refusals.js';
 import { Gate } from './gate.js';
 import type { Journal } from './journal.js';
 import { type CallRule, openStub, type StubOwner } from './stub-server.js';
@@ -42,12 +42,12 @@ export interface SharedResources {
   /** The first offset of the topics that we create. Defaults to 0. */
   readonly firstOffset?: number;
   /** Called for each request that one of our servers rejects. */
-  onRefused(refused: Refused): void;
+  onRejected(refused: RejectedRequest): void;
 }
 
-const mostShiftedPartitions = 32;
+const maxShiftedPartitions = 32;
 
-const isOfService = ({ clientId }: { readonly clientId: string }): boolean => clientId !== ownClientId;
+const isFromService = ({ clientId }: { readonly clientId: string }): boolean => clientId !== internalClientId;
 
 /** Groups form without the initial rebalance delay, and short session timeouts are allowed. */
 const brokerSettings = { 'group.initial.rebalance.delay.ms': 0, 'group.min.session.timeout.ms': 1 };
@@ -57,7 +57,7 @@ export class Servers {
   database: DatabaseGroup | null = null;
   proxy: PostgresProxy | null = null;
   port!: KafkaPort;
-  client!: OwnClient;
+  client!: InternalClient;
   addresses!: Addresses;
   readonly callFaults = new ArmedFaults<CallRule, Call>(() => true);
   /** The callback to invoke when each fault rule fires. For a PostgreSQL error it receives the SQLSTATE. */
@@ -88,7 +88,7 @@ export class Servers {
       const database = await postgres.template.copy();
       this.database = database;
       this.#closers.push(() => database.drop());
-      const onEvent = (event: ProxyEvent) => this.#fromPostgres(event);
+      const onEvent = (event: ProxyEvent) => this.#onPostgresEvent(event);
       this.proxy = await this.#listen(service.postgres.port, (port) =>
         openPostgresProxy({ port, upstream: database.upstreams, onEvent, watcher: this.#watcher() }),
       );
@@ -98,12 +98,12 @@ export class Servers {
     for (const stub of service.stubs) {
       const owner: StubOwner = {
         faults: this.callFaults,
-        executed: (call) => this.#called(call),
+        executed: (call) => this.#onStubCall(call),
         fired: (rule) => this.onFired.get(rule)?.(),
         unrouted: (request) =>
-          this.#refused({ server: 'stub', refusal: { reason: 'no-route', stub: stub.name, request } }, false),
+          this.#onRejected({ server: 'stub', refusal: { reason: 'no-route', stub: stub.name, request } }, false),
         lookup: (name) =>
-          addressValues(service.isolate ? routesOf(service, this.addresses).inside : this.addresses, new Map()).get(
+          addressValues(service.isolate ? planRoutes(service, this.addresses).inside : this.addresses, new Map()).get(
             name,
           ),
       };
@@ -111,7 +111,7 @@ export class Servers {
     }
     this.addresses = { postgres: this.proxy?.address ?? null, kafka: this.port.address, stubs };
     if (service.helpers.length === 0 && service.input.every(({ kind }) => kind !== 'run')) return;
-    const onEvent = (event: PortEvent) => this.#fromKafka(event);
+    const onEvent = (event: PortEvent) => this.#onKafkaEvent(event);
     const clientPort = await this.#listen(null, () => openClientPort(this.cluster, this.port.address, onEvent));
     this.addresses = { ...this.addresses, clientKafka: clientPort.address };
   }
@@ -135,16 +135,16 @@ export class Servers {
   }
 
   /** Removes all faults, added gates and records, and the committed offsets for which `keeps` returns false. */
-  forget(keeps: (group: string, topic: string) => boolean): void {
+  reset(keeps: (group: string, topic: string) => boolean): void {
     for (const faults of [this.port.faults, this.proxy?.faults, this.callFaults]) faults?.disarm();
     this.watchers.length = 0;
     for (const gate of this.gates.splice(2)) gate.open();
-    present(this.#broker, 'simulated broker').forget(keeps);
-    this.journal.kafka.forget(keeps);
+    present(this.#broker, 'simulated broker').purge(keeps);
+    this.journal.kafka.reset(keeps);
   }
 
   get members(): number {
-    return this.cluster.members().filter(isOfService).length;
+    return this.cluster.members().filter(isFromService).length;
   }
 
   /**
@@ -154,7 +154,7 @@ export class Servers {
     await Promise.all(
       this.cluster
         .members()
-        .filter(isOfService)
+        .filter(isFromService)
         .map((member) => this.cluster.expire(member)),
     );
   }
@@ -164,7 +164,7 @@ export class Servers {
     await Promise.all(
       this.cluster
         .transactions()
-        .filter(isOfService)
+        .filter(isFromService)
         .map((each) => this.cluster.timeOut(each)),
     );
   }
@@ -184,7 +184,7 @@ export class Servers {
     const { journal, watchers } = this;
     return {
       async statement(statement) {
-        journal.executes(statement);
+        journal.recordExecution(statement);
         for (const watcher of watchers) {
           const fault = await watcher.statement?.(statement);
           if (fault) return fault;
@@ -207,26 +207,26 @@ export class Servers {
     this.#closers.push(() => this.cluster.close());
     const cluster = watchedCluster(this.cluster, {
       view: journal.kafka,
-      permission: (api) => this.#login.pass().then(() => (api === 'Fetch' ? this.fetches.pass() : undefined)),
-      requested: () => journal.kafkaRequests++,
+      waitUntilAllowed: (api) => this.#login.pass().then(() => (api === 'Fetch' ? this.fetches.pass() : undefined)),
+      onRequest: () => journal.kafkaRequests++,
       // Ignore errors here: the broker itself rejects an invalid topic name.
-      subscribes: (topics) => this.#createTopics(topics).catch(() => {}),
-      changed: (change) => journal.changed(change),
-      fetched(partitions) {
+      onSubscribe: (topics) => this.#createTopics(topics).catch(() => {}),
+      onSideEffect: (change) => journal.recordSideEffect(change),
+      onFetched(partitions) {
         for (const { topic, partition, offset } of partitions)
           journal.add({ kind: 'fetched', topic, partition, offset: offset ?? 0 });
       },
     });
-    const onEvent = (event: PortEvent) => this.#fromKafka(event);
+    const onEvent = (event: PortEvent) => this.#onKafkaEvent(event);
     this.port = await this.#listen(service.kafka.port, (port) => openKafkaPort({ port, cluster, onEvent }));
-    this.client = new OwnClient(this.port.address, cluster.versions, signal);
+    this.client = new InternalClient(this.port.address, cluster.versions, signal);
     for (const { name, partitions } of service.topics) await this.#createTopic(name, partitions);
     await this.#createTopics(service.input.flatMap((input) => (input.kind === 'send' ? [input.topic] : [])));
   }
 
   async #createTopics(names: readonly string[]): Promise<void> {
     for (const name of names) {
-      if (this.journal.kafka.partitionsOf(name) === 0) this.#topics.set(name, this.#createTopic(name, 1));
+      if (this.journal.kafka.partitionCount(name) === 0) this.#topics.set(name, this.#createTopic(name, 1));
       await this.#topics.get(name);
     }
   }
@@ -234,7 +234,7 @@ export class Servers {
   async #createTopic(name: string, partitions: number): Promise<void> {
     const { firstOffset = 0 } = this.resources;
     await this.client.createTopic({ name, partitions });
-    for (let partition = 0; firstOffset > 0 && partition < Math.min(partitions, mostShiftedPartitions); partition++)
+    for (let partition = 0; firstOffset > 0 && partition < Math.min(partitions, maxShiftedPartitions); partition++)
       await this.client.skipOffsets(name, partition, firstOffset);
   }
 
@@ -250,29 +250,32 @@ export class Servers {
     return server;
   }
 
-  #fromKafka(event: PortEvent): void {
+  #onKafkaEvent(event: PortEvent): void {
     const { journal } = this;
     if (event.kind === 'broker') {
       journal.version++;
-      if (journal.kafka.apply(event.event)) journal.active();
+      if (journal.kafka.apply(event.event)) journal.markActive();
       const isRepeat = event.event.kind === 'offset-committed' && event.event.previous === event.event.offset;
-      const isOfClient = event.event.kind === 'offset-committed' && !isOfService(event.event);
-      if (!isRepeat && !isOfClient) journal.add({ kind: 'broker', event: event.event });
+      const isFromHarness = event.event.kind === 'offset-committed' && !isFromService(event.event);
+      if (!isRepeat && !isFromHarness) journal.add({ kind: 'broker', event: event.event });
     }
     if (event.kind === 'fault') this.onFired.get(event.rule)?.();
     if (event.kind === 'bug') this.fail(event.error);
     if (event.kind === 'refused')
-      this.#refused({ server: 'kafka', refusal: event.refusal }, fatalRefusals.includes(event.refusal.reason));
+      this.#onRejected(
+        { server: 'kafka', refusal: event.refusal },
+        fatalKafkaRejections.includes(event.refusal.reason),
+      );
   }
 
-  #fromPostgres(event: ProxyEvent): void {
+  #onPostgresEvent(event: ProxyEvent): void {
     const { journal } = this;
     if (event.kind === 'login') {
-      journal.loggedIn(event.database);
+      journal.recordLogin(event.database);
       this.#login.open();
     }
     if (event.kind === 'committed') {
-      journal.changed(commitOf(event.rows), event.rows);
+      journal.recordSideEffect(toCommitEffect(event.rows), event.rows);
       journal.add({ kind: 'commit', rows: event.rows });
     }
     if (event.kind === 'tables-changed') {
@@ -285,20 +288,20 @@ export class Servers {
     if (event.kind === 'fault' || event.kind === 'confirm-fault') this.onFired.get(event.rule)?.(event.code);
     if (event.kind === 'bug') this.fail(event.error);
     if (event.kind === 'refused')
-      this.#refused(
+      this.#onRejected(
         { server: 'postgres', refusal: event.refusal },
-        fatalPostgresRefusals.includes(event.refusal.reason),
+        fatalPostgresRejections.includes(event.refusal.reason),
       );
   }
 
-  #refused(refused: Refused, isFatal: boolean): void {
+  #onRejected(refused: RejectedRequest, isFatal: boolean): void {
     if (isFatal) this.fail(new CannotVerify({ kind: 'refused', ...refused }));
-    else this.resources.onRefused(refused);
+    else this.resources.onRejected(refused);
   }
 
-  #called(call: Call): void {
+  #onStubCall(call: Call): void {
     this.journal.calls.push(call);
-    this.journal.changed({ kind: 'call', stub: call.stub, method: call.method });
+    this.journal.recordSideEffect({ kind: 'call', stub: call.stub, method: call.method });
     this.journal.add({ kind: 'call', call });
   }
 }

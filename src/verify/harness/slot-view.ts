@@ -2,7 +2,7 @@ import type { SlotEvent } from '../../servers/wire/postgres-proxy/proxy-event.js
 import type { SlotState } from '../../servers/wire/postgres-proxy/replication/slot.js';
 import type { Lag } from './kafka-view.js';
 
-interface Seen {
+interface TrackedSlot {
   state: SlotState;
   /** Whether the slot was read since the service last started. */
   isRead: boolean;
@@ -11,19 +11,19 @@ interface Seen {
 
 /** Tracks the replication slots that the service reads, using the PostgreSQL proxy's events. */
 export class SlotView {
-  readonly #slots = new Map<string, Seen>();
+  readonly #slots = new Map<string, TrackedSlot>();
 
   apply({ what, slot }: SlotEvent): void {
-    const seen = this.#slots.get(slot.id) ?? { state: slot, isRead: false, hasConfirmed: false };
-    seen.state = slot;
-    seen.isRead ||= what === 'read';
-    seen.hasConfirmed ||= what === 'confirmed';
+    const tracked = this.#slots.get(slot.id) ?? { state: slot, isRead: false, hasConfirmed: false };
+    tracked.state = slot;
+    tracked.isRead ||= what === 'read';
+    tracked.hasConfirmed ||= what === 'confirmed';
     if (what === 'gone') this.#slots.delete(slot.id);
-    else this.#slots.set(slot.id, seen);
+    else this.#slots.set(slot.id, tracked);
   }
 
-  serviceStarts(): void {
-    for (const seen of this.#slots.values()) seen.isRead = false;
+  onServiceStart(): void {
+    for (const tracked of this.#slots.values()) tracked.isRead = false;
   }
 
   /**
@@ -40,7 +40,7 @@ export class SlotView {
    * Returns the first of these sources that is not being read yet. Slots in different databases may have the same
    * source.
    */
-  unread(sources: readonly string[]): string | undefined {
+  findUnread(sources: readonly string[]): string | undefined {
     const read = this.sources();
     const count = (list: readonly string[], source: string) => list.filter((each) => each === source).length;
     return sources.find((source) => count(read, source) < count(sources, source));
@@ -53,7 +53,7 @@ export class SlotView {
 
   lags(): Lag[] {
     return [...this.#slots.values()].flatMap(({ state, hasConfirmed }, partition) => {
-      const reader = { group: '', topic: state.source, partition, isOfSlot: true } as const;
+      const reader = { group: '', topic: state.source, partition, isSlot: true } as const;
       const lag = { ...reader, records: state.unconfirmed, isFetched: state.unsent === 0, hasCommitted: hasConfirmed };
       return lag.records > 0 ? lag : [];
     });

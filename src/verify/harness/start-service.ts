@@ -1,4 +1,4 @@
-import { CannotVerify, type Obstacle } from '../result.js';
+import { CannotVerify, type SetupError } from '../result.js';
 import { crashLoopExits } from '../timing.js';
 import type { Harness } from './harness.js';
 import type { KafkaView } from './kafka-view.js';
@@ -9,9 +9,9 @@ const settledMilliseconds = 500;
  * How long to wait for any activity from a process before starting the next one. Also how long a service that is
  * already consuming may take to become ready.
  */
-const benefitOfDoubt = 10_000;
+const startupGraceMilliseconds = 10_000;
 /** A service that is still using the CPU when its start timeout expires gets up to this many timeouts in total. */
-const mostTimeouts = 5;
+const maxStartTimeouts = 5;
 /**
  * The CPU usage above which the service counts as busy. It is low, because a loaded machine gives each process little
  * time.
@@ -25,10 +25,10 @@ const busy = { window: 1500, share: 0.08 };
 export async function startService(harness: Harness): Promise<void> {
   const { service, journal } = harness;
   for (const [index, { name }] of service.processes.entries()) {
-    harness.first.copy.start(name);
-    if (index < service.processes.length - 1) await signOfLife(harness, name);
+    harness.first.instance.start(name);
+    if (index < service.processes.length - 1) await waitForProcessActivity(harness, name);
   }
-  const begun = harness.now;
+  const startedAt = harness.now;
   let consumingSince: number | null = null;
   for (let notReady = await harness.notReady(); notReady; notReady = await harness.notReady()) {
     await harness.pause();
@@ -38,12 +38,13 @@ export async function startService(harness: Harness): Promise<void> {
       throw new CannotVerify({ kind: 'exits', process: exit.process, status: exit.status });
     // With several processes, the one that we wait for may simply be slower.
     if (service.processes.length === 1 && journal.kafka.fetchedTopics().length > 0) consumingSince ??= now;
-    const isHopeless = harness.subscriptions.topics.length === 0 && now - (consumingSince ?? now) > benefitOfDoubt;
-    if (!isHopeless && now - begun <= service.startTimeout) continue;
-    if (isHopeless || !(await isBusy(harness))) {
-      if (await harness.notReady()) throw new CannotVerify(obstacleOf(harness, notReady));
-    } else if (now - begun > mostTimeouts * service.startTimeout)
-      throw new CannotVerify({ kind: 'still-starting', milliseconds: mostTimeouts * service.startTimeout });
+    const shouldGiveUp =
+      harness.subscriptions.topics.length === 0 && now - (consumingSince ?? now) > startupGraceMilliseconds;
+    if (!shouldGiveUp && now - startedAt <= service.startTimeout) continue;
+    if (shouldGiveUp || !(await isBusy(harness))) {
+      if (await harness.notReady()) throw new CannotVerify(toSetupError(harness, notReady));
+    } else if (now - startedAt > maxStartTimeouts * service.startTimeout)
+      throw new CannotVerify({ kind: 'still-starting', milliseconds: maxStartTimeouts * service.startTimeout });
   }
 }
 
@@ -71,15 +72,15 @@ export async function awaitRelay(harness: Harness): Promise<void> {
  * wrong address.
  */
 async function isBusy(harness: Harness, waits = async () => (await harness.notReady()) !== null): Promise<boolean> {
-  const { copy } = harness.first;
-  const before = copy.processorTime();
+  const { instance } = harness.first;
+  const before = instance.processorTime();
   await harness.waitWhile(waits, busy.window);
-  return copy.processorTime() - before > busy.share * busy.window;
+  return instance.processorTime() - before > busy.share * busy.window;
 }
 
-async function signOfLife(harness: Harness, process: string): Promise<void> {
+async function waitForProcessActivity(harness: Harness, process: string): Promise<void> {
   const { journal } = harness;
-  const [begun, logins, exits, topics] = [
+  const [startedAt, logins, exits, topics] = [
     harness.now,
     journal.logins,
     journal.exits.length,
@@ -90,21 +91,22 @@ async function signOfLife(harness: Harness, process: string): Promise<void> {
     const now = harness.now;
     if (journal.logins > logins) loggedInAt ??= now;
     const isSettled = loggedInAt !== null && now - Math.max(loggedInAt, journal.newStatementAt) > settledMilliseconds;
-    if (isSettled || now - begun > (loggedInAt === null ? benefitOfDoubt : harness.service.startTimeout)) return;
+    if (isSettled || now - startedAt > (loggedInAt === null ? startupGraceMilliseconds : harness.service.startTimeout))
+      return;
     if (await harness.isListening(process)) return;
     await harness.pause();
   }
 }
 
-function obstacleOf(
+function toSetupError(
   { journal, first }: Harness,
   { what, name }: NonNullable<Awaited<ReturnType<Harness['notReady']>>>,
-): Obstacle {
+): SetupError {
   const exit = journal.exits.at(-1);
   if (what === 'process' && exit) return { kind: 'exits', process: exit.process, status: exit.status };
   if (what === 'login') return { kind: 'no-postgres', ...(name !== '' && { database: name }) };
   if (what === 'slot') return { kind: 'slot-not-read', source: name };
-  if (what === 'listener') return { kind: 'not-listening', process: name, port: first.copy.portOf(name) };
+  if (what === 'listener') return { kind: 'not-listening', process: name, port: first.instance.portOf(name) };
   if (what !== 'topic' || journal.kafkaRequests === 0) return { kind: 'no-kafka' };
   return { kind: 'topic-not-read', topic: name, reads: journal.kafka.fetchedTopics() };
 }

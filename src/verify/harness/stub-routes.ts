@@ -4,14 +4,16 @@ import type { Call } from '../state.js';
 /** Finds the first route that matches a call. The query string is ignored, and HEAD matches GET routes. */
 export function routeFor(routes: readonly Route[], { method, path }: Pick<Call, 'method' | 'path'>): Route | undefined {
   const [plain = ''] = path.split('?');
-  const fitsMethod = (wanted: string | null) =>
+  const matchesMethod = (wanted: string | null) =>
     wanted === null || wanted === method || (wanted === 'GET' && method === 'HEAD');
   return routes.find(
-    (route) => fitsMethod(route.method) && (fits(route.path, plain) || fits(route.path, decoded(plain))),
+    (route) =>
+      matchesMethod(route.method) &&
+      (matchesPattern(route.path, plain) || matchesPattern(route.path, decodePath(plain))),
   );
 }
 
-function decoded(path: string): string {
+function decodePath(path: string): string {
   try {
     return decodeURI(path);
   } catch {
@@ -23,14 +25,14 @@ function decoded(path: string): string {
  * Matches a glob by tracking the reachable positions in the path. A regular expression with many wildcards could
  * backtrack catastrophically.
  */
-function fits(pattern: string, path: string): boolean {
+function matchesPattern(pattern: string, path: string): boolean {
   let reached = Array.from({ length: path.length + 1 }, (_, at) => at === 0);
   for (const token of pattern.match(/\*\*|./gs) ?? []) {
     const next: boolean[] = [];
     for (const [at, wasReached] of reached.entries()) {
       const isStar = token.startsWith('*');
-      const goesOn = isStar && next[at - 1] === true && (token === '**' || path[at - 1] !== '/');
-      next.push(isStar ? wasReached || goesOn : reached[at - 1] === true && path[at - 1] === token);
+      const extendsMatch = isStar && next[at - 1] === true && (token === '**' || path[at - 1] !== '/');
+      next.push(isStar ? wasReached || extendsMatch : reached[at - 1] === true && path[at - 1] === token);
     }
     reached = next;
   }

@@ -1,11 +1,11 @@
 import { once } from 'node:events';
 import { createServer, type IncomingMessage } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { textOf } from '../../servers/kafka/protocol/record-text.js';
+import { bytesToText } from '../../servers/kafka/protocol/record-text.js';
 import type { ArmedFaults, WireFault, WireRule } from '../../servers/wire/armed-faults.js';
 import type { Address } from '../../servers/wire/kafka/cluster.js';
 import { pathPattern } from '../judge/roles/call-roles.js';
-import { bytesOfContent } from '../service-file/bytes.js';
+import { contentToBytes } from '../service-file/bytes.js';
 import type { Stub } from '../service-file/service.js';
 import { fillTemplate, type Lookup } from '../service-file/template.js';
 import type { Call } from '../state.js';
@@ -42,7 +42,7 @@ export interface StubServer {
  */
 export async function openStub(stub: Stub, owner: StubOwner): Promise<StubServer> {
   const server = createServer(async (request, response) => {
-    const call = await callOf(stub.name, request).catch(() => null);
+    const call = await readCall(stub.name, request).catch(() => null);
     if (!call) return;
     const end = await execute(call, owner);
     const route = routeFor(stub.routes, call);
@@ -51,7 +51,7 @@ export async function openStub(stub: Stub, owner: StubOwner): Promise<StubServer
     else if (end === 'error' || !route) response.writeHead(end === 'error' ? stubErrorStatus : 404).end();
     else {
       response.writeHead(route.status, { 'content-type': route.contentType });
-      response.end(bytesOfContent(fillTemplate(route.body, owner.lookup), route.isBinary));
+      response.end(contentToBytes(fillTemplate(route.body, owner.lookup), route.isBinary));
     }
   });
   await once(server.listen(stub.port ?? 0, '127.0.0.1'), 'listening');
@@ -67,15 +67,15 @@ async function execute(call: Call, { faults, executed, fired }: StubOwner): Prom
   if (!fault || fault.kind === 'lost-reply' || fault.kind === 'late-reply') executed(call);
   if (!fault) return 'done';
   // Start the hold before notifying the listener, so that the listener can release it.
-  const goesOn = 'milliseconds' in fault && faults.hold(fault.milliseconds);
+  const released = 'milliseconds' in fault && faults.hold(fault.milliseconds);
   fired(rule);
   if (fault.kind === 'error') return 'error';
-  if (!(await goesOn)) return 'broken';
+  if (!(await released)) return 'broken';
   if (fault.kind === 'delay') executed(call);
   return 'done';
 }
 
-async function callOf(stub: string, request: IncomingMessage): Promise<Call> {
+async function readCall(stub: string, request: IncomingMessage): Promise<Call> {
   const chunks: Buffer[] = [];
   let size = 0;
   for await (const chunk of request as AsyncIterable<Buffer>) {
@@ -83,6 +83,6 @@ async function callOf(stub: string, request: IncomingMessage): Promise<Call> {
     size += chunk.length;
   }
   const headers = Object.fromEntries(Object.entries(request.headers).map(([name, value]) => [name, String(value)]));
-  const body = textOf(Buffer.concat(chunks).subarray(0, bodyBytes));
+  const body = bytesToText(Buffer.concat(chunks).subarray(0, bodyBytes));
   return { stub, method: request.method ?? 'GET', path: request.url ?? '/', headers, body };
 }

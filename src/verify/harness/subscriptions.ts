@@ -1,9 +1,9 @@
 import type { Journal } from './journal.js';
-import type { Reader } from './kafka-view.js';
+import type { GroupSubscription } from './kafka-view.js';
 
 /** The topics and slots that a ready service consumes, as observed in the baseline. */
 export interface Subscriptions {
-  readonly readers: readonly Reader[];
+  readonly readers: readonly GroupSubscription[];
   /** All consumed topics, including those read without a consumer group. */
   readonly topics: readonly string[];
   /** The source of each replication slot that the service reads. */
@@ -24,6 +24,6 @@ export function missingSubscription(
   if (topic !== undefined) return { what: 'topic', name: topic };
   const reader = readers.find(({ group }) => !journal.kafka.isStable(group));
   if (reader) return { what: 'group', name: reader.group };
-  const slot = journal.slots.unread(slots);
+  const slot = journal.slots.findUnread(slots);
   return slot === undefined ? null : { what: 'slot', name: slot };
 }

@@ -1,10 +1,10 @@
 import type { Addresses } from '../launch/addresses.js';
 import type { Launcher } from '../launch/launcher.js';
-import type { ServiceCopy } from '../launch/service-copy.js';
+import type { ServiceInstance } from '../launch/service-copy.js';
 import type { Service } from '../service-file/service.js';
 import { timing } from '../timing.js';
 
-const firstPause = 100;
+const initialBackoff = 100;
 
 export interface Exit {
   readonly process: string;
@@ -15,10 +15,10 @@ export interface Exit {
 /** Supervises one service instance. Like an orchestrator, it restarts any process that exits. */
 export class Supervisor {
   readonly #restarts = new Map<string, NodeJS.Timeout>();
-  readonly #pauses = new Map<string, number>();
+  readonly #backoffs = new Map<string, number>();
 
   private constructor(
-    readonly copy: ServiceCopy,
+    readonly instance: ServiceInstance,
     readonly service: Service,
   ) {}
 
@@ -28,18 +28,18 @@ export class Supervisor {
     addresses: Addresses,
     onExit: (exit: Omit<Exit, 'at'>) => void,
   ) {
-    const copy = await launcher.prepare(service, addresses, {
+    const instance = await launcher.prepare(service, addresses, {
       onExit(process, status) {
         onExit({ process, status });
         supervisor.#restartLater(process);
       },
     });
-    const supervisor: Supervisor = new Supervisor(copy, service);
+    const supervisor: Supervisor = new Supervisor(instance, service);
     return supervisor;
   }
 
   get isRunning(): boolean {
-    return this.service.processes.every(({ name }) => this.copy.isRunning(name));
+    return this.service.processes.every(({ name }) => this.instance.isRunning(name));
   }
 
   startAll(): void {
@@ -50,28 +50,28 @@ export class Supervisor {
     clearTimeout(this.#restarts.get(process));
     this.#restarts.delete(process);
     // Two restarts may overlap, as when a kill fires while the service is being stopped.
-    if (!this.copy.isRunning(process)) this.copy.start(process);
+    if (!this.instance.isRunning(process)) this.instance.start(process);
   }
 
   /** SIGKILL is sent before this returns. */
   kill(): Promise<void> {
     this.#cancelRestarts();
-    return this.copy.kill();
+    return this.instance.kill();
   }
 
   stop(): Promise<void> {
     this.#cancelRestarts();
-    return this.copy.stop(timing.grace);
+    return this.instance.stop(timing.grace);
   }
 
   close(): Promise<void> {
     this.#cancelRestarts();
-    return this.copy.close();
+    return this.instance.close();
   }
 
   #restartLater(process: string): void {
-    const pause = this.#pauses.get(process) ?? firstPause;
-    this.#pauses.set(process, Math.min(2 * pause, timing.restartPause));
+    const pause = this.#backoffs.get(process) ?? initialBackoff;
+    this.#backoffs.set(process, Math.min(2 * pause, timing.restartPause));
     this.#restarts.set(
       process,
       setTimeout(() => this.start(process), pause),

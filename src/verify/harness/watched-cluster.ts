@@ -2,11 +2,11 @@ import { consumerProtocolType, decodeSubscribedTopics } from '../../servers/kafk
 import type { AnyReply, Cluster, ClusterConnection } from '../../servers/wire/kafka/cluster.js';
 import type { WireRequest } from '../../servers/wire/kafka/codec/frames.js';
 import type { Draft, ReplyBody } from '../../servers/wire/kafka/codec/messages.js';
-import { firstErrorOf } from '../../servers/wire/kafka/faults/broker-side.js';
-import type { RequestMeaning } from '../../servers/wire/kafka/faults/fault-rule.js';
-import { meaningOf, meaningOfFetch } from '../../servers/wire/kafka/faults/meaning.js';
-import { ownClientId } from '../../servers/wire/kafka/own-client.js';
-import type { LastingChange } from '../schedule.js';
+import { findFirstError } from '../../servers/wire/kafka/faults/broker-side.js';
+import type { RequestSummary } from '../../servers/wire/kafka/faults/fault-rule.js';
+import { summarizeFetch, summarizeRequest } from '../../servers/wire/kafka/faults/meaning.js';
+import { internalClientId } from '../../servers/wire/kafka/own-client.js';
+import type { SideEffect } from '../schedule.js';
 import { timing } from '../timing.js';
 import type { KafkaView } from './kafka-view.js';
 
@@ -15,20 +15,20 @@ const readUncommitted = 0;
 export interface ClusterWatcher {
   readonly view: KafkaView;
   /** Resolves when the service may produce and fetch. */
-  permission(api: 'Produce' | 'Fetch'): Promise<void>;
-  requested(): void;
+  waitUntilAllowed(api: 'Produce' | 'Fetch'): Promise<void>;
+  onRequest(): void;
   /** Called before a consumer joins its group. Some clients never retry a topic that is missing at that point. */
-  subscribes(topics: readonly string[]): Promise<void>;
-  fetched(partitions: RequestMeaning['partitions']): void;
-  changed(change: LastingChange): void;
+  onSubscribe(topics: readonly string[]): Promise<void>;
+  onFetched(partitions: RequestSummary['partitions']): void;
+  onSideEffect(change: SideEffect): void;
 }
 
 /** Returns the side effects that a Kafka request has if it succeeds. */
-export function changesOf(
-  { operation, clientId, group, partitions }: RequestMeaning,
+export function requestSideEffects(
+  { operation, clientId, group, partitions }: RequestSummary,
   view: KafkaView,
-): LastingChange[] {
-  if (clientId === ownClientId) return [];
+): SideEffect[] {
+  if (clientId === internalClientId) return [];
   const topicsOf = (some: typeof partitions) => [...new Set(some.map(({ topic }) => topic))];
   if (operation === 'produce') return topicsOf(partitions).map((topic) => ({ kind: 'produce', topic }));
   if (operation === 'send-offsets' || operation === 'commit-transaction') return [{ kind: operation }];
@@ -48,33 +48,35 @@ export function watchedCluster(cluster: Cluster, watcher: ClusterWatcher): Clust
     for (const { topic, topicId, partitions } of request.body.topics)
       for (const { partition, fetchOffset } of partitions)
         watcher.view.asked(topic || (topicName(topicId) ?? ''), partition, fetchOffset);
-    await watcher.permission('Fetch');
+    await watcher.waitUntilAllowed('Fetch');
     const maxWaitMs = Math.min(request.body.maxWaitMs, timing.fetchWait);
     const reply = await connection.send({ ...request, body: { ...request.body, maxWaitMs } });
-    const meaning = meaningOfFetch(request, reply as Draft<ReplyBody<'Fetch'>>, topicName);
-    if (meaning) watcher.fetched(meaning.partitions);
+    const meaning = summarizeFetch(request, reply as Draft<ReplyBody<'Fetch'>>, topicName);
+    if (meaning) watcher.onFetched(meaning.partitions);
     if (request.body.isolationLevel === readUncommitted)
-      for (const each of meaning?.partitions ?? []) watcher.view.gotUncommitted(each);
+      for (const each of meaning?.partitions ?? []) watcher.view.recordDirtyRead(each);
     return reply;
   }
 
   async function send(connection: ClusterConnection, request: WireRequest): Promise<AnyReply> {
-    if (request.clientId === ownClientId) return connection.send(request);
-    watcher.requested();
+    if (request.clientId === internalClientId) return connection.send(request);
+    watcher.onRequest();
     if (request.api === 'Fetch') return fetch(connection, request);
-    if (request.api === 'Metadata') for (const { name } of request.body.topics ?? []) watcher.view.wanted(name ?? '');
+    if (request.api === 'Metadata')
+      for (const { name } of request.body.topics ?? []) watcher.view.recordTopicRequest(name ?? '');
     if (request.api === 'Metadata' && request.body.topics === null) watcher.view.listsTopics = true;
-    if (request.api === 'Produce') await watcher.permission('Produce');
+    if (request.api === 'Produce') await watcher.waitUntilAllowed('Produce');
     if (request.api === 'JoinGroup' && request.body.protocolType === consumerProtocolType)
-      await watcher.subscribes(
+      await watcher.onSubscribe(
         request.body.protocols.flatMap(({ metadata }) => decodeSubscribedTopics(metadata) ?? []),
       );
-    const meaning = meaningOf(request, topicName);
-    const changes = meaning ? changesOf(meaning, watcher.view) : [];
+    const meaning = summarizeRequest(request, topicName);
+    const changes = meaning ? requestSideEffects(meaning, watcher.view) : [];
     if (request.api === 'Produce' && request.body.acks === 0)
       for (const { topic } of meaning?.partitions ?? []) watcher.view.withoutAcks.add(topic);
     const reply = await connection.send(request);
-    if (changes.length > 0 && firstErrorOf(reply) === null) for (const change of changes) watcher.changed(change);
+    if (changes.length > 0 && findFirstError(reply) === null)
+      for (const change of changes) watcher.onSideEffect(change);
     return reply;
   }
 

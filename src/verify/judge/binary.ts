@@ -2,7 +2,7 @@
 
 import { type ProtobufField, protobufFields } from './protobuf.js';
 
-export type ReadBytes =
+export type DecodedBytes =
   /** `opaque` has one character for each byte. */
   | { readonly kind: 'text' | 'id' | 'time' | 'opaque'; readonly text: string }
   | {
@@ -30,14 +30,14 @@ function hasText(fields: readonly ProtobufField[], depth: number): boolean {
  * Classifies and decodes bytes. `isContent` marks a whole record value or call body, which counts as an id only if it
  * is a valid UUID.
  */
-export function readBytes(bytes: Buffer, depth: number, isContent = false): ReadBytes {
+export function decodeBytes(bytes: Buffer, depth: number, isContent = false): DecodedBytes {
   const text = bytes.toString('utf8');
   // The Protobuf tag for a string in field 1 is the newline byte, so a message of long strings looks like text.
   const looksLikeText = !isBinary(text);
   if (looksLikeText && !/^\n[^\s{[<]/.test(text)) return { kind: 'text', text };
-  const framed = depth === 0 ? insideRegistryFrame(bytes) : null;
+  const framed = depth === 0 ? decodeRegistryFrame(bytes) : null;
   if (framed) return framed;
-  const message = depth > MAX_DEPTH ? null : messageOf(bytes);
+  const message = depth > MAX_DEPTH ? null : decodeMessage(bytes);
   if (message) return message;
   if (looksLikeText) return { kind: 'text', text };
   // Encode a UUID or a digest as hexadecimal, so that the scanner recognizes it as an id.
@@ -58,10 +58,12 @@ const hasRegistryFrame = (bytes: Buffer): boolean =>
  * Whether the fields are unlikely to have parsed by chance: they contain text or a timestamp, or their numbers are
  * nearly consecutive.
  */
-function isConvincing(fields: readonly ProtobufField[], least: number): boolean {
-  const hasTime = fields.some(({ value }) => typeof value !== 'string' && timeOf(protobufFields(value) ?? []) !== null);
+function looksLikeProtobuf(fields: readonly ProtobufField[], minFields: number): boolean {
+  const hasTime = fields.some(
+    ({ value }) => typeof value !== 'string' && decodeTimestamp(protobufFields(value) ?? []) !== null,
+  );
   const isNumbered =
-    fields.length >= least &&
+    fields.length >= minFields &&
     fields.every(
       ({ number }, at) => number - (fields[at - 1]?.number ?? 0) <= 2 && number >= (fields[at - 1]?.number ?? 0),
     );
@@ -72,16 +74,16 @@ function isConvincing(fields: readonly ProtobufField[], least: number): boolean 
  * Decodes a Protobuf message. To rule out random bytes, the fields must be in ascending order, as most encoders write
  * them, or pass `looksLikeProtobuf`.
  */
-function messageOf(bytes: Buffer): ReadBytes | null {
+function decodeMessage(bytes: Buffer): DecodedBytes | null {
   const fields = protobufFields(bytes);
   if (!fields) return null;
   const isInOrder = fields.every(({ number }, at) => number >= (fields[at - 1]?.number ?? 0));
-  if ((!isInOrder || hasIdLength(bytes)) && !isConvincing(fields, 3)) return null;
-  const time = timeOf(fields);
+  if ((!isInOrder || hasIdLength(bytes)) && !looksLikeProtobuf(fields, 3)) return null;
+  const time = decodeTimestamp(fields);
   if (time !== null) return { kind: 'time', text: time };
   // Go writes the entries of a map in random order, and a oneof last.
   const sorted = fields
-    .map((field) => ({ ...field, key: mapKeyOf(field) }))
+    .map((field) => ({ ...field, key: mapEntryKey(field) }))
     .sort((one, other) => one.number - other.number);
   const unordered = new Set(sorted.flatMap(({ number, key }) => (key === null ? number : [])));
   sorted.sort((one, other) => {
@@ -96,7 +98,7 @@ function messageOf(bytes: Buffer): ReadBytes | null {
  * Returns the key if the field is a map entry, which is a message with a key and a value. A key with many digits is
  * rejected, because it may be generated and so would not sort stably.
  */
-function mapKeyOf({ value }: ProtobufField): Buffer | null {
+function mapEntryKey({ value }: ProtobufField): Buffer | null {
   const [key, second, ...more] = (typeof value === 'string' ? null : protobufFields(value)) ?? [];
   const isEntry = key?.number === 1 && (second?.number ?? 2) === 2 && more.length === 0;
   return isEntry && typeof key.value !== 'string' && /^\D+\d{0,3}$/.test(String(key.value)) ? key.value : null;
@@ -106,7 +108,7 @@ function mapKeyOf({ value }: ProtobufField): Buffer | null {
  * Decodes a `google.protobuf.Timestamp`, whose nanoseconds are omitted if 0. Only recent times count, because a message
  * with an id and an amount has the same structure.
  */
-function timeOf([seconds, nanos, ...more]: readonly ProtobufField[]): string | null {
+function decodeTimestamp([seconds, nanos, ...more]: readonly ProtobufField[]): string | null {
   const [whole = 0, part = 0] = [seconds, nanos].map((each) =>
     each === undefined ? 0 : typeof each.value === 'string' ? Number(each.value) : Number.NaN,
   );
@@ -120,14 +122,14 @@ function timeOf([seconds, nanos, ...more]: readonly ProtobufField[]): string | n
  * JSON, Avro or Protobuf. The id is dropped, because it only reflects the order in which schemas were registered.
  * https://docs.confluent.io/platform/current/schema-registry/fundamentals/serdes-develop/index.html#wire-format
  */
-function insideRegistryFrame(bytes: Buffer): ReadBytes | null {
+function decodeRegistryFrame(bytes: Buffer): DecodedBytes | null {
   if (bytes.length < 7 || bytes[0] !== 0) return null;
   const rest = bytes.subarray(5);
   const text = rest.toString('utf8');
   if (/^[{[]/.test(text) && !isBinary(text)) return { kind: 'text', text };
   // The count and the indexes are zigzag varints. A lone 0 stands for the first message.
   const count = (rest[0] ?? 1) / 2;
-  const message = Number.isInteger(count) && count < 8 ? messageOf(rest.subarray(1 + count)) : null;
-  const isSure = message?.kind === 'message' && isConvincing(protobufFields(rest.subarray(1 + count)) ?? [], 2);
+  const message = Number.isInteger(count) && count < 8 ? decodeMessage(rest.subarray(1 + count)) : null;
+  const isSure = message?.kind === 'message' && looksLikeProtobuf(protobufFields(rest.subarray(1 + count)) ?? [], 2);
   return isSure ? message : null;
 }

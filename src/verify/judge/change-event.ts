@@ -9,7 +9,7 @@ interface Field {
  * Returns the path of the Debezium envelope: `value`, or `value.payload` if the schema is embedded. Returns null for
  * other records.
  */
-function envelopeOf(leaves: readonly Field[]): string | null {
+function findEnvelopePath(leaves: readonly Field[]): string | null {
   const has = (name: string) => leaves.some(({ field }) => field === name);
   const isAt = (root: string) => ['op', 'source.connector', 'source.snapshot'].every((name) => has(`${root}.${name}`));
   return ['value', 'value.payload'].find(isAt) ?? null;
@@ -20,15 +20,15 @@ function envelopeOf(leaves: readonly Field[]): string | null {
  * the inserted rows from a snapshot.
  */
 export function withSnapshotAsInsert<Leaf extends Field>(leaves: readonly Leaf[]): readonly Leaf[] {
-  const root = envelopeOf(leaves);
+  const root = findEnvelopePath(leaves);
   if (root === null) return leaves;
   return leaves.map((leaf) => (leaf.field === `${root}.op` && leaf.text === 'r' ? { ...leaf, text: 'c' } : leaf));
 }
 
 /** Whether the field only describes when and how the connector read the row. */
-export function isOfConnector({ field }: Field, leaves: readonly Field[]): boolean {
+export function isConnectorMetadata({ field }: Field, leaves: readonly Field[]): boolean {
   const isNamed = /^value\.(?:payload\.)?(?:(?:source\.)?ts_[mun]s|source\.(?:snapshot|sequence|lsn|txId|xmin))$/.test(
     field,
   );
-  return isNamed && envelopeOf(leaves) !== null;
+  return isNamed && findEnvelopePath(leaves) !== null;
 }

@@ -1,18 +1,18 @@
 import { placeKey } from './entries.js';
-import { type Cell, type Fact, idsOfCell, shapeOf, shapeOfCell, varying } from './facts.js';
+import { type Cell, cellIds, type Fact, normalizeCell, normalizeFact, wildcardPart } from './facts.js';
 import { groupBy } from './groups.js';
-import type { CopiesRole, Trust } from './roles/role.js';
+import type { DuplicatesRole, RoleFilter } from './roles/role.js';
 import type { Roles } from './roles/roles.js';
 
-const masked = (cell: Cell): Cell => ({
+const maskIds = (cell: Cell): Cell => ({
   ...cell,
-  parts: cell.parts.map((part) => (part.id === null ? part : varying(part.text))),
+  parts: cell.parts.map((part) => (part.id === null ? part : wildcardPart(part.text))),
 });
 
 /** A key for the content of a fact. It keeps the real ids, and the real times if `keepsTimes`. */
-const contentOf = (fact: Fact, keepsTimes = false): string =>
+const contentKey = (fact: Fact, keepsTimes = false): string =>
   JSON.stringify([
-    shapeOf(fact),
+    normalizeFact(fact),
     fact.cells.map(({ parts }) =>
       parts.flatMap(({ id, kind, text }) => id ?? (kind === 'id' || (kind === 'time' && keepsTimes) ? text : [])),
     ),
@@ -22,7 +22,7 @@ const lastOfEach = (facts: readonly Fact[], keyOf: (fact: Fact) => string) => [
   ...new Map(facts.map((fact) => [keyOf(fact), fact])).values(),
 ];
 
-export interface Merged {
+export interface MergedFacts {
   /** The deduplicated facts. Events are ordered by first occurrence. */
   readonly facts: Fact[];
   /** The reads and logins among `facts`, which change nothing. */
@@ -30,24 +30,26 @@ export interface Merged {
 }
 
 /** Merges the duplicates of rows, events and calls that their roles allow. */
-export function mergeCopies(all: readonly Fact[], roles: Roles, trusts: Trust): Merged {
-  const kinds = groupBy(all, (fact): CopiesRole['kind'] => {
-    const role = roles.ofCopies(fact);
+export function mergeDuplicates(all: readonly Fact[], roles: Roles, trusts: RoleFilter): MergedFacts {
+  const kinds = groupBy(all, (fact): DuplicatesRole['kind'] => {
+    const role = roles.duplicatesRole(fact);
     return role.kind === 'each' || trusts(role) ? role.kind : 'each';
   });
-  const of = (...names: CopiesRole['kind'][]) => names.flatMap((name) => kinds.get(name) ?? []);
+  const withRole = (...names: DuplicatesRole['kind'][]) => names.flatMap((name) => kinds.get(name) ?? []);
   const harmless = lastOfEach(
-    of('read', 'login').map((fact) => ({ ...fact, cells: fact.cells.map(masked) })),
-    (fact) => JSON.stringify([placeKey(fact.entry.place), fact.cells.map(shapeOfCell)]),
+    withRole('read', 'login').map((fact) => ({ ...fact, cells: fact.cells.map(maskIds) })),
+    (fact) => JSON.stringify([placeKey(fact.entry.place), fact.cells.map(normalizeCell)]),
   );
-  const keyed = lastOfEach(of('keyed'), (fact) => JSON.stringify([roles.keysOfCall(fact.entry), shapeOf(fact)]));
+  const keyed = lastOfEach(withRole('keyed'), (fact) =>
+    JSON.stringify([roles.idempotencyKeys(fact.entry), normalizeFact(fact)]),
+  );
   const positions = new Map(all.map(({ entry }, at) => [entry, at]));
   const facts = [
-    ...of('each'),
-    ...mergeEqual(of('once'), roles),
+    ...withRole('each'),
+    ...mergeEqual(withRole('once'), roles),
     ...harmless,
     ...keyed,
-    ...mergeReplacing(of('replacing'), roles),
+    ...mergeReplacing(withRole('replacing'), roles),
   ];
   facts.sort((one, other) => (positions.get(one.entry) ?? 0) - (positions.get(other.entry) ?? 0));
   return { facts, harmless: new Set(harmless) };
@@ -55,15 +57,15 @@ export function mergeCopies(all: readonly Fact[], roles: Roles, trusts: Trust): 
 
 function mergeEqual(facts: readonly Fact[], roles: Roles): Fact[] {
   const hasRole = ({ entry, cells }: Fact, ...kinds: string[]) =>
-    cells.some(({ leaf }) => kinds.includes(roles.ofField(entry, leaf).kind));
+    cells.some(({ leaf }) => kinds.includes(roles.fieldRole(entry, leaf).kind));
   const groups = groupBy(facts, (fact) => {
     // A duplicate row gets a new generated key, so the key is not compared.
-    const isOwnKey = (cell: Cell) =>
-      (cell.leaf.column?.isKey || cell.leaf.column?.sequence) && idsOfCell(cell).length > 0;
-    if (fact.entry.table) return contentOf({ ...fact, cells: fact.cells.filter((cell) => !isOwnKey(cell)) });
+    const isGeneratedKey = (cell: Cell) =>
+      (cell.leaf.column?.isKey || cell.leaf.column?.sequence) && cellIds(cell).length > 0;
+    if (fact.entry.table) return contentKey({ ...fact, cells: fact.cells.filter((cell) => !isGeneratedKey(cell)) });
     // If an event has no id, only its time shows whether it is a new event or a duplicate.
-    const hasId = hasRole(fact, 'message-id', 'row-key') || fact.cells.some((cell) => idsOfCell(cell).length > 0);
-    return contentOf(fact, !hasId && fact.entry.call === null);
+    const hasId = hasRole(fact, 'message-id', 'row-key') || fact.cells.some((cell) => cellIds(cell).length > 0);
+    return contentKey(fact, !hasId && fact.entry.call === null);
   });
   // Two equal events without a message id may be distinct events, so keep their count.
   return [...groups.values()].flatMap(([first, ...copies]) =>
@@ -75,7 +77,10 @@ function mergeReplacing(calls: readonly Fact[], roles: Roles): Fact[] {
   const resources = groupBy(calls, ({ entry }) => `${placeKey(entry.place)} ${entry.call?.path}`);
   return [...resources.values()].flatMap((facts) => {
     const keyOf = (fact: Fact) =>
-      JSON.stringify([shapeOf(fact), roles.keysOfCall(fact.entry).length > 0 ? [] : fact.cells.map(idsOfCell)]);
+      JSON.stringify([
+        normalizeFact(fact),
+        roles.idempotencyKeys(fact.entry).length > 0 ? [] : fact.cells.map(cellIds),
+      ]);
     const distinct = lastOfEach(facts, keyOf);
     const last = facts.at(-1);
     // If an old PUT is repeated after a newer one, it overwrites the newer one.

@@ -1,13 +1,13 @@
 import type { State } from '../state.js';
 import type { Diagnosis, Place } from './difference.js';
 import { type Entry, placeKey, rowEntry } from './entries.js';
-import { type Fact, idsOfCell } from './facts.js';
+import { cellIds, type Fact } from './facts.js';
 import { groupBy } from './groups.js';
 import type { ChangedField, Mismatch } from './mismatches.js';
 import type { Roles } from './roles/roles.js';
 import { scan } from './scan.js';
 
-export interface Evidence {
+export interface DiagnosisInput {
   readonly mismatches: readonly Mismatch[];
   readonly expected: readonly Fact[];
   readonly found: readonly Fact[];
@@ -26,35 +26,43 @@ const MAX_CHANGED = 200;
 
 const placeOf = ({ fact }: Mismatch): string => placeKey(fact.entry.place);
 const isRow = ({ fact }: Mismatch): boolean => fact.entry.table !== null;
-const isOutbox = (place: Place, { roles }: Evidence): boolean => roles.kindOf(place).endsWith('outbox');
-const holdsMessages = (place: Place, evidence: Evidence): boolean =>
+const isOutbox = (place: Place, { roles }: DiagnosisInput): boolean => roles.kindOf(place).endsWith('outbox');
+const holdsMessages = (place: Place, evidence: DiagnosisInput): boolean =>
   isOutbox(place, evidence) || evidence.roles.kindOf(place) === 'inbox';
 
 /** Classifies a difference. Duplicated work is checked first, so that a mere warning cannot hide it. */
-export function diagnose(evidence: Evidence): Diagnosis {
+export function diagnose(evidence: DiagnosisInput): Diagnosis {
   const { mismatches, touched } = evidence;
-  const moves = mismatches
+  const deviations = mismatches
     .filter(({ kind }) => kind === 'changed')
     .slice(0, MAX_CHANGED)
-    .flatMap((each) => movesOf(each, evidence));
-  const has = (way: Move['way'], isSure: boolean) => moves.some((move) => move.way === way && move.isSure === isSure);
+    .flatMap((each) => findDeviations(each, evidence));
+  const has = (direction: ValueDeviation['direction'], isCertain: boolean) =>
+    deviations.some((deviation) => deviation.direction === direction && deviation.isCertain === isCertain);
   const missing = mismatches.filter(({ kind }) => kind === 'missing');
-  const extra = mismatches.filter(({ kind, fact }) => kind === 'extra' && !evidence.roles.isParked(fact.entry, true));
+  const extra = mismatches.filter(
+    ({ kind, fact }) => kind === 'extra' && !evidence.roles.isDeadLettered(fact.entry, true),
+  );
   const events = [...extra, ...mismatches.filter(({ kind }) => kind === 'changed')];
   const phantoms = new Set(events.filter(isPhantomIn(evidence)));
   const [lacking, surplus] = [groupBy(missing, placeOf), groupBy(extra, placeOf)];
   const isTouched = ({ fact }: Mismatch) => touched.some((place) => placeKey(place) === placeKey(fact.entry.place));
   const isSurplus = (each: Mismatch) =>
     (surplus.get(placeOf(each))?.length ?? 0) > (lacking.get(placeOf(each))?.length ?? 0);
-  const copies = extra.filter((each) => each.kind === 'extra' && each.isCopy && !phantoms.has(each) && isSurplus(each));
-  if (has('further', true) || copies.length > 0) return { name: 'doubled' };
+  const duplicates = extra.filter(
+    (each) => each.kind === 'extra' && each.isCopy && !phantoms.has(each) && isSurplus(each),
+  );
+  if (has('further', true) || duplicates.length > 0) return { name: 'doubled' };
 
   if (phantoms.size > 0) return { name: 'half-done', event: 'phantom' };
   if (has('further', false) && missing.length === 0 && !has('short', true)) return { name: 'doubled' };
 
-  const parking = parkingOf(evidence, missing.length > 0 || moves.some(({ way }) => way === 'short'));
+  const parking = findDeadLetterPlace(
+    evidence,
+    missing.length > 0 || deviations.some(({ direction }) => direction === 'short'),
+  );
   if (parking !== undefined) return { name: 'parked', place: parking };
-  if (mismatches.some((each) => isRefusal(each, evidence))) return { name: 'different' };
+  if (mismatches.some((each) => isRejectedStatus(each, evidence))) return { name: 'different' };
 
   const lacksWork =
     missing.some((each) => isRow(each) && !isOutbox(each.fact.entry.place, evidence)) || has('short', true);
@@ -89,19 +97,19 @@ export function diagnose(evidence: Evidence): Diagnosis {
  * Returns a predicate for phantom events. A phantom refers to a missing row, in a field that refers to stored rows in
  * the baseline.
  */
-function isPhantomIn(evidence: Evidence): (mismatch: Mismatch) => boolean {
+function isPhantomIn(evidence: DiagnosisInput): (mismatch: Mismatch) => boolean {
   const { expected, found } = evidence;
   const stored = (facts: readonly Fact[]) =>
     new Set(
       facts.flatMap(({ entry, cells }) =>
-        entry.table === null || evidence.roles.servesMessages(entry.place) ? [] : cells.flatMap(idsOfCell),
+        entry.table === null || evidence.roles.holdsOnlyMessages(entry.place) ? [] : cells.flatMap(cellIds),
       ),
     );
   const [ours, theirs] = [stored(expected), stored(found)];
   const pointers = new Set(
     expected.flatMap(({ entry, cells }) =>
       cells
-        .filter((cell) => idsOfCell(cell).some((id) => ours.has(id)))
+        .filter((cell) => cellIds(cell).some((id) => ours.has(id)))
         .map(({ leaf }) => `${placeKey(entry.place)} ${leaf.field}`),
     ),
   );
@@ -110,8 +118,8 @@ function isPhantomIn(evidence: Evidence): (mismatch: Mismatch) => boolean {
     cells.some(
       (cell) =>
         pointers.has(`${placeKey(entry.place)} ${cell.leaf.field}`) &&
-        idsOfCell(cell).length > 0 &&
-        !idsOfCell(cell).some((id) => theirs.has(id)),
+        cellIds(cell).length > 0 &&
+        !cellIds(cell).some((id) => theirs.has(id)),
     );
 }
 
@@ -119,7 +127,7 @@ function isPhantomIn(evidence: Evidence): (mismatch: Mismatch) => boolean {
  * Finds the place where the service dead-lettered a message. A stored message also counts as a dead letter if its work
  * is missing.
  */
-function parkingOf({ mismatches, entries, roles }: Evidence, lacksWork: boolean): Place | undefined {
+function findDeadLetterPlace({ mismatches, entries, roles }: DiagnosisInput, lacksWork: boolean): Place | undefined {
   const waiting = new Set(
     mismatches.flatMap(({ kind, fact }) => (kind === 'missing' ? [] : JSON.stringify(fact.entry.item))),
   );
@@ -129,19 +137,21 @@ function parkingOf({ mismatches, entries, roles }: Evidence, lacksWork: boolean)
   const isParked = (entry: Entry) => {
     if (hasAnswered && roles.kindOf(entry.place) === 'outbox') return false;
     const isWaiting = waiting.has(JSON.stringify(entry.item));
-    return (lacksWork || (isWaiting && (isNamed(entry) || entry.table !== null))) && roles.isParked(entry, isWaiting);
+    return (
+      (lacksWork || (isWaiting && (isNamed(entry) || entry.table !== null))) && roles.isDeadLettered(entry, isWaiting)
+    );
   };
   return entries.find(isParked)?.place;
 }
 
 /** Whether the service turned a transient error into a different final status, such as "rejected". */
-function isRefusal(mismatch: Mismatch, evidence: Evidence): boolean {
+function isRejectedStatus(mismatch: Mismatch, evidence: DiagnosisInput): boolean {
   const { entry } = mismatch.fact;
   const areWords = ({ expected, found }: ChangedField) =>
     [expected, found].every((cell) => /^[\p{L}_. -]{2,40}$/u.test(cell?.leaf.text ?? ''));
   if (mismatch.kind === 'changed' && entry.place.kind === 'topic') return mismatch.changes.some(areWords);
   if (mismatch.kind !== 'changed' || entry.table === null || holdsMessages(entry.place, evidence)) return false;
-  const old = rowIn(evidence.before, mismatch.expected.entry);
+  const old = findRow(evidence.before, mismatch.expected.entry);
   return mismatch.changes.some(
     ({ expected, found, path }) =>
       areWords({ expected, found, path }) &&
@@ -156,38 +166,38 @@ function isRefusal(mismatch: Mismatch, evidence: Evidence): boolean {
  * Whether a value changed more (`further`) or less (`short`) than in the baseline. `isCertain` is set if the row
  * existed before the input.
  */
-interface Move {
-  readonly way: 'further' | 'short';
-  readonly isSure: boolean;
+interface ValueDeviation {
+  readonly direction: 'further' | 'short';
+  readonly isCertain: boolean;
 }
 
-function movesOf(mismatch: Mismatch, evidence: Evidence): Move[] {
+function findDeviations(mismatch: Mismatch, evidence: DiagnosisInput): ValueDeviation[] {
   const { before, after, roles } = evidence;
   if (mismatch.kind !== 'changed' || mismatch.fact.entry.table === null) return [];
   if (isOutbox(mismatch.fact.entry.place, evidence)) return [];
-  const [old, next] = [rowIn(before, mismatch.expected.entry), rowIn(after, mismatch.expected.entry)];
+  const [old, next] = [findRow(before, mismatch.expected.entry), findRow(after, mismatch.expected.entry)];
   return mismatch.changes.flatMap((change) => {
     const textIn = (entry: Entry | undefined) => entry?.leaves.find(({ path }) => path === change.path)?.text;
     const { found } = change;
     const isUnfinished = found && found.leaf.type !== 'number' && roles.isUnfinished(mismatch.fact.entry, found.leaf);
-    const way = isUnfinished ? 'short' : wayOf(change, textIn(old), textIn(next));
-    return way === null ? [] : [{ way, isSure: old !== undefined }];
+    const direction = isUnfinished ? 'short' : deviationDirection(change, textIn(old), textIn(next));
+    return direction === null ? [] : [{ direction, isCertain: old !== undefined }];
   });
 }
 
-function wayOf(
+function deviationDirection(
   { expected, found, path }: ChangedField,
   old: string | null | undefined,
   next: string | null | undefined,
-): Move['way'] | null {
+): ValueDeviation['direction'] | null {
   if (expected === undefined) return path.includes('[') ? 'further' : null;
   const [ours, theirs] = [expected.leaf.text, found?.leaf.text ?? null];
   if (theirs === null || theirs === old) return 'short';
-  if (ours === null || idsOfCell(expected).length > 0 || expected.leaf.column?.references) return null;
-  const start = old === undefined || old === null ? 0 : sizeOf(old);
+  if (ours === null || cellIds(expected).length > 0 || expected.leaf.column?.references) return null;
+  const start = old === undefined || old === null ? 0 : numericValue(old);
   // Later inputs may move the value the other way, so take the direction from the change made by the faulted input.
-  const step = (typeof next === 'string' && sizeOf(next) - start) || sizeOf(ours) - start;
-  const error = (sizeOf(theirs) - sizeOf(ours)) * step;
+  const step = (typeof next === 'string' && numericValue(next) - start) || numericValue(ours) - start;
+  const error = (numericValue(theirs) - numericValue(ours)) * step;
   if (error > 0 || error < 0) return error > 0 ? 'further' : 'short';
   // Handle strings and arrays that grow by appending.
   const [grown, full] = [theirs.replace(/\}$/, ''), ours.replace(/\}$/, '')];
@@ -196,7 +206,7 @@ function wayOf(
 }
 
 /** The value of a number, or the instant of a time; NaN for anything else. */
-function sizeOf(text: string): number {
+function numericValue(text: string): number {
   const [token, ...rest] = scan(text);
   if (token?.kind === 'time' && rest.length === 0) return token.instant;
   return text === '' ? Number.NaN : Number(text.replace(/^(-?)\$/, '$1').replaceAll(',', ''));
@@ -205,7 +215,7 @@ function sizeOf(text: string): number {
 /**
  * Finds the same row in another checkpoint of the same run. If the table has no primary key, the first column is used.
  */
-function rowIn(state: State, entry: Entry): Entry | undefined {
+function findRow(state: State, entry: Entry): Entry | undefined {
   const table = state.tables.find(({ name }) => name === entry.place.name);
   if (table === undefined) return undefined;
   const keys = table.columns.flatMap(({ isKey }, index) => (isKey ? [index] : []));

@@ -67,7 +67,7 @@ export interface Question {
 }
 
 /** A place or field that the checker normalizes or ignores based on evidence. `field` is null for the whole place. */
-export interface SetAside {
+export interface IgnoredItem {
   readonly place: Place;
   readonly field: string | null;
   /**

@@ -1,7 +1,7 @@
 import { compareStrings } from '../../common/base/compare.js';
 import type { LogRecord } from '../../common/model/record.js';
 import type { Call, Column, Table } from '../state.js';
-import { isBinary, readBytes } from './binary.js';
+import { decodeBytes, isBinary } from './binary.js';
 import { withSnapshotAsInsert } from './change-event.js';
 import type { Item, Place } from './difference.js';
 
@@ -39,7 +39,7 @@ export const placeKey = ({ kind, name }: Place): string => `${kind} ${name}`;
 export const fieldKey = ({ place }: Entry, { field }: Leaf): string => `${placeKey(place)} ${field}`;
 
 /** Splits a name in any style, such as `lastErrorAt`, `last_error_at` or `X-Last-Error`, into lowercase words. */
-export function wordsOf(name: string): string[] {
+export function splitName(name: string): string[] {
   return name
     .replace(/([\p{Ll}\d])(\p{Lu})/gu, '$1 $2')
     .replace(/(\p{Lu})(\p{Lu}\p{Ll}{2})/gu, '$1 $2')
@@ -86,10 +86,10 @@ export function rowEntry(table: Table, row: Row): Entry {
 
 export function recordEntry(record: LogRecord): Entry {
   const leaves: Leaf[] = [];
-  addValue(leaves, root('key'), withNumbers(record.key));
+  addValue(leaves, root('key'), decodeJavaInteger(record.key));
   addValue(leaves, root('value'), record.value);
   const headers = record.headers.toSorted(([one], [other]) => compareStrings(one, other));
-  for (const [name, value] of headers) addValue(leaves, child(root('headers'), name), withNumbers(value));
+  for (const [name, value] of headers) addValue(leaves, child(root('headers'), name), decodeJavaInteger(value));
   const item: Item = [
     ['key', record.key],
     ['value', record.value],
@@ -105,7 +105,7 @@ export function recordEntry(record: LogRecord): Entry {
 }
 
 /** Reads a small number as Java's `LongSerializer` and `IntegerSerializer` write it. */
-function withNumbers(text: string | null): string | null {
+function decodeJavaInteger(text: string | null): string | null {
   if (text === null || (text.length !== 4 && text.length !== 8) || !text.startsWith('\0\0')) return text;
   const bytes = Buffer.from(text);
   return bytes.length === text.length ? String(Number.parseInt(bytes.toString('hex'), 16)) : text;
@@ -131,14 +131,14 @@ export function callEntry(call: Call, isKey: (name: string) => boolean): Entry {
   return { place: { kind: 'stub', name: call.stub }, item, leaves, table: null, call };
 }
 
-export function leavesOfText(name: string, text: string | null): Leaf[] {
+export function flattenText(name: string, text: string | null): Leaf[] {
   const leaves: Leaf[] = [];
   addText(leaves, root(name), text, 0);
   return leaves;
 }
 
 /** Like `flattenText`, but the text may also encode binary data. */
-export function leavesOfValue(name: string, text: string | null): Leaf[] {
+export function flattenValue(name: string, text: string | null): Leaf[] {
   const leaves: Leaf[] = [];
   addValue(leaves, root(name), text);
   return leaves;
@@ -161,7 +161,7 @@ function addValue(leaves: Leaf[], at: Position, text: string | null): void {
 }
 
 function addBytes(leaves: Leaf[], at: Position, bytes: Buffer, depth: number, isContent = false): void {
-  const read = readBytes(bytes, depth, isContent);
+  const read = decodeBytes(bytes, depth, isContent);
   if (read.kind === 'text') addText(leaves, at, read.text, depth);
   else if (read.kind !== 'message') leaves.push(leafAt(at, read.text, read.kind === 'time' ? 'time' : 'text'));
   for (const { name, value } of read.kind === 'message' ? read.fields : []) {
@@ -204,7 +204,7 @@ function addJson(leaves: Leaf[], at: Position, value: unknown, depth: number): v
     leaves.push(leafAt(at, value === null ? null : String(value), 'word'));
     return;
   }
-  const time = Array.isArray(value) ? timeOfArray(value) : timeOfObject(value);
+  const time = Array.isArray(value) ? parseTimeArray(value) : parseTimeObject(value);
   const members = Object.entries(value);
   if (time !== null) leaves.push(leafAt(at, time, 'time'));
   else if (members.length === 0) leaves.push(leafAt(at, JSON.stringify(value), 'word'));
@@ -216,11 +216,11 @@ function addJson(leaves: Leaf[], at: Position, value: unknown, depth: number): v
   }
 }
 
-const numberOf = (value: unknown): number =>
+const parseMarkedNumber = (value: unknown): number =>
   typeof value === 'string' ? Number(value.replace(NUMBER, '')) : Number.NaN;
 
 /** Parses Jackson's format, `[2026, 10, 3, 9, 0, 5, 120000000]`, in which trailing zeros are omitted. */
-function timeOfArray(array: readonly unknown[]): string | null {
+function parseTimeArray(array: readonly unknown[]): string | null {
   const ranges = [
     [1970, 2200],
     [1, 12],
@@ -231,10 +231,10 @@ function timeOfArray(array: readonly unknown[]): string | null {
     [0, 999_999_999],
   ] as const;
   if (array.length < 3 || array.length === 4 || array.length > ranges.length) return null;
-  const numbers = array.map(numberOf);
-  const fits = ranges.every(([least, most], index) => {
-    const number = numbers[index] ?? least;
-    return Number.isInteger(number) && number >= least && number <= most;
+  const numbers = array.map(parseMarkedNumber);
+  const fits = ranges.every(([min, max], index) => {
+    const number = numbers[index] ?? min;
+    return Number.isInteger(number) && number >= min && number <= max;
   });
   if (!fits) return null;
   const [year = 0, month = 1, day = 1, hour = 0, minute = 0, second = 0, nanos = 0] = numbers;
@@ -242,9 +242,9 @@ function timeOfArray(array: readonly unknown[]): string | null {
 }
 
 /** Parses a Protobuf `Timestamp`, or a Java `Instant` serialized as a bean. */
-function timeOfObject(object: object): string | null {
+function parseTimeObject(object: object): string | null {
   const { seconds, epochSecond, nanos, nano, ...others } = object as Record<string, unknown>;
-  const whole = numberOf(seconds ?? epochSecond);
+  const whole = parseMarkedNumber(seconds ?? epochSecond);
   if (!(whole >= 1e9 && whole < 1e10) || Object.keys(others).length > 0) return null;
-  return new Date(whole * 1000 + ((numberOf(nanos ?? nano) / 1e6) % 1000 || 0)).toISOString();
+  return new Date(whole * 1000 + ((parseMarkedNumber(nanos ?? nano) / 1e6) % 1000 || 0)).toISOString();
 }

@@ -30,16 +30,16 @@ export interface Fact {
 const MARK = '\u0000';
 
 export const literal = (text: string): Part => ({ kind: 'text', text, shape: text, id: null });
-export const renamed = (kind: 'id' | 'sequence' | 'offset', text: string, id: string): Part => ({
+export const idPart = (kind: 'id' | 'sequence' | 'offset', text: string, id: string): Part => ({
   kind,
   text,
   shape: `${MARK}id`,
   id,
 });
-export const varying = (text: string): Part => ({ kind: 'varies', text, shape: `${MARK}any`, id: null });
+export const wildcardPart = (text: string): Part => ({ kind: 'varies', text, shape: `${MARK}any`, id: null });
 export const anyTime = (text: string): Part => ({ kind: 'time', text, shape: `${MARK}time`, id: null });
 
-export const shapeOfCell = ({ parts }: Pick<Cell, 'parts'>): string => parts.map(({ shape }) => shape).join('');
-export const shapeOf = ({ entry, cells }: Fact): string =>
-  `${placeKey(entry.place)}\n${cells.map((cell) => `${cell.leaf.path}${MARK}=${shapeOfCell(cell)}`).join('\n')}`;
-export const idsOfCell = ({ parts }: Pick<Cell, 'parts'>): string[] => parts.flatMap(({ id }) => id ?? []);
+export const normalizeCell = ({ parts }: Pick<Cell, 'parts'>): string => parts.map(({ shape }) => shape).join('');
+export const normalizeFact = ({ entry, cells }: Fact): string =>
+  `${placeKey(entry.place)}\n${cells.map((cell) => `${cell.leaf.path}${MARK}=${normalizeCell(cell)}`).join('\n')}`;
+export const cellIds = ({ parts }: Pick<Cell, 'parts'>): string[] => parts.flatMap(({ id }) => id ?? []);

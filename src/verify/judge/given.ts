@@ -1,12 +1,12 @@
 import type { Input } from '../service-file/service.js';
-import { type Leaf, leavesOfText, leavesOfValue, wordsOf } from './entries.js';
-import { epochOf, scan } from './scan.js';
+import { flattenText, flattenValue, type Leaf, splitName } from './entries.js';
+import { parseEpoch, scan } from './scan.js';
 import type { Seed } from './seed.js';
 
 export const DAY = 86_400_000;
 
 /** One record, request or command of the input. */
-export interface Message {
+export interface InputMessage {
   /** The leaves of the record's value or the request's body. */
   readonly content: readonly Leaf[];
   /** The key, the path and the headers. */
@@ -16,38 +16,38 @@ export interface Message {
 }
 
 /** Whether the value is too common to reveal its origin. Values such as 0, 1 and true are often equal by chance. */
-export const isBlank = (text: string | null): boolean =>
+export const isTrivialValue = (text: string | null): boolean =>
   text === null || /^(?:[01]|0\.0+|[tf]|true|false|\{\}|\[\]|)$/.test(text);
 
 /**
  * Returns an input's payload and envelope. For a command, only the arguments and variables in the service file are
  * known.
  */
-function textsOf(input: Input): [content: string | null, envelope: (readonly [string, string | null])[]] {
+function extractTexts(input: Input): [content: string | null, envelope: (readonly [string, string | null])[]] {
   if (input.kind === 'send') return [input.value, [['key', input.key], ...input.headers]];
   if (input.kind === 'http') return [input.body, [['', input.path], ...Object.entries(input.headers)]];
   const words = input.run.replace(/\$\{[^}]*\}/g, ' ').match(/[\p{L}\d][\p{L}\d_.:@-]*/gu) ?? [];
   return [JSON.stringify(words.slice(1)), Object.entries(input.env)];
 }
 
-function messagesOf(input: readonly Input[]): Message[] {
+function parseInputs(input: readonly Input[]): InputMessage[] {
   const texts = input.map((each) => JSON.stringify(each));
   return input.map((each, index) => {
-    const [content, envelope] = textsOf(each);
+    const [content, envelope] = extractTexts(each);
     return {
-      content: leavesOfValue('', content),
-      envelope: envelope.flatMap(([name, text]) => leavesOfValue(name, text)),
+      content: flattenValue('', content),
+      envelope: envelope.flatMap(([name, text]) => flattenValue(name, text)),
       isRepeat: texts.indexOf(texts[index] ?? '') < index,
     };
   });
 }
 
 /** Drops trailing fractional zeros, so that `30.00` in a column equals `30` in the input. */
-const plain = (text: string): string => (/^-?\d+\.\d+$/.test(text) ? text.replace(/\.?0+$/, '') : text);
+const trimFractionZeros = (text: string): string => (/^-?\d+\.\d+$/.test(text) ? text.replace(/\.?0+$/, '') : text);
 
 /** The values that the service did not generate, because they come from the input, stub responses or seed rows. */
-export class Given {
-  readonly messages: readonly Message[];
+export class KnownValues {
+  readonly messages: readonly InputMessage[];
   private readonly routes: ReadonlySet<string>;
   private readonly input = new Set<string>();
   private readonly inputByName = new Set<string>();
@@ -57,21 +57,21 @@ export class Given {
   private readonly seconds = new Set([0]);
 
   constructor(input: readonly Input[], answers: readonly string[], seed: Seed, now: number) {
-    this.messages = messagesOf(input);
+    this.messages = parseInputs(input);
     this.routes = new Set(
       input.flatMap((each) => (each.kind === 'run' ? [] : each.kind === 'send' ? each.topic : each.path)),
     );
     const leaves = this.messages.flatMap(({ content, envelope }) => [...content, ...envelope]);
-    const answered = answers.flatMap((answer) => leavesOfText('', answer));
+    const answered = answers.flatMap((answer) => flattenText('', answer));
     for (const { text } of answered) this.answers.add(text);
     for (const { name, text } of [...leaves, ...answered]) {
       if (text === null) continue;
-      this.inputByName.add(`${wordsOf(name).join('')} ${plain(text)}`);
-      this.input.add(plain(text));
+      this.inputByName.add(`${splitName(name).join('')} ${trimFractionZeros(text)}`);
+      this.input.add(trimFractionZeros(text));
       for (const word of text.split(/[\s/?&=]+/)) this.input.add(word);
       for (const token of scan(text)) {
         if (token.kind === 'id') this.input.add(token.id);
-        const instant = token.kind === 'time' ? token.instant : token.kind === 'digits' ? epochOf(token.text) : null;
+        const instant = token.kind === 'time' ? token.instant : token.kind === 'digits' ? parseEpoch(token.text) : null;
         if (instant !== null && !Number.isNaN(instant)) this.instants.add(instant);
       }
     }
@@ -94,7 +94,7 @@ export class Given {
   }
 
   isInput(text: string): boolean {
-    return this.input.has(plain(text));
+    return this.input.has(trimFractionZeros(text));
   }
 
   /** Whether the text is the topic or path of an input. A path may be prefixed with its HTTP method. */
@@ -103,22 +103,22 @@ export class Given {
   }
 
   /** Whether the value occurs in a stub response. `isInput` is also true for such a value. */
-  isAnswer(text: string): boolean {
+  isStubResponse(text: string): boolean {
     return this.answers.has(text);
   }
 
   /** Whether the input has the value in a field with this name, in any naming style. */
   isInputAs(name: string, text: string): boolean {
-    return this.inputByName.has(`${wordsOf(name).join('')} ${plain(text)}`);
+    return this.inputByName.has(`${splitName(name).join('')} ${trimFractionZeros(text)}`);
   }
 
   /** Whether the value comes from the input. For a trivial value such as 0 or 1, the field name must match too. */
   isFromInput({ name, text }: Leaf): boolean {
-    return text !== null && (isBlank(text) ? this.isInputAs(name, text) : this.isInput(text));
+    return text !== null && (isTrivialValue(text) ? this.isInputAs(name, text) : this.isInput(text));
   }
 
   /** Whether the time is a whole number of minutes away from a known time or from midnight. */
-  hasSecondOf(instant: number): boolean {
+  isMinuteAligned(instant: number): boolean {
     return this.seconds.has(instant % 60_000);
   }
 

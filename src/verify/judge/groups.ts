@@ -10,7 +10,7 @@ export function groupBy<K, V>(values: Iterable<V>, keyOf: (value: V) => K): Map<
   return groups;
 }
 
-export function isSameBag(one: readonly (string | number)[], other: readonly (string | number)[]): boolean {
+export function isSameMultiset(one: readonly (string | number)[], other: readonly (string | number)[]): boolean {
   if (one.length !== other.length) return false;
   const sorted = other.toSorted();
   return one.toSorted().every((value, index) => value === sorted[index]);

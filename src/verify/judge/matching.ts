@@ -1,11 +1,11 @@
-import { type Fact, idsOfCell, shapeOf } from './facts.js';
-import { addTo, groupBy, isSameBag } from './groups.js';
+import { cellIds, type Fact, normalizeFact } from './facts.js';
+import { addTo, groupBy, isSameMultiset } from './groups.js';
 
 interface Node {
   readonly fact: Fact;
   readonly ids: readonly string[];
   /** Two nodes have the same color at index n if their neighborhoods match up to n hops along shared ids. */
-  readonly colours: number[];
+  readonly colors: number[];
   /** The number of ids in the fact other than its primary key. Records and calls count one more. */
   readonly dependence: number;
   partner: Node | null;
@@ -36,15 +36,15 @@ const MAX_TRIES = 64;
  * leaves only itself unpaired.
  */
 export function match(expected: readonly Fact[], found: readonly Fact[]): Matching {
-  const graphs = [graphOf(expected), graphOf(found)] as const;
-  const depth = colour(graphs);
+  const graphs = [buildGraph(expected), buildGraph(found)] as const;
+  const depth = refineColors(graphs);
   const matcher = new Matcher(graphs, depth);
   for (let level = depth; level >= 0; level--) matcher.pairAt(level);
   const [left, right] = graphs;
   const unpaired = ({ nodes }: Graph) => nodes.filter(({ partner }) => partner === null).map(({ fact }) => fact);
   // If colors cannot distinguish some facts, an unlucky choice of the first pair must not count as a difference.
-  const isAlike = isSameBag(
-    ...(graphs.map(({ nodes }) => nodes.map(({ colours }) => colours[depth] ?? 0)) as [number[], number[]]),
+  const isAlike = isSameMultiset(
+    ...(graphs.map(({ nodes }) => nodes.map(({ colors }) => colors[depth] ?? 0)) as [number[], number[]]),
   );
   return {
     pairs: left.nodes.flatMap(({ fact, partner }) => (partner === null ? [] : [[fact, partner.fact] as const])),
@@ -54,16 +54,16 @@ export function match(expected: readonly Fact[], found: readonly Fact[]): Matchi
   };
 }
 
-function graphOf(facts: readonly Fact[]): Graph {
+function buildGraph(facts: readonly Fact[]): Graph {
   const nodes = facts
     .toSorted((one, other) => other.copies - one.copies)
     .map(
       (fact): Node => ({
         fact,
-        ids: fact.cells.flatMap(idsOfCell),
-        colours: [],
+        ids: fact.cells.flatMap(cellIds),
+        colors: [],
         dependence:
-          fact.cells.filter(({ leaf }) => !leaf.column?.isKey).flatMap(idsOfCell).length +
+          fact.cells.filter(({ leaf }) => !leaf.column?.isKey).flatMap(cellIds).length +
           Number(fact.entry.table === null),
         partner: null,
       }),
@@ -74,9 +74,9 @@ function graphOf(facts: readonly Fact[]): Graph {
 }
 
 /** Runs color refinement on the graphs, and returns the index of the last color. */
-function colour(graphs: readonly Graph[]): number {
+function refineColors(graphs: readonly Graph[]): number {
   const palette = new Map<string, number>();
-  const numberOf = (text: string): number => {
+  const colorFor = (text: string): number => {
     if (!palette.has(text)) palette.set(text, palette.size);
     return palette.get(text) ?? 0;
   };
@@ -84,26 +84,26 @@ function colour(graphs: readonly Graph[]): number {
     palette.clear();
     for (const graph of graphs) {
       const textOf = textsOf(graph);
-      for (const node of graph.nodes) node.colours.push(numberOf(textOf(node)));
+      for (const node of graph.nodes) node.colors.push(colorFor(textOf(node)));
     }
-    return new Set(graphs.flatMap(({ nodes }) => nodes.map(({ colours }) => colours.at(-1)))).size;
+    return new Set(graphs.flatMap(({ nodes }) => nodes.map(({ colors }) => colors.at(-1)))).size;
   };
-  let count = paint(() => (node) => shapeOf(node.fact));
+  let count = paint(() => (node) => normalizeFact(node.fact));
   let rounds = 0;
   for (let previous = 0; count > previous && rounds < MAX_ROUNDS; rounds++) {
     previous = count;
     count = paint(({ nodes }) => {
       const uses = new Map<string, string[]>();
-      for (const { ids, colours } of nodes)
-        for (const [index, id] of ids.entries()) addTo(uses, id, `${colours.at(-1)}.${index}`);
-      const ofId = new Map([...uses].map(([id, each]) => [id, numberOf(`id ${each.sort()}`)]));
-      return ({ ids, colours }) => `${colours.at(-1)} ${ids.map((id) => ofId.get(id))}`;
+      for (const { ids, colors } of nodes)
+        for (const [index, id] of ids.entries()) addTo(uses, id, `${colors.at(-1)}.${index}`);
+      const ofId = new Map([...uses].map(([id, each]) => [id, colorFor(`id ${each.sort()}`)]));
+      return ({ ids, colors }) => `${colors.at(-1)} ${ids.map((id) => ofId.get(id))}`;
     });
   }
   // Two events with swapped ids look correct locally, but they merge two connected components into one.
   paint((graph) => {
     const sizes = componentSizes(graph);
-    return (node) => `${node.colours.at(-1)} ${sizes.get(node)}`;
+    return (node) => `${node.colors.at(-1)} ${sizes.get(node)}`;
   });
   return rounds + 1;
 }
@@ -152,22 +152,23 @@ class Matcher {
    * new id.
    */
   private pairAmong(left: readonly Node[], right: readonly Node[], level: number, follow: (() => void) | null): void {
-    const classesOf = (nodes: readonly Node[]) =>
+    const groupByColor = (nodes: readonly Node[]) =>
       groupBy(
         nodes.filter(({ partner }) => partner === null),
-        ({ colours }) => colours[level],
+        ({ colors }) => colors[level],
       );
-    const theirs = classesOf(right);
+    const theirs = groupByColor(right);
     if (theirs.size === 0) return;
-    const rivals = (nodes: readonly Node[]) => nodes.length + (theirs.get(nodes[0]?.colours[level])?.length ?? 0);
+    const candidateCount = (nodes: readonly Node[]) =>
+      nodes.length + (theirs.get(nodes[0]?.colors[level])?.length ?? 0);
     // Pair parent rows first, because child rows often have too little data to be distinguished on their own.
-    const weight = (nodes: readonly Node[]) => (level === 0 ? (nodes[0]?.dependence ?? 0) : 0);
-    const classes = [...classesOf(left).values()].sort(
-      (one, other) => weight(one) - weight(other) || rivals(one) - rivals(other),
+    const severity = (nodes: readonly Node[]) => (level === 0 ? (nodes[0]?.dependence ?? 0) : 0);
+    const classes = [...groupByColor(left).values()].sort(
+      (one, other) => severity(one) - severity(other) || candidateCount(one) - candidateCount(other),
     );
     for (const nodes of classes) {
-      const candidates = theirs.get(nodes[0]?.colours[level]) ?? [];
-      const isSure = follow !== null || rivals(nodes) === 2;
+      const candidates = theirs.get(nodes[0]?.colors[level]) ?? [];
+      const isSure = follow !== null || candidateCount(nodes) === 2;
       let first = 0;
       if (level === 0 && follow !== null && nodes.length * candidates.length <= MAX_TRIES)
         this.pairClosest(nodes, candidates, follow);
@@ -175,7 +176,8 @@ class Matcher {
         if (node.partner !== null || !(isSure || node.ids.every((id) => this.forward.has(id)))) continue;
         while (candidates[first]?.partner) first++;
         const other =
-          this.nearby(node, level) ?? candidates.slice(first, first + MAX_TRIES).find((each) => this.fits(node, each));
+          this.findByMappedId(node, level) ??
+          candidates.slice(first, first + MAX_TRIES).find((each) => this.canPair(node, each));
         if (other === undefined) continue;
         this.pair(node, other);
         follow?.();
@@ -186,7 +188,7 @@ class Matcher {
   /** Pairs the facts whose neighbors differ least. */
   private pairClosest(nodes: readonly Node[], candidates: readonly Node[], follow: () => void): void {
     const around = ({ ids }: Node, { byId }: Graph) =>
-      ids.flatMap((id) => (byId.get(id) ?? []).slice(0, MAX_TRIES).map(({ colours }) => colours[0] ?? 0));
+      ids.flatMap((id) => (byId.get(id) ?? []).slice(0, MAX_TRIES).map(({ colors }) => colors[0] ?? 0));
     const pairs = nodes.flatMap((node) =>
       candidates.map((other) => {
         const counts = new Map<number, number>();
@@ -196,23 +198,23 @@ class Matcher {
       }),
     );
     for (const { node, other } of pairs.sort((one, another) => one.distance - another.distance)) {
-      if (node.partner !== null || !this.fits(node, other)) continue;
+      if (node.partner !== null || !this.canPair(node, other)) continue;
       this.pair(node, other);
       follow();
     }
   }
 
-  private nearby(node: Node, level: number): Node | undefined {
+  private findByMappedId(node: Node, level: number): Node | undefined {
     for (const id of node.ids) {
       const others = this.graphs[1].byId.get(this.forward.get(id) ?? '') ?? [];
       if (others.length > MAX_TRIES) continue;
-      const other = others.find((each) => each.colours[level] === node.colours[level] && this.fits(node, each));
+      const other = others.find((each) => each.colors[level] === node.colors[level] && this.canPair(node, each));
       if (other !== undefined) return other;
     }
     return undefined;
   }
 
-  private fits(node: Node, other: Node): boolean {
+  private canPair(node: Node, other: Node): boolean {
     if (other.partner !== null) return false;
     const [there, back] = [new Map<string, string>(), new Map<string, string>()];
     return node.ids.every((id, index) => {

@@ -1,6 +1,6 @@
 import type { Difference, Item } from './difference.js';
 import { placeKey } from './entries.js';
-import { type Cell, type Fact, idsOfCell, shapeOf, shapeOfCell } from './facts.js';
+import { type Cell, cellIds, type Fact, normalizeCell, normalizeFact } from './facts.js';
 import { groupBy } from './groups.js';
 import type { Matching } from './matching.js';
 
@@ -25,31 +25,31 @@ export type Mismatch =
 const MAX_TRIES = 50;
 
 /** Converts unpaired facts to mismatches. Changed items are recognized first by primary key, then by similarity. */
-export function mismatchesOf({ pairs, missing, extra, renames }: Matching, expected: readonly Fact[]): Mismatch[] {
+export function findMismatches({ pairs, missing, extra, renames }: Matching, expected: readonly Fact[]): Mismatch[] {
   const mismatches: Mismatch[] = pairs.flatMap(([ours, theirs]) =>
     Array.from({ length: ours.copies - theirs.copies }, () => ({ kind: 'missing', fact: ours }) as const),
   );
   if (missing.length === 0 && extra.length === 0) return mismatches;
   const taken = new Set(renames.values());
   const isSameCell = (ours: Cell, theirs: Cell): boolean => {
-    const ids = idsOfCell(theirs);
+    const ids = cellIds(theirs);
     const isRenamed = (id: string, index: number) =>
       renames.has(id) ? renames.get(id) === ids[index] : !taken.has(ids[index] ?? '');
-    return shapeOfCell(ours) === shapeOfCell(theirs) && idsOfCell(ours).every(isRenamed);
+    return normalizeCell(ours) === normalizeCell(theirs) && cellIds(ours).every(isRenamed);
   };
   const unpaired = new Set(extra);
-  const byKey = groupBy(unpaired, (fact) => keyOf(fact, (id) => (taken.has(id) ? id : undefined)));
+  const byKey = groupBy(unpaired, (fact) => primaryKey(fact, (id) => (taken.has(id) ? id : undefined)));
   const byPlace = groupBy(unpaired, ({ entry }) => placeKey(entry.place));
   const pairUp = (ours: Fact, theirs: Fact | undefined): boolean => {
     if (theirs === undefined || !unpaired.delete(theirs)) return false;
-    const changes = changesOf(ours, theirs, isSameCell);
+    const changes = findChangedFields(ours, theirs, isSameCell);
     // If all cells look equal, the facts differ in which ids they share with other facts, so report the cells with ids.
-    const all = changes.length > 0 ? changes : changesOf(ours, theirs, (cell) => idsOfCell(cell).length === 0);
+    const all = changes.length > 0 ? changes : findChangedFields(ours, theirs, (cell) => cellIds(cell).length === 0);
     mismatches.push({ kind: 'changed', fact: theirs, expected: ours, changes: all });
     return true;
   };
   const keyless = missing.filter((ours) => {
-    const key = keyOf(ours, (id) => renames.get(id));
+    const key = primaryKey(ours, (id) => renames.get(id));
     return key === null || !pairUp(ours, byKey.get(key)?.pop());
   });
   for (const ours of keyless) {
@@ -58,14 +58,14 @@ export function mismatchesOf({ pairs, missing, extra, renames }: Matching, expec
     const [best] = candidates
       .slice(-MAX_TRIES)
       .filter((theirs) => unpaired.has(theirs))
-      .map((theirs) => ({ theirs, changes: changesOf(ours, theirs, isSameCell) }))
+      .map((theirs) => ({ theirs, changes: findChangedFields(ours, theirs, isSameCell) }))
       .filter(({ changes }) => changes.length <= Math.max(1, ours.entry.leaves.length / 2) && !changes.some(isOtherKey))
       .sort((one, other) => one.changes.length - other.changes.length);
     if (!pairUp(ours, best?.theirs))
       for (let copy = 0; copy < ours.copies; copy++) mismatches.push({ kind: 'missing', fact: ours });
   }
-  const shapes = new Set(expected.map(shapeOf));
-  for (const fact of unpaired) mismatches.push({ kind: 'extra', fact, isCopy: shapes.has(shapeOf(fact)) });
+  const shapes = new Set(expected.map(normalizeFact));
+  for (const fact of unpaired) mismatches.push({ kind: 'extra', fact, isCopy: shapes.has(normalizeFact(fact)) });
   return mismatches;
 }
 
@@ -73,14 +73,18 @@ export function mismatchesOf({ pairs, missing, extra, renames }: Matching, expec
  * If an extra event is a duplicate that differs in a field that `isField` accepts, returns it as a change to that
  * field.
  */
-export function asChangedCopy(mismatch: Mismatch, found: readonly Fact[], isField: (cell: Cell) => boolean): Mismatch {
+export function asChangedDuplicate(
+  mismatch: Mismatch,
+  found: readonly Fact[],
+  isField: (cell: Cell) => boolean,
+): Mismatch {
   const { fact } = mismatch;
   if (mismatch.kind !== 'extra' || fact.entry.table !== null) return mismatch;
   const isSame = (one: Cell, other: Cell) => one.leaf.text === other.leaf.text;
   const [closest] = found
     .filter((other) => other !== fact && placeKey(other.entry.place) === placeKey(fact.entry.place))
     .slice(-MAX_TRIES)
-    .map((expected) => ({ expected, changes: changesOf(expected, fact, isSame) }))
+    .map((expected) => ({ expected, changes: findChangedFields(expected, fact, isSame) }))
     .sort((one, other) => one.changes.length - other.changes.length);
   const changes = closest?.changes.filter(({ expected, found: cell }) =>
     [expected, cell].some((each) => each && isField(each)),
@@ -92,30 +96,30 @@ const isOtherKey = ({ expected, found }: ChangedField): boolean =>
   Boolean(expected?.leaf.column?.isKey) &&
   expected !== undefined &&
   found !== undefined &&
-  shapeOfCell(expected) !== shapeOfCell(found);
+  normalizeCell(expected) !== normalizeCell(found);
 
 /** Returns null if the fact has no primary key, or if the key contains an id with no known counterpart. */
-function keyOf({ entry, cells }: Fact, rename: (id: string) => string | undefined): string | null {
+function primaryKey({ entry, cells }: Fact, rename: (id: string) => string | undefined): string | null {
   const keys = cells.filter(({ leaf }) => leaf.column?.isKey);
-  const ids = keys.flatMap(idsOfCell).map(rename);
+  const ids = keys.flatMap(cellIds).map(rename);
   if (keys.length === 0 || ids.includes(undefined)) return null;
-  return JSON.stringify([entry.place.name, keys.map(shapeOfCell), ids]);
+  return JSON.stringify([entry.place.name, keys.map(normalizeCell), ids]);
 }
 
-function changesOf(ours: Fact, theirs: Fact, isSame: (ours: Cell, theirs: Cell) => boolean): ChangedField[] {
+function findChangedFields(ours: Fact, theirs: Fact, isSame: (ours: Cell, theirs: Cell) => boolean): ChangedField[] {
   const [left, right] = [groupBy(ours.cells, ({ leaf }) => leaf.path), groupBy(theirs.cells, ({ leaf }) => leaf.path)];
   return [...new Set([...left.keys(), ...right.keys()])].flatMap((path) => {
-    const [olds, news] = [left.get(path) ?? [], right.get(path) ?? []];
-    return Array.from({ length: Math.max(olds.length, news.length) }, (_, index) => ({
+    const [expectedCells, foundCells] = [left.get(path) ?? [], right.get(path) ?? []];
+    return Array.from({ length: Math.max(expectedCells.length, foundCells.length) }, (_, index) => ({
       path,
-      expected: olds[index],
-      found: news[index],
+      expected: expectedCells[index],
+      found: foundCells[index],
     })).filter(({ expected, found }) => expected === undefined || found === undefined || !isSame(expected, found));
   });
 }
 
 /** Maps each id of the expected state to its text in the found state. Order 1 of one run may be order 2 of the other. */
-export function counterpartsOf({ pairs }: Matching): Map<string, string> {
+export function mapIdsToFound({ pairs }: Matching): Map<string, string> {
   const idsOf = ({ cells }: Fact) => cells.flatMap(({ parts }) => parts.filter(({ id }) => id !== null));
   return new Map(
     pairs.toReversed().flatMap(([ours, theirs]) => {
@@ -131,7 +135,7 @@ export function counterpartsOf({ pairs }: Matching): Map<string, string> {
   );
 }
 
-export function differenceOf(
+export function toDifference(
   mismatch: Mismatch,
   count: Difference['count'],
   counterparts: ReadonlyMap<string, string>,
@@ -144,14 +148,14 @@ export function differenceOf(
     found: found?.leaf.text ?? null,
     expected: expected?.parts.map(({ id, text }) => counterparts.get(id ?? '') ?? text).join('') ?? null,
   }));
-  return { place, kind: 'changed', item: identityOf(mismatch.fact, mismatch.changes), fields, count };
+  return { place, kind: 'changed', item: identifyingFields(mismatch.fact, mismatch.changes), fields, count };
 }
 
-function identityOf({ cells }: Fact, changes: readonly ChangedField[]): Item {
+function identifyingFields({ cells }: Fact, changes: readonly ChangedField[]): Item {
   const same = cells.filter((cell) => cell.leaf.text !== null && !changes.some(({ found }) => found === cell));
   const choices = [
     cells.filter(({ leaf }) => leaf.column?.isKey),
-    same.filter((cell) => ['request', 'key'].includes(cell.leaf.field) || idsOfCell(cell).length > 0).slice(0, 2),
+    same.filter((cell) => ['request', 'key'].includes(cell.leaf.field) || cellIds(cell).length > 0).slice(0, 2),
     same.slice(0, 1),
   ];
   return (choices.find(({ length }) => length > 0) ?? []).map(({ leaf }) => [leaf.path, leaf.text]);

@@ -1,5 +1,5 @@
 import type { Difference } from './difference.js';
-import { type Fact, shapeOf } from './facts.js';
+import { type Fact, normalizeFact } from './facts.js';
 import { groupBy } from './groups.js';
 import type { Matching } from './matching.js';
 
@@ -7,20 +7,22 @@ import type { Matching } from './matching.js';
  * Finds the keys whose events arrived in a different order. Kafka guarantees no order across keys or for records
  * without a key. `expected` and `found` list each event at its first delivery.
  */
-export function reorderingsOf(expected: readonly Fact[], found: readonly Fact[], { pairs }: Matching): Difference[] {
+export function findReorderings(expected: readonly Fact[], found: readonly Fact[], { pairs }: Matching): Difference[] {
   const partners = new Map(pairs);
   const positions = new Map(found.map((fact, at) => [fact, at]));
   const positionOf = (fact: Fact) => positions.get(partners.get(fact) ?? fact) ?? -1;
   const keyOf = ({ entry }: Fact) => (entry.place.kind === 'topic' ? (entry.item[0]?.[1] ?? null) : null);
   const keyed = expected.filter((fact) => keyOf(fact) !== null && partners.has(fact));
   return [...groupBy(keyed, (fact) => `${fact.entry.place.name} ${keyOf(fact)}`).values()].flatMap(
-    (due): Difference[] => {
+    (expectedOrder): Difference[] => {
       // Events that differ only in generated ids may have been paired either way, so compare their normalized content.
-      const came = due.toSorted((one, other) => positionOf(one) - positionOf(other));
-      const at = came.findIndex((fact, index) => shapeOf(fact) !== shapeOf(due[index] ?? fact));
-      const [early, late] = [came[at], due[at]].map((fact) => fact && partners.get(fact)?.entry);
+      const actualOrder = expectedOrder.toSorted((one, other) => positionOf(one) - positionOf(other));
+      const at = actualOrder.findIndex(
+        (fact, index) => normalizeFact(fact) !== normalizeFact(expectedOrder[index] ?? fact),
+      );
+      const [early, late] = [actualOrder[at], expectedOrder[at]].map((fact) => fact && partners.get(fact)?.entry);
       if (!early || !late) return [];
-      const count = { found: due.length, expected: due.length };
+      const count = { found: expectedOrder.length, expected: expectedOrder.length };
       return [{ place: early.place, kind: 'early', item: early.item, before: late.item, count }];
     },
   );

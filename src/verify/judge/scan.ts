@@ -11,7 +11,7 @@ const WEEKDAY = '(?:(?:Mon|Tue|Wed|Thu|Fri|Sat|Sun)[a-z]{0,6},? )?';
 const CLOCK = String.raw`\d\d?:\d\d(?::\d\d(?:[.,]\d{1,9})?)?(?:\s[AP]M)?`;
 /** Includes the suffixes of Java and Go: `[Europe/Moscow]` and ` MSK m=+0.01`. */
 const ZONE = String.raw`(?:Z| ?[+-]\d\d(?::?\d\d)?(?!\d))?(?:\[[\w/+-]{1,40}\]| (?:UTC|GMT|MSK|[A-Z]{1,3}T)\b(?:[+-]\d{4})?)?(?: m=[+-][\d.]+)?`;
-const alone = (pattern: string) => `(?<![A-Za-z\\d])(?:${pattern})(?![A-Za-z\\d])`;
+const wholeWord = (pattern: string) => `(?<![A-Za-z\\d])(?:${pattern})(?![A-Za-z\\d])`;
 
 const FORMS = {
   uuid: '[\\da-fA-F]{8}(?:-[\\da-fA-F]{4}){3}-[\\da-fA-F]{12}',
@@ -20,10 +20,10 @@ const FORMS = {
   spelt: String.raw`\b${WEEKDAY}(?:\d\d? ${MONTH} \d{4}|${MONTH} {1,2}\d\d?,? \d{4}),? ${CLOCK}${ZONE}|\b${WEEKDAY}${MONTH} {1,2}\d\d? ${CLOCK}${ZONE} \d{4}`,
   compact: String.raw`(?<![\da-fA-F])20\d\d[01]\d[0-3]\d[T_-][0-2]\d[0-5]\d[0-5]\d(?![\da-fA-F])`,
   clock: String.raw`(?<![\d:])\d\d:\d\d:\d\d(?:\.\d{1,9})?(?![\d:])`,
-  hex: alone('(?:0x)?(?=\\d*[a-fA-F])[\\da-fA-F]{16,}'),
+  hex: wholeWord('(?:0x)?(?=\\d*[a-fA-F])[\\da-fA-F]{16,}'),
   // A ULID in either case, a cuid or a KSUID. Ids in other formats are recognized because they differ between the
   // baseline runs.
-  token: alone(
+  token: wholeWord(
     '0[\\dA-HJKMNP-TV-Z]{25}|0[\\da-hjkmnp-tv-z]{25}|c(?=[a-z]*\\d)[a-z\\d]{24}|[1-4](?=\\d*[A-Za-z])[A-Za-z\\d]{26}',
   ),
   digits: String.raw`\d+(?:\.\d+(?:[eE]\+?\d+)?)?`,
@@ -31,7 +31,7 @@ const FORMS = {
 const NAMES = Object.keys(FORMS) as (keyof typeof FORMS)[];
 const PATTERN = new RegExp(NAMES.map((name) => `(${FORMS[name]})`).join('|'), 'g');
 
-export const spellingOf = (id: string): string => id.replaceAll('-', '').toLowerCase();
+export const normalizeId = (id: string): string => id.replaceAll('-', '').toLowerCase();
 
 /** Splits a string into ids, times, numbers and other text, based only on format. */
 export function scan(text: string): Token[] {
@@ -40,30 +40,30 @@ export function scan(text: string): Token[] {
   PATTERN.lastIndex = 0;
   for (let match = PATTERN.exec(text); match !== null; match = PATTERN.exec(text)) {
     if (match.index > end) tokens.push({ kind: 'text', text: text.slice(end, match.index) });
-    tokens.push(tokenOf(NAMES[match.indexOf(match[0], 1) - 1], match[0]));
+    tokens.push(toToken(NAMES[match.indexOf(match[0], 1) - 1], match[0]));
     end = match.index + match[0].length;
   }
   if (end < text.length) tokens.push({ kind: 'text', text: text.slice(end) });
   return tokens;
 }
 
-function tokenOf(form: keyof typeof FORMS | undefined, text: string): Token {
+function toToken(form: keyof typeof FORMS | undefined, text: string): Token {
   if (form === 'digits') return { kind: 'digits', text };
   if (form === 'uuid' || form === 'hex' || form === 'token') {
-    return { kind: 'id', text, id: spellingOf(text) };
+    return { kind: 'id', text, id: normalizeId(text) };
   }
   if (form === 'clock') return { kind: 'time', text, instant: Number.NaN, isDate: false };
-  const [date, clock] = form === 'compact' ? splitCompact(text) : [dateOf(form, text), clockOf(text)];
+  const [date, clock] = form === 'compact' ? splitCompact(text) : [parseDate(form, text), parseTimeOfDay(text)];
   const time = clock?.time ?? 0;
   return { kind: 'time', text, instant: date + time - (clock?.offset ?? 0), isDate: time === 0 };
 }
 
 function splitCompact(text: string): [number, { time: number; offset: number } | null] {
   const iso = text.replace(/(....)(..)(..).(..)(..)(..)/, '$1-$2-$3 $4:$5:$6');
-  return [dateOf('iso', iso), clockOf(iso)];
+  return [parseDate('iso', iso), parseTimeOfDay(iso)];
 }
 
-function dateOf(form: string | undefined, text: string): number {
+function parseDate(form: string | undefined, text: string): number {
   const [first = 0, second = 0, third = 0] = (text.match(/\d+/g) ?? []).map(Number);
   if (form === 'iso') return Date.UTC(first, second - 1, third);
   if (form === 'local') {
@@ -74,7 +74,7 @@ function dateOf(form: string | undefined, text: string): number {
   return Date.UTC(Number(/ (\d{4})\b/.exec(text)?.[1]), month, first);
 }
 
-function clockOf(text: string): { time: number; offset: number } | null {
+function parseTimeOfDay(text: string): { time: number; offset: number } | null {
   const match = /(\d\d?):(\d\d)(?::(\d\d)(?:[.,](\d+))?)?(?:\s([AP])M)?(?: ?([+-])(\d\d):?(\d\d)?)?/.exec(text);
   if (match === null) return null;
   const [, hour, minute, second = 0, fraction = '', half, sign, zoneHour = 0, zoneMinute = 0] = match;
@@ -89,7 +89,7 @@ function clockOf(text: string): { time: number; offset: number } | null {
  * Interprets a number as Unix time in seconds, milliseconds, microseconds or nanoseconds. Returns milliseconds, or null
  * if no unit gives a plausible date.
  */
-export function epochOf(digits: string): number | null {
+export function parseEpoch(digits: string): number | null {
   const number = Number(digits);
   const unit = [1e-3, 1, 1e3, 1e6].find((each) => number / each >= 1e12 && number / each < 4e12);
   return unit === undefined ? null : Math.floor(number / unit);

@@ -1,14 +1,14 @@
 import type { State, Table } from '../state.js';
 import { callEntry, type Entry, type Row, recordEntry, rowEntry } from './entries.js';
-import { isKeyOfCall } from './roles/libraries.js';
+import { mayBeIdempotencyKey } from './roles/libraries.js';
 
 /** How a table differs from the seed. `removed` maps each serialized row to its count. */
 interface Delta {
   readonly added: readonly Row[];
-  readonly gone: ReadonlyMap<string, number>;
+  readonly removed: ReadonlyMap<string, number>;
 }
 
-const textOf = (row: Row): string => JSON.stringify(row);
+const serializeRow = (row: Row): string => JSON.stringify(row);
 const isSameRow = (one: Row, other: Row | undefined): boolean =>
   one.length === other?.length && one.every((value, index) => value === other[index]);
 
@@ -24,7 +24,7 @@ export class Seed {
       let rows = table.rows;
       for (const other of others) {
         const theirs = other.tables.find(({ name }) => name === table.name)?.rows ?? [];
-        const varying = new Set(subtract(theirs, rows).added);
+        const varying = new Set(diffRows(theirs, rows).added);
         rows = rows.filter((row) => !varying.has(row));
       }
       this.tables.set(table.name, { ...table, rows });
@@ -47,27 +47,31 @@ export class Seed {
   entries(state: State, others: readonly State[], isWanted: (table: Table) => boolean): Entry[] {
     const rows = state.tables.filter(isWanted).flatMap((table) => {
       const own = this.delta(table);
-      const goneElsewhere = new Map<string, number>();
+      const removedElsewhere = new Map<string, number>();
       for (const other of others) {
         const theirs = other.tables.find(({ name }) => name === table.name) ?? { ...table, rows: [] };
-        for (const [text, count] of this.delta(theirs).gone) {
-          goneElsewhere.set(text, Math.max(count, goneElsewhere.get(text) ?? 0));
+        for (const [text, count] of this.delta(theirs).removed) {
+          removedElsewhere.set(text, Math.max(count, removedElsewhere.get(text) ?? 0));
         }
       }
-      const kept = [...goneElsewhere].flatMap(([text, count]) =>
-        Array.from({ length: count - (own.gone.get(text) ?? 0) }, (): Row => JSON.parse(text)),
+      const kept = [...removedElsewhere].flatMap(([text, count]) =>
+        Array.from({ length: count - (own.removed.get(text) ?? 0) }, (): Row => JSON.parse(text)),
       );
       return [...kept, ...own.added].map((row) => rowEntry(table, row));
     });
-    return [...rows, ...state.records.map(recordEntry), ...state.calls.map((call) => callEntry(call, isKeyOfCall))];
+    return [
+      ...rows,
+      ...state.records.map(recordEntry),
+      ...state.calls.map((call) => callEntry(call, mayBeIdempotencyKey)),
+    ];
   }
 
   /** The seed rows that `state` has changed or deleted. */
-  gone(state: State, isWanted: (table: Table) => boolean): Entry[] {
+  removed(state: State, isWanted: (table: Table) => boolean): Entry[] {
     return state.tables
       .filter(isWanted)
       .flatMap((table) =>
-        [...this.delta(table).gone].flatMap(([text, count]) =>
+        [...this.delta(table).removed].flatMap(([text, count]) =>
           Array.from({ length: count }, () => rowEntry(table, JSON.parse(text))),
         ),
       );
@@ -76,7 +80,7 @@ export class Seed {
   private delta(table: Table): Delta {
     let delta = this.deltas.get(table);
     if (delta === undefined) {
-      delta = subtract(this.tables.get(table.name)?.rows ?? [], table.rows);
+      delta = diffRows(this.tables.get(table.name)?.rows ?? [], table.rows);
       this.deltas.set(table, delta);
     }
     return delta;
@@ -84,9 +88,9 @@ export class Seed {
 }
 
 /** The difference between two lists of rows. They are usually in the same order, so one pass matches most rows. */
-export function subtract(old: readonly Row[], rows: readonly Row[]): Delta {
-  const gone = new Map<string, number>();
-  const lose = (row: Row) => gone.set(textOf(row), (gone.get(textOf(row)) ?? 0) + 1);
+export function diffRows(old: readonly Row[], rows: readonly Row[]): Delta {
+  const removed = new Map<string, number>();
+  const markRemoved = (row: Row) => removed.set(serializeRow(row), (removed.get(serializeRow(row)) ?? 0) + 1);
   const unmatched: Row[] = [];
   let next = 0;
   for (const row of rows) {
@@ -94,17 +98,17 @@ export function subtract(old: readonly Row[], rows: readonly Row[]): Delta {
     while (skipped < 8 && !isSameRow(row, old[next + skipped])) skipped++;
     if (skipped === 8) unmatched.push(row);
     else {
-      if (skipped > 0) old.slice(next, next + skipped).forEach(lose);
+      if (skipped > 0) old.slice(next, next + skipped).forEach(markRemoved);
       next += skipped + 1;
     }
   }
-  old.slice(next).forEach(lose);
+  old.slice(next).forEach(markRemoved);
   const added = unmatched.filter((row) => {
-    const text = textOf(row);
-    const count = gone.get(text) ?? 0;
-    if (count > 1) gone.set(text, count - 1);
-    else gone.delete(text);
+    const text = serializeRow(row);
+    const count = removed.get(text) ?? 0;
+    if (count > 1) removed.set(text, count - 1);
+    else removed.delete(text);
     return count === 0;
   });
-  return { added, gone };
+  return { added, removed };
 }

@@ -15,19 +15,19 @@ export interface TimedParts {
 interface Distance {
   readonly part: Part;
   readonly instant: number;
-  readonly least: number;
-  readonly most: number;
+  readonly min: number;
+  readonly max: number;
 }
 
 /** A service may round a time, and a server's clock may differ a little from ours. */
-const SLACK = 1500;
+const TOLERANCE = 1500;
 const UNITS = [86_400_000, 3_600_000, 60_000];
 
-function distanceOf(part: Part, instant: number, { from, to }: Period): Distance {
+function distanceFromRun(part: Part, instant: number, { from, to }: Period): Distance {
   // A round time may be the start of the minute, hour or day in which the run began.
   const unit = UNITS.find((each) => instant % each === 0);
-  const earliest = unit === undefined ? from - SLACK : from - (from % unit);
-  return { part, instant, least: instant - to - (unit === undefined ? SLACK : 0), most: instant - earliest };
+  const earliest = unit === undefined ? from - TOLERANCE : from - (from % unit);
+  return { part, instant, min: instant - to - (unit === undefined ? TOLERANCE : 0), max: instant - earliest };
 }
 
 /** Returns a function that labels time parts, so that matching times in a field get the same `shape`. */
@@ -35,12 +35,12 @@ export function matchTimes(all: Iterable<TimedParts>): (part: Part) => Part {
   const byField = new Map<string, Distance[]>();
   for (const { field, parts, period } of all)
     for (const part of parts)
-      if (part.instant !== undefined) addTo(byField, field, distanceOf(part, part.instant, period));
-  const labels = new Map([...byField.values()].flatMap(labelsOf));
+      if (part.instant !== undefined) addTo(byField, field, distanceFromRun(part, part.instant, period));
+  const labels = new Map([...byField.values()].flatMap(labelMatchingTimes));
   return (part) => (labels.has(part) ? { ...part, shape: `${part.shape} ${labels.get(part)}` } : part);
 }
 
-function labelsOf(distances: Distance[]): [Part, number][] {
+function labelMatchingTimes(distances: Distance[]): [Part, number][] {
   /**
    * Union-find parents. Each group of overlapping distances points to an earlier group with an equal time, or to
    * itself.
@@ -54,10 +54,10 @@ function labelsOf(distances: Distance[]): [Part, number][] {
   const byInstant = new Map<number, number>();
   let reach = Number.NEGATIVE_INFINITY;
   const groups = distances
-    .sort((one, other) => one.least - other.least)
-    .map(({ part, instant, least, most }) => {
-      if (least > reach) joined.push(joined.length);
-      reach = Math.max(reach, most);
+    .sort((one, other) => one.min - other.min)
+    .map(({ part, instant, min, max }) => {
+      if (min > reach) joined.push(joined.length);
+      reach = Math.max(reach, max);
       const group = joined.length - 1;
       const roots = [rootOf(group), rootOf(byInstant.get(instant) ?? group)];
       joined[Math.max(...roots)] = Math.min(...roots);

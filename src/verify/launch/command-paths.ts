@@ -14,7 +14,7 @@ const bare = /[^\s"'`;&|()<>=,]+/g;
  * Returns the possible working directories of the service's commands, and the files that they mention. Any word that is
  * an existing path counts, so forms such as `cd api` or `make -C api` need no special handling.
  */
-export function pathsOfCommands(service: Service): { folders: string[]; files: string[] } {
+export function findCommandPaths(service: Service): { folders: string[]; files: string[] } {
   const { folder, setup, processes, helpers, input } = service;
   const steps = [...setup, ...input].filter((step) => step.kind === 'run');
   const lookup = (name: string) => {
@@ -24,18 +24,18 @@ export function pathsOfCommands(service: Service): { folders: string[]; files: s
   const [folders, files] = [new Set([folder]), new Set<string>()];
   for (const { run, cwd, env } of [...steps, ...processes, ...helpers]) {
     const start = resolve(folder, fillTemplate(cwd, lookup));
-    const bases = new Set([kindOf(start) === 'folder' ? start : folder]);
+    const bases = new Set([pathKind(start) === 'folder' ? start : folder]);
     // Split into words before filling in templates, because a substituted value always stays one word.
     for (const word of [...(run.match(bare) ?? []), ...(run.match(quoted) ?? [])]) {
       for (const path of [...bases].map((base) => resolve(base, fillWord(word, lookup)))) {
-        if (kindOf(path) === 'folder' && path !== '/') bases.add(path);
-        if (kindOf(path) === 'file') files.add(path);
+        if (pathKind(path) === 'folder' && path !== '/') bases.add(path);
+        if (pathKind(path) === 'file') files.add(path);
       }
     }
     // Only files count here, because a variable such as HOME names a directory that the service does not work in.
     for (const value of Object.values({ ...service.env, ...env })) {
       const paths = [...bases].map((base) => resolve(base, fillTemplate(value, lookup)));
-      for (const path of paths) if (kindOf(path) === 'file') files.add(path);
+      for (const path of paths) if (pathKind(path) === 'file') files.add(path);
     }
     for (const base of bases) folders.add(base);
   }
@@ -47,7 +47,7 @@ function fillWord(word: string, lookup: (name: string) => string): string {
   return word.replace(/\$\{([^}]*)\}/g, (_, name: string) => lookup(name));
 }
 
-function kindOf(path: string): 'folder' | 'file' | null {
+function pathKind(path: string): 'folder' | 'file' | null {
   try {
     return statSync(path).isDirectory() ? 'folder' : 'file';
   } catch {

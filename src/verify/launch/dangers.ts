@@ -2,11 +2,11 @@ import { type Dirent, existsSync, readdirSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, join } from 'node:path';
 import type { Service } from '../service-file/service.js';
-import { pathsOfCommands } from './command-paths.js';
+import { findCommandPaths } from './command-paths.js';
 import { isListenedOn } from './ports.js';
 
 /** Something that could make the service connect to the user's real data. */
-export type Danger =
+export type DataRisk =
   /** A library such as dotenv may take addresses from this file. The path is absolute. */
   | { readonly kind: 'env-file'; readonly path: string }
   /** This folder was too large to search completely for env files. */
@@ -24,29 +24,29 @@ const foreignFolder = /^(?:node_modules|vendor|site-packages|__pycache__|\.git|\
 const foreignMark = /^(?:pyvenv\.cfg|CACHEDIR\.TAG)$/;
 
 /** Looks for env files and for listeners on the default ports, without reading those files or opening connections. */
-export async function findDangers(
+export async function findDataRisks(
   service: Service,
   ports: Readonly<Record<'postgres' | 'kafka', number>> = { postgres: 5432, kafka: 9092 },
-  mostFolders = 20_000,
-): Promise<Danger[]> {
-  const { folders, files } = pathsOfCommands(service);
+  maxFolders = 20_000,
+): Promise<DataRisk[]> {
+  const { folders, files } = findCommandPaths(service);
   // dotenv for Python searches upwards from the source file, and a program may change to any folder below.
   const above = [...folders, ...files.map((file) => dirname(file))].flatMap(upToProjectRoot);
-  const below = folders.map((path) => ({ path, ...foldersBelow(path, mostFolders) }));
+  const below = folders.map((path) => ({ path, ...foldersBelow(path, maxFolders) }));
   const searched = new Set([...above, ...below.flatMap(({ found }) => found)]);
-  const dangers = [...searched].flatMap(envFilesIn).map((path): Danger => ({ kind: 'env-file', path }));
-  for (const { path, isComplete } of below) if (!isComplete) dangers.push({ kind: 'too-large', path });
+  const risks = [...searched].flatMap(envFilesIn).map((path): DataRisk => ({ kind: 'env-file', path }));
+  for (const { path, isComplete } of below) if (!isComplete) risks.push({ kind: 'too-large', path });
   for (const server of ['postgres', 'kafka'] as const) {
-    if (await isListenedOn(ports[server])) dangers.push({ kind: 'listener', server, port: ports[server] });
+    if (await isListenedOn(ports[server])) risks.push({ kind: 'listener', server, port: ports[server] });
   }
-  return dangers;
+  return risks;
 }
 
 /** Lists folders breadth-first. A symbolic link is listed, but the search does not descend into it. */
-function foldersBelow(root: string, most: number): { found: string[]; isComplete: boolean } {
+function foldersBelow(root: string, limit: number): { found: string[]; isComplete: boolean } {
   const [queue, found] = [[root], [] as string[]];
   for (const folder of queue) {
-    if (found.length >= most) return { found, isComplete: false };
+    if (found.length >= limit) return { found, isComplete: false };
     const entries = entriesIn(folder);
     if (folder !== root && entries.some(({ name }) => foreignMark.test(name))) continue;
     found.push(folder);

@@ -22,7 +22,7 @@ const inheritedNames = new RegExp(
 );
 
 /** Matches a URL with credentials, for example in GOPROXY. */
-const hasLogin = /:\/\/[^/\s]*@/;
+const urlWithCredentials = /:\/\/[^/\s]*@/;
 
 /** Maps each variable to the template that supplies its value. */
 const addressVariables = {
@@ -40,21 +40,21 @@ const addressVariables = {
  * Builds a command's complete environment. `overrides` come from the service file, and `temporary` is a folder that we
  * delete afterwards.
  */
-export function environmentOf(
+export function buildEnvironment(
   user: NodeJS.ProcessEnv,
-  own: Readonly<Record<string, string>>,
+  overrides: Readonly<Record<string, string>>,
   lookup: Lookup,
   temporary: string,
 ): Record<string, string> {
   const env: Record<string, string> = {};
   for (const [name, value] of Object.entries(user)) {
-    if (value !== undefined && inheritedNames.test(name) && !hasLogin.test(value)) env[name] = value;
+    if (value !== undefined && inheritedNames.test(name) && !urlWithCredentials.test(value)) env[name] = value;
   }
   for (const [name, template] of Object.entries(addressVariables)) {
     const value = lookup(template);
     if (value !== undefined) env[name] = value;
   }
-  const before = (name: string, options: string) => ({ [name]: `${options} ${own[name] ?? ''}`.trimEnd() });
+  const before = (name: string, options: string) => ({ [name]: `${options} ${overrides[name] ?? ''}`.trimEnd() });
   const quote = temporary.includes('"') ? "'" : '"';
   return {
     ...env,
@@ -64,7 +64,7 @@ export function environmentOf(
     PYTHONUNBUFFERED: '1',
     // A build daemon would be shared by the service instances, and killed along with one of them.
     MSBUILDDISABLENODEREUSE: '1',
-    ...own,
+    ...overrides,
     ...before('GRADLE_OPTS', '-Dorg.gradle.daemon=false'),
     // The JVM ignores TMPDIR, and leaves its performance counter files in /tmp when killed.
     ...before('JAVA_TOOL_OPTIONS', `-Djava.io.tmpdir=${quote}${temporary}${quote} -XX:+PerfDisableSharedMem`),

@@ -2,9 +2,9 @@ import { join } from 'node:path';
 import { Bug } from '../../common/base/assert.js';
 import type { Service } from '../service-file/service.js';
 import type { Addresses } from './addresses.js';
-import { PortPool, type PortRange, quietRange } from './ports.js';
+import { nonEphemeralRange, PortPool, type PortRange } from './ports.js';
 import { openRunFolder } from './run-folder.js';
-import { type CopyListener, ServiceCopy } from './service-copy.js';
+import { type InstanceListener, ServiceInstance } from './service-copy.js';
 
 /** Creates service instances. No process or file is left behind after {@link close}, or if this process dies. */
 export interface Launcher {
@@ -12,7 +12,7 @@ export interface Launcher {
    * Allocates ports and writes the files for an instance, but does not start it.
    * @throws CannotVerify
    */
-  prepare(service: Service, addresses: Addresses, listener: CopyListener): Promise<ServiceCopy>;
+  prepare(service: Service, addresses: Addresses, listener: InstanceListener): Promise<ServiceInstance>;
   close(): Promise<void>;
 }
 
@@ -25,31 +25,37 @@ export interface LauncherOptions {
 
 /** @throws CannotVerify if the temporary folder cannot be created. */
 export async function openLauncher({
-  ports = quietRange(),
+  ports = nonEphemeralRange(),
   env = process.env,
 }: LauncherOptions = {}): Promise<Launcher> {
-  const { folder: runFolder, keeper } = openRunFolder();
+  const { folder: runFolder, reaper } = openRunFolder();
   const pool = new PortPool(ports);
-  const copies = new Set<ServiceCopy>();
+  const instances = new Set<ServiceInstance>();
   let count = 0;
   let closed: Promise<void> | null = null;
   return {
     async prepare(service, addresses, listener) {
       if (closed) throw new Bug('the launcher is closed');
       const folder = join(runFolder, String(++count));
-      const onClosed = () => void copies.delete(copy);
-      const copy: ServiceCopy = new ServiceCopy(service, listener, { folder, keeper, pool, userEnv: env, onClosed });
-      copies.add(copy);
+      const onClosed = () => void instances.delete(instance);
+      const instance: ServiceInstance = new ServiceInstance(service, listener, {
+        folder,
+        reaper,
+        pool,
+        userEnv: env,
+        onClosed,
+      });
+      instances.add(instance);
       try {
-        await copy.prepare(addresses);
+        await instance.prepare(addresses);
       } catch (error) {
-        await copy.close();
+        await instance.close();
         throw error;
       }
-      return copy;
+      return instance;
     },
     close() {
-      closed ??= Promise.all([...copies].map((copy) => copy.close())).then(() => keeper.close());
+      closed ??= Promise.all([...instances].map((instance) => instance.close())).then(() => reaper.close());
       return closed;
     },
   };

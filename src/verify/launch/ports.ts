@@ -48,7 +48,7 @@ export async function requireFree(port: number): Promise<void> {
 }
 
 /** Returns a port range that the OS does not assign to outgoing connections or to listeners on port 0. */
-export function quietRange(systemRange = readSystemRange()): PortRange {
+export function nonEphemeralRange(systemRange = readSystemRange()): PortRange {
   const usual = { first: 12_000, last: 19_999 };
   const size = ({ first, last }: PortRange) => last - first + 1;
   const candidates = [

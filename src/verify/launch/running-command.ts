@@ -1,7 +1,7 @@
 import { type ChildProcessByStdio, spawn } from 'node:child_process';
 import type { Writable } from 'node:stream';
-import type { Keeper } from '../../common/processes/keeper.js';
-import { markVariable, ProcessTree, rootOf } from '../../common/processes/process-tree.js';
+import type { ProcessReaper } from '../../common/processes/keeper.js';
+import { identifyTree, markVariable, ProcessTree } from '../../common/processes/process-tree.js';
 
 export interface ShellCommand {
   readonly command: string;
@@ -10,7 +10,7 @@ export interface ShellCommand {
   /** The path to which stdout and stderr are redirected. */
   readonly output: string;
   /** The prefix that runs the shell in a namespace. Empty without isolation. */
-  readonly entry: readonly string[];
+  readonly commandPrefix: readonly string[];
 }
 
 /** Delays the command until a line arrives on stdin. We send it once the process reaper has registered the process. */
@@ -25,25 +25,29 @@ export class RunningCommand {
   /** Resolves when all processes are gone: to `exit 1` or `SIGSEGV`, or to null after {@link kill} or {@link stop}. */
   readonly ended: Promise<string | null>;
   readonly #tree: ProcessTree | null = null;
-  readonly #keeper: Keeper;
+  readonly #reaper: ProcessReaper;
   #state: 'running' | 'stopping' | 'ending' = 'running';
   #status: string | null = null;
   #onEnded: (status: string | null) => void = () => {};
 
-  constructor({ command, cwd, env, output, entry }: ShellCommand, keeper: Keeper) {
-    this.#keeper = keeper;
+  constructor({ command, cwd, env, output, commandPrefix }: ShellCommand, reaper: ProcessReaper) {
+    this.#reaper = reaper;
     this.ended = new Promise((resolve) => {
       this.#onEnded = resolve;
     });
-    const mark = keeper.newMark();
+    const mark = reaper.newMark();
     const onError = (error: NodeJS.ErrnoException) => this.#onExit(error.code ?? error.message);
     let child: ChildProcessByStdio<Writable, null, null>;
     try {
-      child = spawn('/bin/sh', ['-c', gate, 'sh', output, ...entry, '/bin/sh', '-c', inFolder, 'sh', command, cwd], {
-        env: { ...env, [markVariable]: mark },
-        stdio: ['pipe', 'ignore', 'ignore'],
-        detached: true,
-      });
+      child = spawn(
+        '/bin/sh',
+        ['-c', gate, 'sh', output, ...commandPrefix, '/bin/sh', '-c', inFolder, 'sh', command, cwd],
+        {
+          env: { ...env, [markVariable]: mark },
+          stdio: ['pipe', 'ignore', 'ignore'],
+          detached: true,
+        },
+      );
     } catch (error) {
       // Node throws some errors, such as E2BIG for a huge variable, and emits the others.
       onError(error as Error);
@@ -53,8 +57,8 @@ export class RunningCommand {
     child.on('exit', (code, signal) => this.#onExit(signal ?? `exit ${code}`));
     if (child.pid === undefined) return;
     child.stdin.on('error', () => {});
-    this.#tree = new ProcessTree(rootOf(child.pid, mark));
-    keeper.keep(this.#tree, () => child.stdin.end('\n'));
+    this.#tree = new ProcessTree(identifyTree(child.pid, mark));
+    reaper.register(this.#tree, () => child.stdin.end('\n'));
   }
 
   signal(signal: 'SIGSTOP' | 'SIGCONT'): void {
@@ -98,7 +102,7 @@ export class RunningCommand {
     this.#state = 'ending';
     if (this.#tree) {
       await this.#tree.kill();
-      this.#keeper.forget(this.#tree);
+      this.#reaper.unregister(this.#tree);
     }
     this.#onEnded(this.#status);
     return this.ended;

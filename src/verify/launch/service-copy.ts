@@ -2,30 +2,30 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import type { Socket } from 'node:net';
 import { dirname, join, resolve } from 'node:path';
 import { Bug, present } from '../../common/base/assert.js';
-import { type Keeper, removeFolder } from '../../common/processes/keeper.js';
+import { type ProcessReaper, removeFolder } from '../../common/processes/keeper.js';
 import { CannotVerify } from '../result.js';
 import type { Command, Service } from '../service-file/service.js';
 import { asTemplate, canFill, fillCommand, fillTemplate, type Lookup } from '../service-file/template.js';
 import { type Addresses, addressValues, valueFor } from './addresses.js';
-import { environmentOf } from './environment.js';
+import { buildEnvironment } from './environment.js';
 import { Namespace } from './isolation/namespace.js';
 import { CannotIsolate } from './isolation/programs.js';
-import { routesOf } from './isolation/routes.js';
+import { planRoutes } from './isolation/routes.js';
 import { connectToLoopback } from './loopback.js';
 import { type PortPool, type ReservedPort, requireFree } from './ports.js';
 import { RunningCommand } from './running-command.js';
 import { ServiceLog } from './service-log.js';
 
-export interface CopyListener {
+export interface InstanceListener {
   /** Called when a process exited on its own and its children are gone. `status` is like `exit 1` or `SIGSEGV`. */
   onExit(process: string, status: string): void;
 }
 
 /** The resources that the launcher provides to each instance. */
-export interface CopyHome {
+export interface InstanceResources {
   /** The instance's folder, which the instance must create. */
   readonly folder: string;
-  readonly keeper: Keeper;
+  readonly reaper: ProcessReaper;
   readonly pool: PortPool;
   readonly userEnv: NodeJS.ProcessEnv;
   onClosed(): void;
@@ -36,26 +36,26 @@ const setup = '';
 const setupLogLines = 20;
 
 /** One instance of a service: its ports, files, processes and log. */
-export class ServiceCopy {
+export class ServiceInstance {
   readonly #service: Service;
-  readonly #listener: CopyListener;
-  readonly #home: CopyHome;
+  readonly #listener: InstanceListener;
+  readonly #resources: InstanceResources;
   readonly #ports = new Map<string, number>();
   readonly #reserved: ReservedPort[] = [];
   readonly #running = new Map<string, RunningCommand>();
   /** The running helpers and input commands. */
-  readonly #beside = new Set<RunningCommand>();
+  readonly #auxiliary = new Set<RunningCommand>();
   readonly #log = new ServiceLog();
   #values = new Map<string, string>();
-  #besides = 0;
+  #auxiliaryCount = 0;
   #namespace: Namespace | null = null;
   #prepared: Promise<unknown> = Promise.resolve();
   #closed: Promise<void> | null = null;
 
-  constructor(service: Service, listener: CopyListener, home: CopyHome) {
+  constructor(service: Service, listener: InstanceListener, resources: InstanceResources) {
     this.#service = service;
     this.#listener = listener;
-    this.#home = home;
+    this.#resources = resources;
   }
 
   /** The launcher calls this once. */
@@ -73,7 +73,7 @@ export class ServiceCopy {
       if (shared === undefined && port !== null && !isolate) await requireFree(port);
       this.#ports.set(name, shared ?? port ?? (await this.#reservePort()));
     }
-    const filesFolder = join(this.#home.folder, 'files');
+    const filesFolder = join(this.#resources.folder, 'files');
     this.#values = addressValues(addresses, this.#ports, databases).set('files', filesFolder).set('folder', folder);
     for (const path of [filesFolder, this.#temporaryFolder]) mkdirSync(path, { recursive: true });
     // The loader allows `${port}` in a file only if there is one process.
@@ -86,7 +86,7 @@ export class ServiceCopy {
     const prefixOf = (name: string) => (name === setup || processes.length === 1 ? '' : `${name}: `);
     await this.#log.open(
       [setup, ...processes.map(({ name }) => name)].map((name) => ({
-        path: this.#pipeOf(name),
+        path: this.#pipePath(name),
         prefix: prefixOf(name),
       })),
     );
@@ -94,9 +94,9 @@ export class ServiceCopy {
 
   /** Creates the namespace, and returns the server addresses as seen from inside it. */
   async #isolate(servers: Addresses): Promise<Addresses> {
-    const { routes, inside } = routesOf(this.#service, servers);
-    mkdirSync(this.#home.folder, { recursive: true });
-    this.#namespace = await Namespace.open(this.#home.folder, routes).catch(asObstacle);
+    const { routes, inside } = planRoutes(this.#service, servers);
+    mkdirSync(this.#resources.folder, { recursive: true });
+    this.#namespace = await Namespace.open(this.#resources.folder, routes).catch(throwAsSetupError);
     return inside;
   }
 
@@ -133,16 +133,16 @@ export class ServiceCopy {
    * supplies additional template values. Output goes to the returned `output` file. With `separatesStdout`, stdout goes
    * to that path plus `.out`.
    */
-  runBeside(step: Command, port: number, values: Lookup, isApart = false) {
+  runAuxiliary(step: Command, port: number, values: Lookup, separatesStdout = false) {
     if (this.#closed) return null;
-    const output = join(this.#home.folder, `beside-${++this.#besides}`);
+    const output = join(this.#resources.folder, `beside-${++this.#auxiliaryCount}`);
     const own = this.#lookup(port, step.database);
     const lookup: Lookup = (name) => values(name) ?? own(name.startsWith('kafka.') ? `client.${name}` : name);
-    const run = isApart ? `exec >"$INBOX_SIM_OUTPUT"; ${step.run}` : step.run;
-    const env = { ...step.env, ...(isApart && { INBOX_SIM_OUTPUT: asTemplate(`${output}.out`) }) };
+    const run = separatesStdout ? `exec >"$INBOX_SIM_OUTPUT"; ${step.run}` : step.run;
+    const env = { ...step.env, ...(separatesStdout && { INBOX_SIM_OUTPUT: asTemplate(`${output}.out`) }) };
     const running = this.#spawn({ ...step, run, env }, lookup, output);
-    this.#beside.add(running);
-    void running.ended.then(() => this.#beside.delete(running));
+    this.#auxiliary.add(running);
+    void running.ended.then(() => this.#auxiliary.delete(running));
     return { running, output };
   }
 
@@ -162,7 +162,7 @@ export class ServiceCopy {
   async connect(name: string): Promise<Socket | null> {
     if (this.#closed) return null;
     const port = this.portOf(name);
-    return this.#namespace ? this.#namespace.connect(port).catch(asObstacle) : connectToLoopback(port);
+    return this.#namespace ? this.#namespace.connect(port).catch(throwAsSetupError) : connectToLoopback(port);
   }
 
   /** Returns the CPU time used by the running processes, in milliseconds. */
@@ -199,26 +199,28 @@ export class ServiceCopy {
   }
 
   close(): Promise<void> {
-    this.#closed ??= Promise.all([this.kill(), ...[...this.#beside].map((each) => each.kill()), this.#prepared]).then(
-      async () => {
-        await this.#namespace?.close();
-        this.#log.close();
-        for (const reserved of this.#reserved.splice(0)) reserved.release();
-        removeFolder(this.#home.folder);
-        this.#home.onClosed();
-      },
-    );
+    this.#closed ??= Promise.all([
+      this.kill(),
+      ...[...this.#auxiliary].map((each) => each.kill()),
+      this.#prepared,
+    ]).then(async () => {
+      await this.#namespace?.close();
+      this.#log.close();
+      for (const reserved of this.#reserved.splice(0)) reserved.release();
+      removeFolder(this.#resources.folder);
+      this.#resources.onClosed();
+    });
     return this.#closed;
   }
 
   #run(name: string, step: Command, port: number): RunningCommand | null {
     if (this.#closed) return null;
     if (this.#running.has(name)) throw new Bug(`${name || 'a setup command'} is already running`);
-    const running = this.#spawn(step, this.#lookup(port, step.database), this.#pipeOf(name));
+    const running = this.#spawn(step, this.#lookup(port, step.database), this.#pipePath(name));
     this.#running.set(name, running);
     void running.ended.then(() => {
       this.#running.delete(name);
-      this.#log.endLine(this.#pipeOf(name));
+      this.#log.endLine(this.#pipePath(name));
     });
     return running;
   }
@@ -235,37 +237,40 @@ export class ServiceCopy {
         command,
         cwd: resolve(this.#service.folder, fillTemplate(cwd, lookup)),
         env: {
-          ...environmentOf(this.#home.userEnv, Object.fromEntries(own), lookup, this.#temporaryFolder),
+          ...buildEnvironment(this.#resources.userEnv, Object.fromEntries(own), lookup, this.#temporaryFolder),
           ...variables,
         },
         output,
-        entry: this.#namespace?.entry ?? [],
+        commandPrefix: this.#namespace?.commandPrefix ?? [],
       },
-      this.#home.keeper,
+      this.#resources.reaper,
     );
   }
 
   #lookup(port: number, database?: Command['database']): Lookup {
     return (name) => {
       if (name === 'port') return String(port);
-      if (name.startsWith('env.')) return this.#home.userEnv[name.slice('env.'.length)] ?? '';
+      if (name.startsWith('env.')) return this.#resources.userEnv[name.slice('env.'.length)] ?? '';
       return valueFor(name, database, this.#values);
     };
   }
 
   async #reservePort(): Promise<number> {
-    const reserved = await this.#home.pool.reserve();
+    const reserved = await this.#resources.pool.reserve();
     if (this.#closed) reserved.release();
     else this.#reserved.push(reserved);
     return reserved.port;
   }
 
   get #temporaryFolder(): string {
-    return join(this.#home.folder, 'tmp');
+    return join(this.#resources.folder, 'tmp');
   }
 
-  #pipeOf(name: string): string {
-    return join(this.#home.folder, `output-${this.#service.processes.findIndex((each) => each.name === name) + 1}`);
+  #pipePath(name: string): string {
+    return join(
+      this.#resources.folder,
+      `output-${this.#service.processes.findIndex((each) => each.name === name) + 1}`,
+    );
   }
 }
 
@@ -273,7 +278,7 @@ export class ServiceCopy {
  * The CLI already checked that isolation works, so a failure here means that the OS ran out of resources or killed the
  * holder process.
  */
-function asObstacle(error: unknown): never {
+function throwAsSetupError(error: unknown): never {
   if (!(error instanceof CannotIsolate)) throw error;
   throw new CannotVerify({ kind: 'setup-failed', step: 'isolate', detail: error.message });
 }

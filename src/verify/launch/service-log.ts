@@ -17,7 +17,7 @@ interface Source {
   readonly socket: Socket;
   readonly decoder: StringDecoder;
   /** The current line, until its newline arrives. */
-  rest: string;
+  partialLine: string;
 }
 
 /**
@@ -45,7 +45,7 @@ export class ServiceLog {
       // Open for writing too, so that the pipe does not reach EOF while the process restarts.
       const descriptor = openSync(path, constants.O_RDWR | constants.O_NONBLOCK);
       const socket = new Socket({ fd: descriptor, readable: true, writable: false });
-      const source = { prefix, descriptor, socket, decoder: new StringDecoder(), rest: '' };
+      const source = { prefix, descriptor, socket, decoder: new StringDecoder(), partialLine: '' };
       socket.on('data', (bytes: Buffer) => this.#add(source, bytes)).on('error', () => {});
       socket.unref();
       this.#sources.set(path, source);
@@ -64,7 +64,7 @@ export class ServiceLog {
   last(count: number): string[] {
     const sources = [...this.#sources.values()];
     for (const source of sources) this.#drain(source);
-    const lines = [...this.#lines, ...sources.flatMap(({ prefix, rest }) => shown(prefix, rest))];
+    const lines = [...this.#lines, ...sources.flatMap(({ prefix, partialLine }) => formatLine(prefix, partialLine))];
     return lines.slice(Math.max(0, lines.length - Math.min(count, keptLines)));
   }
 
@@ -103,16 +103,16 @@ export class ServiceLog {
   }
 
   #add(source: Source, bytes: Buffer): void {
-    const lines = (source.rest + source.decoder.write(bytes)).split('\n');
-    source.rest = (lines.pop() ?? '').slice(0, lineChars + 1);
+    const lines = (source.partialLine + source.decoder.write(bytes)).split('\n');
+    source.partialLine = (lines.pop() ?? '').slice(0, lineChars + 1);
     const room = this.#followed ? keptLines - this.#followed.length : 0;
-    this.#followed?.push(...lines.slice(0, room).flatMap((line) => shown(source.prefix, line)));
-    for (const line of lines.slice(-keptLines)) this.#lines.push(...shown(source.prefix, line));
+    this.#followed?.push(...lines.slice(0, room).flatMap((line) => formatLine(source.prefix, line)));
+    for (const line of lines.slice(-keptLines)) this.#lines.push(...formatLine(source.prefix, line));
     if (this.#lines.length > 2 * keptLines) this.#lines = this.#lines.slice(-keptLines);
   }
 }
 
-function shown(prefix: string, line: string): string[] {
+function formatLine(prefix: string, line: string): string[] {
   const text = stripVTControlCharacters(line.length > lineChars ? `${line.slice(0, lineChars)}…` : line).trimEnd();
   return text === '' || text.startsWith(javaNotice) ? [] : [prefix + text];
 }

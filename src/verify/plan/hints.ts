@@ -3,25 +3,28 @@
 import type { LogRecord } from '../../common/model/record.js';
 import { changedTables } from '../clean-run.js';
 import { isBinary } from '../judge/binary.js';
-import type { SetAside } from '../judge/difference.js';
+import type { IgnoredItem } from '../judge/difference.js';
 import { recordEntry } from '../judge/entries.js';
-import type { Reference } from '../reference.js';
+import type { Baseline } from '../reference.js';
 import { CannotVerify, type Hint } from '../result.js';
-import type { Site } from '../schedule.js';
+import type { FaultPoint } from '../schedule.js';
 import type { Service } from '../service-file/service.js';
 
 /**
  * Returns a hint for each table whose commits get no faults, because it also has background writes or the two baseline
  * runs commit differently.
  */
-export function unbroken(sites: readonly Site[], { plays: [{ checkpoints }], judge, idleWrites }: Reference): Hint[] {
+export function unfaultedCommitHints(
+  sites: readonly FaultPoint[],
+  { runs: [{ checkpoints }], checker, idleWrites }: Baseline,
+): Hint[] {
   const states = checkpoints.map(({ state }) => state);
-  const changed = new Set(states.slice(1).flatMap((state, at) => changedTables(judge, states[at] ?? state, state)));
-  const met = new Set(
+  const changed = new Set(states.slice(1).flatMap((state, at) => changedTables(checker, states[at] ?? state, state)));
+  const faultedTables = new Set(
     sites.flatMap(({ change }) => (change.kind === 'commit' ? change.writes.map(({ table }) => table) : [])),
   );
   return [...changed]
-    .filter((table) => idleWrites.includes(table) || !met.has(table))
+    .filter((table) => idleWrites.includes(table) || !faultedTables.has(table))
     .map((table) => ({ kind: 'commit-without-fault', table }));
 }
 
@@ -29,9 +32,12 @@ export function unbroken(sites: readonly Site[], { plays: [{ checkpoints }], jud
  * Returns hints about inputs that had no effect and topics with too few records.
  * @throws CannotVerify if no input changed anything.
  */
-export function hintsOf({ input }: Service, { plays: [{ checkpoints, recordCounts, log }], judge }: Reference): Hint[] {
+export function inputHints(
+  { input }: Service,
+  { runs: [{ checkpoints, recordCounts, log }], checker }: Baseline,
+): Hint[] {
   const idle = checkpoints.slice(1).flatMap(({ state, status }, index): Hint[] => {
-    const changedNothing = judge.compare(checkpoints[index]?.state ?? state, state).length === 0;
+    const changedNothing = checker.compare(checkpoints[index]?.state ?? state, state).length === 0;
     return changedNothing ? [{ kind: 'input-changed-nothing', input: index, status }] : [];
   });
   if (idle.length === input.length)
@@ -40,8 +46,8 @@ export function hintsOf({ input }: Service, { plays: [{ checkpoints, recordCount
       log,
     );
   const topics = [...recordCounts].flatMap(([topic, counts]): Hint[] => {
-    const most = Math.max(0, ...counts);
-    return most > 1 ? [] : [{ kind: most === 0 ? 'topic-without-input' : 'no-second-record', topic }];
+    const maxCount = Math.max(0, ...counts);
+    return maxCount > 1 ? [] : [{ kind: maxCount === 0 ? 'topic-without-input' : 'no-second-record', topic }];
   });
   // An input such as a login changes nothing, and exists only for the values saved from its reply.
   const saves = (hint: Hint) => 'input' in hint && 'saves' in (input[hint.input] ?? {});
@@ -49,15 +55,15 @@ export function hintsOf({ input }: Service, { plays: [{ checkpoints, recordCount
 }
 
 /** Returns a hint for each topic whose values the checker cannot decode. */
-export function opaqueTopics({ plays, judge }: Reference): Hint[] {
+export function opaqueTopicHints({ runs, checker }: Baseline): Hint[] {
   const isOpaque = (record: LogRecord) =>
     recordEntry(record).leaves.some(({ field, text }) => field === 'value' && text !== null && isBinary(text));
-  const topics = new Set(plays[0].end.records.flatMap((record) => (isOpaque(record) ? record.topic : [])));
+  const topics = new Set(runs[0].end.records.flatMap((record) => (isOpaque(record) ? record.topic : [])));
   // Run a comparison so that the checker records which fields it ignores.
-  if (topics.size > 0) judge.compare(plays[0].end, plays[1].end);
+  if (topics.size > 0) checker.compare(runs[0].end, runs[1].end);
   return [...topics].map((topic) => {
-    const isLeftOut = ({ place, field, why }: SetAside) =>
+    const isIgnored = ({ place, field, why }: IgnoredItem) =>
       place.name === topic && field === 'value' && why === 'varies';
-    return { kind: 'opaque-records', topic, varies: judge.setAside().some(isLeftOut) };
+    return { kind: 'opaque-records', topic, varies: checker.ignoredItems().some(isIgnored) };
   });
 }

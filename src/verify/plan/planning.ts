@@ -1,16 +1,16 @@
-import type { Reference } from '../reference.js';
+import type { Baseline } from '../reference.js';
 import type { Schedule } from '../schedule.js';
 import type { Service } from '../service-file/service.js';
-import type { Sites } from './sites.js';
+import type { FaultPoints } from './sites.js';
 
 /** The data shared by all planning functions. */
-export interface Planning {
+export interface PlanningContext {
   readonly service: Service;
-  readonly reference: Reference;
-  readonly sites: Sites;
+  readonly baseline: Baseline;
+  readonly faultPoints: FaultPoints;
   /** Whether a second instance may run alongside the first. */
-  readonly mayCopy: boolean;
+  readonly canAddInstance: boolean;
 }
 
 /** A schedule that has no id yet. */
-export type Plan = Pick<Schedule, 'feed' | 'faults'>;
+export type ScheduleDraft = Pick<Schedule, 'feed' | 'faults'>;

@@ -1,12 +1,12 @@
 // Selects pairs of inputs to race, based on what they read and write in the baseline.
 
-import { keyOf } from '../change.js';
-import { isRequest, keepOrder, kindOf } from '../inputs.js';
-import type { Site } from '../schedule.js';
-import { interleaves, type Step, stepsOf } from './footprint.js';
-import type { Plan, Planning } from './planning.js';
+import { sideEffectKey } from '../change.js';
+import { inputKindKey, isRequest, mustKeepOrder } from '../inputs.js';
+import type { FaultPoint } from '../schedule.js';
+import { interleaves, type TransactionFootprint, transactionFootprints } from './footprint.js';
+import type { PlanningContext, ScheduleDraft } from './planning.js';
 
-const most = { inputs: 20, pairs: 4 };
+const raceLimits = { inputs: 20, pairs: 4 };
 
 /**
  * The conflict kinds, most likely to reveal a bug first: both inputs change the same row, one writes a table that the
@@ -14,102 +14,113 @@ const most = { inputs: 20, pairs: 4 };
  */
 const conflicts = ['row', 'table', 'outbox'] as const;
 
-interface Pair {
+interface RacePair {
   /** The COMMIT to hold. Its input is sent first. */
-  readonly held: Site;
+  readonly held: FaultPoint;
   readonly other: number;
   readonly conflict: (typeof conflicts)[number];
 }
 
-export function racePlans(planning: Planning): Plan[] {
-  const { service, reference, mayCopy } = planning;
-  const planOf = ({ held, other }: Omit<Pair, 'conflict'>, copies: 1 | 2): Plan => {
+export function planRaces(planning: PlanningContext): ScheduleDraft[] {
+  const { service, baseline, canAddInstance } = planning;
+  const planRace = ({ held, other }: Omit<RacePair, 'conflict'>, copies: 1 | 2): ScheduleDraft => {
     const inputs = [held.input, other];
     return {
-      feed: { way: 'race', inputs, copies, interleaves: held.input !== other && interleaves(reference, inputs) },
+      feed: { way: 'race', inputs, copies, interleaves: held.input !== other && interleaves(baseline, inputs) },
       faults: [{ kind: 'delay', site: held }],
     };
   };
-  const widest = mayCopy ? 2 : 1;
-  const ofPairs = pairsOf(planning).flatMap((pair, at) => {
+  const maxInstances = canAddInstance ? 2 : 1;
+  const pairRaces = findRacePairs(planning).flatMap((pair, at) => {
     // A consumer handles records sequentially, so records race only across two instances. Requests are tested on one
     // instance, where they share memory, and on two, where an in-memory lock does not help.
     const areRecords = [pair.held.input, pair.other].every((input) => service.input[input]?.kind === 'send');
-    if (areRecords || !mayCopy) return planOf(pair, widest);
-    return at === 0 || pair.conflict === 'row' ? [planOf(pair, 1), planOf(pair, 2)] : planOf(pair, 1);
+    if (areRecords || !canAddInstance) return planRace(pair, maxInstances);
+    return at === 0 || pair.conflict === 'row' ? [planRace(pair, 1), planRace(pair, 2)] : planRace(pair, 1);
   });
-  const kinds = service.input.map(kindOf);
-  const ofRepeats = service.input.flatMap((input, index) => {
-    const isFirst = isRequest(input) && input.idempotent && kinds.indexOf(kindOf(input)) === index;
-    const [held] = isFirst ? commitsOf(planning, index) : [];
-    return held ? planOf({ held, other: index }, widest) : [];
+  const kinds = service.input.map(inputKindKey);
+  const repeatRaces = service.input.flatMap((input, index) => {
+    const isFirst = isRequest(input) && input.idempotent && kinds.indexOf(inputKindKey(input)) === index;
+    const [held] = isFirst ? commitFaultPoints(planning, index) : [];
+    return held ? planRace({ held, other: index }, maxInstances) : [];
   });
   // A worker that is finishing one input may miss the wake-up signal for the next.
-  const last = service.input.length > 1 ? planning.sites.byInput[0]?.at(-1)?.site : undefined;
-  const hasFollowUp = last && !service.input[1]?.uses && (planning.sites.byInput[0]?.length ?? 0) > 1;
-  return [...ofPairs, ...ofRepeats.slice(0, most.pairs), ...(hasFollowUp ? [planOf({ held: last, other: 1 }, 1)] : [])];
+  const last = service.input.length > 1 ? planning.faultPoints.byInput[0]?.at(-1)?.site : undefined;
+  const hasFollowUp = last && !service.input[1]?.uses && (planning.faultPoints.byInput[0]?.length ?? 0) > 1;
+  return [
+    ...pairRaces,
+    ...repeatRaces.slice(0, raceLimits.pairs),
+    ...(hasFollowUp ? [planRace({ held: last, other: 1 }, 1)] : []),
+  ];
 }
 
 /**
  * Returns the outboxes whose relay marks no rows, if no planned race inserts into them. Such a relay may skip a row
  * that commits late.
  */
-export function unracedOutboxes(planning: Planning): string[] {
-  const { reference, sites } = planning;
-  const writes = sites.byInput
+export function unracedOutboxes(planning: PlanningContext): string[] {
+  const { baseline, faultPoints } = planning;
+  const writes = faultPoints.byInput
     .flat()
     .flatMap(({ site: { change } }) => (change.kind === 'commit' ? change.writes : []));
   const isTailed = (name: string) => writes.every(({ table, kind }) => table !== name || kind === 'insert');
-  const isRaced = pairsOf(planning).some(({ conflict }) => conflict !== 'row');
+  const isRaced = findRacePairs(planning).some(({ conflict }) => conflict !== 'row');
   // A replication slot delivers rows in commit order, so it cannot skip one.
-  return isRaced || reference.subscriptions.slots.length > 0
+  return isRaced || baseline.subscriptions.slots.length > 0
     ? []
-    : reference.judge.roles.tablesOf('outbox').filter(isTailed);
+    : baseline.checker.roles.tablesWithRole('outbox').filter(isTailed);
 }
 
-function commitsOf({ sites }: Planning, input: number): Site[] {
-  return (sites.byInput[input] ?? []).flatMap(({ site }) => (site.change.kind === 'commit' ? site : []));
+function commitFaultPoints({ faultPoints }: PlanningContext, input: number): FaultPoint[] {
+  return (faultPoints.byInput[input] ?? []).flatMap(({ site }) => (site.change.kind === 'commit' ? site : []));
 }
 
 /** One pair for each kind of conflict between two kinds of input. */
-function pairsOf(planning: Planning): Pair[] {
-  const { service, reference } = planning;
-  const inputs = [...service.input.keys()].slice(0, most.inputs);
-  const steps = inputs.map((input) => stepsOf(reference, input));
+function findRacePairs(planning: PlanningContext): RacePair[] {
+  const { service, baseline } = planning;
+  const inputs = [...service.input.keys()].slice(0, raceLimits.inputs);
+  const steps = inputs.map((input) => transactionFootprints(baseline, input));
   const isPair = (one: number, other: number) =>
-    !keepOrder(service, one, other) &&
-    (one < other || kindOf(service.input[one]) !== kindOf(service.input[other])) &&
+    !mustKeepOrder(service, one, other) &&
+    (one < other || inputKindKey(service.input[one]) !== inputKindKey(service.input[other])) &&
     // Inputs between the two are sent before the race, so they must not depend on either.
     [one, other].every(
-      (each) => !inputs.slice(each + 1, Math.max(one, other)).some((later) => keepOrder(service, each, later)),
+      (each) => !inputs.slice(each + 1, Math.max(one, other)).some((later) => mustKeepOrder(service, each, later)),
     );
   const all = inputs.flatMap((one) =>
-    inputs.flatMap((other) => (isPair(one, other) ? conflictsOf(planning, one, other, steps) : [])),
+    inputs.flatMap((other) => (isPair(one, other) ? findConflicts(planning, one, other, steps) : [])),
   );
-  const rankOf = ({ held, other, conflict }: Pair) =>
-    conflicts.indexOf(conflict) * 2 * most.inputs +
-    (held.input > other ? most.inputs : 0) +
+  const rankOf = ({ held, other, conflict }: RacePair) =>
+    conflicts.indexOf(conflict) * 2 * raceLimits.inputs +
+    (held.input > other ? raceLimits.inputs : 0) +
     Math.abs(other - held.input);
-  const shapeOf = ({ held, other }: Pair) => `${kindOf(service.input[held.input])} ${kindOf(service.input[other])}`;
+  const pairKey = ({ held, other }: RacePair) =>
+    `${inputKindKey(service.input[held.input])} ${inputKindKey(service.input[other])}`;
   const ranked = all.sort((one, other) => rankOf(one) - rankOf(other));
-  const shapes = ranked.map((pair) => `${shapeOf(pair)} ${pair.conflict}`);
-  return ranked.filter((_, at) => shapes.indexOf(shapes[at] ?? '') === at).slice(0, most.pairs);
+  const pairKeys = ranked.map((pair) => `${pairKey(pair)} ${pair.conflict}`);
+  return ranked.filter((_, at) => pairKeys.indexOf(pairKeys[at] ?? '') === at).slice(0, raceLimits.pairs);
 }
 
 /** Returns the highest-ranked conflict with input `other` for each COMMIT of input `one`. */
-function conflictsOf(planning: Planning, one: number, other: number, steps: readonly (readonly Step[])[]): Pair[] {
+function findConflicts(
+  planning: PlanningContext,
+  one: number,
+  other: number,
+  steps: readonly (readonly TransactionFootprint[])[],
+): RacePair[] {
   const [ours = [], theirs = []] = [steps[one], steps[other]];
-  const meets = (mine: 'rows' | 'writes' | 'reads', yours: typeof mine) =>
+  const findOverlap = (mine: 'rows' | 'writes' | 'reads', yours: typeof mine) =>
     ours.find((step) => theirs.some((each) => step[mine].some((name) => each[yours].includes(name))));
-  const outboxes = planning.reference.judge.roles.tablesOf('outbox');
-  const addsRow = ({ change }: Site) =>
+  const outboxes = planning.baseline.checker.roles.tablesWithRole('outbox');
+  const addsRow = ({ change }: FaultPoint) =>
     change.kind === 'commit' && change.writes.some(({ table, kind }) => kind === 'insert' && outboxes.includes(table));
-  const commits = commitsOf(planning, one);
-  const siteOf = (step: Step | undefined) => step && commits.find(({ change }) => keyOf(change) === keyOf(step.change));
+  const commits = commitFaultPoints(planning, one);
+  const faultPointFor = (step: TransactionFootprint | undefined) =>
+    step && commits.find(({ change }) => sideEffectKey(change) === sideEffectKey(step.change));
   const found = {
-    row: siteOf(meets('rows', 'rows')),
-    table: siteOf(meets('writes', 'reads') ?? meets('reads', 'writes')),
-    outbox: commitsOf(planning, other).some(addsRow) ? commits.find(addsRow) : undefined,
+    row: faultPointFor(findOverlap('rows', 'rows')),
+    table: faultPointFor(findOverlap('writes', 'reads') ?? findOverlap('reads', 'writes')),
+    outbox: commitFaultPoints(planning, other).some(addsRow) ? commits.find(addsRow) : undefined,
   };
   return conflicts.flatMap((conflict) => {
     const held = found[conflict];

@@ -1,76 +1,80 @@
 // Finds the fault points: the side effects that occur in both baseline runs.
 
-import { keyOf } from '../change.js';
+import { sideEffectKey } from '../change.js';
 import type { Checkpoint } from '../checkpoint.js';
-import { kindOf } from '../inputs.js';
-import type { Reference } from '../reference.js';
-import type { LastingChange, Site } from '../schedule.js';
+import { inputKindKey } from '../inputs.js';
+import type { Baseline } from '../reference.js';
+import type { FaultPoint, SideEffect } from '../schedule.js';
 import type { Service } from '../service-file/service.js';
 
 /**
  * Faults are injected into at most this many inputs with the same side effects, and this many identical side effects
  * per input.
  */
-const alike = { inputs: 2, changes: 3 };
+const maxSimilar = { inputs: 2, changes: 3 };
 
-export interface FoundSite {
-  readonly site: Site;
+export interface ObservedFaultPoint {
+  readonly site: FaultPoint;
   readonly followsFetch: boolean;
 }
 
-export interface Sites {
+export interface FaultPoints {
   /** The fault points of each input, in the order of the first baseline run. */
-  readonly byInput: readonly (readonly FoundSite[])[];
+  readonly byInput: readonly (readonly ObservedFaultPoint[])[];
   /** The fault points that get numbered schedules. Their order does not depend on relay or consumer timing. */
-  readonly chosen: readonly FoundSite[];
+  readonly selected: readonly ObservedFaultPoint[];
 }
 
-export function sitesOf(service: Service, reference: Reference): Sites {
+export function findFaultPoints(service: Service, baseline: Baseline): FaultPoints {
   const byInput = service.input.map((_, input) => {
-    const [one, other] = reference.plays.map(({ checkpoints }) => sitesIn(checkpoints[input + 1], input, reference));
-    const inOther = new Set(other?.map(({ site }) => nameOf(site)));
-    return (one ?? []).filter(({ site }) => inOther.has(nameOf(site)));
+    const [one, other] = baseline.runs.map(({ checkpoints }) => faultPointsIn(checkpoints[input + 1], input, baseline));
+    const inOther = new Set(other?.map(({ site }) => faultPointKey(site)));
+    return (one ?? []).filter(({ site }) => inOther.has(faultPointKey(site)));
   });
   const seen = new Map<string, number>();
-  const chosen = byInput.flatMap((found, index) => {
-    const sorted = sortedSites(found).filter(({ site }) => site.occurrence <= alike.changes);
-    const shape = JSON.stringify([kindOf(service.input[index]), sorted.map(({ site }) => nameOf(site))]);
-    seen.set(shape, (seen.get(shape) ?? 0) + 1);
-    return (seen.get(shape) ?? 0) <= alike.inputs ? sorted : [];
+  const selected = byInput.flatMap((found, index) => {
+    const sorted = sortFaultPoints(found).filter(({ site }) => site.occurrence <= maxSimilar.changes);
+    const signature = JSON.stringify([
+      inputKindKey(service.input[index]),
+      sorted.map(({ site }) => faultPointKey(site)),
+    ]);
+    seen.set(signature, (seen.get(signature) ?? 0) + 1);
+    return (seen.get(signature) ?? 0) <= maxSimilar.inputs ? sorted : [];
   });
-  return { byInput, chosen };
+  return { byInput, selected };
 }
 
-export function sortedSites(found: readonly FoundSite[]): FoundSite[] {
-  return found.toSorted((one, other) => (nameOf(one.site) < nameOf(other.site) ? -1 : 1));
+export function sortFaultPoints(found: readonly ObservedFaultPoint[]): ObservedFaultPoint[] {
+  return found.toSorted((one, other) => (faultPointKey(one.site) < faultPointKey(other.site) ? -1 : 1));
 }
 
 /** Returns the first fault point of each distinct side effect. */
-export function distinct(found: readonly FoundSite[]): Site[] {
-  const keys = found.map(({ site }) => keyOf(site.change));
-  return found.flatMap(({ site }, at) => (keys.indexOf(keyOf(site.change)) === at ? site : []));
+export function distinctFaultPoints(found: readonly ObservedFaultPoint[]): FaultPoint[] {
+  const keys = found.map(({ site }) => sideEffectKey(site.change));
+  return found.flatMap(({ site }, at) => (keys.indexOf(sideEffectKey(site.change)) === at ? site : []));
 }
 
 /**
  * Whether the side effect is a database commit, a produce or a call, as opposed to an offset or Kafka transaction
  * commit.
  */
-export const isWork = ({ kind }: LastingChange): boolean => kind === 'commit' || kind === 'produce' || kind === 'call';
+export const isBusinessEffect = ({ kind }: SideEffect): boolean =>
+  kind === 'commit' || kind === 'produce' || kind === 'call';
 
-export function isBackground(change: LastingChange, { idleWrites }: Pick<Reference, 'idleWrites'>): boolean {
+export function isBackground(change: SideEffect, { idleWrites }: Pick<Baseline, 'idleWrites'>): boolean {
   return change.kind === 'commit' && change.writes.every(({ table }) => idleWrites.includes(table));
 }
 
-function nameOf({ change, occurrence }: Site): string {
-  return `${keyOf(change)} ${occurrence}`;
+function faultPointKey({ change, occurrence }: FaultPoint): string {
+  return `${sideEffectKey(change)} ${occurrence}`;
 }
 
-function sitesIn(checkpoint: Checkpoint | undefined, input: number, reference: Reference): FoundSite[] {
-  const changes = checkpoint?.changes.filter(({ change }) => !isBackground(change, reference)) ?? [];
+function faultPointsIn(checkpoint: Checkpoint | undefined, input: number, baseline: Baseline): ObservedFaultPoint[] {
+  const changes = checkpoint?.changes.filter(({ change }) => !isBackground(change, baseline)) ?? [];
   const counts = new Map<string, number>();
   return changes.map(({ change, followsFetch }, at) => {
-    const occurrence = (counts.get(keyOf(change)) ?? 0) + 1;
-    counts.set(keyOf(change), occurrence);
+    const occurrence = (counts.get(sideEffectKey(change)) ?? 0) + 1;
+    counts.set(sideEffectKey(change), occurrence);
     return { site: { change, input, occurrence, next: changes[at + 1]?.change ?? null }, followsFetch };
   });
 }

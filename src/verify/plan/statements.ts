@@ -2,38 +2,38 @@ import { compareStrings } from '../../common/base/compare.js';
 import { databaseCount } from '../database-names.js';
 import type { JournalStatement } from '../harness/journal.js';
 import { type StatementFault, serial } from '../schedule.js';
-import { tablesNamed, textOf } from '../statement.js';
-import type { Plan, Planning } from './planning.js';
+import { qualifiedText, referencedTables } from '../statement.js';
+import type { PlanningContext, ScheduleDraft } from './planning.js';
 
 /** The maximum number of statement faults per database. */
-const mostFaults = 24;
+const maxFaults = 24;
 
 /**
  * Plans failures for each statement, at the first input that executes it in both baseline runs. A write outside a
  * transaction block is treated as a commit instead.
  */
-export function statementPlans({ service, reference: { plays, idleWrites } }: Planning): Plan[] {
-  const tables = plays[0].end.tables.flatMap(({ name }) => (idleWrites.includes(name) ? [] : name));
+export function planStatementFaults({ service, baseline: { runs, idleWrites } }: PlanningContext): ScheduleDraft[] {
+  const tables = runs[0].end.tables.flatMap(({ name }) => (idleWrites.includes(name) ? [] : name));
   const faults = new Map<string, StatementFault>();
   for (const input of service.input.keys()) {
-    const [one, other] = plays.map(({ checkpoints }) => checkpoints[input + 1]);
+    const [one, other] = runs.map(({ checkpoints }) => checkpoints[input + 1]);
     const add = (shape: string | null, trouble: StatementFault['trouble']) => {
       const key = JSON.stringify([shape, trouble]);
       if (!faults.has(key)) faults.set(key, { kind: 'statement', input, shape, trouble });
     };
     const statements = (one?.statements ?? [])
       .filter(({ shape }) => other?.statements.some((each) => each.shape === shape))
-      .filter((each) => each.kind === 'begin' || tablesNamed(textOf(each), tables).length > 0)
+      .filter((each) => each.kind === 'begin' || referencedTables(qualifiedText(each), tables).length > 0)
       .sort((first, second) => compareStrings(first.shape, second.shape));
     const writes = statements.filter(({ kind }) => kind === 'write');
-    const deepestBeside = ({ database }: JournalStatement) =>
+    const maxWritesBefore = ({ database }: JournalStatement) =>
       Math.max(1, ...writes.map((each) => (each.database === database ? (each.writesBefore ?? 0) : 0)));
     for (const statement of statements)
-      for (const trouble of troublesOf(statement, deepestBeside(statement))) add(statement.shape, trouble);
+      for (const trouble of applicableErrors(statement, maxWritesBefore(statement))) add(statement.shape, trouble);
     if (one?.hasLoggedIn && other?.hasLoggedIn && input > 0) add(null, 'starting-up');
   }
   return [...faults.values()]
-    .slice(0, mostFaults * databaseCount(service))
+    .slice(0, maxFaults * databaseCount(service))
     .map((fault) => ({ feed: serial, faults: [fault] }));
 }
 
@@ -41,7 +41,7 @@ export function statementPlans({ service, reference: { plays, idleWrites } }: Pl
  * Returns the errors that are realistic for a statement. A read-only replica rejects the first write of a transaction,
  * and only a later write can deadlock.
  */
-function troublesOf({ kind, writesBefore }: JournalStatement, deepest: number): StatementFault['trouble'][] {
+function applicableErrors({ kind, writesBefore }: JournalStatement, deepest: number): StatementFault['trouble'][] {
   if (kind === 'begin') return ['dead-connection'];
   if (kind === 'read') return ['timeout'];
   if (kind !== 'write' || writesBefore === null) return [];

@@ -1,28 +1,28 @@
 import { Gate } from '../harness/gate.js';
 import type { Harness } from '../harness/harness.js';
-import type { Reference } from '../reference.js';
-import { tablesNamed, textOf } from '../statement.js';
+import type { Baseline } from '../reference.js';
+import { qualifiedText, referencedTables } from '../statement.js';
 import { timing } from '../timing.js';
 
 /** Blocks the service's fetches and its reads of the outbox, so that records and outbox rows pile up. */
 export class Backlog {
   readonly #outbox = new Gate();
   readonly #hasOutbox: boolean;
-  #isFree = false;
+  #isReleased = false;
 
   constructor(
     readonly harness: Harness,
-    readonly reference: Reference,
+    readonly baseline: Baseline,
   ) {
-    const outboxes = reference.judge.roles.tablesOf('outbox');
-    const hasSlot = reference.subscriptions.slots.length > 0;
+    const outboxes = baseline.checker.roles.tablesWithRole('outbox');
+    const hasSlot = baseline.subscriptions.slots.length > 0;
     this.#hasOutbox = outboxes.length > 0 || hasSlot;
     harness.servers.watchers.push({
       statement: async (statement) => {
         const { text, verb, kind } = statement;
         // With a replication slot, a request may delete the outbox row that it just inserted.
         const adds = verb === 'INSERT' || kind === 'other' || (hasSlot && verb === 'DELETE');
-        const reads = !adds && tablesNamed(textOf(statement), outboxes).length > 0;
+        const reads = !adds && referencedTables(qualifiedText(statement), outboxes).length > 0;
         if (reads || /\bpg_logical_slot_/i.test(text)) await this.#outbox.pass();
         return null;
       },
@@ -44,27 +44,27 @@ export class Backlog {
       const fed = feed(input).finally(() => (isFed = true));
       // Release the backlog if a request hangs: it may need the outbox, the consumer, or the connection of the blocked
       // relay.
-      const watchdog = harness.waitWhile(() => !isFed, timing.gate).then(() => isFed || this.free());
+      const watchdog = harness.waitWhile(() => !isFed, timing.gate).then(() => isFed || this.release());
       await Promise.all([fed, watchdog]);
     }
     const areRecords = service.input[inputs[0] ?? 0]?.kind === 'send';
-    if (!this.#isFree) journal.add({ kind: 'backlog', what: 'is-free' });
-    this.#isFree = true;
+    if (!this.#isReleased) journal.add({ kind: 'backlog', what: 'is-free' });
+    this.#isReleased = true;
     (areRecords ? servers.fetches : this.#outbox).open();
-    journal.active();
-    if (areRecords ? this.#hasOutbox : this.reference.subscriptions.topics.length > 0)
+    journal.markActive();
+    if (areRecords ? this.#hasOutbox : this.baseline.subscriptions.topics.length > 0)
       await harness.waitWhile(
-        async () => (await harness.state()) && journal.idleFor < this.reference.quietTime,
+        async () => (await harness.state()) && journal.idleFor < this.baseline.quietTime,
         timing.gate,
       );
-    this.free();
-    journal.active();
+    this.release();
+    journal.markActive();
   }
 
   /** Opens all gates. Call it before a restart, so that no gate blocks the start. */
-  free(): void {
-    if (!this.#isFree) this.harness.journal.add({ kind: 'backlog', what: 'is-free' });
-    this.#isFree = true;
+  release(): void {
+    if (!this.#isReleased) this.harness.journal.add({ kind: 'backlog', what: 'is-free' });
+    this.#isReleased = true;
     for (const gate of [this.harness.servers.fetches, this.#outbox]) gate.open();
   }
 }

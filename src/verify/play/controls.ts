@@ -1,51 +1,51 @@
-import type { Reference } from '../reference.js';
+import type { Baseline } from '../reference.js';
 import type { State } from '../state.js';
 import { timing } from '../timing.js';
-import type { Priority, Turns } from '../turns.js';
-import { type Order, playControl, playOrder } from './control-run.js';
-import type { RunningCopies } from './running-copies.js';
+import type { Priority, RunQueue } from '../turns.js';
+import { type InputOrder, runIdleControl, runOrderControl } from './control-run.js';
+import type { InstancePool } from './running-copies.js';
 
 /**
  * Caches control runs: additional fault-free runs that a differing state is compared with. Each runs once, on first
  * use.
  */
-export class Controls {
+export class ControlRuns {
   readonly #runs = new Map<string, Promise<unknown>>();
-  readonly #ends = new Map<string, State>();
+  readonly #finalStates = new Map<string, State>();
 
   constructor(
-    readonly reference: Reference,
-    readonly turns: Turns,
-    readonly copies: RunningCopies,
+    readonly baseline: Baseline,
+    readonly queue: RunQueue,
+    readonly pool: InstancePool,
   ) {}
 
   /**
    * Returns the states that the idle service passes through after the input. With `isLong`, the run waits for the full
    * recovery timeout.
    */
-  after(input: number, isLong: boolean): Promise<State[]> {
-    const { reference, copies } = this;
-    const { patience } = reference.resources.service;
-    const milliseconds = (isLong ? patience : 0) + Math.min(patience, timing.tail);
+  idleStatesAfter(input: number, isLong: boolean): Promise<State[]> {
+    const { baseline, pool } = this;
+    const { recoveryTimeout } = baseline.resources.service;
+    const milliseconds = (isLong ? recoveryTimeout : 0) + Math.min(recoveryTimeout, timing.tail);
     return this.#once(`${input} ${isLong}`, () =>
-      this.turns.take('first', (turn) => playControl(copies, turn, input, milliseconds)),
+      this.queue.withPermit('first', (permit) => runIdleControl(pool, permit, input, milliseconds)),
     );
   }
 
-  play(order: Order, priority: Priority = 'first'): Promise<State> {
+  run(order: InputOrder, priority: Priority = 'first'): Promise<State> {
     const key = JSON.stringify(order);
     return this.#once(key, async () => {
-      const end = await this.turns.take(priority, (turn) => playOrder(this.copies, turn, order));
-      this.#ends.set(key, end);
+      const end = await this.queue.withPermit(priority, (permit) => runOrderControl(this.pool, permit, order));
+      this.#finalStates.set(key, end);
       return end;
     });
   }
 
-  endOf(order: Order): State | undefined {
-    return this.#ends.get(JSON.stringify(order));
+  finalStateFor(order: InputOrder): State | undefined {
+    return this.#finalStates.get(JSON.stringify(order));
   }
 
-  async end(): Promise<void> {
+  async close(): Promise<void> {
     await Promise.allSettled(this.#runs.values());
   }
 

@@ -1,80 +1,84 @@
 import type { Harness } from '../harness/harness.js';
 import type { SharedResources } from '../harness/servers.js';
 import type { Question } from '../judge/difference.js';
-import type { Fate, Finding, Happening } from '../result.js';
+import type { Finding, PoisonHandling, TimelineEvent } from '../result.js';
 import { isPoison, overlaps, type Schedule } from '../schedule.js';
 import type { State } from '../state.js';
-import type { Turn } from '../turns.js';
+import type { RunPermit } from '../turns.js';
 import { Goal } from './goal.js';
 import type { UnconfirmedFinding } from './last-chance.js';
-import { OverlapPlayer } from './overlap-player.js';
-import type { PlayContext, Player } from './player.js';
-import type { RunningCopies } from './running-copies.js';
-import { FedTooEarly, SerialPlayer } from './serial-player.js';
+import { OverlapDriver } from './overlap-player.js';
+import type { DriverContext, ScheduleDriver } from './player.js';
+import type { InstancePool } from './running-copies.js';
+import { FedTooEarly, SerialDriver } from './serial-player.js';
 
-export interface ScheduleContext extends PlayContext {
-  readonly copies: RunningCopies;
-  readonly turn: Turn;
+export interface ScheduleContext extends DriverContext {
+  readonly copies: InstancePool;
+  readonly permit: RunPermit;
   /** The resources for a fresh instance, or null if the run may reuse one. */
   readonly fresh: SharedResources | null;
   /** The entries of the questions already raised by runs on fresh instances. */
-  readonly asked: ReadonlySet<string>;
+  readonly knownQuestions: ReadonlySet<string>;
   /** Called when the state still differs after the restart and the recovery timeout starts. */
-  onUnconfirmed(play: Play): void;
+  onUnconfirmed(play: ScheduleRun): void;
 }
 
-export interface Play {
+export interface ScheduleRun {
   readonly end: 'same' | UnconfirmedFinding;
   /** False if the run ended before it injected a fault or varied the input. */
   readonly hasFired: boolean;
   /** How many of the schedule's faults fired. */
   readonly faults: number;
   /** A difference that went away only when we restarted the service. */
-  readonly revived: Finding | null;
-  readonly fate: Fate | null;
+  readonly fixedByRestart: Finding | null;
+  readonly fate: PoisonHandling | null;
   readonly questions: readonly Question[];
   readonly start: State;
-  readonly happenings: readonly Happening[];
+  readonly timeline: readonly TimelineEvent[];
 }
 
 /** Runs a schedule once: sends the inputs as it specifies, and injects its faults. */
-export async function playSchedule(schedule: Schedule, context: ScheduleContext, feedsAhead = true): Promise<Play> {
-  const { reference, copies, turn, fresh } = context;
+export async function runSchedule(
+  schedule: Schedule,
+  context: ScheduleContext,
+  feedsAhead = true,
+): Promise<ScheduleRun> {
+  const { baseline, copies: pool, permit, fresh } = context;
   const play = async (harness: Harness, start: State) => {
-    const player = overlaps(schedule.feed)
-      ? new OverlapPlayer(harness, schedule, context, schedule.feed)
-      : new SerialPlayer(harness, schedule, context, feedsAhead);
-    player.onUnconfirmed = (candidate) => context.onUnconfirmed(playOf(player, start, candidate));
-    return playOf(player, start, await player.play());
+    const driver = overlaps(schedule.feed)
+      ? new OverlapDriver(harness, schedule, context, schedule.feed)
+      : new SerialDriver(harness, schedule, context, feedsAhead);
+    driver.onUnconfirmed = (candidate) => context.onUnconfirmed(toScheduleRun(driver, start, candidate));
+    return toScheduleRun(driver, start, await driver.run());
   };
-  const isPlainPass = ({ end, hasFired, faults, revived, fate, questions }: Play) =>
+  const isPlainPass = ({ end, hasFired, faults, fixedByRestart, fate, questions }: ScheduleRun) =>
     end === 'same' &&
     hasFired &&
     faults === schedule.faults.length &&
-    !revived &&
+    !fixedByRestart &&
     fate?.name !== 'blocks' &&
-    questions.every(({ entry }) => context.asked.has(entry));
+    questions.every(({ entry }) => context.knownQuestions.has(entry));
   // A run with a poison record never reaches its goal directly, so it always needs a fresh instance.
-  const own = fresh ?? (isPoison(schedule.faults[0]) ? reference.resources : null);
+  const freshResources = fresh ?? (isPoison(schedule.faults[0]) ? baseline.resources : null);
   try {
-    return await copies.use(turn, { play, isPlainPass }, own);
+    return await pool.use(permit, { run: play, isPlainPass }, freshResources);
   } catch (error) {
     if (error instanceof FedTooEarly)
-      return playSchedule(schedule, { ...context, fresh: own ?? reference.resources }, false);
+      return runSchedule(schedule, { ...context, fresh: freshResources ?? baseline.resources }, false);
     throw error;
   }
 }
 
-function playOf(player: Player, start: State, end: Play['end']): Play {
-  const { harness, context, hasFired, revived, fate } = player;
-  const { reference } = context;
+function toScheduleRun(driver: ScheduleDriver, start: State, end: ScheduleRun['end']): ScheduleRun {
+  const { harness, context, hasFired, fixedByRestart, fate } = driver;
+  const { baseline } = context;
   // A difference that exists before the first input has nothing to do with the faults.
-  const early = reference.judge
-    .questions(new Goal(harness, reference, -1).after.state, start)
+  const initialQuestions = baseline.checker
+    .questions(new Goal(harness, baseline, -1).after.state, start)
     .map(({ entry }) => entry);
-  const questions = [...player.questions.values()].filter(
-    ({ entry }) => ![...early, ...reference.unsteady].includes(entry),
+  const questions = [...driver.questions.values()].filter(
+    ({ entry }) => ![...initialQuestions, ...baseline.unstableEntries].includes(entry),
   );
-  const faults = player.faults?.fired ?? 0;
-  return { end, hasFired, faults, revived, fate, questions, start, happenings: [...harness.journal.happenings] };
+  const faults = driver.faults?.firedCount ?? 0;
+  return { end, hasFired, faults, fixedByRestart, fate, questions, start, timeline: [...harness.journal.timeline] };
 }

@@ -1,135 +1,150 @@
 import type { Harness } from '../harness/harness.js';
 import { mayRepeat } from '../inputs.js';
 import type { Question } from '../judge/difference.js';
-import type { Reference } from '../reference.js';
-import { CannotVerify, type Fate, type Finding } from '../result.js';
+import type { Baseline } from '../reference.js';
+import { CannotVerify, type Finding, type PoisonHandling } from '../result.js';
 import type { Schedule } from '../schedule.js';
 import type { State } from '../state.js';
 import { outageAttempts, timing } from '../timing.js';
-import type { Order } from './control-run.js';
-import { Faults } from './faults/faults.js';
-import { type Arrival, type Goal, succeeded } from './goal.js';
-import { halfWayQuestions } from './half-way.js';
-import { doubledWork, findingOf, lastChance, outwait, type UnconfirmedFinding, type Waiting } from './last-chance.js';
-import { reachPatiently } from './without-fault.js';
+import type { InputOrder } from './control-run.js';
+import { FaultSequence } from './faults/faults.js';
+import { type Goal, type GoalResult, succeeded } from './goal.js';
+import { partialCommandQuestions } from './half-way.js';
+import {
+  buildFinding,
+  detectDuplicatedWork,
+  type RecoveryWait,
+  restartAndWaitForRecovery,
+  type UnconfirmedFinding,
+  waitForRecovery,
+} from './last-chance.js';
+import { reachWithRecoveryTimeout } from './without-fault.js';
 
-export interface PlayContext {
-  readonly reference: Reference;
+export interface DriverContext {
+  readonly baseline: Baseline;
   /** Whether to also wait for the recovery timeout before restarting a service that missed its goal. */
-  readonly restartsLate: boolean;
+  readonly waitsBeforeRestart: boolean;
   /** Returns the recovery wait hooks for the input whose goal the service missed. */
-  waitingAt(input: number): Waiting;
+  waitingAt(input: number): RecoveryWait;
   /** Returns the final state of the control run with this order, or undefined if it has not run yet. */
-  endOf(order: Order): State | undefined;
+  finalStateFor(order: InputOrder): State | undefined;
 }
 
-type End = Exclude<Arrival, 'stalled'> | UnconfirmedFinding;
+type RecoveryResult = Exclude<GoalResult, 'stalled'> | UnconfirmedFinding;
 
 /** The base class for drivers, which send a schedule's inputs, arm its faults and check the resulting state. */
-export abstract class Player {
-  revived: Finding | null = null;
-  fate: Fate | null = null;
+export abstract class ScheduleDriver {
+  fixedByRestart: Finding | null = null;
+  fate: PoisonHandling | null = null;
   readonly questions = new Map<string, Question>();
-  faults: Faults | null = null;
+  faults: FaultSequence | null = null;
   onUnconfirmed: (candidate: UnconfirmedFinding) => void = () => {};
   protected reordered: UnconfirmedFinding | null = null;
   /** Set once the input has been sent differently than in the baseline. */
-  protected hasFedOtherwise = false;
+  protected hasVariedInput = false;
   protected isFeeding = false;
 
   constructor(
     readonly harness: Harness,
     readonly schedule: Schedule,
-    readonly context: PlayContext,
+    readonly context: DriverContext,
   ) {}
 
-  abstract play(): Promise<'same' | UnconfirmedFinding>;
+  abstract run(): Promise<'same' | UnconfirmedFinding>;
 
   get hasFired(): boolean {
-    return this.hasFedOtherwise || (this.faults?.fired ?? 0) > 0;
+    return this.hasVariedInput || (this.faults?.firedCount ?? 0) > 0;
   }
 
-  protected arm({ harness, reference, stall }: Goal, onFired = () => {}): Promise<void> {
-    this.faults = new Faults(this.schedule.faults, {
+  protected arm({ harness, baseline, stallTimeout }: Goal, onFired = () => {}): Promise<void> {
+    this.faults = new FaultSequence(this.schedule.faults, {
       harness,
-      reference,
-      stall,
+      baseline,
+      stall: stallTimeout,
       onFired,
       isFeeding: () => this.isFeeding,
     });
     return this.faults.arm();
   }
 
-  protected reach(goal: Goal, isCareful: boolean): Promise<Arrival> {
-    const reach = () => goal.reach(isCareful ? goal.reference.quietTime : 0, () => this.faults?.isBusy ?? false);
-    return reachPatiently(goal, reach, () => this.hasFired);
+  protected reach(goal: Goal, waitsForQuiet: boolean): Promise<GoalResult> {
+    const reach = () => goal.reach(waitsForQuiet ? goal.baseline.quietTime : 0, () => this.faults?.isBusy ?? false);
+    return reachWithRecoveryTimeout(goal, reach, () => this.hasFired);
   }
 
   /**
    * After a server restart, a client reconnects with its own backoff, so the service gets the recovery timeout before
    * we restart it.
    */
-  protected get restartsLate(): boolean {
-    return this.context.restartsLate || this.schedule.kind === 'restart' || this.schedule.kind === 'process';
+  protected get waitsBeforeRestart(): boolean {
+    return this.context.waitsBeforeRestart || this.schedule.kind === 'restart' || this.schedule.kind === 'process';
   }
 
   /**
    * Gives a stalled service a last chance to recover. `failed` lists the failed inputs. If a partially completed
    * command among them explains the difference, the result is `undone`.
    */
-  protected async lastChance(goal: Goal, before: State, failed: readonly number[]): Promise<End> {
+  protected async attemptRecovery(goal: Goal, before: State, failed: readonly number[]): Promise<RecoveryResult> {
     const questionsOn = ({ finding }: UnconfirmedFinding) =>
-      this.hasFired ? halfWayQuestions(this.harness, goal.reference, failed, finding) : null;
+      this.hasFired ? partialCommandQuestions(this.harness, goal.baseline, failed, finding) : null;
     const end = await this.#restartAndWait(goal, before, (each) => questionsOn(each) !== null);
     const questions = typeof end === 'object' ? questionsOn(end) : null;
-    this.ask(questions ?? []);
+    this.addQuestions(questions ?? []);
     return questions ? 'undone' : end;
   }
 
-  async #restartAndWait(goal: Goal, before: State, isExcused: (each: UnconfirmedFinding) => boolean): Promise<End> {
+  async #restartAndWait(
+    goal: Goal,
+    before: State,
+    isExcused: (each: UnconfirmedFinding) => boolean,
+  ): Promise<RecoveryResult> {
     const { harness, context } = this;
     const waiting = context.waitingAt(goal.input);
-    const doubled = this.hasFired ? await doubledWork(goal, before) : null;
-    if (doubled) return this.named(doubled);
-    const alone = this.restartsLate ? await outwait(goal, waiting) : 'stalled';
-    if (alone !== 'stalled') return alone;
+    const duplicated = this.hasFired ? await detectDuplicatedWork(goal, before) : null;
+    if (duplicated) return this.refineDiagnosis(duplicated);
+    const withoutRestart = this.waitsBeforeRestart ? await waitForRecovery(goal, waiting) : 'stalled';
+    if (withoutRestart !== 'stalled') return withoutRestart;
     const differs = this.hasFired && (await goal.match()) === 'stalled';
-    const finding = differs ? findingOf(goal, before, await harness.state(), false) : null;
-    const end = await lastChance(
+    const finding = differs ? buildFinding(goal, before, await harness.state(), false) : null;
+    const end = await restartAndWaitForRecovery(
       goal,
       before,
       waiting,
-      (each) => this.hasFired && !isExcused(each) && this.onUnconfirmed(this.named(each)),
+      (each) => this.hasFired && !isExcused(each) && this.onUnconfirmed(this.refineDiagnosis(each)),
     );
-    if (typeof end !== 'object') this.revived ??= finding;
-    else if (end.finding.diagnosis.name === 'stuck' && (await harness.notReady()) && (await harness.hasShownTriggers()))
+    if (typeof end !== 'object') this.fixedByRestart ??= finding;
+    else if (
+      end.finding.diagnosis.name === 'stuck' &&
+      (await harness.notReady()) &&
+      (await harness.hasExposedTriggers())
+    )
       throw new CannotVerify({ kind: 'sees-triggers' });
-    return typeof end === 'object' ? this.named(end) : end;
+    return typeof end === 'object' ? this.refineDiagnosis(end) : end;
   }
 
   /** A hook that lets a subclass provide a more specific diagnosis. */
-  protected named(candidate: UnconfirmedFinding): UnconfirmedFinding {
+  protected refineDiagnosis(candidate: UnconfirmedFinding): UnconfirmedFinding {
     return candidate;
   }
 
   /** Checks an otherwise correct state for questions and reordered events. */
-  protected async lookCloser(goal: Goal, expected: State, mindsOrder = true): Promise<void> {
+  protected async checkQuestionsAndOrder(goal: Goal, expected: State, checksOrder = true): Promise<void> {
     const { harness } = this;
-    const { judge } = goal.reference;
+    const { checker } = goal.baseline;
     const state = await harness.state();
-    if (judge.compare(expected, state).length > 0) return;
-    this.ask(judge.questions(expected, state));
-    const differences = this.reordered || !mindsOrder ? [] : judge.reorderings(expected, state);
+    if (checker.compare(expected, state).length > 0) return;
+    this.addQuestions(checker.questions(expected, state));
+    const differences = this.reordered || !checksOrder ? [] : checker.reorderings(expected, state);
     if (differences.length === 0) return;
     const diagnosis = {
       name: 'reordered',
       isForbidden: differences.some(({ place }) => harness.service.ordered.includes(place.name)),
     } as const;
-    const finding = { ...findingOf(goal, goal.before.state, state, false), diagnosis, differences };
+    const finding = { ...buildFinding(goal, goal.before.state, state, false), diagnosis, differences };
     this.reordered = { finding, state, hasWaited: false, mayBeUndone: false };
   }
 
-  protected ask(questions: readonly Question[]): void {
+  protected addQuestions(questions: readonly Question[]): void {
     for (const question of questions)
       if (!this.questions.has(question.entry)) this.questions.set(question.entry, question);
   }
@@ -137,7 +152,7 @@ export abstract class Player {
   /**
    * Retries an idempotent request as a client would, and returns whether it succeeded. Other requests are not retried.
    */
-  protected async repeatIfMay(goal: Goal): Promise<boolean> {
+  protected async retryIfIdempotent(goal: Goal): Promise<boolean> {
     const input = this.harness.service.input[goal.input];
     for (
       let left = outageAttempts;

@@ -1,44 +1,44 @@
 // Runs a schedule once, and checks any difference against the control runs.
 
-import type { Reference } from '../reference.js';
+import type { Baseline } from '../reference.js';
 import { overlaps, type Schedule } from '../schedule.js';
-import type { Priority, Turn, Turns, Wish } from '../turns.js';
-import { Controls } from './controls.js';
+import type { Priority, QueueOptions, RunPermit, RunQueue } from '../turns.js';
+import { ControlRuns } from './controls.js';
 import type { UnconfirmedFinding } from './last-chance.js';
 import { orderWithout } from './overlap-player.js';
-import { type Play, playSchedule } from './play-schedule.js';
-import type { RunningCopies } from './running-copies.js';
+import { runSchedule, type ScheduleRun } from './play-schedule.js';
+import type { InstancePool } from './running-copies.js';
 
-export type TimedPlay = Play & { readonly milliseconds: number };
+export type TimedRun = ScheduleRun & { readonly milliseconds: number };
 
 /** The options for one run. Only a run with `usual` priority may reuse a running instance. */
-export interface How extends Wish {
+export interface ExecutionOptions extends QueueOptions {
   readonly priority: Priority;
-  readonly restartsLate?: boolean;
+  readonly waitsBeforeRestart?: boolean;
   /** Called as soon as the run shows a difference, before the recovery timeout and the control runs. */
-  onUnconfirmed?(play: TimedPlay): void;
+  onUnconfirmed?(run: TimedRun): void;
 }
 
 /**
  * How many times a run may end early to request control runs. The orders that it needs depend on which of its requests
  * fail.
  */
-const mostAsks = 4;
+const maxControlRounds = 4;
 
-export class Plays {
+export class RunExecutor {
   /** The deadlines of the recovery waits in progress. */
   readonly waits = new Set<() => number>();
-  readonly #silent = new Set<string>();
-  readonly #asked = new Set<string>();
-  readonly #controls: Controls;
-  readonly #begun: Promise<unknown>[] = [];
+  readonly #silentSignatures = new Set<string>();
+  readonly #knownQuestions = new Set<string>();
+  readonly #controls: ControlRuns;
+  readonly #startedRuns: Promise<unknown>[] = [];
 
   constructor(
-    readonly reference: Reference,
-    readonly turns: Turns,
-    readonly copies: RunningCopies,
+    readonly baseline: Baseline,
+    readonly queue: RunQueue,
+    readonly pool: InstancePool,
   ) {
-    this.#controls = new Controls(reference, turns, copies);
+    this.#controls = new ControlRuns(baseline, queue, pool);
   }
 
   /**
@@ -46,78 +46,89 @@ export class Plays {
    * a schedule that has since passed.
    */
   async end(): Promise<void> {
-    await Promise.all([this.#controls.end(), ...this.#begun]);
-    await this.copies.close();
+    await Promise.all([this.#controls.close(), ...this.#startedRuns]);
+    await this.pool.close();
   }
 
-  async play(schedule: Schedule, how: How): Promise<TimedPlay> {
+  async run(schedule: Schedule, options: ExecutionOptions): Promise<TimedRun> {
     const { feed, faults } = schedule;
-    const { judge } = this.reference;
+    const { checker } = this.baseline;
     const control = overlaps(feed) && faults[0]?.kind === 'refusal' ? orderWithout(feed, faults[0].input) : null;
     // A run that already waited for a control run skips the queue.
-    const next: How = { ...how, priority: how.priority === 'usual' ? 'first' : how.priority };
-    if (control) await this.#controls.play(control, how.priority);
-    let play = await this.#playOnce(schedule, control ? next : how);
-    for (let asks = 1; play.end !== 'same' && play.end.asksFor; asks++) {
-      const { asksFor, state, finding } = play.end;
-      const ends = await Promise.all(asksFor.map((order) => this.#controls.play(order)));
+    const next: ExecutionOptions = { ...options, priority: options.priority === 'usual' ? 'first' : options.priority };
+    if (control) await this.#controls.run(control, options.priority);
+    let run = await this.#runOnce(schedule, control ? next : options);
+    for (let round = 1; run.end !== 'same' && run.end.neededControlRuns; round++) {
+      const { neededControlRuns, state, finding } = run.end;
+      const ends = await Promise.all(neededControlRuns.map((order) => this.#controls.run(order)));
       const isSettled = finding.diagnosis.name !== 'stuck';
-      if (isSettled && ends.some((end) => judge.compare(end, state).length === 0)) return { ...play, end: 'same' };
-      if (asks === mostAsks) return { ...play, end: 'same', hasFired: false };
-      play = await this.#playOnce(schedule, next);
+      if (isSettled && ends.some((end) => checker.compare(end, state).length === 0)) return { ...run, end: 'same' };
+      if (round === maxControlRounds) return { ...run, end: 'same', hasFired: false };
+      run = await this.#runOnce(schedule, next);
     }
-    const { end, hasFired } = play;
-    for (const { entry } of play.questions) this.#asked.add(entry);
-    if (end === 'same') return play;
-    how.onUnconfirmed?.(play);
-    if (end.finding.diagnosis.name === 'reordered') return play;
-    const isHarmless = end.finding.diagnosis.name === 'stuck' ? !hasFired : await this.#needsNoFault(end);
-    return isHarmless ? { ...play, end: 'same' } : play;
+    const { end, hasFired } = run;
+    for (const { entry } of run.questions) this.#knownQuestions.add(entry);
+    if (end === 'same') return run;
+    options.onUnconfirmed?.(run);
+    if (end.finding.diagnosis.name === 'reordered') return run;
+    const isHarmless = end.finding.diagnosis.name === 'stuck' ? !hasFired : await this.#occursWithoutFault(end);
+    return isHarmless ? { ...run, end: 'same' } : run;
   }
 
-  #playOnce(schedule: Schedule, how: How): Promise<TimedPlay> {
-    const { reference, copies, turns } = this;
-    const { resources } = reference;
-    const { priority, signal, restartsLate = false } = how;
-    const own = signal ? { ...resources, signal: AbortSignal.any([resources.signal, signal]) } : resources;
-    const use = async (turn: Turn) => {
-      const begun = resources.clock.now();
-      const timed = (play: Play) => ({ ...play, milliseconds: resources.clock.now() - begun });
+  #runOnce(schedule: Schedule, options: ExecutionOptions): Promise<TimedRun> {
+    const { baseline, pool, queue } = this;
+    const { resources } = baseline;
+    const { priority, signal, waitsBeforeRestart = false } = options;
+    const runResources = signal ? { ...resources, signal: AbortSignal.any([resources.signal, signal]) } : resources;
+    const use = async (permit: RunPermit) => {
+      const startedAt = resources.clock.now();
+      const timed = (run: ScheduleRun) => ({ ...run, milliseconds: resources.clock.now() - startedAt });
       const waits: (() => number)[] = [];
       const waitingAt = (input: number) => ({
-        silent: this.#silent,
-        rests: (end: () => number) => {
+        silentSignatures: this.#silentSignatures,
+        onWaitStart: (end: () => number) => {
           waits.push(end);
           this.waits.add(end);
-          if (turns.limits.live > 1 && schedule.kind !== 'poison') this.#controls.after(input, true).catch(() => {});
-          turn.rest();
+          if (queue.limits.live > 1 && schedule.kind !== 'poison')
+            this.#controls.idleStatesAfter(input, true).catch(() => {});
+          permit.markWaiting();
         },
       });
       const context = {
-        ...{ reference, copies, turn, restartsLate, waitingAt, asked: this.#asked },
-        fresh: priority === 'usual' ? null : own,
-        endOf: this.#controls.endOf.bind(this.#controls),
-        onUnconfirmed: (play: Play) => how.onUnconfirmed?.(timed(play)),
+        baseline,
+        copies: pool,
+        permit,
+        waitsBeforeRestart,
+        waitingAt,
+        knownQuestions: this.#knownQuestions,
+        fresh: priority === 'usual' ? null : runResources,
+        finalStateFor: this.#controls.finalStateFor.bind(this.#controls),
+        onUnconfirmed: (run: ScheduleRun) => options.onUnconfirmed?.(timed(run)),
       };
       try {
-        return timed(await playSchedule(schedule, context));
+        return timed(await runSchedule(schedule, context));
       } finally {
         for (const end of waits) this.waits.delete(end);
       }
     };
-    const play = turns.take(priority, use, how);
-    this.#begun.push(play.then(() => {}).catch(() => {}));
-    return play;
+    const run = queue.withPermit(priority, use, options);
+    this.#startedRuns.push(run.then(() => {}).catch(() => {}));
+    return run;
   }
 
   /**
    * Whether a fault-free run reaches this state after waiting equally long. A failed request may count as never sent.
    */
-  async #needsNoFault({ finding: { input }, state, hasWaited, mayBeUndone }: UnconfirmedFinding): Promise<boolean> {
+  async #occursWithoutFault({
+    finding: { input },
+    state,
+    hasWaited,
+    mayBeUndone,
+  }: UnconfirmedFinding): Promise<boolean> {
     const controls = [
-      this.#controls.after(input, hasWaited),
-      ...(mayBeUndone ? [this.#controls.after(input - 1, false)] : []),
+      this.#controls.idleStatesAfter(input, hasWaited),
+      ...(mayBeUndone ? [this.#controls.idleStatesAfter(input - 1, false)] : []),
     ];
-    return (await Promise.all(controls)).flat().some((each) => this.reference.judge.compare(each, state).length === 0);
+    return (await Promise.all(controls)).flat().some((each) => this.baseline.checker.compare(each, state).length === 0);
   }
 }

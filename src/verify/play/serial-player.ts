@@ -1,9 +1,9 @@
 import type { Harness } from '../harness/harness.js';
-import { kindOf, mayRepeat } from '../inputs.js';
-import { inputOf, type Schedule } from '../schedule.js';
-import { type Arrival, Goal, succeeded } from './goal.js';
-import { findingOf, type UnconfirmedFinding } from './last-chance.js';
-import { type PlayContext, Player } from './player.js';
+import { inputKindKey, mayRepeat } from '../inputs.js';
+import { faultedInput, type Schedule } from '../schedule.js';
+import { Goal, type GoalResult, succeeded } from './goal.js';
+import { buildFinding, type UnconfirmedFinding } from './last-chance.js';
+import { type DriverContext, ScheduleDriver } from './player.js';
 
 /**
  * Thrown when an input that was sent early gets a different response, which means that input order matters to this
@@ -12,53 +12,55 @@ import { type PlayContext, Player } from './player.js';
 export class FedTooEarly extends Error {}
 
 /** Sends one input at a time. The service must reach each baseline checkpoint. */
-export class SerialPlayer extends Player {
+export class SerialDriver extends ScheduleDriver {
   constructor(
     harness: Harness,
     schedule: Schedule,
-    context: PlayContext,
+    context: DriverContext,
     readonly feedsAhead: boolean,
   ) {
     super(harness, schedule, context);
   }
 
-  async play(): Promise<'same' | UnconfirmedFinding> {
+  async run(): Promise<'same' | UnconfirmedFinding> {
     const { harness, schedule } = this;
-    const { reference } = this.context;
+    const { baseline } = this.context;
     const [fault] = schedule.faults;
     for (let index = 0; index < harness.service.input.length; index++) {
-      let goal = new Goal(harness, reference, index);
+      let goal = new Goal(harness, baseline, index);
       const input = harness.service.input[index];
       // This input needs a value from a lost reply, even though that request may have taken effect.
       if (input && !harness.client.canSend(input)) break;
       const repeats = schedule.feed.way === 'twice' && input !== undefined && mayRepeat(input);
-      const isFaulted = fault !== undefined && inputOf(fault) === index;
+      const isFaulted = fault !== undefined && faultedInput(fault) === index;
       if (isFaulted) await this.arm(goal);
       if (this.hasFired && schedule.kind === 'restart') await this.#awaitListener();
-      goal.mayBeUndone = !succeeded(await harness.feed(index), goal) && !(await this.repeatIfMay(goal));
+      goal.mayBeUndone = !succeeded(await harness.feed(index), goal) && !(await this.retryIfIdempotent(goal));
       const isLast = index === harness.service.input.length - 1;
       // If the restart cuts off the reply to the last COMMIT, it triggers a retry, which may hide a dead connection.
-      const mustRest = schedule.kind === 'restart' && fault !== undefined && inputOf(fault) === index + 1;
-      let arrival = await this.reach(goal, isFaulted || isLast || mustRest);
-      if (repeats && arrival === 'handled') {
-        this.hasFedOtherwise = true;
-        harness.journal.news.begin(harness.first.copy);
+      const mustBecomeIdle = schedule.kind === 'restart' && fault !== undefined && faultedInput(fault) === index + 1;
+      let goalResult = await this.reach(goal, isFaulted || isLast || mustBecomeIdle);
+      if (repeats && goalResult === 'handled') {
+        this.hasVariedInput = true;
+        harness.journal.faultLog.begin(harness.first.instance);
         await harness.feed(index, true);
-        arrival = await this.reach(goal, true);
+        goalResult = await this.reach(goal, true);
       }
-      if (arrival === 'undone' && (schedule.kind === 'statement' || schedule.kind === 'restart'))
-        arrival = await this.#repeatUntilHandled(goal);
+      if (goalResult === 'undone' && (schedule.kind === 'statement' || schedule.kind === 'restart'))
+        goalResult = await this.#repeatUntilHandled(goal);
       const { before } = goal;
-      if (arrival === 'stalled' && this.hasFired && this.#mayFeedAhead(goal)) {
-        goal = new Goal(harness, reference, ++index);
+      if (goalResult === 'stalled' && this.hasFired && this.#mayFeedAhead(goal)) {
+        goal = new Goal(harness, baseline, ++index);
         if (!succeeded(await harness.feed(index), goal)) throw new FedTooEarly();
-        arrival = await this.reach(goal, true);
+        goalResult = await this.reach(goal, true);
       }
       const end =
-        arrival === 'stalled' ? await this.lastChance(goal, before.state, goal.mayBeUndone ? [index] : []) : arrival;
+        goalResult === 'stalled'
+          ? await this.attemptRecovery(goal, before.state, goal.mayBeUndone ? [index] : [])
+          : goalResult;
       if (typeof end === 'object') return end;
       if (this.hasFired && (isFaulted || repeats || index === harness.service.input.length - 1))
-        await this.lookCloser(goal, (end === 'handled' ? goal.after : goal.before).state);
+        await this.checkQuestionsAndOrder(goal, (end === 'handled' ? goal.after : goal.before).state);
       if (this.faults && !this.hasFired) break;
       // Stop here, because the later inputs may depend on the request that had no effect.
       if (end === 'undone') break;
@@ -79,22 +81,22 @@ export class SerialPlayer extends Player {
    * Retries a request that had no effect, to check whether the service recovered from the fault. If it recovers only
    * after we restart it, sets `fixedByRestart`.
    */
-  async #repeatUntilHandled(goal: Goal): Promise<Arrival> {
+  async #repeatUntilHandled(goal: Goal): Promise<GoalResult> {
     const { harness } = this;
-    const end = harness.now + (this.restartsLate ? harness.service.patience : goal.stall);
-    const again = async () => {
+    const end = harness.now + (this.waitsBeforeRestart ? harness.service.recoveryTimeout : goal.stallTimeout);
+    const retry = async () => {
       await this.awaitService();
       goal.mayBeUndone = !succeeded(await harness.feed(goal.input, true), goal);
       return this.reach(goal, true);
     };
-    let arrival = await again();
-    while (arrival === 'undone' && harness.now < end) arrival = await again();
-    if (arrival !== 'undone') return arrival;
-    const finding = findingOf(goal, goal.before.state, await harness.state(), false);
+    let goalResult = await retry();
+    while (goalResult === 'undone' && harness.now < end) goalResult = await retry();
+    if (goalResult !== 'undone') return goalResult;
+    const finding = buildFinding(goal, goal.before.state, await harness.state(), false);
     await harness.restart('stopped');
-    arrival = await again();
-    if (arrival === 'handled') this.revived ??= finding;
-    return arrival;
+    goalResult = await retry();
+    if (goalResult === 'handled') this.fixedByRestart ??= finding;
+    return goalResult;
   }
 
   /**
@@ -105,7 +107,14 @@ export class SerialPlayer extends Player {
     const { harness } = this;
     const [input, next] = harness.service.input.slice(goal.input);
     const lags = goal.lags();
-    if (!this.feedsAhead || goal.mayBeUndone || lags.length === 0 || !input || !next || kindOf(input) !== kindOf(next))
+    if (
+      !this.feedsAhead ||
+      goal.mayBeUndone ||
+      lags.length === 0 ||
+      !input ||
+      !next ||
+      inputKindKey(input) !== inputKindKey(next)
+    )
       return false;
     if (
       input.kind === 'send' &&
@@ -115,7 +124,7 @@ export class SerialPlayer extends Player {
       return false;
     const isInputTopic = (topic: string) => input.kind === 'send' && input.topic === topic;
     return lags.every(
-      ({ topic, isOfSlot }) => isOfSlot || isInputTopic(topic) || harness.journal.kafka.partitionsOf(topic) === 1,
+      ({ topic, isSlot }) => isSlot || isInputTopic(topic) || harness.journal.kafka.partitionCount(topic) === 1,
     );
   }
 }

@@ -1,6 +1,6 @@
 // Converts between bytes and the text form that verify uses for binary data, including the service's records.
 
-import { bytesOf, textOf } from '../../servers/kafka/protocol/record-text.js';
+import { bytesToText, textToBytes } from '../../servers/kafka/protocol/record-text.js';
 import type { Template } from './service.js';
 import { asTemplate } from './template.js';
 
@@ -10,13 +10,13 @@ export interface Content {
   readonly isBinary: boolean;
 }
 
-export function contentOf(bytes: Uint8Array): Content {
-  const text = textOf(bytes);
-  return { text: asTemplate(text), isBinary: text.startsWith('\\x') && Buffer.compare(bytesOf(text), bytes) !== 0 };
+export function bytesToContent(bytes: Uint8Array): Content {
+  const text = bytesToText(bytes);
+  return { text: asTemplate(text), isBinary: text.startsWith('\\x') && Buffer.compare(textToBytes(text), bytes) !== 0 };
 }
 
-export function bytesOfContent(text: string, isBinary = false): Uint8Array {
-  return isBinary ? Buffer.from(text.slice(2), 'hex') : bytesOf(text);
+export function contentToBytes(text: string, isBinary = false): Uint8Array {
+  return isBinary ? Buffer.from(text.slice(2), 'hex') : textToBytes(text);
 }
 
 /**

@@ -6,6 +6,6 @@ export function schedulesSharePort({ isolate, postgres, kafka, processes, helper
 }
 
 /** Whether two instances in one schedule would listen on the same port. */
-export function copiesSharePort({ isolate, processes }: Service): boolean {
+export function instancesSharePort({ isolate, processes }: Service): boolean {
   return !isolate && processes.some(({ port }) => port !== null);
 }

@@ -66,7 +66,7 @@ export const http = mapping({
   idempotent: key('Set to "true" if the request is safe to repeat. verify then also sends it twice.', trueOrFalse),
 });
 
-export type ReadSend = Read<typeof send>;
-export type ReadHttp = Read<typeof http>;
-export type ReadBytes = Read<typeof bytes>;
-export type ReadSave = Read<ReturnType<typeof save>>;
+export type ParsedSend = Read<typeof send>;
+export type ParsedHttp = Read<typeof http>;
+export type ParsedBytes = Read<typeof bytes>;
+export type ParsedSave = Read<ReturnType<typeof save>>;

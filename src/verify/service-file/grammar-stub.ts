@@ -6,7 +6,7 @@ import { dataRules } from './values.js';
 
 const { data, json } = dataRules('stubs');
 
-const answer = {
+const responseKeys = {
   status: key('The response status. The default is 200.', integer(200, 599)),
   json: key('The response body, as JSON. The default is an empty object.', json),
   body: key('The response body, as text.', data),
@@ -17,10 +17,10 @@ const answer = {
   ),
 };
 
-const route = mapping(answer);
+const route = mapping(responseKeys);
 
 export const stub = mapping({
-  ...answer,
+  ...responseKeys,
   routes: key(
     'Responses by method and path, such as "GET /users/*". The first matching route is used. Other requests get the stub\'s default response, or 404 if it has none.',
     entries(matching(/^(?:[A-Z]+ )?\/[^\s?#{}]{0,500}$/, expected.route), orNothing(route), expected.routes),
@@ -28,5 +28,5 @@ export const stub = mapping({
   port: fixedPort,
 });
 
-export type ReadStub = Read<typeof stub>;
-export type ReadAnswer = Read<typeof route>;
+export type ParsedStub = Read<typeof stub>;
+export type ParsedStubResponse = Read<typeof route>;

@@ -176,7 +176,7 @@ export const serviceFile = mapping({
   ),
 });
 
-export type ReadService = Read<typeof serviceFile>;
-export type ReadInput = Read<typeof input>;
-export type ReadCommand = Read<ReturnType<typeof mapping<typeof command>>>;
-export type ReadVariables = Read<typeof variables>;
+export type ParsedService = Read<typeof serviceFile>;
+export type ParsedInput = Read<typeof input>;
+export type ParsedCommand = Read<ReturnType<typeof mapping<typeof command>>>;
+export type ParsedVariables = Read<typeof variables>;

@@ -13,4 +13,4 @@ export const serviceLimits = {
   waitMilliseconds: 3_600_000,
 } as const;
 
-export const serviceDefaults = { patience: 70_000, startTimeout: 60_000, partitions: 1 } as const;
+export const serviceDefaults = { recoveryTimeout: 70_000, startTimeout: 60_000, partitions: 1 } as const;

@@ -1,9 +1,9 @@
 import type { Located, Reader } from '../../common/yaml/reader.js';
 import { databaseProblems } from './database-texts.js';
-import type { ReadCommand, ReadService } from './grammar.js';
+import type { ParsedCommand, ParsedService } from './grammar.js';
 import { serviceLimits } from './limits.js';
 
-type ReadSetup = NonNullable<ReadService['setup']>;
+type ParsedSetup = NonNullable<ParsedService['setup']>;
 
 /** The value of `database` for a command that has none. */
 const none = 'none';
@@ -12,18 +12,18 @@ const none = 'none';
 export class DatabaseLinker {
   /** The database names. Empty if the file has no `databases` key. */
   readonly names: readonly string[];
-  readonly #read: ReadService;
+  readonly #parsed: ParsedService;
   readonly #reader: Reader;
 
-  constructor(read: ReadService, reader: Reader) {
-    this.#read = read;
+  constructor(parsed: ParsedService, reader: Reader) {
+    this.#parsed = parsed;
     this.#reader = reader;
-    this.names = (read.databases?.value ?? []).map(({ name }) => name.value);
+    this.names = (parsed.databases?.value ?? []).map(({ name }) => name.value);
   }
 
   /** Returns each setup step with the database that it belongs to. */
-  setup(): { step: ReadSetup[number]; database: string | undefined }[] {
-    const { databases, setup = [], postgres } = this.#read;
+  setup(): { step: ParsedSetup[number]; database: string | undefined }[] {
+    const { databases, setup = [], postgres } = this.#parsed;
     const reader = this.#reader;
     if (!databases) return setup.map((step) => ({ step, database: undefined }));
     const [first = 'shop'] = this.names;
@@ -42,24 +42,24 @@ export class DatabaseLinker {
    * Returns the command's database: null if it has none, or undefined if the file has no `databases`. `fallback`
    * applies if the command names no database.
    */
-  ofCommand(database: Located<string> | undefined, usual?: string): string | null | undefined {
+  resolveForCommand(database: Located<string> | undefined, fallback?: string): string | null | undefined {
     const [only, second] = this.names;
-    if (!database) return usual ?? (second === undefined ? only : null);
+    if (!database) return fallback ?? (second === undefined ? only : null);
     if (this.names.includes(database.value)) return database.value;
     if (only !== undefined && database.value === none) return null;
     if (only !== undefined) this.#reader.unknownName('database', database, this.names);
-    else if (!this.#read.databases && !this.#reader.isBroken(database.value))
+    else if (!this.#parsed.databases && !this.#reader.isBroken(database.value))
       this.#reader.wrongValue(database.span, databaseProblems.undeclared(database.value));
     // Fall back to the first database, so that the command's templates cause no follow-up errors.
     return only;
   }
 
   /** With several databases, a process must specify one, unless its templates refer to databases by name. */
-  ofProcess(name: Located<string>, process: ReadCommand): string | null | undefined {
+  resolveForProcess(name: Located<string>, process: ParsedCommand): string | null | undefined {
     const { database, run, env = [], span } = process;
     const texts = [run, ...env.map(({ value }) => value)];
-    const isSilent = !database && !texts.some(({ value }) => /(?<!\$)\$\{databases\./.test(value));
-    if (!isSilent || this.names.length < 2) return this.ofCommand(database);
+    const isUnspecified = !database && !texts.some(({ value }) => /(?<!\$)\$\{databases\./.test(value));
+    if (!isUnspecified || this.names.length < 2) return this.resolveForCommand(database);
     if (!this.#reader.hasReportedIn(span)) this.#reader.wrongValue(name.span, databaseProblems.whose(this.names));
     return this.names[0];
   }

@@ -1,22 +1,22 @@
 import type { Located, Reader } from '../../common/yaml/reader.js';
 import { parseTemplate, referenceText } from '../../common/yaml/template.js';
 import type { Content } from './bytes.js';
-import type { ReadCommand, ReadInput } from './grammar.js';
-import { METHODS, type ReadBytes, type ReadHttp, type ReadSave, type ReadSend } from './grammar-input.js';
+import type { ParsedCommand, ParsedInput } from './grammar.js';
+import { METHODS, type ParsedBytes, type ParsedHttp, type ParsedSave, type ParsedSend } from './grammar-input.js';
 import { serviceDefaults, serviceLimits } from './limits.js';
 import { contentTypes, hasOneOf, linkBytes, reportTemplate } from './link-parts.js';
-import { isArray, type RecordLine, recordLines } from './record-lines.js';
-import { withSaved } from './saved.js';
+import { isArray, parseRecordLines, type RecordLine } from './record-lines.js';
+import { fillSavedValues } from './saved.js';
 import type { Command, HttpInput, Input, RunInput, SendInput, Service, Template } from './service.js';
 import type { ServiceFiles } from './service-files.js';
-import { asTemplate, namesOf } from './template.js';
+import { asTemplate, templateNames } from './template.js';
 import { expected, templateProblems } from './texts.js';
 
 export interface InputScope extends Pick<Service, 'topics' | 'processes' | 'helpers' | 'env'> {
   readonly files: ServiceFiles;
   readonly reader: Reader;
   /** Links a command and validates its templates, except references to saved values. */
-  command(read: ReadCommand): Command;
+  command(read: ParsedCommand): Command;
 }
 
 /** The input scope plus the names saved by earlier inputs. */
@@ -24,8 +24,8 @@ type Scope = InputScope & { readonly saved: Set<string> };
 
 const commandKeys = ['cwd', 'env', 'database', 'save', 'idempotent', 'atomic'] as const;
 
-export function linkInput(items: Located<readonly ReadInput[]>, given: InputScope): Input[] {
-  const scope = { ...given, saved: new Set<string>() };
+export function linkInput(items: Located<readonly ParsedInput[]>, inputScope: InputScope): Input[] {
+  const scope = { ...inputScope, saved: new Set<string>() };
   const { reader } = scope;
   const all: Input[] = [];
   if (items.value.length === 0 && !reader.hasReportedIn(items.span)) reader.wrongValue(items.span, expected.someInput);
@@ -44,12 +44,14 @@ export function linkInput(items: Located<readonly ReadInput[]>, given: InputScop
 }
 
 /** Returns the names of the saved values that the templates use, and reports undefined ones. */
-function usesOf(
+function findSavedReferences(
   texts: readonly (Template | null)[],
-  read: Pick<ReadInput, 'span'>,
+  read: Pick<ParsedInput, 'span'>,
   { saved, reader }: Scope,
 ): string[] {
-  const names = new Set(texts.flatMap((text) => namesOf(text ?? '')).filter((name) => /^saved(?:\.|$)/.test(name)));
+  const names = new Set(
+    texts.flatMap((text) => templateNames(text ?? '')).filter((name) => /^saved(?:\.|$)/.test(name)),
+  );
   return [...names].map((name) => {
     const used = name.slice('saved.'.length);
     if (!saved.has(used)) reportTemplate(name, templateProblems.notSaved([...saved]), read.span, reader);
@@ -57,7 +59,7 @@ function usesOf(
   });
 }
 
-function savesOf(save: ReadSave | undefined, { saved, reader }: Scope): Pick<HttpInput, 'saves'> {
+function linkSaves(save: ParsedSave | undefined, { saved, reader }: Scope): Pick<HttpInput, 'saves'> {
   const saves = (save?.value ?? []).map(({ name, value }) => {
     if (saved.has(name.value)) reader.wrongValue(name.span, expected.otherSavedName);
     saved.add(name.value);
@@ -67,16 +69,20 @@ function savesOf(save: ReadSave | undefined, { saved, reader }: Scope): Pick<Htt
 }
 
 /** Fills in an input's templates immediately if it uses no saved values. */
-function settled<Linked extends SendInput | HttpInput>(input: Linked, uses: string[], syntax?: 'json' | 'form') {
-  return uses.length === 0 ? withSaved(input, new Map()) : { ...input, uses, ...(syntax && { syntax }) };
+function resolveIfStatic<Linked extends SendInput | HttpInput>(
+  input: Linked,
+  uses: string[],
+  syntax?: 'json' | 'form',
+) {
+  return uses.length === 0 ? fillSavedValues(input, new Map()) : { ...input, uses, ...(syntax && { syntax }) };
 }
 
-function textOrBytes(read: Located<string | null> | ReadBytes | undefined, scope: Scope): Content | null {
+function textOrBytes(read: Located<string | null> | ParsedBytes | undefined, scope: Scope): Content | null {
   if (!read || 'value' in read) return typeof read?.value === 'string' ? { text: read.value, isBinary: false } : null;
   return linkBytes(read, scope.files, scope.reader);
 }
 
-function linkSend(send: ReadSend, scope: Scope): SendInput[] {
+function linkSend(send: ParsedSend, scope: Scope): SendInput[] {
   const { topics, files, reader } = scope;
   if (!hasOneOf(send, ['value', 'bytes', 'file'], reader)) return [];
   if (send.value?.isJson && /^\{"(?:\$?base64|\$file)":"[^"]*"\}$/.test(send.value.value ?? ''))
@@ -91,8 +97,10 @@ function linkSend(send: ReadSend, scope: Scope): SendInput[] {
     key: key?.text ?? null,
     headers: headers.map(([name, content]) => [name, content?.text ?? null] as const),
   } as const;
-  const lines: readonly RecordLine[] = send.file ? linesOf(send.file, files, reader) : [{ value: value?.text ?? null }];
-  const uses = usesOf([shared.key, value?.text ?? null, ...shared.headers.flat()], send, scope);
+  const lines: readonly RecordLine[] = send.file
+    ? readRecordFile(send.file, files, reader)
+    : [{ value: value?.text ?? null }];
+  const uses = findSavedReferences([shared.key, value?.text ?? null, ...shared.headers.flat()], send, scope);
   const records = lines.map((line) => {
     const binary = [
       ...(key?.isBinary && line.key === undefined ? (['key'] as const) : []),
@@ -100,22 +108,22 @@ function linkSend(send: ReadSend, scope: Scope): SendInput[] {
       ...(line.headers ? [] : headers.flatMap(([, content], at) => (content?.isBinary ? at : []))),
     ];
     const record: SendInput = { ...shared, ...line, ...(binary.length > 0 && { binary }) };
-    return settled(record, uses, send.value?.isJson && 'json');
+    return resolveIfStatic(record, uses, send.value?.isJson && 'json');
   });
   const count = topics.find(({ name }) => name === topic)?.partitions ?? serviceDefaults.partitions;
-  const beyond = records.find(({ partition }) => partition !== null && partition >= count);
-  if (beyond && !reader.isBroken(topic)) {
-    const { span } = (beyond.partition === shared.partition ? send.partition : send.file) ?? send;
-    reader.wrongValue(span, expected.partitionOf(topic, count), String(beyond.partition));
+  const outOfRange = records.find(({ partition }) => partition !== null && partition >= count);
+  if (outOfRange && !reader.isBroken(topic)) {
+    const { span } = (outOfRange.partition === shared.partition ? send.partition : send.file) ?? send;
+    reader.wrongValue(span, expected.partitionOf(topic, count), String(outOfRange.partition));
   }
   return records;
 }
 
 /** Reads a JSONL file. Templates are not supported there, so all text is escaped. */
-function linesOf(path: Located<string>, files: ServiceFiles, reader: Reader): readonly RecordLine[] {
+function readRecordFile(path: Located<string>, files: ServiceFiles, reader: Reader): readonly RecordLine[] {
   const text = files.text(path);
-  const lines = text === undefined ? [] : recordLines(text, serviceLimits.inputs);
-  if (!Array.isArray(lines)) return files.refuse(path, lines) ?? [];
+  const lines = text === undefined ? [] : parseRecordLines(text, serviceLimits.inputs);
+  if (!Array.isArray(lines)) return files.reject(path, lines) ?? [];
   if (text !== undefined && isArray(text)) reader.report('array-as-record', path.span, { file: path.value });
   const escaped = (each: string | null) => each && asTemplate(each);
   return lines.map(({ key, value, headers, ...rest }) => ({
@@ -126,12 +134,12 @@ function linesOf(path: Located<string>, files: ServiceFiles, reader: Reader): re
   }));
 }
 
-function linkHttp(http: ReadHttp, scope: Scope): HttpInput[] {
+function linkHttp(http: ParsedHttp, scope: Scope): HttpInput[] {
   const { reader } = scope;
   const method = hasOneOf(http, METHODS, reader) ? METHODS.find((each) => http[each]) : undefined;
   const path = method && http[method];
   if (path && !/^(?:\/|\$\{saved\.)/.test(path.value)) reader.wrongValue(path.span, expected.requestPath, path.value);
-  const to = receiverOf(http, scope);
+  const to = resolveTarget(http, scope);
   const kinds = ['json', 'form', 'body', 'bytes'] as const;
   const [kind, second] = kinds.filter((each) => http[each]);
   if (second) reader.wrongValue((http[second] ?? http).span, expected.atMostOneOf(kinds));
@@ -144,8 +152,8 @@ function linkHttp(http: ReadHttp, scope: Scope): HttpInput[] {
   const form = http.form?.value.map(({ name, value }) => [name.value, value.value].map(formText).join('='));
   const content = textOrBytes(http.json ?? http.body ?? http.bytes, scope);
   const body = content?.text ?? form?.join('&') ?? null;
-  const uses = usesOf([path?.value ?? null, body, ...headers.map(([, value]) => value)], http, scope);
-  const saves = savesOf(http.save, scope);
+  const uses = findSavedReferences([path?.value ?? null, body, ...headers.map(([, value]) => value)], http, scope);
+  const saves = linkSaves(http.save, scope);
   if (!path) return [];
   const request: HttpInput = {
     ...{ kind: 'http', to, method: method.toUpperCase(), path: path.value, headers: Object.fromEntries(headers), body },
@@ -153,11 +161,11 @@ function linkHttp(http: ReadHttp, scope: Scope): HttpInput[] {
     ...(content?.isBinary && { binary: ['content'] }),
     ...saves,
   };
-  return [settled(request, uses, kind === 'json' || kind === 'form' ? kind : undefined)];
+  return [resolveIfStatic(request, uses, kind === 'json' || kind === 'form' ? kind : undefined)];
 }
 
 /** Returns the process that receives a request. A helper, such as a token issuer, must be named explicitly. */
-function receiverOf({ to, span }: ReadHttp, { processes, helpers, reader }: Scope): string {
+function resolveTarget({ to, span }: ParsedHttp, { processes, helpers, reader }: Scope): string {
   const names = [...processes, ...helpers].map(({ name }) => name);
   if (to && names.length > 0 && !names.includes(to.value)) reader.unknownName('process', to, names);
   if (!to && processes.length > 1 && !reader.hasReportedIn(span)) reader.report('missing-key', span, { keys: ['to'] });
@@ -170,21 +178,21 @@ function formText(template: Template): Template {
   return parts.map((part) => (typeof part === 'string' ? encodeURIComponent(part) : referenceText(part))).join('');
 }
 
-function linkRun(read: ReadInput & ReadCommand, scope: Scope): RunInput {
+function linkRun(read: ParsedInput & ParsedCommand, scope: Scope): RunInput {
   const { processes } = scope;
   const command = scope.command(read);
   const texts = [command.run, command.cwd, ...Object.values(command.env)];
-  const [own, shared] = [texts.flatMap(namesOf), Object.values(scope.env).flatMap(namesOf)];
+  const [own, shared] = [texts.flatMap(templateNames), Object.values(scope.env).flatMap(templateNames)];
   const isNamedIn = (names: readonly string[]) => (process: { readonly name: string }) =>
     names.some((name) => name.startsWith(`processes.${process.name}.`) || (name === 'port' && processes.length === 1));
   const named = processes.filter(isNamedIn(own));
   const to = named.length > 0 ? named : processes.filter((each) => each.port !== null || isNamedIn(shared)(each));
-  const uses = usesOf(texts, read, scope);
+  const uses = findSavedReferences(texts, read, scope);
   return {
     ...{ kind: 'run', ...command, to: to.map(({ name }) => name) },
     idempotent: read.idempotent?.value ?? false,
     atomic: read.atomic?.value ?? null,
     ...(uses.length > 0 && { uses }),
-    ...savesOf(read.save, scope),
+    ...linkSaves(read.save, scope),
   };
 }

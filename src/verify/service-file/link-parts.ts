@@ -3,8 +3,8 @@
 import type { Span } from '../../common/model/diagnostic.js';
 import type { LocalText } from '../../common/model/text.js';
 import type { Reader } from '../../common/yaml/reader.js';
-import { type Content, contentOf, fromBase64 } from './bytes.js';
-import type { ReadBytes } from './grammar-input.js';
+import { bytesToContent, type Content, fromBase64 } from './bytes.js';
+import type { ParsedBytes } from './grammar-input.js';
 import type { ServiceFiles } from './service-files.js';
 import { expected } from './texts.js';
 
@@ -30,11 +30,11 @@ export function hasOneOf<T extends { readonly span: Span }>(
 }
 
 /** Returns null after reporting an error. */
-export function linkBytes(read: ReadBytes, files: ServiceFiles, reader: Reader): Content | null {
+export function linkBytes(read: ParsedBytes, files: ServiceFiles, reader: Reader): Content | null {
   if (!hasOneOf(read, ['base64', 'file'], reader)) return null;
   const bytes = read.file ? files.bytes(read.file) : fromBase64(read.base64?.value ?? '');
   if (!bytes && read.base64) reader.wrongValue(read.base64.span, expected.base64);
-  return bytes ? contentOf(bytes) : null;
+  return bytes ? bytesToContent(bytes) : null;
 }
 
 /** Reports an error at the named template within `span`, which may cover a whole mapping. */

@@ -1,11 +1,11 @@
 import type { Reader } from '../../common/yaml/reader.js';
-import { contentOf } from './bytes.js';
-import type { ReadAnswer, ReadStub } from './grammar-stub.js';
+import { bytesToContent } from './bytes.js';
+import type { ParsedStub, ParsedStubResponse } from './grammar-stub.js';
 import { contentTypes, reportTemplate } from './link-parts.js';
 import type { Route } from './service.js';
 import type { ServiceFiles } from './service-files.js';
-import { namesOf } from './template.js';
-import { problemsIn, type TemplateScope } from './template-check.js';
+import { templateNames } from './template.js';
+import { findTemplateProblems, type TemplateScope } from './template-check.js';
 import { expected } from './texts.js';
 
 interface StubScope {
@@ -17,24 +17,28 @@ interface StubScope {
 const bodyKeys = ['json', 'body', 'file'] as const;
 
 /** The stub's top-level response becomes a final catch-all route. A stub without routes always gets one. */
-export function linkRoutes(stub: ReadStub | null, scope: StubScope): Route[] {
+export function linkRoutes(stub: ParsedStub | null, scope: StubScope): Route[] {
   const routes = (stub?.routes ?? []).map(({ name, value }) => {
     const [path = '', method = null] = name.value.split(' ').reverse();
-    return { method, path, ...answerOf(value, scope) };
+    return { method, path, ...linkResponse(value, scope) };
   });
-  const hasOwn = routes.length === 0 || (['status', 'content-type', ...bodyKeys] as const).some((key) => stub?.[key]);
-  return hasOwn ? [...routes, { method: null, path: '**', ...answerOf(stub, scope) }] : routes;
+  const hasDefaultResponse =
+    routes.length === 0 || (['status', 'content-type', ...bodyKeys] as const).some((key) => stub?.[key]);
+  return hasDefaultResponse ? [...routes, { method: null, path: '**', ...linkResponse(stub, scope) }] : routes;
 }
 
-function answerOf(read: ReadAnswer | null, { templates, files, reader }: StubScope): Omit<Route, 'method' | 'path'> {
+function linkResponse(
+  read: ParsedStubResponse | null,
+  { templates, files, reader }: StubScope,
+): Omit<Route, 'method' | 'path'> {
   const [, second] = bodyKeys.flatMap((key) => read?.[key] ?? []);
   if (second) reader.wrongValue(second.span, expected.atMostOneOf(bodyKeys));
   const written = read?.json ?? read?.body;
-  for (const name of new Set(namesOf(written?.value ?? '')))
-    for (const { why } of problemsIn(`\${${name}}`, templates, 'file'))
+  for (const name of new Set(templateNames(written?.value ?? '')))
+    for (const { why } of findTemplateProblems(`\${${name}}`, templates, 'file'))
       if (written) reportTemplate(name, why, written.span, reader);
   const bytes = read?.file && files.bytes(read.file);
-  const { text, isBinary } = bytes ? contentOf(bytes) : { text: written?.value ?? '{}', isBinary: false };
+  const { text, isBinary } = bytes ? bytesToContent(bytes) : { text: written?.value ?? '{}', isBinary: false };
   const isJson = read?.file ? /\.json$/i.test(read.file.value) : !read?.body;
   return {
     status: read?.status?.value ?? 200,

@@ -1,13 +1,13 @@
 import type { Located, Reader } from '../../common/yaml/reader.js';
-import type { ReadCommand, ReadService, ReadVariables } from './grammar.js';
+import type { ParsedCommand, ParsedService, ParsedVariables } from './grammar.js';
 import { serviceDefaults, serviceLimits } from './limits.js';
 import { DatabaseLinker } from './link-databases.js';
 import { linkInput } from './link-input.js';
 import { linkRoutes } from './link-stub.js';
 import type { Command, Service, ServiceProcess, SetupStep, Template } from './service.js';
-import { ServiceFiles, type Surroundings } from './service-files.js';
-import { namesOf } from './template.js';
-import { problemsIn, type TemplatePlace, type TemplateScope } from './template-check.js';
+import { type LoaderHost, ServiceFiles } from './service-files.js';
+import { templateNames } from './template.js';
+import { findTemplateProblems, type TemplatePlace, type TemplateScope } from './template-check.js';
 import { expected } from './texts.js';
 
 /**
@@ -15,7 +15,7 @@ import { expected } from './texts.js';
  * reported.
  */
 export class ServiceLinker {
-  readonly #read: ReadService;
+  readonly #parsed: ParsedService;
   readonly #reader: Reader;
   readonly #files: ServiceFiles;
   readonly #databases: DatabaseLinker;
@@ -24,13 +24,13 @@ export class ServiceLinker {
   readonly #folder: string;
   readonly #ports = new Set<number>();
   /** The names in all templates so far. */
-  readonly #named = new Set<string>();
+  readonly #templateNames = new Set<string>();
 
-  constructor(read: ReadService, reader: Reader, surroundings: Surroundings) {
-    this.#read = read;
+  constructor(read: ParsedService, reader: Reader, host: LoaderHost) {
+    this.#parsed = read;
     this.#reader = reader;
-    this.#files = new ServiceFiles(surroundings, reader);
-    this.#folder = surroundings.absolutePath('.');
+    this.#files = new ServiceFiles(host, reader);
+    this.#folder = host.absolutePath('.');
     this.#databases = new DatabaseLinker(read, reader);
     this.#setupSteps = this.#databases.setup();
     this.#scope = {
@@ -39,13 +39,13 @@ export class ServiceLinker {
       helpers: read.processes.value.flatMap(({ name, value }) => (value.helper?.value ? name.value : [])),
       stubs: (read.stubs?.value ?? []).map(({ name }) => name.value),
       hasPostgres: read.databases !== undefined || !(read.postgres && 'value' in read.postgres),
-      hasVariable: (name) => surroundings.hasVariable(name),
+      hasVariable: (name) => host.hasVariable(name),
       isBroken: (name) => reader.isBroken(name),
     };
   }
 
   link(file: string | null): Service | undefined {
-    const [read, reader] = [this.#read, this.#reader];
+    const [read, reader] = [this.#parsed, this.#reader];
     const { processes, stubs, hasPostgres } = this.#scope;
     if (processes.length > serviceLimits.processes) return reader.wrongValue(read.processes.span, expected.processes);
     if (read.stubs && stubs.length > serviceLimits.stubs) return reader.wrongValue(read.stubs.span, expected.stubs);
@@ -72,7 +72,7 @@ export class ServiceLinker {
       compare: (read.compare ?? []).map(({ value }) => value),
       ordered: (read.topics ?? []).flatMap(({ name, value }) => (value.ordered?.value ? name.value : [])),
       elsewhere: { relay: read.relay !== undefined, offsets: read.offsets !== undefined },
-      hasCopies: read.instances?.value !== 1,
+      allowsMultipleInstances: read.instances?.value !== 1,
       poison: read['on-poison']?.value ?? null,
       known: (read.known ?? []).map((bug) => ({
         is: bug.is.map(({ value }) => value),
@@ -85,7 +85,7 @@ export class ServiceLinker {
         connects: hasPostgres ? (postgres?.connects?.value ?? 'at-start') : 'never',
       },
       kafka: { port: this.#port(read.kafka?.port) },
-      patience: read['recovery-timeout'] ?? serviceDefaults.patience,
+      recoveryTimeout: read['recovery-timeout'] ?? serviceDefaults.recoveryTimeout,
       startTimeout: read['start-timeout'] ?? serviceDefaults.startTimeout,
       // This must be evaluated after all files have been read.
       sources: this.#files.sources,
@@ -95,14 +95,16 @@ export class ServiceLinker {
 
   /** Links the sections that can refer to each other's addresses. */
   #parts(topics: Service['topics']) {
-    const [read, scope] = [this.#read, { files: this.#files, reader: this.#reader }];
+    const [read, scope] = [this.#parsed, { files: this.#files, reader: this.#reader }];
     const [setup, env, files] = [this.#setup(), this.#variables(read.env), this.#configFiles()];
     const all = read.processes.value.map(
       ({ name, value }): ServiceProcess => ({
         name: name.value,
         ...this.#command(
           value,
-          value.helper?.value ? this.#databases.ofCommand(value.database) : this.#databases.ofProcess(name, value),
+          value.helper?.value
+            ? this.#databases.resolveForCommand(value.database)
+            : this.#databases.resolveForProcess(name, value),
         ),
         port: this.#port(value.port),
       }),
@@ -114,12 +116,13 @@ export class ServiceLinker {
     }));
     const processes = all.filter(({ name }) => !this.#scope.helpers.includes(name));
     const others = all.filter((each) => !processes.includes(each)).map((each) => ({ ...each, listens: false }));
-    const command = (each: ReadCommand) => this.#command(each, this.#databases.ofCommand(each.database), 'input');
+    const command = (each: ParsedCommand) =>
+      this.#command(each, this.#databases.resolveForCommand(each.database), 'input');
     const input = linkInput(read.input, { ...scope, topics, processes, helpers: others, env, command });
     const listens = ({ name, port, run, env: own }: ServiceProcess) =>
       port !== null ||
-      [run, ...Object.values(own)].flatMap(namesOf).includes('port') ||
-      [...this.#named].some((each) => each.startsWith(`processes.${name}.`)) ||
+      [run, ...Object.values(own)].flatMap(templateNames).includes('port') ||
+      [...this.#templateNames].some((each) => each.startsWith(`processes.${name}.`)) ||
       input.some((each) => each.kind === 'http' && each.to === name);
     const helpers = others.map((each) => ({ ...each, listens: listens(each) }));
     return { setup, env, files, processes, helpers, stubs, input };
@@ -129,14 +132,14 @@ export class ServiceLinker {
     const listed = this.#setupSteps.flatMap(({ step }) => ('run' in step ? [] : step.value));
     return this.#setupSteps.flatMap(({ step, database }): SetupStep | [] => {
       if ('run' in step)
-        return { kind: 'run', ...this.#command(step, this.#databases.ofCommand(step.database, database)) };
+        return { kind: 'run', ...this.#command(step, this.#databases.resolveForCommand(step.database, database)) };
       if (!this.#scope.hasPostgres) return this.#reader.wrongValue(step.span, expected.database) ?? [];
       const sql = this.#files.sql(step, listed);
       return sql ? { ...sql, ...(database !== undefined && { database }) } : [];
     });
   }
 
-  #command({ run, cwd, env }: ReadCommand, database: Command['database'], place: TemplatePlace = 'command'): Command {
+  #command({ run, cwd, env }: ParsedCommand, database: Command['database'], place: TemplatePlace = 'command'): Command {
     if (run.value.trim() === '') this.#reader.wrongValue(run.span, expected.command);
     // A setup command may create the folder.
     const mustExist =
@@ -154,7 +157,7 @@ export class ServiceLinker {
   }
 
   #variables(
-    variables: ReadVariables = [],
+    variables: ParsedVariables = [],
     lacksDatabase = false,
     place: TemplatePlace = 'command',
   ): Record<string, Template> {
@@ -164,8 +167,8 @@ export class ServiceLinker {
   }
 
   #template(text: Located<string>, place: TemplatePlace, lacksDatabase = this.#scope.databases.length > 1): Template {
-    for (const name of namesOf(text.value)) this.#named.add(name);
-    for (const { span, found, why } of problemsIn(text.value, { ...this.#scope, lacksDatabase }, place)) {
+    for (const name of templateNames(text.value)) this.#templateNames.add(name);
+    for (const { span, found, why } of findTemplateProblems(text.value, { ...this.#scope, lacksDatabase }, place)) {
       if (this.#reader.isAtLimit('wrong-template')) break;
       this.#reader.report('wrong-template', this.#reader.spanWithin(text, span), { found, why });
     }
@@ -173,7 +176,7 @@ export class ServiceLinker {
   }
 
   #configFiles(): Service['files'] {
-    const all = (this.#read.files ?? []).map(({ name, value }) => ({
+    const all = (this.#parsed.files ?? []).map(({ name, value }) => ({
       span: name.span,
       parts: name.value.split('/').filter((part) => part !== '' && part !== '.'),
       text: 'from' in value ? this.#templateFile(value.from) : this.#template(value, 'file'),

@@ -5,7 +5,7 @@ import type { Reader } from '../../common/yaml/reader.js';
 import { serviceFile } from './grammar.js';
 import { ServiceLinker } from './link.js';
 import type { Service } from './service.js';
-import type { Surroundings } from './service-files.js';
+import type { LoaderHost } from './service-files.js';
 import { expected, templateProblems } from './texts.js';
 
 export type LoadedService =
@@ -16,20 +16,20 @@ export type LoadedService =
  * Parses and validates a service file without running anything. For an invalid file, returns diagnostics in source
  * order instead of throwing.
  */
-export function loadService(file: string, source: string, surroundings: Surroundings): LoadedService {
+export function loadService(file: string, source: string, host: LoaderHost): LoadedService {
   const text = normalizeSource(source);
   const opened = openDocument(source);
   if (opened.kind === 'diagnostics')
-    return { ...opened, diagnostics: opened.diagnostics.map((each) => explained(each, text)) };
+    return { ...opened, diagnostics: opened.diagnostics.map((each) => improveDiagnostic(each, text)) };
   const { root, reader, lost } = opened;
   const read = serviceFile.read(root, reader);
-  const service = read && new ServiceLinker(read, reader, surroundings).link(file);
+  const service = read && new ServiceLinker(read, reader, host).link(file);
   reader.diagnostics.push(...lost);
   if (reader.errorCount > 0) reportOddCharacters(text, reader);
-  return resultOf(service, reader);
+  return toLoadResult(service, reader);
 }
 
-export function resultOf(service: Service | undefined, reader: Reader): LoadedService {
+export function toLoadResult(service: Service | undefined, reader: Reader): LoadedService {
   const diagnostics = sortAndDeduplicate(reader.diagnostics.map((each) => locateInFile(each, reader)));
   return service && diagnostics.every(({ code }) => isWarning(code))
     ? { kind: 'service', service, warnings: diagnostics }
@@ -37,7 +37,7 @@ export function resultOf(service: Service | undefined, reader: Reader): LoadedSe
 }
 
 /** Replaces generic parser errors with more helpful ones for service files. */
-function explained(diagnostic: Diagnostic, text: string): Diagnostic {
+function improveDiagnostic(diagnostic: Diagnostic, text: string): Diagnostic {
   const { code, span } = diagnostic;
   if (code === 'empty') return { code: 'wrong-type', span, args: { expected: expected.service, found: null } };
   const start = span.start - 1;

@@ -1,23 +1,23 @@
 import { type Located, Reader } from '../../common/yaml/reader.js';
 import { topicNamePattern } from '../../servers/kafka/protocol/topic-name.js';
-import type { ReadInput, ReadService } from './grammar.js';
+import type { ParsedInput, ParsedService } from './grammar.js';
 import { ServiceLinker } from './link.js';
-import { type LoadedService, resultOf } from './load.js';
-import type { Surroundings } from './service-files.js';
+import { type LoadedService, toLoadResult } from './load.js';
+import type { LoaderHost } from './service-files.js';
 
 export interface CommandOptions {
   readonly send: readonly { readonly topic: string; readonly path: string }[];
   /** SQL files and folders of migrations. */
   readonly setup?: readonly string[];
   /** The recovery timeout in milliseconds. */
-  readonly patience?: number | undefined;
+  readonly recoveryTimeout?: number | undefined;
 }
 
 /** Builds a single-process service from command-line arguments. Diagnostic spans refer to the returned `text`. */
-export function serviceOfCommand(
+export function serviceFromCommand(
   command: string,
-  { send, setup = [], patience }: CommandOptions,
-  surroundings: Surroundings,
+  { send, setup = [], recoveryTimeout }: CommandOptions,
+  host: LoaderHost,
 ): LoadedService & { readonly text: string } {
   const reader = new Reader('', () => 1);
   const write = (before: string, value: string): Located<string> => {
@@ -29,7 +29,7 @@ export function serviceOfCommand(
   const input = send.map(({ topic: name, path }) => {
     const [topic, file] = [write(' --send ', name), write('=', path)];
     if (!topicNamePattern.test(name)) reader.wrongValue(topic.span, 'topic-name', name);
-    return { span: file.span, send: { span: file.span, topic, file } } as ReadInput;
+    return { span: file.span, send: { span: file.span, topic, file } } as ParsedInput;
   });
   const { span } = run;
   const process = { name: { value: 'service', span }, value: { run, span } };
@@ -39,8 +39,8 @@ export function serviceOfCommand(
     setup: steps,
     processes: { value: [process], span },
     input: { value: input, span },
-    'recovery-timeout': patience,
+    'recovery-timeout': recoveryTimeout,
   };
-  const service = new ServiceLinker(read as ReadService, reader, surroundings).link(null);
-  return { ...resultOf(service, reader), text: reader.text };
+  const service = new ServiceLinker(read as ParsedService, reader, host).link(null);
+  return { ...toLoadResult(service, reader), text: reader.text };
 }

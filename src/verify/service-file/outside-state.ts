@@ -4,6 +4,6 @@ import type { Service } from './service.js';
  * Returns false if the service may keep state that verify cannot read or reset: in a helper, or in whatever resource
  * requires `parallel: false`.
  */
-export function hasOnlyOurState({ parallel, helpers }: Service): boolean {
+export function hasNoExternalState({ parallel, helpers }: Service): boolean {
   return parallel && helpers.length === 0;
 }

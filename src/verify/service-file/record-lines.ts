@@ -14,7 +14,7 @@ export interface RecordLine {
 const envelopeNames = ['$key', '$headers', '$partition', '$value'];
 
 /** Returns the records of a JSONL file, or an error message. Stops after `maxRecords` + 1 records. */
-export function recordLines(text: string, most: number): RecordLine[] | LocalText {
+export function parseRecordLines(text: string, maxRecords: number): RecordLine[] | LocalText {
   const records: RecordLine[] = [];
   for (const [index, line] of text.split('\n').entries()) {
     if (line.trim() === '') continue;
@@ -22,7 +22,7 @@ export function recordLines(text: string, most: number): RecordLine[] | LocalTex
     if (parsed === undefined) return isArray(text) ? otherFileProblems.array : otherFileProblems.notJson(index + 1);
     const record = isJsonObject(parsed) && isEnvelope(Object.keys(parsed)) ? fromEnvelope(line) : { value: line };
     if (!record) return otherFileProblems.envelope(index + 1);
-    if (records.push(record) > most) break;
+    if (records.push(record) > maxRecords) break;
   }
   return records.length > 0 ? records : otherFileProblems.noLines;
 }
@@ -41,7 +41,7 @@ function isEnvelope(names: readonly string[]): boolean {
 }
 
 function fromEnvelope(line: string): RecordLine | null {
-  const members = new Map(membersOf(line));
+  const members = new Map(splitJsonMembers(line));
   const [key, headers, partition, value] = envelopeNames.map((name) => members.get(name));
   const isValid =
     value !== undefined &&
@@ -50,20 +50,22 @@ function fromEnvelope(line: string): RecordLine | null {
     /^\d{1,9}$/.test(partition ?? '0');
   if (!isValid) return null;
   return {
-    value: textOf(value),
-    ...(key !== undefined && { key: textOf(key) }),
-    ...(headers !== undefined && { headers: membersOf(headers).map(([name, each]) => [name, textOf(each)] as const) }),
+    value: jsonToText(value),
+    ...(key !== undefined && { key: jsonToText(key) }),
+    ...(headers !== undefined && {
+      headers: splitJsonMembers(headers).map(([name, each]) => [name, jsonToText(each)] as const),
+    }),
     ...(partition !== undefined && { partition: Number(partition) }),
   };
 }
 
 /** Unquotes a JSON string and parses null. Any other value is returned as written. */
-function textOf(json: string): string | null {
+function jsonToText(json: string): string | null {
   return json === 'null' || json.startsWith('"') ? JSON.parse(json) : json;
 }
 
 /** Returns the members of a valid JSON object, with each value as source text. */
-function membersOf(object: string): [name: string, json: string][] {
+function splitJsonMembers(object: string): [name: string, json: string][] {
   const members: [string, string][] = [];
   let [depth, start] = [0, 0];
   let name: string | null = null;

@@ -16,7 +16,7 @@ export type SavedValues = ReadonlyMap<string, SavedValue>;
 const numberMark = '\u0000#';
 
 /** Returns null if the value is missing from the reply, or is an object, an array, null or an empty string. */
-export function partOf(
+export function extractSavedValue(
   { from }: SavedPart,
   body: string,
   headers: Readonly<Record<string, string | string[] | undefined>>,
@@ -24,14 +24,14 @@ export function partOf(
   const [source, ...path] = from.split('.');
   let value: unknown = body.trim();
   if (source === 'header') value = [headers[path.join('.').toLowerCase()]].flat()[0];
-  if (source === 'json') value = path.reduce(memberOf, parseKeepingNumbers(body));
+  if (source === 'json') value = path.reduce(getMember, parseKeepingNumbers(body));
   if (typeof value === 'boolean') return { text: String(value), isString: false };
   if (typeof value !== 'string' || value === '') return null;
   const isNumber = source === 'json' && value.startsWith(numberMark);
   return { text: isNumber ? value.slice(numberMark.length) : value, isString: !isNumber };
 }
 
-function memberOf(value: unknown, name: string): unknown {
+function getMember(value: unknown, name: string): unknown {
   return typeof value === 'object' && value !== null && Object.hasOwn(value, name) ? Reflect.get(value, name) : null;
 }
 
@@ -46,8 +46,8 @@ function parseKeepingNumbers(text: string): unknown {
 }
 
 /** Fills in the templates of a record or request, escaping each value for its context. */
-export function withSaved<Filled extends SendInput | HttpInput>(input: Filled, values: SavedValues): Filled;
-export function withSaved(input: SendInput | HttpInput, values: SavedValues): SendInput | HttpInput {
+export function fillSavedValues<Filled extends SendInput | HttpInput>(input: Filled, values: SavedValues): Filled;
+export function fillSavedValues(input: SendInput | HttpInput, values: SavedValues): SendInput | HttpInput {
   const text = (template: Template) => fill(template, values, 'text');
   const content = (template: Template | null) => template && fill(template, values, input.syntax ?? 'text');
   if (input.kind === 'send') {

@@ -9,7 +9,7 @@ import type { SetupStep } from './service.js';
 import { fileProblems, otherFileProblems, skipAdvice } from './texts.js';
 
 /** The loader's access to files and the environment. Paths are absolute or relative to the service's folder. */
-export interface Surroundings {
+export interface LoaderHost {
   readonly readFile: ReadFile;
   readBytes(name: string): { readonly bytes: Uint8Array } | { readonly problem: FileProblem };
   absolutePath(name: string): string;
@@ -19,33 +19,33 @@ export interface Surroundings {
 
 /** Reads the files that a service names, and reports those that it cannot use. */
 export class ServiceFiles {
-  readonly #surroundings: Surroundings;
+  readonly #host: LoaderHost;
   readonly #reader: Reader;
   readonly #sources = new Set<string>();
   #chars = 0;
 
-  constructor(surroundings: Surroundings, reader: Reader) {
-    this.#surroundings = surroundings;
+  constructor(host: LoaderHost, reader: Reader) {
+    this.#host = host;
     this.#reader = reader;
   }
 
   /** The absolute paths of the service's source files. */
   get sources(): string[] {
-    return [...new Set([...this.#sources].map((name) => this.#surroundings.absolutePath(name)))];
+    return [...new Set([...this.#sources].map((name) => this.#host.absolutePath(name)))];
   }
 
-  refuse({ value, span }: Located<string>, why: FileProblem | LocalText): undefined {
+  reject({ value, span }: Located<string>, why: FileProblem | LocalText): undefined {
     const own = typeof why === 'string' ? fileProblems[why] : undefined;
     return this.#reader.report('unusable-file', span, { file: value, why: own ?? why });
   }
 
   /** Reads a text file. `ifMissing` overrides the error message for a missing file. */
   text(path: Located<string>, ifMissing?: LocalText): string | undefined {
-    return this.#read(path, (name) => this.#surroundings.readFile(name), ifMissing)?.text;
+    return this.#read(path, (name) => this.#host.readFile(name), ifMissing)?.text;
   }
 
   bytes(path: Located<string>): Uint8Array | undefined {
-    return this.#read(path, (name) => this.#surroundings.readBytes(name))?.bytes;
+    return this.#read(path, (name) => this.#host.readBytes(name))?.bytes;
   }
 
   #read<File extends { readonly text: string } | { readonly bytes: Uint8Array }>(
@@ -56,37 +56,37 @@ export class ServiceFiles {
     // The error was already reported for the file that exceeded the limit.
     if (this.#chars > serviceLimits.filesChars) return undefined;
     const file = read(path.value);
-    if ('problem' in file) return this.refuse(path, (file.problem === 'missing' && ifMissing) || file.problem);
+    if ('problem' in file) return this.reject(path, (file.problem === 'missing' && ifMissing) || file.problem);
     this.#sources.add(path.value);
     this.#chars += 'text' in file ? file.text.length : file.bytes.length;
-    return this.#chars > serviceLimits.filesChars ? this.refuse(path, otherFileProblems.tooMuch) : file;
+    return this.#chars > serviceLimits.filesChars ? this.reject(path, otherFileProblems.tooMuch) : file;
   }
 
   /** Reads an SQL file or a migrations folder. `listed` contains all paths in the setup. */
   sql(path: Located<string>, listed: readonly string[]): SetupStep | undefined {
     const { value, span } = path;
-    const plan = filesAt(value, this.#surroundings.readFile);
-    if ('problem' in plan) return this.refuse({ value: plan.file, span }, plan.problem);
+    const plan = filesAt(value, this.#host.readFile);
+    if ('problem' in plan) return this.reject({ value: plan.file, span }, plan.problem);
     for (const { file, why } of plan.skipped) {
       const isListed = listed.some((each) => plainPath(each) === plainPath(file));
       if (!isListed) this.#reader.report('skipped-migration', span, { file, why, advice: skipAdvice[why] });
     }
-    if (plan.applied.length === 0) return this.refuse(path, 'no-migrations');
+    if (plan.applied.length === 0) return this.reject(path, 'no-migrations');
     // Down migrations do not run, but list them as sources so that a report cannot overwrite them.
-    const beside = this.#surroundings.readFile.list?.(value);
-    for (const name of beside && 'names' in beside ? beside.names.toSorted() : [])
+    const listing = this.#host.readFile.list?.(value);
+    for (const name of listing && 'names' in listing ? listing.names.toSorted() : [])
       this.#sources.add(`${value}/${name}`);
     const files: { path: string; text: string }[] = [];
     for (const name of plan.applied) {
       const text = this.text({ value: name, span }, /\.sql$/i.test(name) ? undefined : otherFileProblems.notSql);
       if (text === undefined) return undefined;
-      if (text.startsWith('#!')) return this.refuse({ value: name, span }, otherFileProblems.program);
-      files.push({ path: this.#surroundings.absolutePath(name), text: withoutDownSections(text) });
+      if (text.startsWith('#!')) return this.reject({ value: name, span }, otherFileProblems.program);
+      files.push({ path: this.#host.absolutePath(name), text: withoutDownSections(text) });
     }
     return { kind: 'sql', files };
   }
 
   requireFolder(path: Located<string>): void {
-    if (!this.#surroundings.readFile.list?.(path.value)) this.refuse(path, otherFileProblems.noFolder);
+    if (!this.#host.readFile.list?.(path.value)) this.reject(path, otherFileProblems.noFolder);
   }
 }

@@ -45,7 +45,7 @@ export interface Service {
    */
   readonly elsewhere: { readonly relay: boolean; readonly offsets: boolean };
   /** Whether two instances may run at once. False with `instances: 1`. */
-  readonly hasCopies: boolean;
+  readonly allowsMultipleInstances: boolean;
   /** The intended handling of a poison record, as declared by the user. */
   readonly poison: 'blocks' | 'drops' | null;
   /** Known bugs, which do not fail the verification. */
@@ -56,7 +56,7 @@ export interface Service {
   readonly postgres: { readonly port: number | null; readonly connects: 'at-start' | 'later' | 'never' };
   readonly kafka: { readonly port: number | null };
   /** How long a difference must persist before it is reported, in milliseconds. */
-  readonly patience: number;
+  readonly recoveryTimeout: number;
   /** How long startup may take, in milliseconds. */
   readonly startTimeout: number;
   readonly parallel: boolean;

@@ -36,17 +36,21 @@ const roots =
   '${postgres.url}, ${kafka.brokers}, ${port}, ${processes.NAME.url}, ${stubs.NAME.url}, ${files}, ${folder}, ${env.NAME}';
 
 /** The templates in a text that cannot be filled in. */
-export function* problemsIn(text: string, scope: TemplateScope, place: TemplatePlace): Generator<TemplateProblem> {
-  const known = namesIn(scope);
+export function* findTemplateProblems(
+  text: string,
+  scope: TemplateScope,
+  place: TemplatePlace,
+): Generator<TemplateProblem> {
+  const known = availableNames(scope);
   for (const { 0: written, index } of text.matchAll(/(?<!\$)\$\{(?:(?!\$\{)[^}\n])*\}?/g)) {
     const isName = parseTemplate(written).kind === 'template';
-    const why = isName ? problemOf(written.slice(2, -1), known, scope, place) : templateProblems.syntax;
+    const why = isName ? checkTemplateName(written.slice(2, -1), known, scope, place) : templateProblems.syntax;
     const found = written.length > shownChars ? `${written.slice(0, shownChars - 1)}…` : written;
     if (why) yield { span: { start: index, end: index + written.length }, found, why };
   }
 }
 
-function namesIn({ processes, stubs, databases }: TemplateScope): string[] {
+function availableNames({ processes, stubs, databases }: TemplateScope): string[] {
   const under = (prefix: string, parts: readonly string[]) => parts.map((part) => `${prefix}.${part}`);
   return [
     ...under('postgres', POSTGRES_PARTS),
@@ -60,7 +64,7 @@ function namesIn({ processes, stubs, databases }: TemplateScope): string[] {
   ];
 }
 
-function problemOf(
+function checkTemplateName(
   name: string,
   known: readonly string[],
   scope: TemplateScope,

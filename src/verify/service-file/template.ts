@@ -28,7 +28,7 @@ export function asTemplate(text: string): Template {
 }
 
 /** The names in a template, such as `postgres.url`. */
-export function namesOf(template: Template): string[] {
+export function templateNames(template: Template): string[] {
   const parsed = parseTemplate(template);
   return parsed.kind === 'wrong'
     ? []
@@ -36,7 +36,7 @@ export function namesOf(template: Template): string[] {
 }
 
 /** Returns the literal text and substituted values, in order. The loader has already validated the template. */
-function piecesOf(template: Template, lookup: Lookup): (string | { readonly value: string })[] {
+function expandTemplate(template: Template, lookup: Lookup): (string | { readonly value: string })[] {
   const parsed = parseTemplate(template);
   if (parsed.kind === 'wrong') throw new Bug(`${parsed.text} is not an expression`);
   return parsed.template.map((part) => {
@@ -55,7 +55,7 @@ export function canFill(template: Template, lookup: Lookup): boolean {
 }
 
 export function fillTemplate(template: Template, lookup: Lookup): string {
-  return piecesOf(template, lookup)
+  return expandTemplate(template, lookup)
     .map((piece) => (typeof piece === 'string' ? piece : piece.value))
     .join('');
 }
@@ -70,7 +70,7 @@ export function fillCommand(
 ): { readonly command: string; readonly variables: Readonly<Record<string, string>> } {
   const variables: Record<string, string> = {};
   let command = '';
-  for (const piece of piecesOf(template, lookup)) {
+  for (const piece of expandTemplate(template, lookup)) {
     if (typeof piece === 'string') command += piece;
     else if (/^[\w@%+:,./-]+$/.test(piece.value)) command += piece.value;
     else {

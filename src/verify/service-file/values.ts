@@ -47,7 +47,7 @@ export function dataRules(root: 'saved' | 'stubs') {
     read: (node, reader) =>
       isScalar(node) && node.value === null ? { value: null, span: spanOf(node) } : data.read(node, reader),
   };
-  const asJson = (node: Node, reader: Reader) => ({ value: jsonOf(node, reader, data), span: spanOf(node) });
+  const asJson = (node: Node, reader: Reader) => ({ value: toJson(node, reader, data), span: spanOf(node) });
   /** A record's value: a mapping or a list becomes JSON, text stays as it is, and null is a tombstone. */
   const payload: Rule<Located<string | null> & { readonly isJson?: true }> = {
     expects: 'payload',
@@ -74,13 +74,13 @@ const jsonLiteral = /^(?:true|false|-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?)
  * Converts a YAML node to JSON without losing numeric precision. A number that is invalid in JSON, such as 0900,
  * becomes a string.
  */
-function jsonOf(node: Node, reader: Reader, data: Text): string {
-  if (isSeq(node)) return `[${node.items.map((item) => jsonOf(item as Node, reader, data)).join(',')}]`;
+function toJson(node: Node, reader: Reader, data: Text): string {
+  if (isSeq(node)) return `[${node.items.map((item) => toJson(item as Node, reader, data)).join(',')}]`;
   if (isMap(node)) {
     const members = pairsOf(node).map((pair) => {
       const key = data.read(pair.key, reader);
       if (key && isRestOfText(pair, node)) reader.report('unquoted-text', key.span, { rest: key.value });
-      return `${JSON.stringify(key?.value ?? '')}:${jsonOf(valueNode(pair), reader, data)}`;
+      return `${JSON.stringify(key?.value ?? '')}:${toJson(valueNode(pair), reader, data)}`;
     });
     return `{${members.join(',')}}`;
   }

@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { attack } from '../../../src/app/challenge/attack.js';
-import type { Texts } from '../../../src/app/challenge/mended.js';
+import type { PartTexts } from '../../../src/app/challenge/mended.js';
 import { loadFile } from '../../../src/app/load.js';
 import { readScenario } from '../../../src/app/scenario-files.js';
 import { runBranch } from '../../../src/simulator/engine/run.js';
@@ -12,7 +12,7 @@ import { billing, charge, mark, solutions, usual } from './solutions.js';
 const server = openServer();
 const folder = `${root}/scenarios/challenges`;
 const load = (id: string) => loadFile(readScenario(`${folder}/${id}.yaml`), 'en');
-const attacked = (id: string, texts: Texts) => attack(load(id), texts, server);
+const attacked = (id: string, texts: PartTexts) => attack(load(id), texts, server);
 
 test('every bundled "mend it" has three right solutions and three wrong ones here', () => {
   const ids = readdirSync(folder).flatMap((name) => (name.endsWith('.yaml') ? name.slice(0, -5) : []));
@@ -31,7 +31,7 @@ describe.each(Object.entries(solutions))('in %s', (id, { right, wrong }) => {
 });
 
 test('a loss is a scenario that shows the attack, and says if it needs other orders', async () => {
-  const told = async (texts: Texts) => {
+  const told = async (texts: PartTexts) => {
     const end = await attacked('save-boris', texts);
     if (end.kind !== 'lost') return end;
     const { scenario } = loadFile({ target: '', path: '', name: '', text: end.source }, 'en');
@@ -50,7 +50,7 @@ test('a loss is a scenario that shows the attack, and says if it needs other ord
   ]);
 }, 60_000);
 
-test.each<[Texts, string]>([
+test.each<[PartTexts, string]>([
   [billing(['BEGIN', 'if row', 'COMMIT']), 'code:billing 2 "if row" needs a matching "end"'],
   [
     billing(['', 'INSRT INTO payments', 'commit offset']),

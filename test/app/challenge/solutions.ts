@@ -1,6 +1,6 @@
 // For each bundled "mend it": solutions that must win, and plausible ones that must lose.
 
-import type { Texts } from '../../../src/app/challenge/mended.js';
+import type { PartTexts } from '../../../src/app/challenge/mended.js';
 
 const payments = 'CREATE TABLE payments (event_id text, customer text, amount integer);';
 const keyedPayments = payments.replace('event_id text', 'event_id text PRIMARY KEY');
@@ -10,7 +10,7 @@ export const mark = 'INSERT INTO inbox VALUES (:event_id)';
 const tryMark = `${mark} ON CONFLICT DO NOTHING`;
 const look = 'SELECT 1 FROM inbox WHERE event_id = :event_id';
 
-export const billing = (lines: readonly string[], schema?: string): Texts => ({
+export const billing = (lines: readonly string[], schema?: string): PartTexts => ({
   'code:billing': lines.join('\n'),
   ...(schema !== undefined && { 'schema:billing': schema }),
 });
@@ -53,16 +53,16 @@ const ofTransactions = {
 
 const place = 'INSERT INTO orders VALUES (:event_id, :customer, :amount)';
 const queue = place.replace('orders', 'outbox');
-const shop = (...lines: string[]): Texts => ({ 'code:shop': lines.join('\n') });
+const shop = (...lines: string[]): PartTexts => ({ 'code:shop': lines.join('\n') });
 
 const unsent = 'SELECT event_id, customer, amount FROM outbox WHERE NOT sent ORDER BY event_id';
 const sent = 'UPDATE outbox SET sent = true WHERE event_id = :event_id';
-const relay = (...lines: string[]): Texts => ({ 'code:relay': lines.join('\n') });
+const relay = (...lines: string[]): PartTexts => ({ 'code:relay': lines.join('\n') });
 
 const keep = 'INSERT INTO bad_orders VALUES (:event_id, :value)';
 const tryKeep = `${keep} ON CONFLICT DO NOTHING`;
 
-export const solutions: Readonly<Record<string, Record<'right' | 'wrong', Record<string, Texts>>>> = {
+export const solutions: Readonly<Record<string, Record<'right' | 'wrong', Record<string, PartTexts>>>> = {
   'save-boris': {
     right: { ...once, 'a SELECT first, which one copy may do': billing(selectFirst) },
     wrong: {

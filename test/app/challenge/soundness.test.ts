@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { type BreakChallenge, scoreOf, startOf } from '../../../src/app/challenge/moves.js';
+import { type BreakChallenge, runWithoutMoves, scoreMoves } from '../../../src/app/challenge/moves.js';
 import { loadFile } from '../../../src/app/load.js';
 import { readScenario } from '../../../src/app/scenario-files.js';
 import type { FaultKind } from '../../../src/common/model/fault.js';
@@ -82,7 +82,7 @@ withSlowRows(test, { only: slowRows }).each<Refusal>([
 test('only the goal wins, and only with the faults that the challenge allows', async () => {
   const server = openServer();
   const loaded = loadFile(readScenario(pathOf('twice-without-a-crash')), 'en');
-  const start = await startOf(loaded, server);
+  const start = await runWithoutMoves(loaded, server);
   const scores = [];
   for (const [step, fault] of [
     [4, 'lost-reply'],
@@ -95,7 +95,7 @@ test('only the goal wins, and only with the faults that the challenge allows', a
       { kind: 'fault', at: { step, actor: 'billing', operation: 'commit', nth: 1 }, fault },
       server,
     );
-    scores.push(scoreOf(edited, loaded.scenario.challenge as BreakChallenge));
+    scores.push(scoreMoves(edited, loaded.scenario.challenge as BreakChallenge));
   }
   expect(scores).toEqual([true, false, false, false].map((isWon) => ({ isWon, moves: 1 })));
 });

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import type { LabContext } from '../../../src/app/lab/context.js';
+import type { PlaygroundContext } from '../../../src/app/lab/context.js';
 import { keep } from '../../../src/app/lab/keep.js';
 import { play } from '../../../src/app/lab/play.js';
 import { query } from '../../../src/app/lab/query.js';
@@ -11,7 +11,7 @@ import { bundledText } from '../../support/bundled.js';
 import { openServer } from '../../support/server.js';
 
 const server = openServer();
-const context: LabContext = {
+const context: PlaygroundContext = {
   lang: 'en',
   signal: new AbortController().signal,
   engine: async () => ({ server, about: null, warning: null, close: async () => {} }),

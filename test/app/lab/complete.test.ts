@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { isPair, isScalar, isSeq, parseDocument, type Scalar, visit } from 'yaml';
-import { catalogue } from '../../../src/app/catalogue.js';
+import { catalog } from '../../../src/app/catalogue.js';
 import { complete } from '../../../src/app/lab/complete.js';
 import { readScenario } from '../../../src/app/scenario-files.js';
 import type { Language } from '../../../src/common/model/text.js';
@@ -104,7 +104,7 @@ describe('completion', () => {
   }, async () => {
     const seen = new Set<string>();
     const lacking: string[] = [];
-    for (const { id } of catalogue()) {
+    for (const { id } of catalog()) {
       const { text } = readScenario(id);
       for (const { path, key, start, end } of keysIn(text)) {
         const isOwnRequest = text.includes('program: endpoint') && path.includes('/request/');

@@ -1,17 +1,17 @@
 import { expect, it } from 'vitest';
 import { UsageError } from '../../../src/app/errors.js';
-import { fileOf } from '../../../src/app/lab/source.js';
+import { toScenarioFile } from '../../../src/app/lab/source.js';
 import { filesBeside } from '../../../src/app/scenario-files.js';
 
 it('does not accept a path as the id of a lesson', () => {
-  expect(fileOf({ lesson: 'duplicate-900' }).name).toBe('scenarios/duplicate-900.yaml');
-  expect(() => fileOf({ lesson: 'scenarios/duplicate-900.yaml' })).toThrow(UsageError);
+  expect(toScenarioFile({ lesson: 'duplicate-900' }).name).toBe('scenarios/duplicate-900.yaml');
+  expect(() => toScenarioFile({ lesson: 'scenarios/duplicate-900.yaml' })).toThrow(UsageError);
 });
 
 it('does not let a text read files from the working folder', () => {
-  expect(filesBeside(fileOf({ text: '' }).path)('package.json')).toEqual({ problem: 'outside' });
+  expect(filesBeside(toScenarioFile({ text: '' }).path)('package.json')).toEqual({ problem: 'outside' });
 });
 
 it('limits the size of a text in bytes', () => {
-  expect(() => fileOf({ text: 'я'.repeat(1024 * 1024 + 1) })).toThrow(UsageError);
+  expect(() => toScenarioFile({ text: 'я'.repeat(1024 * 1024 + 1) })).toThrow(UsageError);
 });

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { courseLessonTexts } from '../../../src/app/lesson-texts.js';
 import { openProgressFile } from '../../../src/cli/progress.js';
 import { searchLessons } from '../../../src/output/explain/lesson-search.js';
-import { lessonsOf } from '../../../src/simulator/course/course.js';
+import { courseLessons } from '../../../src/simulator/course/course.js';
 import { bundledCourse } from '../../../src/simulator/course/current-course.js';
 import { cli, inFolder } from '../../support/cli.js';
 import { ownCourseFiles, ownLesson } from '../../support/course.js';
@@ -172,7 +172,7 @@ describe('inbox-sim without a command', () => {
     ['watch it', true],
   ])('offers "%s" by default if it is %s that the questions are answered', async (mode, isAnswered) => {
     await inFolder(async (cwd) => {
-      const questions = lessonsOf(bundledCourse())[0]?.questions.slice(isAnswered ? 0 : 1) ?? [];
+      const questions = courseLessons(bundledCourse())[0]?.questions.slice(isAnswered ? 0 : 1) ?? [];
       const answers = Object.fromEntries(questions.map(({ key }) => [key, 1]));
       writeFiles(cwd, { 'inbox-sim/progress.json': JSON.stringify({ version: 1, done: [], answers }) });
       const terminal = new SimulatedTerminal([], { cwd, env: { NO_COLOR: '1' } });

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { UsageError } from '../../../src/app/errors.js';
-import { displayOf, languageOf } from '../../../src/cli/terminal/terminal.js';
+import { detectDisplay, resolveLanguage } from '../../../src/cli/terminal/terminal.js';
 
 /** The part of a stream that the decision needs. */
 function stream(part: { isTTY?: boolean; columns?: number; depth?: number }): NodeJS.WriteStream {
@@ -38,7 +38,7 @@ describe('width and colour', () => {
     ['a pipe with FORCE_COLOR', pipe, { FORCE_COLOR: '1' }, false, { columns: 80, color: 1 }],
     ['a file, on a terminal', terminal, { FORCE_COLOR: '1' }, true, { columns: 80, color: 0 }],
   ])('%s', (_, to, environment, toFile, expected) => {
-    expect(displayOf(to, environment, toFile)).toEqual(expected);
+    expect(detectDisplay(to, environment, toFile)).toEqual(expected);
   });
 });
 
@@ -55,10 +55,10 @@ describe('language', () => {
     ['no locale', undefined, terminal, {}, 'en'],
     ['without a terminal the locale is ignored', undefined, pipe, { LANG: 'ru_RU.UTF-8' }, 'en'],
   ])('%s', (_, flag, to, environment, expected) => {
-    expect(languageOf(flag, to, environment)).toBe(expected);
+    expect(resolveLanguage(flag, to, environment)).toBe(expected);
   });
 
   test('an unknown language in the variable is a usage error', () => {
-    expect(() => languageOf(undefined, pipe, { INBOX_SIM_LANG: 'xx' })).toThrow(UsageError);
+    expect(() => resolveLanguage(undefined, pipe, { INBOX_SIM_LANG: 'xx' })).toThrow(UsageError);
   });
 });

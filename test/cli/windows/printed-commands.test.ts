@@ -1,7 +1,7 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { advisedCommand } from '../../../src/cli/advised-command.js';
+import { suggestCommand } from '../../../src/cli/advised-command.js';
 import { toCmdSyntax } from '../../../src/common/text/windows-shell.js';
 import { cli, inFolder } from '../../support/cli.js';
 import { writeFiles } from '../../support/write-files.js';
@@ -20,13 +20,13 @@ test.each([
   [{ postgres: 'postgres://ann:x@db/shop' }, '--postgres "postgres://ann@db/shop"'],
 ])('on Windows, a suggestion repeats %j as %s', (flags, printed) => {
   usePlatform('win32');
-  expect(advisedCommand('test', flags, { DATABASE_URL: 'postgres://ann:x@db/shop' })).toBe(`inbox-sim test ${printed}`);
+  expect(suggestCommand('test', flags, { DATABASE_URL: 'postgres://ann:x@db/shop' })).toBe(`inbox-sim test ${printed}`);
 });
 
 test('a suggestion from a package script changes the folder in a child cmd', () => {
   usePlatform('win32');
   const env = { INIT_CWD: join(process.cwd(), 'test') };
-  expect({ plain: advisedCommand('test', {}, env), quoted: advisedCommand('test "a b"', {}, env) }).toEqual({
+  expect({ plain: suggestCommand('test', {}, env), quoted: suggestCommand('test "a b"', {}, env) }).toEqual({
     plain: 'cmd /c "cd /d .. && inbox-sim test"',
     quoted: 'cmd /c start "inbox-sim command" /b /wait /d .. cmd /c inbox-sim test "a b"',
   });
@@ -36,7 +36,7 @@ test('a suggestion avoids the .ps1 shims, which the default execution policy blo
   inFolder(async (Path) => {
     writeFiles(Path, { 'npx.ps1': '', 'npx.cmd': '', 'inbox-sim.ps1': '', 'inbox-sim.cmd': '', 'pnpm.exe': '' });
     usePlatform('win32');
-    const under = (agent?: string) => advisedCommand('list', {}, { Path, npm_config_user_agent: agent });
+    const under = (agent?: string) => suggestCommand('list', {}, { Path, npm_config_user_agent: agent });
     expect({ global: under(), npm: under('npm/10'), pnpm: under('pnpm/10') }).toEqual({
       global: 'inbox-sim.cmd list',
       npm: 'npx.cmd inbox-sim list',

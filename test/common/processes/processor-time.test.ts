@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { groupOf, ProcessTree, sumProcessorTime } from '../../../src/common/processes/process-tree.js';
+import { identifyGroup, ProcessTree, sumProcessorTime } from '../../../src/common/processes/process-tree.js';
 import { inFolder } from '../../support/cli.js';
 
 test('the ps time formats of macOS and Linux are summed for one process group', () => {
@@ -27,7 +27,7 @@ test('a busy process has processor time without /proc', { tags: 'posix' }, () =>
     vi.stubEnv('PATH', `${process.env.PATH}:${folder}`);
     onTestFinished(() => void vi.unstubAllEnvs());
     // This root has no start time, like every root on a system without /proc.
-    const tree = new ProcessTree(groupOf(child.pid!, 'mark'));
+    const tree = new ProcessTree(identifyGroup(child.pid!, 'mark'));
     await expect.poll(() => tree.processorTime(), { timeout: 20_000, interval: 250 }).toBeGreaterThan(0);
   }),
 );

@@ -1,6 +1,6 @@
 import stringWidth from 'string-width';
 import { describe, expect, test } from 'vitest';
-import { differenceLine, graphemesOf, paragraph, widthOf, wrap } from '../../../src/common/text/layout.js';
+import { differenceLine, paragraph, splitGraphemes, widthOf, wrap } from '../../../src/common/text/layout.js';
 import { grid } from '../../../src/common/text/table.js';
 import { visible } from '../../../src/common/text/visible.js';
 
@@ -132,7 +132,7 @@ describe('a line of a difference', () => {
 test('a long text splits into the same graphemes as a short one, and fills its lines if it has no spaces', () => {
   const text = 'é👨‍👩‍👧🇩🇪ab'.repeat(400);
   const whole = [...new Intl.Segmenter('en', { granularity: 'grapheme' }).segment(text)].map(({ segment }) => segment);
-  expect([...graphemesOf(text)]).toEqual(whole);
+  expect([...splitGraphemes(text)]).toEqual(whole);
   // A layout that takes quadratic time needs minutes for this text.
   expect(wrap('x'.repeat(300_000), 75)).toEqual(Array.from({ length: 4000 }, () => 'x'.repeat(75)));
   expect(widthOf('日'.repeat(300_000))).toBe(600_000);

@@ -41,7 +41,7 @@ export async function playVariants(
       for (const { name: variant } of program.variants) {
         for (const branch of scenario.branches) {
           const place = [scenario.id, branch.name].filter(Boolean).join(' · ');
-          const run = await runBranch(scenario, branch, servers.of(scenario, variant), { variant });
+          const run = await runBranch(scenario, branch, servers.serverFor(scenario, variant), { variant });
           played(run, program, place);
           const names = run.invariants.filter(({ verdict }) => verdict === 'violated').map(({ name }) => name);
           if (names.length > 0) of(program, variant).set(place, names);

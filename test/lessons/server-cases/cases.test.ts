@@ -4,7 +4,7 @@ import { runFindings } from '../../../src/output/stored/problems/run-findings.js
 import { wordings } from '../../../src/output/wording/wordings.js';
 import type { DatabaseServer } from '../../../src/servers/postgres/database.js';
 import { overallVerdict } from '../../../src/simulator/engine/run.js';
-import { playScenario } from '../../../src/simulator/suite/play.js';
+import { runAllBranches } from '../../../src/simulator/suite/play.js';
 import { openSharedServer } from '../../support/embedded-server.js';
 import { casesIn } from '../../support/suite.js';
 
@@ -19,6 +19,6 @@ afterAll(() => server.close());
  * after a lock wait.
  */
 test.each(casesIn(new URL('./', import.meta.url)))('$name', async ({ scenario }) => {
-  const runs = await playScenario(scenario, server);
+  const runs = await runAllBranches(scenario, server);
   expect([overallVerdict(runs), runFindings(runs, wordings.en, limits.report)]).toEqual(['as-announced', []]);
 });

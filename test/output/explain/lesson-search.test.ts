@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { bundledLessonTexts } from '../../../src/app/lesson-texts.js';
-import { searchLessons, textsOf } from '../../../src/output/explain/lesson-search.js';
+import { collectLessonTexts, searchLessons } from '../../../src/output/explain/lesson-search.js';
 import { scenarioOf } from '../../support/play.js';
 
 const lessons = [
@@ -40,5 +40,11 @@ steps:
   - say: Hello
     ask: { question: Well?, answers: [Wrong, Right], right: 2, because: So }
 `);
-  expect(textsOf(scenario)).toEqual(['Title\nЗаголовок', 'Hello\nHello', 'Well?\nWell?', 'Right\nRight', 'So\nSo']);
+  expect(collectLessonTexts(scenario)).toEqual([
+    'Title\nЗаголовок',
+    'Hello\nHello',
+    'Well?\nWell?',
+    'Right\nRight',
+    'So\nSo',
+  ]);
 });

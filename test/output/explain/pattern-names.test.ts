@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { LANGUAGES } from '../../../src/common/model/text.js';
-import { textsOf } from '../../../src/output/explain/lesson-search.js';
+import { collectLessonTexts } from '../../../src/output/explain/lesson-search.js';
 import { findMeanings } from '../../../src/output/explain/meanings.js';
 import { bundledScenario } from '../../support/bundled.js';
 import { cli } from '../../support/cli.js';
@@ -37,7 +37,7 @@ describe.each([
 
   test('is named in the lesson that explain suggests', () => {
     const lesson = bundledScenario(findMeanings(english, 'en')[0]?.shownBy ?? '');
-    expect(textsOf(lesson).join('\n').toLowerCase()).toContain(english);
+    expect(collectLessonTexts(lesson).join('\n').toLowerCase()).toContain(english);
   });
 });
 

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { present } from '../../../src/common/base/assert.js';
 import type { FinalDocument, TraceDocument } from '../../../src/output/json-trace/document.js';
-import { picturesOf } from '../../../src/output/json-trace/pictures.js';
+import { extractPictures } from '../../../src/output/json-trace/pictures.js';
 import { readTraceDocument } from '../../../src/output/json-trace/read-document.js';
 import { type Scene, sceneAt } from '../../../src/output/picture/scene.js';
 
@@ -47,7 +47,7 @@ function stateOfFinal({ tables, log, groups, ledger }: FinalDocument) {
 describe('the picture of a trace of release 229c51d', () => {
   it.each(readdirSync(folder))('%s has every step and ends in the final state', (file) => {
     const document = stored(file);
-    const pictures = picturesOf(document);
+    const pictures = extractPictures(document);
     for (const [index, { steps, final }] of [document, ...document.branches].entries()) {
       const picture = present(pictures[index], 'picture');
       const { moments, cast } = picture;
@@ -59,7 +59,7 @@ describe('the picture of a trace of release 229c51d', () => {
   });
 
   it('shows the rows at the commit whose reply was lost', () => {
-    const [picture] = picturesOf(stored('lesson-commit-lost-in-network.en.json'));
+    const [picture] = extractPictures(stored('lesson-commit-lost-in-network.en.json'));
     expect(picture?.moments.filter(({ message }) => message?.differs)).toMatchObject([
       {
         message: { operation: 'commit', to: 'db:history', client: 'no-reply', server: 'done' },
@@ -69,7 +69,7 @@ describe('the picture of a trace of release 229c51d', () => {
   });
 
   it('sends each statement to the database of its sender', () => {
-    const [picture] = picturesOf(stored('lesson-relay-crash-after-ack.en.json'));
+    const [picture] = extractPictures(stored('lesson-relay-crash-after-ack.en.json'));
     const routes = picture?.moments.flatMap(({ actor, message }) => (message ? `${actor} ${message.to}` : []));
     expect([...new Set(routes)].sort()).toMatchInlineSnapshot(`
       [
@@ -91,7 +91,7 @@ describe('the picture of a trace of release 229c51d', () => {
       { ...at, change: 'update', before: { item: 'old' }, after: { item: 'new' } },
       { ...at, change: 'insert', before: null, after: { item: 'twice' } },
     ] as const;
-    const [picture] = picturesOf({
+    const [picture] = extractPictures({
       ...document,
       steps: [{ ...step, changes: { ...step.changes, rows } }],
       final: {

@@ -1,11 +1,11 @@
 import { afterAll, expect, test } from 'vitest';
 import { present } from '../../../src/common/base/assert.js';
 import { readTraceDocument } from '../../../src/output/json-trace/read-document.js';
-import { activeCast } from '../../../src/output/picture/cast.js';
+import { activeNodes } from '../../../src/output/picture/cast.js';
 import type { Picture } from '../../../src/output/picture/picture.js';
 import { sceneAt } from '../../../src/output/picture/scene.js';
 import { traceDocument } from '../../../src/output/report/json-trace.js';
-import { playScenario } from '../../../src/simulator/suite/play.js';
+import { runAllBranches } from '../../../src/simulator/suite/play.js';
 import { bundledText } from '../../support/bundled.js';
 import { expectPicturesToFit } from '../../support/picture.js';
 import { play, scenarioOf, smallWorld } from '../../support/play.js';
@@ -16,7 +16,7 @@ afterAll(() => server.close());
 
 async function pictureOf(text: string, variant?: string): Promise<Picture> {
   const scenario = scenarioOf(text);
-  const runs = await playScenario(scenario, server, { variant, withPicture: true });
+  const runs = await runAllBranches(scenario, server, { variant, withPicture: true });
   const document = traceDocument({
     scenario,
     runs,
@@ -130,7 +130,7 @@ databases: { d: { schema: CREATE TABLE t (id int) } }
 actors: { Anna: { database: d } }
 steps:
   - Anna: SELECT generate_series(1, 10001)`);
-  expect(activeCast(picture).map(({ id }) => id)).toEqual(['db:d', 'Anna']);
+  expect(activeNodes(picture).map(({ id }) => id)).toEqual(['db:d', 'Anna']);
 });
 
 test('with acks=0 the producer gets no reply, whatever becomes of the record', async () => {

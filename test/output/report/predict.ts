@@ -1,9 +1,9 @@
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { type Question, questionsOf } from '../../../src/output/report/predict/question.js';
+import { generateQuestions, type Question } from '../../../src/output/report/predict/question.js';
 import { QUESTION_KINDS } from '../../../src/output/wording/question-kinds.js';
 import type { DatabaseServer } from '../../../src/servers/postgres/database.js';
-import { playScenario } from '../../../src/simulator/suite/play.js';
+import { runAllBranches } from '../../../src/simulator/suite/play.js';
 import { bundledScenarios } from '../../support/bundled.js';
 import { scenarioOf, smallWorld } from '../../support/play.js';
 import { played } from '../../support/played.js';
@@ -25,7 +25,7 @@ describe('what can be predicted', () => {
     const kinds = new Set<string>();
     for (const scenario of bundledScenarios()) {
       const runs = await played(scenario, null, server);
-      for (const [index, questions] of questionsOf(runs).entries()) {
+      for (const [index, questions] of generateQuestions(runs).entries()) {
         lines.push(
           [scenario.id, runs[index]?.branch.name].filter(Boolean).join(' · '),
           ...questions.map((each) => `  ${line(each)}`),
@@ -44,7 +44,7 @@ describe('what can be predicted', () => {
 
   test('where nobody asks and nothing goes wrong it is each turn', async () => {
     const source = smallWorld('  - publisher: {produce: e1}\n  - run: p\n  - run: p');
-    const [questions] = questionsOf(await playScenario(scenarioOf(source), server));
+    const [questions] = generateQuestions(await runAllBranches(scenarioOf(source), server));
     expect(questions?.map(line)).toEqual([
       '2 rows p history.history_events: 0 [1] 2',
       '3 rows p history.history_events: [1] 2 3',

@@ -1,14 +1,14 @@
 import { readFileSync } from 'node:fs';
 import { Ajv } from 'ajv';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { OwnProgram } from '../../../src/common/model/own-program.js';
+import type { ExternalHandler } from '../../../src/common/model/own-program.js';
 import { LANGUAGES } from '../../../src/common/model/text.js';
 import { traceSchema } from '../../../src/output/json-trace/document-schema.js';
 import { traceDocument } from '../../../src/output/report/json-trace.js';
 import { renderText } from '../../../src/output/report/story/render.js';
 import type { PgliteServer } from '../../../src/servers/postgres/pglite/pglite-server.js';
-import { withOwnPrograms } from '../../../src/simulator/scenario/own-programs.js';
-import { playScenario } from '../../../src/simulator/suite/play.js';
+import { withExternalHandlers } from '../../../src/simulator/scenario/own-programs.js';
+import { runAllBranches } from '../../../src/simulator/suite/play.js';
 import { bundledText } from '../../support/bundled.js';
 import { compactJson } from '../../support/compact-json.js';
 import { fakeProgram } from '../../support/fake-program.js';
@@ -26,10 +26,10 @@ afterAll(() => server.close());
 async function reported(
   text: string,
   lang: (typeof LANGUAGES)[number],
-  { programs = new Map<string, OwnProgram>(), withPicture = false } = {},
+  { programs = new Map<string, ExternalHandler>(), withPicture = false } = {},
 ) {
-  const scenario = withOwnPrograms(scenarioOf(text), programs);
-  const runs = await playScenario(scenario, server, { withPicture });
+  const scenario = withExternalHandlers(scenarioOf(text), programs);
+  const runs = await runAllBranches(scenario, server, { withPicture });
   return { scenario, runs, options: { target: scenario.id, variant: null, lang } };
 }
 

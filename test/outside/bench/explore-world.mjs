@@ -5,7 +5,7 @@ import { PgliteServer } from '../../../out/servers/postgres/pglite/pglite-server
 import { prepareSetup } from '../../../out/simulator/explore/free-run/setup.js';
 import { CachingServer } from '../../../out/simulator/explore/reply-cache/caching-server.js';
 import { Explorer } from '../../../out/simulator/explore/search/explorer.js';
-import { endsOf } from '../../../out/simulator/explore/search/state-graph.js';
+import { countSchedules } from '../../../out/simulator/explore/search/state-graph.js';
 import { loadScenario } from '../../../out/simulator/scenario/load.js';
 
 const [consumers, events, crashes, seconds] = process.argv.slice(2, 6).map(Number);
@@ -35,7 +35,7 @@ const isLate = () => performance.now() - begun > seconds * 1000;
 let more = true;
 while (more && !isLate()) more = await explorer.explore();
 const milliseconds = performance.now() - begun;
-const schedules = endsOf(explorer.root).reduce((sum, { count }) => sum + count, 0n);
+const schedules = countSchedules(explorer.root).reduce((sum, { count }) => sum + count, 0n);
 const found = {
   milliseconds,
   schedules: Number(schedules),

@@ -52,7 +52,7 @@ async function search(command, most) {
   const running = new StatelessSearch(setup, server, { bound });
   const milliseconds = await timed(async () => {
     do schedules.push({ starts: 0, connections: [] });
-    while ((await running.playNext()) && schedules.length < most);
+    while ((await running.runNext()) && schedules.length < most);
   });
   if (running.violations.size > 0) throw new Error(`${command} breaks: ${[...running.violations.keys()]}`);
   return { milliseconds, schedules };

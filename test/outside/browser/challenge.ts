@@ -1,7 +1,7 @@
 // Operates the page of a challenge as a student does.
 
 import type { Locator, Page } from 'playwright-core';
-import type { Move } from '../../../src/simulator/scenario/challenge.js';
+import type { ChallengeMove } from '../../../src/simulator/scenario/challenge.js';
 
 export const readers = {
   laptop: { viewport: { width: 1366, height: 768 } },
@@ -47,7 +47,7 @@ export class Student {
     return this.end();
   }
 
-  async move({ step, actor, operation, occurrence, fault }: Move): Promise<string | null> {
+  async move({ step, actor, operation, occurrence, fault }: ChallengeMove): Promise<string | null> {
     await this.press(this.page.locator(`[data-operation="${step} ${actor} ${operation} ${occurrence}"]`));
     await this.press(this.page.locator(`[data-fault=${fault}]`));
     await this.page.locator('.challenge-faults').waitFor({ state: 'detached', timeout });

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { challengesOf, lessonsOf } from '../../../src/simulator/course/course.js';
+import { courseChallenges, courseLessons } from '../../../src/simulator/course/course.js';
 import { bundledCourse } from '../../../src/simulator/course/current-course.js';
 import { axeFindings, phone, sidewaysScroll, useBrowser } from './browser.js';
 import { startOpen } from './files.js';
@@ -24,7 +24,7 @@ it('leads from the contents over a lesson to its challenge, and shows the place 
   expect([await axeFindings(page), await sidewaysScroll(page)]).toEqual([[], 0]);
 
   const path = { ...bundledCourse(), chapters: [] };
-  const [done, wins] = [lessonsOf(path), challengesOf(path)].map((entries) => entries.map(({ id }) => id));
+  const [done, wins] = [courseLessons(path), courseChallenges(path)].map((entries) => entries.map(({ id }) => id));
   const progress = { done, wins: wins?.slice(1), solutions: wins?.slice(0, 1) };
   await page.evaluate(`localStorage.setItem('inbox-sim:progress:inbox-sim', '${JSON.stringify(progress)}')`);
   await page.reload();

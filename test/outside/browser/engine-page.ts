@@ -10,7 +10,7 @@ import type { Frame, Page } from 'playwright-core';
 import { expect, onTestFinished } from 'vitest';
 import type { ArgsOf } from '../../../src/app/lab/methods.js';
 import type { Language } from '../../../src/common/model/text.js';
-import type { LabClient, LabStatus } from '../../../src/page/lab/client/client.js';
+import type { PlaygroundClient, PlaygroundStatus } from '../../../src/page/lab/client/client.js';
 import { engineLabels } from '../../../src/page/lab/client/labels.js';
 import type { EndReason } from '../../../src/page/lab/worker/messages.js';
 import { cli } from '../../support/cli.js';
@@ -66,7 +66,7 @@ export async function serveEngine(): Promise<EngineHost> {
   };
 }
 
-declare const client: LabClient;
+declare const client: PlaygroundClient;
 
 export interface Failure {
   readonly kind: string;
@@ -86,7 +86,7 @@ export async function report(
   );
 }
 
-export function statusOf(page: Page | Frame): Promise<LabStatus> {
+export function statusOf(page: Page | Frame): Promise<PlaygroundStatus> {
   return page.evaluate('window.client?.status');
 }
 

@@ -11,7 +11,7 @@ import { extname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, onTestFinished } from 'vitest';
 import { currentCourseSite } from '../../../src/app/course-site.js';
-import { labAssets } from '../../../src/cli/commands/pages/lab-assets.js';
+import { playgroundAssets } from '../../../src/cli/commands/pages/lab-assets.js';
 import { serveSite } from '../../../src/cli/commands/pages/site-server.js';
 import { startEngine } from '../../../src/cli/engine.js';
 import type { TraceDocument } from '../../../src/output/json-trace/document.js';
@@ -41,7 +41,7 @@ let course: Site | undefined;
 /** The files that `open` serves. Each is made once for all tests. */
 export function courseFiles(): Site {
   course ??= new Map(
-    [...currentCourseSite(startEngine({}), { lang: 'en', assets: labAssets(), storesAllLessons: false })].map(
+    [...currentCourseSite(startEngine({}), { lang: 'en', assets: playgroundAssets(), storesAllLessons: false })].map(
       ([path, make]) => {
         let content: ReturnType<typeof make> | undefined;
         return [path, () => (content ??= make())];

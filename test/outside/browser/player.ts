@@ -3,7 +3,7 @@
 import type { FrameLocator, Page } from 'playwright-core';
 import { expect } from 'vitest';
 import type { TraceDocument } from '../../../src/output/json-trace/document.js';
-import { picturesOf } from '../../../src/output/json-trace/pictures.js';
+import { extractPictures } from '../../../src/output/json-trace/pictures.js';
 import { finalState, shownState } from './state.js';
 
 const selectors = {
@@ -73,7 +73,7 @@ export class Player {
 
   /** Plays every moment of every branch, compares each last state with the trace, and returns all text shown. */
   async playThrough(trace: TraceDocument): Promise<string> {
-    const pictures = picturesOf(trace);
+    const pictures = extractPictures(trace);
     const texts: string[] = [];
     for (const [index, { branch, final }] of [trace, ...trace.branches].entries()) {
       if (index > 0) await this.chooseBranch(index);

@@ -1,21 +1,21 @@
 import { expect, it } from 'vitest';
-import { catalogue } from '../../../src/app/catalogue.js';
+import { catalog } from '../../../src/app/catalogue.js';
 import { loadSource } from '../../../src/app/lab/source.js';
-import { variantsOf } from '../../../src/simulator/suite/cases.js';
+import { listVariantNames } from '../../../src/simulator/suite/cases.js';
 import { cli } from '../../support/cli.js';
 import { useBrowser } from './browser.js';
 import { plainEnv, report, serveEngine } from './engine-page.js';
 import { lessonTags } from './sample.js';
 
 const open = useBrowser();
-const lessons = catalogue().map(({ id }) => id);
+const lessons = catalog().map(({ id }) => id);
 
 for (const lesson of lessons) {
   it(`the browser prints the same reports as the CLI for ${lesson}`, { tags: lessonTags(lesson) }, async () => {
     const page = await open((await serveEngine()).address);
     const source = { lesson };
     const { scenario } = loadSource(source, 'en');
-    const variants = [null, ...variantsOf(scenario)];
+    const variants = [null, ...listVariantNames(scenario)];
     const cases = [
       { variant: null, lang: 'ru' as const, allBranches: false },
       ...variants.map((variant) => ({ variant, lang: 'en' as const, allBranches: true })),

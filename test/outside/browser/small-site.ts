@@ -1,18 +1,18 @@
 import type { Page } from 'playwright-core';
-import { labAssets } from '../../../src/cli/commands/pages/lab-assets.js';
+import { playgroundAssets } from '../../../src/cli/commands/pages/lab-assets.js';
 import { writeSite } from '../../../src/cli/commands/pages/site-folder.js';
 import type { Language } from '../../../src/common/model/text.js';
 import { courseSite } from '../../../src/output/report/html/site.js';
-import { lessonsOf } from '../../../src/simulator/course/course.js';
+import { courseLessons } from '../../../src/simulator/course/course.js';
 import { bundledCourse } from '../../../src/simulator/course/current-course.js';
 import { courseFiles, traceOf } from './files.js';
 
 /** Writes a site of two lessons. Another `release` gives the laboratory's folder another name. */
 export async function writeSmallSite(folder: string, release = 1, lang: Language = 'en'): Promise<string> {
-  const real = labAssets();
+  const real = playgroundAssets();
   const files = new Map([...real.files.keys()].map((name) => [name, courseFiles().get(real.folder + name)!]));
   const { path: _, ...course } = bundledCourse();
-  const lessons = lessonsOf(bundledCourse()).filter(({ id }) => id === 'duplicate-900' || id === 'two-events-901');
+  const lessons = courseLessons(bundledCourse()).filter(({ id }) => id === 'duplicate-900' || id === 'two-events-901');
   const site = courseSite(
     { ...course, chapters: [{ id: 'twice', title: course.title, lessons }] },
     { lang, assets: { folder: `assets/lab-${release}/`, files }, storesAllLessons: true },

@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, it } from 'vitest';
 import type { Language } from '../../../src/common/model/text.js';
-import { renderEnding } from '../../../src/output/report/verify/page/document.js';
-import type { Ending } from '../../../src/output/report/verify/verdict.js';
+import { renderVerificationHtml } from '../../../src/output/report/verify/page/document.js';
+import type { VerificationResult } from '../../../src/output/report/verify/verdict.js';
 import { ofFile } from '../../output/report/verify/made.js';
 import { hostileRun, hostileText, wholeRun } from '../../output/report/verify/whole-run.js';
 import { axeFindings, laptop, phone, sidewaysScroll, useBrowser } from './browser.js';
@@ -13,9 +13,9 @@ import { Player } from './player.js';
 
 const open = useBrowser();
 
-function write(ending: Ending = wholeRun, lang: Language = 'en'): string {
+function write(ending: VerificationResult = wholeRun, lang: Language = 'en'): string {
   const file = join(tempFolder(), 'verification.html');
-  writeFileSync(file, renderEnding(ending, ofFile, lang));
+  writeFileSync(file, renderVerificationHtml(ending, ofFile, lang));
   return pathToFileURL(file).href;
 }
 

@@ -1,9 +1,9 @@
 import type { ExampleName } from '../../../src/cli/commands/new/templates/template.js';
-import type { MistakeKind } from '../../../src/simulator/grade/mistakes.js';
+import type { BugPatternKind } from '../../../src/simulator/grade/mistakes.js';
 
 /** A small change that puts a typical mistake into an example. */
 export interface Edit {
-  readonly mistake: MistakeKind;
+  readonly mistake: BugPatternKind;
   readonly language: ExampleName;
   readonly file: string;
   readonly from: string;

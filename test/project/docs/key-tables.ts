@@ -16,7 +16,7 @@ import { explainWordings } from '../../../src/output/explain/terms.js';
 import { brokerSettings, topicSettings } from '../../../src/servers/kafka/config/broker-config.js';
 import { consumerSettings, producerSettings } from '../../../src/servers/kafka/config/client-config.js';
 import type { Settings } from '../../../src/servers/kafka/config/settings.js';
-import { knobText } from '../../../src/simulator/programs/knob.js';
+import { formatOptionValue } from '../../../src/simulator/programs/knob.js';
 import { programs } from '../../../src/simulator/programs/registry.js';
 import { serviceFile } from '../../../src/verify/service-file/grammar.js';
 import { anchorOf, headingsOf, manual, readText } from './pages.js';
@@ -74,8 +74,8 @@ export function withCurrentTables(page: string): string {
 export function missingFromTables(): string[] {
   const idOf = (key: GrammarKey) => `${key.name} ${textOf(key, 'en')}`;
   const shown = new Set(ofKind('keys').flatMap((table) => entriesOf(table).map(({ key }) => idOf(key))));
-  const knobs = new Set(ofKind('knobs').flatMap((table) => knobsOf(table).map(({ name }) => name)));
-  const isKnob = (key: GrammarKey) => pathOf(key).startsWith('processes.') && knobs.has(key.name);
+  const programOptions = new Set(ofKind('knobs').flatMap((table) => knobsOf(table).map(({ name }) => name)));
+  const isKnob = (key: GrammarKey) => pathOf(key).startsWith('processes.') && programOptions.has(key.name);
   const hasOwnTable = (key: GrammarKey) => ofKind('keys').some(({ subject }) => subject === pathOf(key));
   return [
     ...keys.filter((key) => !shown.has(idOf(key)) && !isKnob(key) && !hasOwnTable(key)).map(pathOf),
@@ -156,17 +156,23 @@ function keyRows(table: Table): Row[] {
 }
 
 function knobsOf({ subject }: Table) {
-  return [...new Set(programs.filter(({ name }) => subject.split(' ').includes(name)).flatMap(({ knobs }) => knobs))];
+  return [
+    ...new Set(
+      programs.filter(({ name }) => subject.split(' ').includes(name)).flatMap(({ programOptions }) => programOptions),
+    ),
+  ];
 }
 
 function knobRows(table: Table): Row[] {
-  const rows = knobsOf(table).flatMap((knob): Row[] => {
-    const { name, summary, initial, range } = knob;
-    const users = programs.filter(({ knobs }) => knobs.includes(knob)).map((program) => code(program.name));
+  const rows = knobsOf(table).flatMap((option): Row[] => {
+    const { name, summary, initial, range } = option;
+    const users = programs
+      .filter(({ programOptions }) => programOptions.includes(option))
+      .map((program) => code(program.name));
     const owner = table.subject.includes(' ') ? ` For ${users.join(', ')}.` : '';
     const values = Object.entries(range.kind === 'words' ? range.words : {});
     return [
-      [code(name), initial === null ? '' : code(knobText(knob, initial)), `${sentence(summary.en)}${owner}`],
+      [code(name), initial === null ? '' : code(formatOptionValue(option, initial)), `${sentence(summary.en)}${owner}`],
       ...values.map(([value, meaning]) => [code(`${name}: ${value}`), '', sentence(meaning.en)]),
     ];
   });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ruleOfKey } from '../../../src/cli/commands/serve/legend.js';
+import { ruleForKey } from '../../../src/cli/commands/serve/legend.js';
 import { parseRule } from '../../../src/cli/commands/serve/rule-parser.js';
 import { ruleText } from '../../../src/output/report/serve/rule-text.js';
 import { serve } from '../../../src/output/wording/en/serve.js';
@@ -48,7 +48,7 @@ test.each(references)('%s documents every broker limit', (path) => {
 
 test.each(references)('the keyboard shortcuts in %s arm the documented faults', (path) => {
   const [[, ...kinds] = [], ...rows] = tableOf(path, /`lost-request`/);
-  expect(rows.map(([, ...keys]) => keys.map(ruleOfKey))).toMatchObject(
+  expect(rows.map(([, ...keys]) => keys.map(ruleForKey))).toMatchObject(
     rows.map(([operation]) => kinds.map((kind) => ({ operation, fault: { kind } }))),
   );
 });

@@ -16,12 +16,12 @@ test.each([
 
 test('the schedule reference documents the timings in the code', () => {
   const phrases = ['at most # s', '# ms later', '# s to exit', 'released after # s', 'unavailable for # s'];
-  const { hold, signal, grace, gate, away } = timing;
+  const { hold, signal, grace, gate, serverDowntime } = timing;
   expect(stated('docs/reference/schedules.md', phrases)).toEqual([
     hold / 1000,
     signal,
     grace / 1000,
     gate / 1000,
-    away / 1000,
+    serverDowntime / 1000,
   ]);
 });

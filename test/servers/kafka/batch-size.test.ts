@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { crc32, fnv1a, PARTITIONERS, partitionOfKey } from '../../../src/servers/kafka/producer/partitioner.js';
 import { batchBytes } from '../../../src/servers/kafka/protocol/batch-size.js';
-import { batchOf } from '../../../src/servers/kafka/protocol/record-text.js';
+import { createBatch } from '../../../src/servers/kafka/protocol/record-text.js';
 import { newRecord } from './rules/lab.js';
 
 // 68 is the smallest batch with a record; a transaction marker, of 4 and 6 bytes, is known to take 78.
@@ -25,7 +25,7 @@ test.each([
     77,
   ],
 ])('%j takes %d bytes', (fields, bytes) => {
-  expect(batchBytes(batchOf(newRecord(fields), 0))).toBe(bytes);
+  expect(batchBytes(createBatch(newRecord(fields), 0))).toBe(bytes);
 });
 
 const utf8 = (text: string) => new TextEncoder().encode(text);

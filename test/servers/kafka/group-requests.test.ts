@@ -7,7 +7,7 @@ import {
   encodeAssignment,
   encodeSubscription,
 } from '../../../src/servers/kafka/protocol/consumer-protocol.js';
-import { hexOf } from '../../../src/servers/kafka/protocol/record-text.js';
+import { bytesToHex } from '../../../src/servers/kafka/protocol/record-text.js';
 import { joinRequest, WireClient } from './wire-client.js';
 
 const bytes = (...values: number[]) => Uint8Array.from(values);
@@ -138,7 +138,7 @@ describe("the consumers' protocol", () => {
   // The hexadecimal texts come from ConsumerProtocol of the Java client 4.4.
   test('is written as the Java client writes it', () => {
     const assignment = encodeAssignment(new Map([['t', [0, 2]]]));
-    expect([hexOf(encodeSubscription(['t', 'я'], bytes(48), 7)), hexOf(assignment)]).toEqual([
+    expect([bytesToHex(encodeSubscription(['t', 'я'], bytes(48), 7)), bytesToHex(assignment)]).toEqual([
       '0002000000020001740002d18f00000001300000000000000007',
       '000000000001000174000000020000000000000002ffffffff',
     ]);

@@ -4,7 +4,7 @@ import type { TopicOverrides } from '../../../src/servers/kafka/config/broker-co
 import { Consumer } from '../../../src/servers/kafka/consumer/consumer.js';
 import { Network } from '../../../src/servers/kafka/network.js';
 import type { Reply } from '../../../src/servers/kafka/protocol/api.js';
-import { bytesOf, textOf } from '../../../src/servers/kafka/protocol/record-text.js';
+import { bytesToText, textToBytes } from '../../../src/servers/kafka/protocol/record-text.js';
 import { readAll } from './rules/lab.js';
 import { batch, offsetsIn, WireClient } from './wire-client.js';
 
@@ -195,5 +195,5 @@ test('InitProducerId numbers idempotent producers and refuses an empty transacti
 
 test('text survives as bytes, and other bytes are shown in hexadecimal', () => {
   const texts = ['', '\ufeffя', '\0😀'];
-  expect([...texts.map(bytesOf), Uint8Array.of(0xff, 1)].map(textOf)).toEqual([...texts, '\\xff01']);
+  expect([...texts.map(textToBytes), Uint8Array.of(0xff, 1)].map(bytesToText)).toEqual([...texts, '\\xff01']);
 });

@@ -2,7 +2,7 @@
 
 import { afterAll, expect, test } from 'vitest';
 import { encodeAssignment, encodeSubscription } from '../../../src/servers/kafka/protocol/consumer-protocol.js';
-import { logRecordOf } from '../../../src/servers/kafka/protocol/record-text.js';
+import { toLogRecord } from '../../../src/servers/kafka/protocol/record-text.js';
 import { Recorder } from '../../../src/simulator/engine/recorder.js';
 import { Servers } from '../../../src/simulator/engine/world/servers.js';
 import type { Observation } from '../../../src/simulator/trace/event.js';
@@ -57,7 +57,7 @@ async function play({ skips, reports }: Behaviour) {
   if (reports) recorder.emit({ kind: 'position-moved', ...place, offset: 0, cause: 'reset' });
   const session = servers.database('history').session('c');
   for (const fetched of client.fetch(0)[0]?.responses[0]?.partitions[0]?.records ?? []) {
-    for (const record of fetched.records.map((each) => logRecordOf('t', 0, fetched, each))) {
+    for (const record of fetched.records.map((each) => toLogRecord('t', 0, fetched, each))) {
       if (record.offset === skips) continue;
       const event = recorder.eventIdOf(record);
       const { changes } = await session.execute(insert, [event]);

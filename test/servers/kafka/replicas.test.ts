@@ -15,7 +15,12 @@ test('an unclean election can bring back what an earlier one lost, with its lead
   setNode(2, 'stopped');
   broker.takeEvents();
   setNode(1, 'running');
-  expect([underSecond, user.read(), log.epochs.endOf(0, log), broker.takeEvents().map(({ kind }) => kind)]).toEqual([
+  expect([
+    underSecond,
+    user.read(),
+    log.epochs.endOffsetFor(0, log),
+    broker.takeEvents().map(({ kind }) => kind),
+  ]).toEqual([
     ['a=both', 'a=second'],
     ['a=both', 'a=first'],
     { leaderEpoch: 0, endOffset: 2 },

@@ -4,7 +4,7 @@ import { Network } from '../../../src/servers/kafka/network.js';
 import { isolationLevels } from '../../../src/servers/kafka/protocol/fetch.js';
 import { noMember } from '../../../src/servers/kafka/protocol/heartbeat.js';
 import { type BatchIdentity, lastOffsetOf } from '../../../src/servers/kafka/protocol/record-batch.js';
-import { batchOf, logRecordOf } from '../../../src/servers/kafka/protocol/record-text.js';
+import { createBatch, toLogRecord } from '../../../src/servers/kafka/protocol/record-text.js';
 import { WireClient } from './wire-client.js';
 
 /** A broker on a virtual clock, with the topic `t` of one partition. */
@@ -72,7 +72,7 @@ export class TransactionalClient extends WireClient {
     const [batch] = records;
     if (!batch) return errorCode ? [errorCode] : [];
     const isAborted = abortedTransactions.some(({ producerId }) => producerId === batch.producerId);
-    const kept = (isAborted ? [] : batch.records).map((record) => logRecordOf('t', 0, batch, record));
+    const kept = (isAborted ? [] : batch.records).map((record) => toLogRecord('t', 0, batch, record));
     return [
       ...kept.map(({ key, value }) => (value === null ? `${key}` : `${key}=${value}`)),
       ...this.read(lastOffsetOf(batch) + 1),
@@ -81,7 +81,7 @@ export class TransactionalClient extends WireClient {
 
   #batch(record: string, identity?: BatchIdentity) {
     const [key = null, value = null] = record.split('=');
-    return batchOf({ key, value, headers: [] }, this.clock(), identity);
+    return createBatch({ key, value, headers: [] }, this.clock(), identity);
   }
 
   #take({ errorCode, ...identity }: { errorCode: string | null; producerId: number; producerEpoch: number }) {

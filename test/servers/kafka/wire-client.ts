@@ -2,7 +2,7 @@ import type { Broker } from '../../../src/servers/kafka/broker/broker.js';
 import type { Api, Body, Reply } from '../../../src/servers/kafka/protocol/api.js';
 import type { JoinGroupRequest } from '../../../src/servers/kafka/protocol/join-group.js';
 import { type BatchIdentity, noProducer, type RecordBatch } from '../../../src/servers/kafka/protocol/record-batch.js';
-import { bytesOf } from '../../../src/servers/kafka/protocol/record-text.js';
+import { textToBytes } from '../../../src/servers/kafka/protocol/record-text.js';
 
 /** A client that knows only `handle`, as one behind a TCP port would. It works on partition 0 of the topic `t`. */
 export class WireClient {
@@ -81,7 +81,7 @@ export function batch(
       offsetDelta,
       timestamp,
       key: null,
-      value: typeof value === 'string' ? bytesOf(value) : value,
+      value: typeof value === 'string' ? textToBytes(value) : value,
       headers: [],
     };
   });

@@ -3,7 +3,7 @@ import { Ajv } from 'ajv';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { diagnosticSentence } from '../../../src/output/report/errors/diagnostics.js';
-import { type CatalogueEntry, lessonsOf } from '../../../src/simulator/course/course.js';
+import { type CatalogEntry, courseLessons } from '../../../src/simulator/course/course.js';
 import { bundledCourse } from '../../../src/simulator/course/current-course.js';
 import type { LessonProblem } from '../../../src/simulator/course/link.js';
 import { loadCourse } from '../../../src/simulator/course/load.js';
@@ -12,8 +12,8 @@ import { courseSchema } from '../../../src/simulator/course/schema.js';
 import { bundledIds, courseIds } from '../../support/bundled.js';
 
 const both = (text: string) => ({ en: text, ru: text });
-const entry = (id: string): CatalogueEntry => ({ id, title: both(id), teaches: both(id), variants: [], questions: [] });
-const files = new Map<string, CatalogueEntry | LessonProblem>([
+const entry = (id: string): CatalogEntry => ({ id, title: both(id), teaches: both(id), variants: [], questions: [] });
+const files = new Map<string, CatalogEntry | LessonProblem>([
   ['lessons/own.yaml', entry('own')],
   ['copy.yaml', entry('twice')],
   ['index.yaml', entry('index')],
@@ -104,6 +104,6 @@ describe('the key of a question', () => {
   });
 
   test('exists in every bundled lesson', () => {
-    expect(lessonsOf(bundledCourse()).filter(({ questions }) => questions.length === 0)).toEqual([]);
+    expect(courseLessons(bundledCourse()).filter(({ questions }) => questions.length === 0)).toEqual([]);
   });
 });

@@ -1,23 +1,23 @@
 import { describe, expect, test } from 'vitest';
 import { diagnosticSentence } from '../../../src/output/report/errors/diagnostics.js';
 import { renderCourseIndex } from '../../../src/output/report/html/course-index.js';
-import { renderCatalogue, renderOverview } from '../../../src/output/report/listing/lesson-list.js';
+import { renderCatalog, renderOverview } from '../../../src/output/report/listing/lesson-list.js';
 import { nextInChapters, nextOnPath } from '../../../src/output/report/story/course-suggestions.js';
 import {
-  type CatalogueEntry,
+  type CatalogEntry,
   type Course,
-  challengesOf,
-  entriesOf,
-  lessonsOf,
+  courseChallenges,
+  courseEntries,
+  courseLessons,
 } from '../../../src/simulator/course/course.js';
 import { bundledCourse } from '../../../src/simulator/course/current-course.js';
 import { loadCourse } from '../../../src/simulator/course/load.js';
-import { minutesOf, placeOnPath } from '../../../src/simulator/course/path.js';
+import { findPathPosition, totalMinutes } from '../../../src/simulator/course/path.js';
 import { bundledChallengeIds } from '../../support/bundled.js';
 
 const both = (text: string) => ({ en: text, ru: text });
-const entry = (id: string): CatalogueEntry => ({ id, title: both(id), teaches: both(id), variants: [], questions: [] });
-const challenge = (id: string): CatalogueEntry => ({ ...entry(id), challenge: 'mend' });
+const entry = (id: string): CatalogEntry => ({ id, title: both(id), teaches: both(id), variants: [], questions: [] });
+const challenge = (id: string): CatalogEntry => ({ ...entry(id), challenge: 'mend' });
 const files = new Map([
   ['challenges/own.yaml', challenge('own')],
   ['clash.yaml', challenge('one')],
@@ -29,7 +29,7 @@ const load = (text: string) =>
     exists: (path) => files.has(path),
   });
 const withPath = (stops: string, chapters = '[]') => `title: T\npath: [${stops}]\nchapters: ${chapters}\n`;
-const idsOf = (entries: readonly CatalogueEntry[]) => entries.map(({ id }) => id);
+const idsOf = (entries: readonly CatalogEntry[]) => entries.map(({ id }) => id);
 
 function courseOf(text: string): Course {
   const loaded = load(text);
@@ -48,16 +48,16 @@ homework: [{ title: Late, text: X }]
 
 test('the bundled path takes 90 minutes, as the course says, and has every bundled challenge', () => {
   const bundled = bundledCourse();
-  expect(minutesOf(bundled.path ?? [])).toBe(90);
+  expect(totalMinutes(bundled.path ?? [])).toBe(90);
   for (const text of Object.values(bundled.about ?? { en: '' })) expect(text).toContain(' 90 ');
-  expect(idsOf(challengesOf(bundled)).toSorted()).toEqual(bundledChallengeIds());
+  expect(idsOf(courseChallenges(bundled)).toSorted()).toEqual(bundledChallengeIds());
   expect(bundled.chapters.filter(({ audience }) => !audience)).toEqual([]);
 });
 
 test('the path comes first, and challenges are no lessons', () => {
-  expect(idsOf(lessonsOf(course))).toEqual(['one', 'two', 'three', 'deep']);
-  expect(idsOf(challengesOf(course))).toEqual(['first', 'own', 'last']);
-  expect(idsOf(entriesOf(course))).toEqual(['one', 'first', 'own', 'two', 'three', 'last', 'deep']);
+  expect(idsOf(courseLessons(course))).toEqual(['one', 'two', 'three', 'deep']);
+  expect(idsOf(courseChallenges(course))).toEqual(['first', 'own', 'last']);
+  expect(idsOf(courseEntries(course))).toEqual(['one', 'first', 'own', 'two', 'three', 'last', 'deep']);
   expect(course.homework.map(({ title }) => title.en)).toEqual(['<Early>', 'Late']);
 });
 
@@ -92,7 +92,7 @@ test.each([
   [['one', 'two', 'three'], ['last'], 'first', 6],
   [['one', 'two', 'three'], ['first', 'own', 'last'], undefined, 0],
 ])('after reading %j and winning %j, %s is next and %i minutes are left', (done, wins, id, minutes) => {
-  const { next, minutesLeft } = placeOnPath(course.path ?? [], { done, wins });
+  const { next, minutesLeft } = findPathPosition(course.path ?? [], { done, wins });
   expect([next?.id, minutesLeft]).toEqual([id, minutes]);
 });
 
@@ -137,7 +137,7 @@ describe('the views', () => {
     const short = courseOf(withPath('{lesson: one, minutes: 1}'));
     const read = { ...options, done: ['one'] };
     expect(renderOverview(short, read, 23)).toContain('You finished the learning path.');
-    expect(renderCatalogue(short, read)).not.toContain('Advanced');
+    expect(renderCatalog(short, read)).not.toContain('Advanced');
     expect(nextOnPath(short, 'one', 'en')).toMatchObject([{ command: 'new my-scenario' }]);
   });
 

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { leadingContents } from '../../../src/simulator/engine/kafka-contents.js';
+import { buildInitialContents } from '../../../src/simulator/engine/kafka-contents.js';
 import { loadScenario } from '../../../src/simulator/scenario/load.js';
 
 const now = Date.UTC(2030, 0, 1);
@@ -8,17 +8,17 @@ const now = Date.UTC(2030, 0, 1);
 function contentsOf(text: string) {
   const loaded = loadScenario(text);
   if (loaded.kind !== 'scenario') throw new Error(JSON.stringify(loaded.diagnostics));
-  return leadingContents(loaded.scenario, loaded.scenario.branches[0]!, now);
+  return buildInitialContents(loaded.scenario, loaded.scenario.branches[0]!, now);
 }
 
 test('the first lesson has both copies of its event, although the publisher crashes between them', async () => {
-  const { contents, playedSteps } = await contentsOf(
+  const { contents, executedSteps } = await contentsOf(
     readFileSync(new URL('../../../scenarios/duplicate-900.yaml', import.meta.url), 'utf8'),
   );
   const copy = { topic: 'tickets.status.v1', partition: 1, key: 'ticket-42', headers: [], timestamp: now };
   const value = expect.stringContaining('"event_id":"event-ticket-900"');
-  expect({ playedSteps, records: contents.records }).toEqual({
-    playedSteps: 4,
+  expect({ executedSteps, records: contents.records }).toEqual({
+    executedSteps: 4,
     records: [0, 1].map((offset) => ({ ...copy, offset, value })),
   });
 });
@@ -40,7 +40,7 @@ const send = (key: string, rest = '') => `  - { p: { produce: { topic: t, key: "
 test('the set-up has settings, offsets, and records that keep their age', async () => {
   const record = { topic: 't', partition: 0, value: 'v', headers: [] };
   expect(await contentsOf(setup + send('new'))).toEqual({
-    playedSteps: 1,
+    executedSteps: 1,
     contents: {
       settings: { 'group.initial.rebalance.delay.ms': 0 },
       topics: [expect.objectContaining({ name: 't', partitions: 1, config: {} })],
@@ -67,6 +67,6 @@ test.each([
     'old a',
   ],
 ])('%s', async (_, steps, played, keys) => {
-  const { contents, playedSteps } = await contentsOf(setup + steps);
-  expect([playedSteps, contents.records.map(({ key }) => key).join(' ')]).toEqual([played, keys]);
+  const { contents, executedSteps } = await contentsOf(setup + steps);
+  expect([executedSteps, contents.records.map(({ key }) => key).join(' ')]).toEqual([played, keys]);
 });

@@ -5,7 +5,7 @@ import { traceDocument } from '../../../src/output/report/json-trace.js';
 import { renderSnapshot } from '../../../src/output/stored/snapshot/snapshot.js';
 import type { DatabaseServer } from '../../../src/servers/postgres/database.js';
 import type { Scenario } from '../../../src/simulator/scenario/scenario.js';
-import { playScenario } from '../../../src/simulator/suite/play.js';
+import { runAllBranches } from '../../../src/simulator/suite/play.js';
 import { compactJson } from '../../support/compact-json.js';
 import { openSharedServer } from '../../support/embedded-server.js';
 import { scenarioOf } from '../../support/play.js';
@@ -45,7 +45,7 @@ withSlowRows(test, { except: ['cdc-relay'] }).each(cases)(
   '$name has the snapshot of PGlite on a server',
   async (suiteCase) => {
     const snapshotOn = async (engine: DatabaseServer) =>
-      renderSnapshot(suiteCase, await playScenario(suiteCase.scenario, engine));
+      renderSnapshot(suiteCase, await runAllBranches(suiteCase.scenario, engine));
     expect(await snapshotOn(server)).toBe(await snapshotOn(embedded));
   },
 );
@@ -57,7 +57,7 @@ withSlowRows(test, { except: ['processes-and-replicas'] }).each(transcripts)(
   '%s has the trace of PGlite on a server',
   async (name) => {
     const scenario = scenarioOf(stored(`../../output/report/scenarios/${name}.yaml`));
-    const runs = await playScenario(scenario, server);
+    const runs = await runAllBranches(scenario, server);
     const trace = traceDocument({ scenario, runs, options: { target: name, variant: null, lang: 'en' } });
     expect(`${compactJson(trace)}\n`).toBe(stored(`../../output/report/transcripts/${name}.json`));
   },

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { DatabaseServer } from '../../../src/servers/postgres/database.js';
 import type { Run } from '../../../src/simulator/engine/run.js';
-import { playScenario } from '../../../src/simulator/suite/play.js';
+import { runAllBranches } from '../../../src/simulator/suite/play.js';
 import { openSharedServer } from '../../support/embedded-server.js';
 import { scenarioOf } from '../../support/play.js';
 import { openServer } from '../../support/server.js';
@@ -27,11 +27,11 @@ withSlowRows(test, { except: ['kill-blocked.yaml', 'current-timestamp.yaml'] }).
   '%s ends as expected, with the same trace on a server',
   async (name) => {
     const scenario = scenarioOf(readFileSync(new URL(name, folder), 'utf8'));
-    const real = await playScenario(scenario, server);
+    const real = await runAllBranches(scenario, server);
     expect(real.map(outcomeOf)).toEqual(
       scenario.branches.map((branch) => ({ branch: branch.name, verdict: 'as-announced', problems: [] })),
     );
-    const runs = await playScenario(scenario, embedded);
+    const runs = await runAllBranches(scenario, embedded);
     expect(runs.map(({ trace }) => trace)).toEqual(real.map(({ trace }) => trace));
   },
 );

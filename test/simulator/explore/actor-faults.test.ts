@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { present } from '../../../src/common/base/assert.js';
 import { FAULT_KINDS, type FaultKind } from '../../../src/common/model/fault.js';
-import { matrixOf } from '../../../src/output/report/explore/matrix.js';
+import { buildMatrix } from '../../../src/output/report/explore/matrix.js';
 import { verdictText } from '../../../src/output/report/explore/summary.js';
 import { wordings } from '../../../src/output/wording/wordings.js';
 import type { DatabaseServer } from '../../../src/servers/postgres/database.js';
@@ -104,7 +104,7 @@ describe('faults in actors', () => {
   it('share a row between variants only for the same statement', async () => {
     const a = await withOneFault(consumer([fetch, save, commitOffset]));
     const b = await withOneFault(consumer([fetch, claim, saveFresh, commitOffset]));
-    const { rows } = matrixOf(
+    const { rows } = buildMatrix(
       Object.entries({ a, b }).map(([name, exploration]) => ({ name, exploration })),
       wordings.en,
     );
@@ -116,7 +116,7 @@ describe('faults in actors', () => {
   it('have a row for each step but those of the publisher, and point at steps that fit one schedule', async () => {
     const ignored = "C: INSERT INTO inbox VALUES ('e1') ON CONFLICT DO NOTHING";
     const exploration = await withOneFault(consumer([fetch, ignored, save, ignored, 'C: {commit-offset: 1}']));
-    const { rows, notes } = matrixOf([{ name: '', exploration }], wordings.en);
+    const { rows, notes } = buildMatrix([{ name: '', exploration }], wordings.en);
     expect([...rows.map(({ cells }) => cells.join(' | ')), ...notes]).toEqual([
       'fetch | ok',
       'INSERT inbox 1 | ok',

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { FAULT_KINDS } from '../../../src/common/model/fault.js';
 import type { DatabaseServer } from '../../../src/servers/postgres/database.js';
 import type { Bound } from '../../../src/simulator/explore/search/bound.js';
-import type { End } from '../../../src/simulator/explore/search/state-graph.js';
+import type { ScheduleCount } from '../../../src/simulator/explore/search/state-graph.js';
 import { programs } from '../../../src/simulator/programs/registry.js';
 import { writtenPrograms } from '../../../src/simulator/programs/written/programs.js';
 import { explored } from '../../support/explore.js';
@@ -117,10 +117,10 @@ interface Correct {
   readonly variant: string;
   readonly world: World;
   /** The end states of one process with two events, and of two processes with one. */
-  readonly ends: readonly [readonly End[], readonly End[]];
+  readonly ends: readonly [readonly ScheduleCount[], readonly ScheduleCount[]];
 }
 
-const holds = (count: bigint): End => ({ violated: [], count });
+const holds = (count: bigint): ScheduleCount => ({ violated: [], count });
 
 /** Every correct variant. */
 const correct: readonly Correct[] = [

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { defaultFaults } from '../../../src/app/explore-defaults.js';
-import { verdictOf } from '../../../src/output/report/explore/summary.js';
+import { evaluateExploration } from '../../../src/output/report/explore/summary.js';
 import { stepText } from '../../../src/output/report/listing/step-text.js';
 import type { DatabaseServer } from '../../../src/servers/postgres/database.js';
 import type { Exploration, Progress } from '../../../src/simulator/explore/explore.js';
@@ -104,7 +104,7 @@ describe('each advance is a move', () => {
   )('%s', async (_, [, source, bound, violated, unavoidable = []]) => {
     const exploration = await explored(server, source, { bound });
     expect(resultOf(exploration)).toEqual({ complete: true, violated, unavoidable, hasExample: violated.length > 0 });
-    expect(verdictOf(exploration)).toBe('as-expected');
+    expect(evaluateExploration(exploration)).toBe('as-expected');
   });
 
   test('the example has the crash, the time, the cleanup and the second delivery, and no other advance', {

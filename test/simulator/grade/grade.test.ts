@@ -2,10 +2,10 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { readScenario } from '../../../src/app/scenario-files.js';
 import { present } from '../../../src/common/base/assert.js';
 import { toLessonResult } from '../../../src/output/report/grade/lesson-result.js';
-import { faultOf } from '../../../src/simulator/explore/free-run/move.js';
+import { createFault } from '../../../src/simulator/explore/free-run/move.js';
 import { type GradeOptions, gradeLesson } from '../../../src/simulator/grade/grade.js';
 import { gradedLessons, trials } from '../../../src/simulator/grade/lessons.js';
-import { playScenario } from '../../../src/simulator/suite/play.js';
+import { runAllBranches } from '../../../src/simulator/suite/play.js';
 import { bundledScenarios, courseIds } from '../../support/bundled.js';
 import { type FakeHandler, fakeProgram } from '../../support/fake-program.js';
 import { scenarioOf } from '../../support/play.js';
@@ -93,12 +93,12 @@ it.each([
 
 describe('the trials', { tags: 'slow' }, () => {
   const trialOf = (id: string) => scenarioOf(readScenario(id).text);
-  const faultsOf = (operation: string) => [faultOf('error', operation)];
+  const faultsOf = (operation: string) => [createFault('error', operation)];
   const tryOut = (handler: FakeHandler, id: string) =>
     gradeLesson(trialOf(id), fakeProgram(handler), server, { kind: 'trial', faultsOf });
 
   it.each(trials)('%s holds for the built-in variant and for a correct program', async (id) => {
-    const verdicts = (await playScenario(trialOf(id), server)).map(({ verdict }) => verdict);
+    const verdicts = (await runAllBranches(trialOf(id), server)).map(({ verdict }) => verdict);
     expect([...new Set(verdicts)]).toEqual(['as-announced']);
     expect(await tryOut(correct.inbox, id)).toMatchObject({ failure: null, mistakes: [] });
   });

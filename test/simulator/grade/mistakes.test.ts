@@ -1,6 +1,6 @@
 import { afterAll, expect, it } from 'vitest';
-import { mistakesOf } from '../../../src/simulator/grade/mistakes.js';
-import { playScenario } from '../../../src/simulator/suite/play.js';
+import { findBugPatterns } from '../../../src/simulator/grade/mistakes.js';
+import { runAllBranches } from '../../../src/simulator/suite/play.js';
 import { bundledText } from '../../support/bundled.js';
 import { scenarioOf } from '../../support/play.js';
 import { openServer } from '../../support/server.js';
@@ -18,6 +18,6 @@ it.each([
   ['no-rollback', 'duplicate-900', [['transaction-left-open at 6']]],
   ['check-then-insert', 'select-then-insert-race', [['select-then-insert at 8'], ['select-then-insert at 8']]],
 ])('names the mistakes of %s in %s', async (variant, lesson, expected) => {
-  const runs = await playScenario(scenarioOf(bundledText(lesson)), server, { variant });
-  expect(runs.map((run) => mistakesOf(run).map(({ kind, step }) => `${kind} at ${step}`))).toEqual(expected);
+  const runs = await runAllBranches(scenarioOf(bundledText(lesson)), server, { variant });
+  expect(runs.map((run) => findBugPatterns(run).map(({ kind, step }) => `${kind} at ${step}`))).toEqual(expected);
 });

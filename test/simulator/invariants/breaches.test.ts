@@ -1,6 +1,6 @@
 import { afterAll, expect, test } from 'vitest';
 import { recordName } from '../../../src/common/model/record.js';
-import { breachesOf } from '../../../src/simulator/invariants/breaches/breaches.js';
+import { locateViolations } from '../../../src/simulator/invariants/breaches/breaches.js';
 import { play } from '../../support/play.js';
 import { openServer } from '../../support/server.js';
 
@@ -30,9 +30,9 @@ actors: { C: { group: g, database: shop }, W: { database: shop } }
 invariants: [${invariants}]
 steps:
 ${steps.map((step) => `  - ${step}`).join('\n')}`,
-    { withBreaches },
+    { withViolationSteps: withBreaches },
   );
-  return breachesOf(run).map(({ step, at, rows, records, calls }) => {
+  return locateViolations(run).map(({ step, at, rows, records, calls }) => {
     const subjects = [...rows.map(({ table, values }) => `${table}(${values})`), ...records.map(recordName), ...calls];
     return `step ${step}, ${run.trace[at]?.kind}: ${subjects.join(' ')}`;
   });

@@ -1,5 +1,5 @@
 import { afterAll, expect, test } from 'vitest';
-import { fieldsOf, isSameValue } from '../../../src/simulator/invariants/data/fields.js';
+import { isSameValue, parseFields } from '../../../src/simulator/invariants/data/fields.js';
 import { openServer } from '../../support/server.js';
 import { commandOn, send, shop, verdictTexts } from '../../support/shop.js';
 
@@ -182,7 +182,7 @@ test('a fact before the initial offset needs no call', async () => {
 });
 
 test('values are compared exactly, whatever their spelling', () => {
-  expect(fieldsOf('{"id":9007199254740993}')('id')).toBe('9007199254740993');
+  expect(parseFields('{"id":9007199254740993}')('id')).toBe('9007199254740993');
   expect(isSameValue('2026-10-03 09:00:00+00', '2026-10-03T12:00:00.000+03:00')).toBe(true);
   expect(isSameValue('{"a": 1, "b": 2}', '{"b":2,"a":1}')).toBe(true);
   expect([isSameValue('t', 'true'), isSameValue('007', '7')]).toEqual([true, false]);

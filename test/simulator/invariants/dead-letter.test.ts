@@ -6,7 +6,7 @@ import { violatedInvariants } from '../../../src/output/report/explore/summary.j
 import { traceDocument } from '../../../src/output/report/json-trace.js';
 import { renderSnapshot } from '../../../src/output/stored/snapshot/snapshot.js';
 import { loadScenario } from '../../../src/simulator/scenario/load.js';
-import { caseOf } from '../../../src/simulator/suite/cases.js';
+import { createCase } from '../../../src/simulator/suite/cases.js';
 import { explored } from '../../support/explore.js';
 import { operationLines, outcomes, play, scenarioOf } from '../../support/play.js';
 import { openServer } from '../../support/server.js';
@@ -158,7 +158,7 @@ test('the report, the snapshot and the JSON trace name the parked record', async
   );
   expect((await commandOn('show', text)).out).toContain('auto.offset.reset=earliest, dead-letter dlq');
   const [scenario, runs] = [scenarioOf(text), [await play(server, text)]];
-  expect(renderSnapshot(caseOf(scenario, null), runs)).toContain(
+  expect(renderSnapshot(createCase(scenario, null), runs)).toContain(
     'parked by group billing: orders-0@0 (bad) in dlq-0@0',
   );
   const document = traceDocument({ scenario, runs, options: { target: 'billing', variant: null, lang: 'en' } });
@@ -189,13 +189,13 @@ test('without the key, the event is lost, and the report names the key', async (
 describe('the variant park-unreadable', () => {
   const valid =
     '{ value: { event_id: e1, ticket_id: k, from_status: a, to_status: b, changed_at: "2026-10-03T08:00:00Z" } }';
-  const history = (steps: string, knobs = '') => `id: history
+  const history = (steps: string, programOptions = '') => `id: history
 databases: { history: { schema: history } }
 topics:
   t: { partitions: 1, records: [{ key: k, value: not json, headers: [{ trace: t1 }] }, ${valid}] }
   dlq: { partitions: 1 }
 groups: { g: { topic: t, reset: earliest, dead-letter: dlq } }
-processes: { p: { program: history, variant: park-unreadable, group: g, database: history ${knobs} } }
+processes: { p: { program: history, variant: park-unreadable, group: g, database: history ${programOptions} } }
 invariants: [no-lost-event, contiguous-checkpoint, honest-outcome, repository-contract, drained]
 steps: ${steps}`;
 
@@ -217,18 +217,21 @@ steps: ${steps}`;
     expect((await play(server, history(`[${step}]`))).verdict).toBe('as-announced');
   });
 
-  test.each(['continue', 'seek-back', 'stop'])('with on-unknown: %s, names the error that blocks it', async (knob) => {
-    const steps = '[broker: { refuse: { topic: dlq, error: TOPIC_AUTHORIZATION_FAILED } }, run: p]';
-    const text = history(steps, `, on-unknown: ${knob}`).replace(
-      /invariants: .*/,
-      'invariants: [no-lost-event, drained]',
-    );
-    expect(await verdictTexts(server, text)).toEqual([
-      'holds',
-      'violated',
-      'group g is stuck at t-0@0: each delivery fails (TOPIC_AUTHORIZATION_FAILED).',
-    ]);
-  });
+  test.each(['continue', 'seek-back', 'stop'])(
+    'with on-unknown: %s, names the error that blocks it',
+    async (option) => {
+      const steps = '[broker: { refuse: { topic: dlq, error: TOPIC_AUTHORIZATION_FAILED } }, run: p]';
+      const text = history(steps, `, on-unknown: ${option}`).replace(
+        /invariants: .*/,
+        'invariants: [no-lost-event, drained]',
+      );
+      expect(await verdictTexts(server, text)).toEqual([
+        'holds',
+        'violated',
+        'group g is stuck at t-0@0: each delivery fails (TOPIC_AUTHORIZATION_FAILED).',
+      ]);
+    },
+  );
 
   test('survives every fault, where unknown-advances loses the record', async () => {
     const search = async (variant: string | null) =>

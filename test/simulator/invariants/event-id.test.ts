@@ -1,6 +1,6 @@
 import { afterAll, describe, expect, test } from 'vitest';
 import { defaultFaults } from '../../../src/app/explore-defaults.js';
-import { eventIdOf } from '../../../src/common/model/event-id.js';
+import { extractEventId } from '../../../src/common/model/event-id.js';
 import { renderDiagnostics } from '../../../src/output/report/errors/diagnostics.js';
 import { violatedInvariants } from '../../../src/output/report/explore/summary.js';
 import { loadScenario } from '../../../src/simulator/scenario/load.js';
@@ -114,7 +114,7 @@ end:
 
 test.each([null, '5', '[]', '{"id": null}', '{"id": true}', '{"id": {}}', '{"id": "\\ud800"}', '{"a": 1'])(
   'the value %s has no id',
-  (value) => expect(eventIdOf({ key: 'k', value, headers: [] }, ['value.id'])).toBeNull(),
+  (value) => expect(extractEventId({ key: 'k', value, headers: [] }, ['value.id'])).toBeNull(),
 );
 
 test('records that differ only in the id of a header are parked one by one', async () => {

@@ -13,12 +13,12 @@ const noTombstone = (event: string) =>
   `${event} of tickets.outbox is in Kafka, but its tombstone for the key k is not.`;
 const noSecond = 'e1 of tickets.outbox becomes 2 records, but record 2 is not in Kafka.';
 
-function relay(payloads: readonly string[], knobs: string, steps: readonly string[], topic = ''): string {
+function relay(payloads: readonly string[], programOptions: string, steps: readonly string[], topic = ''): string {
   const rows = payloads.map((payload, at) => `{ event_id: e${at + 1}, ticket_id: k, payload: '${payload}' }`);
   return `id: relay
 databases: { tickets: { schema: tickets, rows: { outbox: [${rows.join(', ')}] } } }
 topics: { t: { partitions: 2, ${topic} } }
-processes: { relay: { program: relay, database: tickets, topic: t, ${knobs} } }
+processes: { relay: { program: relay, database: tickets, topic: t, ${programOptions} } }
 actors: { W: { database: tickets } }
 invariants: [no-lost-event, no-phantom-event]
 steps: [${[...steps, 'restart: relay', 'run: { process: relay, until: idle }'].join(', ')}]`;
@@ -34,8 +34,8 @@ describe.each([
   ['one of two equal records', 'fan-out', '[1, 1]', noSecond],
   ['a record with its own id and key', 'fan-out', '[{"event_id": "a"}, {"event_id": "b", "ticket_id": "z"}]', noSecond],
 ])('%s', (_, publishes, payload, loss) => {
-  const judge = (knobs: string, step: string, topic = '') =>
-    verdictTexts(server, relay([payload], `publishes: ${publishes}, ${knobs}`, [step], topic));
+  const judge = (programOptions: string, step: string, topic = '') =>
+    verdictTexts(server, relay([payload], `publishes: ${publishes}, ${programOptions}`, [step], topic));
 
   test.each([
     ['mark-after: first-record', crashAfterMark, ''],
@@ -44,8 +44,8 @@ describe.each([
     ['mark-after: first-record, strategy: cdc', fault('confirm: crash-after'), ''],
     ['mark: before-send', secondSendFails, ''],
     ['mark: on-enqueue', secondSendFails, ''],
-  ])('is lost with %s', async (knobs, step, topic) => {
-    expect(await judge(knobs, step, topic)).toEqual(['violated', loss, 'holds']);
+  ])('is lost with %s', async (programOptions, step, topic) => {
+    expect(await judge(programOptions, step, topic)).toEqual(['violated', loss, 'holds']);
   });
 
   test.each([fault('mark: crash-before'), crashAfterMark, secondSendFails])(
@@ -59,8 +59,10 @@ describe.each([
   const tags = publishes === 'with-tombstone' ? [] : 'slow';
   test('is lost under explore only by the wrong relay', { tags }, async () => {
     const bound = { faults: defaultFaults, maxFaults: 2, crashes: 1 };
-    const search = async (knobs: string) =>
-      violatedInvariants(await explored(server, relay([payload], `publishes: ${publishes}, ${knobs}`, []), { bound }));
+    const search = async (programOptions: string) =>
+      violatedInvariants(
+        await explored(server, relay([payload], `publishes: ${publishes}, ${programOptions}`, []), { bound }),
+      );
     expect([await search(''), await search('mark-after: first-record')]).toEqual([[], ['no-lost-event']]);
   });
 });

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { BUILT_IN_OPERATIONS } from '../../../src/common/model/names.js';
-import { operationsOf } from '../../../src/simulator/programs/operations.js';
+import { programOperations } from '../../../src/simulator/programs/operations.js';
 import { programs } from '../../../src/simulator/programs/registry.js';
 
 describe('the statements of programs', () => {
   it('are listed in the order of a transaction', () => {
     expect(
-      Object.fromEntries(programs.map((program) => [program.name, operationsOf(program).join(' ')])),
+      Object.fromEntries(programs.map((program) => [program.name, programOperations(program).join(' ')])),
     ).toMatchInlineSnapshot(`
       {
         "billing": "begin tryInbox commit rollback fetch commit-offset join effect",

@@ -1,18 +1,18 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { eventIdOf } from '../../../src/common/model/event-id.js';
+import { extractEventId } from '../../../src/common/model/event-id.js';
 import type { TraceDocument } from '../../../src/output/json-trace/document.js';
 import { type GapMemory, rowsBeforeGap } from '../../../src/simulator/programs/relay/gaps.js';
 import { cli, type Ended, inFolder } from '../../support/cli.js';
 
-function scenario(knobs: string, steps: readonly string[], otherKnobs?: string): string {
+function scenario(programOptions: string, steps: readonly string[], otherKnobs?: string): string {
   const relay = (own: string) => `{ program: relay, database: db, topic: t, ${own} }`;
   return `id: own
 title: own
 databases: { db: { schema: tickets } }
 topics: { t: { partitions: 1 } }
-processes: { relay: ${relay(knobs)}${otherKnobs ? `, other: ${relay(otherKnobs)}` : ''} }
+processes: { relay: ${relay(programOptions)}${otherKnobs ? `, other: ${relay(otherKnobs)}` : ''} }
 actors: { A: { database: db }, B: { database: db } }
 invariants: [no-lost-event, drained]
 steps:
@@ -37,7 +37,7 @@ async function logOf(text: string, ...flags: string[]): Promise<string | undefin
   const { final, problems } = JSON.parse(out) as TraceDocument;
   expect(problems).toEqual([]);
   return final.log.t?.[0]
-    ?.map((record) => `${record.key}:${record.value === null ? 'tombstone' : eventIdOf(record)}`)
+    ?.map((record) => `${record.key}:${record.value === null ? 'tombstone' : extractEventId(record)}`)
     .join(' ');
 }
 
@@ -50,9 +50,9 @@ describe('several records for one row', () => {
     ['strategy: flag, mark-after: first-record', 'k:e1 k:e2'],
     ['strategy: cdc, mark-after: first-record', 'k:e1 k:e2'],
     ['mark: on-enqueue, batch: 1', 'k:e1 k:e2'],
-  ])('a crash before the tombstone, with %s', async (knobs, log) => {
+  ])('a crash before the tombstone, with %s', async (programOptions, log) => {
     const steps = [insert('A', 'e1', { op: 'd' }), insert('B', 'e2'), crash];
-    expect(await logOf(scenario(`publishes: with-tombstone, ${knobs}`, steps))).toBe(log);
+    expect(await logOf(scenario(`publishes: with-tombstone, ${programOptions}`, steps))).toBe(log);
   });
 
   test('an element of a fan-out may set its own event id and key', async () => {
@@ -135,8 +135,8 @@ describe('the start of a cursor', () => {
     [bySeq, undefined],
     ['strategy: id-cursor', bySeq],
     ['strategy: timestamp-cursor, start-after-time: 2026-10-03T09:00:00Z', undefined],
-  ])('skips earlier rows: %s', async (knobs, other) => {
-    expect(await logOf(scenario(knobs, steps, other))).toBe('k:e2');
+  ])('skips earlier rows: %s', async (programOptions, other) => {
+    expect(await logOf(scenario(programOptions, steps, other))).toBe('k:e2');
   });
 
   test('does not apply to another variant', async () => {
@@ -150,7 +150,7 @@ test.each([
   ['mark-after: first-record', undefined, 'needs "publishes: with-tombstone" or "publishes: fan-out"'],
   ['strategy: id-cursor, gap-timeout: 1s, interval: 0ms', undefined, 'more than 1000 polls'],
   ['variant: id-cursor, start-after-seq: 1', 'variant: id-cursor, start-after-seq: 2', 'set it once'],
-])('validate refuses %s', async (knobs, other, message) => {
-  const { code, out, err } = await command('validate', scenario(knobs, ['run: relay'], other));
+])('validate refuses %s', async (programOptions, other, message) => {
+  const { code, out, err } = await command('validate', scenario(programOptions, ['run: relay'], other));
   expect([code, (out + err).replaceAll(/\s+/g, ' ')]).toEqual([2, expect.stringContaining(message)]);
 });

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { present } from '../../../src/common/base/assert.js';
 import { LANGUAGES } from '../../../src/common/model/text.js';
-import type { KnobValues } from '../../../src/simulator/programs/knob.js';
+import type { OptionValues } from '../../../src/simulator/programs/knob.js';
 import { programs } from '../../../src/simulator/programs/registry.js';
 import { resolveVariant, switchVariant } from '../../../src/simulator/programs/resolve-variant.js';
 
@@ -20,7 +20,7 @@ const initial = {
 };
 
 describe('a variant and its knobs', () => {
-  test.each<[string | null, KnobValues, string, boolean, KnobValues]>([
+  test.each<[string | null, OptionValues, string, boolean, OptionValues]>([
     [null, {}, 'after-ack', true, {}],
     [null, { batch: '1' }, 'after-ack', true, { batch: '1' }],
     [null, { strategy: 'flag' }, 'after-ack', true, {}],
@@ -36,9 +36,13 @@ describe('a variant and its knobs', () => {
       { strategy: 'cdc', mark: 'before-send' },
     ],
     ['xmin', { strategy: 'flag' }, 'after-ack', true, {}],
-  ])('%s with %j is %s', (name, given, variant, correct, knobs) => {
+  ])('%s with %j is %s', (name, given, variant, correct, programOptions) => {
     const set = resolveVariant(relay, name, given);
-    expect([set.variant.name, set.variant.correct, set.knobs]).toEqual([variant, correct, { ...initial, ...knobs }]);
+    expect([set.variant.name, set.variant.correct, set.programOptions]).toEqual([
+      variant,
+      correct,
+      { ...initial, ...programOptions },
+    ]);
   });
 
   test('a combination of variants has the additions of each', () => {
@@ -51,9 +55,9 @@ describe('a variant and its knobs', () => {
   test.each(['flag', 'id-cursor', 'timestamp-cursor', 'xmin', 'claim', 'cdc'])(
     '%s sends the same operations in every combination',
     (strategy) => {
-      const sendsWith = (knobs: KnobValues) => ({
+      const sendsWith = (programOptions: OptionValues) => ({
         ...relay.sends,
-        ...resolveVariant(relay, null, { strategy, ...knobs }).variant.sends,
+        ...resolveVariant(relay, null, { strategy, ...programOptions }).variant.sends,
       });
       for (const mark of ['after-ack', 'before-send', 'on-enqueue']) {
         for (const id of ['row', 'publish']) expect(sendsWith({ mark, 'event-id': id })).toEqual(sendsWith({}));
@@ -63,7 +67,10 @@ describe('a variant and its knobs', () => {
 
   test('another variant replaces the knobs that define the current one, and keeps the rest', () => {
     const other = switchVariant(relay, 'claim', { strategy: 'xmin', mark: 'before-send', batch: '7' });
-    expect([other?.variant.name, other?.knobs]).toEqual(['claim', { ...initial, strategy: 'claim', batch: '7' }]);
+    expect([other?.variant.name, other?.programOptions]).toEqual([
+      'claim',
+      { ...initial, strategy: 'claim', batch: '7' },
+    ]);
     expect(switchVariant(relay, 'inbox', {})).toBeNull();
   });
 });
@@ -71,9 +78,9 @@ describe('a variant and its knobs', () => {
 test('no two variants share a name, and everything has a text in each language', () => {
   const variants = programs.flatMap((program) => program.variants);
   expect(new Set(variants.map(({ name }) => name)).size).toBe(variants.length);
-  const texts = programs.flatMap(({ summary, knobs }) => [
+  const texts = programs.flatMap(({ summary, programOptions }) => [
     summary,
-    ...knobs.flatMap(({ summary: ofKnob, range }) => [
+    ...programOptions.flatMap(({ summary: ofKnob, range }) => [
       ofKnob,
       ...(range.kind === 'words' ? Object.values(range.words) : []),
     ]),

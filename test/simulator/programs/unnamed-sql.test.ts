@@ -1,5 +1,5 @@
 import { afterAll, expect, test } from 'vitest';
-import { stopsOf } from '../../../src/simulator/stepping/stops.js';
+import { findStops } from '../../../src/simulator/stepping/stops.js';
 import { operationLines, outcomes, play, smallWorld } from '../../support/play.js';
 import { openServer } from '../../support/server.js';
 
@@ -28,7 +28,7 @@ test('until pauses before it', async () => {
 test('stepping stops before it', async () => {
   const { trace } = await checkThenInsert('run: p');
   expect(
-    stopsOf(trace)
+    findStops(trace)
       .map(({ next }) => next?.operation)
       .join(' '),
   ).toBe('produce fetch begin sql tryInbox saveHistory commit commit-offset');

@@ -1,5 +1,5 @@
 import { afterAll, expect, test } from 'vitest';
-import { stepWord } from '../../../src/simulator/scenario/steps/registry.js';
+import { stepType } from '../../../src/simulator/scenario/steps/registry.js';
 import { eventsOf } from '../../../src/simulator/trace/steps.js';
 import { copySteps, kafkaWorld, produce } from '../../support/kafka-services.js';
 import { play } from '../../support/play.js';
@@ -29,7 +29,7 @@ test('a heading has the values of expressions, or leaves them out, even if nothi
       from,
       trace.findIndex(({ kind }, at) => at > from && kind === 'step-ended'),
     );
-    return stepWord(action).heading(subject, { began, events }).en;
+    return stepType(action).heading(subject, { began, events }).en;
   });
   expect(headings).toEqual([
     'sends out key-k',

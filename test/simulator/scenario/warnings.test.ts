@@ -251,7 +251,16 @@ test('the maximum number of sends of each operation in one unit of work, for eac
   const consumer = { group: 'g', partitions: [0], config: {} };
   const most = programs.slice(0, 1).flatMap(({ name: program, variants }) =>
     variants.map(({ name: variant }) => {
-      const spec = { name: 'p', program, variant, database: 'd', consumer, topic: null, producer: {}, knobs: {} };
+      const spec = {
+        name: 'p',
+        program,
+        variant,
+        database: 'd',
+        consumer,
+        topic: null,
+        producer: {},
+        programOptions: {},
+      };
       return [variant, ...operations.map((operation) => maxSendsInUnit(spec, operation))];
     }),
   );

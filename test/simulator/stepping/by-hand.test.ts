@@ -4,8 +4,8 @@ import type { DatabaseServer } from '../../../src/servers/postgres/database.js';
 import { type Run, runBranch } from '../../../src/simulator/engine/run.js';
 import { CachingServerPool } from '../../../src/simulator/explore/reply-cache/caching-server-pool.js';
 import type { ScheduledStep } from '../../../src/simulator/scenario/generate/schedule.js';
-import { insertBefore, playByHand, stepsAsWritten } from '../../../src/simulator/stepping/by-hand.js';
-import { stopsOf } from '../../../src/simulator/stepping/stops.js';
+import { insertBefore, runManually, stepsAsWritten } from '../../../src/simulator/stepping/by-hand.js';
+import { findStops } from '../../../src/simulator/stepping/stops.js';
 import { bundledIds, bundledScenario, bundledText } from '../../support/bundled.js';
 import { openServer } from '../../support/server.js';
 import { withSlowRows } from '../../support/slow.js';
@@ -21,11 +21,11 @@ afterAll(() => plain.close());
 function branchesOf(id: string) {
   const source = bundledText(id);
   const scenario = bundledScenario(id);
-  const server = remembered.of(scenario);
+  const server = remembered.serverFor(scenario);
   return scenario.branches.map((branch) => {
     const world = { source, scenario, branch: branch.name, variant: null, processes: 1 };
     const play = async (steps: readonly ScheduledStep[]): Promise<Run> => {
-      const played = await playByHand(world, steps, server);
+      const played = await runManually(world, steps, server);
       if ('problems' in played) throw new Error(JSON.stringify(played.problems));
       return played.run;
     };
@@ -70,12 +70,12 @@ describe('a run played by hand', () => {
       const steps = stepsAsWritten(branch);
       const whole = await play(steps);
       const nothing: ScheduledStep = { yaml: 'say: {en: nothing, ru: nothing}' };
-      for (const stop of stopsOf(whole.trace)) {
+      for (const stop of findStops(whole.trace)) {
         const divided = insertBefore(steps, branch, stop, nothing);
         if (divided === null) continue;
         const once = await play(divided);
         expect(endOf(once), `before event ${stop.at}`).toEqual(endOf(whole));
-        const next = stopsOf(once.trace).find(({ at, done }) => at > stop.at && done.length > 0);
+        const next = findStops(once.trace).find(({ at, done }) => at > stop.at && done.length > 0);
         const again = next && insertBefore(divided, branch, next, nothing);
         if (again) expect(endOf(await play(again)), `and before event ${next.at}`).toEqual(endOf(whole));
       }

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { caseOfVariant, declaredCases } from '../../../src/simulator/suite/cases.js';
+import { declaredCases, findVariantCase } from '../../../src/simulator/suite/cases.js';
 import { bundledScenarios } from '../../support/bundled.js';
 import { scenarioOf, smallWorld } from '../../support/play.js';
 
@@ -43,8 +43,8 @@ describe('the cases of a scenario', () => {
 
   test('a requested variant', () => {
     const scenario = scenarioOf(smallWorld(run));
-    expect(caseOfVariant(scenario, 'inbox')).toEqual({ name: 'small', scenario, variant: null });
-    expect(caseOfVariant(scenario, 'no-inbox')).toEqual({ name: 'small.no-inbox', scenario, variant: 'no-inbox' });
-    expect(caseOfVariant(scenario, 'nobody')).toBeNull();
+    expect(findVariantCase(scenario, 'inbox')).toEqual({ name: 'small', scenario, variant: null });
+    expect(findVariantCase(scenario, 'no-inbox')).toEqual({ name: 'small.no-inbox', scenario, variant: 'no-inbox' });
+    expect(findVariantCase(scenario, 'nobody')).toBeNull();
   });
 });

@@ -57,11 +57,11 @@ describe('a busy service', { tags: 'slow' }, () => {
 
     test('goes on when a copy joins or leaves, and when Kafka restarts', { tags: 'slow' }, async () => {
       const ids = 'rebalance-1 rebalance-2 restart-kafka';
-      expect(await verdicts(busy('batch fixed', records, { patience: 15_000 }), ids)).toEqual({ same: ids });
+      expect(await verdicts(busy('batch fixed', records, { recoveryTimeout: 15_000 }), ids)).toEqual({ same: ids });
     });
 
     test('gets no second copy if its file says that it has none', { tags: 'slow' }, async () => {
-      const service = busy('batch fixed', records, { hasCopies: false });
+      const service = busy('batch fixed', records, { allowsMultipleInstances: false });
       const { schedules } = await verify(service, { replay: ['none'] }).catch((error) => error);
       expect(JSON.stringify(schedules)).not.toMatch(/"copies":2|takeover|"join"/);
       expect(schedules).toContainEqual(expect.objectContaining({ id: 'backlog-1' }));
@@ -77,9 +77,9 @@ describe('a busy service', { tags: 'slow' }, () => {
           if (milliseconds === 250) skipped += 600_000;
         },
       };
-      const service = busy('blocks', records, { patience: 3_600_000 });
+      const service = busy('blocks', records, { recoveryTimeout: 3_600_000 });
       const verification = await verify(service, { replay: ['poison-1'], clock });
-      expect([verdictsOf(verification), verification.played[0]!.milliseconds > 3_600_000]).toEqual([
+      expect([verdictsOf(verification), verification.results[0]!.milliseconds > 3_600_000]).toEqual([
         { blocks: 'poison-1' },
         true,
       ]);

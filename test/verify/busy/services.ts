@@ -6,7 +6,7 @@ import type { Input, Service } from '../../../src/verify/service-file/service.js
 import type { useOwnServer } from '../own-server.js';
 import { record, request, shop } from '../shop.js';
 
-export const patient = { patience: 3000 };
+export const patient = { recoveryTimeout: 3000 };
 
 const payments = [
   { id: 'e1', account: 'anna', amount: 70 },

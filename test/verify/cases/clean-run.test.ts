@@ -6,7 +6,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import type { Compared } from '../../../src/verify/result.js';
+import type { ComparisonSummary } from '../../../src/verify/result.js';
 import type { Service } from '../../../src/verify/service-file/service.js';
 import { timeout, useOwnServer } from '../own-server.js';
 import { caseOf } from '../shop.js';
@@ -16,29 +16,29 @@ describe('a service', { tags: 'slow' }, () => {
   const folder = mkdtempSync(join(tmpdir(), 'inbox-sim-cases-'));
   afterAll(() => rmSync(folder, { recursive: true }));
 
-  const cleanRun = async (name: string, changed: Partial<Service> = {}) => {
-    let compared: Compared | undefined;
-    const { clean } = await verify(await caseOf(name, changed), {
+  const baseline = async (name: string, changed: Partial<Service> = {}) => {
+    let compared: ComparisonSummary | undefined;
+    const { baselineSummary } = await verify(await caseOf(name, changed), {
       replay: [],
       onCompared: (each) => (compared = each),
     });
-    return { ...clean, ...compared };
+    return { ...baselineSummary, ...compared };
   };
 
   describe.concurrent('without any fault', { timeout }, () => {
     for (const name of ['no-relay', 'marks-only'])
       test(`gets a warning if nothing leaves its outbox: ${name}`, { tags: 'slow' }, async () =>
-        expect((await cleanRun(name)).warnings).toEqual([{ kind: 'unsent-outbox', table: 'outbox' }]),
+        expect((await baseline(name)).warnings).toEqual([{ kind: 'unsent-outbox', table: 'outbox' }]),
       );
 
     test('gets a warning if it sends one event again and again', { tags: 'slow' }, async () =>
-      expect((await cleanRun('never-marks')).warnings).toEqual([
+      expect((await baseline('never-marks')).warnings).toEqual([
         { kind: 'sent-again', topic: 'out', copies: expect.any(Number) },
       ]),
     );
 
     test('gets a warning if it never commits, and is told what Kafka has refused', { tags: 'slow' }, async () =>
-      expect(await cleanRun('old-commit')).toMatchObject({
+      expect(await baseline('old-commit')).toMatchObject({
         warnings: [{ kind: 'uncommitted', group: 'cases', topic: 'in', hasCommitted: false }],
         refused: [{ server: 'kafka', refusal: { reason: 'unsupported-request', api: 'OffsetCommit', version: 1 } }],
       }),
@@ -46,22 +46,22 @@ describe('a service', { tags: 'slow' }, () => {
 
     for (const name of ['no-relay', 'old-commit'])
       test(`gets none if its file says that this happens elsewhere: ${name}`, { tags: 'slow' }, async () =>
-        expect((await cleanRun(name, { elsewhere: { relay: true, offsets: true } })).warnings).toEqual([]),
+        expect((await baseline(name, { elsewhere: { relay: true, offsets: true } })).warnings).toEqual([]),
       );
 
     test('gets the topic that it does not name to the broker, if its file has the name', { tags: 'slow' }, async () =>
-      expect(await cleanRun('topic-in-env', { env: { EVENTS: 'order-events' } })).toMatchObject({
+      expect(await baseline('topic-in-env', { env: { EVENTS: 'order-events' } })).toMatchObject({
         hints: [{ kind: 'topic-created', topic: 'order-events' }],
         warnings: [],
       }),
     );
 
     test('is not asked for input to a topic that only its start reads', { tags: 'slow' }, async () =>
-      expect((await cleanRun('reads-at-start')).hints).toEqual([]),
+      expect((await baseline('reads-at-start')).hints).toEqual([]),
     );
 
     test('is told that it produces with acks=0', { tags: 'slow' }, async () =>
-      expect((await cleanRun('cleanup', { env: { ACKS: '0' } })).hints).toContainEqual({
+      expect((await baseline('cleanup', { env: { ACKS: '0' } })).hints).toContainEqual({
         kind: 'no-acks',
         topic: 'out',
       }),
@@ -71,16 +71,16 @@ describe('a service', { tags: 'slow' }, () => {
       expect(await verdicts(await caseOf('slow-start', { startTimeout: 2500 }), '1a')).toEqual({ same: '1a' }),
     );
 
-    for (const [name, obstacle, changed] of [
+    for (const [name, setupError, changed] of [
       ['topic-in-code', { kind: 'unknown-topic' }, {}],
       ['replication', { kind: 'refused', server: 'postgres', refusal: { reason: 'physical-replication' } }, {}],
       ['poison', { kind: 'unhandled', input: 1, group: 'cases', topic: 'in' }, {}],
-      ['by-chance', { kind: 'work-varies' }, { env: { MARK_FILE: join(folder, 'count') }, patience: 1500 }],
-      ['copies-for-ever', { kind: 'work-repeats', input: 0 }, { patience: 1000 }],
+      ['by-chance', { kind: 'work-varies' }, { env: { MARK_FILE: join(folder, 'count') }, recoveryTimeout: 1500 }],
+      ['copies-for-ever', { kind: 'work-repeats', input: 0 }, { recoveryTimeout: 1000 }],
       ['endless-start', { kind: 'still-starting' }, { startTimeout: 1500 }],
     ] as const)
-      test(`stops as ${obstacle.kind}: ${name}`, { tags: 'slow' }, () =>
-        expect(cleanRun(name, changed)).rejects.toMatchObject({ obstacle }),
+      test(`stops as ${setupError.kind}: ${name}`, { tags: 'slow' }, () =>
+        expect(baseline(name, changed)).rejects.toMatchObject({ setupError }),
       );
   });
 });

@@ -14,7 +14,7 @@ describe('a service', { tags: 'slow' }, () => {
       with-job-at-start duration leases offsets payment_attempts only-ids protobuf-new-id`;
     for (const name of names.split(/\s+/))
       test(`is caught: ${name}`, { tags: 'slow' }, async () =>
-        expect(await verdicts(await caseOf(name, { patience: 1000 }), 'twice')).toEqual({ doubled: 'twice' }),
+        expect(await verdicts(await caseOf(name, { recoveryTimeout: 1000 }), 'twice')).toEqual({ doubled: 'twice' }),
       );
 
     for (const [name, entry] of [
@@ -26,11 +26,11 @@ describe('a service', { tags: 'slow' }, () => {
       );
 
     test('is caught once the user has answered', { tags: 'slow' }, async () =>
-      expect(await verdicts(await caseOf('version', { compare: ['contracts.version'], patience: 1000 }), '1a')).toEqual(
-        {
-          doubled: '1a',
-        },
-      ),
+      expect(
+        await verdicts(await caseOf('version', { compare: ['contracts.version'], recoveryTimeout: 1000 }), '1a'),
+      ).toEqual({
+        doubled: '1a',
+      }),
     );
   });
 });

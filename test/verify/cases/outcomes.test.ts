@@ -18,14 +18,14 @@ describe('a service', { tags: 'slow' }, () => {
       test(`if its events change places, with ordered topics ${JSON.stringify(ordered)}`, {
         tags: 'slow',
       }, async () => {
-        const { played } = await verify(await caseOf('overtakes', { ordered }), { replay: ['4d'] });
+        const { results } = await verify(await caseOf('overtakes', { ordered }), { replay: ['4d'] });
         const diagnosis = { name: 'reordered', isForbidden: ordered.length > 0 };
-        expect(played.map(({ outcome }) => outcome)).toMatchObject([{ kind: 'finding', finding: { diagnosis } }]);
+        expect(results.map(({ outcome }) => outcome)).toMatchObject([{ kind: 'finding', finding: { diagnosis } }]);
       });
 
     test('if it does not start because it sees our triggers', { tags: 'slow' }, async () =>
-      expect(verdicts(await caseOf('reads-triggers', { patience: 1000 }), '1a')).rejects.toMatchObject({
-        obstacle: { kind: 'sees-triggers' },
+      expect(verdicts(await caseOf('reads-triggers', { recoveryTimeout: 1000 }), '1a')).rejects.toMatchObject({
+        setupError: { kind: 'sees-triggers' },
       }),
     );
   });
@@ -36,14 +36,14 @@ describe('a service', { tags: 'slow' }, () => {
     timeout,
   }, async () => {
     const spans = new Map<string, { from: number; to: number }>();
-    const verification = await verify(await caseOf('xmin', { patience: 1500 }), {
+    const verification = await verify(await caseOf('xmin', { recoveryTimeout: 1500 }), {
       replay: ['5a', 'hold-1', 'hold-3', 'outage-1', 'outage-3'],
-      onPlayed: ({ schedule, milliseconds }) =>
+      onResult: ({ schedule, milliseconds }) =>
         spans.set(schedule.id, { from: performance.now() - milliseconds, to: performance.now() }),
     });
     expect(verdictsOf(verification)).toEqual({ same: '5a hold-1 hold-3 outage-1 outage-3' });
     for (const id of ['hold-1', 'hold-3', 'outage-3']) {
-      expect(verification.played.find(({ schedule }) => schedule.id === id)?.schedule.faults).toMatchObject([
+      expect(verification.results.find(({ schedule }) => schedule.id === id)?.schedule.faults).toMatchObject([
         { site: { change: { kind: id === 'hold-1' ? 'commit' : 'produce' } } },
       ]);
       const own = spans.get(id)!;

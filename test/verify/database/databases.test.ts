@@ -105,7 +105,7 @@ describe('tables', () => {
   it('are refused past the limit', async () => {
     await run(`CREATE TABLE big AS SELECT generate_series(0, ${maxRows})`);
     await expect(database.tables()).rejects.toMatchObject({
-      obstacle: { kind: 'too-many-rows', table: 'big', limit: maxRows },
+      setupError: { kind: 'too-many-rows', table: 'big', limit: maxRows },
     });
   });
 });
@@ -160,7 +160,7 @@ BEGIN; CREATE TABLE open ()`);
     ],
     ['SELECT 1;\n\\i other.sql', 'a.sql:2', 'syntax error at or near "\\"'],
   ])('fail with the place and the message: %j', async (text, step, detail) => {
-    expect(await run(text).catch((error: CannotVerify) => error.obstacle)).toEqual({
+    expect(await run(text).catch((error: CannotVerify) => error.setupError)).toEqual({
       kind: 'setup-failed',
       step,
       detail,

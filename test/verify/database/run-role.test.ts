@@ -65,7 +65,7 @@ test("the usual scripts change nothing on a superuser's server, and all that is 
     ]);
     const mixed = "DO $$ BEGIN CREATE TABLE lost (); PERFORM create_role('helper'); END $$";
     await expect(database.runFiles([{ path: 'b.sql', text: mixed }])).rejects.toMatchObject({
-      obstacle: { step: 'b.sql:1' },
+      setupError: { step: 'b.sql:1' },
     });
     expect(rewrites.all.at(-1)?.kind).toBe('failed');
   }));

@@ -23,16 +23,16 @@ test('the service sees no trigger of ours, and we see its commits', async () => 
   const client = await bench.client();
   await client.query('CREATE TABLE notes (id int); ALTER TABLE payments DISABLE TRIGGER ALL');
   for (const text of [view, catalog]) {
-    expect([(await client.query(text)).rows, await bench.database.showsTriggersTo(text)]).toEqual([[], false]);
+    expect([(await client.query(text)).rows, await bench.database.exposesTriggersTo(text)]).toEqual([[], false]);
   }
   await client.query('INSERT INTO payments VALUES (1); INSERT INTO notes VALUES (2)');
   expect(bench.commits()).toEqual([['insert payments 1', 'insert notes 2']]);
-  expect(await bench.database.showsTriggersTo('TABLE pg_trigger')).toBe(true);
+  expect(await bench.database.exposesTriggersTo('TABLE pg_trigger')).toBe(true);
 });
 
 test('a partitioned table shows its triggers, so that a partition has them from its first row', async () => {
   const client = await bench.client();
   await client.query('CREATE TABLE parts (id int) PARTITION BY LIST (id)');
   await client.query('CREATE TABLE part_1 PARTITION OF parts DEFAULT; INSERT INTO parts VALUES (1)');
-  expect([bench.commits(), await bench.database.showsTriggersTo(view)]).toEqual([[['insert parts 1']], true]);
+  expect([bench.commits(), await bench.database.exposesTriggersTo(view)]).toEqual([[['insert parts 1']], true]);
 });

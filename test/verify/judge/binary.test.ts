@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { textOf } from '../../../src/servers/kafka/protocol/record-text.js';
-import { readBytes } from '../../../src/verify/judge/binary.js';
-import { opaqueTopics } from '../../../src/verify/plan/hints.js';
-import type { Reference } from '../../../src/verify/reference.js';
+import { bytesToText } from '../../../src/servers/kafka/protocol/record-text.js';
+import { decodeBytes } from '../../../src/verify/judge/binary.js';
+import { opaqueTopicHints } from '../../../src/verify/plan/hints.js';
+import type { Baseline } from '../../../src/verify/reference.js';
 import { event, hex, judgeOf, NOW, state, uuid } from './states.js';
 
 beforeAll(() => vi.useFakeTimers({ now: NOW, toFake: ['Date'] }));
@@ -58,7 +58,7 @@ describe.each<[string, (run: number, amount: number) => Buffer, string]>([
 ])('a message %s', (_name, bytesOf, field) => {
   it.each(['value', 'key', 'header'])('is compared field by field in the %s of a record', (part) => {
     const end = (run: number, amount = 300) => {
-      const text = textOf(bytesOf(run, amount));
+      const text = bytesToText(bytesOf(run, amount));
       const headers = part === 'header' ? { data: text } : {};
       return state(event('orders', part === 'key' ? text : 'anna', part === 'value' ? text : 'placed', headers));
     };
@@ -69,10 +69,10 @@ describe.each<[string, (run: number, amount: number) => Buffer, string]>([
 });
 
 describe('Avro', () => {
-  const sent = (...values: Buffer[]) => state(...values.map((each) => event('orders', 'anna', textOf(each))));
+  const sent = (...values: Buffer[]) => state(...values.map((each) => event('orders', 'anna', bytesToText(each))));
 
-  const hintsOf = ({ judge, expected }: ReturnType<typeof judgeOf>) =>
-    opaqueTopics({ judge, plays: [{ end: expected }, { end: expected }] } as unknown as Reference);
+  const hintsOf = ({ checker, expected }: ReturnType<typeof judgeOf>) =>
+    opaqueTopicHints({ checker, plays: [{ end: expected }, { end: expected }] } as unknown as Baseline);
 
   it('gets a note that says how much is compared, which Protobuf does not', () => {
     const ends = [
@@ -89,14 +89,14 @@ describe('Avro', () => {
 
   it.each([framed(1), Buffer.alloc(0)])('is no id if it has the length of one', (head) => {
     const of = (amount: number) => sent(Buffer.concat([head, avro('o'.repeat(12 - head.length), 'anna', amount)]));
-    const { judge, expected } = judgeOf(() => of(70));
-    expect(judge.compare(expected, of(140)).map(({ kind }) => kind)).not.toEqual([]);
+    const { checker, expected } = judgeOf(() => of(70));
+    expect(checker.compare(expected, of(140)).map(({ kind }) => kind)).not.toEqual([]);
   });
 
   it('is compared whole, apart from its UUIDs', () => {
     const of = (run: number, amount = 300) => framed(1, avro(uuid(run), 'tea', amount));
-    const { judge, expected } = judgeOf((run) => sent(of(run)));
-    expect([sent(of(3)), sent(of(3, 600))].map((each) => judge.compare(expected, each).length > 0)).toEqual([
+    const { checker, expected } = judgeOf((run) => sent(of(run)));
+    expect([sent(of(3)), sent(of(3, 600))].map((each) => checker.compare(expected, each).length > 0)).toEqual([
       false,
       true,
     ]);
@@ -121,14 +121,14 @@ describe('Avro', () => {
     ['bare, with long texts', (seed) => avro(uuid(seed), uuid(-seed), uuid(2 * seed), uuid(3 * seed), 300)],
   ])('%s never passes for Protobuf by the chance of its ids', (_name, bytesOf) => {
     const seeds = Array.from({ length: 3000 }, (_, seed) => seed + 1);
-    expect(seeds.filter((seed) => readBytes(bytesOf(seed), 0).kind !== 'opaque').length).toBe(0);
+    expect(seeds.filter((seed) => decodeBytes(bytesOf(seed), 0).kind !== 'opaque').length).toBe(0);
   });
 });
 
 it.each([16, 20, 32])('random ids of %i bytes hardly ever pass for a message', (length) => {
   const kinds = Array.from(
     { length: 5000 },
-    (_, seed) => readBytes(Buffer.from(hex(seed + 1, 2 * length), 'hex'), 1).kind,
+    (_, seed) => decodeBytes(Buffer.from(hex(seed + 1, 2 * length), 'hex'), 1).kind,
   );
   expect(kinds.filter((kind) => kind !== 'id').length).toBeLessThan(3);
 });

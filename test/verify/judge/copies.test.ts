@@ -66,9 +66,9 @@ describe('an event that is sent again', () => {
 
   it('shows both values in its question', () => {
     const sent = (attempt: number) => event('out', null, { id: 'e1', attempt });
-    const { judge, expected } = judgeOf(() => state(sent(1)));
+    const { checker, expected } = judgeOf(() => state(sent(1)));
     expect(
-      judge.questions(expected, state(sent(1), sent(2))).flatMap(({ differences }) => differences.map(lineOf)),
+      checker.questions(expected, state(sent(1), sent(2))).flatMap(({ differences }) => differences.map(lineOf)),
     ).toEqual(['out value.attempt 2, not 1']);
   });
 

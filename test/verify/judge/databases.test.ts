@@ -24,11 +24,11 @@ function pairOf(consumer: (run: number) => Table[]) {
     fetchedBefore: [new Map(), new Map([['orders 0', 0]])],
     readTopics: ['orders'],
   });
-  const { roles } = judged.judge;
+  const { roles } = judged.checker;
   return {
     ...judged,
     end,
-    roles: { inboxes: roles.tablesOf('inbox'), outboxes: roles.tablesOf('outbox', 'unsent-outbox') },
+    roles: { inboxes: roles.tablesWithRole('inbox'), outboxes: roles.tablesWithRole('outbox', 'unsent-outbox') },
   };
 }
 

@@ -9,7 +9,7 @@ describe('a consumer that reserves stock', () => {
     );
   const runs = [1, 2].map((run) => [stock([], null), stock(['e1'], 2, run), stock(['e1', 'e2'], 5, run)]);
   const given = ['{"ID":"e1","Product":"tea","Amount":2}', '{"ID":"e2","Product":"tea","Amount":3}'];
-  const judge = judgeWith({ runs, given });
+  const checker = judgeWith({ runs, given });
   const [start, first, second] = runs[0]!;
 
   it.each([
@@ -22,11 +22,11 @@ describe('a consumer that reserves stock', () => {
     ['nothing of the input', start, first, stock([], null), 'lost'],
     ['only the later input', start, second, stock(['e2'], 3), 'lost'],
   ])('%s', (_title, before, expected, found, name) => {
-    expect(judge.diagnose({ before: before!, expected: expected!, found })).toEqual({ name });
+    expect(checker.diagnose({ before: before!, expected: expected!, found })).toEqual({ name });
   });
 
   it('shows the number that differs, by the key of its row', () => {
-    expect(judge.compare(second!, stock(['e2'], 3))).toEqual([
+    expect(checker.compare(second!, stock(['e2'], 3))).toEqual([
       {
         place: { kind: 'table', name: 'processed_events' },
         kind: 'missing',
@@ -52,7 +52,7 @@ describe('a service that writes an order and sends an event', () => {
     table('orders: id uuid key, customer, created_at timestamptz', ...ids.map((id) => [uuid(id), 'anna', stamp(id)]));
   const placed = (order: number, id: number) =>
     event('out', null, { order: uuid(order), customer: 'anna' }, { _watermill_message_uuid: uuid(100 + id) });
-  const { lines, name, judge, before } = judgeOf((run) => state(orders(run), placed(run, run)), {
+  const { lines, name, checker, before } = judgeOf((run) => state(orders(run), placed(run, run)), {
     given: ['customer=anna'],
   });
 
@@ -78,7 +78,7 @@ describe('a service that writes an order and sends an event', () => {
   });
 
   it('names half of a request also where nothing was expected', () => {
-    const nameOf = (found: typeof before) => judge.diagnose({ before, expected: before, found });
+    const nameOf = (found: typeof before) => checker.diagnose({ before, expected: before, found });
     expect([nameOf(state(orders(), placed(3, 3))), nameOf(state(orders(3)))]).toEqual([
       { name: 'half-done', event: 'phantom' },
       { name: 'half-done', event: 'lost' },
@@ -147,8 +147,9 @@ describe('later inputs', () => {
   it('do not turn a lost debit into a double deposit', () => {
     const account = (balance: number) => state(table('accounts: id key, balance int8', ['a1', balance]));
     const run = [account(100), account(70), account(570)];
-    const judge = judgeWith({ runs: [run, run] });
-    const nameOf = (balance: number) => judge.diagnose({ before: run[0]!, expected: run[2]!, found: account(balance) });
+    const checker = judgeWith({ runs: [run, run] });
+    const nameOf = (balance: number) =>
+      checker.diagnose({ before: run[0]!, expected: run[2]!, found: account(balance) });
     expect([nameOf(600), nameOf(540)]).toEqual([{ name: 'lost' }, { name: 'doubled' }]);
   });
 });
@@ -184,8 +185,8 @@ describe('an order that a consumer confirms', () => {
 
 it('a number of the input is not listed as renamed because its row is extra', () => {
   const accounts = (...rows: number[][]) => state(table('accounts: id serial key, user_id int8', ...rows));
-  const { judge, before, expected, lines, setAside } = judgeOf(() => accounts([1, 7]), { given: ['/accounts/7'] });
-  judge.compare(before, expected);
+  const { checker, before, expected, lines, setAside } = judgeOf(() => accounts([1, 7]), { given: ['/accounts/7'] });
+  checker.compare(before, expected);
   expect([lines(accounts([2, 7])), setAside()]).toEqual([[], ['accounts.id sequence']]);
 });
 
@@ -200,6 +201,6 @@ it('takes a failure that has been published for an answer, and not for parked wo
     );
   };
   const before = state(table('accounts: user key, balance int4', ['anna', 100]), ...emptied(end(1)).tables.slice(1));
-  const { judge } = judgeOf(end, { start: before, given: ['{"id":"e1","user":"anna","amount":30}'] });
-  expect(judge.diagnose({ before, expected: end(1), found: end(3, 'failed', 100) })).toEqual({ name: 'different' });
+  const { checker } = judgeOf(end, { start: before, given: ['{"id":"e1","user":"anna","amount":30}'] });
+  expect(checker.diagnose({ before, expected: end(1), found: end(3, 'failed', 100) })).toEqual({ name: 'different' });
 });

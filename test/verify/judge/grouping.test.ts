@@ -1,7 +1,7 @@
 // What a backlog may change without a failure. `given` has the inputs of anna with 30 and of boris with 50.
 
 import { expect, test } from 'vitest';
-import { groupingQuestions } from '../../../src/verify/judge/grouping.js';
+import { batchingQuestions } from '../../../src/verify/judge/grouping.js';
 import type { State } from '../../../src/verify/state.js';
 import { call, event, judgeOf, state, table } from './states.js';
 
@@ -9,9 +9,9 @@ const given = ['{"id":"e1","user":"anna","amount":30}', '{"id":"e2","user":"bori
 const values = ['e1', 'anna', '30', 'e2', 'boris', '50'];
 
 function asked(serial: State, backlog: State, rarelyWritten: string[] = []) {
-  const differences = judgeOf(() => serial, { given }).judge.compare(serial, backlog);
+  const differences = judgeOf(() => serial, { given }).checker.compare(serial, backlog);
   expect(differences).not.toEqual([]);
-  return groupingQuestions(differences, { values, inputs: 2, rarelyWritten: new Set(rarelyWritten) })?.map(
+  return batchingQuestions(differences, { values, inputs: 2, rarelyWritten: new Set(rarelyWritten) })?.map(
     ({ entry }) => entry,
   );
 }

@@ -30,14 +30,14 @@ withSlowRows(describe, { only: ['more'] }).each([
 
   function generate(seed: number) {
     const made = shop(seed);
-    return { seed, ...made, judge: judgeWith(made) };
+    return { seed, ...made, checker: judgeWith(made) };
   }
 
   it('raise no alarm after new ids, shifted sequences and times, copies, retries and another order', () => {
-    const alarms = shops.flatMap(({ seed, design, judge, runs, play }) =>
+    const alarms = shops.flatMap(({ seed, design, checker, runs, play }) =>
       runs[0]!.flatMap((expected, count) =>
         [runs[1]![count]!, play(3, count, true), play(4, count, true)].flatMap((found) => {
-          const lines = judge.compare(expected, found).map(lineOf);
+          const lines = checker.compare(expected, found).map(lineOf);
           return lines.length === 0 ? [] : [JSON.stringify({ seed, count, lines, design })];
         }),
       ),
@@ -46,13 +46,13 @@ withSlowRows(describe, { only: ['more'] }).each([
   });
 
   it.each(FAULTS)('show one real fault among all that, in few lines and by its name: %s', (kind) => {
-    const mistakes = shops.flatMap(({ seed, design, judge, runs, play, inputs, random }) => {
+    const mistakes = shops.flatMap(({ seed, design, checker, runs, play, inputs, random }) => {
       const at = random(inputs.length);
       const count = at + 1 + random(inputs.length - at);
       const [before, expected] = [runs[0]![at]!, runs[0]![count]!];
       const found = play(5, count, true, { kind, at });
-      const lines = judge.compare(expected, found).map(lineOf);
-      const name = Object.values(judge.diagnose({ before, expected, found })).join(' ');
+      const lines = checker.compare(expected, found).map(lineOf);
+      const name = Object.values(checker.diagnose({ before, expected, found })).join(' ');
       // One input writes at most eight rows, events and calls.
       const isRight = lines.length >= 1 && lines.length <= 8 && NAMES[kind].includes(name);
       return isRight ? [] : [JSON.stringify({ seed, at, count, name, lines, design })];
@@ -67,13 +67,13 @@ describe('a large state', { tags: 'slow' }, () => {
     const rows = Array.from({ length: 100_000 }, (_, n) => [uuid(n), '100', stamp(0)]);
     const end = (balance: number) => state({ ...seed, rows: rows.with(777, [uuid(777), String(balance), stamp(0)]) });
     const runs = [1, 2].map(() => [end(100), end(70)]);
-    const judge = judgeWith({ runs });
-    expect(judge.compare(runs[0]![1]!, end(40)).map(lineOf)).toEqual(['accounts balance 40, not 70']);
-    expect(judge.fingerprint(end(70))).toBe(judge.fingerprint(runs[0]![1]!));
+    const checker = judgeWith({ runs });
+    expect(checker.compare(runs[0]![1]!, end(40)).map(lineOf)).toEqual(['accounts balance 40, not 70']);
+    expect(checker.fingerprint(end(70))).toBe(checker.fingerprint(runs[0]![1]!));
   });
 
   it('keeps its fingerprint apart from that of the empty database before it', () => {
-    const judge = judgeWith({ runs: [] });
+    const checker = judgeWith({ runs: [] });
     const end = (count: number, balance = 100) =>
       state(
         table(
@@ -81,14 +81,14 @@ describe('a large state', { tags: 'slow' }, () => {
           ...Array.from({ length: count }, (_, n) => [n, n === 7 ? balance : 100]),
         ),
       );
-    const prints = [end(0), end(5000), end(5000), end(5000, 70)].map((each) => judge.fingerprint(each));
+    const prints = [end(0), end(5000), end(5000), end(5000, 70)].map((each) => checker.fingerprint(each));
     expect(prints.map((print) => prints.indexOf(print))).toEqual([0, 1, 1, 3]);
   });
 
   it('may have JSON that is nested too deeply to walk', () => {
     const nested = (amount: number) => state(event('out', null, `${'['.repeat(20_000)}${amount}${']'.repeat(20_000)}`));
-    const judge = judgeWith({ runs: [] });
-    expect([30, 60].map((amount) => judge.compare(nested(30), nested(amount)).length)).toEqual([0, 1]);
+    const checker = judgeWith({ runs: [] });
+    expect([30, 60].map((amount) => checker.compare(nested(30), nested(amount)).length)).toEqual([0, 1]);
   });
 
   it('has its one lost event found among 1,000 equal orders of one new customer', () => {
@@ -102,8 +102,8 @@ describe('a large state', { tags: 'slow' }, () => {
           .reverse(),
       );
     };
-    const judge = judgeWith({ runs: [] });
-    expect([end(2), end(2, 500)].map((found) => judge.compare(end(1), found).map(lineOf))).toEqual([
+    const checker = judgeWith({ runs: [] });
+    expect([end(2), end(2, 500)].map((found) => checker.compare(end(1), found).map(lineOf))).toEqual([
       [],
       ['out missing'],
     ]);

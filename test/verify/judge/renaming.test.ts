@@ -344,8 +344,8 @@ describe('what else varies between the clean runs', () => {
       'the number of rows',
       (run: number) => state(table('orders: id uuid key', ...[[uuid(run)], [uuid(9)]].slice(0, run))),
     ],
-  ])('is never %s', (_what, clean) => {
-    expect(judgeOf(clean, { given: ['{"amount":30}'] }).lines(clean(2))).toHaveLength(1);
+  ])('is never %s', (_what, baselineSummary) => {
+    expect(judgeOf(baselineSummary, { given: ['{"amount":30}'] }).lines(baselineSummary(2))).toHaveLength(1);
   });
 
   it('may be the name of the process, which changes between two events', () => {

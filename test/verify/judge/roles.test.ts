@@ -33,8 +33,8 @@ it.each([
       table(`${name}: id serial key, event_id uuid, user`, [1, uuid(run), 'anna']),
       event('out', null, { event_id: uuid(run), user: 'anna' }),
     );
-  const { roles } = judgeOf(end, { given, polled, commits: [commit([], end(1).tables)] }).judge;
-  expect([roles.tablesOf('outbox'), roles.tablesOf('unsent-outbox')]).toEqual([[name], []]);
+  const { roles } = judgeOf(end, { given, polled, commits: [commit([], end(1).tables)] }).checker;
+  expect([roles.tablesWithRole('outbox'), roles.tablesWithRole('unsent-outbox')]).toEqual([[name], []]);
 });
 
 it.each([
@@ -45,7 +45,7 @@ it.each([
   const payment = table('payments: id key, user, amount int8', ['e1', 'anna', 30]);
   const end = (run: number) => state(payment, outbox(stamp(run)), call('POST /drafts', body));
   const commits = [commit([], [payment, outbox(null)]), commit([payment, outbox(null)], end(1).tables)];
-  expect(judgeOf(end, { given, commits, polled: ['outbox'] }).judge.roles.tablesOf('outbox')).toEqual(sent);
+  expect(judgeOf(end, { given, commits, polled: ['outbox'] }).checker.roles.tablesWithRole('outbox')).toEqual(sent);
 });
 
 describe.each(['outbox', 'ishodyashie', 'исходящие'])('an outbox called %s', (name) => {
@@ -106,8 +106,8 @@ describe.each(['outbox', 'ishodyashie', 'исходящие'])('an outbox called
   });
 
   it('holds pending work as long as its bookkeeping differs', () => {
-    const { judge, end } = judged('x int4', 0, 1);
-    expect([0, 1].map((status) => judge.hasSameRows(end(1), end(3, status)))).toEqual([false, true]);
+    const { checker, end } = judged('x int4', 0, 1);
+    expect([0, 1].map((status) => checker.hasSameRows(end(1), end(3, status)))).toEqual([false, true]);
   });
 });
 
@@ -170,9 +170,9 @@ describe('a counter in a table with a row for each input', () => {
 });
 
 describe('a column of a table of work', () => {
-  const change = (column: string, clean: Value, found: Value, seed?: Value, options: Options = {}) => {
+  const change = (column: string, baseline: Value, found: Value, seed?: Value, options: Options = {}) => {
     const holding = (value: Value) => state(table(`t: id key, amount int8, ${column}`, ['x1', 30, value]));
-    return judgeOf(() => holding(clean), {
+    return judgeOf(() => holding(baseline), {
       given,
       ...(seed !== undefined && { start: holding(seed) }),
       ...options,
@@ -186,13 +186,13 @@ describe('a column of a table of work', () => {
     ['locked_until timestamptz', null, stamp(5)],
     ['processing_time_ms int4', 0, 900],
     ['version int4', 2, 3, 1],
-  ])('%s is a question, which one line settles', (column, clean, found, seed) => {
+  ])('%s is a question, which one line settles', (column, baseline, found, seed) => {
     const entry = `t.${column.split(' ')[0]}`;
     const lists = [{}, { ignore: [entry] }, { compare: [entry] }];
-    expect(lists.map((list) => change(column, clean, found, seed, list))).toEqual([
+    expect(lists.map((list) => change(column, baseline, found, seed, list))).toEqual([
       [`? ${entry}`],
       [],
-      [`${entry.replace('.', ' ')} ${found}, not ${clean}`],
+      [`${entry.replace('.', ' ')} ${found}, not ${baseline}`],
     ]);
   });
 
@@ -204,8 +204,8 @@ describe('a column of a table of work', () => {
     ['it has a value of the input', 'retry_fee int4', 30, 60],
     ['it has a value of the input', 'locked_by', 'anna', null],
     ['nothing speaks against it', 'deliveries int4', 1, 2],
-  ])('is compared if %s: %s', (_, column, clean, found, seed) => {
-    expect(change(column, clean, found, seed)).toEqual([`t ${column.split(' ')[0]} ${found}, not ${clean}`]);
+  ])('is compared if %s: %s', (_, column, baseline, found, seed) => {
+    expect(change(column, baseline, found, seed)).toEqual([`t ${column.split(' ')[0]} ${found}, not ${baseline}`]);
   });
 
   it('is compared as a version that another row cites', () => {
@@ -222,15 +222,15 @@ describe('a column of a table of work', () => {
   it.each<[string, Value, Value]>([
     ['x xid8', 750, 790],
     ['traceparent', null, `00-${uuid(1)}`],
-  ])('%s is left out by its signature', (column, clean, found) => {
-    expect(change(column, clean, found)).toEqual([]);
+  ])('%s is left out by its signature', (column, baseline, found) => {
+    expect(change(column, baseline, found)).toEqual([]);
   });
 
   it('may be offered for ignore only if no input gives it a value', () => {
     const holding = (note: Value, amount = 30) => state(table('t: id key, amount int8, note', ['x1', amount, note]));
-    const { judge, expected } = judgeOf(() => holding(null), { given });
+    const { checker, expected } = judgeOf(() => holding(null), { given });
     const found = [holding('again'), holding('again', 60), emptied(holding(null))];
-    expect(found.map((each) => judge.mayIgnore(expected, each))).toEqual([['t.note'], [], []]);
+    expect(found.map((each) => checker.suggestIgnoreEntries(expected, each))).toEqual([['t.note'], [], []]);
   });
 });
 
@@ -320,8 +320,8 @@ describe('an offset', () => {
 
 describe('what only a fault leaves', () => {
   const ok = ['30', 'ok'];
-  const left = (declaration: string, clean: string[][], found: string[][], options: Options = {}) =>
-    judgeOf(() => state(work, table(declaration, ...clean)), { given, ...options }).lines(
+  const left = (declaration: string, baseline: string[][], found: string[][], options: Options = {}) =>
+    judgeOf(() => state(work, table(declaration, ...baseline)), { given, ...options }).lines(
       state(work, table(declaration, ...found)),
     );
 
@@ -361,8 +361,8 @@ describe('what only a fault leaves', () => {
     ['x', '', 'HTTP 503', '? t.x'],
     ['x', '', 'refunded', 't x refunded, not '],
     ['x', 'all done', 'HTTP 503', 't x HTTP 503, not all done'],
-  ])('may be in a column %s of the work, as %j turns into %j: %s', (column, clean, found, expected) => {
-    expect(left(`t: amount, ${column}`, [['30', clean]], [['30', found]])).toEqual([expected]);
+  ])('may be in a column %s of the work, as %j turns into %j: %s', (column, baseline, found, expected) => {
+    expect(left(`t: amount, ${column}`, [['30', baseline]], [['30', found]])).toEqual([expected]);
   });
 
   it('may be the time of the next attempt, but only beside a count or an error', () => {
@@ -431,8 +431,8 @@ describe('what only a fault leaves', () => {
 describe('the order of events', () => {
   const sent = (...events: string[]) => state(...events.map((each) => event('out', each[0] ?? null, { id: each })));
   const earlyIn = (found: State, second = sent('a1', 'a2', 'b1')) => {
-    const { judge, expected } = judgeOf((run) => (run === 1 ? sent('a1', 'a2', 'b1') : second));
-    return judge
+    const { checker, expected } = judgeOf((run) => (run === 1 ? sent('a1', 'a2', 'b1') : second));
+    return checker
       .reorderings(expected, found)
       .map((each) => each.kind === 'early' && [each.item[1]?.[1], each.before[1]?.[1]]);
   };
@@ -459,9 +459,9 @@ describe('ignore', () => {
   it('gets the exact entry for each difference, until none is left', () => {
     const ignore: string[] = [];
     for (let round = 0; round < 9; round++) {
-      const { judge, expected } = judgeOf(() => end('one'), { ignore: [...ignore] });
+      const { checker, expected } = judgeOf(() => end('one'), { ignore: [...ignore] });
       ignore.push(
-        ...judge
+        ...checker
           .compare(expected, end('two'))
           .slice(0, 1)
           .flatMap((each) => ignoreEntriesFor(each).slice(0, 1)),
@@ -488,8 +488,8 @@ describe('ignore', () => {
       'orders',
       'shop.orders.not',
     ];
-    const { lines, judge } = judgeOf(() => end('one'), { ignore });
-    expect([lines(end('two')), judge.roles.unusedEntries().map(({ entry }) => entry)]).toEqual([
+    const { lines, checker } = judgeOf(() => end('one'), { ignore });
+    expect([lines(end('two')), checker.roles.unusedEntries().map(({ entry }) => entry)]).toEqual([
       [],
       ['orders', 'shop.orders.not'],
     ]);
@@ -506,8 +506,8 @@ describe('the fingerprint', () => {
     );
 
   it.each([[[]], [[[at({ balance: 100, sends: 0 }), at({})]]]])('changes only with progress, learnt or not', (runs) => {
-    const judge = judgeWith({ runs });
-    const first = judge.fingerprint(at({}));
+    const checker = judgeWith({ runs });
+    const first = checker.fingerprint(at({}));
     const changes = [
       { attempts: 4 },
       { beat: 9 },
@@ -517,7 +517,7 @@ describe('the fingerprint', () => {
       { balance: 100 },
       { sent: stamp(1) },
     ];
-    expect(changes.map((change) => judge.fingerprint(at(change)) === first)).toEqual([
+    expect(changes.map((change) => checker.fingerprint(at(change)) === first)).toEqual([
       true,
       true,
       true,

@@ -1,7 +1,7 @@
 import type { LogRecord } from '../../../src/common/model/record.js';
 import type { RowChange } from '../../../src/common/model/sql.js';
 import type { Difference } from '../../../src/verify/judge/difference.js';
-import { Judge, type JudgeOptions } from '../../../src/verify/judge/judge.js';
+import { StateChecker, type StateCheckerOptions } from '../../../src/verify/judge/judge.js';
 import type { Input } from '../../../src/verify/service-file/service.js';
 import type { Call, Column, Shift, State, Table } from '../../../src/verify/state.js';
 
@@ -79,17 +79,17 @@ export const stamp = (seconds: number): string => iso(seconds).replace('T', ' ')
 
 export const emptied = ({ tables }: State): State => state(...tables.map((each) => ({ ...each, rows: [] })));
 
-export type Options = Partial<JudgeOptions> & {
+export type Options = Partial<StateCheckerOptions> & {
   /** The values of the input's records. */
   readonly given?: readonly string[];
 };
 
-export function judgeWith({ given = [], ...options }: Options): Judge {
+export function judgeWith({ given = [], ...options }: Options): StateChecker {
   const input = given.map(
     (value): Input => ({ kind: 'send', topic: 'in', partition: null, key: null, value, headers: [] }),
   );
   const seen = { runs: [], shifted: null, commits: [], background: [], idleCommits: [], polled: [], readTopics: [] };
-  return new Judge({ ...seen, input, answers: [], ignore: [], compare: [], clock: () => NOW, ...options });
+  return new StateChecker({ ...seen, input, answers: [], ignore: [], compare: [], clock: () => NOW, ...options });
 }
 
 /** The commit that leads from one state of some tables to the next. Rows are paired by their position. */
@@ -113,27 +113,27 @@ export const shifting = (...sequences: string[]) => ({
 /** A judge that has learnt from two clean runs. `end(run)` is the state after the only input; with `shift`, run 2 is shifted. */
 export function judgeOf(end: (run: number) => State, options: Options & { start?: State; shift?: Shift } = {}) {
   const runs = options.runs ?? [1, 2].map((run) => [options.start ?? emptied(end(run)), end(run)]);
-  const judge = judgeWith({
+  const checker = judgeWith({
     runs,
     shifted: options.shift ? { run: runs[1]!, shift: options.shift } : null,
     ...options,
   });
   const [before, expected] = [runs[0]!.at(-2)!, runs[0]!.at(-1)!];
   return {
-    judge,
+    checker,
     before,
     expected,
     /** The differences, one line each; or else the entries of the questions, each after a question mark. */
     lines(found: State) {
-      const differences = judge.compare(expected, found).map(lineOf);
-      return differences.length > 0 ? differences : judge.questions(expected, found).map(({ entry }) => `? ${entry}`);
+      const differences = checker.compare(expected, found).map(lineOf);
+      return differences.length > 0 ? differences : checker.questions(expected, found).map(({ entry }) => `? ${entry}`);
     },
     name: (found: State) =>
-      Object.values(judge.diagnose({ before, expected, found }))
+      Object.values(checker.diagnose({ before, expected, found }))
         .map((each) => each.name ?? each)
         .join(' '),
     setAside: () =>
-      judge.setAside().map(({ place, field, why }) => `${place.name}${field === null ? '' : `.${field}`} ${why}`),
+      checker.ignoredItems().map(({ place, field, why }) => `${place.name}${field === null ? '' : `.${field}`} ${why}`),
   };
 }
 

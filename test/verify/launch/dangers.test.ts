@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
 import { join, relative } from 'node:path';
 import { expect, test } from 'vitest';
-import { findDangers } from '../../../src/verify/launch/dangers.js';
+import { findDataRisks } from '../../../src/verify/launch/dangers.js';
 import { inFolder } from '../../support/cli.js';
 import { toForwardSlashes } from '../../support/paths.js';
 import { writeFiles } from '../../support/write-files.js';
@@ -19,7 +19,7 @@ function envFilesOf(
   return inFolder(async (root) => {
     writeFiles(root, Object.fromEntries(paths.map((path) => [path, 'A=1\n'])));
     const processes = cwds.map((cwd) => ({ ...processOf('one', run), cwd }));
-    const dangers = await findDangers(
+    const dangers = await findDataRisks(
       serviceWith({ folder: join(root, 'project/shop'), processes }),
       unused,
       mostFolders,
@@ -87,7 +87,7 @@ test.for(['127.0.0.1', '::1', '0.0.0.0', '::'])(
     const server = createServer(() => connections++).listen(0, host);
     await once(server, 'listening').catch(() => skip('this machine has no IPv6'));
     const { port } = server.address() as AddressInfo;
-    const dangers = await inFolder((folder) => findDangers(serviceWith({ folder }), { ...unused, kafka: port }));
+    const dangers = await inFolder((folder) => findDataRisks(serviceWith({ folder }), { ...unused, kafka: port }));
     await once(server.close(), 'close');
     expect({ dangers, connections }).toEqual({
       dangers: [{ kind: 'listener', server: 'kafka', port }],

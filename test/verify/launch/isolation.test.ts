@@ -9,9 +9,9 @@ import { sendRequest } from '../../../src/verify/harness/http-input.js';
 import { bridge } from '../../../src/verify/launch/isolation/bridge.js';
 import { Namespace } from '../../../src/verify/launch/isolation/namespace.js';
 import { findPrograms } from '../../../src/verify/launch/isolation/programs.js';
-import { routesOf } from '../../../src/verify/launch/isolation/routes.js';
+import { planRoutes } from '../../../src/verify/launch/isolation/routes.js';
 import { openLauncher } from '../../../src/verify/launch/launcher.js';
-import { copiesSharePort, schedulesSharePort } from '../../../src/verify/service-file/fixed-ports.js';
+import { instancesSharePort, schedulesSharePort } from '../../../src/verify/service-file/fixed-ports.js';
 import type { Service } from '../../../src/verify/service-file/service.js';
 import { bin, cli, ended, inFolder, pathWithInboxSim, program } from '../../support/cli.js';
 import { sharedServer } from '../../support/embedded-server.js';
@@ -57,13 +57,13 @@ test.each<[string, (socket: Socket) => void]>([
 test('a fixed port exists only inside, so it keeps nothing from running side by side', () => {
   const fixed = { kafka: { port: 21_092 }, processes: [{ ...processOf('one', 'true'), port: 21_080 }] };
   const [open, isolated] = [serviceWith(fixed), serviceWith({ ...fixed, isolate: true })];
-  expect([open, isolated].flatMap((each) => [schedulesSharePort(each), copiesSharePort(each)])).toEqual([
+  expect([open, isolated].flatMap((each) => [schedulesSharePort(each), instancesSharePort(each)])).toEqual([
     true,
     true,
     false,
     false,
   ]);
-  const { routes, inside } = routesOf(isolated, addresses);
+  const { routes, inside } = planRoutes(isolated, addresses);
   expect([inside.kafka.port, Object.fromEntries([...routes].map(([port, to]) => [port, to.port]))]).toEqual([
     21_092,
     { 1: 1, 2: 2, 3: 3, 21092: 2 },

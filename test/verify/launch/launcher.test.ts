@@ -8,8 +8,8 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { openLauncher } from '../../../src/verify/launch/launcher.js';
-import { PortPool, quietRange } from '../../../src/verify/launch/ports.js';
-import type { ServiceCopy } from '../../../src/verify/launch/service-copy.js';
+import { nonEphemeralRange, PortPool } from '../../../src/verify/launch/ports.js';
+import type { ServiceInstance } from '../../../src/verify/launch/service-copy.js';
 import { CannotVerify } from '../../../src/verify/result.js';
 import type { Service } from '../../../src/verify/service-file/service.js';
 import { stateOf } from '../../support/processes.js';
@@ -58,7 +58,7 @@ async function outputOf(parts: Partial<Service>): Promise<string[]> {
   return copy.log(100);
 }
 
-async function linesOf(copy: ServiceCopy, count: number): Promise<string[]> {
+async function linesOf(copy: ServiceInstance, count: number): Promise<string[]> {
   await eventually(() => expect(copy.log(count)).toHaveLength(count));
   return copy.log(count);
 }
@@ -240,7 +240,7 @@ describe('a setup command', () => {
     expect(readFileSync(join(scratch, 'made'), 'utf8')).toBe('1\n');
     const error = await copy.runSetup(step('echo no >&2; exit 2'), new AbortController().signal).catch((each) => each);
     expect(error).toBeInstanceOf(CannotVerify);
-    expect([error.obstacle, error.log]).toEqual([
+    expect([error.setupError, error.log]).toEqual([
       { kind: 'setup-failed', step: 'echo no >&2; exit 2', detail: 'exit 2' },
       ['no'],
     ]);
@@ -262,7 +262,7 @@ describe('ports', () => {
     await linesOf(copy, 1);
     const fixed = serviceWith({ processes: [{ ...processOf('one', 'true'), port: copy.portOf('one') }] });
     const prepare = () => launcher.prepare(fixed, addresses, { onExit: () => {} });
-    await expect(prepare()).rejects.toMatchObject({ obstacle: { kind: 'port-taken', port: copy.portOf('one') } });
+    await expect(prepare()).rejects.toMatchObject({ setupError: { kind: 'port-taken', port: copy.portOf('one') } });
     await copy.kill();
     expect((await prepare()).portOf('one')).toBe(copy.portOf('one'));
   });
@@ -286,6 +286,6 @@ describe('ports', () => {
     [1024, 60_999, 61_000, 65_535],
     [10_000, 65_535, 1024, 9999],
   ])('lie outside the range %i to %i of outgoing connections', (first, last, from, to) => {
-    expect(quietRange({ first, last })).toEqual({ first: from, last: to });
+    expect(nonEphemeralRange({ first, last })).toEqual({ first: from, last: to });
   });
 });

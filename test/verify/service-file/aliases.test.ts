@@ -32,8 +32,8 @@ describe('aliases in a service file', () => {
   const matchesSchema = new Ajv({ strict: true }).compile(serviceSchema());
 
   test.each([
-    ['recovery-timeout: 5s', 'patience: 5s', { patience: 5000 }],
-    ['instances: 1', 'copies: 1', { hasCopies: false }],
+    ['recovery-timeout: 5s', 'patience: 5s', { recoveryTimeout: 5000 }],
+    ['instances: 1', 'copies: 1', { allowsMultipleInstances: false }],
     ['known: [{is: duplicated, after: kill}]', 'known: [{is: doubled, after: kill}]', { known: [{ is: ['doubled'] }] }],
   ])('"%s" is equivalent to "%s"', async (preferred, alias, service) => {
     const texts = [preferred, alias].map(serviceAround);

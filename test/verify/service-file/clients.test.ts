@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { routeFor } from '../../../src/verify/harness/stub-routes.js';
-import { keepOrder, ordersOf, partitionOf, valuesOf } from '../../../src/verify/inputs.js';
+import { choosePartition, inputValues, mustKeepOrder, validOrders } from '../../../src/verify/inputs.js';
 import type { SendInput } from '../../../src/verify/service-file/service.js';
 import { loadAmong, serviceAround } from './support.js';
 
@@ -28,10 +28,10 @@ test('bytes come from Base64 or from a file, and only those that are not UTF-8 a
     },
   ]);
   expect(sources).toEqual(['/root/shop/e.bin']);
-  expect(valuesOf(input[0])).toEqual(['e1', '300']);
+  expect(inputValues(input[0])).toEqual(['e1', '300']);
   // The key is its two bytes, and not the text that stands for them.
   const record = input[0] as SendInput;
-  expect(partitionOf(record, 1000)).not.toBe(partitionOf({ ...record, binary: [] }, 1000));
+  expect(choosePartition(record, 1000)).not.toBe(choosePartition({ ...record, binary: [] }, 1000));
 });
 
 test.each([
@@ -61,8 +61,8 @@ test('an input never overtakes the one whose reply it uses', async () => {
   - http: {post: /orders, save: {id: json.id}}
   - http: {post: /orders}
   - run: ./pay \${saved.id}`);
-  expect(ordersOf(service, [0, 1, 2]).map((order) => order.join(''))).toEqual(['012', '021', '102']);
-  expect([keepOrder(service, 2, 0), keepOrder(service, 1, 2)]).toEqual([true, false]);
+  expect(validOrders(service, [0, 1, 2]).map((order) => order.join(''))).toEqual(['012', '021', '102']);
+  expect([mustKeepOrder(service, 2, 0), mustKeepOrder(service, 1, 2)]).toEqual([true, false]);
 });
 
 test.each([

@@ -48,7 +48,7 @@ function loadIn(given: ServiceArguments, more: Readonly<Record<string, string>> 
 test('a command line describes a service of one process', async () => {
   const target = './stock --config app.yaml';
   expect(
-    await loadIn({ target, send: ['orders=events.jsonl'], setup: ['db'], patience: '3s' }, { 'db/2.go': '' }),
+    await loadIn({ target, send: ['orders=events.jsonl'], setup: ['db'], recoveryTimeout: '3s' }, { 'db/2.go': '' }),
   ).toEqual({
     file: null,
     folder: '/root',
@@ -65,13 +65,13 @@ test('a command line describes a service of one process', async () => {
     compare: [],
     ordered: [],
     elsewhere: { relay: false, offsets: false },
-    hasCopies: true,
+    allowsMultipleInstances: true,
     poison: null,
     known: [],
     isolate: false,
     postgres: { port: null, connects: 'at-start' },
     kafka: { port: null },
-    patience: 3000,
+    recoveryTimeout: 3000,
     startTimeout: 60_000,
     parallel: true,
     warnings: expect.stringContaining('warning skipped-migration: db/2.go is skipped'),
@@ -100,7 +100,7 @@ test.each<[ServiceArguments, string]>([
   [{ target: './stock', send: ['events.jsonl'] }, '--send needs a topic and a file'],
   [{ target: './stock', send: ['a b=events.jsonl'] }, 'expected a topic name'],
   [{ target: ' ', send: ['t=events.jsonl'] }, 'expected a command'],
-  [{ target: './stock', patience: '70' }, '--recovery-timeout needs a duration'],
+  [{ target: './stock', recoveryTimeout: '70' }, '--recovery-timeout needs a duration'],
 ])('%j is refused', async (given, message) => {
   expect(await loadIn(given)).toContain(message);
 });

@@ -3,7 +3,7 @@ import { LANGUAGES } from '../../../src/common/model/text.js';
 import { diagnosticBlocks } from '../../../src/output/report/errors/diagnostics.js';
 import { repeatedSetup } from '../../../src/verify/database/database-group.js';
 import { addressValues, valueFor } from '../../../src/verify/launch/addresses.js';
-import { tablesNamed } from '../../../src/verify/statement.js';
+import { referencedTables } from '../../../src/verify/statement.js';
 import { addresses } from '../launch/support.js';
 import { loadAmong, serviceAround } from './support.js';
 
@@ -48,8 +48,8 @@ test('the templates of a command lead to its database', () => {
 
 test('a statement names only tables of its own database', () => {
   const tables = ['shop/outbox', 'billing/outbox', 'billing/audit.log'];
-  expect(tablesNamed(['billing: SELECT FROM outbox', 'shop: SELECT log'], tables)).toEqual(['billing/outbox']);
-  expect(tablesNamed('SELECT FROM "in/out"', ['in/out'])).toEqual(['in/out']);
+  expect(referencedTables(['billing: SELECT FROM outbox', 'shop: SELECT log'], tables)).toEqual(['billing/outbox']);
+  expect(referencedTables('SELECT FROM "in/out"', ['in/out'])).toEqual(['in/out']);
 });
 
 const mistakes = [

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { partOf, type SavedValue, withSaved } from '../../../src/verify/service-file/saved.js';
+import { extractSavedValue, fillSavedValues, type SavedValue } from '../../../src/verify/service-file/saved.js';
 import { loadAmong, serviceAround } from './support.js';
 
 const body =
@@ -16,7 +16,7 @@ test.each<[string, SavedValue | null]>([
     (from): [string, null] => [from, null],
   ),
 ])('%s saves %j', (from, value) => {
-  expect(partOf({ name: 'it', from }, `${body}\n`, { location: '/orders/7' })).toEqual(value);
+  expect(extractSavedValue({ name: 'it', from }, `${body}\n`, { location: '/orders/7' })).toEqual(value);
 });
 
 const values = new Map([
@@ -31,7 +31,7 @@ async function filled(item: string) {
     'shop/e.jsonl': '{"a":"${saved.id}"}',
   });
   const input = loaded.kind === 'service' ? loaded.service.input[1] : undefined;
-  return input && input.kind !== 'run' ? withSaved(input, values) : loaded;
+  return input && input.kind !== 'run' ? fillSavedValues(input, values) : loaded;
 }
 
 test.each<[string, object]>([

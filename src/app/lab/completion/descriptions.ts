@@ -8,7 +8,7 @@ const termsByLanguage: Partial<Record<Language, ReadonlyMap<string, readonly Ter
 export function describeWord(word: string, keys: readonly string[], lang: Language): string {
   termsByLanguage[lang] ??= termsByName(lang);
   const path = [...keys, word];
-  const score = ({ places = [] }: Term) => Math.max(0, ...places.map((place) => likeness(place, path)));
+  const score = ({ places = [] }: Term) => Math.max(0, ...places.map((place) => pathSimilarity(place, path)));
   const [best] = [...(termsByLanguage[lang].get(word) ?? [])].sort((a, b) => score(b) - score(a));
   // A setting's later paragraphs give its default. For other terms, they only list what completion will offer next.
   return best?.paragraphs.slice(0, best.kind === 'setting' ? undefined : 1).join(' ') ?? '';
@@ -22,7 +22,7 @@ function termsByName(lang: Language): Map<string, Term[]> {
 }
 
 /** Scores how well a pattern such as `steps.<actor>.produce` matches a path, comparing from the end. */
-function likeness(place: string, path: readonly string[]): number {
+function pathSimilarity(place: string, path: readonly string[]): number {
   const parts = place.split(/\.|: /).reverse();
   let score = 0;
   for (const [index, part] of parts.entries()) {

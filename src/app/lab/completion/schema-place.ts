@@ -13,32 +13,32 @@ export interface SchemaPlace {
 }
 
 export function schemaPlace(path: readonly string[]): SchemaPlace {
-  return path.reduce(placeBelow, { forms: formsOf(scenario.schema), keys: [], shape: '' });
+  return path.reduce(placeBelow, { forms: flattenAlternatives(scenario.schema), keys: [], shape: '' });
 }
 
 export function placeBelow(place: SchemaPlace, key: string): SchemaPlace {
   const { forms, keys, shape } = place;
   if (forms.length === 0) return place;
-  if (key === ITEM) return { ...place, forms: forms.flatMap((form) => formsOf(form.items)) };
-  const isListed = keysOf(place).includes(key);
+  if (key === ITEM) return { ...place, forms: forms.flatMap((form) => flattenAlternatives(form.items)) };
+  const isListed = allowedKeys(place).includes(key);
   const below = `${shape}/${isListed ? key : '*'}`;
   const isSteps = ['/branches/*/steps', '/define/*', '/variants/*/*'].includes(below);
   return {
-    forms: forms.flatMap((form) => formsOf(isListed ? propertiesOf(form)[key] : form.additionalProperties)),
+    forms: forms.flatMap((form) => flattenAlternatives(isListed ? propertiesOf(form)[key] : form.additionalProperties)),
     keys: isSteps ? ['steps'] : [...keys, key],
     shape: isSteps ? '/steps' : below,
   };
 }
 
-export function keysOf({ forms }: Pick<SchemaPlace, 'forms'>): string[] {
+export function allowedKeys({ forms }: Pick<SchemaPlace, 'forms'>): string[] {
   return forms.flatMap((form) => Object.keys(propertiesOf(form)));
 }
 
-export function valuesOf({ forms }: SchemaPlace): string[] {
+export function allowedValues({ forms }: SchemaPlace): string[] {
   return forms.flatMap((form) => form.enum ?? form.const ?? (form.type === 'boolean' ? [true, false] : [])).map(String);
 }
 
-export function typesOf({ forms }: SchemaPlace): ReadonlySet<'object' | 'array' | 'scalar'> {
+export function allowedTypes({ forms }: SchemaPlace): ReadonlySet<'object' | 'array' | 'scalar'> {
   const types = forms.flatMap((form) => form.type ?? (form.enum || form.const ? 'string' : []));
   return new Set(types.map((type) => (type === 'object' || type === 'array' ? type : 'scalar')));
 }
@@ -47,8 +47,8 @@ function propertiesOf(form: JsonSchema): JsonSchema {
   return (form.properties ?? {}) as JsonSchema;
 }
 
-function formsOf(schema: unknown): JsonSchema[] {
+function flattenAlternatives(schema: unknown): JsonSchema[] {
   if (typeof schema !== 'object' || schema === null) return [];
   const form = schema as JsonSchema;
-  return [form, ...[form.oneOf, form.anyOf, form.allOf, form.else].flat().flatMap(formsOf)];
+  return [form, ...[form.oneOf, form.anyOf, form.allOf, form.else].flat().flatMap(flattenAlternatives)];
 }

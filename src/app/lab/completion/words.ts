@@ -6,12 +6,12 @@ import { INVARIANTS, RESET_POLICIES } from '../../../common/model/names.js';
 import { brokerSettings, topicSettings } from '../../../servers/kafka/config/broker-config.js';
 import { consumerSettings, producerSettings } from '../../../servers/kafka/config/client-config.js';
 import type { Settings } from '../../../servers/kafka/config/settings.js';
-import { allOperations, operationsOf } from '../../../simulator/programs/operations.js';
+import { allOperations, programOperations } from '../../../simulator/programs/operations.js';
 import { programs } from '../../../simulator/programs/registry.js';
 import { builtInSchemas } from '../../../simulator/programs/schemas.js';
 import { ruleByProgram } from '../../../simulator/scenario/grammar/process.js';
 import { nodesAt, type OutlineNode } from './outline.js';
-import { keysOf, type SchemaPlace, valuesOf } from './schema-place.js';
+import { allowedKeys, allowedValues, type SchemaPlace } from './schema-place.js';
 
 export interface Word {
   readonly label: string;
@@ -19,13 +19,13 @@ export interface Word {
   readonly declaredIn?: string;
 }
 
-export interface Surroundings {
+export interface CompletionContext {
   readonly root: OutlineNode;
   readonly node: OutlineNode;
   readonly place: SchemaPlace;
 }
 
-type FindWords = (at: Surroundings) => readonly (Word | string)[];
+type FindWords = (at: CompletionContext) => readonly (Word | string)[];
 /** A pattern for the `shape` of a place, and the sources of its words. */
 type WordRule = readonly [RegExp, ...FindWords[]];
 
@@ -67,7 +67,7 @@ const transactionalIds: FindWords = ({ root }) =>
     declaredIn: 'actors',
   }));
 
-const ownInvariants: FindWords = ({ root }) =>
+const customInvariants: FindWords = ({ root }) =>
   [...nodesAt(root, 'invariants', '*', 'name'), ...nodesAt(root, 'invariants', '*', '*', 'name')].map(({ value }) => ({
     label: value,
     declaredIn: 'invariants',
@@ -92,7 +92,7 @@ const tables: FindWords = ({ root }) =>
     });
 
 /** The program of the process that is declared or run around the cursor. Undefined if there is none. */
-function programAround({ root, node, place }: Surroundings) {
+function programAround({ root, node, place }: CompletionContext) {
   let process = place.keys[0] === 'processes' ? place.keys[1] : undefined;
   for (let each: OutlineNode | null = node; each && !process; each = each.parent)
     process = [...nodesAt(each, 'run', 'process'), ...nodesAt(each, 'run')][0]?.value;
@@ -111,9 +111,9 @@ const variants: FindWords = (at) => {
   return fitting.flatMap((each) => each.variants.map(({ name }) => name));
 };
 
-function operations(at: Surroundings): readonly string[] {
+function operations(at: CompletionContext): readonly string[] {
   const program = programAround(at);
-  return program ? operationsOf(program) : allOperations;
+  return program ? programOperations(program) : allOperations;
 }
 
 const settings: readonly (readonly [string, Settings])[] = [
@@ -158,7 +158,7 @@ const valueRules: readonly WordRule[] = [
   [/\/do$/, declared('define')],
   [/\/each$/, declaredInSteps('as')],
   [new RegExp(`/(${DELAY_KINDS.join('|')}|noticed)$`), declaredInSteps('label'), () => ['later']],
-  [/\/violates(\/\*)?$/, ownInvariants, () => INVARIANTS],
+  [/\/violates(\/\*)?$/, customInvariants, () => INVARIANTS],
   [/\/program$/, () => programs.map(({ name }) => name)],
   [/\/variant$/, variants],
   [/\/schema$/, () => Object.keys(builtInSchemas)],
@@ -169,28 +169,28 @@ const valueRules: readonly WordRule[] = [
   ...settings.map(([shape, each]): WordRule => [new RegExp(`${shape}/\\*$`), settingValues(each)]),
 ];
 
-export function keysAt(at: Surroundings): Word[] {
+export function keysAt(at: CompletionContext): Word[] {
   return wordsAt(at, keyRules, schemaKeysAt(at));
 }
 
-export function valuesAt(at: Surroundings): Word[] {
-  return wordsAt(at, valueRules, valuesOf(at.place));
+export function valuesAt(at: CompletionContext): Word[] {
+  return wordsAt(at, valueRules, allowedValues(at.place));
 }
 
 /**
  * The schema allows the keys and operations of all programs, but the loader accepts only those of the selected program.
  */
-function schemaKeysAt(at: Surroundings): string[] {
+function schemaKeysAt(at: CompletionContext): string[] {
   const { place } = at;
   const rule = place.shape === '/processes/*' && ruleByProgram.get(programAround(at)?.name ?? '');
-  if (rule) return keysOf({ forms: [rule.schema] });
-  if (place.shape !== '/steps/fault') return keysOf(place);
-  return [...operations(at), ...keysOf(place).filter((key) => !allOperations.includes(key))];
+  if (rule) return allowedKeys({ forms: [rule.schema] });
+  if (place.shape !== '/steps/fault') return allowedKeys(place);
+  return [...operations(at), ...allowedKeys(place).filter((key) => !allOperations.includes(key))];
 }
 
-function wordsAt(at: Surroundings, rules: readonly WordRule[], ofSchema: readonly string[]): Word[] {
+function wordsAt(at: CompletionContext, rules: readonly WordRule[], schemaWords: readonly string[]): Word[] {
   const found = rules.flatMap(([shape, ...sources]) => (shape.test(at.place.shape) ? sources : []));
-  return [...found.flatMap((find) => find(at)), ...ofSchema]
+  return [...found.flatMap((find) => find(at)), ...schemaWords]
     .map((word) => (typeof word === 'string' ? { label: word } : word))
     .filter(({ label }) => label !== '');
 }

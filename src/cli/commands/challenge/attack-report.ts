@@ -1,19 +1,19 @@
-import type { Attack } from '../../../app/challenge/attack.js';
+import type { AttackResult } from '../../../app/challenge/attack.js';
 import { loadFile } from '../../../app/load.js';
 import { present } from '../../../common/base/assert.js';
-import { endTableLines, harmOf } from '../../../output/report/challenge/ending.js';
+import { describeImpact, finalTableLines } from '../../../output/report/challenge/ending.js';
 import { partLines } from '../../../output/report/challenge/parts.js';
-import { storyLines } from '../../../output/report/challenge/short-story.js';
+import { shortTimelineLines } from '../../../output/report/challenge/short-story.js';
 import { runBranch } from '../../../simulator/engine/run.js';
 import type { Challenge } from '../../../simulator/scenario/challenge.js';
 import type { Draft } from './draft.js';
 import type { GameContext } from './game.js';
 
-export type MendChallenge = Challenge & { readonly kind: 'mend' };
+export type FixChallenge = Challenge & { readonly kind: 'mend' };
 
 export async function showAttack(
-  end: Attack,
-  challenge: MendChallenge,
+  end: AttackResult,
+  challenge: FixChallenge,
   draft: Draft,
   context: GameContext,
 ): Promise<void> {
@@ -41,7 +41,7 @@ export async function showAttack(
 }
 
 async function showLoss(
-  end: Attack & { readonly kind: 'lost' },
+  end: AttackResult & { readonly kind: 'lost' },
   { screen, loaded, server }: GameContext,
 ): Promise<void> {
   const { format } = screen;
@@ -49,11 +49,11 @@ async function showLoss(
   const { scenario } = loadFile({ ...loaded.file, text: end.source }, loaded.lang);
   const branch = present(scenario.branches.find(({ name }) => name === end.branch) ?? scenario.branches[0], 'branch');
   // `violates` describes the starter code, so it does not apply here.
-  const played = { ...branch, end: { ...branch.end, violates: null } };
-  const run = await runBranch(scenario, played, await server(), { withPicture: true });
-  screen.show([format.paint.heading(lost(end.faults)), ...storyLines(scenario, run, 'start', format)]);
-  screen.show(endTableLines(run, format));
-  const harm = harmOf(run, format);
+  const executed = { ...branch, end: { ...branch.end, violates: null } };
+  const run = await runBranch(scenario, executed, await server(), { withPicture: true });
+  screen.show([format.paint.heading(lost(end.faults)), ...shortTimelineLines(scenario, run, 'start', format)]);
+  screen.show(finalTableLines(run, format));
+  const harm = describeImpact(run, format);
   screen.show([
     ...(harm ? format.item(`✗ ${harm}`, 0).map(format.paint.bad) : []),
     ...(end.why ? format.prose(end.why[format.language], 2) : []),

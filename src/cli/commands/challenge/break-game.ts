@@ -1,15 +1,15 @@
 import {
   type BreakChallenge,
-  editOf,
+  findMoveTargets,
   type MoveTarget,
-  scoreOf,
-  startOf,
-  targetsOf,
+  moveToEdit,
+  runWithoutMoves,
+  scoreMoves,
 } from '../../../app/challenge/moves.js';
-import { endTableLines, insteadOf } from '../../../output/report/challenge/ending.js';
-import { isSameUnit, operationLabel, placedLabel } from '../../../output/report/challenge/operations.js';
+import { describeMissedGoal, finalTableLines } from '../../../output/report/challenge/ending.js';
+import { isSameUnit, labelWithRecord, operationLabel } from '../../../output/report/challenge/operations.js';
 import { goalLines, partLines } from '../../../output/report/challenge/parts.js';
-import { storyLines } from '../../../output/report/challenge/short-story.js';
+import { shortTimelineLines } from '../../../output/report/challenge/short-story.js';
 import { type EditedRun, withEdit } from '../../../simulator/stepping/edited-run.js';
 import type { OperationDone } from '../../../simulator/trace/event.js';
 import { eventsOf } from '../../../simulator/trace/steps.js';
@@ -48,8 +48,8 @@ export class BreakGame implements Game {
   async chooseAction(): Promise<Action> {
     const { screen } = this.context;
     const { menu, moves } = screen.texts;
-    const current = this.#moves.at(-1) ?? (await this.#calmRun());
-    const operations = targetsOf(current, this.challenge).map(
+    const current = this.#moves.at(-1) ?? (await this.#faultFreeRun());
+    const operations = findMoveTargets(current, this.challenge).map(
       (target, at, all): Choice<Action> => ({
         value: () => this.#move(current, target),
         name:
@@ -73,13 +73,13 @@ export class BreakGame implements Game {
     ]);
   }
 
-  async #calmRun(): Promise<EditedRun> {
-    this.#start ??= await startOf(this.context.loaded, await this.context.server());
+  async #faultFreeRun(): Promise<EditedRun> {
+    this.#start ??= await runWithoutMoves(this.context.loaded, await this.context.server());
     return this.#start;
   }
 
   #label(operation: OperationDone, { run }: EditedRun): string {
-    return placedLabel(operation, eventsOf(run.trace, 'operation'), this.context.screen.format);
+    return labelWithRecord(operation, eventsOf(run.trace, 'operation'), this.context.screen.format);
   }
 
   #keepMoves(count: number): undefined {
@@ -99,14 +99,14 @@ export class BreakGame implements Game {
     const next = await withEdit(current, { kind: 'fault', at, fault }, await server());
     if (next.edits.at(-1)?.leftOut) return void screen.say(texts.moves.impossible, format.paint.warning);
     this.#moves.push(next);
-    const { isWon, moves } = scoreOf(next, this.challenge);
+    const { isWon, moves } = scoreMoves(next, this.challenge);
     this.isWon = isWon;
-    screen.show(storyLines(next.scenario, next.run, 'fault', format));
-    screen.show(endTableLines(next.run, format));
+    screen.show(shortTimelineLines(next.scenario, next.run, 'fault', format));
+    screen.show(finalTableLines(next.run, format));
     if (isWon) screen.say(`✓ ${texts.moves.won(moves, this.challenge.solution.length)}`, format.paint.good);
     else
       screen.say(
-        `○ ${texts.moves.missed(insteadOf(next.run, (await this.#calmRun()).run, format))}`,
+        `○ ${texts.moves.missed(describeMissedGoal(next.run, (await this.#faultFreeRun()).run, format))}`,
         format.paint.warning,
       );
   }
@@ -114,9 +114,9 @@ export class BreakGame implements Game {
   async #solutionLines(): Promise<string[]> {
     const { format, texts } = this.context.screen;
     const lines: string[] = [];
-    let current = await this.#calmRun();
+    let current = await this.#faultFreeRun();
     for (const move of this.challenge.solution) {
-      const next = await withEdit(current, editOf(move), await this.context.server());
+      const next = await withEdit(current, moveToEdit(move), await this.context.server());
       const operation = next.edits.at(-1)?.operation;
       const label = operation ? this.#label(operation, current) : move.operation;
       lines.push(...format.item(texts.moves.move(label, texts.moves.faults[move.fault](move.actor)), 0));

@@ -4,21 +4,21 @@ import { visible } from '../../../common/text/visible.js';
 import { Formatter } from '../../../output/report/formatter.js';
 import { nextOnPath } from '../../../output/report/story/course-suggestions.js';
 import { currentCourse } from '../../../simulator/course/current-course.js';
-import { advisedCommand, pathWord } from '../../advised-command.js';
+import { pathArgument, suggestCommand } from '../../advised-command.js';
 import { exitCodes } from '../../exit-codes.js';
 import { LineInput } from '../../terminal/line-input.js';
 import { pagerPrompt } from '../../terminal/pager.js';
 import { PromptCancelled } from '../../terminal/prompt-cancelled.js';
 import { createPrompter, pipedPrompter } from '../../terminal/prompter.js';
-import { displayOf, isInCi } from '../../terminal/terminal.js';
+import { detectDisplay, isInCi } from '../../terminal/terminal.js';
 import { recordWin } from '../course/lesson-record.js';
 import { withReportOutput } from '../report-output.js';
 import type { RunFlags } from '../run/run-flags.js';
 import type { ScenarioCommand } from '../scenario-command.js';
 import { BreakGame } from './break-game.js';
 import { draftPath } from './draft.js';
-import { type Game, type GameContext, playToEnd } from './game.js';
-import { MendGame } from './mend-game.js';
+import { type Game, type GameContext, runToEnd } from './game.js';
+import { FixGame } from './mend-game.js';
 import { Screen } from './screen.js';
 
 type Command = ScenarioCommand<RunFlags>;
@@ -33,7 +33,7 @@ export function playChallenge(command: Command, loaded: LoadedScenario): Promise
     const piped = stdin.isTTY ? null : new LineInput(stdin);
     const isTerminal = !piped && stdout.isTTY === true && !isInCi(env);
     const isPlain = !isTerminal || flags.plain === true || env.TERM === 'dumb';
-    const format = new Formatter(lang, { ...displayOf(stdout, env, false), tables: 'changed' });
+    const format = new Formatter(lang, { ...detectDisplay(stdout, env, false), tables: 'changed' });
     const prompter = piped ? pipedPrompter(piped) : createPrompter(isPlain);
     const screen = new Screen(format, output, prompter, isPlain, pagerPrompt(flags, lang));
     const server = async () => (await command.engine).server;
@@ -41,15 +41,15 @@ export function playChallenge(command: Command, loaded: LoadedScenario): Promise
     try {
       game.showStart();
       if (!isTerminal) await screen.flush();
-      const isPlayed = isTerminal || (await piped?.hasLine());
-      if (isPlayed && piped) output.write('\n');
-      if (isPlayed) await playToEnd(game).catch(unlessQuit);
-      if (!isPlayed) showHowToPlay(command, screen);
+      const hasRun = isTerminal || (await piped?.hasLine());
+      if (hasRun && piped) output.write('\n');
+      if (hasRun) await runToEnd(game).catch(unlessQuit);
+      if (!hasRun) showHowToPlay(command, screen);
       else if (game.isWon) finishWin(command, loaded, game, screen);
       else game.showFarewell?.();
       await screen.flush().catch(unlessQuit);
       await output.finish();
-      return isPlayed && !game.isWon ? exitCodes.inconclusive : exitCodes.success;
+      return hasRun && !game.isWon ? exitCodes.inconclusive : exitCodes.success;
     } finally {
       piped?.close();
     }
@@ -60,7 +60,7 @@ function newGame(context: GameContext, keepsDraft: boolean): Game {
   const { scenario } = context.loaded;
   const challenge = present(scenario.challenge, 'challenge');
   if (challenge.kind === 'break') return new BreakGame(context, challenge);
-  return new MendGame(context, challenge, keepsDraft ? draftPath(scenario.id, challenge.parts) : null);
+  return new FixGame(context, challenge, keepsDraft ? draftPath(scenario.id, challenge.parts) : null);
 }
 
 /** Esc, `q` and end of input quit normally. Ctrl-C is rethrown. */
@@ -70,12 +70,12 @@ function unlessQuit(error: unknown): void {
 
 /** Not wrapped, so that the user can copy it. */
 function commandLine(args: string, { lang, course }: RunFlags, { paint }: Formatter): string {
-  return `   ${paint.code(visible(advisedCommand(args, { lang, course })))}`;
+  return `   ${paint.code(visible(suggestCommand(args, { lang, course })))}`;
 }
 
 function showHowToPlay({ file, flags }: Command, screen: Screen): void {
   const { format, texts } = screen;
-  const run = `run ${pathWord(file.target)}`;
+  const run = `run ${pathArgument(file.target)}`;
   screen.show([
     ...format.prose(texts.howToPlay, 0),
     commandLine(run, flags, format),

@@ -1,16 +1,16 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import type { Texts } from '../../../app/challenge/mended.js';
+import type { PartTexts } from '../../../app/challenge/mended.js';
 import { removeFile } from '../../../common/platform/node/remove.js';
 import { isObject } from '../../../simulator/course/progress.js';
-import type { Part } from '../../../simulator/scenario/challenge.js';
+import type { ChallengePart } from '../../../simulator/scenario/challenge.js';
 import { statePath, writeState } from '../../files/state-folder.js';
 
 /**
  * The file name includes a hash of the starter code, because two courses may share a challenge id and an author may
  * change that code.
  */
-export function draftPath(id: string, parts: readonly Part[]): string | null {
+export function draftPath(id: string, parts: readonly ChallengePart[]): string | null {
   const hash = createHash('sha256').update(JSON.stringify([id, parts.map(({ id, start }) => [id, start])]));
   return statePath(
     process.env,
@@ -24,19 +24,19 @@ export function draftPath(id: string, parts: readonly Part[]): string | null {
  */
 export class Draft {
   /** The parts that differ from the starter code. */
-  texts: Texts = {};
+  texts: PartTexts = {};
   /** Whether the texts were changed after the solution had been shown. */
   followsSolution = false;
   isSaved = false;
 
   constructor(
-    private readonly parts: readonly Part[],
+    private readonly parts: readonly ChallengePart[],
     readonly path: string | null,
   ) {
     try {
       const stored: unknown = path === null ? null : JSON.parse(readFileSync(path, 'utf8'));
       if (!isObject(stored) || !isObject(stored.texts)) return;
-      this.texts = this.#changedOf(stored.texts);
+      this.texts = this.#onlyChanged(stored.texts);
       this.followsSolution = this.isChanged && stored.followsSolution === true;
       this.isSaved = true;
     } catch {
@@ -48,12 +48,12 @@ export class Draft {
     return Object.keys(this.texts).length > 0;
   }
 
-  textOf({ id, start }: Part): string {
+  textOf({ id, start }: ChallengePart): string {
     return this.texts[id] ?? start;
   }
 
-  change(texts: Texts, hasSeenSolution: boolean): void {
-    this.texts = this.#changedOf({ ...this.texts, ...texts });
+  change(texts: PartTexts, hasSeenSolution: boolean): void {
+    this.texts = this.#onlyChanged({ ...this.texts, ...texts });
     this.followsSolution = this.isChanged && (this.followsSolution || hasSeenSolution);
     if (this.path === null) return;
     try {
@@ -66,7 +66,7 @@ export class Draft {
     }
   }
 
-  #changedOf(texts: Readonly<Record<string, unknown>>): Texts {
+  #onlyChanged(texts: Readonly<Record<string, unknown>>): PartTexts {
     return Object.fromEntries(
       this.parts.flatMap(({ id, start }) => {
         const text = texts[id];

@@ -1,6 +1,6 @@
 import type { LoadedScenario } from '../../../app/load.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
-import { unlessLeft } from '../../terminal/prompt-cancelled.js';
+import { unlessDismissed } from '../../terminal/prompt-cancelled.js';
 import type { Action, Screen } from './screen.js';
 
 export interface GameContext {
@@ -26,10 +26,10 @@ export interface Game {
  * Runs the menu loop until the student wins or quits.
  * @throws PromptCancelled
  */
-export async function playToEnd(game: Game): Promise<void> {
+export async function runToEnd(game: Game): Promise<void> {
   while (!game.isWon) {
     const action = await game.chooseAction();
     // Esc or `q` in a submenu leads back here.
-    if (await unlessLeft(Promise.resolve(action()))) return;
+    if (await unlessDismissed(Promise.resolve(action()))) return;
   }
 }

@@ -5,7 +5,7 @@ import type { Action, Screen } from './screen.js';
 /** Reveals the hints one at a time, and then the solution. */
 export class Hints {
   hasShownSolution = false;
-  #given = 0;
+  #shownCount = 0;
 
   constructor(
     private readonly challenge: Challenge,
@@ -14,24 +14,24 @@ export class Hints {
   ) {}
 
   /** The hints so far, or only the last `count` of them. */
-  lines(count = this.#given): string[] {
+  lines(count = this.#shownCount): string[] {
     const { format, texts } = this.screen;
     return this.challenge.hints
       .map((hint, index) => format.prose(texts.hint(index + 1, hint[format.language]), 0).map(format.paint.question))
-      .slice(Math.max(0, this.#given - count), this.#given)
+      .slice(Math.max(0, this.#shownCount - count), this.#shownCount)
       .flat();
   }
 
   choice(): Choice<Action> {
     const { menu } = this.screen.texts;
     const { length } = this.challenge.hints;
-    return this.#given < length
-      ? { value: () => this.#giveHint(), name: menu.hint(this.#given + 1, length) }
+    return this.#shownCount < length
+      ? { value: () => this.#giveHint(), name: menu.hint(this.#shownCount + 1, length) }
       : { value: () => this.#showSolution(), name: menu.solution };
   }
 
   #giveHint(): undefined {
-    this.#given++;
+    this.#shownCount++;
     this.screen.show(this.lines(1));
   }
 

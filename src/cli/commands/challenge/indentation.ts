@@ -1,8 +1,8 @@
-import { linesOf } from '../../../simulator/programs/written/lines.js';
+import { splitInstructions } from '../../../simulator/programs/written/lines.js';
 
 /** Indents code by its blocks, so that a line that is inserted or moved shows where it now belongs. */
-export function indented(lines: readonly string[]): string[] {
-  const starts = new Map(linesOf(lines.join('\n')).map(({ number, words }) => [number, words]));
+export function reindent(lines: readonly string[]): string[] {
+  const starts = new Map(splitInstructions(lines.join('\n')).map(({ number, words }) => [number, words]));
   let depth = 0;
   return lines.map((line, index) => {
     const words = starts.get(index + 1);

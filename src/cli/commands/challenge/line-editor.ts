@@ -1,13 +1,13 @@
-import { fieldsOf } from '../../../app/challenge/fields.js';
-import { asTyped } from '../../../app/challenge/mended.js';
+import { availableFields } from '../../../app/challenge/fields.js';
+import { normalizeTypography } from '../../../app/challenge/mended.js';
 import { meaningLines, reminderLines } from '../../../output/report/challenge/code-words.js';
 import { partLines, roleOf, splitLines } from '../../../output/report/challenge/parts.js';
-import type { Part } from '../../../simulator/scenario/challenge.js';
-import { unlessLeft } from '../../terminal/prompt-cancelled.js';
+import type { ChallengePart } from '../../../simulator/scenario/challenge.js';
+import { unlessDismissed } from '../../terminal/prompt-cancelled.js';
 import type { GameContext } from './game.js';
-import { indented } from './indentation.js';
+import { reindent } from './indentation.js';
 
-type Pick = number | 'append' | 'done' | 'explain';
+type LineChoice = number | 'append' | 'done' | 'explain';
 
 /** A menu-driven editor for one part of a challenge. The first menu lists the lines of the text. */
 export class LineEditor {
@@ -16,7 +16,7 @@ export class LineEditor {
 
   constructor(
     private readonly context: GameContext,
-    private readonly part: Part,
+    private readonly part: ChallengePart,
     text: string,
     /** Shown while the student types. */
     private readonly hint: readonly string[],
@@ -28,19 +28,19 @@ export class LineEditor {
   /** @throws PromptCancelled */
   async run(): Promise<void> {
     for (;;) {
-      const pick = await unlessLeft(this.#chooseLine());
+      const pick = await unlessDismissed(this.#chooseLine());
       if (pick === null || pick === 'done') return;
       if (pick === 'explain') this.context.screen.show(this.#about(meaningLines));
-      else await unlessLeft(pick === 'append' ? this.#insert(this.#lines.length) : this.#actOn(pick));
+      else await unlessDismissed(pick === 'append' ? this.#insert(this.#lines.length) : this.#actOn(pick));
     }
   }
 
-  #chooseLine(): Promise<Pick> {
+  #chooseLine(): Promise<LineChoice> {
     const { screen } = this.context;
     const { whichLine, append, done, explain } = screen.texts.editor;
     // A plain menu numbers its entries itself.
     const nameOf = (line: string, at: number) => (screen.isPlain ? line : `${String(at + 1).padStart(2)}  ${line}`);
-    return screen.choose<Pick>(
+    return screen.choose<LineChoice>(
       whichLine,
       [
         ...this.#lines.map((line, at) => ({ value: at, name: nameOf(line, at), short: line })),
@@ -70,8 +70,11 @@ export class LineEditor {
   async #change(at: number): Promise<void> {
     const { screen } = this.context;
     this.#showPlace(this.#lines, at);
-    const typed = await screen.edit(screen.texts.editor.line(at + 1), asTyped(this.#lines[at] ?? '').trim());
-    if (typed.trim() !== '') this.#set(this.#lines.with(at, asTyped(typed)), at);
+    const typed = await screen.edit(
+      screen.texts.editor.line(at + 1),
+      normalizeTypography(this.#lines[at] ?? '').trim(),
+    );
+    if (typed.trim() !== '') this.#set(this.#lines.with(at, normalizeTypography(typed)), at);
   }
 
   async #insert(from: number): Promise<void> {
@@ -80,7 +83,7 @@ export class LineEditor {
     for (let at = from; ; at++) {
       const typed = await screen.edit(screen.texts.editor.newLine(at + 1), '');
       if (typed.trim() === '') return;
-      this.#set(this.#lines.toSpliced(at, 0, asTyped(typed)), at);
+      this.#set(this.#lines.toSpliced(at, 0, normalizeTypography(typed)), at);
     }
   }
 
@@ -107,12 +110,12 @@ export class LineEditor {
     const { part, context } = this;
     const { scenario } = context.loaded;
     return part.kind === 'code'
-      ? write(roleOf(part, scenario), fieldsOf(part.of, scenario), context.screen.format)
+      ? write(roleOf(part, scenario), availableFields(part.of, scenario), context.screen.format)
       : [];
   }
 
   #set(lines: readonly string[], cursor: number): void {
-    this.#lines = this.part.kind === 'code' ? indented(lines) : lines;
+    this.#lines = this.part.kind === 'code' ? reindent(lines) : lines;
     this.#cursor = cursor;
     this.onChange(this.#lines.join('\n'));
   }

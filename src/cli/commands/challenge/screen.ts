@@ -1,11 +1,11 @@
-import { graphemesOf, widthOf } from '../../../common/text/layout.js';
+import { splitGraphemes, widthOf } from '../../../common/text/layout.js';
 import { visible } from '../../../common/text/visible.js';
 import { block, type Formatter } from '../../../output/report/formatter.js';
 import { challengeWordings } from '../../../output/wording/challenge-wordings.js';
 import type { ChallengeWording } from '../../../output/wording/en/challenge.js';
 import type { Output } from '../../output.js';
 import { Pager } from '../../terminal/pager.js';
-import { PromptLeft } from '../../terminal/prompt-cancelled.js';
+import { PromptDismissed } from '../../terminal/prompt-cancelled.js';
 import { type Choice, menuLines, type TextPrompter } from '../../terminal/prompter.js';
 
 /** Returns true to end the game. */
@@ -53,7 +53,7 @@ export class Screen {
     const pager = new Pager(this.output.write, fits ? null : this.pagerPrompt, Math.max(1, rows - height));
     for (const text of blocks) pager.add(text);
     if (height > 0 && freeRows > 1) pager.add('\n');
-    if (!(await pager.finish())) throw new PromptLeft();
+    if (!(await pager.finish())) throw new PromptDismissed();
   }
 
   async choose<T>(question: string, choices: readonly Choice<T>[], preselected?: T): Promise<T> {
@@ -82,7 +82,7 @@ export class Screen {
     const width = this.format.columns - menuMargin;
     if (widthOf(text) <= width) return text;
     let kept = '';
-    for (const grapheme of graphemesOf(text)) {
+    for (const grapheme of splitGraphemes(text)) {
       if (widthOf(kept + grapheme) >= width) break;
       kept += grapheme;
     }

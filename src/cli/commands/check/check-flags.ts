@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
-import { courseWords } from '../../../app/course-words.js';
+import { courseMessages } from '../../../app/course-words.js';
 import type { LimitOptions } from '../../../app/limits.js';
-import { words } from '../../../app/words.js';
+import { cliMessages } from '../../../app/words.js';
 import { SUITE_REPORTERS } from '../../../output/report/reporters/reporter.js';
 import { exitCodesHelp } from '../../help.js';
 import { programTimeoutOption } from '../../own-program/program-options.js';
@@ -19,7 +19,7 @@ export interface CheckFlags
 
 /** Defines the `check` command. The caller attaches its action. */
 export function defineCheck(program: Command): Command {
-  const { help, grade } = words();
+  const { help, grade } = cliMessages();
   return addEngineOptions(
     program
       .command('check')
@@ -31,7 +31,7 @@ export function defineCheck(program: Command): Command {
       .option('--bail', grade.help.bail)
       .option('--workers <n>', help.test.workers, parseWorkers, 1)
       .option('--reporter <name[:file]>', help.test.reporter(SUITE_REPORTERS.join(', ')), parseReporter)
-      .option('--no-progress', courseWords().help.noCheckProgress)
+      .option('--no-progress', courseMessages().help.noCheckProgress)
       .addOption(forceOption())
       .addOption(programTimeoutOption()),
   )

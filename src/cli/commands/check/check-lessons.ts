@@ -2,7 +2,7 @@ import type { PostgresEngine } from '../../../app/engine.js';
 import { UsageError } from '../../../app/errors.js';
 import type { LoadedScenario } from '../../../app/load.js';
 import { readScenario } from '../../../app/scenario-files.js';
-import { words } from '../../../app/words.js';
+import { cliMessages } from '../../../app/words.js';
 import { present } from '../../../common/base/assert.js';
 import { FAULT_KINDS, type Fault } from '../../../common/model/fault.js';
 import type { Operation } from '../../../common/model/names.js';
@@ -11,22 +11,22 @@ import { gradeReporter } from '../../../output/report/grade/grade-reporter.js';
 import { type LessonResult, toLessonResult } from '../../../output/report/grade/lesson-result.js';
 import { worstStatus } from '../../../output/report/reporters/reporter.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
-import { StartUpRefusal } from '../../../simulator/engine/own-program/driver-sessions.js';
+import { StartupRefusal } from '../../../simulator/engine/own-program/driver-sessions.js';
 import { StepRefused } from '../../../simulator/engine/step-player.js';
-import { faultOf } from '../../../simulator/explore/free-run/move.js';
+import { createFault } from '../../../simulator/explore/free-run/move.js';
 import { encodeReplayToken } from '../../../simulator/explore/replay.js';
 import { type GradeOptions, gradeLesson } from '../../../simulator/grade/grade.js';
 import { gradedLessons, trials } from '../../../simulator/grade/lessons.js';
-import { isAsWritten, scheduleOf, type Variation } from '../../../simulator/grade/variations.js';
+import { isAsWritten, type Variation, variationToSchedule } from '../../../simulator/grade/variations.js';
 import { whyImpossible } from '../../../simulator/scenario/grammar/fault.js';
 import { replacedProgram } from '../../../simulator/scenario/own-programs.js';
 import { runInOrder } from '../../../simulator/suite/in-order.js';
 import { endAllSessions, seesWholeServer } from '../../../simulator/suite/server-wide.js';
-import { advisedCommand, flagWords, pathWord } from '../../advised-command.js';
+import { flagArguments, pathArgument, suggestCommand } from '../../advised-command.js';
 import { exitCodeByStatus } from '../../exit-codes.js';
 import { interruptSignal, unlessAborted } from '../../interrupt.js';
 import { childProgram } from '../../own-program/child-program.js';
-import { inputPathsOf } from '../../scenario-inputs.js';
+import { scenarioInputPaths } from '../../scenario-inputs.js';
 import { StatusLine } from '../../terminal/status-line.js';
 import { loadAndWarn } from '../load.js';
 import { openSuiteOutputs } from '../test/suite-outputs.js';
@@ -55,13 +55,16 @@ export async function checkLessons(
   const files = loaded.map(({ file }) => file);
   const trialFiles = files.flatMap(({ target, name }) => (trials.includes(target) ? name : []));
   const targets = flags.reporter ?? [{ reporter: 'default', file: null }];
-  const outputs = openSuiteOutputs(targets, { ...flags, inputs: loaded.flatMap(inputPathsOf) }, lang, (_, display) =>
-    gradeReporter(lang, display, trialFiles),
+  const outputs = openSuiteOutputs(
+    targets,
+    { ...flags, inputs: loaded.flatMap(scenarioInputPaths) },
+    lang,
+    (_, display) => gradeReporter(lang, display, trialFiles),
   );
   const signal = interruptSignal();
   const status = new StatusLine();
   const results: LessonResult[] = [];
-  const obstacle = () => obstacleIn(results[0]);
+  const obstacle = () => findSetupError(results[0]);
   const ended = new AbortController();
   try {
     const started = (await unlessAborted(Promise.all(engines), signal)) ?? [];
@@ -74,10 +77,10 @@ export async function checkLessons(
       async (lesson, { server }) => {
         if (needsAll(lesson)) await endAllSessions(started.map((engine) => engine.server));
         const start = performance.now();
-        const result = await checkLesson(request, lesson, server, (played, planned) => {
+        const result = await checkLesson(request, lesson, server, (executed, planned) => {
           // Once the report has ended, a lesson in progress must start no further process.
           ended.signal.throwIfAborted();
-          status.update(() => words().grade.playing(lesson.scenario.id, played + 1, planned));
+          status.update(() => cliMessages().grade.playing(lesson.scenario.id, executed + 1, planned));
         });
         return { ...result, durationMs: Math.round(performance.now() - start) };
       },
@@ -106,7 +109,7 @@ export async function checkLessons(
 }
 
 /** Detects a failure in the first lesson that would repeat in every other lesson. */
-function obstacleIn(first: LessonResult | undefined): 'no-start' | 'not-written' | null {
+function findSetupError(first: LessonResult | undefined): 'no-start' | 'not-written' | null {
   if (first?.cannotStart) return 'no-start';
   return first?.findings[0]?.causeKey === notWritten ? 'not-written' : null;
 }
@@ -114,7 +117,7 @@ function obstacleIn(first: LessonResult | undefined): 'no-start' | 'not-written'
 /** @throws UsageError if a single command cannot replace the scenario's consumers. */
 function withConsumer(loaded: LoadedScenario): LoadedScenario {
   if (replacedProgram(loaded.scenario.processes) !== null) return loaded;
-  throw new UsageError(words().grade.noConsumer(loaded.file.name));
+  throw new UsageError(cliMessages().grade.noConsumer(loaded.file.name));
 }
 
 async function checkLesson(
@@ -130,7 +133,7 @@ async function checkLesson(
     const grade = await gradeLesson(scenario, childProgram(command, flags), server, {
       kind: gradedLessons.includes(file.target) ? 'lesson' : trials.includes(file.target) ? 'trial' : 'file',
       everyFault: flags.everyFault,
-      faultsOf,
+      faultsOf: applicableFaults,
       hasStarted: file.target !== lessons[0],
       onSchedule,
     });
@@ -140,12 +143,12 @@ async function checkLesson(
     const { status, code, text } = classifyError(error, file.name, lang, undefined);
     const refusal = error instanceof StepRefused ? error.refusal : null;
     const finding = { code, text, line: null, frame: [], causeKey: refusal?.reason ?? text };
-    return { ...lesson, status, snapshot: null, findings: [finding], cannotStart: refusal instanceof StartUpRefusal };
+    return { ...lesson, status, snapshot: null, findings: [finding], cannotStart: refusal instanceof StartupRefusal };
   }
 }
 
-function faultsOf(operation: Operation): Fault[] {
-  return FAULT_KINDS.map((kind) => faultOf(kind, operation)).filter((fault) => !whyImpossible(operation, fault));
+function applicableFaults(operation: Operation): Fault[] {
+  return FAULT_KINDS.map((kind) => createFault(kind, operation)).filter((fault) => !whyImpossible(operation, fault));
 }
 
 function commandToShow(
@@ -155,13 +158,16 @@ function commandToShow(
 ): string {
   const branch = present(scenario.branches[variation.branch], 'branch');
   const base = { source: file.text, scenario, branch: branch.name, variant: null, processes: 1, asWritten: true };
-  const changed = { schedule: scheduleOf(branch, variation), violated: variation.withDrain ? ['drained'] : [] };
+  const changed = {
+    schedule: variationToSchedule(branch, variation),
+    violated: variation.withDrain ? ['drained'] : [],
+  };
   const which = isAsWritten(variation)
     ? { branch: branch.name ?? undefined }
     : { replay: encodeReplayToken(base, changed) };
   // `--program` would read `debug=1 ./history` as the command of a process named debug.
   const program = /^[a-z]\w*=/.test(command) ? `env ${command}` : command;
-  return advisedCommand(['run', pathWord(file.target), ...flagWords(which)].join(' '), {
+  return suggestCommand(['run', pathArgument(file.target), ...flagArguments(which)].join(' '), {
     ...flags,
     program: [program],
   });

@@ -1,8 +1,8 @@
-import { courseWords } from '../../../app/course-words.js';
+import { courseMessages } from '../../../app/course-words.js';
 import type { CaseResult } from '../../../output/report/reporters/result.js';
 import { currentCourse } from '../../../simulator/course/current-course.js';
 import { withCheck } from '../../../simulator/course/progress.js';
-import { advisedCommand } from '../../advised-command.js';
+import { suggestCommand } from '../../advised-command.js';
 import { changeProgress, openProgressFile } from '../../progress.js';
 import { writeStderr } from '../../stderr.js';
 import { isInCi } from '../../terminal/terminal.js';
@@ -14,5 +14,5 @@ export function recordCheck(results: readonly CaseResult[], { progress, course, 
   const score = { passed: results.filter(({ status }) => status === 'passed').length, total: results.length };
   changeProgress(openProgressFile(process.env), currentCourse().id, (before) => withCheck(before, score));
   if (process.stderr.isTTY)
-    writeStderr(`${courseWords().results.checkKept}\n  ${advisedCommand('results', { course, lang })}\n`);
+    writeStderr(`${courseMessages().results.checkKept}\n  ${suggestCommand('results', { course, lang })}\n`);
 }

@@ -1,27 +1,27 @@
 import { existsSync, statSync } from 'node:fs';
-import { catalogue } from '../../../app/catalogue.js';
+import { catalog } from '../../../app/catalogue.js';
 import { UsageError } from '../../../app/errors.js';
-import { words } from '../../../app/words.js';
+import { cliMessages } from '../../../app/words.js';
 import { adaptExample, quoteArgument, quoteHandlerCommand } from '../../../common/text/shell.js';
 import { visible } from '../../../common/text/visible.js';
 import { nearest } from '../../../common/yaml/nearest.js';
-import { ownCourse, resolveLesson } from '../../../simulator/course/current-course.js';
+import { customCourse, resolveLesson } from '../../../simulator/course/current-course.js';
 import { gradedLessons, trials } from '../../../simulator/grade/lessons.js';
-import { advisedCommand } from '../../advised-command.js';
+import { suggestCommand } from '../../advised-command.js';
 import { startEngines } from '../../engine.js';
 import { expandWindowsWildcards } from '../../files/wildcards.js';
 import { expandTargets, isYaml } from '../../scenario-paths.js';
-import { languageOf } from '../../terminal/terminal.js';
+import { resolveLanguage } from '../../terminal/terminal.js';
 import type { CheckFlags } from './check-flags.js';
 
 const bundled = [...gradedLessons, ...trials];
 
 /** Grades the program that `command` starts. Returns the exit code. */
 export async function check(command: string, named: readonly string[], flags: CheckFlags): Promise<number> {
-  const lang = languageOf(flags.lang, process.stdout, process.env);
+  const lang = resolveLanguage(flags.lang, process.stdout, process.env);
   if (command.trim() === '' || isLesson(command) || (isYaml(command) && !/\s/.test(command)))
-    throw new UsageError(adaptExample(words().grade.noCommand));
-  const targets = named.flatMap(expandWindowsWildcards).flatMap((word) => targetsOf(word, command, named, flags));
+    throw new UsageError(adaptExample(cliMessages().grade.noCommand));
+  const targets = named.flatMap(expandWindowsWildcards).flatMap((word) => resolveTargets(word, command, named, flags));
   const lessons = named.length > 0 ? [...new Set(targets)] : await defaultLessons();
   const engines = startEngines(flags, Math.min(flags.workers, lessons.length));
   try {
@@ -33,20 +33,20 @@ export async function check(command: string, named: readonly string[], flags: Ch
 }
 
 async function defaultLessons(): Promise<readonly string[]> {
-  const own = ownCourse();
+  const own = customCourse();
   return own ? (await import('./course-lessons.js')).lessonsToCheck(own) : bundled;
 }
 
 function isLesson(word: string): boolean {
-  return resolveLesson(word) !== word || trials.includes(word) || catalogue().some(({ id }) => id === word);
+  return resolveLesson(word) !== word || trials.includes(word) || catalog().some(({ id }) => id === word);
 }
 
 /** @throws UsageError unless the word names a graded lesson, a trial, scenario files or a folder of them. */
-function targetsOf(word: string, command: string, named: readonly string[], flags: CheckFlags): string[] {
+function resolveTargets(word: string, command: string, named: readonly string[], flags: CheckFlags): string[] {
   if (resolveLesson(word) !== word) return [resolveLesson(word)];
   if (bundled.includes(word)) return [word];
   if (isYaml(word) || (existsSync(word) && statSync(word).isDirectory())) return expandTargets([word]);
-  const { notGraded, misspelt, unquoted } = words().grade;
+  const { notGraded, misspelt, unquoted } = cliMessages().grade;
   if (isLesson(word)) throw new UsageError([notGraded(word), ...bundled].join('\n  '));
   // A word from an unquoted command, such as `run`, could match part of a trial name, so suggest trials only for
   // hyphenated words.
@@ -54,6 +54,6 @@ function targetsOf(word: string, command: string, named: readonly string[], flag
   if (near.length > 0) throw new UsageError(misspelt(visible(word), near.join(', ')));
   const whole = quoteHandlerCommand([command, ...named.filter((each) => !isLesson(each)).map(quoteArgument)].join(' '));
   throw new UsageError(
-    unquoted(visible(word), advisedCommand(['check', whole, ...named.filter(isLesson)].join(' '), flags)),
+    unquoted(visible(word), suggestCommand(['check', whole, ...named.filter(isLesson)].join(' '), flags)),
   );
 }

@@ -1,10 +1,10 @@
-import { courseWords } from '../../../app/course-words.js';
+import { courseMessages } from '../../../app/course-words.js';
 import { UsageError } from '../../../app/errors.js';
 import { loadFile } from '../../../app/load.js';
 import { readScenario } from '../../../app/scenario-files.js';
 import { currentLanguage } from '../../../app/words.js';
-import { lessonsOf } from '../../../simulator/course/course.js';
-import type { OwnCourse } from '../../../simulator/course/current-course.js';
+import { courseLessons } from '../../../simulator/course/course.js';
+import type { CustomCourse } from '../../../simulator/course/current-course.js';
 import { gradedLessons } from '../../../simulator/grade/lessons.js';
 import { replacedProgram } from '../../../simulator/scenario/own-programs.js';
 import { writeStderr } from '../../stderr.js';
@@ -14,8 +14,8 @@ import { writeStderr } from '../../stderr.js';
  * one built-in consumer, so the first lesson with a consumer determines which.
  * @throws UsageError if no lesson has a consumer.
  */
-export function lessonsToCheck({ course, lessonPaths }: OwnCourse): string[] {
-  const all = lessonsOf(course);
+export function lessonsToCheck({ course, lessonPaths }: CustomCourse): string[] {
+  const all = courseLessons(course);
   const candidates = all.flatMap(({ id }) => {
     const target = lessonPaths.get(id) ?? (gradedLessons.includes(id) ? id : null);
     if (target === null) return [];
@@ -23,8 +23,8 @@ export function lessonsToCheck({ course, lessonPaths }: OwnCourse): string[] {
     return program === null ? [] : [{ target, program }];
   });
   const program = candidates[0]?.program;
-  if (program === undefined) throw new UsageError(courseWords().nothingToCheck);
+  if (program === undefined) throw new UsageError(courseMessages().nothingToCheck);
   const targets = candidates.filter((each) => each.program === program).map(({ target }) => target);
-  if (targets.length < all.length) writeStderr(`${courseWords().checked(targets.length, all.length, program)}\n`);
+  if (targets.length < all.length) writeStderr(`${courseMessages().checked(targets.length, all.length, program)}\n`);
   return targets;
 }

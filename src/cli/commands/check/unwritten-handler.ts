@@ -1,4 +1,4 @@
-import { words } from '../../../app/words.js';
+import { cliMessages } from '../../../app/words.js';
 import { visible } from '../../../common/text/visible.js';
 import type { Finding } from '../../../output/report/reporters/result.js';
 import type { LessonGrade } from '../../../simulator/grade/grade.js';
@@ -18,7 +18,7 @@ export function unwrittenHandler({ failure }: LessonGrade): { readonly findings:
     reason?.startsWith(notWritten),
   );
   if (!first?.reason) return null;
-  const { advice, symptom } = words().examples.unwritten;
+  const { advice, symptom } = cliMessages().examples.unwritten;
   const file = visible(first.reason.slice(notWritten.length));
   const place = { line: null, frame: [] };
   return {

@@ -1,9 +1,9 @@
 import { UsageError } from '../../../app/errors.js';
 import type { LoadedScenario } from '../../../app/load.js';
-import { playAllowedBranches } from '../../../app/play.js';
+import { runAllowedBranches } from '../../../app/play.js';
 import { findScenarioVariant, findVariantPair } from '../../../app/variants.js';
-import { words } from '../../../app/words.js';
-import { ownVariantName } from '../../../common/model/own-program.js';
+import { cliMessages } from '../../../app/words.js';
+import { externalHandlerVariantName } from '../../../common/model/own-program.js';
 import { compare } from '../../../output/report/compare/comparison.js';
 import { renderComparisonJson } from '../../../output/report/compare/json.js';
 import { renderComparison } from '../../../output/report/compare/text.js';
@@ -11,9 +11,9 @@ import type { VariantInfo } from '../../../simulator/scenario/variants.js';
 import { exitCodes } from '../../exit-codes.js';
 import { withoutSignalHandlers } from '../../interrupt.js';
 import { applyProgramFlags } from '../../own-program/program-flag.js';
-import { inputPathsOf } from '../../scenario-inputs.js';
+import { scenarioInputPaths } from '../../scenario-inputs.js';
 import { page, pagerPrompt } from '../../terminal/pager.js';
-import { displayOf } from '../../terminal/terminal.js';
+import { detectDisplay } from '../../terminal/terminal.js';
 import { loadAndWarn } from '../load.js';
 import { withReportOutput } from '../report-output.js';
 import type { ScenarioCommand } from '../scenario-command.js';
@@ -29,19 +29,19 @@ interface Side {
  * Returns the two sides to compare: two variants, or a variant and an external handler.
  * @throws UsageError
  */
-function sidesOf(
+function resolveSides(
   loaded: LoadedScenario,
   [name, other]: readonly [string, string | undefined],
   flags: CompareFlags,
 ): [Side, Side] {
   const sideOf = (info: VariantInfo) => ({ info, loaded, variant: info.name });
   if (other !== undefined) {
-    if (flags.program) throw new UsageError(words().programFlag.oneVariant);
+    if (flags.program) throw new UsageError(cliMessages().programFlag.oneVariant);
     const [left, right] = findVariantPair(loaded.scenario, [name, other], loaded.file.target);
     return [sideOf(left), sideOf(right)];
   }
   const commands = flags.program?.join('; ') ?? '';
-  const info = { name: ownVariantName, correct: true, summary: { en: commands, ru: commands } };
+  const info = { name: externalHandlerVariantName, correct: true, summary: { en: commands, ru: commands } };
   const own = { info, loaded: applyProgramFlags(loaded, flags) };
   return [sideOf(findScenarioVariant(loaded.scenario, name)), own];
 }
@@ -53,10 +53,10 @@ export async function compareVariants(
 ): Promise<number> {
   const { file, flags, lang } = command;
   const loaded = await loadAndWarn(file, lang);
-  const [left, right] = sidesOf(loaded, names, flags);
-  return withReportOutput(command, inputPathsOf(loaded), async (output) => {
+  const [left, right] = resolveSides(loaded, names, flags);
+  return withReportOutput(command, scenarioInputPaths(loaded), async (output) => {
     const engine = await command.engine;
-    const play = (side: Side) => playAllowedBranches(side.loaded, engine.server, { variant: side.variant });
+    const play = (side: Side) => runAllowedBranches(side.loaded, engine.server, { variant: side.variant });
     const [one, other] = [await play(left), await play(right)];
     const runs = { left: one.runs, right: other.runs };
     const refusal = one.refusal ?? other.refusal;
@@ -67,7 +67,7 @@ export async function compareVariants(
       const comparison = compare(loaded.scenario, { left: left.info, right: right.info }, runs, lang, engine.about);
       return flags.format === 'json'
         ? renderComparisonJson(comparison)
-        : renderComparison(comparison, displayOf(process.stdout, process.env, flags.out !== undefined));
+        : renderComparison(comparison, detectDisplay(process.stdout, process.env, flags.out !== undefined));
     });
     await page(text, output, pagerPrompt(flags, lang));
     await output.finish();

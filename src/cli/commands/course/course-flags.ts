@@ -1,14 +1,14 @@
 import { existsSync } from 'node:fs';
 import { type Command, Option } from 'commander';
-import { courseWords } from '../../../app/course-words.js';
-import { words } from '../../../app/words.js';
+import { courseMessages } from '../../../app/course-words.js';
+import { cliMessages } from '../../../app/words.js';
 import type { Separator } from '../../../output/report/results/csv.js';
-import { setOwnCourse } from '../../../simulator/course/current-course.js';
+import { setCustomCourse } from '../../../simulator/course/current-course.js';
 import type { ForceFlag } from '../../files/named-output.js';
 import { withoutSignalHandlers } from '../../interrupt.js';
 import { forceOption, languageOption } from '../../shared-options.js';
 import { writeStderr } from '../../stderr.js';
-import { diagnosticLayoutOf } from '../../terminal/terminal.js';
+import { detectDiagnosticLayout } from '../../terminal/terminal.js';
 
 export interface CourseFlags {
   readonly course?: string | undefined;
@@ -35,32 +35,32 @@ const commandsWithCourse = 'menu run open list show compare explore play check s
 /** Call this after all commands are defined. */
 export function addCourseOption(program: Command): void {
   for (const command of program.commands)
-    if (commandsWithCourse.includes(command.name())) command.option('--course <file>', courseWords().help.course);
+    if (commandsWithCourse.includes(command.name())) command.option('--course <file>', courseMessages().help.course);
 }
 
 /** Makes the file of `--course` the current course. @throws UsageError */
 export async function useCourse(command: Command): Promise<void> {
   const path = command.opts<CourseFlags>().course;
-  if (path === undefined) return noteOverlookedCourse(command);
+  if (path === undefined) return warnAboutUnusedCourse(command);
   const { loadCourseOrFail } = await import('../../../app/load-course.js');
-  const layout = diagnosticLayoutOf(process.stderr, process.env);
-  setOwnCourse(await withoutSignalHandlers(() => loadCourseOrFail(path, layout)));
+  const layout = detectDiagnosticLayout(process.stderr, process.env);
+  setCustomCourse(await withoutSignalHandlers(() => loadCourseOrFail(path, layout)));
 }
 
 /** A teacher who forgets `--course` would publish or grade the wrong course. */
-async function noteOverlookedCourse(command: Command): Promise<void> {
+async function warnAboutUnusedCourse(command: Command): Promise<void> {
   const name = command.name();
   const takesWholeCourse =
     ['list', 'menu', 'site', 'results'].includes(name) ||
     (['open', 'test'].includes(name) && command.args.length === 0);
   if (!takesWholeCourse || !existsSync('course.yaml')) return;
-  const { overlooksCourse } = await import('../../../app/scenario-files.js');
-  if (overlooksCourse()) writeStderr(`${courseWords().notChosen}\n`);
+  const { hasUnusedLocalCourse } = await import('../../../app/scenario-files.js');
+  if (hasUnusedLocalCourse()) writeStderr(`${courseMessages().notChosen}\n`);
 }
 
 /** Defines the `list` command. The caller attaches its action. */
 export function defineList(program: Command): Command {
-  const [{ help }, own] = [words(), courseWords().help];
+  const [{ help }, own] = [cliMessages(), courseMessages().help];
   return program
     .command('list')
     .description(help.list.about)
@@ -73,7 +73,7 @@ export function defineList(program: Command): Command {
 
 /** Defines the `results` command. The caller attaches its action. */
 export function defineResults(program: Command): Command {
-  const { help } = courseWords();
+  const { help } = courseMessages();
   return program
     .command('results')
     .summary(help.results)
@@ -83,7 +83,7 @@ export function defineResults(program: Command): Command {
     .option('--name <name>', help.name)
     .addOption(new Option('--format <format>', help.format).choices(['text', 'csv', 'json']))
     .addOption(new Option('--separator <name>', help.separator).choices(['comma', 'semicolon']))
-    .option('--out <file>', words().help.shared.out)
+    .option('--out <file>', cliMessages().help.shared.out)
     .addOption(forceOption())
     .addOption(languageOption());
 }

@@ -1,7 +1,7 @@
-import { challengesOf, lessonsOf } from '../../../simulator/course/course.js';
+import { courseChallenges, courseLessons } from '../../../simulator/course/course.js';
 import { currentCourse } from '../../../simulator/course/current-course.js';
 import { withAnswer, withDone, withWin } from '../../../simulator/course/progress.js';
-import { signatureOf, type WrittenQuestion } from '../../../simulator/course/questions.js';
+import { type AuthoredQuestion, questionSignature } from '../../../simulator/course/questions.js';
 import { changeProgress, openProgressFile } from '../../progress.js';
 import { isInCi } from '../../terminal/terminal.js';
 import type { RunFlags } from '../run/run-flags.js';
@@ -10,22 +10,22 @@ import type { RunFlags } from '../run/run-flags.js';
 export interface LessonRecord {
   markRead(): void;
   /** `given` is the 1-based number of the chosen answer. */
-  addAnswer(question: WrittenQuestion, given: number): void;
+  addAnswer(question: AuthoredQuestion, given: number): void;
 }
 
 /** Returns null unless a person is taking an unmodified course lesson. Scripted runs do not record progress. */
-export function lessonRecordOf(target: string, flags: RunFlags): LessonRecord | null {
+export function openLessonRecord(target: string, flags: RunFlags): LessonRecord | null {
   const isChanged = flags.variant !== undefined || flags.program !== undefined || flags.replay !== undefined;
   const isRead = flags.predict || (process.stdout.isTTY && flags.format === 'text' && flags.out === undefined);
   if (flags.progress === false || isChanged || !isRead || isInCi(process.env)) return null;
   const course = currentCourse();
-  const lesson = lessonsOf(course).find(({ id }) => id === target);
+  const lesson = courseLessons(course).find(({ id }) => id === target);
   if (!lesson) return null;
   const store = openProgressFile(process.env);
   return {
     markRead: () => changeProgress(store, course.id, (progress) => withDone(progress, lesson.id)),
     addAnswer: (written, given) => {
-      const signature = signatureOf(written);
+      const signature = questionSignature(written);
       const question = lesson.questions.find((each) => each.signature === signature);
       if (question) changeProgress(store, course.id, (progress) => withAnswer(progress, question.key, given));
     },
@@ -35,6 +35,7 @@ export function lessonRecordOf(target: string, flags: RunFlags): LessonRecord | 
 /** Stores a win, if the target is the id of a challenge of the course. */
 export function recordWin(target: string, flags: Pick<RunFlags, 'progress'>): void {
   const course = currentCourse();
-  if (flags.progress === false || isInCi(process.env) || !challengesOf(course).some(({ id }) => id === target)) return;
+  if (flags.progress === false || isInCi(process.env) || !courseChallenges(course).some(({ id }) => id === target))
+    return;
   changeProgress(openProgressFile(process.env), course.id, (progress) => withWin(progress, target));
 }

@@ -1,12 +1,12 @@
-import { courseWords } from '../../../app/course-words.js';
+import { courseMessages } from '../../../app/course-words.js';
 import { UsageError } from '../../../app/errors.js';
 import { currentLanguage } from '../../../app/words.js';
 import { visible } from '../../../common/text/visible.js';
 import {
-  renderCatalogue,
-  renderCatalogueJson,
+  renderCatalog,
+  renderCatalogJson,
   renderChapter,
-  renderDeeper,
+  renderFurtherReading,
   renderHomework,
   renderOverview,
 } from '../../../output/report/listing/lesson-list.js';
@@ -15,12 +15,12 @@ import { renderPath } from '../../../output/report/listing/path-list.js';
 import type { Chapter, Course } from '../../../simulator/course/course.js';
 import { currentCourse } from '../../../simulator/course/current-course.js';
 import type { CourseProgress } from '../../../simulator/course/progress.js';
-import { advisedCommand } from '../../advised-command.js';
+import { suggestCommand } from '../../advised-command.js';
 import { exitCodes } from '../../exit-codes.js';
 import { launcher } from '../../launcher.js';
 import { standardOutput } from '../../output.js';
 import { openProgressFile, progressIn } from '../../progress.js';
-import { displayOf } from '../../terminal/terminal.js';
+import { detectDisplay } from '../../terminal/terminal.js';
 import type { CourseFlags, ListFlags } from './course-flags.js';
 
 type Part = Chapter | 'path' | 'deeper' | 'homework';
@@ -31,17 +31,17 @@ type Part = Chapter | 'path' | 'deeper' | 'homework';
  */
 export async function list(name: string | undefined, flags: ListFlags): Promise<number> {
   const course = currentCourse();
-  const part = name === undefined ? null : partOf(course, name);
+  const part = name === undefined ? null : findPart(course, name);
   const output = standardOutput(process.stdout);
-  const chapters = chaptersOf(course, part);
+  const chapters = selectChapters(course, part);
   output.write(
-    flags.format === 'json' ? renderCatalogueJson(chapters, currentLanguage()) : textOf(course, part, flags),
+    flags.format === 'json' ? renderCatalogJson(chapters, currentLanguage()) : formatList(course, part, flags),
   );
   await output.finish();
   return exitCodes.success;
 }
 
-function textOf(course: Course, part: Part | null, flags: ListFlags): string {
+function formatList(course: Course, part: Part | null, flags: ListFlags): string {
   const { isTTY, rows } = process.stdout;
   // Piped output must not depend on the user's progress.
   const { done, wins }: CourseProgress = isTTY
@@ -50,25 +50,25 @@ function textOf(course: Course, part: Part | null, flags: ListFlags): string {
   const options = { ...listOptions(flags), done, wins, isLong: flags.long };
   if (part === 'homework') return renderHomework(course, options);
   if (part === 'path') return renderPath(course, options);
-  if (part === 'deeper') return renderDeeper(course, options);
+  if (part === 'deeper') return renderFurtherReading(course, options);
   if (part !== null) return renderChapter(course, part, options);
   // The shell's prompt takes the last row.
   return isTTY && !flags.all && !flags.long
     ? renderOverview(course, options, (rows || 24) - 1)
-    : renderCatalogue(course, options);
+    : renderCatalog(course, options);
 }
 
 export function listOptions({ course, lang }: CourseFlags): ListOptions {
   return {
     language: currentLanguage(),
-    ...displayOf(process.stdout, process.env, false),
+    ...detectDisplay(process.stdout, process.env, false),
     done: [],
     launcher: launcher(),
-    toCommand: (args) => advisedCommand(args, { course, lang }),
+    toCommand: (args) => suggestCommand(args, { course, lang }),
   };
 }
 
-function partOf({ path, chapters, homework }: Course, name: string): Part {
+function findPart({ path, chapters, homework }: Course, name: string): Part {
   const parts = [
     ...(path ? ['path' as const] : []),
     ...(path && chapters.length > 0 ? ['deeper' as const] : []),
@@ -79,12 +79,15 @@ function partOf({ path, chapters, homework }: Course, name: string): Part {
     chapters.find((_, index) => String(index + 1) === name) ??
     chapters.find(({ id }) => id === name);
   if (part) return part;
-  throw new UsageError(courseWords().list.noChapter(visible(name), chapters.length, parts));
+  throw new UsageError(courseMessages().list.noChapter(visible(name), chapters.length, parts));
 }
 
 /** In JSON, the learning path is listed as a chapter, without its challenges. */
-function chaptersOf({ path = [], chapters }: Course, part: Part | null): readonly Pick<Chapter, 'id' | 'lessons'>[] {
-  const ofPath = { id: 'path', lessons: path.map(({ lesson }) => lesson) };
-  if (part === null) return [ofPath, ...chapters];
-  return typeof part === 'string' ? { path: [ofPath], deeper: chapters, homework: [] }[part] : [part];
+function selectChapters(
+  { path = [], chapters }: Course,
+  part: Part | null,
+): readonly Pick<Chapter, 'id' | 'lessons'>[] {
+  const pathChapter = { id: 'path', lessons: path.map(({ lesson }) => lesson) };
+  if (part === null) return [pathChapter, ...chapters];
+  return typeof part === 'string' ? { path: [pathChapter], deeper: chapters, homework: [] }[part] : [part];
 }

@@ -1,17 +1,17 @@
 import { readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { courseWords } from '../../../app/course-words.js';
+import { courseMessages } from '../../../app/course-words.js';
 import { UsageError } from '../../../app/errors.js';
-import { fileErrorText, words } from '../../../app/words.js';
+import { cliMessages, fileErrorText } from '../../../app/words.js';
 import { decodeText } from '../../../common/base/encoding.js';
 import { visible } from '../../../common/text/visible.js';
-import type { HandedIn } from '../../../simulator/course/class-results.js';
+import type { Submission } from '../../../simulator/course/class-results.js';
 import { courseLimits } from '../../../simulator/course/limits.js';
 import { parseResultsFile, type Results } from '../../../simulator/course/results-file.js';
 import { expandWindowsWildcards } from '../../files/wildcards.js';
 
 export interface ResultsFolder {
-  readonly handedIn: readonly HandedIn[];
+  readonly handedIn: readonly Submission[];
   /** All results files, including those for other courses. */
   readonly inputs: readonly string[];
   /** One formatted warning per skipped file. */
@@ -20,8 +20,8 @@ export interface ResultsFolder {
 
 /** Reads the results for `course`. An invalid file is skipped, so that the teacher still gets the table. */
 export function readResultsFolder(paths: readonly string[], course: string): ResultsFolder {
-  const texts = courseWords().results;
-  const [handedIn, inputs, warnings]: [HandedIn[], string[], string[]] = [[], [], []];
+  const texts = courseMessages().results;
+  const [handedIn, inputs, warnings]: [Submission[], string[], string[]] = [[], [], []];
   for (const file of filesIn(paths.flatMap(expandWindowsWildcards))) {
     const results = readResults(file);
     if (results === null) continue;
@@ -38,7 +38,7 @@ export function readResultsFolder(paths: readonly string[], course: string): Res
  * or our own table.
  */
 export function readResults(file: string): Results | string | null {
-  const { problems } = courseWords().results;
+  const { problems } = courseMessages().results;
   if (/\.(?:zip|rar|7z|tgz|gz|tar)$/i.test(file)) return problems.archive;
   try {
     const stats = statSync(file);
@@ -46,8 +46,8 @@ export function readResults(file: string): Results | string | null {
     const parsed = parseResultsFile(text);
     if (typeof parsed !== 'string') return parsed;
     // Email and chat apps rename files, so detect results by content. The name only decides whether to warn.
-    const isMeant = /\.json\b/i.test(file.replace(/^.*[/\\]/, '')) || text.includes('"inbox-sim/results"');
-    if (parsed === 'not-results' && (!isMeant || text.includes('"format": "inbox-sim/class"'))) return null;
+    const looksLikeResults = /\.json\b/i.test(file.replace(/^.*[/\\]/, '')) || text.includes('"inbox-sim/results"');
+    if (parsed === 'not-results' && (!looksLikeResults || text.includes('"format": "inbox-sim/class"'))) return null;
     return problems[parsed];
   } catch (error) {
     return fileErrorText(error);
@@ -68,7 +68,7 @@ function filesIn(paths: readonly string[]): string[] {
   let seen = 0;
   const add = (path: string, isFolder: boolean, realPath: string) => {
     if (++seen > courseLimits.resultsFiles)
-      throw new UsageError(courseWords().results.tooManyFiles(courseLimits.resultsFiles));
+      throw new UsageError(courseMessages().results.tooManyFiles(courseLimits.resultsFiles));
     if (!isFolder) return void found.set(realPath, found.get(realPath) ?? path);
     const entries = readdirSync(path, { withFileTypes: true }).sort((one, other) => (one.name < other.name ? -1 : 1));
     for (const entry of entries)
@@ -81,7 +81,7 @@ function filesIn(paths: readonly string[]): string[] {
     } catch (error) {
       if (error instanceof UsageError) throw error;
       const failed = (error as NodeJS.ErrnoException).path ?? path;
-      throw new UsageError(words().cannotRead(visible(failed), fileErrorText(error)));
+      throw new UsageError(cliMessages().cannotRead(visible(failed), fileErrorText(error)));
     }
   }
   return [...found.values()];

@@ -1,5 +1,5 @@
 import { extname } from 'node:path';
-import { courseWords } from '../../../app/course-words.js';
+import { courseMessages } from '../../../app/course-words.js';
 import { UsageError } from '../../../app/errors.js';
 import { loadFile } from '../../../app/load.js';
 import { readScenario } from '../../../app/scenario-files.js';
@@ -8,14 +8,14 @@ import { quoteArgument } from '../../../common/text/shell.js';
 import { visible } from '../../../common/text/visible.js';
 import { renderResultsCsv } from '../../../output/report/results/csv.js';
 import { renderClassTable, renderResultsJson } from '../../../output/report/results/tables.js';
-import { writtenQuestionsOf } from '../../../simulator/course/catalogue-entry.js';
+import { collectAuthoredQuestions } from '../../../simulator/course/catalogue-entry.js';
 import {
   classResults,
+  findReorderedNames,
   outdatedLessons,
-  reorderedNames,
   type StudentResult,
 } from '../../../simulator/course/class-results.js';
-import { challengesOf } from '../../../simulator/course/course.js';
+import { courseChallenges } from '../../../simulator/course/course.js';
 import { currentCourse } from '../../../simulator/course/current-course.js';
 import { commonWrongAnswers } from '../../../simulator/course/wrong-answers.js';
 import { exitCodes } from '../../exit-codes.js';
@@ -24,34 +24,34 @@ import { withoutSignalHandlers } from '../../interrupt.js';
 import { standardOutput } from '../../output.js';
 import { courseInputPaths } from '../../scenario-inputs.js';
 import { writeStderr } from '../../stderr.js';
-import { displayOf } from '../../terminal/terminal.js';
+import { detectDisplay } from '../../terminal/terminal.js';
 import type { ResultsFlags } from './course-flags.js';
-import { ownResults } from './own-results.js';
+import { personalResults } from './own-results.js';
 import { readResultsFolder } from './results-folder.js';
 
 /** Builds a class results table from `paths`. Without paths, shows or saves the user's own results. */
 export async function results(paths: readonly string[], flags: ResultsFlags): Promise<number> {
-  const texts = courseWords().results;
+  const texts = courseMessages().results;
   if (flags.name !== undefined && flags.save === undefined) throw new UsageError(texts.nameNeedsSave);
-  if (paths.length === 0) return ownResults(flags);
+  if (paths.length === 0) return personalResults(flags);
   if (flags.save !== undefined) throw new UsageError(texts.saveWithFolder);
   const { out } = flags;
   const format = flags.format ?? /\.(csv|json)$/i.exec(out ?? '')?.[1]?.toLowerCase() ?? 'text';
-  if (out !== undefined) refuseMisleadingEnding(out, format);
+  if (out !== undefined) rejectMisleadingExtension(out, format);
   if (flags.separator && format !== 'csv') throw new UsageError(texts.separatorNeedsCsv);
   const [course, lang] = [currentCourse(), currentLanguage()];
   const { handedIn, inputs, warnings } = await withoutSignalHandlers(() => readResultsFolder(paths, course.id));
   const students = classResults(
     course,
     handedIn,
-    challengesOf(course).map(({ id }) => id),
+    courseChallenges(course).map(({ id }) => id),
   );
   const changed = outdatedLessons(course, handedIn);
   for (const line of [...warnings, ...warningsAbout(students, changed)]) writeStderr(`${line}\n`);
   if (students.length === 0) throw new UsageError(texts.noFiles(visible(paths.join(', '))));
   const wrongAnswers = () =>
     commonWrongAnswers(course, handedIn, (id) =>
-      writtenQuestionsOf(loadFile(readScenario(id), lang).scenario.branches),
+      collectAuthoredQuestions(loadFile(readScenario(id), lang).scenario.branches),
     );
   const separator = flags.separator ?? (lang === 'ru' ? 'semicolon' : 'comma');
   const output =
@@ -68,7 +68,7 @@ export async function results(paths: readonly string[], flags: ResultsFlags): Pr
           students,
           wrongAnswers(),
           lang,
-          displayOf(process.stdout, process.env, out !== undefined),
+          detectDisplay(process.stdout, process.env, out !== undefined),
         ),
       );
     await output.finish();
@@ -81,26 +81,26 @@ export async function results(paths: readonly string[], flags: ResultsFlags): Pr
 }
 
 /** The file extensions that imply a format: spreadsheets, documents and data. */
-const formatEndings =
+const formatExtensions =
   /^(?:csv|json|tsv|xl[st][xmb]?|f?od[st]|numbers|gsheet|doc[xm]?|pages|rtf|pdf|html?|md|xml|ya?ml|zip)$/;
 
-function refuseMisleadingEnding(path: string, format: string): void {
+function rejectMisleadingExtension(path: string, format: string): void {
   const ending = extname(path).slice(1).toLowerCase();
-  if (ending === format || !formatEndings.test(ending)) return;
-  const texts = courseWords().results;
+  if (ending === format || !formatExtensions.test(ending)) return;
+  const texts = courseMessages().results;
   if (ending === 'csv' || ending === 'json') throw new UsageError(texts.otherFormat(visible(path), format));
   throw new UsageError(texts.noSuchFormat(ending, quoteArgument(`${path.slice(0, -ending.length)}csv`)));
 }
 
 function warningsAbout(students: readonly StudentResult[], changed: readonly string[]): string[] {
-  const texts = courseWords().results;
+  const texts = courseMessages().results;
   const behind = students.filter(({ outdated }) => outdated > 0);
   const outdated = behind.reduce((sum, student) => sum + student.outdated, 0);
   return [
     ...students.flatMap(({ name, conflicts, files }) =>
       conflicts > 0 ? texts.conflicts(visible(name), conflicts, visible(files.join(', '))) : [],
     ),
-    ...reorderedNames(students).map((names) => texts.reordered(names.map(visible))),
+    ...findReorderedNames(students).map((names) => texts.reordered(names.map(visible))),
     ...(outdated > 0 ? [texts.outdated(outdated, behind.length, visible(changed.join(', ')))] : []),
   ];
 }

@@ -1,6 +1,6 @@
 import { InvalidArgumentError } from 'commander';
 import type { LimitOptions } from '../../../app/limits.js';
-import { words } from '../../../app/words.js';
+import { cliMessages } from '../../../app/words.js';
 import { parseDuration } from '../../../common/base/time.js';
 import { FAULT_KINDS, type FaultKind } from '../../../common/model/fault.js';
 import { parseInteger } from '../../flag-parsers.js';
@@ -53,7 +53,7 @@ export function parseFaults(text: string): readonly FaultKind[] {
   const names = text.split(',').map((name) => name.trim());
   const known = FAULT_KINDS.filter((kind) => names.includes(kind));
   if (known.length === names.length) return known;
-  throw new InvalidArgumentError(words().usage.faults(FAULT_KINDS.join(', ')));
+  throw new InvalidArgumentError(cliMessages().usage.faults(FAULT_KINDS.join(', ')));
 }
 
 /** @throws InvalidArgumentError */
@@ -61,5 +61,5 @@ export function parseBudget(text: string): Budget {
   if (/^[1-9]\d{0,8}$/.test(text)) return { schedules: Number(text) };
   const milliseconds = parseDuration(text);
   if (milliseconds !== null && milliseconds > 0) return { milliseconds };
-  throw new InvalidArgumentError(words().usage.budget);
+  throw new InvalidArgumentError(cliMessages().usage.budget);
 }

@@ -1,16 +1,16 @@
 import { resolve } from 'node:path';
 import { UsageError } from '../../../app/errors.js';
-import { baseToExplore, boundOf, exploredName, withAuthorsLines } from '../../../app/explore.js';
+import { baseToExplore, exploredName, resolveBound, withOriginalLineNumbers } from '../../../app/explore.js';
 import { defaultBudget } from '../../../app/explore-defaults.js';
-import { words } from '../../../app/words.js';
+import { cliMessages } from '../../../app/words.js';
 import { yieldIfDue } from '../../../common/base/event-loop.js';
 import { nodeHost } from '../../../common/platform/node/host.js';
 import { quoteArgument } from '../../../common/text/shell.js';
 import { visible } from '../../../common/text/visible.js';
 import { type ExplorationWithToken, renderExplorationJson } from '../../../output/report/explore/json.js';
 import { renderExplorationMarkdown } from '../../../output/report/explore/markdown.js';
-import { ownMistakesOf } from '../../../output/report/explore/mistakes.js';
-import { type ExplorationVerdict, verdictOf } from '../../../output/report/explore/summary.js';
+import { findHandlerBugs } from '../../../output/report/explore/mistakes.js';
+import { type ExplorationVerdict, evaluateExploration } from '../../../output/report/explore/summary.js';
 import { renderExploration } from '../../../output/report/explore/text.js';
 import { wordings } from '../../../output/wording/wordings.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
@@ -20,22 +20,22 @@ import type { FreeRun } from '../../../simulator/explore/free-run/free-run.js';
 import { encodeReplayToken } from '../../../simulator/explore/replay.js';
 import { createSeededChooser } from '../../../simulator/explore/search/seeded-chooser.js';
 import { exploreStateless } from '../../../simulator/explore/stateless/explore-stateless.js';
-import type { OwnPrograms } from '../../../simulator/explore/stateless/program-setup.js';
-import type { MistakeKind } from '../../../simulator/grade/mistakes.js';
+import type { ExternalHandlers } from '../../../simulator/explore/stateless/program-setup.js';
+import type { BugPatternKind } from '../../../simulator/grade/mistakes.js';
 import type { BaseScenario } from '../../../simulator/scenario/generate/scenario-yaml.js';
-import { ownProgramsOf } from '../../../simulator/scenario/own-programs.js';
-import { advisedCommand, pathWord } from '../../advised-command.js';
+import { listExternalHandlers } from '../../../simulator/scenario/own-programs.js';
+import { pathArgument, suggestCommand } from '../../advised-command.js';
 import { exitCodes } from '../../exit-codes.js';
 import { namedOutput } from '../../files/named-output.js';
 import { withSavedMark } from '../../files/saved-mark.js';
 import { interruptSignal, onInterrupt, unlessAborted } from '../../interrupt.js';
 import type { Output } from '../../output.js';
 import { applyProgramFlags, checkVariantNotReplaced } from '../../own-program/program-flag.js';
-import { inputPathsOf } from '../../scenario-inputs.js';
+import { scenarioInputPaths } from '../../scenario-inputs.js';
 import { writeStderr } from '../../stderr.js';
 import { page, pagerPrompt } from '../../terminal/pager.js';
 import { StatusLine } from '../../terminal/status-line.js';
-import { displayOf } from '../../terminal/terminal.js';
+import { detectDisplay } from '../../terminal/terminal.js';
 import { loadAndWarn } from '../load.js';
 import { withReportOutput } from '../report-output.js';
 import type { ScenarioCommand } from '../scenario-command.js';
@@ -48,21 +48,22 @@ export async function exploreScenario(command: ScenarioCommand<ExploreFlags>): P
   const loaded = await loadAndWarn(file, lang, flags);
   const base = baseToExplore(loaded, flags);
   const { crashes = 0, maxFaults } = flags;
-  if (maxFaults !== undefined && crashes > maxFaults) throw new UsageError(words().tooManyCrashes(crashes, maxFaults));
+  if (maxFaults !== undefined && crashes > maxFaults)
+    throw new UsageError(cliMessages().tooManyCrashes(crashes, maxFaults));
   if (flags.save !== undefined && flags.out !== undefined && resolve(flags.save) === resolve(flags.out)) {
-    throw new UsageError(words().sameFile('--out', '--save'));
+    throw new UsageError(cliMessages().sameFile('--out', '--save'));
   }
   const { scenario } = applyProgramFlags(loaded, flags);
   checkVariantNotReplaced(scenario, flags.variant);
-  const programs = ownProgramsOf(scenario);
-  const inputs = inputPathsOf(loaded);
+  const programs = listExternalHandlers(scenario);
+  const inputs = scenarioInputPaths(loaded);
   return withReportOutput(command, inputs, (output) => exploreAndReport(command, base, programs, inputs, output));
 }
 
 async function exploreAndReport(
   command: ScenarioCommand<ExploreFlags>,
   base: BaseScenario,
-  programs: OwnPrograms,
+  programs: ExternalHandlers,
   inputs: readonly string[],
   output: Output,
 ): Promise<number> {
@@ -78,7 +79,7 @@ async function exploreAndReport(
     const second =
       variant === undefined ? null : await exploreVariant(command, { ...base, variant }, new Map(), server);
     const all = [first, ...(second ? [second] : [])];
-    const display = displayOf(process.stdout, process.env, flags.out !== undefined);
+    const display = detectDisplay(process.stdout, process.env, flags.out !== undefined);
     if (flags.format === 'json') output.write(renderExplorationJson(second ? [first, second] : [first]));
     else if (flags.format === 'markdown') output.write(renderExplorationMarkdown(all, lang));
     else
@@ -92,7 +93,7 @@ async function exploreAndReport(
     if (saveOutput) await saveCounterexample(failing.exploration, saveOutput, command);
     return signal.aborted
       ? (signal.reason as number)
-      : exitCodeOf(all.map(({ exploration }) => verdictOf(exploration)));
+      : exitCodeFor(all.map(({ exploration }) => evaluateExploration(exploration)));
   } finally {
     saveOutput?.abandon();
   }
@@ -101,7 +102,7 @@ async function exploreAndReport(
 async function exploreVariant(
   { file, flags, lang }: ScenarioCommand<ExploreFlags>,
   base: BaseScenario,
-  programs: OwnPrograms,
+  programs: ExternalHandlers,
   server: DatabaseServer,
 ): Promise<ExplorationWithToken> {
   const { sample, seed } = flags;
@@ -122,16 +123,19 @@ async function exploreVariant(
       ? current.played >= budget.schedules
       : nodeHost.milliseconds() - startedAt >= budget.milliseconds;
   };
-  const bound = boundOf(flags);
+  const bound = resolveBound(flags);
   const chooser = sample === undefined ? undefined : createSeededChooser(seed);
-  const mistakes = new Set<MistakeKind>();
+  const mistakes = new Set<BugPatternKind>();
   const onEnd = ({ world: { recorder } }: FreeRun) => {
-    for (const { kind } of ownMistakesOf({ trace: recorder.events, world: recorder.monitor.world })) mistakes.add(kind);
+    for (const { kind } of findHandlerBugs({ trace: recorder.events, world: recorder.monitor.world }))
+      mistakes.add(kind);
   };
   const onShorten = () => progress.show(wordings[lang].exploration.stateless.shortening);
   const options = { bound, shouldStop, chooser, signal, programs, onEnd, onShorten };
   const search = isStateless ? exploreStateless : explore;
-  const exploration = await withAuthorsLines(search(base, server, options), base, server).finally(() => progress.end());
+  const exploration = await withOriginalLineNumbers(search(base, server, options), base, server).finally(() =>
+    progress.end(),
+  );
   const { counterexample } = exploration;
   const token = counterexample && encodeReplayToken(base, counterexample, programs.size > 0);
   const replay = token && runCommand(`${quoteArgument(file.target)} --replay ${token}`, counterexample, flags);
@@ -146,11 +150,11 @@ function runCommand(args: string, { scenario }: Counterexample, flags: ExploreFl
   const { program = [] } = flags;
   // `explore` replaces the scenario timeout with its budget.
   const repeated = { ...flags, scenarioTimeout: undefined };
-  const programs = [...ownProgramsOf(scenario)];
-  if (programs.length === 0) return advisedCommand(`run ${args}`, { ...repeated, program: [] });
+  const programs = [...listExternalHandlers(scenario)];
+  if (programs.length === 0) return suggestCommand(`run ${args}`, { ...repeated, program: [] });
   const isUnnamed = program.length === 1 && programs.every(([, { command }]) => command === program[0]);
   const named = programs.map(([name, { command }]) => `${name}=${command}`);
-  return advisedCommand(`run ${args}`, { ...repeated, program: isUnnamed ? program : named });
+  return suggestCommand(`run ${args}`, { ...repeated, program: isUnnamed ? program : named });
 }
 
 async function saveCounterexample(
@@ -159,7 +163,7 @@ async function saveCounterexample(
   { flags, lang }: ScenarioCommand<ExploreFlags>,
 ): Promise<void> {
   if (!counterexample) {
-    writeStderr(`inbox-sim: ${words().nothingToSave}\n`);
+    writeStderr(`inbox-sim: ${cliMessages().nothingToSave}\n`);
     return;
   }
   output.write(withSavedMark(counterexample.text));
@@ -167,13 +171,13 @@ async function saveCounterexample(
   const { saved, stateless } = wordings[lang].exploration;
   const name = flags.save ?? '';
   const text =
-    ownProgramsOf(counterexample.scenario).size > 0
-      ? stateless.saved(visible(name), runCommand(pathWord(name), counterexample, flags))
+    listExternalHandlers(counterexample.scenario).size > 0
+      ? stateless.saved(visible(name), runCommand(pathArgument(name), counterexample, flags))
       : saved(visible(name));
   writeStderr(`${text}\n`);
 }
 
-function exitCodeOf(verdicts: readonly ExplorationVerdict[]): number {
+function exitCodeFor(verdicts: readonly ExplorationVerdict[]): number {
   if (verdicts.includes('not-as-expected')) return exitCodes.unexpected;
   return verdicts.includes('inconclusive') ? exitCodes.inconclusive : exitCodes.success;
 }

@@ -8,11 +8,16 @@ export function progressText(progress: Progress, milliseconds: number, budget: B
   const { states, foundViolation, queued } = progress;
   const texts = wordings[lang].exploration;
   const format = (count: number) => formatCount(Math.round(count), lang);
-  const played = format(progress.played) + ('schedules' in budget ? `/${format(budget.schedules)}` : '');
+  const executed = format(progress.played) + ('schedules' in budget ? `/${format(budget.schedules)}` : '');
   if (queued === undefined) {
-    return texts.progress(played, format(states), format((states / Math.max(1, milliseconds)) * 1000), foundViolation);
+    return texts.progress(
+      executed,
+      format(states),
+      format((states / Math.max(1, milliseconds)) * 1000),
+      foundViolation,
+    );
   }
-  const text = texts.stateless.progress(played, queued === null ? null : format(queued), foundViolation);
+  const text = texts.stateless.progress(executed, queued === null ? null : format(queued), foundViolation);
   if ('schedules' in budget) return text;
   return `${texts.stateless.seconds(Math.floor(milliseconds / 1000), Math.ceil(budget.milliseconds / 1000))}, ${text}`;
 }

@@ -2,7 +2,7 @@
 
 import { dirname, join } from 'node:path';
 import { platform } from '#platform';
-import { commandInFolder, pathWord } from '../../advised-command.js';
+import { commandInFolder, pathArgument } from '../../advised-command.js';
 import { findOnPath, withCmdShim } from '../../launcher.js';
 import type { ExampleName } from './templates/template.js';
 
@@ -13,10 +13,10 @@ interface Example {
   readonly handler: string;
   /** False for Go, which builds automatically, and for Python, which needs no build. */
   readonly needsRebuild: boolean;
-  commands(place: Place): { readonly setup: readonly string[]; readonly start: string };
+  commands(place: ExampleLocation): { readonly setup: readonly string[]; readonly start: string };
 }
 
-interface Place {
+interface ExampleLocation {
   readonly id: string;
   /** The program's folder, as seen from the user's shell. */
   readonly folder: string;
@@ -59,8 +59,8 @@ export const examples: Readonly<Record<ExampleName, Example>> = {
     commands: ({ folder }) => ({
       setup: [
         // On Windows, `npm install --prefix` in npm 10 looks for package.json in the current folder.
-        platform.isWindows() ? commandInFolder(folder, 'npm install') : `npm install --prefix ${pathWord(folder)}`,
-        withCmdShim(`npm run build --prefix ${pathWord(folder)}`),
+        platform.isWindows() ? commandInFolder(folder, 'npm install') : `npm install --prefix ${pathArgument(folder)}`,
+        withCmdShim(`npm run build --prefix ${pathArgument(folder)}`),
       ],
       start: `node ${inside(folder, 'dist/main.js')}`,
     }),
@@ -85,7 +85,7 @@ export const examples: Readonly<Record<ExampleName, Example>> = {
     handler: 'src/main/java/History.java',
     needsRebuild: true,
     commands: ({ folder }) => ({
-      setup: [`mvn -q -f ${pathWord(folder)} package`],
+      setup: [`mvn -q -f ${pathArgument(folder)} package`],
       start: `java -jar ${inside(folder, 'target/history.jar')}`,
     }),
   },
@@ -95,7 +95,7 @@ function goCommand(folder: string, verb: string, args: string): string {
   if (folder === '.') return `go ${verb} ${args}`;
   // `-C` needs Go 1.20, so it is used only where there is no subshell.
   return platform.isWindows()
-    ? `go ${verb} -C ${pathWord(folder)} ${args}`
+    ? `go ${verb} -C ${pathArgument(folder)} ${args}`
     : commandInFolder(folder, `go ${verb} ${args}`);
 }
 
@@ -110,5 +110,5 @@ function findPythonTools(folder: string): Record<'python' | 'pip' | 'venvPython'
 }
 
 function inside(folder: string, file: string): string {
-  return pathWord(join(folder, file));
+  return pathArgument(join(folder, file));
 }

@@ -1,14 +1,14 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { platform } from '#platform';
-import { courseWords } from '../../../app/course-words.js';
+import { courseMessages } from '../../../app/course-words.js';
 import { UsageError } from '../../../app/errors.js';
-import { currentLanguage, words } from '../../../app/words.js';
+import { cliMessages, currentLanguage } from '../../../app/words.js';
 import { visible } from '../../../common/text/visible.js';
-import { advisedCommand } from '../../advised-command.js';
+import { suggestCommand } from '../../advised-command.js';
 import { copyName, schemaFile } from '../../schema-location.js';
 import { version } from '../../version.js';
-import { type ExampleFlags, seenFromShell } from './new-example.js';
+import { type ExampleFlags, relativeToShell } from './new-example.js';
 import { createFiles, isTaken } from './new-files.js';
 import { packedPackage } from './packed-package.js';
 import { courseTemplate, firstLesson, ignoreTemplate, packageTemplate, workflowTemplate } from './templates/course.js';
@@ -18,7 +18,7 @@ const courseSchema = 'course.schema.json';
 
 /** Writes a course into the new folder `id`. Returns the text to print: the files and the next commands. */
 export async function newCourse(id: string, { dir, lang }: ExampleFlags): Promise<string> {
-  if (isTaken(join(dir, id))) throw new UsageError(words().fileExists(visible(join(dir, id))));
+  if (isTaken(join(dir, id))) throw new UsageError(cliMessages().fileExists(visible(join(dir, id))));
   const language = currentLanguage();
   const tarball = `inbox-sim-${version()}.tgz`;
   const schemaLine = (name: string) => `# yaml-language-server: $schema=./${name}\n`;
@@ -33,14 +33,14 @@ export async function newCourse(id: string, { dir, lang }: ExampleFlags): Promis
     [tarball]: await packedPackage(),
   }).map(([name, content]) => ({ path: join(dir, id, name), content }));
   createFiles(files);
-  const { folder, env } = seenFromShell(dir, id);
+  const { folder, env } = relativeToShell(dir, id);
   const course = join(folder, 'course.yaml');
-  const texts = courseWords().template;
+  const texts = courseMessages().template;
   return [
     ...files.map(({ path }) => visible(path)),
     '',
     texts.next,
-    ...['test --no-snapshots', 'open'].map((args) => `  ${advisedCommand(args, { course, lang }, env)}`),
+    ...['test --no-snapshots', 'open'].map((args) => `  ${suggestCommand(args, { course, lang }, env)}`),
     '',
     texts.start(visible(course)),
     `  ${visible(platform.files.packagePath(texts.manual))}`,

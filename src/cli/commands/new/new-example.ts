@@ -2,10 +2,10 @@ import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative } from 'node:path';
 import { platform } from '#platform';
 import { UsageError } from '../../../app/errors.js';
-import { currentLanguage, words } from '../../../app/words.js';
+import { cliMessages, currentLanguage } from '../../../app/words.js';
 import { quoteHandlerCommand } from '../../../common/text/shell.js';
 import { visible } from '../../../common/text/visible.js';
-import { advisedCommand } from '../../advised-command.js';
+import { suggestCommand } from '../../advised-command.js';
 import { examples, goModuleFiles } from './examples.js';
 import { createFiles, isTaken } from './new-files.js';
 import { homeworkFile } from './templates/homework.js';
@@ -26,9 +26,9 @@ export function newExample(template: ExampleName | HomeworkName, id: string, fla
   const beside = name === 'go' && !isInGoModule ? goModuleFiles : [];
   const moduleCopies = beside.map((file) => ({ file, path: join(flags.dir, file) }));
   const copies = [...moduleCopies, ...examples[name].files.map((file) => ({ file, path: join(folder, file) }))];
-  if (isTaken(folder)) throw new UsageError(words().fileExists(visible(folder)));
+  if (isTaken(folder)) throw new UsageError(cliMessages().fileExists(visible(folder)));
   const taken = moduleCopies.find(({ path }) => isTaken(path));
-  if (taken) throw new UsageError(words().examples.moduleFileExists(visible(taken.path)));
+  if (taken) throw new UsageError(cliMessages().examples.moduleFileExists(visible(taken.path)));
   const contentOf = (file: string) => {
     const content = readFileSync(join(examplesFolder, name, file));
     return template === name ? content : homeworkFile(name, file, String(content), currentLanguage());
@@ -44,11 +44,11 @@ function nextSteps(
   isInGoModule: boolean,
 ): string[] {
   const name = exampleOf(template);
-  const { folder, env } = seenFromShell(dir, id);
+  const { folder, env } = relativeToShell(dir, id);
   const { commands, handler, needsRebuild } = examples[name];
   const { setup, start } = commands({ id, folder, isInGoModule });
-  const check = advisedCommand(`check ${quoteHandlerCommand(start)}`, { lang }, env);
-  const texts = words().examples;
+  const check = suggestCommand(`check ${quoteHandlerCommand(start)}`, { lang }, env);
+  const texts = cliMessages().examples;
   return [
     texts.next,
     ...[...setup, check].map((command) => `  ${command}`),
@@ -59,7 +59,7 @@ function nextSteps(
 }
 
 /** A package script runs in its package's folder, but the user's shell stays in INIT_CWD. */
-export function seenFromShell(dir: string, id: string): { readonly folder: string; readonly env: NodeJS.ProcessEnv } {
+export function relativeToShell(dir: string, id: string): { readonly folder: string; readonly env: NodeJS.ProcessEnv } {
   const { INIT_CWD = '.', ...env } = process.env;
   return { folder: join(isAbsolute(dir) ? dir : relative(INIT_CWD, dir), id), env };
 }

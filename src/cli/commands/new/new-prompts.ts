@@ -1,5 +1,5 @@
-import { courseWords } from '../../../app/course-words.js';
-import { words } from '../../../app/words.js';
+import { courseMessages } from '../../../app/course-words.js';
+import { cliMessages } from '../../../app/words.js';
 import { PromptCancelled } from '../../terminal/prompt-cancelled.js';
 import { createPrompter } from '../../terminal/prompter.js';
 import { TEMPLATES, type TemplateName } from './templates/template.js';
@@ -11,10 +11,14 @@ export async function askForScenario(
 ): Promise<{ readonly id: string; readonly template: TemplateName } | null> {
   const prompter = createPrompter(false);
   try {
-    const id = known.id ?? (await prompter.input(words().askId, undefined, findProblem));
-    const labels = { ...words().templates, ...words().examples.choices, course: courseWords().template.choice };
+    const id = known.id ?? (await prompter.input(cliMessages().askId, undefined, findProblem));
+    const labels = {
+      ...cliMessages().templates,
+      ...cliMessages().examples.choices,
+      course: courseMessages().template.choice,
+    };
     const choices = TEMPLATES.map((name) => ({ value: name, name: labels[name] }));
-    const template = known.template ?? (await prompter.choose(words().askTemplate, choices));
+    const template = known.template ?? (await prompter.choose(cliMessages().askTemplate, choices));
     return { id, template };
   } catch (error) {
     if (error instanceof PromptCancelled) return null;

@@ -1,14 +1,14 @@
 import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { UsageError } from '../../../app/errors.js';
-import { words } from '../../../app/words.js';
+import { cliMessages } from '../../../app/words.js';
 import { visible } from '../../../common/text/visible.js';
 import { exitCodes } from '../../exit-codes.js';
 import { isReadOnly } from '../../files/protection.js';
 import { fileOutput, standardOutput } from '../../output.js';
 import { locateSchema, schemaFile } from '../../schema-location.js';
 import { writeStderr } from '../../stderr.js';
-import { isInCi, languageOf } from '../../terminal/terminal.js';
+import { isInCi, resolveLanguage } from '../../terminal/terminal.js';
 import { newCourse } from './new-course.js';
 import { newExample } from './new-example.js';
 import { createFiles, isTaken } from './new-files.js';
@@ -38,12 +38,12 @@ const templates: Readonly<Record<ScenarioTemplateName, Template>> = {
 
 /** Creates a scenario file, a course, an external handler or a service from a template. Returns the exit code. */
 export async function newScenario(id: string | undefined, flags: NewFlags): Promise<number> {
-  const lang = languageOf(flags.lang, process.stdout, process.env);
+  const lang = resolveLanguage(flags.lang, process.stdout, process.env);
   if (id !== undefined) checkId(id);
   checkFolder(flags.dir);
   const choice = await resolveChoice(id, flags);
   if (!choice) {
-    writeStderr(`inbox-sim: ${words().nothingWritten}\n`);
+    writeStderr(`inbox-sim: ${cliMessages().nothingWritten}\n`);
     return exitCodes.interrupted;
   }
   if (isExample(choice.template)) return print(newExample(choice.template, choice.id, flags));
@@ -51,7 +51,7 @@ export async function newScenario(id: string | undefined, flags: NewFlags): Prom
   if (choice.template === 'course') return print(await newCourse(choice.id, flags));
   const file = `${choice.id}.yaml`;
   const path = join(flags.dir, file);
-  refuseExisting(path);
+  rejectExisting(path);
   const { reference, copyTo } = locateSchema(flags.dir);
   const text = templates[choice.template](choice.id, lang);
   const remove = createFiles([{ path, content: `# yaml-language-server: $schema=${reference}\n${text}` }]);
@@ -96,7 +96,9 @@ async function resolveChoice(id: string | undefined, flags: NewFlags): Promise<S
     );
   }
   throw new UsageError(
-    id === undefined ? words().needsId : words().needsTemplate(SCENARIO_TEMPLATES.map((name) => `--template ${name}`)),
+    id === undefined
+      ? cliMessages().needsId
+      : cliMessages().needsTemplate(SCENARIO_TEMPLATES.map((name) => `--template ${name}`)),
   );
 }
 
@@ -108,20 +110,20 @@ function checkId(id: string): void {
 /** The same rule as for `id` in the scenario grammar. */
 function findIdProblem(id: string): string | null {
   if (/^[a-z0-9][a-z0-9-]{0,63}$/.test(id)) return null;
-  return words().invalidId(visible(id));
+  return cliMessages().invalidId(visible(id));
 }
 
 function checkFolder(folder: string): void {
   const stats = statSync(folder, { throwIfNoEntry: false });
-  if (!stats) throw new UsageError(words().noFolder(visible(folder)));
-  if (!stats.isDirectory()) throw new UsageError(words().notFolder(visible(folder)));
+  if (!stats) throw new UsageError(cliMessages().noFolder(visible(folder)));
+  if (!stats.isDirectory()) throw new UsageError(cliMessages().notFolder(visible(folder)));
 }
 
 function findPathConflict(path: string): string | null {
-  return isTaken(path) ? words().fileExists(visible(path)) : null;
+  return isTaken(path) ? cliMessages().fileExists(visible(path)) : null;
 }
 
-function refuseExisting(path: string): void {
+function rejectExisting(path: string): void {
   const problem = findPathConflict(path);
   if (problem !== null) throw new UsageError(problem);
 }

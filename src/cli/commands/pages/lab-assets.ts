@@ -7,15 +7,15 @@ import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { gzip } from 'node:zlib';
 import { platform } from '#platform';
-import { bundledPath, catalogue } from '../../../app/catalogue.js';
-import type { LabAssets } from '../../../output/report/html/site.js';
+import { bundledPath, catalog } from '../../../app/catalogue.js';
+import type { PlaygroundAssets } from '../../../output/report/html/site.js';
 import { extensionBundles } from '../../../servers/postgres/sql/extensions.js';
 
 const { packagePath } = platform.files;
 const pglite = dirname(createRequire(import.meta.url).resolve('@electric-sql/pglite'));
 const compress = promisify(gzip);
 
-export function labAssets(): LabAssets {
+export function playgroundAssets(): PlaygroundAssets {
   const archive = `dist/postgres/${readdirSync(packagePath('dist/postgres')).find((name) => name.endsWith('.tar'))}`;
   const bundles = readdirSync(packagePath('dist/lab/assets'))
     .sort()
@@ -25,7 +25,7 @@ export function labAssets(): LabAssets {
     'dist/scenarios.json',
     'dist/course.json',
     archive.replace(/tar$/, 'json'),
-    ...catalogue().map(bundledPath),
+    ...catalog().map(bundledPath),
   ];
   const manifest = JSON.stringify({
     pgliteVersion: platform.pgliteVersion(),

@@ -1,14 +1,14 @@
 import { once } from 'node:events';
-import { currentCourseSite, labScenarioOf } from '../../../app/course-site.js';
+import { currentCourseSite, toPlaygroundScenario } from '../../../app/course-site.js';
 import { UsageError } from '../../../app/errors.js';
 import { renderNotes } from '../../../app/play.js';
-import { declaredVariants, playVariants } from '../../../app/play-variants.js';
+import { declaredVariants, runVariants } from '../../../app/play-variants.js';
 import { readTraceFile } from '../../../app/trace-file.js';
 import { checkVariant } from '../../../app/variants.js';
-import { currentLanguage, words } from '../../../app/words.js';
-import { lessonAddress } from '../../../output/report/html/course-markup.js';
+import { cliMessages, currentLanguage } from '../../../app/words.js';
+import { lessonUrl } from '../../../output/report/html/course-markup.js';
 import { playerSite, type Site, scenarioSite } from '../../../output/report/html/site.js';
-import { entriesOf } from '../../../simulator/course/course.js';
+import { courseEntries } from '../../../simulator/course/course.js';
 import { currentCourse } from '../../../simulator/course/current-course.js';
 import { startEngine } from '../../engine.js';
 import { exitCodes } from '../../exit-codes.js';
@@ -16,26 +16,27 @@ import { writeStderr } from '../../stderr.js';
 import { loadAndWarn } from '../load.js';
 import { withCommand } from '../scenario-command.js';
 import { openBrowser } from './browser.js';
-import { labAssets } from './lab-assets.js';
+import { playgroundAssets } from './lab-assets.js';
 import type { OpenFlags } from './page-flags.js';
 import { serveSite } from './site-server.js';
 
 /** Serves the course, a scenario or a stored trace until a signal ends the process. */
 export async function open(target: string | undefined, flags: OpenFlags): Promise<number> {
   const isTrace = target !== undefined && /\.json$/i.test(target);
-  if (flags.variant && (isTrace || target === undefined)) throw new UsageError(words().pages.variantNeedsScenario);
+  if (flags.variant && (isTrace || target === undefined))
+    throw new UsageError(cliMessages().pages.variantNeedsScenario);
   if (target === undefined) return openCourse('', flags);
   if (isTrace) return serve(playerSite({ traces: [readTraceFile(target)], lang: currentLanguage() }), '', flags);
-  const isInCourse = entriesOf(currentCourse()).some(({ id }) => id === target);
-  if (isInCourse && !flags.variant) return openCourse(lessonAddress(target), flags);
+  const isInCourse = courseEntries(currentCourse()).some(({ id }) => id === target);
+  if (isInCourse && !flags.variant) return openCourse(lessonUrl(target), flags);
   return withCommand(target, flags, async ({ file, lang, engine }) => {
     const loaded = await loadAndWarn(file, lang);
     for (const variant of flags.variant ?? []) checkVariant(loaded.scenario, variant);
-    const reports = await playVariants(loaded, await engine, flags.variant ?? declaredVariants(loaded.scenario));
+    const reports = await runVariants(loaded, await engine, flags.variant ?? declaredVariants(loaded.scenario));
     for (const { runs, refusal } of reports)
       writeStderr(renderNotes(loaded, runs) + (refusal ? `${refusal.message}\n` : ''));
-    const scenario = labScenarioOf(loaded, reports, !flags.variant);
-    return serve(scenarioSite(scenario, lang, labAssets()), '', flags);
+    const scenario = toPlaygroundScenario(loaded, reports, !flags.variant);
+    return serve(scenarioSite(scenario, lang, playgroundAssets()), '', flags);
   });
 }
 
@@ -44,7 +45,7 @@ async function openCourse(page: string, flags: OpenFlags): Promise<number> {
   // A wrong --postgres must fail now. PGlite may start while the browser does.
   const connected = flags.postgres === undefined ? null : await engine;
   try {
-    const options = { lang: currentLanguage(), assets: labAssets(), storesAllLessons: false };
+    const options = { lang: currentLanguage(), assets: playgroundAssets(), storesAllLessons: false };
     return await serve(currentCourseSite(engine, options, writeStderr), page, flags);
   } finally {
     await connected?.close();
@@ -52,7 +53,7 @@ async function openCourse(page: string, flags: OpenFlags): Promise<number> {
 }
 
 async function serve(site: Site, page: string, flags: OpenFlags): Promise<number> {
-  const texts = words().pages;
+  const texts = cliMessages().pages;
   const { server, address } = await serveSite(site, flags.port);
   process.stdout.write(`${address}${page}\n`);
   writeStderr(`${texts.serving}\n`);

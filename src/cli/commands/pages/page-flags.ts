@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import type { EngineOptions } from '../../../app/engine.js';
-import { words } from '../../../app/words.js';
+import { cliMessages } from '../../../app/words.js';
 import { parseInteger } from '../../flag-parsers.js';
 import { addEngineOptions, languageOption } from '../../shared-options.js';
 
@@ -14,7 +14,7 @@ export interface OpenFlags extends EngineOptions {
 
 /** Defines the `open` command. The caller attaches its action. */
 export function defineOpen(program: Command): Command {
-  const { help } = words().pages;
+  const { help } = cliMessages().pages;
   return addEngineOptions(
     program
       .command('open')
@@ -29,7 +29,7 @@ export function defineOpen(program: Command): Command {
 
 /** Defines the `site` command. The caller attaches its action. */
 export function defineSite(program: Command): Command {
-  const { help } = words().pages;
+  const { help } = cliMessages().pages;
   return program
     .command('site')
     .description(help.site)

@@ -1,7 +1,7 @@
 import { lstatSync, mkdirSync, readdirSync, readFileSync, rmdirSync, unlinkSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { UsageError } from '../../../app/errors.js';
-import { words } from '../../../app/words.js';
+import { cliMessages } from '../../../app/words.js';
 import { visible } from '../../../common/text/visible.js';
 import { packageAddress } from '../../../output/report/html/install-section.js';
 import type { Content, Site } from '../../../output/report/html/site.js';
@@ -27,13 +27,15 @@ export async function writeSite(
   { force }: ForceFlag,
   onWritten: (path: string) => void,
 ): Promise<void> {
-  if (folder === '') throw new UsageError(words().pages.noFolder);
+  if (folder === '') throw new UsageError(cliMessages().pages.noFolder);
   const paths = [...site.keys()];
   const earlier = readList(folder);
   for (const path of force ? [] : [...paths, listPath]) {
     const file = join(folder, path);
-    if (ownerOf(folder, path, earlier) === 'user') throw new UsageError(words().pages.foreignFile(visible(file)));
-    if (isReadOnly(file)) throw new UsageError(words().needsForce(visible(file), words().protections['read-only']));
+    if (detectOwner(folder, path, earlier) === 'user')
+      throw new UsageError(cliMessages().pages.foreignFile(visible(file)));
+    if (isReadOnly(file))
+      throw new UsageError(cliMessages().needsForce(visible(file), cliMessages().protections['read-only']));
   }
   const outdated = earlier.filter((path) => !site.has(path));
   // Write the list first, so that the next run can recover from an interruption.
@@ -42,13 +44,13 @@ export async function writeSite(
     await write(folder, path, await makeContent());
     onWritten(path);
   }
-  for (const path of outdated) if (ownerOf(folder, path, earlier) === 'site') remove(folder, path);
+  for (const path of outdated) if (detectOwner(folder, path, earlier) === 'site') remove(folder, path);
   await write(folder, listPath, `${paths.join('\n')}\n`);
 }
 
 /** Skips every line that is not a plain relative path. */
 function readList(folder: string): string[] {
-  if (ownerOf(folder, listPath, []) !== 'site') return [];
+  if (detectOwner(folder, listPath, []) !== 'site') return [];
   const lines = readFileSync(join(folder, listPath), 'utf8').split(/\r?\n/);
   return lines.filter((line) => /^(?:[\w-]+\/)*\w[\w.-]*$/.test(line));
 }
@@ -57,7 +59,7 @@ function readList(folder: string): string[] {
  * Returns who wrote the file, or null if it is missing. The list is trusted only for playground and package files,
  * because a user may have replaced a page.
  */
-function ownerOf(folder: string, path: string, listed: readonly string[]): 'site' | 'user' | null {
+function detectOwner(folder: string, path: string, listed: readonly string[]): 'site' | 'user' | null {
   const file = join(folder, path);
   return withWriteError(file, () => {
     const stats = lstatSync(file, { throwIfNoEntry: false });

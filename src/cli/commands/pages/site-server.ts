@@ -3,7 +3,7 @@ import { createServer, type IncomingMessage, type OutgoingHttpHeaders, type Serv
 import type { AddressInfo } from 'node:net';
 import { extname } from 'node:path';
 import { NothingPlayed, UsageError } from '../../../app/errors.js';
-import { fileErrorText, words } from '../../../app/words.js';
+import { cliMessages, fileErrorText } from '../../../app/words.js';
 import { type Content, indexAddress, type Site } from '../../../output/report/html/site.js';
 import { writeStderr } from '../../stderr.js';
 import { bugText } from '../../version.js';
@@ -59,13 +59,13 @@ async function listen(server: Server, [port = 0, ...others]: readonly number[]):
     await once(server.listen(port, '127.0.0.1'), 'listening');
   } catch (error) {
     if (others.length > 0) return listen(server, others);
-    const { cannotListen, portInUse } = words().pages;
+    const { cannotListen, portInUse } = cliMessages().pages;
     const isInUse = (error as NodeJS.ErrnoException).code === 'EADDRINUSE';
     throw new UsageError(cannotListen(port, isInUse ? portInUse : fileErrorText(error)));
   }
 }
 
-function headersOf(path: string): OutgoingHttpHeaders {
+function responseHeaders(path: string): OutgoingHttpHeaders {
   return {
     'Content-Type': contentTypes[extname(path)] ?? plainText,
     ...(path.startsWith('assets/lab-') && { 'Cache-Control': 'max-age=31536000, immutable' }),
@@ -77,7 +77,7 @@ async function replyTo(
   site: Site,
   cache: Map<string, Content | Promise<Content>>,
 ): Promise<Reply> {
-  const texts = words().pages;
+  const texts = cliMessages().pages;
   if (!loopbackHost.test(headers.host ?? '')) return { status: 403, body: texts.wrongHost };
   if (method !== 'GET' && method !== 'HEAD') return { status: 405, body: '' };
   const path = url.replace(/^\/|\?.*/g, '') || indexAddress;
@@ -86,7 +86,7 @@ async function replyTo(
   try {
     const content = cache.get(path) ?? makeContent();
     cache.set(path, content);
-    return { status: 200, body: await content, headers: headersOf(path) };
+    return { status: 200, body: await content, headers: responseHeaders(path) };
   } catch (error) {
     cache.delete(path);
     const body = error instanceof UsageError || error instanceof NothingPlayed ? error.message : bugText(error);

@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import { currentCourseSite } from '../../../app/course-site.js';
-import { currentLanguage, words } from '../../../app/words.js';
+import { cliMessages, currentLanguage } from '../../../app/words.js';
 import { visible } from '../../../common/text/visible.js';
 import { indexAddress } from '../../../output/report/html/site.js';
-import { lessonsOf } from '../../../simulator/course/course.js';
+import { courseLessons } from '../../../simulator/course/course.js';
 import { currentCourse } from '../../../simulator/course/current-course.js';
 import { startEngine } from '../../engine.js';
 import { exitCodes } from '../../exit-codes.js';
@@ -11,12 +11,12 @@ import type { ForceFlag } from '../../files/named-output.js';
 import { standardOutput } from '../../output.js';
 import { writeStderr } from '../../stderr.js';
 import { packedPackage } from '../new/packed-package.js';
-import { labAssets } from './lab-assets.js';
+import { playgroundAssets } from './lab-assets.js';
 import { writeSite } from './site-folder.js';
 
 /** Runs the whole course and writes its pages. Returns the exit code. */
 export async function site(folder: string, flags: ForceFlag): Promise<number> {
-  const options = { lang: currentLanguage(), assets: labAssets(), storesAllLessons: true, pack: packedPackage };
+  const options = { lang: currentLanguage(), assets: playgroundAssets(), storesAllLessons: true, pack: packedPackage };
   const files = currentCourseSite(startEngine({}), options, writeStderr);
   const pages = [...files.keys()].filter((path) => path.endsWith('.html'));
   await writeSite(files, folder, flags, (path) => {
@@ -24,7 +24,9 @@ export async function site(folder: string, flags: ForceFlag): Promise<number> {
     if (count > 0) writeStderr(`${String(count).padStart(3)}/${pages.length} ${path}\n`);
   });
   const output = standardOutput(process.stdout);
-  output.write(`${words().pages.written(lessonsOf(currentCourse()).length, visible(join(folder, indexAddress)))}\n`);
+  output.write(
+    `${cliMessages().pages.written(courseLessons(currentCourse()).length, visible(join(folder, indexAddress)))}\n`,
+  );
   await output.finish();
   return exitCodes.success;
 }

@@ -1,11 +1,11 @@
 import type { Command } from 'commander';
-import { words } from '../../../app/words.js';
+import { cliMessages } from '../../../app/words.js';
 import { parseMemoryLimit, parseTimeout } from '../../flag-parsers.js';
 import { languageOption, postgresOption } from '../../shared-options.js';
 
 /** Defines the `play` command. The caller attaches its action. */
 export function definePlay(program: Command): Command {
-  const { help } = words();
+  const { help } = cliMessages();
   return program
     .command('play')
     .description(help.play.about)

@@ -4,14 +4,14 @@ import { withoutScenarioTimeout } from '../../../app/limits.js';
 import type { LoadedScenario } from '../../../app/load.js';
 import { readScenario, type ScenarioFile } from '../../../app/scenario-files.js';
 import { checkVariant } from '../../../app/variants.js';
-import { words } from '../../../app/words.js';
+import { cliMessages } from '../../../app/words.js';
 import type { Language } from '../../../common/model/text.js';
 import { startEngine } from '../../engine.js';
 import { exitCodes } from '../../exit-codes.js';
 import { raiseSigint } from '../../interrupt.js';
 import { standardOutput } from '../../output.js';
 import { LineInput } from '../../terminal/line-input.js';
-import { displayOf, languageOf } from '../../terminal/terminal.js';
+import { detectDisplay, resolveLanguage } from '../../terminal/terminal.js';
 import { loadAndWarn } from '../load.js';
 import { programTemplate } from '../new/templates/program.js';
 
@@ -23,19 +23,19 @@ export interface PlayFlags extends EngineOptions {
 
 /** Runs the steps that the user types, with the setup of the given or default scenario. Returns the exit code. */
 export async function play(target: string | undefined, flags: PlayFlags): Promise<number> {
-  const lang = languageOf(flags.lang, process.stdout, process.env);
+  const lang = resolveLanguage(flags.lang, process.stdout, process.env);
   const file = target === undefined ? defaultScenario(lang) : readScenario(target);
   const loaded = await loadAndWarn(file, lang);
   checkVariant(loaded.scenario, flags.variant);
   const engine = await startEngine(withoutScenarioTimeout(flags));
   try {
-    return await playTyped(loaded, engine, flags);
+    return await runSandbox(loaded, engine, flags);
   } finally {
     await engine.close();
   }
 }
 
-async function playTyped(
+async function runSandbox(
   { file, scenario, lang }: LoadedScenario,
   { server, about }: PostgresEngine,
   flags: PlayFlags,
@@ -54,9 +54,9 @@ async function playTyped(
     guestGroup: scenario.branches[0]?.groups[0]?.name,
   };
   const options = { target: file.target, variant: base.variant, lang, server: about };
-  const textOptions = { ...displayOf(process.stdout, process.env, false), tables: 'changed' as const };
+  const textOptions = { ...detectDisplay(process.stdout, process.env, false), tables: 'changed' as const };
   const sandbox = new Sandbox(base, server, options, textOptions, output);
-  output.write(`${words().sandbox.welcome}\n`);
+  output.write(`${cliMessages().sandbox.welcome}\n`);
   const lines = openInput(sandbox.vocabulary, flags.plain === true);
   for (let line = await lines.next(); line !== null; line = await lines.next()) {
     if (!(await sandbox.handleLine(line))) break;

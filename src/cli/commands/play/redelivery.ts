@@ -1,7 +1,7 @@
-import { words } from '../../../app/words.js';
+import { cliMessages } from '../../../app/words.js';
 import type { TraceEvent } from '../../../simulator/trace/event.js';
 import { restartPosition } from '../../../simulator/trace/restart-position.js';
-import { eventsOf, stepsOf } from '../../../simulator/trace/steps.js';
+import { eventsOf, groupBySteps } from '../../../simulator/trace/steps.js';
 import { WorldState } from '../../../simulator/trace/world-state.js';
 
 /**
@@ -9,7 +9,7 @@ import { WorldState } from '../../../simulator/trace/world-state.js';
  * so the next poll would not return it.
  */
 export function redeliveryHints(trace: readonly TraceEvent[], number: number): string[] {
-  const events = stepsOf(trace).find(({ began }) => began.step === number)?.events ?? [];
+  const events = groupBySteps(trace).find(({ began }) => began.step === number)?.events ?? [];
   const concluded = eventsOf(events, 'concluded').findLast(({ outcome }) => outcome === 'unknown');
   if (!concluded) return [];
   const world = new WorldState();
@@ -21,7 +21,7 @@ export function redeliveryHints(trace: readonly TraceEvent[], number: number): s
   const { topic, partition, offset } = record;
   const group = world.groupOf(process);
   if (!group || !world.holds(record)) return [];
-  const { again } = words().sandbox;
+  const { again } = cliMessages().sandbox;
   const read = unit === 0 ? `${process}: fetch` : `run ${process}`;
   if ((world.position(process, topic, partition) ?? Number.POSITIVE_INFINITY) <= offset) return [again.next(read)];
   const restart = restartPosition(world, group, partition, topic);

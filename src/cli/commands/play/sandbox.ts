@@ -1,4 +1,4 @@
-import { words } from '../../../app/words.js';
+import { cliMessages } from '../../../app/words.js';
 import { FAULT_KINDS } from '../../../common/model/fault.js';
 import { ACTOR_STEPS, WORLD_STEPS } from '../../../common/model/names.js';
 import type { Language } from '../../../common/model/text.js';
@@ -8,17 +8,17 @@ import { parseStep } from '../../../common/yaml/syntax.js';
 import type { TextOptions } from '../../../output/report/formatter.js';
 import type { ReportOptions } from '../../../output/report/report.js';
 import { renderStep, renderStores } from '../../../output/report/story/render.js';
-import { Story } from '../../../output/report/story/story.js';
+import { RunReport } from '../../../output/report/story/story.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
 import { type BaseScenario, guestName } from '../../../simulator/scenario/generate/scenario-yaml.js';
 import type { ScheduledStep } from '../../../simulator/scenario/generate/schedule.js';
-import { type ManualRun, playByHand, scenarioToSave } from '../../../simulator/stepping/by-hand.js';
+import { type ManualRun, runManually, scenarioToSave } from '../../../simulator/stepping/by-hand.js';
 import type { Output } from '../../output.js';
 import { ScenarioSaver } from '../../scenario-saver.js';
 import { stepNotes, unfiredFaults } from '../run/step-notes.js';
 import { newViolations } from './new-violations.js';
 import { redeliveryHints } from './redelivery.js';
-import { examplesOf, explainRefusal } from './typed-hints.js';
+import { buildExamples, explainRejectedLine } from './typed-hints.js';
 import { readStep } from './typed-step.js';
 
 const commandSynonyms = new Map(
@@ -37,7 +37,7 @@ export class Sandbox {
   /** The same steps as the user typed them. */
   readonly #typedLines: string[] = [];
   readonly #saver: ScenarioSaver;
-  #played: ManualRun | null = null;
+  #lastRun: ManualRun | null = null;
 
   constructor(
     readonly base: BaseScenario,
@@ -58,7 +58,7 @@ export class Sandbox {
     const { processes, actors, events } = this.base.scenario;
     const names = [...processes, ...actors, ...events].map(({ name }) => name);
     return [
-      ...Object.keys(words().sandbox.commands),
+      ...Object.keys(cliMessages().sandbox.commands),
       ...WORLD_STEPS,
       ...ACTOR_STEPS,
       ...FAULT_KINDS,
@@ -78,17 +78,17 @@ export class Sandbox {
     if (['quit', 'exit'].includes(word)) return false;
     if (word === 'help') this.help();
     else if (word === 'undo') await this.#undo();
-    else if (word === 'look') await this.#look();
-    else if (word === 'judge') await this.#judge();
+    else if (word === 'look') await this.#showState();
+    else if (word === 'judge') await this.#checkInvariants();
     else if (word === 'save') await this.#save(rest.join(' ') || `${this.base.scenario.id}-by-hand.yaml`);
     else await this.#addStep(line.trim());
     return true;
   }
 
   help(): void {
-    const { commands, steps, guest, availableNames } = words().sandbox;
+    const { commands, steps, guest, availableNames } = cliMessages().sandbox;
     const { processes, actors, events, databases } = this.base.scenario;
-    const examples = examplesOf(this.base.scenario);
+    const examples = buildExamples(this.base.scenario);
     const typical = ['produce', 'run', 'fault', 'until', 'crash', 'restart', 'commit-offset', 'advance'] as const;
     const transactional = ['init-transactions', 'begin-transaction', 'send-offsets', 'commit-transaction'] as const;
     const replicated = this.base.scenario.topics.some(({ replicas }) => replicas);
@@ -117,33 +117,33 @@ export class Sandbox {
     const before = /offset|seek/i.test(line) || this.#yamlSteps.length > 0 ? await this.#currentRun() : null;
     const { yaml, verb } = readStep(line, this.base.scenario, (consumer) => this.#defaultPartition(consumer));
     const { diagnostics } = parseStep(yaml);
-    const played =
-      diagnostics.length > 0 ? { problems: diagnostics, refused: null } : await this.#play([...this.#yamlSteps, yaml]);
-    const isStopped = 'run' in played && played.run.trace.some(({ kind }) => kind === 'run-stopped');
-    if ('problems' in played) {
-      this.#print(this.#wrap(explainRefusal(line, verb, played, this.base.scenario, this.lang), 0));
+    const executed =
+      diagnostics.length > 0 ? { problems: diagnostics, refused: null } : await this.#run([...this.#yamlSteps, yaml]);
+    const isStopped = 'run' in executed && executed.run.trace.some(({ kind }) => kind === 'run-stopped');
+    if ('problems' in executed) {
+      this.#print(this.#wrap(explainRejectedLine(line, verb, executed, this.base.scenario, this.lang), 0));
       return;
     }
     const number = this.#yamlSteps.length + 1;
-    const foresight = newViolations(played.run, before?.run, number);
+    const foresight = newViolations(executed.run, before?.run, number);
     // Do not keep a step that stopped the run: no later step could follow it.
     if (!isStopped) {
       this.#yamlSteps.push(yaml);
       this.#typedLines.push(line);
-      this.#played = played;
+      this.#lastRun = executed;
     }
-    const { scenario, run } = played;
+    const { scenario, run } = executed;
     this.output.write(
       renderStep({ scenario, runs: [run], options: this.options }, this.textOptions, number, foresight),
     );
-    this.#print(this.#wrap([...stepNotes(played, number, this.lang), ...redeliveryHints(run.trace, number)], 3));
+    this.#print(this.#wrap([...stepNotes(executed, number, this.lang), ...redeliveryHints(run.trace, number)], 3));
   }
 
   /** The consumer's only partition with records or a committed offset. */
   #defaultPartition(consumer: string): number | null {
     const { processes, actors } = this.base.scenario;
     const subscription = [...processes, ...actors].find(({ name }) => name === consumer)?.consumer;
-    const state = this.#played?.run.world;
+    const state = this.#lastRun?.run.world;
     const group = state?.groups.get(subscription?.group ?? this.base.guestGroup ?? '');
     if (!state || !group || group.topics) return null;
     const [only, ...others] = (state.partitions.get(group.topic) ?? [])
@@ -163,49 +163,53 @@ export class Sandbox {
     return guestLines.length === 0 ? base : { ...base, guest, guestGroup: consumes ? guestGroup : undefined };
   }
 
-  #play(lines: readonly string[]) {
-    return playByHand(this.#baseFor(lines), stepsOf(lines), this.server);
+  #run(lines: readonly string[]) {
+    return runManually(this.#baseFor(lines), toScheduledSteps(lines), this.server);
   }
 
   async #undo(): Promise<void> {
-    const { undone, nothingToUndo } = words().sandbox;
+    const { undone, nothingToUndo } = cliMessages().sandbox;
     this.#yamlSteps.pop();
     const line = this.#typedLines.pop();
-    this.#played = null;
+    this.#lastRun = null;
     this.#print([line === undefined ? nothingToUndo : undone(visible(line))]);
   }
 
   async #currentRun(): Promise<ManualRun | null> {
-    if (this.#played) return this.#played;
-    const played = await this.#play(this.#yamlSteps);
-    this.#played = 'run' in played ? played : null;
-    return this.#played;
+    if (this.#lastRun) return this.#lastRun;
+    const executed = await this.#run(this.#yamlSteps);
+    this.#lastRun = 'run' in executed ? executed : null;
+    return this.#lastRun;
   }
 
-  async #look(): Promise<void> {
-    const played = await this.#currentRun();
-    if (!played) return;
+  async #showState(): Promise<void> {
+    const executed = await this.#currentRun();
+    if (!executed) return;
     // The end of a run delivers the requests in flight, so cut the trace after the last step.
-    const { trace } = played.run;
+    const { trace } = executed.run;
     const last = trace.findIndex((event) => event.kind === 'step-ended' && event.step === this.#yamlSteps.length);
     const past = trace.slice(0, this.#yamlSteps.length === 0 ? 1 : last + 1);
     this.output.write(renderStores(past, this.lang, this.textOptions));
   }
 
-  async #judge(): Promise<void> {
-    const played = await this.#currentRun();
-    if (!played) return;
-    const text = new Story(played.scenario, this.options, this.textOptions).verdicts(played.run);
-    this.output.write(text || `${words().sandbox.noInvariants}\n`);
-    this.#print(this.#wrap(unfiredFaults(played.run.trace), 3));
+  async #checkInvariants(): Promise<void> {
+    const executed = await this.#currentRun();
+    if (!executed) return;
+    const text = new RunReport(executed.scenario, this.options, this.textOptions).verdicts(executed.run);
+    this.output.write(text || `${cliMessages().sandbox.noInvariants}\n`);
+    this.#print(this.#wrap(unfiredFaults(executed.run.trace), 3));
   }
 
   async #save(name: string): Promise<void> {
     if (this.#yamlSteps.length === 0) {
-      this.#print([words().sandbox.nothingToSave]);
+      this.#print([cliMessages().sandbox.nothingToSave]);
       return;
     }
-    const scenario = await scenarioToSave(this.#baseFor(this.#yamlSteps), stepsOf(this.#yamlSteps), this.server);
+    const scenario = await scenarioToSave(
+      this.#baseFor(this.#yamlSteps),
+      toScheduledSteps(this.#yamlSteps),
+      this.server,
+    );
     this.#print([await this.#saver.save(name, scenario)]);
   }
 
@@ -218,6 +222,6 @@ export class Sandbox {
   }
 }
 
-function stepsOf(lines: readonly string[]): ScheduledStep[] {
+function toScheduledSteps(lines: readonly string[]): ScheduledStep[] {
   return lines.map((yaml) => ({ yaml }));
 }

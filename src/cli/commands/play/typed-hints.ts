@@ -1,18 +1,18 @@
-import { whyNotPlayed } from '../../../app/error-texts.js';
-import { words } from '../../../app/words.js';
+import { explainStepFailure } from '../../../app/error-texts.js';
+import { cliMessages } from '../../../app/words.js';
 import type { Diagnostic } from '../../../common/model/diagnostic.js';
 import { FAULT_KINDS, takesValue } from '../../../common/model/fault.js';
 import type { Language } from '../../../common/model/text.js';
 import { nearest } from '../../../common/yaml/nearest.js';
 import { maxSendsInUnit } from '../../../simulator/scenario/max-sends.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
-import type { PlayFailure } from '../../../simulator/stepping/by-hand.js';
+import type { ManualRunFailure } from '../../../simulator/stepping/by-hand.js';
 import { processVerbs, sqlKeywords, transactionalActors, transactionVerbs, type Verb, verbs } from './typed-step.js';
 
 type Examples = { [Key in Verb | 'fault' | 'until']?: string | undefined };
 
 /** Example lines that use the scenario's names. They prefer a process that `line` mentions. */
-export function examplesOf(scenario: Scenario, line = ''): Examples {
+export function buildExamples(scenario: Scenario, line = ''): Examples {
   const { processes, actors, events, topics, branches, databases } = scenario;
   const producer = transactionalActors(scenario)[0]?.name;
   const consumer = [...processes, ...actors].find((each) => each.consumer)?.name;
@@ -51,22 +51,22 @@ export function examplesOf(scenario: Scenario, line = ''): Examples {
 }
 
 /** Explains why a typed line was rejected, and what to type instead. */
-export function explainRefusal(
+export function explainRejectedLine(
   line: string,
   verb: Verb | null,
-  failure: PlayFailure,
+  failure: ManualRunFailure,
   scenario: Scenario,
   lang: Language,
 ): string[] {
-  const { notUnderstood, didYouMean, forExample, seeHelp } = words().sandbox;
+  const { notUnderstood, didYouMean, forExample, seeHelp } = cliMessages().sandbox;
   const isUnknown = verb === null && (/^fault\b/.test(line) || !/^(?:- )?(?:\{|[\w.-]+:)/.test(line));
-  const reasons = isUnknown ? [notUnderstood(line)] : whyNotPlayed(failure, lang).split('\n');
+  const reasons = isUnknown ? [notUnderstood(line)] : explainStepFailure(failure, lang).split('\n');
   const mentionsFault = /\b(?:fault|lost-|crash-|late-)/.test(line);
   const corrected = isUnknown ? correctVerb(line, scenario) : correctName(line, failure.problems);
   if (corrected !== null) return [...reasons, didYouMean(corrected)];
   // These messages already say what to do instead.
   if (failure.refused || failure.problems.some(({ code }) => code === 'refused-statement')) return reasons;
-  const examples = examplesOf(scenario, line);
+  const examples = buildExamples(scenario, line);
   const kind = new RegExp(`\\b(?:${FAULT_KINDS.filter(takesValue).join('|')})\\b`).exec(line)?.[0];
   const code = examples.fault?.includes('commit lost') ? '40001' : 'TOPIC_AUTHORIZATION_FAILED';
   if (kind) examples.fault = examples.fault?.replace('lost-reply', `${kind} ${kind === 'error' ? code : '5s'}`);
@@ -78,7 +78,7 @@ function correctVerb(line: string, { processes, events }: Scenario): string | nu
   if (processes.some(({ name }) => name === line)) return `run ${line}`;
   if (events.some(({ name }) => name === line)) return `produce ${line}`;
   const [word = ''] = line.split(/\s/);
-  const known = [...verbs.keys(), ...Object.keys(words().sandbox.commands), ...sqlKeywords];
+  const known = [...verbs.keys(), ...Object.keys(cliMessages().sandbox.commands), ...sqlKeywords];
   // Any two short words are close to each other; a typo rarely hits the first letter.
   const [suggestion] = nearest(
     word,

@@ -7,7 +7,7 @@ import {
 } from '../../../common/model/names.js';
 import { guestName } from '../../../simulator/scenario/generate/scenario-yaml.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
-import { actorWord } from '../../../simulator/scenario/steps/registry.js';
+import { actorStepType } from '../../../simulator/scenario/steps/registry.js';
 import { findOperation, splitModifiers } from './typed-modifiers.js';
 
 export type Verb = WorldStep | ActorStep;
@@ -57,7 +57,7 @@ export const processVerbs: readonly Verb[] = [
 const consumerVerbs: readonly Verb[] = ['fetch', 'commit-offset', 'seek', 'join', 'leave', 'pause', 'resume'];
 export const transactionVerbs: readonly Verb[] = [...TRANSACTION_OPERATIONS, 'begin-transaction'];
 const nodeChanges = new Map(Object.entries({ crash: 'stop', restart: 'start', freeze: 'stall', thaw: 'catch-up' }));
-const bareVerbs: readonly Verb[] = ACTOR_STEPS.filter((word) => actorWord(word).canStandAlone);
+const bareVerbs: readonly Verb[] = ACTOR_STEPS.filter((word) => actorStepType(word).canStandAlone);
 
 /**
  * Translates a typed line, `[actor] verb [object][, modifiers]` or SQL, into a step. The scenario grammar validates the

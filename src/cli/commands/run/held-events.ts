@@ -1,7 +1,7 @@
-import { foresightOf } from '../../../output/report/narration/violation.js';
-import type { Story } from '../../../output/report/story/story.js';
+import { buildLookahead } from '../../../output/report/narration/violation.js';
+import type { RunReport } from '../../../output/report/story/story.js';
 import type { Run } from '../../../simulator/engine/run.js';
-import { ownProgramsOf } from '../../../simulator/scenario/own-programs.js';
+import { listExternalHandlers } from '../../../simulator/scenario/own-programs.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
 import type { TraceEvent } from '../../../simulator/trace/event.js';
 import { WorldState } from '../../../simulator/trace/world-state.js';
@@ -10,40 +10,40 @@ import { WorldState } from '../../../simulator/trace/world-state.js';
  * A longer branch prints its earlier steps while it is still running. Their violations then appear only at the end of
  * the report.
  */
-const maxHeldSteps = 500;
+const maxBufferedSteps = 500;
 
 /**
  * Buffers a branch's steps until its verdicts are known, so that each violation can be shown at the step that caused
  * it.
  */
-export class HeldEvents {
+export class StepBuffer {
   /** The events of each step. The last step is still in progress. */
   #steps: TraceEvent[][] = [[]];
   #world = new WorldState();
   readonly #limit: number;
 
   constructor(
-    readonly story: Story,
+    readonly story: RunReport,
     readonly print: (text: string, isQuestion: boolean) => void,
   ) {
-    this.#limit = needsForesight(story.scenario) ? maxHeldSteps : 0;
+    this.#limit = needsLookahead(story.scenario) ? maxBufferedSteps : 0;
   }
 
   add(event: TraceEvent): void {
     this.#steps.at(-1)?.push(event);
-    if (event.kind === 'step-ended' && this.#steps.push([]) > this.#limit + 1) this.#tell(this.#steps.shift() ?? []);
+    if (event.kind === 'step-ended' && this.#steps.push([]) > this.#limit + 1) this.#print(this.#steps.shift() ?? []);
   }
 
   /** Prints the buffered steps. `run` is absent if the branch stopped without verdicts. */
   release(run?: Run): void {
     const events = this.#steps.flat();
     this.#steps = [[]];
-    this.story.foresee(run && foresightOf(run));
-    this.#tell(events);
-    this.story.foresee(undefined);
+    this.story.setLookahead(run && buildLookahead(run));
+    this.#print(events);
+    this.story.setLookahead(undefined);
   }
 
-  #tell(events: readonly TraceEvent[]): void {
+  #print(events: readonly TraceEvent[]): void {
     for (const event of events) {
       if (event.kind === 'world-began') this.#world = new WorldState();
       this.#world.apply(event);
@@ -56,9 +56,9 @@ export class HeldEvents {
  * Whether the end of a run can affect how its steps are printed, through a verdict or a topic whose replicas are never
  * used.
  */
-function needsForesight(scenario: Scenario): boolean {
+function needsLookahead(scenario: Scenario): boolean {
   return (
-    ownProgramsOf(scenario).size > 0 ||
+    listExternalHandlers(scenario).size > 0 ||
     scenario.topics.some(({ replicas }) => replicas !== undefined) ||
     scenario.branches.some(
       ({ invariants, dataInvariants, customInvariants }) =>

@@ -1,8 +1,8 @@
 import { visible } from '../../../common/text/visible.js';
 import { block } from '../../../output/report/formatter.js';
-import { foresightOf } from '../../../output/report/narration/violation.js';
-import { feedbackLines, type QuizQuestion, quizOf } from '../../../output/report/predict/quiz.js';
-import type { Story } from '../../../output/report/story/story.js';
+import { buildLookahead } from '../../../output/report/narration/violation.js';
+import { buildQuiz, feedbackLines, type QuizQuestion } from '../../../output/report/predict/quiz.js';
+import type { RunReport } from '../../../output/report/story/story.js';
 import type { Run } from '../../../simulator/engine/run.js';
 import type { TraceEvent } from '../../../simulator/trace/event.js';
 import { WorldState } from '../../../simulator/trace/world-state.js';
@@ -53,9 +53,9 @@ const promptRows = 8;
  * Shows finished runs step by step, with a question before each decisive step. Returns an exit code if the user quits
  * early, otherwise null.
  */
-export async function predict(story: Story, runs: readonly Run[], options: PredictOptions): Promise<number | null> {
+export async function predict(story: RunReport, runs: readonly Run[], options: PredictOptions): Promise<number | null> {
   const shown = runs.filter(({ branch }) => story.shows(branch));
-  const questions = quizOf(story, shown);
+  const questions = buildQuiz(story, shown);
   const quiz = new QuizSession(story, options);
   try {
     if (shown[0]) quiz.begin(shown[0].world);
@@ -95,7 +95,7 @@ class QuizSession {
   #pager: Pager;
 
   constructor(
-    readonly story: Story,
+    readonly story: RunReport,
     readonly options: PredictOptions,
   ) {
     this.answers = openAnswerSource(process.stdin, process.stdout, options.plain);
@@ -112,7 +112,7 @@ class QuizSession {
     const { format } = story;
     const { branches } = story.scenario;
     // An `ask` without answers is printed too.
-    const { questions: askedSteps, ...foresight } = foresightOf(run);
+    const { questions: askedSteps, ...foresight } = buildLookahead(run);
     if (story.beginBranch(run.branch) !== '') {
       const heading = format.wording.prediction.branch(
         branches.findIndex(({ name }) => name === run.branch.name) + 1,
@@ -120,7 +120,11 @@ class QuizSession {
       );
       this.#pager.add(block(format.prose(heading, 0).map(format.paint.heading)));
     }
-    story.foresee({ ...foresight, questions: [...askedSteps, ...questions.map(({ step }) => step)], isQuiz: true });
+    story.setLookahead({
+      ...foresight,
+      questions: [...askedSteps, ...questions.map(({ step }) => step)],
+      isQuiz: true,
+    });
     const byStep = new Map(questions.map((question) => [question.step, question]));
     const world = new WorldState();
     for (const event of run.trace) {

@@ -1,7 +1,7 @@
-import { words } from '../../../app/words.js';
+import { cliMessages } from '../../../app/words.js';
 import { present } from '../../../common/base/assert.js';
 import { limits } from '../../../common/base/limits.js';
-import { picturesOf } from '../../../output/json-trace/pictures.js';
+import { extractPictures } from '../../../output/json-trace/pictures.js';
 import { renderMarkdown } from '../../../output/report/formats/markdown.js';
 import { renderMermaid } from '../../../output/report/formats/mermaid.js';
 import { renderSvg } from '../../../output/report/formats/svg.js';
@@ -25,12 +25,12 @@ export function renderFormat(
   if (format === 'html') return warnIfLarge(renderHtml({ traces: reports.map(traceDocument), lang }));
   const isWanted = (index: number) =>
     branch === 'all' || report.runs[index]?.branch.name === report.scenario.branches[branch - 1]?.name;
-  const pictures = picturesOf(traceDocument(report)).filter((_, index) => isWanted(index));
+  const pictures = extractPictures(traceDocument(report)).filter((_, index) => isWanted(index));
   return pictureRenderers[format](pictures, lang);
 }
 
 function warnIfLarge(html: string): string {
   const [size, limit] = [Math.ceil(Buffer.byteLength(html) / 1000), limits.pageBytes / 1000];
-  if (size > limit) writeStderr(`${words().pages.largePage(size, limit)}\n`);
+  if (size > limit) writeStderr(`${cliMessages().pages.largePage(size, limit)}\n`);
   return html;
 }

@@ -1,40 +1,40 @@
-import { abortReasonOf } from '../../../app/error-texts.js';
+import { abortReasonText } from '../../../app/error-texts.js';
 import { UsageError } from '../../../app/errors.js';
 import type { LoadedScenario } from '../../../app/load.js';
-import { type PlayedBranches, playAllowedBranches, renderNotes } from '../../../app/play.js';
-import { playVariants } from '../../../app/play-variants.js';
+import { type BranchResults, renderNotes, runAllowedBranches } from '../../../app/play.js';
+import { runVariants } from '../../../app/play-variants.js';
 import { checkVariant } from '../../../app/variants.js';
-import { words } from '../../../app/words.js';
+import { cliMessages } from '../../../app/words.js';
 import type { Language } from '../../../common/model/text.js';
 import { visible } from '../../../common/text/visible.js';
 import { refusalSentence } from '../../../output/report/errors/failures.js';
 import type { TextOptions } from '../../../output/report/formatter.js';
 import type { ReportOptions } from '../../../output/report/report.js';
-import { Story } from '../../../output/report/story/story.js';
+import { RunReport } from '../../../output/report/story/story.js';
 import { wordings } from '../../../output/wording/wordings.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
 import type { Run } from '../../../simulator/engine/run.js';
 import { overallVerdict } from '../../../simulator/engine/run.js';
-import { ownProgramsOf } from '../../../simulator/scenario/own-programs.js';
+import { listExternalHandlers } from '../../../simulator/scenario/own-programs.js';
 import type { BranchSpec, Scenario } from '../../../simulator/scenario/scenario.js';
 import { BranchesRefused } from '../../../simulator/suite/play.js';
-import { playBranch } from '../../../simulator/suite/play-branch.js';
-import { advisedCommand } from '../../advised-command.js';
+import { runBranchWithReference } from '../../../simulator/suite/play-branch.js';
+import { suggestCommand } from '../../advised-command.js';
 import { exitCodes } from '../../exit-codes.js';
 import { namedOutput } from '../../files/named-output.js';
 import { onInterrupt, withoutSignalHandlers } from '../../interrupt.js';
 import type { Output } from '../../output.js';
 import { applyProgramFlags, checkVariantNotReplaced } from '../../own-program/program-flag.js';
-import { inputPathsOf } from '../../scenario-inputs.js';
+import { scenarioInputPaths } from '../../scenario-inputs.js';
 import { writeStderr } from '../../stderr.js';
 import { Pager, pagerPrompt } from '../../terminal/pager.js';
 import { PromptCancelled } from '../../terminal/prompt-cancelled.js';
-import { displayOf } from '../../terminal/terminal.js';
-import { lessonRecordOf } from '../course/lesson-record.js';
+import { detectDisplay } from '../../terminal/terminal.js';
+import { openLessonRecord } from '../course/lesson-record.js';
 import { loadAndWarn } from '../load.js';
 import { withReportOutput } from '../report-output.js';
 import type { ScenarioCommand } from '../scenario-command.js';
-import { HeldEvents } from './held-events.js';
+import { StepBuffer } from './held-events.js';
 import { asksForReport, type RunFlags } from './run-flags.js';
 import { followSteps } from './run-progress.js';
 import type { Stepper } from './stepper.js';
@@ -63,8 +63,8 @@ export async function runScenario(command: ScenarioCommand<RunFlags>): Promise<n
     checkVariant(scenario, variant);
     checkVariantNotReplaced(scenario, variant);
   }
-  const textOptions = { ...textOptionsOf(scenario, flags, lang), offersTerms: file.target === scenario.id };
-  return withReportOutput(command, inputPathsOf(loaded), async (output) => {
+  const textOptions = { ...toTextOptions(scenario, flags, lang), offersTerms: file.target === scenario.id };
+  return withReportOutput(command, scenarioInputPaths(loaded), async (output) => {
     const engine = await command.engine;
     const { server, about } = engine;
     const options = { target: file.target, variant: flags.variant ?? null, lang, server: about };
@@ -72,7 +72,7 @@ export async function runScenario(command: ScenarioCommand<RunFlags>): Promise<n
     if (flags.step) return stepThrough(context);
     if (flags.predict) return runQuiz(context);
     const { format } = flags;
-    const reports = format === 'text' ? [] : await playVariants(loaded, engine, variants);
+    const reports = format === 'text' ? [] : await runVariants(loaded, engine, variants);
     const { runs, refusal, wasReadToEnd } =
       format === 'text'
         ? await streamReport(context)
@@ -90,23 +90,23 @@ export async function runScenario(command: ScenarioCommand<RunFlags>): Promise<n
     await output.finish();
     writeStderr(renderNotes(loaded, runs));
     if (refusal) throw refusal;
-    if (wasReadToEnd) lessonRecordOf(file.target, flags)?.markRead();
+    if (wasReadToEnd) openLessonRecord(file.target, flags)?.markRead();
     // The menu counts a lesson as done by its exit code.
-    return !wasReadToEnd && process.env.INBOX_SIM_MENU ? exitCodes.inconclusive : exitCodeOf(runs);
+    return !wasReadToEnd && process.env.INBOX_SIM_MENU ? exitCodes.inconclusive : exitCodeFor(runs);
   });
 }
 
-function textOptionsOf(scenario: Scenario, flags: RunFlags, lang: Language): TextOptions {
+function toTextOptions(scenario: Scenario, flags: RunFlags, lang: Language): TextOptions {
   const { tables, sql, payloads, out } = flags;
   const branch = flags.branch === undefined ? undefined : resolveBranch(scenario, flags.branch, lang);
   return {
-    ...displayOf(process.stdout, process.env, out !== undefined),
+    ...detectDisplay(process.stdout, process.env, out !== undefined),
     tables,
     sql,
     payloads,
     branch,
     isReplay: flags.replay !== undefined,
-    toCommand: (args) => advisedCommand(args, repeatedFlags(args, flags)),
+    toCommand: (args) => suggestCommand(args, repeatedFlags(args, flags)),
   };
 }
 
@@ -137,7 +137,7 @@ async function loadReplay(original: LoadedScenario, token: string, flags: RunFla
   const { file, scenario, lang } = original;
   const { applyReplayToken } = await import('../../../simulator/explore/replay.js');
   const applied = applyReplayToken(file.text, scenario, token, flags.program !== undefined);
-  if ('problem' in applied) throw new UsageError(words().replay[applied.problem](scenario.id));
+  if ('problem' in applied) throw new UsageError(cliMessages().replay[applied.problem](scenario.id));
   const replay = { ...file, name: `${file.name} --replay`, text: applied.text };
   return { ...(await loadAndWarn(replay, lang, flags)), file };
 }
@@ -154,7 +154,7 @@ async function stepThrough({ loaded, server, flags, options, textOptions, output
     const named = typeof textOptions.branch === 'number' ? scenario.branches[textOptions.branch - 1] : undefined;
     const branch = named ?? (await chooseBranch(scenario, lang, prompter));
     const base = { source: file.text, scenario, branch: branch.name, variant: options.variant, processes: 1 };
-    const runOriginal = () => playBranch(scenario, branch, server, { variant: flags.variant });
+    const runOriginal = () => runBranchWithReference(scenario, branch, server, { variant: flags.variant });
     const screen = new StepScreen(
       scenario,
       options,
@@ -165,8 +165,8 @@ async function stepThrough({ loaded, server, flags, options, textOptions, output
     stepper = await Stepper.begin(base, server, screen, prompter);
     await stepper.run();
     if (!stepper.isAtEnd) return exitCodes.inconclusive;
-    lessonRecordOf(file.target, flags)?.markRead();
-    return stepper.isChanged ? exitCodes.success : exitCodeOf([await runOriginal()]);
+    openLessonRecord(file.target, flags)?.markRead();
+    return stepper.isChanged ? exitCodes.success : exitCodeFor([await runOriginal()]);
   } catch (error) {
     // An unfinished run gives no verdict on the scenario.
     if (error instanceof PromptCancelled)
@@ -180,42 +180,42 @@ async function runQuiz({ loaded, server, flags, options, textOptions, output }: 
   const { scenario, lang } = loaded;
   const { answers, plain = false } = flags;
   const file =
-    answers === undefined ? null : namedOutput('--answers', answers, { ...flags, inputs: inputPathsOf(loaded) });
+    answers === undefined ? null : namedOutput('--answers', answers, { ...flags, inputs: scenarioInputPaths(loaded) });
   try {
-    const { runs, refusal } = await playAllowedBranches(loaded, server, { variant: flags.variant });
+    const { runs, refusal } = await runAllowedBranches(loaded, server, { variant: flags.variant });
     if (refusal && !hasBranch(scenario, runs, textOptions.branch)) throw refusal;
     const { predict } = await import('./predict.js');
-    const story = new Story(scenario, options, { ...textOptions, branch: textOptions.branch ?? 'all' });
+    const story = new RunReport(scenario, options, { ...textOptions, branch: textOptions.branch ?? 'all' });
     const quitCode = await predict(story, runs, {
       output,
       answersFile: file,
       plain,
-      record: lessonRecordOf(options.target, flags),
+      record: openLessonRecord(options.target, flags),
       prompt: pagerPrompt(flags, lang),
     });
     await output.finish();
     await file?.finish();
     if (refusal) throw refusal;
-    return quitCode ?? exitCodeOf(runs);
+    return quitCode ?? exitCodeFor(runs);
   } finally {
     file?.abandon();
   }
 }
 
 /** Runs every branch, and prints the steps of the selected ones as early as possible. */
-async function streamReport(context: RunContext): Promise<PlayedBranches & { readonly wasReadToEnd: boolean }> {
+async function streamReport(context: RunContext): Promise<BranchResults & { readonly wasReadToEnd: boolean }> {
   const { loaded, server, flags, options, textOptions, output } = context;
   const { scenario, file, lang } = loaded;
-  const story = new Story(scenario, options, textOptions);
+  const story = new RunReport(scenario, options, textOptions);
   let playing: { readonly step: number } | undefined;
   const stepText = () => (playing ? story.format.words.pager.playing(playing.step) : null);
-  const progress = followSteps(stepText, ownProgramsOf(scenario).size > 0);
+  const progress = followSteps(stepText, listExternalHandlers(scenario).size > 0);
   const write = (text: string) => {
     progress.clear();
     output.write(text);
   };
   const pager = new Pager(write, pagerPrompt(flags, lang));
-  const held = new HeldEvents(story, (text, isQuestion) => pager.add(text, isQuestion));
+  const held = new StepBuffer(story, (text, isQuestion) => pager.add(text, isQuestion));
   // An interrupted run still prints its completed steps. A file is written completely or not at all.
   onInterrupt(() => {
     progress.end();
@@ -226,9 +226,9 @@ async function streamReport(context: RunContext): Promise<PlayedBranches & { rea
     pager.add(
       (branch && !story.shows(branch) ? story.beginBranch(branch) : '') + story.abortedEnding(reason, othersGoOn),
     );
-  const told = new Set<string>();
+  const reported = new Set<string>();
   try {
-    const { runs, refusal } = await playAllowedBranches(loaded, server, {
+    const { runs, refusal } = await runAllowedBranches(loaded, server, {
       variant: flags.variant,
       onBranchStart: (next) => {
         branch = next;
@@ -251,8 +251,8 @@ async function streamReport(context: RunContext): Promise<PlayedBranches & { rea
         const reason = refusalSentence(refused, wordings[lang]);
         // Several branches may share the rejected step.
         const key = `${refused.line} ${reason}`;
-        if (story.shows(next) || !told.has(key)) addEnding(reason, scenario.branches.length > 1);
-        told.add(key);
+        if (story.shows(next) || !reported.has(key)) addEnding(reason, scenario.branches.length > 1);
+        reported.add(key);
       },
     });
     progress.end();
@@ -262,7 +262,7 @@ async function streamReport(context: RunContext): Promise<PlayedBranches & { rea
   } catch (error) {
     progress.end();
     held.release();
-    const reason = abortReasonOf(error, file.name, lang);
+    const reason = abortReasonText(error, file.name, lang);
     if (reason === null || !playing) throw error;
     if (!(error instanceof UsageError && error.cause instanceof BranchesRefused)) addEnding(reason, false);
     await pager.finish();
@@ -271,7 +271,7 @@ async function streamReport(context: RunContext): Promise<PlayedBranches & { rea
   }
 }
 
-function exitCodeOf(runs: readonly Run[]): number {
+function exitCodeFor(runs: readonly Run[]): number {
   const codes = {
     'as-announced': exitCodes.success,
     'not-as-announced': exitCodes.unexpected,

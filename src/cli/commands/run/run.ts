@@ -1,5 +1,5 @@
 import { UsageError } from '../../../app/errors.js';
-import { words } from '../../../app/words.js';
+import { cliMessages } from '../../../app/words.js';
 import { rememberLanguage } from '../course/chosen-language.js';
 import { withCommand } from '../scenario-command.js';
 import type { RunFlags } from './run-flags.js';
@@ -7,7 +7,7 @@ import type { RunFlags } from './run-flags.js';
 /** Starts PostgreSQL, then loads and runs the rest of the command. Returns the exit code. */
 export async function run(target: string, flags: RunFlags): Promise<number> {
   if (flags.step && !(process.stdin.isTTY && process.stdout.isTTY))
-    throw new UsageError(words().needsTerminal('--step'));
+    throw new UsageError(cliMessages().needsTerminal('--step'));
   rememberLanguage(flags);
   return withCommand(target, flags, async (command) => {
     const { runScenario } = await import('./run-scenario.js');

@@ -1,4 +1,4 @@
-import { words } from '../../../app/words.js';
+import { cliMessages } from '../../../app/words.js';
 import { faultText } from '../../../common/model/fault-text.js';
 import { isSqlOperation } from '../../../common/model/names.js';
 import type { Language } from '../../../common/model/text.js';
@@ -8,24 +8,24 @@ import type { Step } from '../../../simulator/scenario/scenario.js';
 import type { ManualRun } from '../../../simulator/stepping/by-hand.js';
 import type { Stop } from '../../../simulator/stepping/stops.js';
 import type { TraceEvent } from '../../../simulator/trace/event.js';
-import { eventsOf, stepsOf } from '../../../simulator/trace/steps.js';
+import { eventsOf, groupBySteps } from '../../../simulator/trace/steps.js';
 
 /** One line for each fault of the step that has not fired before `stop`. */
 export function armedFaults({ faults }: Step, { done }: Stop): string[] {
   return faults
     .filter(({ operation, occurrence }) => occurrence > done.filter((name) => name === operation).length)
-    .map((each) => words().stepping.armed(faultText(each.fault).replace(': ', ' '), occurrenceText(each)));
+    .map((each) => cliMessages().stepping.armed(faultText(each.fault).replace(': ', ' '), occurrenceText(each)));
 }
 
 export function unfiredFaults(events: readonly TraceEvent[]): string[] {
   return eventsOf(events, 'fault-unfired').map((event) =>
-    words().stepping.unfired(event.fault, occurrenceText(event), event.step),
+    cliMessages().stepping.unfired(event.fault, occurrenceText(event), event.step),
   );
 }
 
 /** PostgreSQL's own error messages and the faults that never fired, to print below step `number`. */
 export function stepNotes({ run, messages }: ManualRun, number: number, lang: Language): string[] {
-  const events = stepsOf(run.trace).find(({ began }) => began.step === number)?.events ?? [];
+  const events = groupBySteps(run.trace).find(({ began }) => began.step === number)?.events ?? [];
   const errors = eventsOf(events, 'operation')
     .filter(({ name, client, fault }) => client === 'error' && fault?.kind !== 'error' && isSqlOperation(name))
     .flatMap(({ id }) => messages.get(id) ?? []);

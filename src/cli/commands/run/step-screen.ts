@@ -1,16 +1,16 @@
-import { words } from '../../../app/words.js';
+import { cliMessages } from '../../../app/words.js';
 import type { Language } from '../../../common/model/text.js';
 import { paragraph } from '../../../common/text/layout.js';
 import { visible } from '../../../common/text/visible.js';
 import type { TextOptions } from '../../../output/report/formatter.js';
 import { sqlText } from '../../../output/report/narration/sql.js';
-import { foresightOf } from '../../../output/report/narration/violation.js';
+import { buildLookahead } from '../../../output/report/narration/violation.js';
 import type { ReportOptions } from '../../../output/report/report.js';
 import { operationLines } from '../../../output/report/story/moment-lines.js';
 import { renderStep, renderStores } from '../../../output/report/story/render.js';
 import { kafkaCounts, type StoreCount, tableCounts, withChanges } from '../../../output/report/story/store-counts.js';
 import { countLines } from '../../../output/report/story/stores.js';
-import { Story } from '../../../output/report/story/story.js';
+import { RunReport } from '../../../output/report/story/story.js';
 import type { Run } from '../../../simulator/engine/run.js';
 import type { Scenario, Step } from '../../../simulator/scenario/scenario.js';
 import type { ManualRun } from '../../../simulator/stepping/by-hand.js';
@@ -23,7 +23,7 @@ import { stepNotes, unfiredFaults } from './step-notes.js';
 /** The output of `run --step`. Prints each operation as it happens, and each step when it ends. */
 export class StepScreen {
   readonly lang: Language;
-  #story: Story;
+  #story: RunReport;
   #world = new WorldState();
   #shownEvents = 0;
   #previousCounts: readonly StoreCount[] = [];
@@ -39,7 +39,7 @@ export class StepScreen {
     readonly runOriginal: () => Promise<Run>,
   ) {
     this.lang = options.lang;
-    this.#story = new Story(scenario, options, textOptions);
+    this.#story = new RunReport(scenario, options, textOptions);
   }
 
   get columns(): number {
@@ -67,7 +67,7 @@ export class StepScreen {
   /** Prints the events from the current position up to index `at`, exclusive. */
   showUpTo(run: Run, at: number): void {
     const { trace } = run;
-    if (this.#shownEvents === 0) this.#story.foresee(foresightOf(run));
+    if (this.#shownEvents === 0) this.#story.setLookahead(buildLookahead(run));
     const isWithinStep = trace.slice(this.#shownEvents, at).every(({ kind }) => kind !== 'step-ended');
     for (const event of trace.slice(this.#shownEvents, at)) {
       this.output.write(this.#applyEvent(event));
@@ -88,8 +88,8 @@ export class StepScreen {
 
   /** Moves to index `at` of a trace without printing anything. */
   seek(run: Run, at: number): void {
-    this.#story = new Story(this.scenario, this.options, this.textOptions);
-    this.#story.foresee(foresightOf(run));
+    this.#story = new RunReport(this.scenario, this.options, this.textOptions);
+    this.#story.setLookahead(buildLookahead(run));
     this.#world = new WorldState();
     for (const event of run.trace.slice(0, at)) this.#applyEvent(event);
     this.#shownEvents = at;
@@ -99,7 +99,7 @@ export class StepScreen {
   /** Moves to an earlier position and prints the state there. */
   goBack(run: Run, at: number): void {
     this.seek(run, at);
-    this.#print(['', this.#format.paint.heading(words().stepping.restoredState)]);
+    this.#print(['', this.#format.paint.heading(cliMessages().stepping.restoredState)]);
     this.showState(run.trace);
   }
 
@@ -120,7 +120,7 @@ export class StepScreen {
     const inStep = statements.filter((each) => each.at >= began && each.at < at);
     this.#print(
       inStep.length === 0
-        ? [`   ${words().stepping.noSqlYet}`]
+        ? [`   ${cliMessages().stepping.noSqlYet}`]
         : inStep.flatMap(({ session, text, parameters }) =>
             paragraph(`${session}: ${sqlText({ text, values: parameters })}`, 3, this.columns),
           ),
@@ -128,10 +128,10 @@ export class StepScreen {
   }
 
   /** Prints one step of another run, such as the user's query. */
-  showStep(played: ManualRun, number: number): void {
-    const { scenario, run } = played;
+  showStep(executed: ManualRun, number: number): void {
+    const { scenario, run } = executed;
     this.output.write(renderStep({ scenario, runs: [run], options: this.options }, this.textOptions, number));
-    this.#printNotes(stepNotes(played, number, this.lang));
+    this.#printNotes(stepNotes(executed, number, this.lang));
   }
 
   /** Prints the verdict once per run. The scenario's expectations apply only if the user changed nothing. */

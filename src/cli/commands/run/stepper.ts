@@ -1,33 +1,33 @@
-import { whyNotPlayed } from '../../../app/error-texts.js';
-import { words } from '../../../app/words.js';
+import { explainStepFailure } from '../../../app/error-texts.js';
+import { cliMessages } from '../../../app/words.js';
 import { assert, present } from '../../../common/base/assert.js';
 import { faultTexts } from '../../../common/model/fault-descriptions.js';
 import type { Language } from '../../../common/model/text.js';
 import { visible } from '../../../common/text/visible.js';
 import { stepText } from '../../../output/report/listing/step-text.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
-import { faultOf } from '../../../simulator/explore/free-run/move.js';
-import { branchOf } from '../../../simulator/explore/free-run/setup.js';
+import { createFault } from '../../../simulator/explore/free-run/move.js';
+import { selectedBranch } from '../../../simulator/explore/free-run/setup.js';
 import type { BaseScenario } from '../../../simulator/scenario/generate/scenario-yaml.js';
 import type { ScheduledStep } from '../../../simulator/scenario/generate/schedule.js';
-import { ownProgramsOf } from '../../../simulator/scenario/own-programs.js';
+import { listExternalHandlers } from '../../../simulator/scenario/own-programs.js';
 import type { BranchSpec, Scenario, Step } from '../../../simulator/scenario/scenario.js';
 import {
   guestStep,
   insertBefore,
   type ManualRun,
-  playByHand,
   possibleFaults,
+  runManually,
   scenarioToSave,
   stepsAsWritten,
   stepsUpTo,
   withFault,
   withoutNarration,
 } from '../../../simulator/stepping/by-hand.js';
-import { type Stop, stopsOf } from '../../../simulator/stepping/stops.js';
+import { findStops, type Stop } from '../../../simulator/stepping/stops.js';
 import { ScenarioSaver } from '../../scenario-saver.js';
 import { writeStderr } from '../../stderr.js';
-import { unlessLeft } from '../../terminal/prompt-cancelled.js';
+import { unlessDismissed } from '../../terminal/prompt-cancelled.js';
 import type { Choice, Prompter } from '../../terminal/prompter.js';
 import { armedFaults } from './step-notes.js';
 import type { StepScreen } from './step-screen.js';
@@ -40,7 +40,7 @@ export async function chooseBranch({ branches }: Scenario, lang: Language, promp
     value: branch,
     name: visible(branch.title?.[lang] ?? branch.name ?? ''),
   }));
-  return prompter.choose(words().stepping.whichBranch, choices);
+  return prompter.choose(cliMessages().stepping.whichBranch, choices);
 }
 
 /** An undo record: the trace index of a change by the user, and the steps before that change. */
@@ -77,7 +77,7 @@ export class Stepper {
   ) {
     this.#saver = new ScenarioSaver(screen.lang);
     this.#steps = steps;
-    this.#stops = stopsOf(played.run.trace);
+    this.#stops = findStops(played.run.trace);
   }
 
   static async begin(
@@ -86,11 +86,11 @@ export class Stepper {
     screen: StepScreen,
     prompter: Prompter,
   ): Promise<Stepper> {
-    const steps = stepsAsWritten(branchOf(base));
-    const played = await playByHand(base, steps, server);
-    if ('problems' in played && played.refused) throw played.refused;
-    assert('run' in played, 'a valid scenario failed to reload');
-    return new Stepper(base, server, screen, prompter, played, steps);
+    const steps = stepsAsWritten(selectedBranch(base));
+    const executed = await runManually(base, steps, server);
+    if ('problems' in executed && executed.refused) throw executed.refused;
+    assert('run' in executed, 'a valid scenario failed to reload');
+    return new Stepper(base, server, screen, prompter, executed, steps);
   }
 
   get isChanged(): boolean {
@@ -111,18 +111,18 @@ export class Stepper {
       this.screen.showSummary();
       const action = await this.prompter.choose(this.#promptText(stop), this.#menuChoices(stop));
       // Esc or `q` in a submenu leads back here.
-      if ((await unlessLeft(Promise.resolve(action()))) === false) return;
+      if ((await unlessDismissed(Promise.resolve(action()))) === false) return;
     }
   }
 
   #promptText(stop: Stop | undefined): string {
-    if (!stop) return words().stepping.scenarioEnded;
+    if (!stop) return cliMessages().stepping.scenarioEnded;
     const step = present(this.played.run.branch.steps[stop.step], 'step');
     return [this.#nextLine(stop, step), ...armedFaults(step, stop).map(visible)].join('\n  ');
   }
 
   #nextLine(stop: Stop, step: Step): string {
-    const texts = words().stepping;
+    const texts = cliMessages().stepping;
     if (stop.done.length > 0 && stop.next) return texts.next(stop.actor, stop.next.operation);
     const { events } = this.played.scenario;
     this.screen.showQuestion(step);
@@ -133,9 +133,9 @@ export class Stepper {
   }
 
   #menuChoices(stop: Stop | undefined): Choice<MenuAction>[] {
-    const { choices, noOperation, noOtherProcess, runsUntilIdle, isBeginning, nothingChanged } = words().stepping;
+    const { choices, noOperation, noOtherProcess, runsUntilIdle, isBeginning, nothingChanged } = cliMessages().stepping;
     const others = this.base.scenario.processes.filter(({ name }) => this.#canGoFirst(name, stop));
-    const isUnsplittable = stop && stepsUpTo(this.#steps, branchOf(this.base), stop) === null;
+    const isUnsplittable = stop && stepsUpTo(this.#steps, selectedBranch(this.base), stop) === null;
     const forwardChoices: Choice<MenuAction>[] = stop
       ? [
           { value: () => this.#moveTo(this.#stopIndex + 1), name: choices.on },
@@ -175,8 +175,8 @@ export class Stepper {
 
   /** Inspecting does not affect later steps: a query runs in a separate replay. */
   async #inspect(stop: Stop | undefined): Promise<undefined> {
-    const { lookAt, views, runsUntilIdle } = words().stepping;
-    const upTo = stepsUpTo(this.#steps, branchOf(this.base), stop);
+    const { lookAt, views, runsUntilIdle } = cliMessages().stepping;
+    const upTo = stepsUpTo(this.#steps, selectedBranch(this.base), stop);
     const disabled = upTo === null && runsUntilIdle;
     const view = await this.prompter.choose(lookAt, [
       { value: 'state', name: views.state },
@@ -191,24 +191,24 @@ export class Stepper {
   }
 
   async #showMemory(upTo: readonly ScheduledStep[]): Promise<void> {
-    await playByHand(this.base, upTo, this.server, ({ processes }) => {
+    await runManually(this.base, upTo, this.server, ({ processes }) => {
       this.screen.showMemory([...processes.values()].map(({ name, volatileState }) => [name, volatileState?.memory]));
     });
   }
 
   async #runQuery(upTo: readonly ScheduledStep[]): Promise<void> {
-    const { whichDatabase, query } = words().stepping;
+    const { whichDatabase, query } = cliMessages().stepping;
     const [only, ...others] = this.base.scenario.databases.map(({ name }) => ({ value: name, name }));
     if (!only) return;
     const guest = others.length === 0 ? only.value : await this.prompter.choose(whichDatabase, [only, ...others]);
     const text = await this.prompter.input(query);
-    const result = await playByHand({ ...this.base, guest }, [...upTo, guestStep(text)], this.server);
-    if ('problems' in result) writeStderr(`${whyNotPlayed(result, this.screen.lang)}\n`);
+    const result = await runManually({ ...this.base, guest }, [...upTo, guestStep(text)], this.server);
+    if ('problems' in result) writeStderr(`${explainStepFailure(result, this.screen.lang)}\n`);
     else this.screen.showStep(result, upTo.length + 1);
   }
 
   async #injectFault(stop: Stop): Promise<undefined> {
-    const { whichFault } = words().stepping;
+    const { whichFault } = cliMessages().stepping;
     const { operation } = present(stop.next, 'next operation');
     const possible = possibleFaults(operation);
     const kind = await this.prompter.choose(
@@ -218,11 +218,14 @@ export class Stepper {
       ),
     );
     if (kind !== null)
-      await this.#applyChange(stop, withFault(this.#steps, branchOf(this.base), stop, faultOf(kind, operation)));
+      await this.#applyChange(
+        stop,
+        withFault(this.#steps, selectedBranch(this.base), stop, createFault(kind, operation)),
+      );
   }
 
   async #insertStep(stop: Stop): Promise<undefined> {
-    const { whichAction, actions, isDead } = words().stepping;
+    const { whichAction, actions, isDead } = cliMessages().stepping;
     const choices = this.base.scenario.processes.flatMap(({ name }): Choice<ScheduledStep>[] => {
       if (!this.#canGoFirst(name, stop)) return [];
       const disabled = !this.screen.isAlive(name) && isDead;
@@ -236,20 +239,23 @@ export class Stepper {
     const others = choices.filter(({ disabled }) => disabled);
     const other = await this.prompter.choose(whichAction, [...this.#withCancel(possible), ...others]);
     if (other)
-      await this.#applyChange(stop, present(insertBefore(this.#steps, branchOf(this.base), stop, other), 'split step'));
+      await this.#applyChange(
+        stop,
+        present(insertBefore(this.#steps, selectedBranch(this.base), stop, other), 'split step'),
+      );
   }
 
   /** Replays the branch with `steps`. The trace up to `stop` stays the same. */
   async #applyChange(stop: Stop, steps: readonly ScheduledStep[]): Promise<void> {
-    const unnarrated = withoutNarration(steps, branchOf(this.base), stop.step);
-    const played = await playByHand(this.base, unnarrated, this.server);
-    if ('problems' in played) {
-      writeStderr(`${words().stepping.impossible}\n${whyNotPlayed(played, this.screen.lang)}\n`);
+    const unnarrated = withoutNarration(steps, selectedBranch(this.base), stop.step);
+    const executed = await runManually(this.base, unnarrated, this.server);
+    if ('problems' in executed) {
+      writeStderr(`${cliMessages().stepping.impossible}\n${explainStepFailure(executed, this.screen.lang)}\n`);
       return;
     }
     this.#changes.push({ at: stop.at, before: this.#steps });
-    this.#setRun(unnarrated, played);
-    this.screen.seek(played.run, stop.at);
+    this.#setRun(unnarrated, executed);
+    this.screen.seek(executed.run, stop.at);
     // Splitting a step shifts the stops, so continue at the first stop at or after the change.
     this.#stopIndex = Math.max(
       0,
@@ -257,14 +263,14 @@ export class Stepper {
     );
   }
 
-  #setRun(steps: readonly ScheduledStep[], played: ManualRun): void {
+  #setRun(steps: readonly ScheduledStep[], executed: ManualRun): void {
     this.#steps = steps;
-    this.played = played;
-    this.#stops = stopsOf(played.run.trace);
+    this.played = executed;
+    this.#stops = findStops(executed.run.trace);
   }
 
   async #goBack(): Promise<undefined> {
-    const { backTo, beginning } = words().stepping;
+    const { backTo, beginning } = cliMessages().stepping;
     const earlier = this.#stops.slice(0, this.#stopIndex).map((stop, index): Choice<Stop> => {
       const { step, actor, next } = stop;
       const name =
@@ -276,23 +282,24 @@ export class Stepper {
     const undone = this.#changes.find(({ at }) => at >= stop.at);
     if (undone) {
       this.#changes = this.#changes.slice(0, this.#changes.indexOf(undone));
-      const played = await playByHand(this.base, undone.before, this.server);
-      assert('run' in played, 'previously played steps failed to replay');
-      this.#setRun(undone.before, played);
+      const executed = await runManually(this.base, undone.before, this.server);
+      assert('run' in executed, 'previously played steps failed to replay');
+      this.#setRun(undone.before, executed);
     }
     this.#stopIndex = this.#stops.findIndex(({ at }) => at === stop.at);
     this.screen.goBack(this.played.run, stop.at);
   }
 
   async #save(): Promise<undefined> {
-    const { fileName } = words().stepping;
+    const { fileName } = cliMessages().stepping;
     const name = await this.prompter.input(fileName, `${this.base.scenario.id}-by-hand.yaml`);
     const scenario = await scenarioToSave(this.base, this.#steps, this.server);
     writeStderr(`${await this.#saver.save(name, scenario)}\n`);
-    if (scenario && ownProgramsOf(this.base.scenario).size > 0) writeStderr(`${words().programFlag.notInFile}\n`);
+    if (scenario && listExternalHandlers(this.base.scenario).size > 0)
+      writeStderr(`${cliMessages().programFlag.notInFile}\n`);
   }
 
   #withCancel<T>(choices: readonly Choice<T>[]): Choice<T | null>[] {
-    return [...choices, { value: null, name: words().stepping.cancel }];
+    return [...choices, { value: null, name: cliMessages().stepping.cancel }];
   }
 }

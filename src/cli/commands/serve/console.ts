@@ -2,7 +2,7 @@ import { paintFor } from '../../../common/text/paint.js';
 import type { ServeWording } from '../../../output/wording/en/serve.js';
 import { LineReader } from '../../own-program/line-reader.js';
 import { whileInForeground } from '../../terminal/foreground.js';
-import { displayOf, isInCi } from '../../terminal/terminal.js';
+import { detectDisplay, isInCi } from '../../terminal/terminal.js';
 import type { Controls } from './controls.js';
 import type { LineSink } from './line-feed.js';
 import { pipeSink } from './pipe-sink.js';
@@ -24,7 +24,7 @@ export async function openConsole(isPlain: boolean, words: ServeWording): Promis
   const { stdin, stdout, env } = process;
   // Under `nohup`, stdin cannot be read. After the terminal closes, its mode cannot be restored.
   stdin.on('error', () => {});
-  const paint = paintFor(displayOf(stdout, env, false).color);
+  const paint = paintFor(detectDisplay(stdout, env, false).color);
   const screen = stdout.isTTY ? new (await import('./screen.js')).Screen(stdout, paint) : null;
   const sink = screen ?? pipeSink(stdout, paint);
   if (!stdin.isTTY) return { sink, hint: words.hints.stop, listen: (controls) => lineInput(controls)() };

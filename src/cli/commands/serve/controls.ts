@@ -6,7 +6,7 @@ import type { NodeState } from '../../../servers/kafka/broker/replicas/replica-s
 import type { Cluster, GroupMember } from '../../../servers/wire/kafka/cluster.js';
 import type { LineFeed } from './line-feed.js';
 import type { PortFaults } from './port-faults.js';
-import { OPERATIONS, parseRule, unquoted, wordsOf } from './rule-parser.js';
+import { OPERATIONS, parseRule, tokenize, unquoted } from './rule-parser.js';
 
 /** Every request is compared with every armed rule. */
 const maxArmedRules = 1000;
@@ -37,7 +37,7 @@ export class Controls {
   /** Executes one command line from stdin. */
   execute(line: string): void {
     const { words } = this.narrator;
-    const [first, ...rest] = wordsOf(line);
+    const [first, ...rest] = tokenize(line);
     const [name] = rest;
     if (first === undefined || first.startsWith('#')) return;
     try {

@@ -7,7 +7,7 @@ import { writeStderr } from '../../stderr.js';
 import type { Backend } from './backend.js';
 import type { LineFeed } from './line-feed.js';
 
-interface Ending {
+interface ShutdownContext {
   readonly port: Pick<KafkaPort, 'close'>;
   readonly backend: Pick<Backend, 'created'>;
   readonly feed: Pick<LineFeed, 'finish'>;
@@ -18,7 +18,7 @@ interface Ending {
 const unreadMilliseconds = 300;
 
 /** Closes the port and cleans up a real cluster. Returns false if the cleanup may be incomplete. */
-export async function closePort({ port, backend, feed, words, signal }: Ending): Promise<boolean> {
+export async function closePort({ port, backend, feed, words, signal }: ShutdownContext): Promise<boolean> {
   const namesOf = ({ topics, groups }: Cleanup['left']) =>
     [
       ...(topics.length > 0 ? [words.topics(topics.join(', '), topics.length)] : []),
@@ -45,6 +45,6 @@ export async function closePort({ port, backend, feed, words, signal }: Ending):
 }
 
 /** Forces an exit shortly if output is still unread. Otherwise a stalled reader would keep the process alive. */
-export function leaveUnreadOutput(exitCode: number): void {
+export function exitIfOutputUnread(exitCode: number): void {
   if (process.stdout.writableLength > 0) setTimeout(() => process.exit(exitCode), unreadMilliseconds).unref();
 }

@@ -5,8 +5,8 @@ import { UsageError } from '../../../app/errors.js';
 import type { LogRecord } from '../../../common/model/record.js';
 import type { ServeWording } from '../../../output/wording/en/serve.js';
 import type { RecordBatch } from '../../../servers/kafka/protocol/record-batch.js';
-import { batchOf } from '../../../servers/kafka/protocol/record-text.js';
-import { NotStored, type OwnClient } from '../../../servers/wire/kafka/own-client.js';
+import { createBatch } from '../../../servers/kafka/protocol/record-text.js';
+import { type InternalClient, KafkaWriteFailed } from '../../../servers/wire/kafka/own-client.js';
 import type { KafkaContents } from '../../../simulator/engine/kafka-contents.js';
 import { StatusLine } from '../../terminal/status-line.js';
 
@@ -16,28 +16,28 @@ const batchCharacters = 256 * 1024;
 /** @throws UsageError */
 export async function fillCluster(
   { topics, records, offsets }: KafkaContents,
-  client: OwnClient,
+  client: InternalClient,
   words: ServeWording,
 ): Promise<void> {
   let sent = 0;
   const status = new StatusLine().follow(() => words.loading(sent, records.length));
   try {
     for (const topic of topics) await client.createTopic(topic);
-    for (const { topic, partition, batch } of batchesOf(records)) {
+    for (const { topic, partition, batch } of groupIntoBatches(records)) {
       await client.produce(topic, partition, batch);
       sent += batch.records.length;
     }
     for (const { group, topic, partition, offset } of offsets)
       await client.commitOffset(group, topic, partition, offset);
   } catch (error) {
-    throw error instanceof NotStored ? new UsageError(words.notLoaded(error.topic, error.message)) : error;
+    throw error instanceof KafkaWriteFailed ? new UsageError(words.notLoaded(error.topic, error.message)) : error;
   } finally {
     status.end();
   }
 }
 
 /** Groups records into large batches, each for one partition. */
-function batchesOf(records: readonly LogRecord[]): { topic: string; partition: number; batch: RecordBatch }[] {
+function groupIntoBatches(records: readonly LogRecord[]): { topic: string; partition: number; batch: RecordBatch }[] {
   const batches: { first: LogRecord; all: LogRecord[]; characters: number }[] = [];
   const open = new Map<string, (typeof batches)[number]>();
   for (const record of records) {
@@ -53,9 +53,9 @@ function batchesOf(records: readonly LogRecord[]): { topic: string; partition: n
   }
   return batches.map(({ first, all }) => {
     const numbered = all.flatMap((record, offsetDelta) =>
-      batchOf(record, record.timestamp).records.map((each) => ({ ...each, offsetDelta })),
+      createBatch(record, record.timestamp).records.map((each) => ({ ...each, offsetDelta })),
     );
-    const batch = { ...batchOf(first, first.timestamp), lastOffsetDelta: all.length - 1, records: numbered };
+    const batch = { ...createBatch(first, first.timestamp), lastOffsetDelta: all.length - 1, records: numbered };
     return { topic: first.topic, partition: first.partition, batch };
   });
 }

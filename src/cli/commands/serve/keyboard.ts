@@ -1,7 +1,7 @@
 import { emitKeypressEvents, type Key } from 'node:readline';
 import { exitCodes } from '../../exit-codes.js';
 import type { Controls, NamedMember } from './controls.js';
-import { actionKeys, type Legend, membersPerPage, ruleOfKey } from './legend.js';
+import { actionKeys, type Legend, membersPerPage, ruleForKey } from './legend.js';
 import type { Screen } from './screen.js';
 
 const [russianKeys, latinKeys] = ['фывапячсмиукгй', 'asdfgzxcvberuq'];
@@ -48,7 +48,7 @@ export class Keyboard {
     const { controls, commands } = this;
     const typed = text.toLowerCase();
     const key = latinKeys[[...russianKeys].indexOf(typed)] ?? typed;
-    const rule = ruleOfKey(key);
+    const rule = ruleForKey(key);
     // In raw mode the terminal sends no signals.
     if (ctrl && name === 'c') commands.stop(exitCodes.interrupted);
     else if (ctrl && name === 'z') commands.suspend();

@@ -1,6 +1,6 @@
 import { isDelay } from '../../../common/model/fault.js';
 import type { KafkaOperation } from '../../../common/model/names.js';
-import { graphemesOf, widthOf } from '../../../common/text/layout.js';
+import { splitGraphemes, widthOf } from '../../../common/text/layout.js';
 import type { Paint } from '../../../common/text/paint.js';
 import { visible } from '../../../common/text/visible.js';
 import { ruleText, type ServeRule } from '../../../output/report/serve/rule-text.js';
@@ -24,17 +24,17 @@ export const actionKeys = { expire: 'e', release: 'r', disarm: 'u', quit: 'q' } 
 /** The user picks a member with one digit. */
 export const membersPerPage = 9;
 
-export function ruleOfKey(key: string): ServeRule | null {
+export function ruleForKey(key: string): ServeRule | null {
   const commitKind = LINK_FAULTS[[...commitRow.keys].indexOf(key)];
-  if (commitKind) return { operation: 'commit', fault: faultOf(commitKind, commitRow.error) };
+  if (commitKind) return { operation: 'commit', fault: createFault(commitKind, commitRow.error) };
   for (const { operation, keys, error } of faultRows) {
     const kind = LINK_FAULTS[[...keys].indexOf(key)];
-    if (kind) return { operation, fault: faultOf(kind, error) };
+    if (kind) return { operation, fault: createFault(kind, error) };
   }
   return null;
 }
 
-function faultOf<Code>(kind: (typeof LINK_FAULTS)[number], code: Code): WireFault<Code> {
+function createFault<Code>(kind: (typeof LINK_FAULTS)[number], code: Code): WireFault<Code> {
   if (kind === 'error') return { kind, code };
   return isDelay(kind) ? { kind, milliseconds: null } : { kind };
 }
@@ -110,9 +110,9 @@ export class Legend {
   }
 }
 
-function row(whole: string, width: number, colour: (text: string) => string): LegendRow {
+function row(whole: string, width: number, color: (text: string) => string): LegendRow {
   const text = cutTo(whole, width);
-  return { text, painted: colour(text) };
+  return { text, painted: color(text) };
 }
 
 /** Escapes `text` and cuts it to `width` columns. */
@@ -120,7 +120,7 @@ function cutTo(text: string, width: number): string {
   const shown = visible(text);
   if (widthOf(shown) <= width) return shown;
   let kept = '';
-  for (const grapheme of graphemesOf(shown)) {
+  for (const grapheme of splitGraphemes(shown)) {
     if (widthOf(kept + grapheme) >= width) break;
     kept += grapheme;
   }

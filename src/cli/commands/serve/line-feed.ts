@@ -1,5 +1,5 @@
 import type { ServeLine } from '../../../output/report/serve/serve-line.js';
-import type { LeftOut } from '../../../output/wording/en/serve.js';
+import type { OmittedCounts } from '../../../output/wording/en/serve.js';
 import type { PortEvent } from '../../../servers/wire/kafka/port-event.js';
 
 /** Where the lines go: a pipe, a file or a terminal. */
@@ -12,21 +12,21 @@ export interface LineSink {
 }
 
 /** The kind and number of events behind a {@link LineFeed.add} call. Records and commits may arrive in floods. */
-export interface Subject {
-  readonly kind: keyof LeftOut;
+export interface LineCategory {
+  readonly kind: keyof OmittedCounts;
   readonly count: number;
 }
 
-const otherNews: Subject = { kind: 'other', count: 1 };
+const otherCategory: LineCategory = { kind: 'other', count: 1 };
 
-export function subjectOf(portEvent: PortEvent): Subject {
+export function categorizeEvent(portEvent: PortEvent): LineCategory {
   const event = portEvent.kind === 'broker' ? portEvent.event : null;
   if (event?.kind === 'batch-appended') return { kind: 'records', count: event.batch.records.length };
   if (event?.kind === 'offset-committed') return { kind: 'commits', count: 1 };
   if (event?.kind === 'marker-appended' || event?.kind === 'offset-sent') return { kind: 'transactions', count: 0 };
   return event?.kind === 'transaction-ended' && event.cause === 'producer'
     ? { kind: 'transactions', count: 1 }
-    : otherNews;
+    : otherCategory;
 }
 
 /** Record and commit lines are dropped once this much output is unread. Other lines are dropped at twice this size. */
@@ -39,20 +39,20 @@ export const backlogBytes = 1024 * 1024;
 export class LineFeed {
   readonly #timer = setInterval(() => this.#nextSecond(), 1000).unref();
   #used = { flood: 0, other: 0 };
-  #leftOut = { records: 0, commits: 0, transactions: 0, other: 0 };
+  #dropped = { records: 0, commits: 0, transactions: 0, other: 0 };
   #queue: ServeLine[] = [];
   #isStarted = false;
 
   constructor(
     private readonly sink: LineSink,
-    private readonly leftOutLine: (leftOut: LeftOut) => ServeLine,
+    private readonly leftOutLine: (leftOut: OmittedCounts) => ServeLine,
   ) {}
 
   /** Calls `lines` only if they will be shown. */
-  add(lines: () => readonly ServeLine[], { kind, count }: Subject = otherNews): void {
+  add(lines: () => readonly ServeLine[], { kind, count }: LineCategory = otherCategory): void {
     const allowance = kind === 'other' ? 'other' : 'flood';
     if (this.#used[allowance] >= this.sink.linesPerSecond || this.#isBlocked(allowance)) {
-      this.#leftOut[kind] += count;
+      this.#dropped[kind] += count;
       return;
     }
     const shown = lines();
@@ -70,7 +70,7 @@ export class LineFeed {
   /** Writes `closing` after all other lines, whatever the backlog. */
   finish(closing: readonly ServeLine[]): void {
     clearInterval(this.#timer);
-    this.#reportLeftOut();
+    this.#reportDropped();
     this.#queue.push(...closing);
     this.#flush();
   }
@@ -92,11 +92,11 @@ export class LineFeed {
   #nextSecond(): void {
     if (!this.#isStarted) return;
     this.#used = { flood: 0, other: 0 };
-    if (!this.#isBlocked('flood')) this.#reportLeftOut();
+    if (!this.#isBlocked('flood')) this.#reportDropped();
   }
 
-  #reportLeftOut(): void {
-    if (Object.values(this.#leftOut).some((count) => count > 0)) this.#enqueue([this.leftOutLine(this.#leftOut)]);
-    this.#leftOut = { records: 0, commits: 0, transactions: 0, other: 0 };
+  #reportDropped(): void {
+    if (Object.values(this.#dropped).some((count) => count > 0)) this.#enqueue([this.leftOutLine(this.#dropped)]);
+    this.#dropped = { records: 0, commits: 0, transactions: 0, other: 0 };
   }
 }

@@ -1,6 +1,6 @@
 import type { Paint } from '../../../common/text/paint.js';
 import { escapeCiCommands } from '../../../common/text/visible.js';
-import { paintedLine, type ServeLine } from '../../../output/report/serve/serve-line.js';
+import { renderServeLine, type ServeLine } from '../../../output/report/serve/serve-line.js';
 import type { LineSink } from './line-feed.js';
 
 /** Writes lines without wrapping, so that a script can parse them. */
@@ -11,7 +11,7 @@ export function pipeSink(stream: NodeJS.WriteStream, paint: Paint): LineSink {
       return stream.writableLength;
     },
     write(lines: readonly ServeLine[]) {
-      const text = lines.map((line) => `${paintedLine(line, paint, (whole) => [whole]).join('')}\n`).join('');
+      const text = lines.map((line) => `${renderServeLine(line, paint, (whole) => [whole]).join('')}\n`).join('');
       if (stream.writable) stream.write(escapeCiCommands(text));
     },
   };

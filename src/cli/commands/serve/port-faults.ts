@@ -28,7 +28,7 @@ export class PortFaults {
   }
 
   holding(): number {
-    return this.kafka.holding() + (this.postgres?.holding() ?? 0);
+    return this.kafka.heldCount() + (this.postgres?.heldCount() ?? 0);
   }
 
   release(): void {

@@ -1,11 +1,11 @@
 import { UsageError } from '../../../app/errors.js';
-import { words as cliWords, currentLanguage, fileErrorText, serverErrorText } from '../../../app/words.js';
+import { cliMessages as cliWords, currentLanguage, fileErrorText, serverErrorText } from '../../../app/words.js';
 import { visible } from '../../../common/text/visible.js';
 import {
+  describeCommit,
+  describeCommitFault,
+  describeConfirm,
   proxyRefusalText,
-  tellCommit,
-  tellCommitFault,
-  tellConfirm,
 } from '../../../output/report/serve/commit-lines.js';
 import type { PortNarrator } from '../../../output/report/serve/port-narrator.js';
 import type { ServeWording } from '../../../output/wording/en/serve.js';
@@ -59,7 +59,11 @@ export async function openPostgresPort(options: PortOptions): Promise<PostgresPo
     const sentences = options.scenario ? await createTables(options.scenario, database, words) : [];
     await database.watch();
     const { upstream } = database;
-    const proxy = await openPostgresProxy({ port: options.port, upstream, onEvent: (event) => tell(event, options) });
+    const proxy = await openPostgresProxy({
+      port: options.port,
+      upstream,
+      onEvent: (event) => reportEvent(event, options),
+    });
     const where = upstream.ownsServer ? words.postgres.local : words.postgres.onServer(upstream.address.place);
     return {
       url: `postgres://app:app@${proxy.address.host}:${proxy.address.port}/app?sslmode=disable`,
@@ -83,9 +87,9 @@ export async function openPostgresPort(options: PortOptions): Promise<PostgresPo
 
 /** The scenario's first database maps to the `public` schema. Each other database maps to a schema with its name. */
 async function createTables(scenario: Scenario, database: Database, words: ServeWording): Promise<string[]> {
-  const { definitionsOf } = await import('../../../simulator/engine/world/databases.js');
+  const { buildDefinitions } = await import('../../../simulator/engine/world/databases.js');
   const primaries = { ...scenario, databases: scenario.databases.filter(({ replica }) => replica === null) };
-  const files = (definitionsOf(primaries, undefined) ?? []).map(([name, sql], index) => {
+  const files = (buildDefinitions(primaries, undefined) ?? []).map(([name, sql], index) => {
     const own = `CREATE SCHEMA ${identifier(name)}; SET search_path = ${identifier(name)}, public; `;
     return { path: name, text: index === 0 ? sql : own + sql };
   });
@@ -94,24 +98,24 @@ async function createTables(scenario: Scenario, database: Database, words: Serve
   return schemas.length === 0 ? [] : [words.postgres.tables(schemas.join(', '))];
 }
 
-function tell(event: ProxyEvent, { narrator, feed, reportBug }: PortOptions): void {
+function reportEvent(event: ProxyEvent, { narrator, feed, reportBug }: PortOptions): void {
   const { words } = narrator;
   if (event.kind === 'committed') {
-    feed.add(() => narrator.lines(tellCommit(event.rows, words)), { kind: 'transactions', count: 1 });
+    feed.add(() => narrator.lines(describeCommit(event.rows, words)), { kind: 'transactions', count: 1 });
   } else if (event.kind === 'fault' || event.kind === 'released') {
-    feed.add(() => narrator.lines(tellCommitFault(event, words, currentLanguage())));
+    feed.add(() => narrator.lines(describeCommitFault(event, words, currentLanguage())));
   } else if (event.kind === 'slot' && event.what === 'confirmed') {
-    feed.add(() => narrator.lines(tellConfirm(event.slot, words)));
+    feed.add(() => narrator.lines(describeConfirm(event.slot, words)));
   } else if (event.kind === 'refused') {
-    const told = narrator.complain(words.postgres.refused(proxyRefusalText(event.refusal, words)));
-    if (told) feed.add(() => narrator.lines(told()));
+    const reported = narrator.warn(words.postgres.refused(proxyRefusalText(event.refusal, words)));
+    if (reported) feed.add(() => narrator.lines(reported()));
   } else if (event.kind === 'bug') reportBug(event.error);
 }
 
 function asUsageError(error: unknown, { port, narrator: { words } }: PortOptions): unknown {
   if (error instanceof ServerUnavailable) return new UsageError(serverErrorText(error));
-  if (error instanceof CannotVerify && error.obstacle.kind === 'setup-failed') {
-    const { step, detail } = error.obstacle;
+  if (error instanceof CannotVerify && error.setupError.kind === 'setup-failed') {
+    const { step, detail } = error.setupError;
     return new UsageError(visible(words.postgres.noTables(step.replace(/:\d+$/, ''), detail.replaceAll('\n', ' '))));
   }
   const { code, syscall } = error as NodeJS.ErrnoException;

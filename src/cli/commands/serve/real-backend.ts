@@ -4,7 +4,7 @@ import type { Address } from '../../../servers/wire/kafka/cluster.js';
 import { addressText } from '../../../servers/wire/kafka/forward/broker-socket.js';
 import { ClusterUnavailable } from '../../../servers/wire/kafka/forward/cluster-unavailable.js';
 import { forwardedCluster } from '../../../servers/wire/kafka/forward/forwarded-cluster.js';
-import { OwnClient } from '../../../servers/wire/kafka/own-client.js';
+import { InternalClient } from '../../../servers/wire/kafka/own-client.js';
 import type { KafkaContents } from '../../../simulator/engine/kafka-contents.js';
 import { type Backend, settingsText } from './backend.js';
 import { fillCluster } from './fill-cluster.js';
@@ -42,7 +42,7 @@ export async function realBackend(
       if (event.kind === 'topic-deleted') topics.delete(event.topic);
     },
     fill: (port) =>
-      fillCluster(applicable, new OwnClient(port, cluster.versions, signal, ''), words).catch((error: unknown) => {
+      fillCluster(applicable, new InternalClient(port, cluster.versions, signal, ''), words).catch((error: unknown) => {
         throw conflict === null ? error : new UsageError(conflict);
       }),
     created: () => ({ topics: [...topics], groups: [...groups] }),

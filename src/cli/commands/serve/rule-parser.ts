@@ -9,14 +9,14 @@ import { injectableErrors } from '../../../servers/kafka/errors.js';
 import type { WireFault } from '../../../servers/wire/armed-faults.js';
 import type { FaultRule, PortOperation } from '../../../servers/wire/kafka/faults/fault-rule.js';
 
-type Words = ServeWording['wrongRule'];
+type RuleMessages = ServeWording['wrongRule'];
 type Condition = Exclude<keyof FaultRule, 'operation' | 'fault' | 'times' | 'picks'>;
 
 export const LINK_FAULTS = ['lost-request', 'lost-reply', 'error', 'delay', 'late-reply'] as const;
 
 export const OPERATIONS = [...KAFKA_OPERATIONS, ...TRANSACTION_OPERATIONS, 'commit'] as const;
 
-const longestHold = 3_600_000;
+const maxHoldMilliseconds = 3_600_000;
 
 const conditionsByWord = new Map<string, Condition>([
   ['to', 'topic'],
@@ -29,7 +29,7 @@ const conditionsByWord = new Map<string, Condition>([
   ['client', 'clientId'],
 ]);
 
-const ofOffsets = {
+const offsetConditions = {
   topic: 'of TOPIC',
   partition: 'partition N',
   pastOffset: 'past OFFSET',
@@ -41,17 +41,17 @@ const ofOffsets = {
 const conditionForms: Readonly<Record<PortOperation, Partial<Record<Condition, string>>>> = {
   produce: { topic: 'to TOPIC', partition: 'partition N', clientId: 'client ID' },
   fetch: { topic: 'from TOPIC', partition: 'partition N', pastOffset: 'past OFFSET', clientId: 'client ID' },
-  'commit-offset': ofOffsets,
+  'commit-offset': offsetConditions,
   join: { group: 'group ID', clientId: 'client ID' },
   leave: { group: 'group ID', clientId: 'client ID' },
   'init-transactions': { clientId: 'client ID' },
-  'send-offsets': ofOffsets,
+  'send-offsets': offsetConditions,
   'commit-transaction': { clientId: 'client ID' },
   'abort-transaction': { clientId: 'client ID' },
 };
 
 /** Splits at spaces and around colons. A double-quoted name is one token. */
-export function wordsOf(text: string): string[] {
+export function tokenize(text: string): string[] {
   return text.match(/"(?:[^"\\]|\\.)*"|:|[^\s:]+/g) ?? [];
 }
 
@@ -60,12 +60,12 @@ export function unquoted(word: string): string {
 }
 
 /** @throws UsageError that explains the problem and shows the correct syntax. The caller must escape the message. */
-export function parseRule(text: string, words: Words): ServeRule {
-  const [first = '', ...rest] = wordsOf(text);
+export function parseRule(text: string, words: RuleMessages): ServeRule {
+  const [first = '', ...rest] = tokenize(text);
   const operation = OPERATIONS.find((each) => each === first);
   if (!operation) throw new UsageError(words.operation(OPERATIONS.join(', ')));
   const colon = rest.indexOf(':');
-  if (colon < 0) throw new UsageError(words.colon(formOf(operation)));
+  if (colon < 0) throw new UsageError(words.colon(ruleSyntax(operation)));
   const faultWords = rest.slice(colon + 1);
   const isRepeated = ['times', 'time'].includes(faultWords.at(-1) ?? '');
   const times = isRepeated ? wholeNumber(faultWords.at(-2)) : 1;
@@ -81,15 +81,15 @@ export function parseRule(text: string, words: Words): ServeRule {
   return { operation, ...conditions, fault: parseFault(fault, codeOf, words), ...repeats };
 }
 
-function formOf(operation: ServeRule['operation']): string {
+function ruleSyntax(operation: ServeRule['operation']): string {
   if (operation === 'commit') return 'commit [to TABLE]: FAULT [N times]';
   const conditions = Object.values(conditionForms[operation]).map((form) => `[${form}]`);
   return `${operation} ${conditions.join(' ')}: FAULT [N times]`;
 }
 
-function parseConditions(operation: PortOperation, given: readonly string[], words: Words) {
+function parseConditions(operation: PortOperation, given: readonly string[], words: RuleMessages) {
   const conditions: { -readonly [Name in Condition]?: FaultRule[Name] } = {};
-  const form = formOf(operation);
+  const form = ruleSyntax(operation);
   for (let at = 0; at < given.length; at += 2) {
     const [word = '', value] = given.slice(at, at + 2);
     const name = conditionsByWord.get(word);
@@ -105,8 +105,8 @@ function parseConditions(operation: PortOperation, given: readonly string[], wor
   return conditions;
 }
 
-function parseTable([word, name, extra]: readonly string[], words: Words): { table?: string } {
-  const form = formOf('commit');
+function parseTable([word, name, extra]: readonly string[], words: RuleMessages): { table?: string } {
+  const form = ruleSyntax('commit');
   if (word === undefined) return {};
   if (word !== 'to') throw new UsageError(words.condition('commit', word, form));
   if (name === undefined) throw new UsageError(words.needsName(word, form));
@@ -115,12 +115,12 @@ function parseTable([word, name, extra]: readonly string[], words: Words): { tab
 }
 
 /** Validates an SQLSTATE. Classes 00 to 02 are rejected, because they are not errors. */
-function sqlState(code: string | undefined, words: Words): string {
+function sqlState(code: string | undefined, words: RuleMessages): string {
   if (code !== undefined && /^(?!0[0-2])[0-9A-Z]{5}$/.test(code)) return code;
   throw new UsageError(words.sqlState);
 }
 
-function kafkaError(operation: PortOperation, name: string | undefined, words: Words) {
+function kafkaError(operation: PortOperation, name: string | undefined, words: RuleMessages) {
   const code = injectableErrors[operation].find((each) => each === name);
   if (code) return code;
   throw new UsageError(words.error(operation, injectableErrors[operation].join(', ')));
@@ -129,7 +129,7 @@ function kafkaError(operation: PortOperation, name: string | undefined, words: W
 function parseFault<Code>(
   [name, value, ...extra]: readonly string[],
   codeOf: (word: string | undefined) => Code,
-  words: Words,
+  words: RuleMessages,
 ): WireFault<Code> {
   const kind = LINK_FAULTS.find((each) => each === name);
   if (!kind || extra.length > 0) throw new UsageError(words.fault);
@@ -140,8 +140,8 @@ function parseFault<Code>(
   }
   if (value === undefined) return { kind, milliseconds: null };
   const milliseconds = parseDuration(value);
-  if (milliseconds && milliseconds <= longestHold) return { kind, milliseconds };
-  throw new UsageError(words.duration(kind, formatDuration(longestHold)));
+  if (milliseconds && milliseconds <= maxHoldMilliseconds) return { kind, milliseconds };
+  throw new UsageError(words.duration(kind, formatDuration(maxHoldMilliseconds)));
 }
 
 function wholeNumber(word: string | undefined): number | null {

@@ -1,9 +1,9 @@
 import { UsageError } from '../../../app/errors.js';
 import { readScenario } from '../../../app/scenario-files.js';
-import { words as cliWords, currentLanguage } from '../../../app/words.js';
+import { cliMessages as cliWords, currentLanguage } from '../../../app/words.js';
 import { nearest } from '../../../common/yaml/nearest.js';
 import type { ServeWording } from '../../../output/wording/en/serve.js';
-import { type KafkaContents, leadingContents } from '../../../simulator/engine/kafka-contents.js';
+import { buildInitialContents, type KafkaContents } from '../../../simulator/engine/kafka-contents.js';
 import type { BranchSpec, Scenario } from '../../../simulator/scenario/scenario.js';
 import { withoutSignalHandlers } from '../../interrupt.js';
 import { StatusLine } from '../../terminal/status-line.js';
@@ -21,14 +21,14 @@ export async function scenarioContents(
   const { scenario } = await loadAndWarn(readScenario(target), currentLanguage(), {}, 'nothing-judged');
   const branch = chooseBranch(scenario, wantedBranch);
   const status = new StatusLine();
-  const { contents, playedSteps } = await withoutSignalHandlers(() =>
-    leadingContents(scenario, branch, Date.now(), (done) => status.update(() => words.preparing(done))),
+  const { contents, executedSteps } = await withoutSignalHandlers(() =>
+    buildInitialContents(scenario, branch, Date.now(), (done) => status.update(() => words.preparing(done))),
   );
   status.clear();
   const { topics, records, offsets } = contents;
   const sentences = [
     words.loaded(scenario.id, branch.name, topics.length, records.length, offsets.length),
-    ...(playedSteps < branch.steps.length ? [words.stoppedAt(playedSteps + 1)] : []),
+    ...(executedSteps < branch.steps.length ? [words.stoppedAt(executedSteps + 1)] : []),
   ];
   return { scenario, contents, sentences };
 }

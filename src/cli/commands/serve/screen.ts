@@ -1,7 +1,7 @@
 import { limits } from '../../../common/base/limits.js';
 import { widthOf, wrap } from '../../../common/text/layout.js';
 import type { Paint } from '../../../common/text/paint.js';
-import { paintedLine, type ServeLine } from '../../../output/report/serve/serve-line.js';
+import { renderServeLine, type ServeLine } from '../../../output/report/serve/serve-line.js';
 import type { LineSink } from './line-feed.js';
 
 /** One row of the legend. It must be narrower than the terminal. */
@@ -32,7 +32,9 @@ export class Screen implements LineSink {
 
   write(lines: readonly ServeLine[]): void {
     const columns = Math.max(limits.minimumColumns, this.#columns);
-    const rows = lines.flatMap((line) => paintedLine(line, this.paint, (text, indent) => wrap(text, columns - indent)));
+    const rows = lines.flatMap((line) =>
+      renderServeLine(line, this.paint, (text, indent) => wrap(text, columns - indent)),
+    );
     const erase = this.#eraseLegend();
     this.#shown = this.#legend?.(this.#columns, this.stream.rows || 24) ?? [];
     const all = [...rows, ...this.#shown.map(({ painted }) => painted)];

@@ -1,5 +1,5 @@
 import { type Command, InvalidArgumentError } from 'commander';
-import { words } from '../../../app/words.js';
+import { cliMessages } from '../../../app/words.js';
 import { limits } from '../../../common/base/limits.js';
 import { quoteArgument } from '../../../common/text/shell.js';
 import type { Address } from '../../../servers/wire/kafka/cluster.js';
@@ -34,7 +34,7 @@ const exampleRules = [
 
 /** Defines the `serve` command. The caller attaches its action. */
 export function defineServe(program: Command): Command {
-  const help = words().help.serve;
+  const help = cliMessages().help.serve;
   const examples = () => [
     ...exampleRules.map((rule) => `  ${launcher()} serve --fault ${quoteArgument(rule)}`),
     `  ${launcher()} serve --postgres local --fault ${quoteArgument('commit: lost-reply')}`,
@@ -57,7 +57,7 @@ export function defineServe(program: Command): Command {
 }
 
 function parseTopic(text: string, earlier: readonly NewTopic[] = []): NewTopic[] {
-  const { usage } = words();
+  const { usage } = cliMessages();
   const [, name, count = '1'] = /^(?!\.{1,2}(?::|$))([\w.-]{1,249})(?::(\d{1,9}))?$/.exec(text) ?? [];
   const partitions = Number(count);
   if (name === undefined || partitions < 1 || partitions > limits.partitions)
@@ -70,6 +70,6 @@ function parseTopic(text: string, earlier: readonly NewTopic[] = []): NewTopic[]
 export function parseAddress(text: string): Address {
   const [, name, ipv6, digits] = /^(?:([\w.-]+)|\[([\da-f:.]+)\]):(\d{1,5})$/i.exec(text) ?? [];
   const [host, port] = [name ?? ipv6, Number(digits)];
-  if (host === undefined || port < 1 || port > 65_535) throw new InvalidArgumentError(words().usage.address);
+  if (host === undefined || port < 1 || port > 65_535) throw new InvalidArgumentError(cliMessages().usage.address);
   return { host, port };
 }

@@ -1,5 +1,5 @@
 import { UsageError } from '../../../app/errors.js';
-import { words as cliWords, currentLanguage, fileErrorText } from '../../../app/words.js';
+import { cliMessages as cliWords, currentLanguage, fileErrorText } from '../../../app/words.js';
 import { PortNarrator } from '../../../output/report/serve/port-narrator.js';
 import type { ServeRule } from '../../../output/report/serve/rule-text.js';
 import type { ServeLine } from '../../../output/report/serve/serve-line.js';
@@ -14,8 +14,8 @@ import { bugText } from '../../version.js';
 import type { Backend } from './backend.js';
 import { openConsole } from './console.js';
 import { Controls } from './controls.js';
-import { closePort, leaveUnreadOutput } from './ending.js';
-import { LineFeed, subjectOf } from './line-feed.js';
+import { closePort, exitIfOutputUnread } from './ending.js';
+import { categorizeEvent, LineFeed } from './line-feed.js';
 import { PortFaults } from './port-faults.js';
 import type { PostgresPort } from './postgres-port.js';
 import { parseRule } from './rule-parser.js';
@@ -37,8 +37,8 @@ export async function serve(target: string | undefined, flags: ServeFlags): Prom
   let hasMetBug = false;
   const report = (event: PortEvent) => {
     hasMetBug ||= event.kind === 'bug';
-    const lines = narrator.tell(event);
-    if (lines) feed.add(lines, subjectOf(event));
+    const lines = narrator.describe(event);
+    if (lines) feed.add(lines, categorizeEvent(event));
   };
   const signal = interruptSignal();
   const backend = flags.kafka
@@ -82,7 +82,7 @@ export async function serve(target: string | undefined, flags: ServeFlags): Prom
   feed.finish(controls.unfiredLines());
   const isClean = !(await Promise.all([closePort(ending), postgres?.close()])).includes(false);
   const result = hasMetBug ? exitCodes.bug : isClean ? code : exitCodes.unexpected;
-  leaveUnreadOutput(result);
+  exitIfOutputUnread(result);
   return result;
 }
 

@@ -2,7 +2,7 @@ import type { ServeWording } from '../../../output/wording/en/serve.js';
 import { Broker } from '../../../servers/kafka/broker/broker.js';
 import { Admin } from '../../../servers/kafka/client/admin.js';
 import { Network } from '../../../servers/kafka/network.js';
-import { batchOf } from '../../../servers/kafka/protocol/record-text.js';
+import { createBatch } from '../../../servers/kafka/protocol/record-text.js';
 import type { PortEvent } from '../../../servers/wire/kafka/port-event.js';
 import { simulatedCluster } from '../../../servers/wire/kafka/simulated/simulated-cluster.js';
 import type { KafkaContents } from '../../../simulator/engine/kafka-contents.js';
@@ -21,7 +21,7 @@ export function simulatedBackend(
     report({ kind: 'broker', event: { kind: 'topic-created', clientId: '', topic, partitions, at: now } });
   }
   for (const record of records)
-    broker.loadBatch(record.topic, record.partition, batchOf(record, record.timestamp), now);
+    broker.loadBatch(record.topic, record.partition, createBatch(record, record.timestamp), now);
   const admin = new Admin(new Network(broker, now));
   for (const { group, topic, partition, offset } of offsets) admin.commitOffset(group, topic, partition, offset, now);
   const applied = settingsText(settings);

@@ -4,15 +4,15 @@ import type { DatabaseServer } from '../../../servers/postgres/database.js';
 import type { SuiteEntry } from './suite-files.js';
 
 /** Also fails a challenge if its starting state wins, or if the author's solution does not. */
-export async function withFlaws(
+export async function withChallengeProblems(
   result: CaseResult,
   { source, suiteCase }: SuiteEntry & { readonly kind: 'case' },
   lang: Language,
   server: DatabaseServer,
 ): Promise<CaseResult> {
-  const { flawsOf } = await import('../../../app/challenge/soundness.js');
+  const { validateChallenge } = await import('../../../app/challenge/soundness.js');
   const file = { target: source.target, path: source.path, name: source.file, text: source.lineIndex.text };
-  const flaws = await flawsOf({ scenario: suiteCase.scenario, file, lang, warnings: '' }, server);
+  const flaws = await validateChallenge({ scenario: suiteCase.scenario, file, lang, warnings: '' }, server);
   if (flaws.length === 0) return result;
   const findings = flaws.map(({ [lang]: text }) => ({ code: 'challenge', line: null, text, frame: [] }) as const);
   return {

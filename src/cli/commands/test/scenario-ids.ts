@@ -2,7 +2,7 @@ import { readdirSync, realpathSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { readScenario } from '../../../app/scenario-files.js';
 import { normalizeSource } from '../../../common/yaml/normalize-source.js';
-import { kindOfFile } from '../../../simulator/scenario/expand/definitions.js';
+import { detectFileKind } from '../../../simulator/scenario/expand/definitions.js';
 import { scenarioIdIn } from '../../files/scenario-id.js';
 import { isYaml } from '../../scenario-paths.js';
 
@@ -21,7 +21,7 @@ export class ScenarioIds {
   }
 
   /** Finds another file with this id, in the suite or among the unselected files next to `path`. */
-  twinOf(id: string, path: string): string | undefined {
+  findDuplicate(id: string, path: string): string | undefined {
     const folder = dirname(path);
     const beside = this.#byFolder.get(folder) ?? idsIn(folder);
     this.#byFolder.set(folder, beside);
@@ -36,7 +36,7 @@ function idsIn(folder: string): Map<string, string[]> {
   const names = orNull(() => readdirSync(folder))?.filter((name) => isYaml(name) && !name.startsWith('.')) ?? [];
   for (const path of names.sort().map((name) => join(folder, name))) {
     const text = orNull(() => normalizeSource(readScenario(path).text));
-    const id = text === null || kindOfFile(text) === 'course' ? null : orNull(() => scenarioIdIn(text));
+    const id = text === null || detectFileKind(text) === 'course' ? null : orNull(() => scenarioIdIn(text));
     if (id !== null) addTo(ids, id, path);
   }
   return ids;

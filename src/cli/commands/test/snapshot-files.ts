@@ -2,11 +2,11 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, unlinkSync 
 import { dirname, join } from 'node:path';
 import { UsageError } from '../../../app/errors.js';
 import { parseFile } from '../../../app/load.js';
-import { fileErrorText, words } from '../../../app/words.js';
+import { cliMessages, fileErrorText } from '../../../app/words.js';
 import { visible } from '../../../common/text/visible.js';
 import { normalizeSource } from '../../../common/yaml/normalize-source.js';
-import { kindOfFile } from '../../../simulator/scenario/expand/definitions.js';
-import { variantsOf } from '../../../simulator/suite/cases.js';
+import { detectFileKind } from '../../../simulator/scenario/expand/definitions.js';
+import { listVariantNames } from '../../../simulator/suite/cases.js';
 import type { SnapshotFile } from '../../../simulator/suite/snapshot.js';
 import type { ForceFlag } from '../../files/named-output.js';
 import { isReadOnly, snapshotFolder } from '../../files/protection.js';
@@ -17,11 +17,15 @@ import type { SuiteFile } from './suite-files.js';
 const extension = '.txt';
 
 /** The snapshot of the case `name`, in `__snapshots__` next to its scenario. */
-export function snapshotFileOf({ path, file, findTwin }: SuiteFile, name: string, { force }: ForceFlag): SnapshotFile {
+export function openSnapshotFile(
+  { path, file, findDuplicate }: SuiteFile,
+  name: string,
+  { force }: ForceFlag,
+): SnapshotFile {
   const folder = join(dirname(path), snapshotFolder);
   const target = join(folder, name + extension);
   return {
-    name: displayNameOf(file, name + extension),
+    name: snapshotDisplayName(file, name + extension),
     read: () => {
       try {
         // Git may have converted the line endings.
@@ -32,10 +36,10 @@ export function snapshotFileOf({ path, file, findTwin }: SuiteFile, name: string
       }
     },
     write: async (text) => {
-      const twin = findTwin();
-      if (twin !== null) return words().snapshotHasTwin(twin);
+      const twin = findDuplicate();
+      if (twin !== null) return cliMessages().duplicateSnapshotId(twin);
       try {
-        if (!force && isReadOnly(target)) return words().snapshotIsReadOnly;
+        if (!force && isReadOnly(target)) return cliMessages().snapshotIsReadOnly;
         mkdirSync(folder, { recursive: true });
         const output = fileOutput(target);
         try {
@@ -52,7 +56,7 @@ export function snapshotFileOf({ path, file, findTwin }: SuiteFile, name: string
   };
 }
 
-function displayNameOf(file: string, name: string): string {
+function snapshotDisplayName(file: string, name: string): string {
   const folder = file.includes('/') ? file.slice(0, file.lastIndexOf('/') + 1) : '';
   return `${folder}${snapshotFolder}/${name}`;
 }
@@ -81,7 +85,7 @@ export function findObsoleteSnapshots(files: readonly SuiteFile[]): ObsoleteSnap
     );
     return snapshots
       .filter((name) => !inUse.has(name))
-      .map((name) => ({ name: displayNameOf(file, name), path: join(folder, snapshotFolder, name) }));
+      .map((name) => ({ name: snapshotDisplayName(file, name), path: join(folder, snapshotFolder, name) }));
   });
 }
 
@@ -91,7 +95,7 @@ export function removeSnapshots(snapshots: readonly ObsoleteSnapshot[]): void {
     try {
       unlinkSync(path);
     } catch (error) {
-      throw new UsageError(words().cannotWrite(visible(name), fileErrorText(error)));
+      throw new UsageError(cliMessages().cannotWrite(visible(name), fileErrorText(error)));
     }
   }
 }
@@ -117,11 +121,11 @@ function isSnapshot(path: string): boolean {
 function possibleSnapshotNames(path: string): string[] {
   if (!existsSync(path)) return [];
   const text = readFileSync(path, 'utf8');
-  if (['service', 'course'].includes(kindOfFile(text))) return [];
+  if (['service', 'course'].includes(detectFileKind(text))) return [];
   const loaded = parseFile({ path, text });
   if (loaded.kind === 'scenario') {
     const { scenario } = loaded;
-    return ['', ...variantsOf(scenario).map((variant) => `.${variant}`)].map(
+    return ['', ...listVariantNames(scenario).map((variant) => `.${variant}`)].map(
       (suffix) => scenario.id + suffix + extension,
     );
   }

@@ -1,7 +1,7 @@
 import { isAbsolute, relative, resolve } from 'node:path';
 import { UsageError } from '../../../app/errors.js';
 import { parseFile } from '../../../app/load.js';
-import { words } from '../../../app/words.js';
+import { cliMessages } from '../../../app/words.js';
 import { limits } from '../../../common/base/limits.js';
 import { isWarning } from '../../../common/model/diagnostic.js';
 import type { Language } from '../../../common/model/text.js';
@@ -12,10 +12,10 @@ import { diagnosticSentence, spanFrame } from '../../../output/report/errors/dia
 import { LineIndex } from '../../../output/report/errors/line-index.js';
 import type { CaseResult, Finding } from '../../../output/report/reporters/result.js';
 import { wordings } from '../../../output/wording/wordings.js';
-import { caseOf, caseOfVariant, declaredCases, type SuiteCase } from '../../../simulator/suite/cases.js';
+import { createCase, declaredCases, findVariantCase, type SuiteCase } from '../../../simulator/suite/cases.js';
 import { programReplacer } from '../../own-program/program-flag.js';
 import type { ProgramFlags } from '../../own-program/program-options.js';
-import { inputPathsOf } from '../../scenario-inputs.js';
+import { scenarioInputPaths } from '../../scenario-inputs.js';
 import { readTarget } from '../../scenario-paths.js';
 import { writeStderr } from '../../stderr.js';
 import { ScenarioIds } from './scenario-ids.js';
@@ -28,7 +28,7 @@ export interface SuiteFile {
   readonly target: string;
   readonly lineIndex: LineIndex;
   /** Another file with the same id, as a path for messages. */
-  findTwin(): string | null;
+  findDuplicate(): string | null;
 }
 
 /** A case to run, or an invalid file with its precomputed result. */
@@ -59,15 +59,15 @@ export function loadSuite(targets: readonly string[], selection: CaseSelection, 
   const ids = new ScenarioIds();
   const files = targets.map((each) => loadSuiteFile(each, variant, ids, lang));
   const all = files.flatMap(({ entries }) => entries);
-  if (variant !== undefined && all.length === 0) throw new UsageError(words().noCaseOfVariant(visible(variant)));
+  if (variant !== undefined && all.length === 0) throw new UsageError(cliMessages().noCaseOfVariant(visible(variant)));
   const chosen = all.filter(({ name, file }) => !filter || filter.test(name) || filter.test(file));
-  if (chosen.length === 0) throw new UsageError(words().noCaseFor(visible(filter?.source ?? '')));
-  const entries = selection.program ? ownProgramEntries(chosen, selection) : chosen;
+  if (chosen.length === 0) throw new UsageError(cliMessages().noCaseFor(visible(filter?.source ?? '')));
+  const entries = selection.program ? externalHandlerEntries(chosen, selection) : chosen;
   return { entries, inputs: files.flatMap(({ inputs }) => inputs) };
 }
 
 /** Returns one case for each scenario in which `--program` replaces a process. Invalid files are kept. */
-function ownProgramEntries(all: readonly SuiteEntry[], flags: ProgramFlags): readonly SuiteEntry[] {
+function externalHandlerEntries(all: readonly SuiteEntry[], flags: ProgramFlags): readonly SuiteEntry[] {
   const perFile = all.filter(({ file }, index) => file !== all[index - 1]?.file);
   const scenarios = perFile.flatMap((entry) => (entry.kind === 'case' ? [entry.suiteCase.scenario] : []));
   if (scenarios.length === 0) return all;
@@ -75,9 +75,10 @@ function ownProgramEntries(all: readonly SuiteEntry[], flags: ProgramFlags): rea
   const entries = perFile.flatMap((entry): SuiteEntry[] => {
     if (entry.kind === 'invalid') return [entry];
     const scenario = replace(entry.suiteCase.scenario);
-    return scenario ? [{ ...entry, name: scenario.id, suiteCase: caseOf(scenario, null) }] : [];
+    return scenario ? [{ ...entry, name: scenario.id, suiteCase: createCase(scenario, null) }] : [];
   });
-  if (entries.length < perFile.length) writeStderr(`${words().programFlag.leftOut(perFile.length - entries.length)}\n`);
+  if (entries.length < perFile.length)
+    writeStderr(`${cliMessages().programFlag.leftOut(perFile.length - entries.length)}\n`);
   return entries;
 }
 
@@ -87,7 +88,7 @@ function loadSuiteFile(target: string, variant: string | undefined, ids: Scenari
     scenarioFile = readTarget(target);
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    return invalidFile(displayPathOf(target), target, {
+    return invalidFile(toDisplayPath(target), target, {
       code: 'unreadable',
       line: null,
       text: error.message,
@@ -96,7 +97,7 @@ function loadSuiteFile(target: string, variant: string | undefined, ids: Scenari
   }
   const { path, name, text } = scenarioFile;
   const lineIndex = new LineIndex(normalizeSource(text));
-  const file = path === target ? displayPathOf(path) : name;
+  const file = path === target ? toDisplayPath(path) : name;
   const named = new Set<string>();
   const loaded = parseFile({ path, text }, (each) => named.add(each));
   if (loaded.kind === 'diagnostics') {
@@ -117,17 +118,17 @@ function loadSuiteFile(target: string, variant: string | undefined, ids: Scenari
   const other = ids.add(scenario.id, path);
   if (other !== undefined) {
     const line = lineIndex.text.split('\n').findIndex((each) => /^["']?id\b/.test(each)) + 1 || 1;
-    const text = wordings[lang].suite.sameId(scenario.id, displayPathOf(other));
-    return invalidFile(file, path, { code: 'same-id', line, text, frame: frameOf(lineIndex, line) });
+    const text = wordings[lang].suite.sameId(scenario.id, toDisplayPath(other));
+    return invalidFile(file, path, { code: 'same-id', line, text, frame: singleLineFrame(lineIndex, line) });
   }
-  const variantCase = variant === undefined ? null : caseOfVariant(scenario, variant);
+  const variantCase = variant === undefined ? null : findVariantCase(scenario, variant);
   const cases = variant === undefined ? declaredCases(scenario) : variantCase ? [variantCase] : [];
-  const findTwin = () => {
-    const twin = ids.twinOf(scenario.id, path);
-    return twin === undefined ? null : displayPathOf(twin);
+  const findDuplicate = () => {
+    const twin = ids.findDuplicate(scenario.id, path);
+    return twin === undefined ? null : toDisplayPath(twin);
   };
-  const source = { file, path, target, lineIndex, findTwin };
-  const inputs = [...new Set([...inputPathsOf({ file: scenarioFile, scenario }), ...named])];
+  const source = { file, path, target, lineIndex, findDuplicate };
+  const inputs = [...new Set([...scenarioInputPaths({ file: scenarioFile, scenario }), ...named])];
   return {
     inputs,
     entries: cases.map((suiteCase) => ({ kind: 'case', name: suiteCase.name, file, inputs, source, suiteCase })),
@@ -146,12 +147,12 @@ function invalidFile(file: string, path: string, ...findings: Finding[]): Suite 
 }
 
 /** A code frame of one numbered line. */
-export function frameOf(lineIndex: LineIndex, line: number): string[] {
+export function singleLineFrame(lineIndex: LineIndex, line: number): string[] {
   return [` ${line} | ${blankUnsafe(lineIndex.line(line)).trimEnd()}`];
 }
 
 /** Makes a path inside the current folder relative. Other paths stay as the user wrote them. */
-function displayPathOf(path: string): string {
+function toDisplayPath(path: string): string {
   const relativePath = relative(process.cwd(), resolve(path));
   const isInside = relativePath !== '' && !isAbsolute(relativePath) && !/^\.\.([/\\]|$)/.test(relativePath);
   return visible((isInside ? relativePath : path).replaceAll('\\', '/'));

@@ -9,7 +9,7 @@ import { tapReporter } from '../../../output/report/reporters/tap.js';
 import { wordings } from '../../../output/wording/wordings.js';
 import { namedOutput, type OutputRules } from '../../files/named-output.js';
 import { type Output, standardOutput } from '../../output.js';
-import { displayOf } from '../../terminal/terminal.js';
+import { detectDisplay } from '../../terminal/terminal.js';
 import { toRepositoryPath } from './repository-path.js';
 import type { ReporterTarget } from './test-flags.js';
 
@@ -74,7 +74,7 @@ function createReporter(
   switch (reporter) {
     case 'default':
       return createDefault(wording, {
-        ...displayOf(process.stdout, process.env, file !== null),
+        ...detectDisplay(process.stdout, process.env, file !== null),
         wraps: process.stdout.isTTY === true && file === null,
       });
     case 'junit':

@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { InvalidArgumentError } from 'commander';
 import type { LimitOptions } from '../../../app/limits.js';
-import { words } from '../../../app/words.js';
+import { cliMessages } from '../../../app/words.js';
 import { type ReporterName, SUITE_REPORTERS } from '../../../output/report/reporters/reporter.js';
 import { parseInteger } from '../../flag-parsers.js';
 import type { ProgramFlags } from '../../own-program/program-options.js';
@@ -42,17 +42,17 @@ export function parseReporter(text: string, previous: readonly ReporterTarget[] 
   const file = colon < 0 ? null : text.slice(colon + 1);
   const reporter = SUITE_REPORTERS.find((each) => each === name);
   if (!reporter || file === '') {
-    throw new InvalidArgumentError(words().usage.reporter(SUITE_REPORTERS.join(', ')));
+    throw new InvalidArgumentError(cliMessages().usage.reporter(SUITE_REPORTERS.join(', ')));
   }
   const targets = [...previous, { reporter, file }];
   const onStdout = targets.filter((target) => target.file === null).map((target) => target.reporter);
   // `default` and `github` print independent lines and can share stdout. Each of the others prints one document.
   const document = onStdout.find((each) => each !== 'default' && each !== 'github');
   if (document && onStdout.length > 1) {
-    throw new InvalidArgumentError(words().usage.reportersShareStdout(onStdout, document));
+    throw new InvalidArgumentError(cliMessages().usage.reportersShareStdout(onStdout, document));
   }
   if (file !== null && previous.some((target) => target.file !== null && resolve(target.file) === resolve(file))) {
-    throw new InvalidArgumentError(words().usage.reportersShareFile);
+    throw new InvalidArgumentError(cliMessages().usage.reportersShareFile);
   }
   return targets;
 }
@@ -62,7 +62,7 @@ export function parseFilter(text: string): RegExp {
   try {
     return new RegExp(text, 'i');
   } catch (error) {
-    throw new InvalidArgumentError(words().usage.regularExpression((error as Error).message));
+    throw new InvalidArgumentError(cliMessages().usage.regularExpression((error as Error).message));
   }
 }
 

@@ -9,20 +9,20 @@ import { type CaseResult, type Finding, toCaseResult } from '../../../output/rep
 import { renderSnapshotAsync } from '../../../output/stored/snapshot/snapshot.js';
 import { wordings } from '../../../output/wording/wordings.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
-import { ownProgramsOf } from '../../../simulator/scenario/own-programs.js';
+import { listExternalHandlers } from '../../../simulator/scenario/own-programs.js';
 import { runInOrder } from '../../../simulator/suite/in-order.js';
 import { BranchesRefused } from '../../../simulator/suite/play.js';
-import { playCase } from '../../../simulator/suite/play-case.js';
+import { executeCase } from '../../../simulator/suite/play-case.js';
 import { endAllSessions, seesWholeServer } from '../../../simulator/suite/server-wide.js';
 import type { SnapshotPolicy } from '../../../simulator/suite/snapshot.js';
-import { advisedCommand, flagWords, pathWord } from '../../advised-command.js';
+import { flagArguments, pathArgument, suggestCommand } from '../../advised-command.js';
 import { exitCodeByStatus } from '../../exit-codes.js';
 import { interruptSignal, unlessAborted, withoutSignalHandlers } from '../../interrupt.js';
 import { isInCi } from '../../terminal/terminal.js';
 import { bugText } from '../../version.js';
-import { withFlaws } from './challenge-case.js';
-import { findObsoleteSnapshots, removeSnapshots, snapshotFileOf } from './snapshot-files.js';
-import { frameOf, loadSuite, type SuiteEntry } from './suite-files.js';
+import { withChallengeProblems } from './challenge-case.js';
+import { findObsoleteSnapshots, openSnapshotFile, removeSnapshots } from './snapshot-files.js';
+import { loadSuite, type SuiteEntry, singleLineFrame } from './suite-files.js';
 import { openSuiteOutputs, type SuiteOutputs } from './suite-outputs.js';
 import type { TestFlags } from './test-flags.js';
 
@@ -102,18 +102,18 @@ async function runEntry(
 ): Promise<CaseResult> {
   if (entry.kind === 'invalid') return entry.result;
   const { name, file, source, suiteCase } = entry;
-  const snapshotFile = snapshotFileOf(source, name, flags);
-  const frame = (line: number) => frameOf(source.lineIndex, line);
-  const options = { render: renderSnapshotAsync, snapshotFile, policy: policyOf(flags), repeat: flags.repeat };
+  const snapshotFile = openSnapshotFile(source, name, flags);
+  const frame = (line: number) => singleLineFrame(source.lineIndex, line);
+  const options = { render: renderSnapshotAsync, snapshotFile, policy: toSnapshotPolicy(flags), repeat: flags.repeat };
   try {
-    const played = await playCase(suiteCase, server, options);
+    const executed = await executeCase(suiteCase, server, options);
     const updateCommand = commandWith('-u', flags);
     const result = toCaseResult(
       { suiteCase, file, snapshot: snapshotFile.name, updateCommand, frame },
-      played,
+      executed,
       wordings[lang],
     );
-    if (suiteCase.scenario.challenge && !flags.program) return await withFlaws(result, entry, lang, server);
+    if (suiteCase.scenario.challenge && !flags.program) return await withChallengeProblems(result, entry, lang, server);
     return flags.program ? withRunCommand(result, entry, flags, lang) : result;
   } catch (error) {
     const line = (error as { readonly line?: number | null }).line ?? null;
@@ -138,9 +138,9 @@ function withRunCommand(
   const [first, ...others] = result.findings;
   if (!first) return result;
   // The suite's flags may name processes of other scenarios.
-  const program = [...ownProgramsOf(suiteCase.scenario)].map(([name, { command }]) => `${name}=${command}`);
+  const program = [...listExternalHandlers(suiteCase.scenario)].map(([name, { command }]) => `${name}=${command}`);
   const branch = suiteCase.scenario.branches.length > 1 ? ' --branch all' : '';
-  const command = advisedCommand(`run ${pathWord(source.target)}${branch}`, { ...flags, program });
+  const command = suggestCommand(`run ${pathArgument(source.target)}${branch}`, { ...flags, program });
   const text = [first.text, wordings[lang].programReport.toSeeSteps, `$ ${command}`].join('\n');
   return { ...result, findings: [{ ...first, text }, ...others] };
 }
@@ -160,11 +160,11 @@ export function classifyError(
 /** The command that runs the same cases again, with one more flag. */
 function commandWith(flag: string, flags: TestFlags): string {
   const { paths = [], filter, variant, repeat } = flags;
-  const given = flagWords({ filter: filter?.source, variant, repeat: repeat > 1 ? repeat : undefined });
-  return advisedCommand(['test', ...paths.map(pathWord), flag, ...given].join(' '), flags);
+  const given = flagArguments({ filter: filter?.source, variant, repeat: repeat > 1 ? repeat : undefined });
+  return suggestCommand(['test', ...paths.map(pathArgument), flag, ...given].join(' '), flags);
 }
 
-function policyOf({ update, snapshots }: TestFlags): SnapshotPolicy {
+function toSnapshotPolicy({ update, snapshots }: TestFlags): SnapshotPolicy {
   if (snapshots === false) return 'ignore';
   if (update) return 'update';
   return isInCi(process.env) ? 'compare' : 'add';

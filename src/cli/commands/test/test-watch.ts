@@ -3,16 +3,16 @@ import { existsSync, statSync } from 'node:fs';
 import { dirname, relative, resolve, sep } from 'node:path';
 import { type FSWatcher, watch } from 'chokidar';
 import { platform } from '#platform';
-import { catalogue } from '../../../app/catalogue.js';
+import { catalog } from '../../../app/catalogue.js';
 import type { PostgresEngine } from '../../../app/engine.js';
 import { UsageError } from '../../../app/errors.js';
-import { words } from '../../../app/words.js';
+import { cliMessages } from '../../../app/words.js';
 import type { Language } from '../../../common/model/text.js';
 import { worstStatus } from '../../../output/report/reporters/reporter.js';
 import { resolveLesson } from '../../../simulator/course/current-course.js';
 import { exitCodeByStatus } from '../../exit-codes.js';
 import { interruptSignal, withoutSignalHandlers } from '../../interrupt.js';
-import { expandTargets, globBaseOf, isYaml } from '../../scenario-paths.js';
+import { expandTargets, globBase, isYaml } from '../../scenario-paths.js';
 import { writeStderr } from '../../stderr.js';
 import { loadSuite, type Suite } from './suite-files.js';
 import type { TestFlags } from './test-flags.js';
@@ -64,7 +64,7 @@ export async function watchSuite(
         code = exitCodeByStatus[worstStatus(results)];
       }
       await triggers.ready();
-      writeStderr(`\n${words().watching}\n`);
+      writeStderr(`\n${cliMessages().watching}\n`);
     }
     return signal.aborted ? (signal.reason as number) : code;
   } finally {
@@ -100,9 +100,9 @@ async function selectEntries(
 
 /** Watching whole folders also catches new scenarios and SQL files. */
 function foldersToWatch(paths: readonly string[]): string[] {
-  const lessons = catalogue().map(({ id }) => id);
+  const lessons = catalog().map(({ id }) => id);
   const folders = (paths.length === 0 ? expandTargets([]) : paths.map(resolveLesson)).map((path) => {
-    if (!existsSync(path)) return lessons.includes(path) ? platform.files.packagePath('scenarios') : globBaseOf(path);
+    if (!existsSync(path)) return lessons.includes(path) ? platform.files.packagePath('scenarios') : globBase(path);
     return statSync(path).isDirectory() ? path : dirname(path);
   });
   return [...new Set(folders.map((path) => resolve(path)))];

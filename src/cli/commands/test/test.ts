@@ -1,8 +1,8 @@
 import { UsageError } from '../../../app/errors.js';
-import { words } from '../../../app/words.js';
+import { cliMessages } from '../../../app/words.js';
 import { startEngines } from '../../engine.js';
 import { expandTargets } from '../../scenario-paths.js';
-import { languageOf } from '../../terminal/terminal.js';
+import { resolveLanguage } from '../../terminal/terminal.js';
 import type { TestFlags } from './test-flags.js';
 
 /** Runs scenarios as a test suite; by default, all lessons. Returns the exit code. */
@@ -10,9 +10,9 @@ export async function test(given: TestFlags): Promise<number> {
   // Snapshots describe the built-in programs.
   const flags = given.program ? { ...given, snapshots: false } : given;
   const { paths = [] } = flags;
-  const lang = languageOf(flags.lang, process.stdout, process.env);
+  const lang = resolveLanguage(flags.lang, process.stdout, process.env);
   if (flags.watch && !(process.stdout.isTTY && process.stdin.isTTY)) {
-    throw new UsageError(words().needsTerminal('--watch'));
+    throw new UsageError(cliMessages().needsTerminal('--watch'));
   }
   if (flags.list) {
     const { listCases } = await import('./test-list.js');

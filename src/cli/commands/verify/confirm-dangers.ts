@@ -1,9 +1,9 @@
 import { relative } from 'node:path';
 import { UsageError } from '../../../app/errors.js';
 import { visible } from '../../../common/text/visible.js';
-import type { View } from '../../../output/report/verify/view.js';
+import type { ReportView } from '../../../output/report/verify/view.js';
 import { safetyWordings } from '../../../output/wording/safety-wordings.js';
-import { type Danger, findDangers } from '../../../verify/launch/dangers.js';
+import { type DataRisk, findDataRisks } from '../../../verify/launch/dangers.js';
 import { tryIsolation } from '../../../verify/launch/isolation/namespace.js';
 import { CannotIsolate } from '../../../verify/launch/isolation/programs.js';
 import { schedulesSharePort } from '../../../verify/service-file/fixed-ports.js';
@@ -12,22 +12,22 @@ import { PromptCancelled } from '../../terminal/prompt-cancelled.js';
 
 const serverNames = { postgres: 'PostgreSQL', kafka: 'Kafka' };
 
-const shownDangers = 8;
+const maxShownRisks = 8;
 
 /**
  * Protects the user's real data. Returns only if the service is isolated, no risk was found, or the user accepts the
  * risks.
  * @throws UsageError, PromptCancelled
  */
-export async function guardRealData(view: View, isTrusted: boolean): Promise<void> {
+export async function guardRealData(view: ReportView, isTrusted: boolean): Promise<void> {
   const { service } = view;
   if (service.isolate) return requireIsolation(view);
-  if (!isTrusted) await confirmDangers(await findDangers(service), view);
+  if (!isTrusted) await confirmDataRisks(await findDataRisks(service), view);
   if (process.platform === 'linux' && schedulesSharePort(service))
     writeStderr(`${view.prose(safetyWordings[view.lang].isolation.fixedPort, 0).join('\n')}\n`);
 }
 
-async function requireIsolation({ lang }: View): Promise<void> {
+async function requireIsolation({ lang }: ReportView): Promise<void> {
   const words = safetyWordings[lang].isolation;
   await tryIsolation().catch((error: unknown) => {
     if (!(error instanceof CannotIsolate)) throw error;
@@ -42,17 +42,17 @@ async function requireIsolation({ lang }: View): Promise<void> {
  * Asks the user to confirm the risks, if there are any, and throws unless the answer is yes.
  * @throws UsageError, PromptCancelled
  */
-export async function confirmDangers(dangers: readonly Danger[], view: View): Promise<void> {
-  if (dangers.length === 0) return;
+export async function confirmDataRisks(risks: readonly DataRisk[], view: ReportView): Promise<void> {
+  if (risks.length === 0) return;
   const words = safetyWordings[view.lang].dangers;
-  const texts = dangers.map((danger) => {
-    if (danger.kind === 'listener') return words.listener(danger.port, serverNames[danger.server]);
-    const path = relative('.', danger.path) || '.';
-    return danger.kind === 'env-file' ? words.envFile(path) : words.tooLarge(path);
+  const texts = risks.map((risk) => {
+    if (risk.kind === 'listener') return words.listener(risk.port, serverNames[risk.server]);
+    const path = relative('.', risk.path) || '.';
+    return risk.kind === 'env-file' ? words.envFile(path) : words.tooLarge(path);
   });
   const lines = [
     ...view.prose(words.heading, 0),
-    ...view.few(texts, shownDangers).flatMap((text) => view.item(text)),
+    ...view.truncateList(texts, maxShownRisks).flatMap((text) => view.item(text)),
     ...view.prose(words.why, 0),
     ...(process.platform === 'linux' ? view.prose(words.orIsolate, 0) : []),
   ];

@@ -4,41 +4,41 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { bugsOf, weightAmong } from '../../../output/report/verify/bugs.js';
-import { nameOf } from '../../../output/report/verify/outcome.js';
-import type { Ending } from '../../../output/report/verify/verdict.js';
-import type { Subject } from '../../../output/report/verify/view.js';
-import { parentOf } from '../../../verify/plan/recoveries.js';
+import { effectiveSeverity, groupIntoBugs } from '../../../output/report/verify/bugs.js';
+import { outcomeName } from '../../../output/report/verify/outcome.js';
+import type { VerificationResult } from '../../../output/report/verify/verdict.js';
+import type { ReportSubject } from '../../../output/report/verify/view.js';
+import { parentScheduleId } from '../../../verify/plan/recoveries.js';
 import type { Schedule } from '../../../verify/schedule.js';
 import { statePath, writeState } from '../../files/state-folder.js';
 
 /** Only hashes are stored, because a schedule may contain input values. */
-interface Stored {
+interface StoredFailures {
   /** The keys of the failed schedules. Each starts with the schedule kind. */
   readonly failed: readonly string[];
   /** The keys of the planned schedules that did not fail. */
   readonly others: readonly string[];
 }
 
-const hashOf = (data: unknown): string =>
+const shortHash = (data: unknown): string =>
   createHash('sha256')
     .update(JSON.stringify(data, (key, value: unknown) => (key === 'next' ? undefined : value)))
     .digest('hex')
     .slice(0, 16);
 
-const keyOf = ({ kind, feed, faults }: Schedule): string => `${kind} ${hashOf([feed, faults])}`;
+const scheduleKey = ({ kind, feed, faults }: Schedule): string => `${kind} ${shortHash([feed, faults])}`;
 
 /** The failures of the previous verification. An unreadable file counts as empty, and write errors are ignored. */
 export class LastFailures {
   readonly #path: string | null;
-  readonly #stored: Stored;
+  readonly #stored: StoredFailures;
 
   constructor(
-    private readonly subject: Subject,
+    private readonly subject: ReportSubject,
     environment: NodeJS.ProcessEnv,
   ) {
-    const { service, given } = subject;
-    const name = hashOf(service.file === null ? [service.folder, given] : resolve(service.file));
+    const { service, invocation } = subject;
+    const name = shortHash(service.file === null ? [service.folder, invocation] : resolve(service.file));
     this.#path = statePath(environment, 'verify', `${name}.json`);
     this.#stored = read(this.#path);
   }
@@ -51,28 +51,30 @@ export class LastFailures {
    * Selects failed schedules and new schedules of the same kind, because a fix may have replaced the side effect where
    * one failed.
    */
-  picks(schedule: Schedule): boolean {
+  shouldRun(schedule: Schedule): boolean {
     const { failed, others } = this.#stored;
-    const key = keyOf(schedule);
+    const key = scheduleKey(schedule);
     return (
       failed.includes(key) || (!others.includes(key) && failed.some((each) => each.startsWith(`${schedule.kind} `)))
     );
   }
 
   /** Saves the failures. Schedules that did not run this time keep their previous status. */
-  remember({ clean, schedules, played }: Ending, plan: readonly Schedule[]): void {
-    if (!clean || this.#path === null) return;
-    const bugs = bugsOf(played, clean, this.subject);
-    const ended = played.filter((each) => nameOf(each) !== 'out-of-time');
+  remember({ baselineSummary, schedules, results }: VerificationResult, plan: readonly Schedule[]): void {
+    if (!baselineSummary || this.#path === null) return;
+    const bugs = groupIntoBugs(results, baselineSummary, this.subject);
+    const ended = results.filter((each) => outcomeName(each) !== 'out-of-time');
     const failing = ['failed', 'inconclusive', ...(this.subject.isStrict ? ['warning'] : [])];
     // Include the parent, because a recovery schedule is discovered only by running its parent.
     const ids = ended.flatMap((each) =>
-      failing.includes(weightAmong(bugs, each)) ? [each.schedule.id, parentOf(each.schedule.id)] : [],
+      failing.includes(effectiveSeverity(bugs, each)) ? [each.schedule.id, parentScheduleId(each.schedule.id)] : [],
     );
     const hasFailed = (each: Schedule) =>
-      ids.includes(each.id) || (this.picks(each) && !ended.some(({ schedule }) => schedule.id === each.id));
+      ids.includes(each.id) || (this.shouldRun(each) && !ended.some(({ schedule }) => schedule.id === each.id));
     const all = [...new Set([...plan, ...schedules])];
-    const [failed, others] = [true, false].map((fails) => all.filter((each) => hasFailed(each) === fails).map(keyOf));
+    const [failed, others] = [true, false].map((fails) =>
+      all.filter((each) => hasFailed(each) === fails).map(scheduleKey),
+    );
     try {
       writeState(this.#path, { version: 1, failed, others });
     } catch {
@@ -81,11 +83,11 @@ export class LastFailures {
   }
 }
 
-function read(path: string | null): Stored {
-  const textsOf = (list: unknown) => (Array.isArray(list) ? list.filter((each) => typeof each === 'string') : []);
+function read(path: string | null): StoredFailures {
+  const toStrings = (list: unknown) => (Array.isArray(list) ? list.filter((each) => typeof each === 'string') : []);
   try {
     const { failed, others } = JSON.parse(readFileSync(path ?? '', 'utf8')) as Record<string, unknown>;
-    return { failed: textsOf(failed), others: textsOf(others) };
+    return { failed: toStrings(failed), others: toStrings(others) };
   } catch {
     return { failed: [], others: [] };
   }

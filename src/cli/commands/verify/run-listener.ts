@@ -1,8 +1,13 @@
 import { present } from '../../../common/base/assert.js';
-import type { Ending } from '../../../output/report/verify/verdict.js';
-import { type Compared, nothingCompared, type Played, type VerifyOptions } from '../../../verify/result.js';
+import type { VerificationResult } from '../../../output/report/verify/verdict.js';
+import {
+  type ComparisonSummary,
+  emptyComparisonSummary,
+  type ScheduleResult,
+  type VerifyOptions,
+} from '../../../verify/result.js';
 import type { Schedule } from '../../../verify/schedule.js';
-import { unplayed } from '../../../verify/schedule-runner.js';
+import { notRunResult } from '../../../verify/schedule-runner.js';
 import type { VerifyOutputs } from './verify-outputs.js';
 import type { VerifyProgress } from './verify-progress.js';
 
@@ -10,10 +15,10 @@ import type { VerifyProgress } from './verify-progress.js';
 export class RunListener {
   isOver = false;
   plan: readonly Schedule[] = [];
-  #clean: Ending['clean'] = null;
+  #baselineSummary: VerificationResult['baselineSummary'] = null;
   #schedules: readonly Schedule[] = [];
-  #compared: Compared = nothingCompared;
-  readonly #played = new Map<string, Played>();
+  #compared: ComparisonSummary = emptyComparisonSummary;
+  readonly #results = new Map<string, ScheduleResult>();
 
   constructor(
     private readonly outputs: VerifyOutputs,
@@ -25,12 +30,14 @@ export class RunListener {
   readonly callbacks: Pick<VerifyOptions, keyof VerifyOptions & `on${Capitalize<string>}`> = {
     onProgress: (each) => {
       if (this.isOver) return;
-      if (this.interrupt.aborted) this.progress.cleansUp();
+      if (this.interrupt.aborted) this.progress.showCleanup();
       else this.progress.update(each);
     },
-    onCleanRun: (clean, schedules, plan) => {
-      [this.#clean, this.#schedules, this.plan] = [clean, schedules, plan];
-      this.#print((report) => (this.onlyLists ? report.list(clean, schedules) : report.cleanRun(clean, schedules)));
+    onBaseline: (baselineSummary, schedules, plan) => {
+      [this.#baselineSummary, this.#schedules, this.plan] = [baselineSummary, schedules, plan];
+      this.#print((report) =>
+        this.onlyLists ? report.list(baselineSummary, schedules) : report.baseline(baselineSummary, schedules),
+      );
     },
     onFollowUps: (schedules) => {
       this.#schedules = [...this.#schedules, ...schedules];
@@ -39,17 +46,23 @@ export class RunListener {
     onCompared: (each) => {
       this.#compared = each;
     },
-    onSuspected: (each) => this.#print((report) => report.suspected(each, present(this.#clean, 'clean run'))),
-    onPlayed: (each) => {
-      if (!this.isOver) this.#played.set(each.schedule.id, each);
-      this.#print((report) => report.played(each, present(this.#clean, 'clean run')));
+    onSuspected: (each) => this.#print((report) => report.suspected(each, present(this.#baselineSummary, 'clean run'))),
+    onResult: (each) => {
+      if (!this.isOver) this.#results.set(each.schedule.id, each);
+      this.#print((report) => report.result(each, present(this.#baselineSummary, 'clean run')));
     },
   };
 
-  soFar(stoppedBy: Ending['stoppedBy']): Ending {
-    const rest = (schedule: Schedule) => (stoppedBy === null ? unplayed(schedule, { kind: 'out-of-time' }) : []);
-    const played = this.#schedules.flatMap((each) => this.#played.get(each.id) ?? rest(each));
-    return { clean: this.#clean, schedules: this.#schedules, ...this.#compared, played, stoppedBy };
+  partialResult(stoppedBy: VerificationResult['stoppedBy']): VerificationResult {
+    const rest = (schedule: Schedule) => (stoppedBy === null ? notRunResult(schedule, { kind: 'out-of-time' }) : []);
+    const results = this.#schedules.flatMap((each) => this.#results.get(each.id) ?? rest(each));
+    return {
+      baselineSummary: this.#baselineSummary,
+      schedules: this.#schedules,
+      ...this.#compared,
+      results,
+      stoppedBy,
+    };
   }
 
   #print(piece: Parameters<VerifyOutputs['print']>[0]): void {

@@ -7,7 +7,7 @@ import type { Service } from '../../../verify/service-file/service.js';
 export type SecretMask = <Data>(data: Data) => Data;
 
 /** A shorter value, such as `1` or `dev`, would match everywhere. */
-const shortestSecret = 4;
+const minSecretLength = 4;
 /** A string of this length does not occur by chance, so it is masked even inside a word or as part of a secret. */
 const distinctChars = 8;
 
@@ -15,21 +15,21 @@ const distinctChars = 8;
  * These keys hold our enum values, which reports use for lookups. A password such as `postgres` must not alter
  * `no-postgres`.
  */
-const ownKeys = /^(?:kind|name|how|what|why|fault|event|reason|stoppedBy|server|way|trouble)$/;
-const ownWord = /^[a-z]+(?:-[a-z]+)*$/;
+const enumKeys = /^(?:kind|name|how|what|why|fault|event|reason|stoppedBy|server|way|trouble)$/;
+const enumValue = /^[a-z]+(?:-[a-z]+)*$/;
 
 /** Masks the values of all `${env.NAME}` in the service file. */
 export function secretMask({ env, files, processes, setup }: Service, user = process.env): SecretMask {
   const templates = JSON.stringify([env, files, processes, setup.filter(({ kind }) => kind === 'run')]);
   const labels = new Map<string, string>();
   for (const [, name = ''] of templates.matchAll(/\$\{\s*env\.([\w-]+)\s*\}/g))
-    for (const form of formsOf(user[name] ?? '')) labels.set(form, `\${env.${name}}`);
+    for (const form of secretVariants(user[name] ?? '')) labels.set(form, `\${env.${name}}`);
   if (labels.size === 0) return (data) => data;
   const maskText = textMask(labels);
   // The reports compare some objects by identity.
   const masked = new WeakMap<object, unknown>();
   const mask = (data: unknown, key = ''): unknown => {
-    if (typeof data === 'string') return ownKeys.test(key) && ownWord.test(data) ? data : maskText(data);
+    if (typeof data === 'string') return enumKeys.test(key) && enumValue.test(data) ? data : maskText(data);
     if (typeof data !== 'object' || data === null) return data;
     if (!masked.has(data)) masked.set(data, data).set(data, maskObject(data));
     return masked.get(data);
@@ -61,12 +61,12 @@ export function secretMask({ env, files, processes, setup }: Service, user = pro
  * Returns the forms in which a service may print or store a secret: whole, line by line, as a URL password, escaped or
  * encoded.
  */
-function formsOf(value: string): string[] {
+function secretVariants(value: string): string[] {
   const password = /:\/\/[^:/@\s]*:([^\s/]+)@/.exec(value)?.[1] ?? '';
   const lines = value.split('\n').map((line) => line.trim());
   const inJson = (text: string) => JSON.stringify(text).slice(1, -1);
   return [value.trim(), password, ...lines.filter((line) => line.length >= distinctChars)]
-    .filter((part) => part.length >= shortestSecret && !/^(?:true|false)$/i.test(part))
+    .filter((part) => part.length >= minSecretLength && !/^(?:true|false)$/i.test(part))
     .flatMap((part) => [
       ...[part, inJson(part), inJson(inJson(part)), encodeURIComponent(part)],
       ...(['base64', 'base64url', 'hex'] as const).map((code) => Buffer.from(part).toString(code).replace(/=+$/, '')),
@@ -82,7 +82,7 @@ function textMask(labels: ReadonlyMap<string, string>): (text: string) => string
   const anyForm = new RegExp(patterns.join('|'), 'g');
   const long = forms.filter((form) => form.length > distinctChars);
   // A log line or response may already have been truncated in the middle of a secret.
-  const maskCutEnd = (text: string) => {
+  const maskTruncatedEnd = (text: string) => {
     const kept = text.replace(/(?:…|\.{3})$/, '');
     for (const form of long) {
       const start = form.slice(0, distinctChars);
@@ -91,5 +91,5 @@ function textMask(labels: ReadonlyMap<string, string>): (text: string) => string
     }
     return text;
   };
-  return (text) => maskCutEnd(text.replace(anyForm, (form) => labels.get(form) ?? ''));
+  return (text) => maskTruncatedEnd(text.replace(anyForm, (form) => labels.get(form) ?? ''));
 }

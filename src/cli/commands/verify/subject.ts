@@ -1,10 +1,10 @@
-import type { Invocation, Subject } from '../../../output/report/verify/view.js';
+import type { Invocation, ReportSubject } from '../../../output/report/verify/view.js';
 import { addressText } from '../../../servers/wire/kafka/forward/broker-socket.js';
 import type { Service } from '../../../verify/service-file/service.js';
-import { advisedCommand, flagWords, pathWord } from '../../advised-command.js';
+import { flagArguments, pathArgument, suggestCommand } from '../../advised-command.js';
 import type { VerifyFlags } from './verify-flags.js';
 
-export function invocationOf(target: string, { send = [], setup = [] }: VerifyFlags): Invocation {
+export function toInvocation(target: string, { send = [], setup = [] }: VerifyFlags): Invocation {
   return { target, send, setup };
 }
 
@@ -15,19 +15,23 @@ export function invocationOf(target: string, { send = [], setup = [] }: VerifyFl
 export function verifyCommand({ target, send, setup }: Invocation, flags: VerifyFlags, replay?: string): string {
   const args = [
     'verify',
-    pathWord(target),
-    ...setup.flatMap((path) => flagWords({ setup: path })),
-    ...send.flatMap((each) => flagWords({ send: each })),
+    pathArgument(target),
+    ...setup.flatMap((path) => flagArguments({ setup: path })),
+    ...send.flatMap((each) => flagArguments({ send: each })),
     ...(flags.isolate ? ['--isolate'] : []),
-    ...flagWords({ kafka: flags.kafka && addressText(flags.kafka), 'recovery-timeout': flags.recoveryTimeout, replay }),
+    ...flagArguments({
+      kafka: flags.kafka && addressText(flags.kafka),
+      'recovery-timeout': flags.recoveryTimeout,
+      replay,
+    }),
   ];
-  return advisedCommand(args.join(' '), { postgres: flags.postgres, lang: flags.lang });
+  return suggestCommand(args.join(' '), { postgres: flags.postgres, lang: flags.lang });
 }
 
-export function subjectOf(service: Service, given: Invocation, flags: VerifyFlags): Subject {
+export function createReportSubject(service: Service, invocation: Invocation, flags: VerifyFlags): ReportSubject {
   return {
     service,
-    given,
+    invocation,
     replay: flags.replay ?? null,
     part: flags.quick ? 'quick' : flags.failed ? 'failed' : null,
     isVerbose: flags.verbose ?? false,
@@ -36,6 +40,6 @@ export function subjectOf(service: Service, given: Invocation, flags: VerifyFlag
     isStrict: flags.strict ?? false,
     hasRealKafka: flags.kafka !== undefined,
     verifyCommand: (changed, replay) => verifyCommand(changed, flags, replay),
-    lessonCommand: (lesson) => advisedCommand(`run ${lesson}`, { lang: flags.lang }),
+    lessonCommand: (lesson) => suggestCommand(`run ${lesson}`, { lang: flags.lang }),
   };
 }

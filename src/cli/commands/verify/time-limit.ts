@@ -30,7 +30,7 @@ export class TimeLimit {
   }
 
   /** The remaining budget, in milliseconds. */
-  get left(): number {
+  get remaining(): number {
     return Math.max(0, this.#end - performance.now());
   }
 

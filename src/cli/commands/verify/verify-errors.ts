@@ -3,21 +3,21 @@ import { serverErrorText } from '../../../app/words.js';
 import { visible } from '../../../common/text/visible.js';
 import { serveWordings } from '../../../output/report/serve/port-narrator.js';
 import { scheduleLines } from '../../../output/report/verify/opening.js';
-import type { View } from '../../../output/report/verify/view.js';
+import type { ReportView } from '../../../output/report/verify/view.js';
 import { ServerUnavailable } from '../../../servers/postgres/server/unavailable.js';
 import { ClusterUnavailable } from '../../../servers/wire/kafka/forward/cluster-unavailable.js';
-import { NotStored } from '../../../servers/wire/kafka/own-client.js';
+import { KafkaWriteFailed } from '../../../servers/wire/kafka/own-client.js';
 import { UnknownSchedule } from '../../../verify/result.js';
 
 /** Turns an error that the user can fix into a `UsageError`, and returns any other unchanged. */
-export function explainVerifyError(error: unknown, view: View): unknown {
+export function explainVerifyError(error: unknown, view: ReportView): unknown {
   const { words, subject, lang } = view;
   if (error instanceof ServerUnavailable) return new UsageError(serverErrorText(error));
   if (error instanceof ClusterUnavailable) {
     const { clusterUnavailable, unavailable } = serveWordings[lang];
     return new UsageError(clusterUnavailable(error.address, unavailable[error.reason], error.detail));
   }
-  if (error instanceof NotStored) {
+  if (error instanceof KafkaWriteFailed) {
     const note = subject.hasRealKafka ? [words.onlyNewTopics] : [];
     return new UsageError([words.notStored(error.topic, error.message), ...note].join('\n'));
   }

@@ -1,5 +1,5 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import { words } from '../../../app/words.js';
+import { cliMessages } from '../../../app/words.js';
 import { formatDuration, parseDuration } from '../../../common/base/time.js';
 import { SUITE_REPORTERS } from '../../../output/report/reporters/reporter.js';
 import type { Address } from '../../../servers/wire/kafka/cluster.js';
@@ -35,59 +35,64 @@ export interface VerifyFlags extends Pick<TestFlags, 'reporter' | 'force' | 'lan
 }
 
 const defaultBudget = 30 * 60_000;
-const most = { budget: 24 * 3_600_000, workers: 64, shards: 1000 };
+const flagLimits = { budget: 24 * 3_600_000, workers: 64, shards: 1000 };
 
 /** Defines the `verify` command. The caller attaches its action. */
 export function defineVerify(program: Command): Command {
-  const { help } = words();
-  const own = help.verify;
+  const { help } = cliMessages();
+  const verifyHelp = help.verify;
   const examples = ["'./stock' --send orders=events.jsonl", 'service.yaml --quick', 'service.yaml --replay 3c'];
   return program
     .command('verify')
-    .summary(own.about)
-    .description(`${own.about}\n\n${own.details}`)
-    .argument('<service>', own.service)
+    .summary(verifyHelp.about)
+    .description(`${verifyHelp.about}\n\n${verifyHelp.details}`)
+    .argument('<service>', verifyHelp.service)
     .allowExcessArguments()
-    .option('--send <topic=file...>', own.send)
-    .option('--setup <path...>', own.setup)
-    .option('--postgres <local|url>', own.postgres)
+    .option('--send <topic=file...>', verifyHelp.send)
+    .option('--setup <path...>', verifyHelp.setup)
+    .option('--postgres <local|url>', verifyHelp.postgres)
     .option('--kafka <host:port>', help.serve.kafka, parseAddress)
-    .option('--recovery-timeout <duration>', own.patience)
+    .option('--recovery-timeout <duration>', verifyHelp.recoveryTimeout)
     .addOption(new Option('--patience <duration>').hideHelp().conflicts('recoveryTimeout'))
     .hook('preAction', (command) => {
       // `--patience` is an alias for `--recovery-timeout`.
       const value: unknown = command.getOptionValue('patience');
       if (value !== undefined) command.setOptionValue('recoveryTimeout', value);
     })
-    .addOption(new Option('--budget <duration>', own.budget).argParser(parseBudget).default(defaultBudget, '30m'))
-    .option('--workers <n>', own.workers, (text) => parseInteger(text, [1, most.workers]))
-    .option('--shard <i/n>', own.shard, parseShard)
-    .addOption(new Option('--list', own.list).conflicts(['format', 'reporter']))
-    .addOption(new Option('--quick', own.quick).conflicts(['failed', 'replay']))
-    .addOption(new Option('--failed', own.failed).conflicts(['replay', 'shard']))
-    .addOption(new Option('--replay <ids>', own.replay).argParser(parseIds).conflicts('shard'))
-    .option('--verbose', own.verbose)
-    .option('--fresh', own.fresh)
-    .option('--strict', own.strict)
-    .option('--isolate', own.isolate)
-    .option('--yes', own.yes)
     .addOption(
-      new Option('--format <format>', own.format).choices(['text', 'html']).default('text').conflicts('reporter'),
+      new Option('--budget <duration>', verifyHelp.budget).argParser(parseBudget).default(defaultBudget, '30m'),
+    )
+    .option('--workers <n>', verifyHelp.workers, (text) => parseInteger(text, [1, flagLimits.workers]))
+    .option('--shard <i/n>', verifyHelp.shard, parseShard)
+    .addOption(new Option('--list', verifyHelp.list).conflicts(['format', 'reporter']))
+    .addOption(new Option('--quick', verifyHelp.quick).conflicts(['failed', 'replay']))
+    .addOption(new Option('--failed', verifyHelp.failed).conflicts(['replay', 'shard']))
+    .addOption(new Option('--replay <ids>', verifyHelp.replay).argParser(parseIds).conflicts('shard'))
+    .option('--verbose', verifyHelp.verbose)
+    .option('--fresh', verifyHelp.fresh)
+    .option('--strict', verifyHelp.strict)
+    .option('--isolate', verifyHelp.isolate)
+    .option('--yes', verifyHelp.yes)
+    .addOption(
+      new Option('--format <format>', verifyHelp.format)
+        .choices(['text', 'html'])
+        .default('text')
+        .conflicts('reporter'),
     )
     .addOption(new Option('--out <file>', help.shared.out).conflicts('reporter'))
     .option('--reporter <name[:file]>', help.test.reporter(SUITE_REPORTERS.join(', ')), parseReporter)
     .addOption(forceOption())
     .addOption(languageOption())
     .addHelpText('after', () =>
-      ['', own.examples, ...examples.map((args) => `  ${launcher()} verify ${args}`)].join('\n'),
+      ['', verifyHelp.examples, ...examples.map((args) => `  ${launcher()} verify ${args}`)].join('\n'),
     )
     .addHelpText('after', exitCodesHelp('verify'));
 }
 
 function parseBudget(text: string): number {
   const milliseconds = parseDuration(text);
-  if (milliseconds && milliseconds <= most.budget) return milliseconds;
-  throw new InvalidArgumentError(words().usage.duration(formatDuration(most.budget)));
+  if (milliseconds && milliseconds <= flagLimits.budget) return milliseconds;
+  throw new InvalidArgumentError(cliMessages().usage.duration(formatDuration(flagLimits.budget)));
 }
 
 function parseIds(text: string, earlier: readonly string[] = []): string[] {
@@ -97,6 +102,6 @@ function parseIds(text: string, earlier: readonly string[] = []): string[] {
 
 function parseShard(text: string): NonNullable<VerifyFlags['shard']> {
   const [index = 0, count = 0] = /^(\d{1,9})\/(\d{1,9})$/.exec(text)?.slice(1).map(Number) ?? [];
-  if (index >= 1 && index <= count && count <= most.shards) return { index, count };
-  throw new InvalidArgumentError(words().usage.shard(most.shards));
+  if (index >= 1 && index <= count && count <= flagLimits.shards) return { index, count };
+  throw new InvalidArgumentError(cliMessages().usage.shard(flagLimits.shards));
 }

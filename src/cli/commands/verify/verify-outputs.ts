@@ -1,13 +1,13 @@
 import type { Language } from '../../../common/model/text.js';
 import { escapeCiCommands } from '../../../common/text/visible.js';
-import { summaryOf } from '../../../output/report/verify/cases.js';
+import { toSuiteSummary } from '../../../output/report/verify/cases.js';
 import { TextReport } from '../../../output/report/verify/text-report.js';
-import type { Ending } from '../../../output/report/verify/verdict.js';
-import { type Subject, View } from '../../../output/report/verify/view.js';
-import { pathsOfCommands } from '../../../verify/launch/command-paths.js';
+import type { VerificationResult } from '../../../output/report/verify/verdict.js';
+import { type ReportSubject, ReportView } from '../../../output/report/verify/view.js';
+import { findCommandPaths } from '../../../verify/launch/command-paths.js';
 import { namedOutput } from '../../files/named-output.js';
 import { type Output, standardOutput } from '../../output.js';
-import { displayOf } from '../../terminal/terminal.js';
+import { detectDisplay } from '../../terminal/terminal.js';
 import { openSuiteOutputs } from '../test/suite-outputs.js';
 import { type SecretMask, secretMask } from './secret-mask.js';
 import type { VerifyFlags } from './verify-flags.js';
@@ -19,12 +19,12 @@ export interface VerifyOutputs {
    * Completes and flushes all reports. Pass null for `--list`, which has no summary.
    * @throws UsageError if writing fails.
    */
-  finish(ending: Ending | null): Promise<void>;
+  finish(ending: VerificationResult | null): Promise<void>;
   abandon(): void;
 }
 
 /** Masks the arguments of every method, so that a newly added report method cannot leak secrets. */
-function masking(report: TextReport, mask: SecretMask): TextReport {
+function withSecretsMasked(report: TextReport, mask: SecretMask): TextReport {
   return new Proxy(report, {
     get(target, name) {
       const member: unknown = Reflect.get(target, name);
@@ -37,9 +37,9 @@ function masking(report: TextReport, mask: SecretMask): TextReport {
  * Opens the report outputs. All run data passes through them, and secrets are masked on the way.
  * @throws UsageError if a file cannot be written or must not be replaced.
  */
-export function openVerifyOutputs(subject: Subject, flags: VerifyFlags, lang: Language): VerifyOutputs {
-  const { given, service } = subject;
-  const inputs = [given.target, ...service.sources, ...pathsOfCommands(service).files];
+export function openVerifyOutputs(subject: ReportSubject, flags: VerifyFlags, lang: Language): VerifyOutputs {
+  const { invocation, service } = subject;
+  const inputs = [invocation.target, ...service.sources, ...findCommandPaths(service).files];
   const mask = secretMask(service);
   const rules = { inputs, force: flags.force };
   const isPage = flags.format === 'html';
@@ -48,7 +48,10 @@ export function openVerifyOutputs(subject: Subject, flags: VerifyFlags, lang: La
   const texts = targets
     .filter(({ reporter }) => reporter === 'default')
     .map(({ file }) => ({
-      report: masking(new TextReport(new View(subject, lang, displayOf(stream, process.env, file !== null))), mask),
+      report: withSecretsMasked(
+        new TextReport(new ReportView(subject, lang, detectDisplay(stream, process.env, file !== null))),
+        mask,
+      ),
       output:
         file === null ? standardOutput(stream) : namedOutput(flags.reporter ? '--reporter' : '--out', file, rules),
     }));
@@ -60,10 +63,10 @@ export function openVerifyOutputs(subject: Subject, flags: VerifyFlags, lang: La
   const openPage = () =>
     flags.out === undefined ? standardOutput(process.stdout) : namedOutput('--out', flags.out, rules);
   const page: Output | null = isPage ? openPage() : null;
-  const finishPage = async (ending: Ending) => {
+  const finishPage = async (ending: VerificationResult) => {
     if (!page) return;
-    const { renderEnding } = await import('../../../output/report/verify/page/document.js');
-    page.write(renderEnding(ending, subject, lang));
+    const { renderVerificationHtml } = await import('../../../output/report/verify/page/document.js');
+    page.write(renderVerificationHtml(ending, subject, lang));
     await page.finish();
     const { out } = flags;
     if (out !== undefined) print(({ view }) => `\n${view.prose(view.words.pageWritten(out), 0).join('\n')}\n`);
@@ -79,7 +82,7 @@ export function openVerifyOutputs(subject: Subject, flags: VerifyFlags, lang: La
       const ending = mask(unmasked);
       await finishPage(ending);
       for (const { output } of texts) await output.finish();
-      const summary = summaryOf(ending, new View(subject, lang));
+      const summary = toSuiteSummary(ending, new ReportView(subject, lang));
       suite.begin(summary.results.length + summary.notRun.length + (summary.skipped?.length ?? 0));
       for (const result of summary.results) suite.caseEnded(result);
       suite.end(summary);

@@ -1,5 +1,5 @@
 import { durationText } from '../../../common/text/duration.js';
-import type { View } from '../../../output/report/verify/view.js';
+import type { ReportView } from '../../../output/report/verify/view.js';
 import type { Progress } from '../../../verify/result.js';
 import { writeStderr } from '../../stderr.js';
 import { StatusLine } from '../../terminal/status-line.js';
@@ -10,12 +10,12 @@ const longWaitMilliseconds = 15_000;
 /** Shows the progress of a verification in the status line. */
 export class VerifyProgress {
   readonly #status = new StatusLine({ silenceMilliseconds: 0, logMilliseconds: 30_000 }).follow(() => this.#line());
-  readonly #begun = performance.now();
+  readonly #startedAt = performance.now();
   #text: string | null = null;
   #hasExplainedWait = false;
 
   /** `view` has the width of stderr. */
-  constructor(readonly view: View) {}
+  constructor(readonly view: ReportView) {}
 
   update(progress: Progress): void {
     const { view } = this;
@@ -23,11 +23,11 @@ export class VerifyProgress {
     if (progress.phase !== 'schedules' || progress.longestWait < longWaitMilliseconds || this.#hasExplainedWait) return;
     this.#hasExplainedWait = true;
     this.clear();
-    const note = view.words.progress.longWait(durationText(view.service.patience, view.lang));
+    const note = view.words.progress.longWait(durationText(view.service.recoveryTimeout, view.lang));
     writeStderr(`\n${view.prose(note, 0).join('\n')}\n`);
   }
 
-  cleansUp(): void {
+  showCleanup(): void {
     this.#text = this.view.words.progress.cleaningUp;
   }
 
@@ -41,15 +41,15 @@ export class VerifyProgress {
   }
 
   #line(): string | null {
-    const seconds = Math.floor((performance.now() - this.#begun) / 1000);
+    const seconds = Math.floor((performance.now() - this.#startedAt) / 1000);
     return this.#text === null ? null : `[${this.view.words.progress.elapsed(seconds)}] ${this.#text}`;
   }
 }
 
-function progressText(progress: Progress, view: View): string {
+function progressText(progress: Progress, view: ReportView): string {
   const words = view.words.progress;
   if (progress.phase === 'clean-run')
-    return progress.input < progress.inputs ? words.cleanRun(progress.input + 1, progress.inputs) : words.tail;
+    return progress.input < progress.inputs ? words.baseline(progress.input + 1, progress.inputs) : words.tail;
   if (progress.phase !== 'schedules') return words[progress.phase];
   const { done, total, differing, waiting, left } = progress;
   return [

@@ -1,32 +1,32 @@
 // A trace without a picture does not list its participants and servers, so they are inferred from what happened.
 
 import { KAFKA_OPERATIONS } from '../../../common/model/names.js';
-import type { CastMember } from '../../picture/picture.js';
+import type { PictureNode } from '../../picture/picture.js';
 import type { BranchDocument, OperationDocument } from '../document.js';
 
 /** A placeholder target for statements when the trace does not show which of several databases a participant uses. */
-const someDatabase: CastMember = { kind: 'database', id: 'db:?', name: '?', replicaOf: null, tables: [] };
+const unknownDatabase: PictureNode = { kind: 'database', id: 'db:?', name: '?', replicaOf: null, tables: [] };
 
-export interface OldCast {
-  readonly cast: CastMember[];
+export interface InferredNodes {
+  readonly cast: PictureNode[];
   readonly serverOf: (operation: OperationDocument) => string;
 }
 
-export function oldCast(branch: BranchDocument): OldCast {
+export function inferNodes(branch: BranchDocument): InferredNodes {
   const operations = branch.steps.flatMap((step) => step.operations);
   const names = [...new Set([...branch.steps, ...operations].flatMap(({ actor }) => actor ?? []))];
-  const databaseIds = new Map(names.map((name) => [name, `db:${databaseOf(branch, name) ?? someDatabase.name}`]));
+  const databaseIds = new Map(names.map((name) => [name, `db:${inferDatabase(branch, name) ?? unknownDatabase.name}`]));
   const serverOf = (operation: OperationDocument) =>
-    fixedServer(operation) ?? databaseIds.get(operation.actor) ?? someDatabase.id;
+    fixedServer(operation) ?? databaseIds.get(operation.actor) ?? unknownDatabase.id;
   const used = new Set(operations.map(serverOf));
   const participants = names.map((name) => participant(branch, name, operations));
   const senders = participants.filter(({ role }) => role === 'producer' || role === 'relay');
   const sources = new Set(operations.filter(({ actor }) => senders.some(({ id }) => id === actor)).map(serverOf));
-  const stores = [...databases(branch), ...(used.has(someDatabase.id) ? [someDatabase] : [])];
+  const stores = [...databases(branch), ...(used.has(unknownDatabase.id) ? [unknownDatabase] : [])];
   const groups = Object.entries(branch.final.groups).flatMap(([name, topics]) =>
     Object.keys(topics).map((topic) => ({ name, topic })),
   );
-  const cast: CastMember[] = [...stores.filter(({ id }) => sources.has(id)), ...senders];
+  const cast: PictureNode[] = [...stores.filter(({ id }) => sources.has(id)), ...senders];
   if (used.has(':kafka') || Object.keys(branch.final.log).length > 0) {
     cast.push({ kind: 'broker', id: ':kafka', name: 'Kafka', groups });
   }
@@ -48,7 +48,7 @@ function only<T>(values: readonly T[]): T | undefined {
 /**
  * Infers an actor's database: the only database, the one that the actor changed, or the one whose tables it references.
  */
-function databaseOf({ steps, final }: BranchDocument, actor: string): string | undefined {
+function inferDatabase({ steps, final }: BranchDocument, actor: string): string | undefined {
   const all = Object.keys(final.tables);
   const requests = steps.map(({ operations }) => operations.filter((operation) => !fixedServer(operation)));
   const changed = steps
@@ -69,7 +69,7 @@ function participant(
   { final }: BranchDocument,
   name: string,
   operations: readonly OperationDocument[],
-): Extract<CastMember, { kind: 'participant' }> {
+): Extract<PictureNode, { kind: 'participant' }> {
   const sent = operations.filter(({ actor }) => actor === name).map((operation) => operation.name);
   const member = { kind: 'participant', id: name, name, group: null, variant: null } as const;
   if (sent.some((operation) => ['fetch', 'join', 'commit-offset'].includes(operation))) {
@@ -82,7 +82,7 @@ function participant(
   return { ...member, role: sent.includes('produce') ? 'producer' : 'client' };
 }
 
-function databases({ steps, final }: BranchDocument): CastMember[] {
+function databases({ steps, final }: BranchDocument): PictureNode[] {
   const changes = steps.flatMap((step) => step.changes.rows).filter(({ change }) => change !== 'truncate');
   return Object.entries(final.tables).map(([database, tables]) => ({
     kind: 'database',

@@ -3,17 +3,17 @@
 import { isSqlOperation } from '../../../common/model/names.js';
 import type { Moment, ParticipantState, Picture, PictureChange, PictureEnd } from '../../picture/picture.js';
 import type { BranchDocument, DocumentVerdict, OperationDocument, StepDocument, TraceDocument } from '../document.js';
-import { type OldCast, oldCast } from './cast.js';
-import { lostRecords, oldInitial, recordChange, rowChange } from './state.js';
+import { type InferredNodes, inferNodes } from './cast.js';
+import { deriveInitialState, lostRecords, recordChange, rowChange } from './state.js';
 import {
-  clientWords,
+  clientMessages,
   inBoth,
-  invariantWords,
-  oldWords,
-  outcomeWords,
-  serverWords,
+  invariantMessages,
+  legacyMessages,
+  outcomeMessages,
+  serverMessages,
   verbatim,
-  verdictWords,
+  verdictMessages,
 } from './words.js';
 
 const stateAfter = new Map<string, ParticipantState>([
@@ -23,8 +23,8 @@ const stateAfter = new Map<string, ParticipantState>([
   ['thaw', 'running'],
 ]);
 
-export function oldPicture(document: TraceDocument, branch: BranchDocument): Picture {
-  const { cast, serverOf } = oldCast(branch);
+export function derivePicture(document: TraceDocument, branch: BranchDocument): Picture {
+  const { cast, serverOf } = inferNodes(branch);
   const moments = withCrashes(branch.steps.flatMap((step) => stepMoments(branch, step, serverOf)));
   for (const { step, change } of lostRecords(branch)) {
     const index = moments.findLastIndex((moment) => moment.step === step);
@@ -36,44 +36,50 @@ export function oldPicture(document: TraceDocument, branch: BranchDocument): Pic
     branchTitle: branch.branch === null ? null : verbatim(branch.branch),
     variantSummary: null,
     cast,
-    initial: oldInitial(branch),
-    steps: branch.steps.map((step) => ({ index: step.index, heading: verbatim(headingOf(step)) })),
-    moments: moments.map((moment, index) => (index === 0 ? { ...moment, notes: [oldWords.notice] } : moment)),
-    end: endOf(branch, document.branches.find((other) => other === branch)?.verdict ?? firstVerdict(document)),
+    initial: deriveInitialState(branch),
+    steps: branch.steps.map((step) => ({ index: step.index, heading: verbatim(formatHeading(step)) })),
+    moments: moments.map((moment, index) => (index === 0 ? { ...moment, notes: [legacyMessages.notice] } : moment)),
+    end: deriveEnd(branch, document.branches.find((other) => other === branch)?.verdict ?? firstVerdict(document)),
   };
 }
 
-function headingOf({ actor, action }: StepDocument): string {
+function formatHeading({ actor, action }: StepDocument): string {
   return actor === null ? action : `${actor}: ${action}`;
 }
 
-function stepMoments(branch: BranchDocument, step: StepDocument, serverOf: OldCast['serverOf']): Moment[] {
+function stepMoments(branch: BranchDocument, step: StepDocument, serverOf: InferredNodes['serverOf']): Moment[] {
   const { index, actor, action, operations, question } = step;
-  const placed = placeChanges(branch, step);
+  const placed = groupChangesByOperation(branch, step);
   const rest = placed.get(undefined) ?? [];
   const state = stateAfter.get(action);
   const moments: Moment[] = [];
   if (state || operations.length === 0) {
     const own: PictureChange[] = state && actor !== null ? [{ kind: 'participant', name: actor, state }] : [];
     const changes = operations.length === 0 ? [...own, ...rest] : own;
-    moments.push({ step: index, actor, label: verbatim(action), text: verbatim(headingOf(step)), changes });
+    moments.push({ step: index, actor, label: verbatim(action), text: verbatim(formatHeading(step)), changes });
   }
   for (const operation of operations) {
     moments.push({ step: index, ...describe(operation, serverOf(operation)), changes: placed.get(operation) ?? [] });
   }
   if (operations.length > 0 && rest.length > 0) {
-    moments.push({ step: index, actor: null, label: oldWords.changesLabel, text: oldWords.changes, changes: rest });
+    moments.push({
+      step: index,
+      actor: null,
+      label: legacyMessages.changesLabel,
+      text: legacyMessages.changes,
+      changes: rest,
+    });
   }
   for (const { process, event, offset, outcome } of step.records) {
-    const text = oldWords.outcome(process, event ?? `offset ${offset}`, outcome);
-    moments.push({ step: index, actor: process, label: outcomeWords[outcome], text, outcome, changes: [] });
+    const text = legacyMessages.outcome(process, event ?? `offset ${offset}`, outcome);
+    moments.push({ step: index, actor: process, label: outcomeMessages[outcome], text, outcome, changes: [] });
   }
   if (question !== null && moments[0]) moments[0] = { ...moments[0], question: { text: verbatim(question) } };
   return moments;
 }
 
 /** Groups a step's changes by the operation that made them. Ambiguous changes go under the key `undefined`. */
-function placeChanges(branch: BranchDocument, { operations, changes }: StepDocument) {
+function groupChangesByOperation(branch: BranchDocument, { operations, changes }: StepDocument) {
   const placed = new Map<OperationDocument | undefined, PictureChange[]>();
   const add = (operation: OperationDocument | undefined, change: PictureChange) => {
     if (!placed.has(operation)) placed.set(operation, []);
@@ -85,7 +91,7 @@ function placeChanges(branch: BranchDocument, { operations, changes }: StepDocum
     for (const [index, change] of made.entries())
       add(makers.length === made.length ? makers[index] : undefined, change);
   };
-  const writer = onlyWriter(done);
+  const writer = findSoleWriter(done);
   for (const row of changes.rows) add(writer, rowChange(row));
   pair(
     'produce',
@@ -104,7 +110,7 @@ function placeChanges(branch: BranchDocument, { operations, changes }: StepDocum
 }
 
 /** Finds the operation that committed a step's rows, if there is exactly one candidate. */
-function onlyWriter(done: readonly OperationDocument[]): OperationDocument | undefined {
+function findSoleWriter(done: readonly OperationDocument[]): OperationDocument | undefined {
   const inTransaction = new Set<string>();
   const writers = done.filter(({ actor, name }) => {
     if (name === 'begin') inTransaction.add(actor);
@@ -117,15 +123,15 @@ function onlyWriter(done: readonly OperationDocument[]): OperationDocument | und
 function describe(operation: OperationDocument, to: string): Omit<Moment, 'step' | 'changes'> {
   const { id, late, actor, name, fault, client, server, result, blockedBy } = operation;
   const code = client === 'error' && result && 'error' in result ? ` ${result.error}` : '';
-  const clientKnows = inBoth((lang) => clientWords[client][lang] + code);
-  const serverHas = serverWords[server];
+  const clientKnows = inBoth((lang) => clientMessages[client][lang] + code);
+  const serverHas = serverMessages[server];
   const request = operation.sql?.text ?? operation.subject ?? name;
   const differs = client === 'no-reply' || (server === 'done') !== (client === 'ok');
   const views = { client, server, clientKnows, serverHas, differs };
   return {
     actor,
     label: verbatim(name),
-    text: oldWords.operation(actor, name, clientKnows, serverHas),
+    text: legacyMessages.operation(actor, name, clientKnows, serverHas),
     message: { id, late, operation: name, to, request, fault, ...views, ...(blockedBy && { blockedBy }) },
   };
 }
@@ -154,14 +160,14 @@ function firstVerdict({ verdict, branches, problems, invariants }: TraceDocument
   return problems.length === 0 && invariants.every(isExpected) ? 'as-announced' : verdict;
 }
 
-function endOf({ invariants, problems }: BranchDocument, verdict: DocumentVerdict): PictureEnd {
+function deriveEnd({ invariants, problems }: BranchDocument, verdict: DocumentVerdict): PictureEnd {
   return {
-    summary: verdictWords[verdict],
+    summary: verdictMessages[verdict],
     invariants: invariants.map((invariant) => ({
       name: invariant.name,
       verdict: invariant.verdict,
       expected: isExpected(invariant),
-      text: inBoth((lang) => `${invariant.name} ${invariantWords[invariant.verdict][lang]}`),
+      text: inBoth((lang) => `${invariant.name} ${invariantMessages[invariant.verdict][lang]}`),
       evidence: invariant.evidence.map(({ text }) => verbatim(text)),
     })),
     problems: problems.map(({ text }) => verbatim(text)),

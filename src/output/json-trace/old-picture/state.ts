@@ -6,7 +6,7 @@ import type { PictureChange } from '../../picture/picture.js';
 import { isSameRow } from '../../picture/scene.js';
 import type { BranchDocument, ChangesDocument, RecordRefDocument } from '../document.js';
 
-export function oldInitial(branch: BranchDocument): PictureChange[] {
+export function deriveInitialState(branch: BranchDocument): PictureChange[] {
   return [...initialRows(branch), ...initialLog(branch), ...initialOffsets(branch)];
 }
 

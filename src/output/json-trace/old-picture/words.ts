@@ -9,7 +9,7 @@ import type { DocumentVerdict } from '../document.js';
 export const inBoth = (text: (lang: Language) => string): LocalText => ({ en: text('en'), ru: text('ru') });
 export const verbatim = (text: string): LocalText => ({ en: text, ru: text });
 
-export const clientWords: Readonly<Record<ClientView, LocalText>> = {
+export const clientMessages: Readonly<Record<ClientView, LocalText>> = {
   ok: { en: 'it succeeded', ru: 'запрос выполнен' },
   error: { en: 'error', ru: 'ошибка' },
   'no-reply': { en: 'no reply, result unknown', ru: 'ответа нет, результат неизвестен' },
@@ -18,7 +18,7 @@ export const clientWords: Readonly<Record<ClientView, LocalText>> = {
   waiting: { en: 'waiting for the reply', ru: 'ждёт ответа' },
 };
 
-export const serverWords: Readonly<Record<ServerView, LocalText>> = {
+export const serverMessages: Readonly<Record<ServerView, LocalText>> = {
   done: { en: 'done', ru: 'выполнено' },
   nothing: { en: 'no request', ru: 'запрос не пришёл' },
   refused: { en: 'rejected', ru: 'запрос отклонён' },
@@ -26,26 +26,26 @@ export const serverWords: Readonly<Record<ServerView, LocalText>> = {
   blocked: { en: 'the request is blocked', ru: 'запрос заблокирован' },
 };
 
-export const outcomeWords: Readonly<Record<Outcome, LocalText>> = {
+export const outcomeMessages: Readonly<Record<Outcome, LocalText>> = {
   applied: { en: 'applied', ru: 'обработано' },
   'already-applied': { en: 'already applied', ru: 'уже обработано' },
   unknown: { en: 'unknown', ru: 'неизвестно' },
   rejected: { en: 'rejected', ru: 'отклонено' },
 };
 
-export const invariantWords: Readonly<Record<InvariantVerdict, LocalText>> = {
+export const invariantMessages: Readonly<Record<InvariantVerdict, LocalText>> = {
   holds: { en: 'holds', ru: 'соблюдён' },
   violated: { en: 'is violated', ru: 'нарушен' },
   'not-exercised': { en: 'was not exercised', ru: 'не проверялся' },
 };
 
-export const verdictWords: Readonly<Record<DocumentVerdict, LocalText>> = {
+export const verdictMessages: Readonly<Record<DocumentVerdict, LocalText>> = {
   'as-announced': { en: 'The run went as expected.', ru: 'Всё прошло, как описано в сценарии.' },
   'not-as-announced': { en: 'The run did not go as expected.', ru: 'Результат отличается от описанного в сценарии.' },
   inconclusive: { en: 'The run is inconclusive.', ru: 'По этому прогону нельзя сделать вывод.' },
 };
 
-export const oldWords = {
+export const legacyMessages = {
   notice: {
     en: 'An earlier release wrote this trace, so it has no lesson texts, read positions or uncommitted rows.',
     ru: 'Этот трейс записан старой версией: в нём нет текстов урока, позиций чтения и незакоммиченных строк.',
@@ -60,7 +60,7 @@ export const oldWords = {
     ru: `${actor}: ${name}. Клиент: ${client.ru}. Сервер: ${server.ru}.`,
   }),
   outcome: (process: string, record: string, outcome: Outcome): LocalText => ({
-    en: `The outcome of ${record} in ${process}: ${outcomeWords[outcome].en}.`,
-    ru: `Результат обработки ${record} в ${process}: ${outcomeWords[outcome].ru}.`,
+    en: `The outcome of ${record} in ${process}: ${outcomeMessages[outcome].en}.`,
+    ru: `Результат обработки ${record} в ${process}: ${outcomeMessages[outcome].ru}.`,
   }),
 };

@@ -4,7 +4,7 @@ import type { CodeRole } from '../../../simulator/programs/written/code.js';
 import { challengeWordings } from '../../wording/challenge-wordings.js';
 import type { Formatter } from '../formatter.js';
 
-function wordsOf(role: CodeRole, { language }: Formatter): [word: string, meaning: string][] {
+function listKeywords(role: CodeRole, { language }: Formatter): [word: string, meaning: string][] {
   const lacking = role === 'handler' ? 'send' : 'commit offset';
   return Object.entries(challengeWordings[language].editor.words).filter(([word]) => word !== lacking);
 }
@@ -15,7 +15,7 @@ function valueLines(fields: readonly string[], format: Formatter): string[] {
 }
 
 export function reminderLines(role: CodeRole, fields: readonly string[], format: Formatter): string[] {
-  const words = wordsOf(role, format).map(([word]) => word);
+  const words = listKeywords(role, format).map(([word]) => word);
   const { besidesSql } = challengeWordings[format.language].editor;
   return [...valueLines(fields, format), ...format.item(besidesSql(words.join(', ')), 0)];
 }
@@ -25,7 +25,7 @@ export function meaningLines(role: CodeRole, fields: readonly string[], format: 
   return [
     ...valueLines(fields, format),
     ...(fields.length > 0 ? format.prose(columns, 0) : []),
-    ...wordsOf(role, format).flatMap(([word, meaning]) => format.item(`${word}: ${meaning}`, 2)),
+    ...listKeywords(role, format).flatMap(([word, meaning]) => format.item(`${word}: ${meaning}`, 2)),
     ...format.prose(errors, 0),
   ];
 }

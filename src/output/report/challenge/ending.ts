@@ -10,7 +10,7 @@ import type { Formatter } from '../formatter.js';
 import { type NamedTable, namedTables } from '../story/tables.js';
 
 /** Renders the final tables, next to each other if they fit, to leave more room for the timeline. */
-export function endTableLines({ world }: Run, format: Formatter): string[] {
+export function finalTableLines({ world }: Run, format: Formatter): string[] {
   const tables = namedTables(world, null);
   const rows: string[][] = [];
   for (const lines of tables.filter(({ table }) => table.size > 0).map((each) => tableLines(each, format))) {
@@ -46,7 +46,7 @@ function tableLines({ name, table }: NamedTable, format: Formatter): string[] {
  * Describes the impact, or returns null if there is none. Several invariants often report the same problem, so this
  * picks the shortest message.
  */
-export function harmOf({ invariants, trace }: Run, format: Formatter): string | null {
+export function describeImpact({ invariants, trace }: Run, format: Formatter): string | null {
   const { lacksWork, nothing } = challengeWordings[format.language].story;
   const [shortest] = invariants
     .flatMap(({ verdict, evidence: [first] }) =>
@@ -59,13 +59,13 @@ export function harmOf({ invariants, trace }: Run, format: Formatter): string | 
 }
 
 /** Describes what happened in a run that missed the goal. `baseline` is the run without faults. */
-export function insteadOf(run: Run, calm: Run, format: Formatter): string {
+export function describeMissedGoal(run: Run, baseline: Run, format: Formatter): string {
   const { otherHarm, otherTable, sameTables } = challengeWordings[format.language].moves;
-  const harm = harmOf({ ...run, trace: [] }, format);
-  if (harm) return otherHarm(harm);
+  const impact = describeImpact({ ...run, trace: [] }, format);
+  if (impact) return otherHarm(impact);
   const contentOf = ({ table }: NamedTable) =>
     String([...table.rows()].map(({ values }) => JSON.stringify(values)).sort());
-  const usual = namedTables(calm.world, null);
+  const usual = namedTables(baseline.world, null);
   for (const each of namedTables(run.world, null)) {
     const twin = usual.find(({ name }) => name === each.name);
     if (twin && contentOf(twin) !== contentOf(each)) return otherTable(each.name, each.table.size, twin.table.size);

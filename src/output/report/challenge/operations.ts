@@ -10,7 +10,7 @@ import { sqlText } from '../narration/sql.js';
 export function operationLabel(operation: OperationDone, format: Formatter): string {
   const { operations } = challengeWordings[format.language].moves;
   const { actor, name, sql, subject, result } = operation;
-  if (name === 'fetch') return operations.fetch(actor, recordsOf(operation, format));
+  if (name === 'fetch') return operations.fetch(actor, formatFetchedRecords(operation, format));
   if (name === 'produce') return operations.produce(actor, subject ?? '');
   if (name === 'begin') return operations.begin(actor);
   if (name === 'commit') return operations.commit(actor);
@@ -19,10 +19,10 @@ export function operationLabel(operation: OperationDone, format: Formatter): str
 }
 
 /** Labels an operation with the record being handled, to distinguish one COMMIT from another. */
-export function placedLabel(operation: OperationDone, all: readonly OperationDone[], format: Formatter): string {
+export function labelWithRecord(operation: OperationDone, all: readonly OperationDone[], format: Formatter): string {
   const label = operationLabel(operation, format);
   const fetch = all.find((each) => each.name === 'fetch' && isSameUnit(each, operation));
-  const record = fetch ? recordsOf(fetch, format) : '';
+  const record = fetch ? formatFetchedRecords(fetch, format) : '';
   return label.includes(record) ? label : `${label} (${record})`;
 }
 
@@ -30,7 +30,7 @@ export function isSameUnit(one: OperationDone | undefined, other: OperationDone)
   return one?.actor === other.actor && one.unit === other.unit;
 }
 
-function recordsOf(fetch: OperationDone, format: Formatter): string {
+function formatFetchedRecords(fetch: OperationDone, format: Formatter): string {
   return fetchedRecords(fetch)
     .map((record) => format.record(record))
     .join(', ');

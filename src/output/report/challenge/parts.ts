@@ -3,7 +3,7 @@
 import { wrapValue } from '../../../common/text/layout.js';
 import { visible } from '../../../common/text/visible.js';
 import type { CodeRole } from '../../../simulator/programs/written/code.js';
-import type { Challenge, Part } from '../../../simulator/scenario/challenge.js';
+import type { Challenge, ChallengePart } from '../../../simulator/scenario/challenge.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
 import { challengeWordings } from '../../wording/challenge-wordings.js';
 import type { Formatter } from '../formatter.js';
@@ -14,11 +14,11 @@ export function goalLines({ title }: Scenario, { kind, goal }: Challenge, format
   return [...format.prose(heading, 0).map(paint.heading), ...format.prose(goal[language], 0)];
 }
 
-export function roleOf({ of }: Part, { processes }: Scenario): CodeRole {
+export function roleOf({ of }: ChallengePart, { processes }: Scenario): CodeRole {
   return processes.find(({ name }) => name === of)?.program as CodeRole;
 }
 
-export function partTitle(part: Part, scenario: Scenario, { language }: Formatter): string {
+export function partTitle(part: ChallengePart, scenario: Scenario, { language }: Formatter): string {
   const { parts } = challengeWordings[language];
   const title = parts[part.kind === 'schema' ? 'schema' : roleOf(part, scenario)](part.of);
   return scenario.challenge?.kind === 'mend' && part.solution === null ? `${title} (${parts.fixed})` : title;
@@ -29,7 +29,13 @@ export function splitLines(text: string): string[] {
 }
 
 /** Renders a part with line numbers. `marked` is the 1-based line to highlight. */
-export function partLines(part: Part, text: string, scenario: Scenario, format: Formatter, marked?: number): string[] {
+export function partLines(
+  part: ChallengePart,
+  text: string,
+  scenario: Scenario,
+  format: Formatter,
+  marked?: number,
+): string[] {
   const { paint, columns } = format;
   const numbered = splitLines(text).flatMap((line, index) => {
     const isMarked = index + 1 === marked;

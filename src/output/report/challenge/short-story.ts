@@ -2,7 +2,7 @@
 
 import { present } from '../../../common/base/assert.js';
 import { faultTexts } from '../../../common/model/fault-descriptions.js';
-import { rowCountOf } from '../../../common/model/sql.js';
+import { parseRowCount } from '../../../common/model/sql.js';
 import type { Run } from '../../../simulator/engine/run.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
 import type { OperationDone } from '../../../simulator/trace/event.js';
@@ -12,37 +12,37 @@ import type { Moment } from '../../picture/picture.js';
 import { challengeWordings } from '../../wording/challenge-wordings.js';
 import type { Formatter } from '../formatter.js';
 import { isImmediateSuccess, operationName } from '../narration/reply.js';
-import { pictureOf } from '../picture/picture.js';
+import { buildPicture } from '../picture/picture.js';
 
-interface Told {
+interface TimelineEntry {
   readonly moment: Moment;
   readonly operation: OperationDone | undefined;
   /** The unit of work; empty for a crash or a restart. */
   readonly unit: string;
 }
 
-const mostMoments = 40;
+const maxMoments = 40;
 
 /** Renders the short timeline. The run must have been recorded with a picture. */
-export function storyLines(scenario: Scenario, run: Run, from: 'start' | 'fault', format: Formatter): string[] {
-  const told = withoutIdle(toldOf(scenario, run, format));
-  const first = from === 'fault' ? told.findIndex(({ operation }) => operation?.fault) : 0;
-  const { shown, repeaters } = withoutRepeats(told.slice(Math.max(0, first)));
-  const needed = shown.filter((each, at) => each.unit !== '' || isNews(each, shown.slice(at + 1)));
+export function shortTimelineLines(scenario: Scenario, run: Run, from: 'start' | 'fault', format: Formatter): string[] {
+  const entries = withoutIdle(buildEntries(scenario, run, format));
+  const first = from === 'fault' ? entries.findIndex(({ operation }) => operation?.fault) : 0;
+  const { shown, repeaters } = withoutRepeats(entries.slice(Math.max(0, first)));
+  const needed = shown.filter((each, at) => each.unit !== '' || isFollowedByWork(each, shown.slice(at + 1)));
   const { again } = challengeWordings[format.language].story;
   const rest = [
-    ...(needed.length > mostMoments ? [format.wording.furtherOperations(needed.length - mostMoments)] : []),
+    ...(needed.length > maxMoments ? [format.wording.furtherOperations(needed.length - maxMoments)] : []),
     ...[...repeaters].map(again),
   ];
   return [
-    ...needed.slice(0, mostMoments).flatMap((each) => linesOf(each, format)),
+    ...needed.slice(0, maxMoments).flatMap((each) => renderEntry(each, format)),
     ...rest.flatMap((text) => format.item(text, 2).map(format.paint.warning)),
   ];
 }
 
-function toldOf(scenario: Scenario, run: Run, { language }: Formatter): Told[] {
+function buildEntries(scenario: Scenario, run: Run, { language }: Formatter): TimelineEntry[] {
   const options = { target: scenario.id, variant: null, lang: language, server: null };
-  const { moments } = pictureOf({ scenario, runs: [run], options }, run, present(run.sessions, 'session history'));
+  const { moments } = buildPicture({ scenario, runs: [run], options }, run, present(run.sessions, 'session history'));
   const operations = eventsOf(run.trace, 'operation');
   const units = new Map<string | null, string>();
   return moments.flatMap((moment) => {
@@ -57,23 +57,23 @@ function toldOf(scenario: Scenario, run: Run, { language }: Formatter): Told[] {
 }
 
 /** Drops the units of work that poll and find nothing to do. */
-function withoutIdle(told: readonly Told[]): Told[] {
+function withoutIdle(entries: readonly TimelineEntry[]): TimelineEntry[] {
   const doesWork = (operation: OperationDone) => {
     const { name, result, fault } = operation;
     if (fault || !isImmediateSuccess(operation)) return true;
     if (name === 'fetch') return fetchedRecords(operation).length > 0;
-    return result?.kind === 'sql' ? Boolean(rowCountOf(result.tag)) : name !== 'join' && name !== 'leave';
+    return result?.kind === 'sql' ? Boolean(parseRowCount(result.tag)) : name !== 'join' && name !== 'leave';
   };
-  const busy = new Set(told.flatMap(({ operation, unit }) => (operation && doesWork(operation) ? unit : [])));
-  return told.filter(({ unit }) => unit === '' || busy.has(unit));
+  const busy = new Set(entries.flatMap(({ operation, unit }) => (operation && doesWork(operation) ? unit : [])));
+  return entries.filter(({ unit }) => unit === '' || busy.has(unit));
 }
 
 /** Drops a failing unit of work that repeats the previous one, as happens with a poison message. */
-function withoutRepeats(told: readonly Told[]): { shown: Told[]; repeaters: Set<string> } {
+function withoutRepeats(entries: readonly TimelineEntry[]): { shown: TimelineEntry[]; repeaters: Set<string> } {
   const [repeats, repeaters] = [new Set<string>(), new Set<string>()];
   const latest = new Map<string, string>();
-  for (const unit of new Set(told.map((each) => each.unit))) {
-    const own = told.filter((each) => each.unit === unit);
+  for (const unit of new Set(entries.map((each) => each.unit))) {
+    const own = entries.filter((each) => each.unit === unit);
     const actor = own[0]?.moment.actor ?? '';
     const text = own.map(({ moment }) => moment.text.en).join();
     const fails = own.some(({ operation }) => operation?.error && !operation.fault);
@@ -83,18 +83,18 @@ function withoutRepeats(told: readonly Told[]): { shown: Told[]; repeaters: Set<
     }
     if (unit !== '') latest.set(actor, text);
   }
-  return { shown: told.filter(({ unit }) => !repeats.has(unit)), repeaters };
+  return { shown: entries.filter(({ unit }) => !repeats.has(unit)), repeaters };
 }
 
 /**
  * Whether the process does work after this entry. Every process restarts at the end of a run, which is worth showing
  * only in that case.
  */
-function isNews({ moment }: Told, later: readonly Told[]): boolean {
+function isFollowedByWork({ moment }: TimelineEntry, later: readonly TimelineEntry[]): boolean {
   return Boolean(later.find((each) => each.moment.actor === moment.actor)?.unit);
 }
 
-function linesOf({ moment: { text, notes = [] }, operation }: Told, format: Formatter): string[] {
+function renderEntry({ moment: { text, notes = [] }, operation }: TimelineEntry, format: Formatter): string[] {
   const { language, paint } = format;
   if (!operation || (!operation.fault && isImmediateSuccess(operation))) return format.item(text[language], 2);
   const { fault, actor, client } = operation;

@@ -5,14 +5,14 @@ import type { CheckedInvariant, Run } from '../../../simulator/engine/run.js';
 import type { ProgramVariant } from '../../../simulator/programs/program.js';
 import type { BranchSpec, Scenario } from '../../../simulator/scenario/scenario.js';
 import { StepCollector } from '../../../simulator/trace/step-collector.js';
-import { type StepEvents, stepsOf } from '../../../simulator/trace/steps.js';
+import { groupBySteps, type StepEvents } from '../../../simulator/trace/steps.js';
 import { WorldState } from '../../../simulator/trace/world-state.js';
 import { stepDocument } from '../../stored/trace-document.js';
 import { Formatter } from '../formatter.js';
 import { stepHeading } from '../narration/heading.js';
 import { type NarratedStep, Narrator, withoutAuthor } from '../narration/narrator.js';
-import { foresightOf } from '../narration/violation.js';
-import { endFacts, type Fact } from './final-state.js';
+import { buildLookahead } from '../narration/violation.js';
+import { type Fact, finalStateFacts } from './final-state.js';
 
 /** One scenario, run with two variants of a program. */
 export interface Comparison {
@@ -75,7 +75,7 @@ export function compare(
  * variant.
  */
 export function* narratedSteps(scenario: Scenario, run: Run): Generator<[NarratedStep, WorldState]> {
-  const narrator = new Narrator(scenario, run.variant, undefined, { ...foresightOf(run), questions: [] });
+  const narrator = new Narrator(scenario, run.variant, undefined, { ...buildLookahead(run), questions: [] });
   const [world, steps] = [new WorldState(), new StepCollector()];
   for (const event of run.trace) {
     world.apply(event);
@@ -87,14 +87,14 @@ export function* narratedSteps(scenario: Scenario, run: Run): Generator<[Narrate
 const plain = new Formatter('en', { columns: 80, color: 0, tables: 'none' });
 
 /** Summarizes each step's narration and changes, keyed by step number. Equivalent steps have equal summaries. */
-function summariesOf(scenario: Scenario, run: Run): Map<number, string> {
+function summarizeSteps(scenario: Scenario, run: Run): Map<number, string> {
   const summaries = new Map<number, string>();
   for (const [step, world] of narratedSteps(scenario, run)) {
-    const told = step.moments.flatMap(({ actor, brief, request }) =>
+    const reported = step.moments.flatMap(({ actor, brief, request }) =>
       brief(plain).map(({ text }) => [actor, text, request?.appended?.event ?? request?.appended?.record.value]),
     );
     const { changes } = stepDocument(step, world, 'en');
-    summaries.set(step.began.step, JSON.stringify([stepHeading(step, plain.wording, 'en'), told, changes]));
+    summaries.set(step.began.step, JSON.stringify([stepHeading(step, plain.wording, 'en'), reported, changes]));
   }
   return summaries;
 }
@@ -112,17 +112,19 @@ function compareBranch(scenario: Scenario, runs: Both<Run>): ComparedBranch {
     if (one.began.line !== other.began.line || one.began.action !== other.began.action) return unrelated;
     return one.began.subject.text === other.began.subject.text ? same : alike;
   };
-  const [ofLeft, ofRight] = [summariesOf(scenario, runs.left), summariesOf(scenario, runs.right)];
-  const steps = pairUp(stepsOf(runs.left.trace), stepsOf(runs.right.trace), score).map(({ left, right }, at) => {
-    const differs = !left || !right || ofLeft.get(left.began.step) !== ofRight.get(right.began.step);
-    return { left, right, index: at + 1, differs };
-  });
+  const [ofLeft, ofRight] = [summarizeSteps(scenario, runs.left), summarizeSteps(scenario, runs.right)];
+  const steps = pairUp(groupBySteps(runs.left.trace), groupBySteps(runs.right.trace), score).map(
+    ({ left, right }, at) => {
+      const differs = !left || !right || ofLeft.get(left.began.step) !== ofRight.get(right.began.step);
+      return { left, right, index: at + 1, differs };
+    },
+  );
   return {
     branch,
     runs,
     steps,
     firstDifference: steps.find(({ differs }) => differs)?.index ?? null,
-    end: pairUp(endFacts(runs.left.world), endFacts(runs.right.world), (one, other) =>
+    end: pairUp(finalStateFacts(runs.left.world), finalStateFacts(runs.right.world), (one, other) =>
       one.label !== other.label ? unrelated : one.text === other.text ? same : alike,
     ),
     invariants: compareInvariants(runs),
@@ -143,7 +145,7 @@ function pairUp<T>(left: readonly T[], right: readonly T[], score: (one: T, othe
 }
 
 /** Distinguishes an invariant that the variant does not claim from one that the run did not exercise. */
-function verdictOf(invariant: CheckedInvariant | null): string | null {
+function comparableVerdict(invariant: CheckedInvariant | null): string | null {
   return invariant && (invariant.applies ? invariant.verdict : 'not-claimed');
 }
 
@@ -152,6 +154,6 @@ function compareInvariants({ left, right }: Both<Run>): ComparedInvariant[] {
   const findIn = (run: Run, name: string) => run.invariants.find((invariant) => invariant.name === name) ?? null;
   return [...names].map((name) => {
     const both = { left: findIn(left, name), right: findIn(right, name) };
-    return { name, ...both, differs: verdictOf(both.left) !== verdictOf(both.right) };
+    return { name, ...both, differs: comparableVerdict(both.left) !== comparableVerdict(both.right) };
   });
 }

@@ -11,7 +11,7 @@ export interface Fact {
 }
 
 /** The final state: rows, Kafka records, committed offsets and effects. */
-export function endFacts(world: WorldState): Fact[] {
+export function finalStateFacts(world: WorldState): Fact[] {
   const rows = [...world.databases].flatMap(([database, tables]) =>
     [...tables.values()].flatMap((table) =>
       [...table.rows()].map(({ values }) => ({ label: `${database}.${table.info.name}`, text: rowText(values) })),

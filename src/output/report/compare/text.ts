@@ -1,8 +1,8 @@
 import { limits } from '../../../common/base/limits.js';
-import { ownVariantName } from '../../../common/model/own-program.js';
+import { externalHandlerVariantName } from '../../../common/model/own-program.js';
 import { placeText } from '../../../common/model/place-text.js';
 import { differenceLine } from '../../../common/text/layout.js';
-import { variantOf } from '../../../simulator/engine/participants/variant.js';
+import { processVariant } from '../../../simulator/engine/participants/variant.js';
 import type { Run } from '../../../simulator/engine/run.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
 import type { ProcessSpec } from '../../../simulator/scenario/setup.js';
@@ -11,15 +11,15 @@ import { programDetails } from '../findings/own-program.js';
 import { block, Formatter, indent, type TextOptions } from '../formatter.js';
 import { scenarioHeading } from '../narration/heading.js';
 import { isIdleDrain } from '../narration/narrator.js';
-import { foresightOf } from '../narration/violation.js';
+import { buildLookahead } from '../narration/violation.js';
 import { differingStores } from '../story/branch-ends.js';
 import { branchHeading } from '../story/branches.js';
 import { stepLines } from '../story/step.js';
-import { labelledList, storeLines } from '../story/stores.js';
-import { databasesOf } from '../story/tables.js';
+import { labeledList, storeLines } from '../story/stores.js';
+import { findUsedDatabases } from '../story/tables.js';
 import { invariantLines, violationLines } from '../story/verdicts.js';
 import { type ComparedBranch, type ComparedStep, type Comparison, narratedSteps } from './comparison.js';
-import { marked, sideFormat, twoSides } from './two-sides.js';
+import { markDifferences, renderTwoSides, sideFormat } from './two-sides.js';
 
 const sides = ['left', 'right'] as const;
 
@@ -32,13 +32,13 @@ export function renderComparison(comparison: Comparison, display: Pick<TextOptio
   const names =
     (processes.length > 2 ? processes[0]?.program : processes.map(({ name }) => name).join(', ')) || scenario.id;
   const notes = [variants.left, variants.right].map(({ name, correct, summary }) =>
-    name === ownVariantName
+    name === externalHandlerVariantName
       ? wording.programReport.runs(names, summary[lang])
       : words.variant(names, name, correct, summary[lang]),
   );
   const header = [
     ...format.prose(scenarioHeading(scenario, lang), 0).map(format.paint.heading),
-    ...[...notes, ...(server === null ? [] : [wording.atEnd.playedOn(server)])].flatMap((text) => format.item(text, 0)),
+    ...[...notes, ...(server === null ? [] : [wording.atEnd.ranOn(server)])].flatMap((text) => format.item(text, 0)),
   ];
   const blocks = branches.flatMap((branch) => [
     branch.branch.name === null
@@ -70,7 +70,7 @@ function branchNotes(
     const acting = comparedProcesses(scenario, each).filter(({ name }) =>
       each.branch.steps.some((step) => 'actor' in step && step.actor === name),
     );
-    return [...new Set(acting.map((spec) => variantOf(spec, undefined).variant.name))].join(', ');
+    return [...new Set(acting.map((spec) => processVariant(spec, undefined).variant.name))].join(', ');
   };
   if (new Set(branches.map(written)).size < 2) return [];
   const own = written(compared);
@@ -90,7 +90,10 @@ function stepBlocks({ scenario, variants }: Comparison, compared: ComparedBranch
     const other = step.right ? (right?.get(step.right.began.step) ?? one) : missing;
     const title = step.index === compared.firstDifference ? [format.paint.warning(words.firstDifference)] : [];
     if (step.differs || one.join() !== other.join())
-      blocks.push([...title, ...twoSides(variants, marked(one, other), marked(other, one), format)], []);
+      blocks.push(
+        [...title, ...renderTwoSides(variants, markDifferences(one, other), markDifferences(other, one), format)],
+        [],
+      );
     else blocks.at(-1)?.push(...one);
   }
   return blocks;
@@ -103,11 +106,11 @@ function stepBlocks({ scenario, variants }: Comparison, compared: ComparedBranch
 function stepsAsLines(scenario: Scenario, { steps, runs }: ComparedBranch, side: 'left' | 'right', full: Formatter) {
   const run = runs[side];
   // A step that is the same in both variants may break an invariant in only one of them.
-  const brokenIn = (each: Run) => new Set(foresightOf(each).breaches.map(({ step }) => step));
+  const brokenIn = (each: Run) => new Set(buildLookahead(each).breaches.map(({ step }) => step));
   const broken = { left: brokenIn(runs.left), right: brokenIn(runs.right) };
   const breaks = (step: ComparedStep) => sides.some((each) => broken[each].has(step[each]?.began.step ?? 0));
   const differing = new Set(steps.flatMap((step) => (step.differs || breaks(step) ? [step[side]?.began.step] : [])));
-  const databases = run.branch.name === null ? null : databasesOf(scenario, run.branch);
+  const databases = run.branch.name === null ? null : findUsedDatabases(scenario, run.branch);
   const narrow = sideFormat(full);
   const lines = new Map<number, string[]>();
   for (const [step, world] of narratedSteps(scenario, run)) {
@@ -139,7 +142,7 @@ function endLines(
       fact ? [`${labelText(fact.label, format)} (${format.value(fact.text)})`] : [],
     );
     const facts = counts.flat().length > 0 ? (counts[at] ?? []) : rows;
-    return [...labelledList(words.finalState, facts, narrow), ...verdictLines(runs[side], narrow)];
+    return [...labeledList(words.finalState, facts, narrow), ...verdictLines(runs[side], narrow)];
   });
   const notes = [
     ...(firstDifference === null ? [words.noDifference] : []),
@@ -149,7 +152,7 @@ function endLines(
   return [
     format.paint.heading(format.words.whatYouSaw),
     ...notes.flatMap((text) => format.prose(text)),
-    ...(left.length + right.length > 0 ? twoSides(variants, left, right, format) : []),
+    ...(left.length + right.length > 0 ? renderTwoSides(variants, left, right, format) : []),
   ];
 }
 

@@ -16,7 +16,7 @@ export function sideFormat(format: Formatter): Formatter {
 }
 
 /** Puts the lines of each side under its variant's name. */
-export function twoSides(
+export function renderTwoSides(
   variants: Comparison['variants'],
   left: readonly string[],
   right: readonly string[],
@@ -39,11 +39,11 @@ export function twoSides(
 }
 
 /** Marks the indented lines that `others` lacks. Spaces do not count: a table's columns may be wider on one side. */
-export function marked(lines: readonly string[], others: readonly string[]): string[] {
-  const wordsOf = (line: string) => bare(line).replace(/ +/g, ' ');
-  const known = new Set(others.map(wordsOf));
+export function markDifferences(lines: readonly string[], others: readonly string[]): string[] {
+  const normalizeLine = (line: string) => bare(line).replace(/ +/g, ' ');
+  const known = new Set(others.map(normalizeLine));
   return lines.map((line) =>
-    bare(line).startsWith('  ') && !known.has(wordsOf(line)) ? line.replace(' ', '≠') : line,
+    bare(line).startsWith('  ') && !known.has(normalizeLine(line)) ? line.replace(' ', '≠') : line,
   );
 }
 

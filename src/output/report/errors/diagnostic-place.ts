@@ -2,14 +2,14 @@ import type { Diagnostic, Span } from '../../../common/model/diagnostic.js';
 import { visible } from '../../../common/text/visible.js';
 import { LineIndex } from './line-index.js';
 
-export interface DiagnosticPlace {
+export interface DiagnosticLocation {
   readonly file: string;
   readonly lines: LineIndex;
   readonly span: Span;
 }
 
 /** Locates a diagnostic in the scenario `file` or in a file that it includes. */
-export function placeOf({ span, included }: Diagnostic, file: string, lines: LineIndex): DiagnosticPlace {
+export function locateDiagnostic({ span, included }: Diagnostic, file: string, lines: LineIndex): DiagnosticLocation {
   if (!included) return { file, lines, span };
   const folder = file.slice(0, Math.max(file.lastIndexOf('/'), file.lastIndexOf('\\')) + 1);
   return {

@@ -5,7 +5,7 @@ import { hanging } from '../../../common/text/layout.js';
 import { blankUnsafe, visible } from '../../../common/text/visible.js';
 import { type DiagnosticWording, en } from '../../wording/en/diagnostics.js';
 import { ru } from '../../wording/ru/diagnostics.js';
-import { placeOf } from './diagnostic-place.js';
+import { locateDiagnostic } from './diagnostic-place.js';
 import { LineIndex } from './line-index.js';
 
 export const diagnosticWordings: Readonly<Record<Language, DiagnosticWording>> = { en, ru };
@@ -52,7 +52,7 @@ export function diagnosticBlocks(
   const lineIndex = new LineIndex(text);
   const blocks = diagnostics.slice(0, limits.shownDiagnostics).map((diagnostic) => {
     const { code } = diagnostic;
-    const { file: path, lines, span } = placeOf(diagnostic, file, lineIndex);
+    const { file: path, lines, span } = locateDiagnostic(diagnostic, file, lineIndex);
     const { line, column } = lines.at(span.start);
     const kind = isWarning(code) ? wording.warning : wording.error;
     const sentence = `${visible(path)}:${line}:${column} ${kind} ${code}: ${diagnosticSentence(diagnostic, language)}`;

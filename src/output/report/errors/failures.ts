@@ -4,7 +4,7 @@ import { textOffset } from '../../../common/model/sql.js';
 import { statementFrame } from '../../../common/text/statement-frame.js';
 import { visible } from '../../../common/text/visible.js';
 import { LimitExceeded } from '../../../servers/postgres/database.js';
-import { StartUpRefusal } from '../../../simulator/engine/own-program/driver-sessions.js';
+import { StartupRefusal } from '../../../simulator/engine/own-program/driver-sessions.js';
 import type { ErrorNote } from '../../../simulator/engine/recorder.js';
 import type {
   FailedStatement,
@@ -15,7 +15,7 @@ import type {
 import { StepRefused } from '../../../simulator/engine/step-player.js';
 import { stopText } from '../../stored/problems/stop.js';
 import type { Wording } from '../../wording/wordings.js';
-import { placePrefix } from './included-place.js';
+import { locationPrefix } from './included-place.js';
 
 const frameIndent = '  ';
 const frameColumns = 80;
@@ -29,7 +29,7 @@ export function scenarioFailedText(
 ): string {
   const { subject, line, problem, statement } = failed;
   return [
-    `${placePrefix(included ?? { file, line })}${visible(subject)}: ${visible(problemText(problem, wording))}`,
+    `${locationPrefix(included ?? { file, line })}${visible(subject)}: ${visible(problemText(problem, wording))}`,
     ...frameLines(statement),
   ].join('\n');
 }
@@ -79,7 +79,7 @@ export function refusalSentence({ refusal }: StepRefused, { failure, programRepo
   const why = obstacle ? failure.obstacles[obstacle.kind](visible(obstacle.words)) : '';
   const code = reason === 'refused-sql' ? REFUSAL_CODES.find((each) => each === refusal.sessions[2]) : undefined;
   const sentence = failure.engine[reason](session, other, code ? failure.refusals[code].why : why);
-  return refusal instanceof StartUpRefusal && refusal.isMigration
+  return refusal instanceof StartupRefusal && refusal.isMigration
     ? `${sentence} ${programReport.refusedAtStart}`
     : sentence;
 }
@@ -100,7 +100,7 @@ export function notesText(
 ): string {
   return notes
     .flatMap(({ step, line, message, statement, position, included }) => [
-      `${file}:${line}: ${failure.stepLabel(step)}: ${placePrefix(included)}${visible(failure.postgresSays(message))}`,
+      `${file}:${line}: ${failure.stepLabel(step)}: ${locationPrefix(included)}${visible(failure.postgresSays(message))}`,
       ...(position === null ? [] : frameLines(statement === null ? null : { text: statement, position })),
     ])
     .map((line) => `${line}\n`)

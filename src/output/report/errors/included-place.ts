@@ -7,7 +7,7 @@ import { branchInVariant } from '../../../simulator/scenario/variants.js';
 
 /** Returns the source location of a step's SQL if it comes from a file that the scenario includes. */
 export function includedStatement({ branch, variant }: Run, step: number, file: string): FileLine | undefined {
-  return beside(file, branchInVariant(branch, variant).steps[step - 1]?.included);
+  return resolveRelativeTo(file, branchInVariant(branch, variant).steps[step - 1]?.included);
 }
 
 /**
@@ -15,13 +15,13 @@ export function includedStatement({ branch, variant }: Run, step: number, file: 
  */
 export function includedEntry(error: unknown, { sharedSetup }: Scenario, file: string): FileLine | undefined {
   if (!(error instanceof ScenarioFailed)) return undefined;
-  return beside(file, sharedSetup?.places.get(error.subject.split(': ', 2).join(': ')));
+  return resolveRelativeTo(file, sharedSetup?.places.get(error.subject.split(': ', 2).join(': ')));
 }
 
-function beside(file: string, place: FileLine | undefined): FileLine | undefined {
+function resolveRelativeTo(file: string, place: FileLine | undefined): FileLine | undefined {
   return place && { file: pathBeside(file, place.file), line: place.line };
 }
 
-export function placePrefix(place: FileLine | undefined): string {
+export function locationPrefix(place: FileLine | undefined): string {
   return place ? `${visible(place.file)}:${place.line}: ` : '';
 }

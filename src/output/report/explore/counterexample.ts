@@ -2,18 +2,18 @@ import { faultTexts } from '../../../common/model/fault-descriptions.js';
 import type { Language } from '../../../common/model/text.js';
 import { visible } from '../../../common/text/visible.js';
 import type { Counterexample } from '../../../simulator/explore/counterexample/counterexample.js';
-import { harmRankOf } from '../../../simulator/explore/counterexample/harm.js';
-import type { CallSite, End } from '../../../simulator/explore/search/state-graph.js';
+import { rankByImpact } from '../../../simulator/explore/counterexample/harm.js';
+import type { CallSite, ScheduleCount } from '../../../simulator/explore/search/state-graph.js';
 import type { OperationDone } from '../../../simulator/trace/event.js';
-import { eventsOf, stepsOf } from '../../../simulator/trace/steps.js';
+import { eventsOf, groupBySteps } from '../../../simulator/trace/steps.js';
 import { programFailureText } from '../../wording/program-failure.js';
 import type { Wording } from '../../wording/wordings.js';
 import { stepHeading } from '../narration/heading.js';
 import { operationName } from '../narration/reply.js';
-import { isWritten } from '../narration/written.js';
-import { stepOf } from '../story/verdicts.js';
+import { isInlineProgram } from '../narration/written.js';
+import { findViolatingStep } from '../story/verdicts.js';
 import { numberedOperation } from './matrix.js';
-import { describeMistake, ownMistakesOf } from './mistakes.js';
+import { describeBugPattern, findHandlerBugs } from './mistakes.js';
 
 /** One step of a counterexample. */
 export interface StepSummary {
@@ -48,14 +48,14 @@ export function summarizeSteps(
   const nameOf = (operation: OperationDone) => {
     const { id, actor, unit, name } = operation;
     const program = scenario.processes.find((each) => each.name === actor)?.program ?? '';
-    if (name === 'sql' && isWritten(program)) return operationName(operation);
+    if (name === 'sql' && isInlineProgram(program)) return operationName(operation);
     const same = sent.filter((each) => each.actor === actor && each.unit === unit && each.name === name);
     return numberedOperation(
       { program, operation: name, occurrence: same.findIndex((each) => each.id === id) + 1 },
       sites,
     );
   };
-  return stepsOf(run.trace)
+  return groupBySteps(run.trace)
     .filter(({ began }) => began.line !== null)
     .map((step, index) => {
       const scheduled = schedule.steps[index];
@@ -78,24 +78,24 @@ export function summarizeSteps(
  */
 export function violationTexts(
   { run, schedule, faults }: Counterexample,
-  ends: readonly End[],
+  ends: readonly ScheduleCount[],
   wording: Wording,
 ): string[] {
   const { exploration } = wording;
   const at = (step: number) => (step > schedule.steps.length ? exploration.afterRestart : wording.atStep(step));
   const findings = run.invariants
     .filter(({ name, verdict }) => verdict === 'violated' && ends.some(({ violated }) => violated.includes(name)))
-    .toSorted((one, other) => harmRankOf(one.name) - harmRankOf(other.name))
+    .toSorted((one, other) => rankByImpact(one.name) - rankByImpact(other.name))
     .flatMap(({ name, evidence: [first, ...others], furtherEvidence }) => {
       if (!first) return [];
       const sentence = wording.evidence[first.code](first.args, first.shownArgs).replace(/\.$/, '');
       const omitted = others.length + furtherEvidence;
-      return `✗ ${sentence}${at(stepOf(name, first, run))}.${omitted > 0 ? ` ${wording.furtherItems(omitted)}` : ''}`;
+      return `✗ ${sentence}${at(findViolatingStep(name, first, run))}.${omitted > 0 ? ` ${wording.furtherItems(omitted)}` : ''}`;
     });
   const failures = eventsOf(run.trace, 'program-failed').map((failed) =>
     visible(`✗ ${failed.process}: ${programFailureText(failed, wording)}`),
   );
-  const mistakes = ownMistakesOf(run).map(({ kind }) => describeMistake(kind, 'mistake', wording));
+  const mistakes = findHandlerBugs(run).map(({ kind }) => describeBugPattern(kind, 'mistake', wording));
   const notes = [...(faults === 0 ? [hasCrash(run) ? exploration.ownCrash : exploration.noFault] : []), ...mistakes];
   return [...new Set(findings), ...failures, ...notes];
 }

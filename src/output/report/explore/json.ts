@@ -2,12 +2,12 @@ import type { FaultKind } from '../../../common/model/fault.js';
 import type { Operation } from '../../../common/model/names.js';
 import { escapedJson } from '../../../common/text/escaped-json.js';
 import type { Exploration, StatelessFacts } from '../../../simulator/explore/explore.js';
-import type { CallSite, Unavoidable } from '../../../simulator/explore/search/state-graph.js';
-import type { Mistake, MistakeKind } from '../../../simulator/grade/mistakes.js';
+import type { CallSite, UnavoidableViolations } from '../../../simulator/explore/search/state-graph.js';
+import type { BugPattern, BugPatternKind } from '../../../simulator/grade/mistakes.js';
 import type { ProgramFailed } from '../../../simulator/trace/program-event.js';
 import { eventsOf } from '../../../simulator/trace/steps.js';
 import { stepText } from '../listing/step-text.js';
-import { ownMistakesOf } from './mistakes.js';
+import { findHandlerBugs } from './mistakes.js';
 import type { NamedExploration } from './text.js';
 
 interface CellDocument {
@@ -33,7 +33,7 @@ interface VariantDocument {
   readonly misses: number;
   readonly ends: readonly { readonly violated: readonly string[]; readonly count: bigint }[];
   /** Violations caused by Kafka's retention or offset expiration. They are excluded from `ends` and the matrix. */
-  readonly unavoidable: Unavoidable;
+  readonly unavoidable: UnavoidableViolations;
   /** The scenario steps that no schedule runs, in scenario syntax. */
   readonly skippedSteps: readonly string[];
   /** One cell per operation name and fault. */
@@ -50,11 +50,11 @@ interface VariantDocument {
     /** A YAML scenario that reproduces the violation. */
     readonly scenario: string;
     /** This field and the next are present only with `--program`. */
-    readonly mistakes?: readonly Mistake[];
+    readonly mistakes?: readonly BugPattern[];
     readonly programFailure?: ProgramFailed | null;
   } | null;
   /** Present with `--program` or `--postgres`. */
-  readonly stateless?: StatelessFacts & { readonly warnings: readonly MistakeKind[] };
+  readonly stateless?: StatelessFacts & { readonly warnings: readonly BugPatternKind[] };
 }
 
 /** The JSON output of `explore`. As in a trace, `version` increases if an existing key changes or is removed. */
@@ -110,16 +110,16 @@ function variantDocument({ exploration, token, warnings = [] }: ExplorationWithT
       steps: stepTexts(counterexample),
       token: token ?? '',
       scenario: counterexample.text,
-      ...ownProgramKeys(counterexample),
+      ...externalHandlerFields(counterexample),
     },
     ...(exploration.stateless && { stateless: { ...exploration.stateless, warnings } }),
   };
 }
 
-function ownProgramKeys({ scenario, run }: NonNullable<Exploration['counterexample']>) {
-  if (!scenario.processes.some(({ ownProgram }) => ownProgram)) return {};
+function externalHandlerFields({ scenario, run }: NonNullable<Exploration['counterexample']>) {
+  if (!scenario.processes.some(({ externalHandler }) => externalHandler)) return {};
   return {
-    mistakes: ownMistakesOf(run),
+    mistakes: findHandlerBugs(run),
     programFailure: eventsOf(run.trace, 'program-failed')[0] ?? null,
   };
 }

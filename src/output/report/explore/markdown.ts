@@ -3,22 +3,22 @@ import { visible } from '../../../common/text/visible.js';
 import { wordings } from '../../wording/wordings.js';
 import { logLines } from '../findings/own-program.js';
 import { shortestTitle, summarizeSteps, violationTexts } from './counterexample.js';
-import { footnotesOf, matrixOf } from './matrix.js';
-import { describeMistake } from './mistakes.js';
-import { coverageTexts, formatCount, headingOf, notFoundText, verdictText } from './summary.js';
+import { buildFootnotes, buildMatrix } from './matrix.js';
+import { describeBugPattern } from './mistakes.js';
+import { coverageTexts, formatCount, formatHeading, notFoundText, verdictText } from './summary.js';
 import type { NamedExploration } from './text.js';
 
 /** The exploration report as Markdown, for a page or a pull request comment. */
 export function renderExplorationMarkdown(explorations: readonly NamedExploration[], lang: Language): string {
   const wording = wordings[lang];
   const texts = wording.exploration;
-  const matrix = matrixOf(explorations, wording);
+  const matrix = buildMatrix(explorations, wording);
   const { heading, rows } = matrix;
   const parts = [
     ...explorations.flatMap(({ name, exploration, warnings = [] }) => [
-      `## ${escapeMarkdown(headingOf(exploration, name, lang))}`,
+      `## ${escapeMarkdown(formatHeading(exploration, name, lang))}`,
       escapeMarkdown(verdictText(exploration, wording)),
-      ...warnings.map((kind) => escapeMarkdown(describeMistake(kind, 'warning', wording))),
+      ...warnings.map((kind) => escapeMarkdown(describeBugPattern(kind, 'warning', wording))),
     ]),
     ...explorations.flatMap(({ name, exploration, replay }) => {
       const { counterexample, callSites, ends } = exploration;
@@ -42,7 +42,7 @@ export function renderExplorationMarkdown(explorations: readonly NamedExploratio
     }),
     ...(rows.length + matrix.notes.length === 0 ? [] : [`### ${escapeMarkdown(texts.oneFault)}`]),
     ...(rows.length === 0 ? [] : [table([heading, ...rows.map(({ cells }) => cells)])]),
-    ...footnotesOf(matrix, wording).map(escapeMarkdown),
+    ...buildFootnotes(matrix, wording).map(escapeMarkdown),
     ...explorations.flatMap(({ name, exploration }) => [
       `### ${escapeMarkdown(`${name}: ${texts.statistics}`)}`,
       coverageTexts(exploration, wording, lang).map(escapeMarkdown).join('\n'),

@@ -25,7 +25,7 @@ export interface Matrix {
  * Builds the fault matrix, with one row per operation and exploration, and one column per fault. If every cell is
  * masked, a note replaces the rows.
  */
-export function matrixOf(
+export function buildMatrix(
   explorations: readonly { readonly name: string; readonly exploration: Exploration }[],
   { exploration: wording }: Wording,
 ): Matrix {
@@ -86,7 +86,7 @@ export function matrixOf(
 }
 
 /** Returns the legend for the invariant numbers, followed by the notes. */
-export function footnotesOf({ invariants, notes }: Matrix, { exploration }: Wording): string[] {
+export function buildFootnotes({ invariants, notes }: Matrix, { exploration }: Wording): string[] {
   const legend = invariants.map((invariant, index) => `${index + 1} ${invariant}`).join(', ');
   return [...(legend === '' ? [] : [`✗ ${exploration.violated}: ${legend}`]), ...notes];
 }

@@ -11,7 +11,7 @@ import { stepText } from '../listing/step-text.js';
  */
 export type ExplorationVerdict = 'as-expected' | 'not-as-expected' | 'inconclusive';
 
-export function verdictOf(exploration: Exploration): ExplorationVerdict {
+export function evaluateExploration(exploration: Exploration): ExplorationVerdict {
   const { ends, expected } = exploration;
   if (ends.length === 0) return 'inconclusive';
   const breaks = violatedInvariants(exploration).length > 0;
@@ -35,16 +35,16 @@ export function verdictText(exploration: Exploration, { exploration: wording, ev
   const holds = violated.length === 0;
   const excused = unavoidable.violated.filter((name) => !violated.includes(name));
   const unfaulted = actorsMissingFaults(exploration);
-  const members = membersOf(exploration);
+  const members = groupMemberNames(exploration);
   const replicated = replicatedTopics(exploration);
   const branches = base.scenario.branches.flatMap(({ name }) => (name === null || name === base.branch ? [] : name));
   return [
-    ...(ownProgramTexts(exploration, wording) ?? resultTexts(exploration, wording)),
+    ...(externalHandlerTexts(exploration, wording) ?? resultTexts(exploration, wording)),
     ...(excused.length > 0 ? [wording.unavoidable(excused.join(', '))] : []),
     ...skippedTexts,
     ...(stateless?.notCompared ? [visible(evidence[stateless.notCompared.code](stateless.notCompared.args))] : []),
     ...(holds && unfaulted.length > 0 ? [wording.withoutFaults(unfaulted.join(', '))] : []),
-    ...(holds && members.length > 0 ? [wording.lagNotJudged(members.join(', '))] : []),
+    ...(holds && members.length > 0 ? [wording.lagNotChecked(members.join(', '))] : []),
     ...(holds && replicated.length > 0 ? [wording.withoutElections(replicated.join(', '))] : []),
     ...(holds && stateless?.onlyOneEvent ? [wording.stateless.onlyOneEvent] : []),
     ...(holds && branches.length > 0 ? [wording.otherBranches(branches.join(', '))] : []),
@@ -52,13 +52,18 @@ export function verdictText(exploration: Exploration, { exploration: wording, ev
 }
 
 /** Whether even a complete search covers less than the scenario asks for. */
-export function leavesOutPart(exploration: Exploration): boolean {
+export function hasCoverageGaps(exploration: Exploration): boolean {
   const { omittedSteps, stateless } = exploration;
-  const parts = [omittedSteps, actorsMissingFaults(exploration), membersOf(exploration), replicatedTopics(exploration)];
+  const parts = [
+    omittedSteps,
+    actorsMissingFaults(exploration),
+    groupMemberNames(exploration),
+    replicatedTopics(exploration),
+  ];
   return parts.some(({ length }) => length > 0) || stateless?.onlyOneEvent === true;
 }
 
-function membersOf({ actors }: Exploration): string[] {
+function groupMemberNames({ actors }: Exploration): string[] {
   return actors.flatMap(({ name, joins }) => (joins ? name : []));
 }
 
@@ -81,7 +86,7 @@ function resultTexts(exploration: Exploration, { outcome, hints: hintTexts }: Wo
     const cause = hasActorFault && expected !== 'breaks' ? outcome.actorFaultBreaks : result;
     return [cause, outcome.violated(violated), ...(exploration.bound.maxFaults > 0 ? hints : [])];
   }
-  const isPartial = leavesOutPart(exploration);
+  const isPartial = hasCoverageGaps(exploration);
   if (ends.some((end) => end.violated.length > 0)) {
     const text = isPartial || !complete ? outcome.onlyExempt : outcome.holdsBut;
     return [text(notGuaranteed.join(', ')), ...(complete ? [] : [outcome.incomplete])];
@@ -97,13 +102,13 @@ function resultTexts(exploration: Exploration, { outcome, hints: hintTexts }: Wo
  * Describes the result if a run with an external handler violated an invariant or was not reproducible. Otherwise
  * returns null.
  */
-function ownProgramTexts(
+function externalHandlerTexts(
   exploration: Exploration,
   { stateless: texts, outcome }: Wording['exploration'],
 ): string[] | null {
   const { processes } = exploration.scenario;
   const divergence = exploration.stateless?.divergence;
-  if (!divergence && !processes.some(({ ownProgram }) => ownProgram)) return null;
+  if (!divergence && !processes.some(({ externalHandler }) => externalHandler)) return null;
   const all = violatedInvariants(exploration);
   const violated = all.filter((name) => name !== programFailed).join(', ');
   const result = violated === '' ? [] : [texts.breaks, outcome.violated(violated)];
@@ -129,7 +134,7 @@ export function formatCount(number: bigint | number, language: Language): string
 }
 
 /** `scenario · branch · variant`, without the parts that do not apply. */
-export function headingOf({ base, branch }: Exploration, name: string, language: Language): string {
+export function formatHeading({ base, branch }: Exploration, name: string, language: Language): string {
   const { id } = base.scenario;
   const parts = [id, branch.title?.[language] ?? branch.name, name === id ? null : name];
   return parts.filter((part) => part !== null).join(' · ');
@@ -153,14 +158,14 @@ function statelessTexts(exploration: Exploration, wording: Wording, language: La
   const { withoutFaults = 0, withFaults = 0 } = queued ?? {};
   const consumers = scenario.processes.filter(({ consumer }) => consumer);
   return [
-    ...(consumers.some(({ ownProgram }) => ownProgram) ? [texts.redelivery] : []),
+    ...(consumers.some(({ externalHandler }) => externalHandler) ? [texts.redelivery] : []),
     texts[complete ? 'complete' : 'incomplete'](format(played)),
     ...(queued && scenario.processes.length + scenario.actors.length > 1 ? [texts.reduced] : []),
     ...(withoutFaults + withFaults > 0 ? [texts.leftOut(format(withoutFaults), format(withFaults))] : []),
     ...(unavoidable.schedules > 0 ? [texts.notCountedIn(format(unavoidable.schedules))] : []),
     ...(diverged > 0 ? [texts.abandoned(format(diverged))] : []),
     ...varyingStatements.map((statement) => texts.varying(visible(statement))),
-    ...(complete && consumers.length === 1 && consumers[0]?.ownProgram ? [texts.oneProcess] : []),
+    ...(complete && consumers.length === 1 && consumers[0]?.externalHandler ? [texts.oneProcess] : []),
   ];
 }
 

@@ -1,17 +1,24 @@
 import { limits } from '../../../common/base/limits.js';
 import type { Language } from '../../../common/model/text.js';
 import { hanging, paragraph } from '../../../common/text/layout.js';
-import { type ColourLevel, type Paint, paintFor } from '../../../common/text/paint.js';
+import { type ColorLevel, type Paint, paintFor } from '../../../common/text/paint.js';
 import { fits, type GridRow, grid } from '../../../common/text/table.js';
 import { visible } from '../../../common/text/visible.js';
 import type { Exploration } from '../../../simulator/explore/explore.js';
-import type { MistakeKind } from '../../../simulator/grade/mistakes.js';
+import type { BugPatternKind } from '../../../simulator/grade/mistakes.js';
 import { type Wording, wordings } from '../../wording/wordings.js';
 import { logLines } from '../findings/own-program.js';
 import { type StepSummary, shortestTitle, summarizeSteps, violationTexts } from './counterexample.js';
-import { fitMatrix, footnotesOf, type Matrix, matrixOf } from './matrix.js';
-import { describeMistake } from './mistakes.js';
-import { coverageTexts, formatCount, headingOf, notFoundText, verdictOf, verdictText } from './summary.js';
+import { buildFootnotes, buildMatrix, fitMatrix, type Matrix } from './matrix.js';
+import { describeBugPattern } from './mistakes.js';
+import {
+  coverageTexts,
+  evaluateExploration,
+  formatCount,
+  formatHeading,
+  notFoundText,
+  verdictText,
+} from './summary.js';
 
 /** An exploration, named after its variant or else its scenario. */
 export interface NamedExploration {
@@ -20,12 +27,12 @@ export interface NamedExploration {
   /** The command that replays the counterexample, if there is one. */
   readonly replay: string | null;
   /** Bug patterns detected in an external handler that violated no invariant. */
-  readonly warnings?: readonly MistakeKind[];
+  readonly warnings?: readonly BugPatternKind[];
 }
 
 export interface ExplorationTextOptions {
   readonly columns: number;
-  readonly color: ColourLevel;
+  readonly color: ColorLevel;
   readonly lang: Language;
 }
 
@@ -57,11 +64,13 @@ function resultLines(
   { name, exploration, warnings = [] }: NamedExploration,
   { wording, paint, columns, lang }: Context,
 ): string[] {
-  const colour = { 'as-expected': paint.good, 'not-as-expected': paint.bad, inconclusive: paint.warning };
+  const color = { 'as-expected': paint.good, 'not-as-expected': paint.bad, inconclusive: paint.warning };
   return [
-    ...paragraph(headingOf(exploration, name, lang), 0, columns).map(paint.heading),
-    ...paragraph(verdictText(exploration, wording), 0, columns).map(colour[verdictOf(exploration)]),
-    ...warnings.flatMap((kind) => paragraph(describeMistake(kind, 'warning', wording), 0, columns).map(paint.warning)),
+    ...paragraph(formatHeading(exploration, name, lang), 0, columns).map(paint.heading),
+    ...paragraph(verdictText(exploration, wording), 0, columns).map(color[evaluateExploration(exploration)]),
+    ...warnings.flatMap((kind) =>
+      paragraph(describeBugPattern(kind, 'warning', wording), 0, columns).map(paint.warning),
+    ),
   ];
 }
 
@@ -99,11 +108,11 @@ function matrixLines(explorations: readonly NamedExploration[], context: Context
       paint: isViolated === null ? context.paint.heading : isViolated ? context.paint.bad : context.paint.good,
     })),
   ];
-  const combined = matrixOf(explorations, context.wording);
+  const combined = buildMatrix(explorations, context.wording);
   const isWide = explorations.length > 1 && !fits(rowsOf(combined), 1, context.columns);
   const all = isWide ? explorations.map((each) => [each]) : [explorations];
   return all.flatMap((shown) => {
-    const matrix = matrixOf(shown, context.wording);
+    const matrix = buildMatrix(shown, context.wording);
     return matrix.rows.length + matrix.notes.length === 0
       ? []
       : tableLines(matrix, rowsOf(matrix), isWide ? (shown[0]?.name ?? '') : '', context);
@@ -121,7 +130,7 @@ function tableLines(
     '',
     ...paragraph(name === '' ? oneFault : `${name}: ${oneFault}`, 0, columns).map(paint.heading),
     ...(matrix.rows.length === 0 ? [] : grid(fitMatrix(rows, 1, columns), 1, columns)),
-    ...footnotesOf(matrix, wording).flatMap((note) => paragraph(note, 3, columns)),
+    ...buildFootnotes(matrix, wording).flatMap((note) => paragraph(note, 3, columns)),
   ];
 }
 

@@ -2,8 +2,8 @@ import type { Language } from '../../../common/model/text.js';
 import type { Exploration } from '../../../simulator/explore/explore.js';
 import { type Wording, wordings } from '../../wording/wordings.js';
 import { type StepSummary, shortestTitle, summarizeSteps, violationTexts } from './counterexample.js';
-import { footnotesOf, type Matrix, matrixOf } from './matrix.js';
-import { coverageTexts, formatCount, headingOf, notFoundText, verdictText } from './summary.js';
+import { buildFootnotes, buildMatrix, type Matrix } from './matrix.js';
+import { coverageTexts, formatCount, formatHeading, notFoundText, verdictText } from './summary.js';
 
 /** The report of `explore` as plain data, for a page to lay out. */
 export interface ExplorationView {
@@ -27,10 +27,10 @@ export function explorationView(name: string, exploration: Exploration, lang: La
   const wording = withoutFlags(wordings[lang]);
   const texts = wording.exploration;
   const { counterexample, callSites, ends } = exploration;
-  const matrix = matrixOf([{ name, exploration }], wording);
+  const matrix = buildMatrix([{ name, exploration }], wording);
   const lacksExample = !counterexample && ends.some(({ violated }) => violated.length > 0);
   return {
-    heading: headingOf(exploration, name, lang),
+    heading: formatHeading(exploration, name, lang),
     verdict: [verdictText(exploration, wording), ...(lacksExample ? [notFoundText(exploration, wording)] : [])].join(
       ' ',
     ),
@@ -39,7 +39,12 @@ export function explorationView(name: string, exploration: Exploration, lang: La
       steps: summarizeSteps(counterexample, callSites, wording, lang),
       findings: [texts.drained, ...violationTexts(counterexample, ends, wording)],
     },
-    matrix: { title: texts.oneFault, heading: matrix.heading, rows: matrix.rows, notes: footnotesOf(matrix, wording) },
+    matrix: {
+      title: texts.oneFault,
+      heading: matrix.heading,
+      rows: matrix.rows,
+      notes: buildFootnotes(matrix, wording),
+    },
     statistics: {
       title: texts.statistics,
       coverage: coverageTexts(exploration, wording, lang),

@@ -3,7 +3,7 @@ import { visibleLines } from '../../../common/text/visible.js';
 import type { Run } from '../../../simulator/engine/run.js';
 import type { Wording } from '../../wording/wordings.js';
 import { programDetails } from './own-program.js';
-import { type Symptom, symptomsOf } from './symptoms.js';
+import { collectSymptoms, type Symptom } from './symptoms.js';
 
 export interface LinkedFinding<Code extends string = string> {
   readonly code: Code;
@@ -39,7 +39,7 @@ export function linkedFindings(runs: readonly Run[], file: string, wording: Word
     const causes: Symptom[] = [];
     const sqlCauseByStep = new Map<number, Symptom>();
     const { name } = run.branch;
-    return symptomsOf(run, file, wording).map((symptom, index) => {
+    return collectSymptoms(run, file, wording).map((symptom, index) => {
       const ofSameStep = symptom.code === 'expectation' ? sqlCauseByStep.get(symptom.step) : undefined;
       const cause = ofSameStep ?? findCause(symptom, causes);
       if (symptom.code === 'postgres') sqlCauseByStep.set(symptom.step, cause ?? symptom);

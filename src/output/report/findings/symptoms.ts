@@ -7,7 +7,7 @@ import { eventsOf } from '../../../simulator/trace/steps.js';
 import { type Problem, problemsOf } from '../../stored/problems/problems.js';
 import { invariantFindings, type RunFinding } from '../../stored/problems/run-findings.js';
 import type { Wording } from '../../wording/wordings.js';
-import { includedStatement, placePrefix } from '../errors/included-place.js';
+import { includedStatement, locationPrefix } from '../errors/included-place.js';
 
 /** A finding of one run, with the facts that link it to a cause. */
 export interface Symptom extends Omit<RunFinding, 'code'> {
@@ -40,14 +40,14 @@ const inFailedTransaction = '25P02';
 const undefinedName = ['42P01', '42703', '42883', '42704', '3F000'];
 
 /** Everything that went wrong in a run, in step order. Within a step, possible causes come first. */
-export function symptomsOf(run: Run, file: string, wording: Wording): Symptom[] {
+export function collectSymptoms(run: Run, file: string, wording: Wording): Symptom[] {
   const steps = new Map(eventsOf(run.trace, 'step-began').map((began) => [began.step, began]));
   const databaseOf = databaseFinder(run, steps);
   const problems = problemsOf(run, wording, limits.report).map((problem): Symptom => {
     const { code, line, text, event } = problem;
     const subject = event?.kind === 'expectation' ? event.subject : null;
     const kind = subject === null || subject === 'error' ? 'off-plan' : subject === 'violates' ? subject : 'value';
-    const step = stepOf(problem, steps);
+    const step = findStep(problem, steps);
     const key = `${code} ${line} ${subject ?? text}`;
     return { code, line, text, kind, key, step, database: kind === 'value' ? databaseOf(step, subject) : undefined };
   });
@@ -72,7 +72,7 @@ export function symptomsOf(run: Run, file: string, wording: Wording): Symptom[] 
 
 type Steps = ReadonlyMap<number, StepBegan>;
 
-function stepOf({ event, line, unmetInStep }: Problem, steps: Steps): number {
+function findStep({ event, line, unmetInStep }: Problem, steps: Steps): number {
   if (event?.kind === 'fault-unfired' || event?.kind === 'run-stopped') return event.step;
   if (event?.kind === 'step-skipped') return [...steps.values()].find((each) => each.line === line)?.step ?? Infinity;
   return unmetInStep?.step ?? Infinity;
@@ -91,12 +91,12 @@ function sqlErrors(run: Run, file: string, steps: Steps, { failure }: Wording): 
       code: 'postgres',
       included,
       line,
-      text: `${failure.stepLabel(step)}: ${placePrefix(included)}${toOneLine(failure.postgresSays(message))}`,
+      text: `${failure.stepLabel(step)}: ${locationPrefix(included)}${toOneLine(failure.postgresSays(message))}`,
       kind: code === inFailedTransaction && began?.action !== 'run' ? 'aborted' : 'sql-error',
       key:
         began?.action === 'run' || undefinedName.includes(code)
           ? message
-          : `${included ? placePrefix(included) : line} ${code}`,
+          : `${included ? locationPrefix(included) : line} ${code}`,
       step,
       session: `${began?.actor} ${began?.subject.session}`,
     };

@@ -3,7 +3,7 @@ import type { Picture, PictureChange } from '../../picture/picture.js';
 import type { Scene, SceneRow } from '../../picture/scene.js';
 import type { ScenePartition } from '../../picture/scene-partition.js';
 import { plain, table } from './markdown-text.js';
-import type { FormatWords } from './words.js';
+import type { FormatMessages } from './words.js';
 
 const MAX_ROWS = 20;
 
@@ -23,10 +23,10 @@ interface Line {
 }
 
 /** Renders the tables, topics and effects that a step changed, or all of them if `step` is omitted. */
-export function stateBlocks({ cast }: Picture, scene: Scene, words: FormatWords, step?: StepChanges): string[] {
+export function stateBlocks({ cast }: Picture, scene: Scene, words: FormatMessages, step?: StepChanges): string[] {
   const since = step?.since ?? scene.at;
   const shows = (test: (change: PictureChange) => boolean) => !step || step.changes.some(test);
-  const grid = (columns: readonly string[], lines: readonly Line[]) => gridOf(columns, lines, since, words);
+  const grid = (columns: readonly string[], lines: readonly Line[]) => renderGrid(columns, lines, since, words);
   const databases = cast.filter((member) => member.kind === 'database');
   const blocks: string[] = [];
   for (const topic of new Set(scene.partitions.map((log) => log.topic))) {
@@ -71,7 +71,12 @@ function deletedLines(rows: readonly SceneRow[], since: number): Line[] {
 }
 
 /** Renders a table. For a long table, only the changed rows are shown. */
-function gridOf(columns: readonly string[], lines: readonly Line[], since: number, words: FormatWords): string[] {
+function renderGrid(
+  columns: readonly string[],
+  lines: readonly Line[],
+  since: number,
+  words: FormatMessages,
+): string[] {
   if (lines.length === 0) return [words.noRows];
   const changed = lines.filter(({ at }) => at > since);
   const hasChanges = changed.length > 0;

@@ -5,7 +5,7 @@ import { advance, sceneAt } from '../../picture/scene.js';
 import { stateBlocks } from './markdown-state.js';
 import { codeBlock, plain, table } from './markdown-text.js';
 import { repeatsHeading } from './repeats.js';
-import { formatWords } from './words.js';
+import { formatMessages } from './words.js';
 
 /** The report as GitHub Flavored Markdown, for the text of a lesson. */
 export function renderMarkdown(pictures: readonly Picture[], lang: Language): string {
@@ -15,7 +15,7 @@ export function renderMarkdown(pictures: readonly Picture[], lang: Language): st
     `# ${plain(pictures[0]?.title[lang] ?? '')}`,
     ...pictures.flatMap((picture) => branchBlocks(picture, lang)),
     ...new Set(ends.flatMap(({ teaches }) => quote(teaches, lang))),
-    ...(next.size > 0 ? [`## ${formatWords[lang].next}`] : []),
+    ...(next.size > 0 ? [`## ${formatMessages[lang].next}`] : []),
     ...[...next].flatMap(([command, text]) => [plain(text[lang]), codeBlock('sh', command)]),
   ];
   return `${blocks.filter((block) => block !== '').join('\n\n')}\n`;
@@ -23,11 +23,11 @@ export function renderMarkdown(pictures: readonly Picture[], lang: Language): st
 
 function branchBlocks(picture: Picture, lang: Language): string[] {
   const { branchTitle, variantSummary, initial, steps, moments, end } = picture;
-  const words = formatWords[lang];
+  const words = formatMessages[lang];
   const level = branchTitle ? '###' : '##';
   const scene = sceneAt(picture, 0);
   const start = stateBlocks(picture, scene, words, { since: 0, changes: initial });
-  const played = steps.flatMap(({ index, heading }) => {
+  const executed = steps.flatMap(({ index, heading }) => {
     const own = moments.filter(({ step }) => step === index);
     const since = scene.at;
     for (const moment of own) advance(scene, moment);
@@ -43,7 +43,7 @@ function branchBlocks(picture: Picture, lang: Language): string[] {
     branchTitle ? `## ${plain(branchTitle[lang])}` : '',
     plain(variantSummary?.[lang] ?? ''),
     ...(start.length > 0 ? [`${level} ${words.start}`, ...start] : []),
-    ...played,
+    ...executed,
     `${level} ${words.end}`,
     ...stateBlocks(picture, scene, words),
     ...verdictBlocks(end, lang),
@@ -62,7 +62,7 @@ function momentBlocks({ actor, question, text, message, notes = [], say }: Momen
 
 function messageBlocks(actor: string, message: Message, lang: Language): string[] {
   const { operation, late, client, request, differs, clientKnows, serverHas } = message;
-  const words = formatWords[lang];
+  const words = formatMessages[lang];
   const views = [plain(clientKnows[lang]), '≠', plain(serverHas[lang])];
   return [
     isSqlOperation(operation) && !late && client !== 'not-sent' ? codeBlock('sql', request) : '',
@@ -71,7 +71,7 @@ function messageBlocks(actor: string, message: Message, lang: Language): string[
 }
 
 function questionBlocks({ text, quiz }: PictureQuestion, lang: Language): string[] {
-  const words = formatWords[lang];
+  const words = formatMessages[lang];
   const question = `**${words.question}.** ${plain(text[lang])}`;
   if (!quiz) return [question];
   return [

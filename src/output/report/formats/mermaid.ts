@@ -1,12 +1,12 @@
 import { type Language, toOneLine } from '../../../common/model/text.js';
 import { wrap } from '../../../common/text/layout.js';
 import { visible } from '../../../common/text/visible.js';
-import { replicationOf } from '../../picture/cast.js';
+import { findReplication } from '../../picture/cast.js';
 import type { Message, Moment, Picture } from '../../picture/picture.js';
-import { hasAnswered, type Legs, legsOf } from '../timeline/legs.js';
-import { laneTitle, type Sign, signWords } from '../timeline/words.js';
+import { classifyLegs, hasAnswered, type Legs } from '../timeline/legs.js';
+import { type LegendSymbol, laneTitle, symbolLabels } from '../timeline/words.js';
 import { repeatsHeading } from './repeats.js';
-import { formatWords } from './words.js';
+import { formatMessages } from './words.js';
 
 interface Diagram {
   readonly lang: Language;
@@ -55,16 +55,16 @@ function branchLines({ cast, steps, moments }: Picture, diagram: Diagram): strin
   const lines = moments.flatMap((moment, index) => {
     const { step, message, label, text } = moment;
     const [client, server] = [ids.get(moment.actor ?? ''), ids.get(message?.to ?? '')];
-    const primary = ids.get(replicationOf({ cast }, moment)?.from ?? '');
+    const primary = ids.get(findReplication({ cast }, moment)?.from ?? '');
     const own =
       moments[index - 1]?.step === step
         ? []
-        : [noteOverAll(`${formatWords[lang].step} ${step}. ${headings.get(step) ?? ''}`)];
+        : [noteOverAll(`${formatMessages[lang].step} ${step}. ${headings.get(step) ?? ''}`)];
     if (message && client && server) {
-      const legs = legsOf(message, earlier.get(message.id));
+      const legs = classifyLegs(message, earlier.get(message.id));
       earlier.set(message.id, message);
       own.push(...messageLines(label[lang], message, legs, [client, server], lang), ...crashNotes(moment, diagram));
-    } else if (primary) own.push(`${primary}-)${client}: ${wrapped(label[lang])}`);
+    } else if (primary) own.push(`${primary}-)${client}: ${wrapLabel(label[lang])}`);
     else if (client) own.push(note(client, text[lang]));
     else if (!repeatsHeading(text[lang], headings.get(step) ?? '')) own.push(noteOverAll(text[lang]));
     return [...own, ...activations(moment, transactions, diagram)];
@@ -81,19 +81,19 @@ function messageLines(
   lang: Language,
 ): string[] {
   const lines: string[] = [];
-  const marked = (text: string, sign: Sign) => `${text} (${signWords[sign][lang]})`;
-  const replyName = `${label}: ${signWords.reply[lang]}`;
+  const marked = (text: string, sign: LegendSymbol) => `${text} (${symbolLabels[sign][lang]})`;
+  const replyName = `${label}: ${symbolLabels.reply[lang]}`;
   const knows = message.clientKnows[lang];
-  if (request === 'arrives') lines.push(`${client}->>${server}: ${wrapped(label)}`);
-  else if (request === 'lost') lines.push(`${client}-x${server}: ${wrapped(marked(label, request))}`);
+  if (request === 'arrives') lines.push(`${client}->>${server}: ${wrapLabel(label)}`);
+  else if (request === 'lost') lines.push(`${client}-x${server}: ${wrapLabel(marked(label, request))}`);
   else if (request) lines.push(note(client, marked(label, request)));
 
   if (message.server === 'blocked' || (message.differs && hasAnswered(message)))
     lines.push(note(server, message.serverHas[lang]));
 
-  if (reply === 'lost') lines.push(`${server}--x${client}: ${wrapped(marked(replyName, reply))}`);
+  if (reply === 'lost') lines.push(`${server}--x${client}: ${wrapLabel(marked(replyName, reply))}`);
   else if (reply === 'delayed') lines.push(note(server, marked(replyName, reply)));
-  else if (reply) lines.push(`${server}-->>${client}: ${wrapped(request ? knows : `${label}: ${knows}`)}`);
+  else if (reply) lines.push(`${server}-->>${client}: ${wrapLabel(request ? knows : `${label}: ${knows}`)}`);
 
   if (message.client === 'no-reply' || (message.client === 'ok' && !reply)) lines.push(note(client, knows));
   return lines;
@@ -102,7 +102,7 @@ function messageLines(
 function crashNotes({ changes }: Moment, { ids, lang }: Diagram): string[] {
   return changes.flatMap((change) => {
     const id = change.kind === 'participant' && change.state === 'crashed' && ids.get(change.name);
-    return id ? [note(id, signWords.crashed[lang])] : [];
+    return id ? [note(id, symbolLabels.crashed[lang])] : [];
   });
 }
 
@@ -124,10 +124,10 @@ function activations({ changes }: Moment, open: Map<string, Set<string>>, { ids 
 }
 
 function note(over: string, text: string, columns?: number): string {
-  return `Note over ${over}: ${wrapped(text, columns)}`;
+  return `Note over ${over}: ${wrapLabel(text, columns)}`;
 }
 
-function wrapped(text: string, columns = 36): string {
+function wrapLabel(text: string, columns = 36): string {
   return (
     wrap(visible(toOneLine(text)), columns)
       .map(escapeMermaid)

@@ -1,12 +1,12 @@
 import { type Language, toOneLine } from '../../../common/model/text.js';
 import { escapeXml } from '../../../common/text/xml.js';
-import { inHindsight } from '../../picture/hindsight.js';
+import { revealDeferredViolations } from '../../picture/hindsight.js';
 import type { Picture } from '../../picture/picture.js';
 import { type Layout, layOut } from '../timeline/layout.js';
 import { fitText, textWidth, wrapText } from '../timeline/measure.js';
-import { sectionOf } from '../timeline/section.js';
-import { label, SAMPLE, type Shape, sampleOf, type Tone } from '../timeline/shapes.js';
-import { type Sign, signWords } from '../timeline/words.js';
+import { drawSection } from '../timeline/section.js';
+import { drawLegendSample, label, SAMPLE, type Shape, type Tone } from '../timeline/shapes.js';
+import { type LegendSymbol, symbolLabels } from '../timeline/words.js';
 
 const MARGIN = 20;
 /** A longer timeline continues in a new row, so that it stays readable at the width of an article. */
@@ -16,7 +16,7 @@ const MAX_NAME = 160;
 const BOLD_WIDENING = 1.15;
 const bold = { 'font-weight': 'bold' };
 
-const colours: Record<Tone, readonly [light: string, dark: string]> = {
+const colors: Record<Tone, readonly [light: string, dark: string]> = {
   card: ['#ffffff', '#1a1e24'],
   ink: ['#15181c', '#eceff3'],
   soft: ['#5b636d', '#9aa4b0'],
@@ -39,8 +39,8 @@ interface Block {
  */
 export function renderSvg(pictures: readonly Picture[], lang: Language): string {
   const branches = pictures.map((picture) => {
-    const layout = layOut(inHindsight(picture), lang);
-    return { picture, layout, rows: rowsOf(layout) };
+    const layout = layOut(revealDeferredViolations(picture), lang);
+    return { picture, layout, rows: splitIntoRows(layout) };
   });
   const layouts = branches.map(({ layout }) => layout);
   const names = layouts.flatMap(({ lanes }) => lanes.flatMap(({ name, detail }) => [name, detail]));
@@ -62,21 +62,21 @@ export function renderSvg(pictures: readonly Picture[], lang: Language): string 
   let top = MARGIN;
   const body = blocks.map(({ height, markup }) => {
     top += height;
-    return moved(MARGIN, top - height, markup);
+    return translate(MARGIN, top - height, markup);
   });
   const [width, height] = [inner + 2 * MARGIN, top + MARGIN];
-  const dark = Object.entries(colours).map(([tone, [, colour]]) => `.inbox-sim .${tone}{color:${colour}}`);
+  const dark = Object.entries(colors).map(([tone, [, color]]) => `.inbox-sim .${tone}{color:${color}}`);
   return `<svg xmlns="http://www.w3.org/2000/svg" class="inbox-sim" role="img" xml:lang="${lang}" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" font-family="Helvetica, Arial, sans-serif" font-size="12">
 <title>${escapeXml(toOneLine(title))}</title>
-<desc>${escapeXml(descriptionOf(pictures, lang))}</desc>
+<desc>${escapeXml(describeImage(pictures, lang))}</desc>
 <style>@media (prefers-color-scheme:dark){${dark.join('')}}</style>
-<rect class="card" color="${colours.card[0]}" fill="currentColor" width="${width}" height="${height}" rx="8"/>
+<rect class="card" color="${colors.card[0]}" fill="currentColor" width="${width}" height="${height}" rx="8"/>
 ${body.join('\n')}
 </svg>
 `;
 }
 
-function descriptionOf(pictures: readonly Picture[], lang: Language): string {
+function describeImage(pictures: readonly Picture[], lang: Language): string {
   return pictures
     .flatMap(({ branchTitle, moments }) => [branchTitle, ...moments.map(({ text }) => text)])
     .flatMap((text) => (text ? [toOneLine(text[lang])] : []))
@@ -86,7 +86,7 @@ function descriptionOf(pictures: readonly Picture[], lang: Language): string {
 type Range = readonly [left: number, right: number];
 
 /** Splits a timeline into rows at step boundaries. A step is split only if it is longer than a row. */
-function rowsOf({ brackets, columns, width }: Layout): Range[] {
+function splitIntoRows({ brackets, columns, width }: Layout): Range[] {
   const rows: Range[] = [];
   let start = 0;
   for (const { first, last } of brackets) {
@@ -105,8 +105,8 @@ function rowBlock(layout: Layout, [left, right]: Range, indent: number): Block {
     label(fitText(name, MAX_NAME), [0, y + 3], 'ink', bold),
     label(fitText(detail, MAX_NAME), [0, y + 17], 'soft'),
   ]);
-  const drawing = moved(indent - left, 0, markupOf(sectionOf(layout, left, right)));
-  return { height: layout.height + 16, markup: `${markupOf(names)}\n${drawing}` };
+  const drawing = translate(indent - left, 0, renderShapes(drawSection(layout, left, right)));
+  return { height: layout.height + 16, markup: `${renderShapes(names)}\n${drawing}` };
 }
 
 /** Renders wrapped text. Text larger than the normal size is styled as a heading. */
@@ -116,32 +116,36 @@ function paragraph(text: string | undefined, size: number, width: number): Block
     const at = [0, size + index * (size + 5)] as const;
     return size > 12 ? label(line, at, 'ink', { 'font-size': size, ...bold }) : label(line, at, 'soft');
   });
-  return [{ height: lines.length * (size + 5) + 10, markup: markupOf(lines) }];
+  return [{ height: lines.length * (size + 5) + 10, markup: renderShapes(lines) }];
 }
 
 function legendBlock(layouts: readonly Layout[], width: number, lang: Language): Block {
   const used = new Set(layouts.flatMap(({ legend }) => legend.map(({ sign }) => sign)));
   let [x, y] = [0, 0];
-  const items = (Object.keys(signWords) as Sign[])
+  const items = (Object.keys(symbolLabels) as LegendSymbol[])
     .filter((sign) => used.has(sign))
     .map((sign) => {
-      const text = signWords[sign][lang];
+      const text = symbolLabels[sign][lang];
       const room = SAMPLE.width + textWidth(text) + 22;
       if (x + room > width) [x, y] = [0, y + SAMPLE.height];
       x += room;
-      return moved(x - room, y, markupOf([...sampleOf(sign), label(text, [SAMPLE.width + 6, 15], 'soft')]));
+      return translate(
+        x - room,
+        y,
+        renderShapes([...drawLegendSample(sign), label(text, [SAMPLE.width + 6, 15], 'soft')]),
+      );
     });
   return { height: y + SAMPLE.height, markup: items.join('\n') };
 }
 
-function moved(x: number, y: number, markup: string): string {
+function translate(x: number, y: number, markup: string): string {
   return `<g transform="translate(${x} ${y})">\n${markup}\n</g>`;
 }
 
-function markupOf(shapes: readonly Shape[]): string {
+function renderShapes(shapes: readonly Shape[]): string {
   return shapes
     .map(({ tag, tone, attributes, text }) => {
-      const pairs = Object.entries({ class: tone, color: colours[tone][0], ...attributes });
+      const pairs = Object.entries({ class: tone, color: colors[tone][0], ...attributes });
       const head = `${tag}${pairs.map(([name, value]) => ` ${name}="${value}"`).join('')}`;
       return text === undefined ? `<${head}/>` : `<${head}>${escapeXml(text)}</${tag}>`;
     })

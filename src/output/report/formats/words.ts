@@ -46,6 +46,6 @@ const ru: typeof en = {
   effectColumns: ['вызов', 'событие', 'процесс'],
 };
 
-export type FormatWords = typeof en;
+export type FormatMessages = typeof en;
 
-export const formatWords: Record<Language, FormatWords> = { en, ru };
+export const formatMessages: Record<Language, FormatMessages> = { en, ru };

@@ -5,9 +5,9 @@ import { type Paint, paintFor } from '../../../common/text/paint.js';
 import { visible } from '../../../common/text/visible.js';
 import { wordings } from '../../wording/wordings.js';
 import type { TextOptions } from '../formatter.js';
-import { colourOf, signs } from '../reporters/default.js';
+import { signs, statusColor } from '../reporters/default.js';
 import { type SuiteReporter, type SuiteSummary, worstStatus } from '../reporters/reporter.js';
-import { gradeWords } from './grade-words.js';
+import { gradeMessages } from './grade-words.js';
 import type { LessonResult } from './lesson-result.js';
 
 interface Layout {
@@ -38,27 +38,27 @@ export function gradeReporter(
 
 function lessonLines({ name, title, status, findings }: LessonResult, layout: Layout): string[] {
   const { lang, paint, columns } = layout;
-  const word = status === 'invalid' ? gradeWords[lang].notPlayed : wordings[lang].suite.status[status];
+  const word = status === 'invalid' ? gradeMessages[lang].notRun : wordings[lang].suite.status[status];
   const note = status === 'passed' || status === 'failed' ? title : word;
   const line = `${signs[status === 'invalid' ? 'inconclusive' : status]} ${visible([name, note === name ? [] : (note ?? [])].flat().join(' · '))}`;
   return [
-    ...hanging(line, 0, columns).map(colourOf(status, paint)),
+    ...hanging(line, 0, columns).map(statusColor(status, paint)),
     ...findings.flatMap(({ code, text }) => (code === 'note' ? textLines(text, 4, layout).map(paint.warning) : [])),
   ];
 }
 
 function causeLines({ results }: SuiteSummary, layout: Layout): string[] {
-  const { toChange, noVerdict, shownIn } = gradeWords[layout.lang];
+  const { toChange, noVerdict, shownIn } = gradeMessages[layout.lang];
   const causes = new Map<string, LessonResult[]>();
   for (const result of results.filter(({ status }) => status !== 'passed')) {
     const { causeKey, text = '' } = result.findings[0] ?? {};
     causes.set(causeKey ?? text, [...(causes.get(causeKey ?? text) ?? []), result]);
   }
   if (causes.size === 0) return [];
-  const told = new Set<string>();
+  const reported = new Set<string>();
   const lines = [...causes.values()].flatMap(([first, ...others]) => {
     const [reason, ...rest] = first?.findings ?? [];
-    const advice = rest.filter(({ code, text }) => code === 'mistake' && !told.has(text) && told.add(text));
+    const advice = rest.filter(({ code, text }) => code === 'mistake' && !reported.has(text) && reported.add(text));
     return [
       ...advice.flatMap(({ text }) => ['', ...textLines(text, 2, layout)]),
       '',
@@ -80,13 +80,13 @@ function remarkLines({ results }: SuiteSummary, layout: Layout): string[] {
     .filter(({ text }, index) => findings.findIndex((each) => each.text === text) === index)
     .map(({ text, brief }) => (brief ? `${text}\n${brief}` : text));
   if (texts.length === 0) return [];
-  const heading = layout.paint.heading(gradeWords[layout.lang].remarks);
+  const heading = layout.paint.heading(gradeMessages[layout.lang].remarks);
   return [heading, ...texts.flatMap((text) => ['', ...textLines(text, 2, layout)])];
 }
 
 function totalLines(summary: SuiteSummary, trials: readonly string[], { lang, paint, columns }: Layout): string[] {
   const { results, notRun, endedBy } = summary;
-  const { totals, notTested } = gradeWords[lang];
+  const { totals, notTested } = gradeMessages[lang];
   const count = (isTrial: boolean) => {
     const ofKind = ({ file }: { file: string }) => trials.includes(file) === isTrial;
     const passed = results.filter((each) => ofKind(each) && each.status === 'passed').length;
@@ -94,7 +94,9 @@ function totalLines(summary: SuiteSummary, trials: readonly string[], { lang, pa
   };
   const schedules = results.reduce((sum, result: LessonResult) => sum + (result.schedules ?? 0), 0);
   return [
-    ...paragraph(totals(count(false), count(true), schedules), 0, columns).map(colourOf(worstStatus(results), paint)),
+    ...paragraph(totals(count(false), count(true), schedules), 0, columns).map(
+      statusColor(worstStatus(results), paint),
+    ),
     ...(endedBy ? paragraph(wordings[lang].suite.notRun[endedBy](notRun.length), 0, columns).map(paint.warning) : []),
     ...(endedBy === 'no-start' || endedBy === 'not-written' ? [] : paragraph(notTested, 0, columns).map(paint.quiet)),
   ];

@@ -7,7 +7,7 @@ import { excerpt } from '../../../common/text/excerpt.js';
 import { visible } from '../../../common/text/visible.js';
 import type { CheckedInvariant } from '../../../simulator/engine/run.js';
 import type { Failure, LessonGrade } from '../../../simulator/grade/grade.js';
-import type { MistakeKind } from '../../../simulator/grade/mistakes.js';
+import type { BugPatternKind } from '../../../simulator/grade/mistakes.js';
 import type { Variation } from '../../../simulator/grade/variations.js';
 import { matchesBuiltIn, rowDifference } from '../../../simulator/invariants/matches-built-in.js';
 import { invariantTexts } from '../../../simulator/invariants/registry.js';
@@ -15,10 +15,10 @@ import { eventsOf } from '../../../simulator/trace/steps.js';
 import { runFindings } from '../../stored/problems/run-findings.js';
 import { programFailureText } from '../../wording/program-failure.js';
 import { wordings } from '../../wording/wordings.js';
-import { comparisonNotes, listed } from '../findings/own-program.js';
+import { comparisonNotes, renderList } from '../findings/own-program.js';
 import type { CaseResult, Finding } from '../reporters/result.js';
-import { gradeWords } from './grade-words.js';
-import { mistakeText } from './mistake-text.js';
+import { gradeMessages } from './grade-words.js';
+import { bugPatternText } from './mistake-text.js';
 
 /** A graded lesson, in the form that the `test` reporters accept. */
 export interface LessonResult extends CaseResult {
@@ -43,16 +43,16 @@ const codes = {
 export function toLessonResult(
   lesson: Pick<LessonResult, 'name' | 'file' | 'title'>,
   { failure, mistakes, seenIn, schedules, notCompared }: LessonGrade,
-  commandOf: (variation: Variation) => string,
+  commandFor: (variation: Variation) => string,
   lang: Language,
 ): LessonResult {
   const common = { ...lesson, schedules, snapshot: null };
   const finding = (code: Finding['code'], text: string): Finding => ({ code, line: null, frame: [], text });
   const notes = comparisonNotes(notCompared ? [notCompared] : [], wordings[lang]);
   const others = [
-    ...adviceOf(mistakes, failure, lang).map((text, index) => {
+    ...buildAdvice(mistakes, failure, lang).map((text, index) => {
       const variation = seenIn?.[index];
-      return { ...finding('mistake', text), ...(variation && { brief: visible(`$ ${commandOf(variation)}`) }) };
+      return { ...finding('mistake', text), ...(variation && { brief: visible(`$ ${commandFor(variation)}`) }) };
     }),
     ...notes.map((text) => finding('note', visible(text))),
   ];
@@ -61,17 +61,17 @@ export function toLessonResult(
     ...reasonLines(failure, lang),
     ...addedFaultLines(failure, lang),
     ...outputLines(failure, lang),
-    ...partingLines(failure, lang),
-    `$ ${commandOf(failure.variation)}`,
+    ...divergenceLines(failure, lang),
+    `$ ${commandFor(failure.variation)}`,
   ]
     .map(visible)
     .join('\n');
-  const names = mistakes.map((kind) => mistakeText({ kind }, lang).name);
+  const names = mistakes.map((kind) => bugPatternText({ kind }, lang).name);
   const reason = { ...finding(codes[failure.kind], [...names, brief].join('. ')), brief };
   return {
     ...common,
     status: failure.kind === 'stopped' || failure.kind === 'not-judged' ? 'inconclusive' : 'failed',
-    findings: [{ ...reason, causeKey: mistakes[0] ?? symptomOf(failure) }, ...others],
+    findings: [{ ...reason, causeKey: mistakes[0] ?? identifySymptom(failure) }, ...others],
     cannotStart: failure.kind === 'no-start',
   };
 }
@@ -80,15 +80,16 @@ export function toLessonResult(
  * Returns advice for the detected bugs, or for a violation or exit that matches no known bug. Other failures include
  * advice in their reason.
  */
-function adviceOf(mistakes: readonly MistakeKind[], failure: Failure | null, lang: Language): string[] {
+function buildAdvice(mistakes: readonly BugPatternKind[], failure: Failure | null, lang: Language): string[] {
   const invariant = failure && mainViolation(failure);
   if (mistakes.length === 0 && invariant) {
     const builtIn = INVARIANTS.find((name) => name === invariant.name);
-    return [gradeWords[lang].keep(visible(invariant.name), builtIn && invariantTexts(builtIn).explanation[lang])];
+    return [gradeMessages[lang].keep(visible(invariant.name), builtIn && invariantTexts(builtIn).explanation[lang])];
   }
-  if (mistakes.length === 0 && failure && symptomOf(failure) === 'exited') return [gradeWords[lang].keepRunning];
+  if (mistakes.length === 0 && failure && identifySymptom(failure) === 'exited')
+    return [gradeMessages[lang].keepRunning];
   return mistakes.map((kind) => {
-    const { name, what, advice } = mistakeText({ kind }, lang);
+    const { name, what, advice } = bugPatternText({ kind }, lang);
     return `${name}. ${what}\n${advice}`;
   });
 }
@@ -104,17 +105,17 @@ function mainViolation({ violated }: Failure): CheckedInvariant | undefined {
   return (isDirect ? match : undefined) ?? named('honest-outcome') ?? violated[0];
 }
 
-function symptomOf(failure: Failure): string {
+function identifySymptom(failure: Failure): string {
   const [failed] = eventsOf(failure.run.trace, 'program-failed');
   return failed?.problem.kind ?? mainViolation(failure)?.name ?? failure.kind;
 }
 
 function reasonLines(failure: Failure, lang: Language): string[] {
-  const [wording, words] = [wordings[lang], gradeWords[lang]];
+  const [wording, words] = [wordings[lang], gradeMessages[lang]];
   const { run, kind } = failure;
   const [failed] = eventsOf(run.trace, 'program-failed');
   if (failed) return [programFailureText(failed, wording)];
-  if (kind === 'not-judged') return [words.notJudged];
+  if (kind === 'not-judged') return [words.notChecked];
   const invariant = mainViolation(failure);
   if (!invariant) {
     const stop = runFindings([run], wording, limits.report).find(({ code }) => code === 'stopped');
@@ -131,24 +132,27 @@ function addedFaultLines({ variation: { added, earlier }, run }: Failure, lang: 
   if (!added || step?.action !== 'run') return [];
   return [...(earlier ? [earlier] : []), added].map(({ fault, operation }) => {
     const sentence = faultTexts[fault.kind].sentence(step.actor, operation)[lang];
-    return gradeWords[lang].addedFault(added.step, fault.kind === 'error' ? `${sentence} (${fault.code})` : sentence);
+    return gradeMessages[lang].addedFault(
+      added.step,
+      fault.kind === 'error' ? `${sentence} (${fault.code})` : sentence,
+    );
   });
 }
 
 /** Renders the handler's last error, unless the evidence already quotes it, and its log. */
 function outputLines(failure: Failure, lang: Language): string[] {
   const { trace } = failure.run;
-  const words = gradeWords[lang];
+  const words = gradeMessages[lang];
   const [failed] = eventsOf(trace, 'program-failed');
-  if (failed) return listed(words.lastLines, failed.log);
+  if (failed) return renderList(words.lastLines, failed.log);
   const last = eventsOf(trace, 'concluded').at(-1);
   const reason = last?.outcome === 'unknown' ? last.reason : null;
   const complaint = reason && !reasonLines(failure, lang).join().includes(reason) ? [words.lastUnknown(reason)] : [];
   const log = eventsOf(trace, 'program-log').flatMap(({ lines }) => lines);
-  return [...complaint, ...listed(words.lastLines, log.slice(-violationLogLines))];
+  return [...complaint, ...renderList(words.lastLines, log.slice(-violationLogLines))];
 }
 
-function partingLines({ parting }: Failure, lang: Language): string[] {
-  const { parted, nothing } = gradeWords[lang];
+function divergenceLines({ parting }: Failure, lang: Language): string[] {
+  const { parted, nothing } = gradeMessages[lang];
   return parting ? [parted(parting.step), `- ${parting.first ?? nothing}`, `+ ${parting.second ?? nothing}`] : [];
 }

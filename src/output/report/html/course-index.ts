@@ -1,7 +1,7 @@
 import { LANGUAGES, type Language, type LocalText } from '../../../common/model/text.js';
-import { type Chapter, type Course, lessonsOf } from '../../../simulator/course/course.js';
+import { type Chapter, type Course, courseLessons } from '../../../simulator/course/course.js';
 import { maxNameLength } from '../../../simulator/course/results-file.js';
-import { inBoth, lessonAddress, lessonAttributes, lessonLink } from './course-markup.js';
+import { lessonAttributes, lessonLink, lessonUrl, renderBilingual } from './course-markup.js';
 import { backToPath, pathParts } from './course-path.js';
 import { escapeHtml, htmlDocument, type PageCode } from './markup.js';
 
@@ -29,7 +29,7 @@ const labels = {
 } satisfies Record<string, LocalText>;
 
 /** Labels of the links that open playground panels. */
-const invitations = {
+const playgroundLinkLabels = {
   break: { en: 'Cause a failure yourself', ru: 'Устроить свой сбой' },
   write: { en: 'Edit a scenario', ru: 'Изменить сценарий' },
   search: { en: 'Search for a bug', ru: 'Найти баг' },
@@ -47,40 +47,40 @@ export function renderCourseIndex(course: Course, lang: Language, code: PageCode
   );
   const links = chapters.map(
     (chapter) =>
-      `<li><a href="#${chapter.id}">${inBoth(chapter.title)} <small data-chapter="${chapter.id}"></small></a></li>`,
+      `<li><a href="#${chapter.id}">${renderBilingual(chapter.title)} <small data-chapter="${chapter.id}"></small></a></li>`,
   );
-  const first = lessonsOf(course)[0]?.id ?? '';
+  const first = courseLessons(course)[0]?.id ?? '';
   // Pick a lesson with a program: fault injection and exploration show little when all steps are scripted.
-  const withProgram = lessonsOf(course).find(({ variants }) => variants.length > 0)?.id;
+  const withProgram = courseLessons(course).find(({ variants }) => variants.length > 0)?.id;
   // Fixed element ids contain an underscore, so they cannot collide with chapter ids.
   const body = `<header><b>inbox-sim</b>${buttons.join('')}</header>
 <main data-course="${id}"${path ? ' class="with-path"' : ''}>
 <div class="intro">
-<h1>${inBoth(title)}</h1>
-${about ? `<p>${inBoth(about)}</p>` : ''}
-<p class="no-storage" role="note" hidden>${inBoth(labels.noStorage)}</p>
-<a class="start" data-lesson href="${lessonAddress(first)}">${inBoth(labels.start)}</a>
+<h1>${renderBilingual(title)}</h1>
+${about ? `<p>${renderBilingual(about)}</p>` : ''}
+<p class="no-storage" role="note" hidden>${renderBilingual(labels.noStorage)}</p>
+<a class="start" data-lesson href="${lessonUrl(first)}">${renderBilingual(labels.start)}</a>
 <a class="totals" href="#your_results"></a>
-${path ? '' : invitation(withProgram ?? first)}
+${path ? '' : renderPlaygroundLinks(withProgram ?? first)}
 </div>
 <nav aria-labelledby="all_chapters">
-${path?.navigation ?? `<h2 id="all_chapters">${inBoth(labels.chapters)}</h2>`}
+${path?.navigation ?? `<h2 id="all_chapters">${renderBilingual(labels.chapters)}</h2>`}
 <ol>${links.join('\n')}</ol>
-${homework.length > 0 ? `<a href="#homework">${inBoth(labels.homework)}</a>` : ''}
-<a href="#your_results">${inBoth(labels.results)}</a>
+${homework.length > 0 ? `<a href="#homework">${renderBilingual(labels.homework)}</a>` : ''}
+<a href="#your_results">${renderBilingual(labels.results)}</a>
 </nav>
-<div>${path ? `${path.sections}\n${invitation(withProgram ?? first)}\n` : ''}${chapters.map((chapter, index) => chapterSection(chapter, index + 1)).join('\n')}
+<div>${path ? `${path.sections}\n${renderPlaygroundLinks(withProgram ?? first)}\n` : ''}${chapters.map((chapter, index) => chapterSection(chapter, index + 1)).join('\n')}
 ${homework.length > 0 ? homeworkSection(course) : ''}
 ${install}${resultsSection}</div>
 </main>`;
   return htmlDocument({ lang, title: title[lang], body, ...code });
 }
 
-function invitation(lesson: string): string {
-  const links = Object.entries(invitations).map(
-    ([panel, text]) => `<a data-lesson href="${lessonAddress(lesson)}#panel=${panel}">${inBoth(text)}</a>`,
+function renderPlaygroundLinks(lesson: string): string {
+  const links = Object.entries(playgroundLinkLabels).map(
+    ([panel, text]) => `<a data-lesson href="${lessonUrl(lesson)}#panel=${panel}">${renderBilingual(text)}</a>`,
   );
-  return `<div class="invitation"><p>${inBoth(labels.lab)}</p>${links.join('\n')}</div>`;
+  return `<div class="invitation"><p>${renderBilingual(labels.lab)}</p>${links.join('\n')}</div>`;
 }
 
 function chapterSection(chapter: Chapter, number: number): string {
@@ -92,34 +92,34 @@ function chapterSection(chapter: Chapter, number: number): string {
 </li>`,
   );
   return `<section id="${chapter.id}">
-<h2>${number}. ${inBoth(chapter.title)}</h2>
-${chapter.audience ? `<p class="audience">${inBoth(chapter.audience)}</p>\n` : ''}<ol>${cards.join('\n')}</ol>
+<h2>${number}. ${renderBilingual(chapter.title)}</h2>
+${chapter.audience ? `<p class="audience">${renderBilingual(chapter.audience)}</p>\n` : ''}<ol>${cards.join('\n')}</ol>
 </section>`;
 }
 
 function homeworkSection(course: Course): string {
   const tasks = course.homework.map(
     ({ title, text, commands }, index) => `<li>
-<h3>${inBoth(title)}</h3>
-<p>${inBoth(text)}</p>
+<h3>${renderBilingual(title)}</h3>
+<p>${renderBilingual(text)}</p>
 ${commands.length > 0 ? `<pre>${commands.map((command) => `<code>${escapeHtml(command)}</code>`).join('\n')}</pre>` : ''}
 ${backToPath(course, index)}</li>`,
   );
   return `<section id="homework" class="homework">
-<h2>${inBoth(labels.homework)}</h2>
+<h2>${renderBilingual(labels.homework)}</h2>
 <ol>${tasks.join('\n')}</ol>
 </section>`;
 }
 
 const resultsSection = `<section id="your_results" class="results">
-<h2>${inBoth(labels.results)}</h2>
+<h2>${renderBilingual(labels.results)}</h2>
 <p class="totals"></p>
-<p class="nothing-yet">${inBoth(labels.nothingYet)}</p>
-<p class="no-storage" hidden>${inBoth(labels.noStorage)}</p>
+<p class="nothing-yet">${renderBilingual(labels.nothingYet)}</p>
+<p class="no-storage" hidden>${renderBilingual(labels.noStorage)}</p>
 <form hidden novalidate>
-<label>${inBoth(labels.name)}<input name="name" autocomplete="name" maxlength="${maxNameLength}"></label>
-<button>${inBoth(labels.save)}</button>
-<button type="button" class="forget">${inBoth(labels.forget)}</button>
+<label>${renderBilingual(labels.name)}<input name="name" autocomplete="name" maxlength="${maxNameLength}"></label>
+<button>${renderBilingual(labels.save)}</button>
+<button type="button" class="forget">${renderBilingual(labels.forget)}</button>
 </form>
 <p role="status"></p>
 </section>`;

@@ -1,18 +1,18 @@
 // Renders the learning path in a site's table of contents.
 
 import type { Language } from '../../../common/model/text.js';
-import { type Course, lessonsOf, type PathStop } from '../../../simulator/course/course.js';
-import { minutesOf } from '../../../simulator/course/path.js';
+import { type Course, courseLessons, type PathStop } from '../../../simulator/course/course.js';
+import { totalMinutes } from '../../../simulator/course/path.js';
 import { pathWordings } from '../../wording/path-wordings.js';
-import { inBoth, lessonAttributes, lessonLink } from './course-markup.js';
+import { lessonAttributes, lessonLink, renderBilingual } from './course-markup.js';
 
 const labels = {
   back: { en: 'The path continues:', ru: 'Дальше по маршруту:' },
   save: { en: 'Save your results for a teacher', ru: 'Сохранить результаты для преподавателя' },
 };
 
-function say(text: (words: (typeof pathWordings)[Language], lang: Language) => string): string {
-  return inBoth({ en: text(pathWordings.en, 'en'), ru: text(pathWordings.ru, 'ru') });
+function renderMessage(text: (words: (typeof pathWordings)[Language], lang: Language) => string): string {
+  return renderBilingual({ en: text(pathWordings.en, 'en'), ru: text(pathWordings.ru, 'ru') });
 }
 
 /**
@@ -22,10 +22,10 @@ function say(text: (words: (typeof pathWordings)[Language], lang: Language) => s
 export function pathParts(course: Course): { navigation: string; sections: string } | null {
   const { path, chapters } = course;
   if (!path) return null;
-  const [title, deeper] = [say((words) => words.title), say((words) => words.deeper)];
+  const [title, deeper] = [renderMessage((words) => words.title), renderMessage((words) => words.deeper)];
   const deeperHeading = `<section id="deeper" class="deeper">
 <h2>${deeper}</h2>
-<p class="audience">${say((words) => words.deeperSize(chapters.length, lessonsOf({ chapters }).length))}</p>
+<p class="audience">${renderMessage((words) => words.deeperSize(chapters.length, courseLessons({ chapters }).length))}</p>
 </section>`;
   return {
     navigation:
@@ -33,9 +33,9 @@ export function pathParts(course: Course): { navigation: string; sections: strin
         ? `<a href="#path">${title}</a>\n<h2 id="all_chapters">${deeper}</h2>`
         : `<a id="all_chapters" href="#path">${title}</a>`,
     sections: `<section id="path" class="path">
-<h2>${title} <small>${say((words) => words.size(path.length, minutesOf(path)))}</small></h2>
+<h2>${title} <small>${renderMessage((words) => words.size(path.length, totalMinutes(path)))}</small></h2>
 <ol>${path.map((stop, index) => stopCard(course, stop, index + 1)).join('\n')}</ol>
-<p id="path_end"><b>${say((words) => words.end)}</b> <a href="#your_results">${inBoth(labels.save)}</a></p>
+<p id="path_end"><b>${renderMessage((words) => words.end)}</b> <a href="#your_results">${renderBilingual(labels.save)}</a></p>
 </section>
 ${chapters.length > 0 ? deeperHeading : ''}`,
   };
@@ -43,15 +43,18 @@ ${chapters.length > 0 ? deeperHeading : ''}`,
 
 function stopCard(course: Course, { lesson, minutes, challenges, homework }: PathStop, number: number): string {
   const goals = challenges.map(
-    (each) => `<p data-challenge="${each.id}">${say((words) => words.beforeChallenge)} ${lessonLink(each)} <b></b></p>`,
+    (each) =>
+      `<p data-challenge="${each.id}">${renderMessage((words) => words.beforeChallenge)} ${lessonLink(each)} <b></b></p>`,
   );
   const tasks = homework
     .flatMap((index) => course.homework[index] ?? [])
-    .map(({ title }) => `<p><a href="#homework">${say((words, lang) => words.homework(title[lang]))}</a></p>`);
+    .map(
+      ({ title }) => `<p><a href="#homework">${renderMessage((words, lang) => words.homework(title[lang]))}</a></p>`,
+    );
   return `<li ${lessonAttributes(lesson)} data-minutes="${minutes}">
 <span class="number">${number}</span>
 <h3>${lessonLink(lesson)}</h3>
-<small>${say((words) => words.minutes(minutes))}</small>
+<small>${renderMessage((words) => words.minutes(minutes))}</small>
 <p class="state"></p>
 ${[...goals, ...tasks].join('\n')}
 </li>`;
@@ -61,5 +64,5 @@ ${[...goals, ...tasks].join('\n')}
 export function backToPath({ path = [] }: Course, task: number): string {
   const stop = path.findIndex(({ homework }) => homework.includes(task));
   const next = stop < 0 ? undefined : path[stop + 1];
-  return next ? `<p class="back-to-path">${inBoth(labels.back)} ${lessonLink(next.lesson)}</p>\n` : '';
+  return next ? `<p class="back-to-path">${renderBilingual(labels.back)} ${lessonLink(next.lesson)}</p>\n` : '';
 }

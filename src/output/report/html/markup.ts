@@ -29,7 +29,7 @@ export function plainCode({ style, script }: { readonly style: Asset; readonly s
 }
 
 /** Embeds the loader, which starts either the playground in `folder` or the player. Inlining it saves a round trip. */
-export function labCode(
+export function playgroundCode(
   loader: string,
   folder: string,
   player: Record<'style' | 'script', { address: string }>,

@@ -2,7 +2,7 @@ import { platform } from '#platform';
 import { escapedJson } from '../../../common/text/escaped-json.js';
 import { packJson } from '../../json-trace/packed-json.js';
 import type { PageData } from '../../json-trace/page-data.js';
-import { picturesOf } from '../../json-trace/pictures.js';
+import { extractPictures } from '../../json-trace/pictures.js';
 import { htmlDocument, type PageCode, plainCode } from './markup.js';
 
 /** Reads a file that the build has bundled from `src/page`, by its path in `dist`. */
@@ -29,7 +29,7 @@ export function renderPage(data: PageData, code: PageCode): string {
   const body = `<div id="app"></div>
 <noscript>This page needs JavaScript. <span lang="ru">Для этой страницы нужен JavaScript.</span></noscript>
 ${dataElement(data)}`;
-  return htmlDocument({ lang, title: traces.flatMap(picturesOf)[0]?.title[lang] ?? '', body, ...code });
+  return htmlDocument({ lang, title: traces.flatMap(extractPictures)[0]?.title[lang] ?? '', body, ...code });
 }
 
 export function dataElement(data: unknown): string {

@@ -2,14 +2,14 @@
 
 import { platform } from '#platform';
 import type { Language } from '../../../common/model/text.js';
-import { type Course, entriesOf } from '../../../simulator/course/course.js';
+import { type Course, courseEntries } from '../../../simulator/course/course.js';
 import type { PageCourse, PageData } from '../../json-trace/page-data.js';
 import { sentence } from '../picture/local-text.js';
 import { nextInChapters, nextOnPath } from '../story/course-suggestions.js';
 import { renderCourseIndex } from './course-index.js';
-import { lessonAddress } from './course-markup.js';
+import { lessonUrl } from './course-markup.js';
 import { installSection, packageAddress } from './install-section.js';
-import { labCode, plainCode } from './markup.js';
+import { plainCode, playgroundCode } from './markup.js';
 import { type OfflineFiles, serviceWorkerAddress } from './offline.js';
 import { readBundle, renderPage } from './page.js';
 
@@ -18,7 +18,7 @@ export type Content = string | Uint8Array;
 /** Maps the relative path of each file to a function that makes its content. */
 export type Site = ReadonlyMap<string, () => Content | Promise<Content>>;
 
-export interface LabAssets {
+export interface PlaygroundAssets {
   /** The directory name, which ends with a content hash and a slash. */
   readonly folder: string;
   /** The files, keyed by path within the directory, in the order in which the browser caches them. */
@@ -26,11 +26,11 @@ export interface LabAssets {
 }
 
 /** The scenario-specific data of a playground page. */
-export type LabScenario = Pick<PageData, 'traces'> & Omit<NonNullable<PageData['lab']>, 'assets'>;
+export type PlaygroundScenario = Pick<PageData, 'traces'> & Omit<NonNullable<PageData['lab']>, 'assets'>;
 
 export interface CourseOptions {
   readonly lang: Language;
-  readonly assets: LabAssets;
+  readonly assets: PlaygroundAssets;
   /**
    * Whether the browser precaches all lessons for offline use. Otherwise it caches only the lessons that the reader
    * opens.
@@ -46,24 +46,24 @@ export const indexAddress = 'index.html';
 export function courseSite(
   contents: Course,
   { lang, assets, storesAllLessons, pack }: CourseOptions,
-  play: (lesson: string) => Promise<LabScenario>,
+  play: (lesson: string) => Promise<PlaygroundScenario>,
 ): Site {
-  const [lab, index] = [laboratory(assets), sharedCode('course')];
-  const lessons = entriesOf(contents).map(({ id, title, challenge }) => ({
+  const [lab, index] = [buildPlayground(assets), sharedCode('course')];
+  const lessons = courseEntries(contents).map(({ id, title, challenge }) => ({
     id,
     title,
-    address: lessonAddress(id),
+    address: lessonUrl(id),
     ...(challenge && { challenge }),
   }));
   const site = new Map([...lab.files, ...index.files]);
-  for (const { id, questions } of entriesOf(contents)) {
+  for (const { id, questions } of courseEntries(contents)) {
     const course = (): PageCourse => ({
       ...{ id: contents.id, index: indexAddress, lessons, lesson: id },
       questions: questions.map(({ key, signature }) => ({ key, signature })),
-      next: whatFollows(contents, id),
+      next: suggestNext(contents, id),
       ...(nextOnPath(contents, id, lang).length > 0 && { isOnPath: true }),
     });
-    site.set(lessonAddress(id), async () => lab.render(await play(id), { lang, course: course() }));
+    site.set(lessonUrl(id), async () => lab.render(await play(id), { lang, course: course() }));
   }
   if (pack) site.set(packageAddress, pack);
   site.set(indexAddress, () => renderCourseIndex(contents, lang, plainCode(index.code), pack && installSection()));
@@ -78,7 +78,7 @@ export function courseSite(
   );
 }
 
-function whatFollows(course: Course, id: string): PageCourse['next'] {
+function suggestNext(course: Course, id: string): PageCourse['next'] {
   const all = (language: Language) => [...nextOnPath(course, id, language), ...nextInChapters(course, id, language)];
   return all('en').map(({ command }, index) => ({
     text: sentence(({ language }) => all(language)[index]?.why ?? ''),
@@ -88,8 +88,8 @@ function whatFollows(course: Course, id: string): PageCourse['next'] {
 }
 
 /** Builds a playground site for one scenario. */
-export function scenarioSite(scenario: LabScenario, lang: Language, assets: LabAssets): Site {
-  const { files, addresses, render } = laboratory(assets);
+export function scenarioSite(scenario: PlaygroundScenario, lang: Language, assets: PlaygroundAssets): Site {
+  const { files, addresses, render } = buildPlayground(assets);
   const offline = { release: assets.folder, assets: addresses, pages: [indexAddress], pagesAhead: [] };
   return files
     .set(indexAddress, () => render(scenario, { lang }))
@@ -103,14 +103,14 @@ export function playerSite(data: PageData): Site {
   return files.set(indexAddress, () => page);
 }
 
-function laboratory({ folder, files }: LabAssets) {
+function buildPlayground({ folder, files }: PlaygroundAssets) {
   const player = sharedCode('player');
-  const code = labCode(readBundle('lab/loader.js'), folder, player.code);
+  const code = playgroundCode(readBundle('lab/loader.js'), folder, player.code);
   const inFolder = new Map([...files].map(([name, makeContent]) => [folder + name, makeContent]));
   return {
     files: new Map([...player.files, ...inFolder]),
     addresses: [...inFolder.keys()],
-    render: ({ traces, ...lab }: LabScenario, rest: Pick<PageData, 'lang' | 'course'>) =>
+    render: ({ traces, ...lab }: PlaygroundScenario, rest: Pick<PageData, 'lang' | 'course'>) =>
       renderPage({ traces, ...rest, lab: { ...lab, assets: folder } }, code),
   };
 }

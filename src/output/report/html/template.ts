@@ -9,11 +9,11 @@ export type Content = Markup | string | number | false | null | undefined | read
 
 /** Escapes every value that is not {@link Markup}. An attribute needs quotes around its value. */
 export function html(parts: TemplateStringsArray, ...values: readonly Content[]): Markup {
-  return new Markup(parts.map((part, at) => part.replace(/\n\s*/g, '\n') + textOf(values[at])).join(''));
+  return new Markup(parts.map((part, at) => part.replace(/\n\s*/g, '\n') + renderContent(values[at])).join(''));
 }
 
-function textOf(content: Content): string {
+function renderContent(content: Content): string {
   if (content instanceof Markup) return content.text;
   if (content === false || content === null || content === undefined) return '';
-  return typeof content === 'object' ? content.map(textOf).join('') : escapeHtml(String(content));
+  return typeof content === 'object' ? content.map(renderContent).join('') : escapeHtml(String(content));
 }

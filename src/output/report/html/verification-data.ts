@@ -5,5 +5,5 @@ import type { Picture } from '../../picture/picture.js';
 export interface VerificationData {
   readonly lang: Language;
   /** The timelines, each with its schedule id. */
-  readonly stories: readonly { readonly id: string; readonly picture: Picture }[];
+  readonly timelines: readonly { readonly id: string; readonly picture: Picture }[];
 }

@@ -5,14 +5,14 @@ import { hanging, paragraph } from '../../../common/text/layout.js';
 import { paintFor } from '../../../common/text/paint.js';
 import { adaptExample } from '../../../common/text/shell.js';
 import { visible } from '../../../common/text/visible.js';
-import { type CatalogueEntry, type Chapter, type Course, lessonsOf } from '../../../simulator/course/course.js';
+import { type CatalogEntry, type Chapter, type Course, courseLessons } from '../../../simulator/course/course.js';
 import { courseWordings } from '../../wording/course-wordings.js';
 import { pathWordings } from '../../wording/path-wordings.js';
 import { firstThatFits, type Hint, hintLines, type ListOptions, lessonLines, shorten, toText } from './list-layout.js';
-import { deeperLines, pathOverviews, renderPath } from './path-list.js';
+import { furtherReadingLines, pathOverviews, renderPath } from './path-list.js';
 
 /** The lessons in course order, as JSON. */
-export function renderCatalogueJson(chapters: readonly Pick<Chapter, 'id' | 'lessons'>[], language: Language): string {
+export function renderCatalogJson(chapters: readonly Pick<Chapter, 'id' | 'lessons'>[], language: Language): string {
   const list = chapters.flatMap((chapter) =>
     chapter.lessons.map(({ id, title, teaches, variants }) => ({
       id,
@@ -26,10 +26,10 @@ export function renderCatalogueJson(chapters: readonly Pick<Chapter, 'id' | 'les
 }
 
 /** Renders every lesson, then the homework. */
-export function renderCatalogue(course: Course, options: ListOptions): string {
+export function renderCatalog(course: Course, options: ListOptions): string {
   const parts = [
     ...(course.path ? [renderPath(course, options)] : []),
-    ...(course.path && course.chapters.length > 0 ? [toText(deeperLines(course, options))] : []),
+    ...(course.path && course.chapters.length > 0 ? [toText(furtherReadingLines(course, options))] : []),
     ...course.chapters.map((chapter) => renderChapter(course, chapter, options)),
   ];
   return [...parts, ...(course.homework.length > 0 ? [renderHomework(course, options)] : [])].join('\n');
@@ -48,11 +48,11 @@ export function renderChapter(course: Course, chapter: Chapter, options: ListOpt
 }
 
 /** Renders the chapters with their intended audience, without their lessons. */
-export function renderDeeper(course: Course, options: ListOptions): string {
+export function renderFurtherReading(course: Course, options: ListOptions): string {
   const { language, columns, color } = options;
   const { heading, quiet } = paintFor(color);
   return toText([
-    ...deeperLines(course, options),
+    ...furtherReadingLines(course, options),
     '',
     ...course.chapters.flatMap(({ title, audience }, index) => [
       ...paragraph(`${index + 1}. ${toOneLine(title[language])}`, 0, columns).map(heading),
@@ -84,9 +84,9 @@ export function renderHomework({ homework }: Course, { language, columns, color,
  * the next lesson's chapter. An unfinished learning path is shown instead of the chapters.
  */
 export function renderOverview(course: Course, options: ListOptions, rows: number): string {
-  const ofPath = pathOverviews(course, options);
-  if (ofPath) return firstThatFits(ofPath, rows);
-  const next = lessonsOf(course).find(({ id }) => !options.done.includes(id));
+  const pathLayouts = pathOverviews(course, options);
+  if (pathLayouts) return firstThatFits(pathLayouts, rows);
+  const next = courseLessons(course).find(({ id }) => !options.done.includes(id));
   const current = course.chapters.filter(({ lessons }) => lessons.some((lesson) => lesson === next));
   const layouts = [course.chapters, current, []].map((open) => overviewLines(course, open, next, options));
   return firstThatFits(layouts, rows);
@@ -95,15 +95,15 @@ export function renderOverview(course: Course, options: ListOptions, rows: numbe
 function overviewLines(
   course: Course,
   open: readonly Chapter[],
-  next: CatalogueEntry | undefined,
+  next: CatalogEntry | undefined,
   options: ListOptions,
 ): string[] {
   const { language, columns, color, done } = options;
   const [paint, texts] = [paintFor(color), courseWordings[language].list];
-  const countDone = (lessons: readonly CatalogueEntry[]) => lessons.filter(({ id }) => done.includes(id)).length;
+  const countDone = (lessons: readonly CatalogEntry[]) => lessons.filter(({ id }) => done.includes(id)).length;
   const withNote = (text: string, note: string, colour = (line: string) => line) =>
     `${colour(shorten(text, columns - note.length - 3))}${paint.quiet(` · ${note}`)}`;
-  const all = lessonsOf(course);
+  const all = courseLessons(course);
   const chapters = course.chapters.flatMap((chapter, index) => {
     const { title, lessons } = chapter;
     const heading = `${String(index + 1).padStart(2)}. ${toOneLine(title[language])}`;

@@ -1,15 +1,15 @@
 // Layout helpers shared by the sections of `list`.
 
 import { type Language, toOneLine } from '../../../common/model/text.js';
-import { graphemesOf, hanging, padEnd, paragraph, widthOf } from '../../../common/text/layout.js';
-import { type ColourLevel, paintFor } from '../../../common/text/paint.js';
+import { hanging, padEnd, paragraph, splitGraphemes, widthOf } from '../../../common/text/layout.js';
+import { type ColorLevel, paintFor } from '../../../common/text/paint.js';
 import { visible } from '../../../common/text/visible.js';
-import type { CatalogueEntry } from '../../../simulator/course/course.js';
+import type { CatalogEntry } from '../../../simulator/course/course.js';
 
 export interface ListOptions {
   readonly language: Language;
   readonly columns: number;
-  readonly color: ColourLevel;
+  readonly color: ColorLevel;
   /** The ids of the lessons to mark as read. */
   readonly done: readonly string[];
   /** The ids of the challenges to mark as solved. */
@@ -24,7 +24,7 @@ export interface ListOptions {
 /** A label, and the arguments of the command that it names. */
 export type Hint = readonly [label: string, args: string];
 
-export function lessonLines({ id, title, teaches }: CatalogueEntry, options: ListOptions, note = ''): string[] {
+export function lessonLines({ id, title, teaches }: CatalogEntry, options: ListOptions, note = ''): string[] {
   const { language, columns, done, isLong } = options;
   const [first = '', ...rest] = hanging(`${id} · ${toOneLine(title[language])}${note}`, 3, columns);
   const lines = [done.includes(id) ? ` ✓${first.slice(2)}` : first, ...rest];
@@ -46,7 +46,7 @@ export function shorten(text: string, columns: number): string {
   const whole = visible(text);
   if (widthOf(whole) <= columns) return whole;
   let start = '';
-  for (const grapheme of graphemesOf(whole)) {
+  for (const grapheme of splitGraphemes(whole)) {
     if (widthOf(start + grapheme) >= columns) break;
     start += grapheme;
   }

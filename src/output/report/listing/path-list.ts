@@ -3,14 +3,14 @@
 import { toOneLine } from '../../../common/model/text.js';
 import { hanging, padEnd, paragraph, widthOf } from '../../../common/text/layout.js';
 import { paintFor } from '../../../common/text/paint.js';
-import { type CatalogueEntry, type Course, lessonsOf, type PathStop } from '../../../simulator/course/course.js';
-import { minutesOf, placeOnPath } from '../../../simulator/course/path.js';
+import { type CatalogEntry, type Course, courseLessons, type PathStop } from '../../../simulator/course/course.js';
+import { findPathPosition, totalMinutes } from '../../../simulator/course/path.js';
 import { courseWordings } from '../../wording/course-wordings.js';
 import { pathWordings } from '../../wording/path-wordings.js';
 import { type Hint, hintLines, type ListOptions, lessonLines, shorten, toText } from './list-layout.js';
 
 /** Caps the width to keep lesson durations close to their titles. */
-const widestOverview = 100;
+const maxOverviewWidth = 100;
 
 /** Renders every lesson and challenge on the learning path, with its id. */
 export function renderPath(course: Course, options: ListOptions): string {
@@ -24,15 +24,15 @@ export function renderPath(course: Course, options: ListOptions): string {
     ...tasksAt(course, stop, options).flatMap((task) => hanging(task, 5, columns).map(paint.quiet)),
   ]);
   return toText([
-    ...paragraph(headingOf(course, options), 0, columns).map(paint.heading),
+    ...paragraph(formatHeading(course, options), 0, columns).map(paint.heading),
     ...stops,
     ...paragraph(texts.end, 0, columns).map(paint.good),
   ]);
 }
 
-export function deeperLines({ chapters }: Course, { language, columns, color }: ListOptions): string[] {
+export function furtherReadingLines({ chapters }: Course, { language, columns, color }: ListOptions): string[] {
   const { deeper, deeperSize } = pathWordings[language];
-  const text = `${deeper}: ${deeperSize(chapters.length, lessonsOf({ chapters }).length)}`;
+  const text = `${deeper}: ${deeperSize(chapters.length, courseLessons({ chapters }).length)}`;
   return paragraph(text, 0, columns).map(paintFor(color).heading);
 }
 
@@ -42,7 +42,7 @@ export function deeperLines({ chapters }: Course, { language, columns, color }: 
 export function pathOverviews(course: Course, options: ListOptions): string[][] | null {
   const { path, chapters, homework } = course;
   if (!path) return null;
-  const { next } = placeOnPath(path, { done: options.done, wins: options.wins ?? [] });
+  const { next } = findPathPosition(path, { done: options.done, wins: options.wins ?? [] });
   if (!next && chapters.length > 0) return null;
   const { language, columns, color } = options;
   const [paint, texts, { list }] = [paintFor(color), pathWordings[language], courseWordings[language]];
@@ -58,10 +58,10 @@ export function pathOverviews(course: Course, options: ListOptions): string[][] 
   ]);
   const layout = (shown: readonly string[], deeper: readonly string[]) => [
     paint.heading(shorten(toOneLine(course.title[language]), columns)),
-    paint.heading(shorten(headingOf(course, options), columns)),
+    paint.heading(shorten(formatHeading(course, options), columns)),
     ...shown,
     paint.good(shorten(next ? texts.end : texts.finished, columns)),
-    ...(chapters.length > 0 ? ['', ...deeperLines(course, options), ...deeper] : []),
+    ...(chapters.length > 0 ? ['', ...furtherReadingLines(course, options), ...deeper] : []),
     '',
     ...hintLines(hints, options),
   ];
@@ -69,22 +69,22 @@ export function pathOverviews(course: Course, options: ListOptions): string[][] 
     shorten(`${String(index + 1).padStart(5)}. ${toOneLine(title[language])}`, columns),
   );
   const at = path.findIndex(({ lesson, challenges }) => [lesson, ...challenges].some((each) => each === next));
-  const windows = path.map((_, hidden) => around(stops, at, path.length - hidden));
+  const windows = path.map((_, hidden) => sliceAround(stops, at, path.length - hidden));
   return [layout(stops.flat(), titles), ...windows.map((shown) => layout(shown, []))];
 }
 
 /** Returns the lines of `count` path entries around index `at`, with an ellipsis for omitted entries. */
-function around(stops: readonly (readonly string[])[], at: number, count: number): string[] {
+function sliceAround(stops: readonly (readonly string[])[], at: number, count: number): string[] {
   const start = Math.max(0, Math.min(at - Math.floor((count - 1) / 2), stops.length - count));
   const gap = (isThere: boolean) => (isThere ? ['    …'] : []);
   return [...gap(start > 0), ...stops.slice(start, start + count).flat(), ...gap(start + count < stops.length)];
 }
 
-function headingOf({ path = [] }: Course, { language, done, wins = [] }: ListOptions): string {
+function formatHeading({ path = [] }: Course, { language, done, wins = [] }: ListOptions): string {
   const texts = pathWordings[language];
-  const { hasBegun, minutesLeft } = placeOnPath(path, { done, wins });
+  const { hasBegun, minutesLeft } = findPathPosition(path, { done, wins });
   const left = hasBegun && minutesLeft > 0 ? ` · ${texts.left(minutesLeft)}` : '';
-  return `${texts.title}: ${texts.size(path.length, minutesOf(path))}${left}`;
+  return `${texts.title}: ${texts.size(path.length, totalMinutes(path))}${left}`;
 }
 
 function tasksAt({ homework }: Course, stop: PathStop, { language }: ListOptions): string[] {
@@ -96,7 +96,7 @@ function tasksAt({ homework }: Course, stop: PathStop, { language }: ListOptions
 function stopLine(
   path: readonly PathStop[],
   stop: PathStop,
-  next: CatalogueEntry | undefined,
+  next: CatalogEntry | undefined,
   options: ListOptions,
 ): string {
   const { lesson, challenges } = stop;
@@ -108,7 +108,7 @@ function stopLine(
   const mostStars = Math.max(...path.map((each) => each.challenges.length));
   const number = path.indexOf(stop) + 1;
   const note = `${texts.minutes(stop.minutes).padStart(7)}  ${padEnd(goal, mostStars + 1 + texts.challenge.length)}`;
-  const room = Math.max(12, Math.min(columns, widestOverview) - widthOf(note) - 1);
+  const room = Math.max(12, Math.min(columns, maxOverviewWidth) - widthOf(note) - 1);
   const title = shorten(` ${sign} ${String(number).padStart(2)}. ${toOneLine(lesson.title[language])}`, room);
   return `${padEnd(title, room)} ${paint.quiet(note.trimEnd())}`;
 }

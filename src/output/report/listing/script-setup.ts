@@ -5,9 +5,9 @@ import type { Language } from '../../../common/model/text.js';
 import { excerpt } from '../../../common/text/excerpt.js';
 import { paragraph, widthOf } from '../../../common/text/layout.js';
 import { visible } from '../../../common/text/visible.js';
-import { variantOf } from '../../../simulator/engine/participants/variant.js';
-import { schemaOf } from '../../../simulator/engine/world/databases.js';
-import { knobText } from '../../../simulator/programs/knob.js';
+import { processVariant } from '../../../simulator/engine/participants/variant.js';
+import { resolveSchema } from '../../../simulator/engine/world/databases.js';
+import { formatOptionValue } from '../../../simulator/programs/knob.js';
 import { programOf } from '../../../simulator/programs/registry.js';
 import { eventParts, initialRecordText } from '../../../simulator/scenario/record-text.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
@@ -19,7 +19,7 @@ import type {
   ProcessSpec,
 } from '../../../simulator/scenario/setup.js';
 import type { Wording } from '../../wording/wordings.js';
-import { isWritten } from '../narration/written.js';
+import { isInlineProgram } from '../narration/written.js';
 import { rowText } from './expectation-text.js';
 
 interface Entry {
@@ -68,7 +68,7 @@ export function setupLines(scenario: Scenario, wording: Wording, language: Langu
       script.processes,
       processes.map((process) => ({
         ...entry(processText(process, wording)),
-        sql: process.knobs.code?.trimEnd().split('\n') ?? [],
+        sql: process.programOptions.code?.trimEnd().split('\n') ?? [],
       })),
     ],
     [script.actors, actors.map((actor) => entry(actorText(actor, wording)))],
@@ -151,10 +151,10 @@ function shownSchema(database: DatabaseSpec, processes: readonly ProcessSpec[]):
   const { name, schema } = database;
   const variants = processes
     .filter((spec) => spec.database === name)
-    .map((spec) => variantOf(spec, undefined).variant)
+    .map((spec) => processVariant(spec, undefined).variant)
     .filter((variant) => variant.addition?.sql || (variant.schema && schema.kind === 'built-in'));
   const changedBy = [...new Set(variants.map((variant) => variant.name))];
-  if (schema.kind === 'built-in') return { sql: schemaOf(database, processes, undefined).sql, changedBy };
+  if (schema.kind === 'built-in') return { sql: resolveSchema(database, processes, undefined).sql, changedBy };
   // A schema file can be a whole pg_dump, so the heading only names it.
   const inline = schema.from === null ? schema.sql : '';
   const additions = new Set(variants.flatMap(({ addition }) => addition?.sql ?? []));
@@ -162,20 +162,20 @@ function shownSchema(database: DatabaseSpec, processes: readonly ProcessSpec[]):
 }
 
 function processText(spec: ProcessSpec, wording: Wording): string {
-  const { name, program, variant, database, consumer, topic, producer, knobs } = spec;
-  const changedKnobs = programOf(spec).knobs.flatMap((knob) => {
-    const value = knobs[knob.name];
-    if (value === undefined || value === knob.initial || knob.range.kind === 'code') return [];
-    return `${knob.name} ${knobText(knob, value)}`;
+  const { name, program, variant, database, consumer, topic, producer, programOptions } = spec;
+  const changedOptions = programOf(spec).programOptions.flatMap((option) => {
+    const value = programOptions[option.name];
+    if (value === undefined || value === option.initial || option.range.kind === 'code') return [];
+    return `${option.name} ${formatOptionValue(option, value)}`;
   });
   const parts = [
     `program ${program}`,
-    ...(isWritten(program) ? [] : [`variant ${variant}`]),
+    ...(isInlineProgram(program) ? [] : [`variant ${variant}`]),
     ...(database === null ? [] : [`database ${database}`]),
     ...(consumer ? consumerParts(consumer, wording) : []),
     ...(topic === null ? [] : [`topic ${topic}`]),
     ...settings('producer ', producer),
-    ...changedKnobs,
+    ...changedOptions,
   ];
   return `${name}: ${joinParts(parts)}`;
 }

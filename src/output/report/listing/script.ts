@@ -2,14 +2,14 @@ import { limits } from '../../../common/base/limits.js';
 import type { Language } from '../../../common/model/text.js';
 import { excerpt } from '../../../common/text/excerpt.js';
 import { padEnd, paragraph } from '../../../common/text/layout.js';
-import { knobText } from '../../../simulator/programs/knob.js';
+import { formatOptionValue } from '../../../simulator/programs/knob.js';
 import { programs } from '../../../simulator/programs/registry.js';
 import { expectedViolationsFor } from '../../../simulator/scenario/expectation.js';
 import type { BranchSpec, Scenario, Step } from '../../../simulator/scenario/scenario.js';
-import { ownVariants } from '../../../simulator/scenario/variants.js';
+import { scenarioVariants } from '../../../simulator/scenario/variants.js';
 import { wordings } from '../../wording/wordings.js';
 import { scenarioHeading } from '../narration/heading.js';
-import { isWritten } from '../narration/written.js';
+import { isInlineProgram } from '../narration/written.js';
 import { expectationTexts, stateTexts } from './expectation-text.js';
 import { setupLines } from './script-setup.js';
 import { stepText } from './step-text.js';
@@ -17,10 +17,10 @@ import { stepText } from './step-text.js';
 /** The output of `show`: a scenario's setup and steps, without running it. */
 export function renderScript(scenario: Scenario, language: Language, columns: number): string {
   const wording = wordings[language];
-  const own = ownVariants(scenario).flatMap(({ name, summary }, index) =>
-    labelledLines(`${index === 0 ? ' * ' : '   '}${name}`, summary[language], columns),
+  const own = scenarioVariants(scenario).flatMap(({ name, summary }, index) =>
+    labeledLines(`${index === 0 ? ' * ' : '   '}${name}`, summary[language], columns),
   );
-  const variants = [...own, ...variantLines(scenario, language, columns), ...knobLines(scenario, language, columns)];
+  const variants = [...own, ...variantLines(scenario, language, columns), ...optionLines(scenario, language, columns)];
   const lines = [
     ...paragraph(scenarioHeading(scenario, language), 0, columns),
     ...(scenario.teaches ? paragraph(scenario.teaches[language], 0, columns) : []),
@@ -42,7 +42,7 @@ export function renderScript(scenario: Scenario, language: Language, columns: nu
  * Returns the programs that have variants or options. Inline programs have neither; the setup section lists their code.
  */
 function programsWithChoices(processes: Scenario['processes']) {
-  return programs.filter(({ name }) => !isWritten(name) && processes.some(({ program }) => program === name));
+  return programs.filter(({ name }) => !isInlineProgram(name) && processes.some(({ program }) => program === name));
 }
 
 /** The variants of each program in the scenario; a star marks those that its processes run. */
@@ -55,33 +55,33 @@ function variantLines({ processes }: Scenario, language: Language, columns: numb
     const heading = used.length > 1 ? paragraph(`${program}: ${description[language]}`, 0, columns) : [];
     const lines = variants.flatMap(({ name, correct, summary }) => {
       const text = `${summary[language]}${correct ? '' : ` (${wording.wrongOnPurpose})`}`;
-      return labelledLines(`${active.has(name) ? ' * ' : '   '}${name}`, text, columns);
+      return labeledLines(`${active.has(name) ? ' * ' : '   '}${name}`, text, columns);
     });
     return [...heading, ...lines];
   });
 }
 
 /** Lists the options of each program in the scenario, with their possible values. */
-function knobLines({ processes }: Scenario, language: Language, columns: number): string[] {
+function optionLines({ processes }: Scenario, language: Language, columns: number): string[] {
   const used = programsWithChoices(processes);
-  const lines = used.flatMap(({ name, knobs }) =>
-    knobs.flatMap((knob) => {
-      const { range, summary } = knob;
-      const heading = `${name} ${knob.name}: ${summary[language]}${range.kind === 'words' || knob.initial === null ? '' : ` (${knobText(knob, knob.initial)})`}`;
+  const lines = used.flatMap(({ name, programOptions }) =>
+    programOptions.flatMap((option) => {
+      const { range, summary } = option;
+      const heading = `${name} ${option.name}: ${summary[language]}${range.kind === 'words' || option.initial === null ? '' : ` (${formatOptionValue(option, option.initial)})`}`;
       const words = range.kind === 'words' ? Object.entries(range.words) : [];
       return [
         ...paragraph(heading, 3, columns),
         ...words.flatMap(([word, meaning]) =>
-          labelledLines(`${word === knob.initial ? '     * ' : '       '}${word}`, meaning[language], columns),
+          labeledLines(`${word === option.initial ? '     * ' : '       '}${word}`, meaning[language], columns),
         ),
       ];
     }),
   );
-  return lines.length === 0 ? [] : [wordings[language].script.knobs, ...lines];
+  return lines.length === 0 ? [] : [wordings[language].script.programOptions, ...lines];
 }
 
 /** A label that is too long for its column goes on a separate line. */
-function labelledLines(label: string, text: string, columns: number): string[] {
+function labeledLines(label: string, text: string, columns: number): string[] {
   const indent = 27;
   const [first = '', ...rest] = paragraph(text, indent, columns);
   return label.length < indent ? [padEnd(label, indent) + first.trimStart(), ...rest] : [label, first, ...rest];

@@ -1,9 +1,9 @@
 import { faultText } from '../../../common/model/fault-text.js';
 import { templateText } from '../../../common/yaml/template.js';
-import { tokensOf } from '../../../servers/postgres/sql/lexer.js';
+import { tokenize } from '../../../servers/postgres/sql/lexer.js';
 import type { Conclusion, ReadsItem, Step, WritesItem } from '../../../simulator/scenario/scenario.js';
 import type { EventSpec } from '../../../simulator/scenario/setup.js';
-import { stepWord } from '../../../simulator/scenario/steps/registry.js';
+import { stepType } from '../../../simulator/scenario/steps/registry.js';
 
 /** Formats a step in the scenario language. */
 export function stepText(step: Step, events: readonly EventSpec[]): string {
@@ -22,7 +22,7 @@ export function stepText(step: Step, events: readonly EventSpec[]): string {
     step.reads ? readsText(step.reads) : '',
     step.label === null ? '' : `label ${step.label}`,
   ].filter((part) => part !== '');
-  return [stepWord(step.action).script(step, events), ...tail].join(', ');
+  return [stepType(step.action).script(step, events), ...tail].join(', ');
 }
 
 /**
@@ -36,7 +36,7 @@ function paramsText(step: Step): string {
 }
 
 function countExpressions(source: string): number {
-  return tokensOf(source).filter(({ kind }) => kind === 'expression').length;
+  return tokenize(source).filter(({ kind }) => kind === 'expression').length;
 }
 
 function concludesText({ outcome, record }: Conclusion): string {

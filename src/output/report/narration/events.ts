@@ -9,7 +9,7 @@ import type { TransactionChange } from '../../../simulator/trace/session-history
 import { brokerId, databaseId } from '../../picture/cast.js';
 import { differenceLines } from '../../stored/problems/difference.js';
 import { stopText } from '../../stored/problems/stop.js';
-import { alone, background, named } from './background.js';
+import { backgroundMoment, labelWriter, standaloneMoment } from './background.js';
 import { assignmentMoment, groupMoment, positionMoment } from './group-events.js';
 import {
   compactionMoment,
@@ -19,65 +19,68 @@ import {
   transactionMoment,
   transactionOffsetMoment,
 } from './kafka-events.js';
-import type { Line, Moment, StepContext, Write } from './moment.js';
+import type { LazyText, Line, Moment, StepContext } from './moment.js';
 import { outcomeMoment } from './outcome.js';
 import { logName } from './places.js';
 
 type OtherEvent = Exclude<TraceEvent, OperationDone | ClockAdvanced>;
-type Teller<Event> = (event: Event, context: StepContext) => Moment | null;
+type MomentBuilder<Event> = (event: Event, context: StepContext) => Moment | null;
 
 /**
  * The moment builder for each event kind. Null if a heading, an operation, a table or the summary already reports the
  * event.
  */
-const tellers: { readonly [Event in OtherEvent as Event['kind']]: Teller<Event> | null } = {
+const momentBuilders: { readonly [Event in OtherEvent as Event['kind']]: MomentBuilder<Event> | null } = {
   concluded: outcomeMoment,
   process: (event) => processMoment(event, event.state),
   'rows-committed': (event, { world }) => {
     const replica = world.replicas.get(event.database);
     if (!replica) return null;
-    return alone(event, databaseId(event.database), named('replay'), ({ wording }) =>
+    return standaloneMoment(event, databaseId(event.database), labelWriter('replay'), ({ wording }) =>
       wording.moments.world.replays(event.database, replica.of),
     );
   },
   'session-ended': (event) =>
-    background(event, event.actor, 'sessionEnded', (words) =>
+    backgroundMoment(event, event.actor, 'sessionEnded', (words) =>
       words.sessionEnded(sessionName(event.actor, event.session), event.timeout),
     ),
   'record-queued': (event) =>
-    background(event, event.actor, 'enqueue', (words, format) => words.queued(format.partition(event))),
+    backgroundMoment(event, event.actor, 'enqueue', (words, format) => words.queued(format.partition(event))),
   'log-start-moved': (event) =>
-    background(event, brokerId, 'deleted', (words, format) =>
+    backgroundMoment(event, brokerId, 'deleted', (words, format) =>
       words.logStart(format.partition(event, 'alone'), event.from, event.offset, event.cause),
     ),
   'log-truncated': (event, { world }) =>
-    background(event, brokerId, 'truncated', (words, format) =>
+    backgroundMoment(event, brokerId, 'truncated', (words, format) =>
       words.truncated(logName(event, world, format, 'alone'), event.offset),
     ),
   'offset-committed': (event, context) => {
     if (event.transactionalId !== undefined) return transactionOffsetMoment(event, context);
     const { process, unasked, offset } = event;
     if (!unasked || process === null) return null;
-    return background(event, process, 'commit', (words, format) =>
+    return backgroundMoment(event, process, 'commit', (words, format) =>
       words.committed(process, format.partition(event), offset),
     );
   },
   'offset-expired': (event) =>
-    background(event, brokerId, 'expired', (words, format) =>
+    backgroundMoment(event, brokerId, 'expired', (words, format) =>
       words.expired(event.group, format.partition(event), event.offset),
     ),
   'commit-refused': (event) =>
-    background(event, event.process, 'commit', (words) =>
+    backgroundMoment(event, event.process, 'commit', (words) =>
       words.commitRefused(event.process, event.code, event.exception),
     ),
   'group-changed': groupMoment,
   'member-removed': (event) =>
-    background(event, brokerId, 'removed', (words) =>
+    backgroundMoment(event, brokerId, 'removed', (words) =>
       words.removed(event.process ?? event.memberId, event.group, event.why),
     ),
   'membership-lost': (event) =>
-    background(event, event.process, event.cause === 'max.poll.interval.ms' ? 'latePoll' : 'mustRejoin', (words) =>
-      words.membershipLost(event.process, event.group, event.cause),
+    backgroundMoment(
+      event,
+      event.process,
+      event.cause === 'max.poll.interval.ms' ? 'latePoll' : 'mustRejoin',
+      (words) => words.membershipLost(event.process, event.group, event.cause),
     ),
   'assignment-changed': assignmentMoment,
   'position-moved': positionMoment,
@@ -114,17 +117,19 @@ const tellers: { readonly [Event in OtherEvent as Event['kind']]: Teller<Event> 
 
 export function eventMoment(event: OtherEvent, context: StepContext): Moment | null {
   // The builder always matches the kind, but TypeScript cannot prove it after the lookup.
-  return (tellers[event.kind] as Teller<OtherEvent> | null)?.(event, context) ?? null;
+  return (momentBuilders[event.kind] as MomentBuilder<OtherEvent> | null)?.(event, context) ?? null;
 }
 
 export function processMoment(event: ProcessChanged, state: ProcessChanged['state'] | 'restarted'): Moment {
-  return alone(event, event.name, named(state), ({ wording }) => wording.moments.process[state](event.name));
+  return standaloneMoment(event, event.name, labelWriter(state), ({ wording }) =>
+    wording.moments.process[state](event.name),
+  );
 }
 
 export function timeMoment(event: ClockAdvanced, milliseconds: number): Moment {
-  const duration: Write<string> = ({ language }) => durationText(milliseconds, language);
-  const label: Write<string> = (format) => `+${duration(format)}`;
-  return alone(event, null, label, (format) => format.wording.moments.world.timePasses(duration(format)));
+  const duration: LazyText<string> = ({ language }) => durationText(milliseconds, language);
+  const label: LazyText<string> = (format) => `+${duration(format)}`;
+  return standaloneMoment(event, null, label, (format) => format.wording.moments.world.timePasses(duration(format)));
 }
 
 /**
@@ -132,13 +137,13 @@ export function timeMoment(event: ClockAdvanced, milliseconds: number): Moment {
  * {@link TransactionChange}, not as a trace event.
  */
 export function rollbackMoment(event: TraceEvent, { database, session }: TransactionChange): Moment {
-  return alone(event, databaseId(database), named('rollback'), ({ wording }) =>
+  return standaloneMoment(event, databaseId(database), labelWriter('rollback'), ({ wording }) =>
     wording.moments.world.rollsBack(session),
   );
 }
 
-function failure(event: TraceEvent, tone: Line['tone'], texts: Write<string[]>): Moment {
-  const moment = alone(
+function failure(event: TraceEvent, tone: Line['tone'], texts: LazyText<string[]>): Moment {
+  const moment = standaloneMoment(
     event,
     null,
     () => '',

@@ -10,8 +10,8 @@ import {
 } from '../../../simulator/trace/group-event.js';
 import { brokerId } from '../../picture/cast.js';
 import type { Wording } from '../../wording/wordings.js';
-import { background } from './background.js';
-import type { Moment, StepContext, Write } from './moment.js';
+import { backgroundMoment } from './background.js';
+import type { LazyText, Moment, StepContext } from './moment.js';
 import { partitionNote } from './places.js';
 
 export function groupMoment(event: GroupChanged): Moment {
@@ -19,12 +19,12 @@ export function groupMoment(event: GroupChanged): Moment {
   const shares = (wording: Wording) =>
     members
       .map((each) => {
-        const [name, topics] = [memberName(each, event), topicShares(each, wording)];
+        const [name, topics] = [memberName(each, event), formatTopicAssignments(each, wording)];
         return topics ? wording.kafka.hasPartitions(name, topics) : wording.moments.group.share(name, each.partitions);
       })
       .join('; ');
   const label = members.length === 0 ? 'emptyGroup' : 'rebalance';
-  const moment = background(event, brokerId, label, (words, { wording }) => {
+  const moment = backgroundMoment(event, brokerId, label, (words, { wording }) => {
     if (isRebalancing(event))
       return words.groupRebalancing(group, members.map((each) => memberName(each, event)).join(', '));
     if (members.length === 0) return state === 'Dead' ? words.groupDeleted(group) : words.groupEmpty(group);
@@ -42,7 +42,7 @@ export function groupMoment(event: GroupChanged): Moment {
 }
 
 /** The member's partitions with their topics; null in a group with one topic. */
-function topicShares({ byTopic }: GroupMember, { kafka }: Wording): string | null {
+function formatTopicAssignments({ byTopic }: GroupMember, { kafka }: Wording): string | null {
   if (!byTopic) return null;
   return Object.entries(byTopic)
     .flatMap(([topic, partitions]) => (partitions.length > 0 ? kafka.partitionsOf(topic, partitions) : []))
@@ -53,7 +53,7 @@ export function assignmentMoment(event: AssignmentChanged, { events, scenario }:
   const { process, topic, cause, removed, added = event.partitions } = event;
   const label = cause === 'discovered' ? 'add-partitions' : 'rebalance';
   if (cause === 'revoked' && removed)
-    return background(event, brokerId, label, (_, { wording: { kafka } }) =>
+    return backgroundMoment(event, brokerId, label, (_, { wording: { kafka } }) =>
       kafka.givesUp(process, kafka.partitionsOf(topic, removed)),
     );
   // A group with several topics has an event for each.
@@ -62,16 +62,18 @@ export function assignmentMoment(event: AssignmentChanged, { events, scenario }:
     (other) => other?.kind === event.kind && other.process === process && other.cause === cause,
   );
   if (cause === 'revoked' || cause === 'lost')
-    return before ? null : background(event, brokerId, label, (words) => words.partitionsReleased(process, cause));
+    return before
+      ? null
+      : backgroundMoment(event, brokerId, label, (words) => words.partitionsReleased(process, cause));
   if (added.length === 0 && (removed || before || after)) return null;
-  return background(event, brokerId, label, (words, format) =>
+  return backgroundMoment(event, brokerId, label, (words, format) =>
     words.assigned(process, added.map((partition) => format.partition({ topic, partition }, 'alone')).join(', ')),
   );
 }
 
 export function positionMoment(event: PositionMoved, { world, abortedBefore }: StepContext): Moment {
   const { process, group, topic, partition, offset, cause } = event;
-  const texts: Write<string[]> = (format) => {
+  const texts: LazyText<string[]> = (format) => {
     const { step, kafka } = format.wording;
     const [log, note] = [world.partition(topic, partition), partitionNote(event, world, format)];
     if (cause === 'skipped') {

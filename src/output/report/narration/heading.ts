@@ -1,7 +1,7 @@
 import { sessionName } from '../../../common/model/session-name.js';
 import type { Language, LocalText } from '../../../common/model/text.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
-import { stepWord } from '../../../simulator/scenario/steps/registry.js';
+import { stepType } from '../../../simulator/scenario/steps/registry.js';
 import type { StepBegan } from '../../../simulator/trace/event.js';
 import type { StepEvents } from '../../../simulator/trace/steps.js';
 import { eventsOf } from '../../../simulator/trace/steps.js';
@@ -19,7 +19,7 @@ export function stepHeading(step: StepEvents, wording: Wording, language: Langua
   const { actor, subject, action } = step.began;
   if (action === 'arrivals') return wording.step.arrivals;
   if (action === 'drain') return subject.count === 0 ? wording.step.nothingToDrain : wording.step.drain;
-  const text = stepWord(action).heading(subject, step)[language];
+  const text = stepType(action).heading(subject, step)[language];
   return actor === null ? text : `${sessionName(actor, subject.session ?? '')} ${text}`;
 }
 

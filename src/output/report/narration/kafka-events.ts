@@ -13,14 +13,14 @@ import type { Line, Moment, StepContext } from './moment.js';
 import { logName, partitionNote, recordList, truncatedList } from './places.js';
 
 type Reaction = Exclude<TraceEvent, OperationDone | ClockAdvanced>;
-type Words = Wording['kafka'];
+type Messages = Wording['kafka'];
 
-function told(
+function kafkaMoment(
   event: TraceEvent,
   actor: string,
-  label: keyof Words['labels'],
+  label: keyof Messages['labels'],
   tone: Line['tone'],
-  write: (words: Words, format: Formatter) => string | readonly string[],
+  write: (words: Messages, format: Formatter) => string | readonly string[],
 ): Moment {
   const texts = (format: Formatter) => [write(format.wording.kafka, format)].flat();
   return {
@@ -40,29 +40,29 @@ function told(
 export function transactionMoment(event: TransactionChanged): Moment | null {
   const { transactionalId: id, state, cause, epoch, previous } = event;
   const owner = event.process ?? id;
-  if (cause) return told(event, brokerId, 'aborted', 'warning', (words) => words.abortedBy[cause](owner));
+  if (cause) return kafkaMoment(event, brokerId, 'aborted', 'warning', (words) => words.abortedBy[cause](owner));
   if (state !== 'ready') return null;
   return previous === undefined
-    ? told(event, brokerId, 'epoch', 'quiet', (words) => words.registered(id, owner, epoch))
-    : told(event, brokerId, 'epoch', 'warning', (words) => words.fences(id, owner, epoch, previous));
+    ? kafkaMoment(event, brokerId, 'epoch', 'quiet', (words) => words.registered(id, owner, epoch))
+    : kafkaMoment(event, brokerId, 'epoch', 'warning', (words) => words.fences(id, owner, epoch, previous));
 }
 
 export function markerMoment(event: MarkerAppended, { world }: StepContext): Moment {
-  return told(event, brokerId, 'marker', 'plain', (words, format) =>
+  return kafkaMoment(event, brokerId, 'marker', 'plain', (words, format) =>
     words.markerTakes(event.outcome, event.offset, partitionNote(event, world, format)),
   );
 }
 
 /** Describes a record flushed at the end of a transaction. Such a record has no operation of its own in the step. */
 export function flushMoment(event: RecordAppended, { world }: StepContext): Moment {
-  return told(event, brokerId, 'offset', 'plain', (words, format) =>
+  return kafkaMoment(event, brokerId, 'offset', 'plain', (words, format) =>
     words.flushed(event.event, event.record.offset, partitionNote(event.record, world, format)),
   );
 }
 
 export function transactionOffsetMoment(event: OffsetPending | OffsetCommitted, { world }: StepContext): Moment {
   const isPending = event.kind === 'offset-pending';
-  return told(event, brokerId, 'offset', isPending ? 'quiet' : 'plain', (words, format) =>
+  return kafkaMoment(event, brokerId, 'offset', isPending ? 'quiet' : 'plain', (words, format) =>
     words[isPending ? 'offsetPending' : 'offsetCommitted'](
       event.group,
       event.offset,
@@ -73,11 +73,13 @@ export function transactionOffsetMoment(event: OffsetPending | OffsetCommitted, 
 
 export function pauseMoment(event: PauseChanged): Moment | null {
   if (event.cause !== 'rebalance') return null;
-  return told(event, event.process, 'unpaused', 'warning', (words) => words.unpaused(event.process, event.topic));
+  return kafkaMoment(event, event.process, 'unpaused', 'warning', (words) =>
+    words.unpaused(event.process, event.topic),
+  );
 }
 
 export function compactionMoment(event: LogCompacted, { world }: StepContext): Moment {
-  return told(event, brokerId, 'compaction', 'plain', (words, format) =>
+  return kafkaMoment(event, brokerId, 'compaction', 'plain', (words, format) =>
     [...new Set(event.causes)].map((cause) => {
       const offsets = event.offsets.filter((_, index) => event.causes[index] === cause);
       const removed =
@@ -99,7 +101,7 @@ export function replicasMoment(event: ReplicasChanged, { scenario, world }: Step
   const inSync = inSyncBrokers(event);
   const minimum = Number(scenario.topics.find(({ name }) => name === event.topic)?.config['min.insync.replicas'] ?? 1);
   const isWell = change === 'in-sync' && inSync.length === replicas.length;
-  return told(event, brokerId, change, isWell ? 'quiet' : 'warning', (words, format) => {
+  return kafkaMoment(event, brokerId, change, isWell ? 'quiet' : 'warning', (words, format) => {
     const name = logName(event, world, format, 'alone');
     if (leader === null) return words.offline(name);
     return [
@@ -115,7 +117,7 @@ export function replicasMoment(event: ReplicasChanged, { scenario, world }: Step
  * Maps each transactional call to the broker events that it caused, so that they can be reported with the call. In the
  * trace, these events precede the call.
  */
-export function reactionsOf(events: readonly TraceEvent[]): ReadonlyMap<OperationDone, readonly Reaction[]> {
+export function groupReactionsByCall(events: readonly TraceEvent[]): ReadonlyMap<OperationDone, readonly Reaction[]> {
   const reactions = new Map<OperationDone, Reaction[]>();
   let waiting: Reaction[] = [];
   for (const event of events) {

@@ -8,7 +8,7 @@ import type { Formatter } from '../formatter.js';
 /**
  * Produces text in the formatter's language. It is evaluated lazily, against the world state at the time of the call.
  */
-export type Write<T> = (format: Formatter) => T;
+export type LazyText<T> = (format: Formatter) => T;
 
 /**
  * The description of one event in a run. The terminal report, `compare`, the page and the diagrams all use this text
@@ -20,16 +20,16 @@ export interface Moment {
   /** The id of the participant or server that acts; null if none does, as when time passes. */
   readonly actor: string | null;
   /** A word or two, for a timeline. */
-  readonly label: Write<string>;
+  readonly label: LazyText<string>;
   /** The full form, which the page shows without other context. Empty entries are skipped. */
-  readonly sentences: Write<readonly (string | null | false)[]>;
+  readonly sentences: LazyText<readonly (string | null | false)[]>;
   /**
    * The brief form, which the terminal shows under the step heading. Empty if the heading or the tables already cover
    * it.
    */
-  readonly brief: Write<readonly Line[]>;
+  readonly brief: LazyText<readonly Line[]>;
   /** Remarks that follow either form. */
-  readonly notes?: Write<readonly Line[]>;
+  readonly notes?: LazyText<readonly Line[]>;
   readonly request?: Request;
 }
 

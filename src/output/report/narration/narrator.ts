@@ -1,20 +1,20 @@
 import { scenarioStart } from '../../../common/base/time.js';
-import { isOwnVariant, overriddenProcesses } from '../../../simulator/engine/participants/running-variants.js';
-import { ownProgramsOf } from '../../../simulator/scenario/own-programs.js';
+import { isScenarioVariant, overriddenProcesses } from '../../../simulator/engine/participants/running-variants.js';
+import { listExternalHandlers } from '../../../simulator/scenario/own-programs.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
 import type { OperationDone, TraceEvent } from '../../../simulator/trace/event.js';
 import type { SessionHistory } from '../../../simulator/trace/session-history.js';
-import { fetchObstacleOf, isEmptyPoll, transientGroupStates } from '../../../simulator/trace/step-facts.js';
-import { eventsOf, ownOperations, type StepEvents } from '../../../simulator/trace/steps.js';
+import { emptyFetchReason, isEmptyPoll, transientGroupStates } from '../../../simulator/trace/step-facts.js';
+import { eventsOf, operationsSentByStep, type StepEvents } from '../../../simulator/trace/steps.js';
 import type { RecordAppended } from '../../../simulator/trace/store-event.js';
 import type { WorldState } from '../../../simulator/trace/world-state.js';
 import { eventMoment, timeMoment } from './events.js';
-import { flushMoment, reactionsOf, withElectionsFirst } from './kafka-events.js';
+import { flushMoment, groupReactionsByCall, withElectionsFirst } from './kafka-events.js';
 import type { Moment, StepContext } from './moment.js';
 import { operationMoment } from './operation.js';
 import { ReadPositions } from './read-positions.js';
 import { isImmediateSuccess } from './reply.js';
-import { type Foresight, type Violation, ViolationQueue } from './violation.js';
+import { type Lookahead, type Violation, ViolationQueue } from './violation.js';
 
 /** A step with its moments. `began` keeps the author's text only if it still applies to this run. */
 export interface NarratedStep extends StepEvents {
@@ -43,22 +43,22 @@ export class Narrator {
     readonly scenario: Scenario,
     variant: string | null,
     readonly sessions?: SessionHistory,
-    foresight?: Foresight,
+    lookahead?: Lookahead,
   ) {
-    this.foresee(foresight);
+    this.setLookahead(lookahead);
     this.#overridden = overriddenProcesses(scenario, variant);
-    this.#hidesAuthor = isOwnVariant(scenario, variant) || ownProgramsOf(scenario).size > 0;
+    this.#hidesAuthor = isScenarioVariant(scenario, variant) || listExternalHandlers(scenario).size > 0;
   }
 
   /** Sets the lookahead. Use it if the verdicts become available only after narration has started. */
-  foresee(foresight: Foresight | undefined): void {
-    this.#violations = foresight && new ViolationQueue(foresight);
-    this.#asksAlways = foresight?.isQuiz === true;
-    this.#unusedTopics = new Set(foresight?.unusedTopics);
+  setLookahead(lookahead: Lookahead | undefined): void {
+    this.#violations = lookahead && new ViolationQueue(lookahead);
+    this.#asksAlways = lookahead?.isQuiz === true;
+    this.#unusedTopics = new Set(lookahead?.unusedTopics);
   }
 
   narrate(step: StepEvents, world: WorldState): NarratedStep {
-    const moments = this.#momentsOf(step, world);
+    const moments = this.#buildMoments(step, world);
     this.#hidesAuthor ||= eventsOf(step.events, 'operation').some(({ actor }) => this.#overridden.has(actor));
     this.#hasFailed ||= moments.some(({ kind }) => kind === 'failure');
     const violations = this.#violations?.take(step.began.step, this.#asksAlways || !this.#hidesAuthor) ?? [];
@@ -67,18 +67,18 @@ export class Narrator {
     return { began: this.#hasFailed ? withoutQuiz : step.began, events: step.events, moments, violations };
   }
 
-  #momentsOf(step: StepEvents, world: WorldState): Moment[] {
-    const context = contextOf(this.scenario, step, world, this.#positions);
+  #buildMoments(step: StepEvents, world: WorldState): Moment[] {
+    const context = buildStepContext(this.scenario, step, world, this.#positions);
     const { action, subject } = step.began;
     const endsIdle = action === 'drain' || (subject.until === 'idle' && context.own.length > 1);
     const transient = transientGroupStates(step.events);
-    const reactions = reactionsOf(step.events);
-    const toldByCall = new Set<TraceEvent>([...reactions.values()].flat());
+    const reactions = groupReactionsByCall(step.events);
+    const reportedByCall = new Set<TraceEvent>([...reactions.values()].flat());
     // The trace reports an appended record before the operation that sent it.
     let appended: RecordAppended | null = null;
     return withElectionsFirst(step.events).flatMap((event) => {
       this.#positions.add(event);
-      if (toldByCall.has(event)) return [];
+      if (reportedByCall.has(event)) return [];
       if (event.kind === 'replicas-changed' && this.#unusedTopics.has(event.topic)) return [];
       if (event.kind === 'record-appended') appended = event;
       if (event.kind === 'clock-advanced') {
@@ -87,7 +87,7 @@ export class Narrator {
         return elapsed === 0 ? [] : timeMoment(event, elapsed);
       }
       if (event.kind !== 'operation') return transient.has(event) ? [] : (eventMoment(event, context) ?? []);
-      if (endsIdle && isEmptyPoll(event) && !event.fault && !fetchObstacleOf(event)) return [];
+      if (endsIdle && isEmptyPoll(event) && !event.fault && !emptyFetchReason(event)) return [];
       const session = this.sessions?.targets.get(event.id)?.session ?? event.actor;
       const request = { operation: event, world, session, wasExecuted: this.#executed.has(event.id), appended };
       if (event.client === 'waiting' && event.server === 'done') this.#executed.add(event.id);
@@ -100,7 +100,12 @@ export class Narrator {
   }
 }
 
-function contextOf(scenario: Scenario, step: StepEvents, world: WorldState, positions: ReadPositions): StepContext {
+function buildStepContext(
+  scenario: Scenario,
+  step: StepEvents,
+  world: WorldState,
+  positions: ReadPositions,
+): StepContext {
   const units = new Map<string, OperationDone[]>();
   for (const operation of eventsOf(step.events, 'operation')) {
     const key = `${operation.actor} ${operation.unit}`;
@@ -112,7 +117,7 @@ function contextOf(scenario: Scenario, step: StepEvents, world: WorldState, posi
     events: step.events,
     world,
     abortedBefore: (event) => positions.abortedBefore(event, world),
-    own: ownOperations(step),
+    own: operationsSentByStep(step),
     unit: (actor, unit) => units.get(`${actor} ${unit}`) ?? [],
   };
 }

@@ -1,4 +1,4 @@
-import { isDelay, requestUnder } from '../../../common/model/fault.js';
+import { effectOnRequest, isDelay } from '../../../common/model/fault.js';
 import { faultTexts } from '../../../common/model/fault-descriptions.js';
 import { isLocalCall, isSqlOperation, TRANSACTION_OPERATIONS } from '../../../common/model/names.js';
 import { statementFrame } from '../../../common/text/statement-frame.js';
@@ -10,10 +10,17 @@ import { type Formatter, indent } from '../formatter.js';
 import { awaitedGap } from './awaited-gap.js';
 import type { Line, Moment, Request, StepContext } from './moment.js';
 import { partitionNote, recordList } from './places.js';
-import { causeOf, clientRefusalText, isImmediateSuccess, operationName, replyOf, replyText } from './reply.js';
-import { bothSides, isOneWay } from './sides.js';
+import {
+  clientRefusalText,
+  describeCause,
+  isImmediateSuccess,
+  operationName,
+  replyText,
+  summarizeReply,
+} from './reply.js';
+import { describeBothViews, isOneWay } from './sides.js';
 import { sqlText, sqlValue } from './sql.js';
-import { runsWrittenCode } from './written.js';
+import { runsInlineProgram } from './written.js';
 
 /** Creates the moment for an operation. `caused` holds the broker events that a transactional call triggered. */
 export function operationMoment(request: Request, context: StepContext, caused: readonly Moment[]): Moment {
@@ -46,7 +53,7 @@ export function operationMoment(request: Request, context: StepContext, caused: 
         aborted.length > 0
           ? [format.wording.kafka.skipsAborted(recordList(aborted, world, format), aborted.length)]
           : [];
-      const ended = endsCode(request) ? [format.wording.moments.world.endsCode(actor)] : [];
+      const ended = abortsInlineProgram(request) ? [format.wording.moments.world.endsCode(actor)] : [];
       return [
         ...caused.flatMap(({ brief }) => brief(format)),
         ...[...skipped, ...ended, ...recordNotes(request, format)].map((text): Line => ({ text, tone: 'quiet' })),
@@ -95,7 +102,7 @@ function failureBrief(operation: OperationDone, name: string, world: WorldState,
       { text: [what, replyText(operation, world, format)].filter(Boolean).join(' → '), tone: 'plain', lacksActor },
     ];
   const first: Line = {
-    text: [what, causeOf(operation, format)].filter(Boolean).join(': '),
+    text: [what, describeCause(operation, format)].filter(Boolean).join(': '),
     tone: 'bad',
     sign,
     lacksActor,
@@ -109,29 +116,29 @@ function failureBrief(operation: OperationDone, name: string, world: WorldState,
   return [
     first,
     ...frame.map((text): Line => ({ text, tone: 'frame' })),
-    { text: bothSides(operation, format), tone: 'alarm' },
+    { text: describeBothViews(operation, format), tone: 'alarm' },
   ];
 }
 
 /**
  * Whether a failed operation aborts an inline program. False for a consumer, whose retry moment already reports this.
  */
-function endsCode({ operation: { actor, name, client }, world }: Request): boolean {
+function abortsInlineProgram({ operation: { actor, name, client }, world }: Request): boolean {
   const hasFailed = (client === 'error' || client === 'no-reply') && name !== 'rollback';
-  return hasFailed && runsWrittenCode(actor, world) && world.processes.get(actor)?.group === null;
+  return hasFailed && runsInlineProgram(actor, world) && world.processes.get(actor)?.group === null;
 }
 
 /** Names an operation. Statements of an inline program are identified by their SQL text. */
 function fullName({ operation, world }: Request): string {
   const { actor, sql } = operation;
-  return sql && runsWrittenCode(actor, world) ? sqlText(sql) : operationName(operation);
+  return sql && runsInlineProgram(actor, world) ? sqlText(sql) : operationName(operation);
 }
 
 function successSentence(request: Request, format: Formatter): string {
   const { does } = format.wording.moments;
   const { operation, session } = request;
   const { name, subject } = operation;
-  const reply = replyOf(request, format);
+  const reply = summarizeReply(request, format);
   const call = TRANSACTION_OPERATIONS.find((each) => each === name);
   if (call === 'send-offsets') return format.wording.kafka.does[call](session, reply);
   if (call) return format.wording.kafka.does[call](session) + (reply && `: ${reply}`);
@@ -157,12 +164,13 @@ function failureSentence(request: Request, format: Formatter): string {
   const name = fullName(request);
   if (client === 'waiting' && blockedBy) return does.wait(session, name, blockedBy.join(', '));
   if (client === 'not-sent' && operation.name === 'rollback') return does.cannotRollBack(session);
-  if (isLocalCall(operation.name) && client === 'crashed') return `${session}: ${name}: ${causeOf(operation, format)}`;
+  if (isLocalCall(operation.name) && client === 'crashed')
+    return `${session}: ${name}: ${describeCause(operation, format)}`;
   if (isLocalCall(operation.name))
     return `${session}: ${words.refusedByClient(name, clientRefusalText(operation, format))}`;
   if (client === 'not-sent')
     return does.cannotSend(session, name, sql ? words.connectionGone : clientRefusalText(operation, format));
-  const fate = requestUnder(fault?.kind);
+  const fate = effectOnRequest(fault?.kind);
   if (arrived) {
     const isLateReply = isDelay(fault?.kind) && fate === 'executed';
     const isReply = (request.wasExecuted || isLateReply) && (client === 'ok' || client === 'error');
@@ -170,8 +178,8 @@ function failureSentence(request: Request, format: Formatter): string {
       ? does.getReply(session, name)
       : `${session}: ${(resumed === undefined ? words.endsLate : words.resumes)(name)}`;
     const result = isImmediateSuccess({ ...operation, arrived: false })
-      ? replyOf(request, format)
-      : causeOf(operation, format);
+      ? summarizeReply(request, format)
+      : describeCause(operation, format);
     return result === '' ? text : `${text} → ${result}`;
   }
   if (fate === 'delayed') return does.delay(session, name);
@@ -179,7 +187,7 @@ function failureSentence(request: Request, format: Formatter): string {
   // The messages for the other faults already say that the server executed the request.
   if (fault && !('connection' in fault) && (isUnsent || (server === 'done' && fate !== 'refused')))
     return faultTexts[fault.kind].sentence(session, name)[format.language];
-  return `${does.send(session, name)}: ${causeOf(operation, format)}`;
+  return `${does.send(session, name)}: ${describeCause(operation, format)}`;
 }
 
 /** A sent record's key and value (with `--payloads`), and a note if its partition already contains the same event. */

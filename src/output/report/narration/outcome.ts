@@ -1,26 +1,26 @@
 import type { RecordConcluded } from '../../../simulator/trace/event.js';
-import { runsOwnProgram } from '../../../simulator/trace/own-program.js';
+import { runsExternalHandler } from '../../../simulator/trace/own-program.js';
 import { checkpointStatus } from '../../../simulator/trace/step-facts.js';
-import { alone } from './background.js';
-import type { Line, Moment, StepContext, Write } from './moment.js';
+import { standaloneMoment } from './background.js';
+import type { LazyText, Line, Moment, StepContext } from './moment.js';
 import { errorText, operationName } from './reply.js';
-import { runsWrittenCode } from './written.js';
+import { runsInlineProgram } from './written.js';
 
 /** Describes a consumer's outcome for a record, and its effect on the committed offset. */
 export function outcomeMoment(event: RecordConcluded, { began, world, own, unit }: StepContext): Moment | null {
-  if (runsWrittenCode(event.process, world)) return retryMoment(event);
+  if (runsInlineProgram(event.process, world)) return retryMoment(event);
   const { process, outcome, record, reason, errorFrom } = event;
   const operations = unit(process, event.unit);
   const isActor = event.unit === 0;
   /** The error that the program returned, or the actor's last one. */
-  const error: Write<string | null> = ({ words }) => {
+  const error: LazyText<string | null> = ({ words }) => {
     if (errorFrom === 'other') return words.programError(reason ?? '');
     const source = isActor ? own.findLast((each) => each.error) : operations.findLast(({ id }) => id === errorFrom);
     return source ? words.errorOf(operationName(source), errorText(source)) : null;
   };
-  const brief: Write<Line> = (format) => {
+  const brief: LazyText<Line> = (format) => {
     const { words, wording } = format;
-    if (outcome === 'unknown' && runsOwnProgram(process, world))
+    if (outcome === 'unknown' && runsExternalHandler(process, world))
       return { text: wording.programReport.answersUnknown(process, reason ?? ''), tone: 'warning' };
     if (outcome === 'unknown') return { text: words.returnsUnknown(process, error(format)), tone: 'warning' };
     if (outcome === 'rejected' && !isActor) return { text: words.rejects(process, reason), tone: 'warning' };
@@ -57,8 +57,8 @@ export function outcomeMoment(event: RecordConcluded, { began, world, own, unit 
 /** An inline program returns no outcome, so only its retries are reported. */
 function retryMoment(event: RecordConcluded): Moment | null {
   if (event.outcome !== 'unknown') return null;
-  const text: Write<string> = (format) =>
+  const text: LazyText<string> = (format) =>
     format.wording.moments.world.retries(event.process, format.record(event.record));
-  const moment = alone(event, event.process, ({ wording }) => wording.moments.labels.retry, text);
+  const moment = standaloneMoment(event, event.process, ({ wording }) => wording.moments.labels.retry, text);
   return { ...moment, kind: 'outcome', brief: (format) => [{ text: text(format), tone: 'warning' }] };
 }

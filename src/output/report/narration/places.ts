@@ -34,7 +34,7 @@ export function transactionNote(place: PartitionOffset, world: WorldState, { wor
 }
 
 /** Describes a record's content: its event, or a tombstone for its key. Returns null if it is neither. */
-export function contentOf(place: PartitionOffset, world: WorldState, format: Formatter): string | null {
+export function describeRecordContent(place: PartitionOffset, world: WorldState, format: Formatter): string | null {
   const stored = world.stored(place);
   if (!stored || stored.event !== null) return stored?.event ?? null;
   const { key, value } = stored.record;
@@ -44,15 +44,15 @@ export function contentOf(place: PartitionOffset, world: WorldState, format: For
 /** Lists records without their partition, which the surrounding sentence already names. */
 export function recordList(places: readonly PartitionOffset[], world: WorldState, format: Formatter): string {
   const { words, wording } = format;
-  const textOf = (place: PartitionOffset) =>
-    words.recordAt(contentOf(place, world, format), wording.reply.offset(place.offset));
-  return truncatedList(places, textOf, format);
+  const formatItem = (place: PartitionOffset) =>
+    words.recordAt(describeRecordContent(place, world, format), wording.reply.offset(place.offset));
+  return truncatedList(places, formatItem, format);
 }
 
-export function truncatedList<T>(items: readonly T[], textOf: (item: T) => string, { wording }: Formatter): string {
+export function truncatedList<T>(items: readonly T[], formatItem: (item: T) => string, { wording }: Formatter): string {
   const omitted = items.length - limits.report.records;
   return (
-    items.slice(0, limits.report.records).map(textOf).join(', ') +
+    items.slice(0, limits.report.records).map(formatItem).join(', ') +
     (omitted > 0 ? ` ${wording.furtherItems(omitted)}` : '')
   );
 }

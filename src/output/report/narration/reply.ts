@@ -1,18 +1,25 @@
-import { requestUnder } from '../../../common/model/fault.js';
+import { effectOnRequest } from '../../../common/model/fault.js';
 import { faultTexts } from '../../../common/model/fault-descriptions.js';
 import { isLocalCall } from '../../../common/model/names.js';
-import { type Row, rowCountOf } from '../../../common/model/sql.js';
+import { parseRowCount, type Row } from '../../../common/model/sql.js';
 import { statementKindOf } from '../../../simulator/programs/operations.js';
 import { summarizeSql } from '../../../simulator/scenario/sql-summary.js';
 import type { OperationDone, OperationResult, RecordRef } from '../../../simulator/trace/event.js';
 import { fetchedRecords } from '../../../simulator/trace/fetched-records.js';
-import type { FetchObstacle } from '../../../simulator/trace/group-event.js';
-import { fetchObstacleOf } from '../../../simulator/trace/step-facts.js';
+import type { EmptyFetchReason } from '../../../simulator/trace/group-event.js';
+import { emptyFetchReason } from '../../../simulator/trace/step-facts.js';
 import type { WorldState } from '../../../simulator/trace/world-state.js';
 import { sessionLabel } from '../findings/own-program.js';
 import type { Formatter } from '../formatter.js';
 import type { Request } from './moment.js';
-import { contentOf, isPartitioned, logName, partitionNote, transactionNote, truncatedList } from './places.js';
+import {
+  describeRecordContent,
+  isPartitioned,
+  logName,
+  partitionNote,
+  transactionNote,
+  truncatedList,
+} from './places.js';
 import { conditionNames } from './sql.js';
 
 type SqlResult = OperationResult & { readonly kind: 'sql' };
@@ -53,7 +60,8 @@ export function replyText(operation: OperationDone, world: WorldState, format: F
     return (
       truncatedList(
         fetchedRecords(operation),
-        (record) => format.words.recordAt(record.event ?? contentOf(record, world, format), position(record)),
+        (record) =>
+          format.words.recordAt(record.event ?? describeRecordContent(record, world, format), position(record)),
         format,
       ) || emptyFetchText(operation, world, format)
     );
@@ -79,12 +87,12 @@ export function replyText(operation: OperationDone, world: WorldState, format: F
 }
 
 function emptyFetchText(operation: OperationDone, world: WorldState, format: Formatter): string {
-  const obstacle = fetchObstacleOf(operation);
+  const obstacle = emptyFetchReason(operation);
   const { nothingNew } = format.wording.reply;
-  return obstacle ? `${nothingNew} (${obstacleText(obstacle, world, format)})` : nothingNew;
+  return obstacle ? `${nothingNew} (${describeEmptyFetch(obstacle, world, format)})` : nothingNew;
 }
 
-function obstacleText(obstacle: FetchObstacle, world: WorldState, format: Formatter): string {
+function describeEmptyFetch(obstacle: EmptyFetchReason, world: WorldState, format: Formatter): string {
   const { words, wording } = format;
   const { obstacles } = wording.kafka;
   switch (obstacle.kind) {
@@ -113,7 +121,7 @@ function sentRecordPosition(record: RecordRef, world: WorldState, format: Format
 
 function sqlReplyText({ name, subject }: OperationDone, { tag, columns, rows }: SqlResult, format: Formatter): string {
   const { words } = format;
-  const count = rowCountOf(tag);
+  const count = parseRowCount(tag);
   if (statementKindOf(name) === 'marker') return count ? words.markerNew : words.markerKnown;
   if (count === null) return '';
   if (count === 0 && !tag.startsWith('SELECT')) return words.nothingChanged;
@@ -148,11 +156,11 @@ export function clientRefusalText(operation: OperationDone, { wording: { kafka }
   return errorText(operation) + (why ? ` (${why})` : '');
 }
 
-export function causeOf(operation: OperationDone, { words, wording, language }: Formatter): string {
+export function describeCause(operation: OperationDone, { words, wording, language }: Formatter): string {
   const { fault, server, client, arrived } = operation;
   if (fault && 'connection' in fault) return words.timedOut;
   if (fault && isLocalCall(operation.name))
-    return requestUnder(fault.kind) === 'unsent' ? words.crashesBeforeCall : words.crashesAfterCall;
+    return effectOnRequest(fault.kind) === 'unsent' ? words.crashesBeforeCall : words.crashesAfterCall;
   const note = fault && faultTexts[fault.kind].note;
   if (note && !arrived) return note[language];
   if (client === 'error' && operation.error?.code === 'REQUEST_TIMED_OUT') return words.deliveryTimedOut;
@@ -166,7 +174,7 @@ export function causeOf(operation: OperationDone, { words, wording, language }: 
 }
 
 /** The reply in a few words, whether or not the client got it. */
-export function replyOf({ operation, world }: Request, format: Formatter): string {
+export function summarizeReply({ operation, world }: Request, format: Formatter): string {
   const { result } = operation;
   if (result?.kind === 'offset')
     return format.wording.reply.offset(result.offset) + partitionNote(result, world, format);

@@ -1,23 +1,23 @@
 // Describes an operation from the client's and the server's point of view.
 
-import { requestUnder } from '../../../common/model/fault.js';
+import { effectOnRequest } from '../../../common/model/fault.js';
 import { isKafkaOperation, isLocalCall, TRANSACTION_OPERATIONS } from '../../../common/model/names.js';
-import { rowCountOf } from '../../../common/model/sql.js';
+import { parseRowCount } from '../../../common/model/sql.js';
 import { statementKindOf } from '../../../simulator/programs/operations.js';
 import type { OperationDone, ServerView } from '../../../simulator/trace/event.js';
 import { fetchedRecords } from '../../../simulator/trace/fetched-records.js';
 import type { Wording } from '../../wording/wordings.js';
 import type { Formatter } from '../formatter.js';
 import type { Request } from './moment.js';
-import { errorText, isEmptyTransaction, replyOf } from './reply.js';
-import { runsWrittenCode } from './written.js';
+import { errorText, isEmptyTransaction, summarizeReply } from './reply.js';
+import { runsInlineProgram } from './written.js';
 
 export interface OperationFacts extends Request {
   /** The session's transaction after the operation. It is `lost` if it was rolled back because the session ended. */
   readonly transaction: 'none' | 'open' | 'ended' | 'lost';
 }
 
-type Words = Wording['moments'];
+type Messages = Wording['moments'];
 
 /** With acks=0 the client reports success and offset -1, even for a record that the broker rejects. */
 export function isOneWay({ name, client, server, result }: OperationDone): boolean {
@@ -35,7 +35,7 @@ export function serverView({ operation, appended, wasExecuted }: Request): Serve
 }
 
 /** Describes the client's and the server's view of a failed operation in one line. */
-export function bothSides(operation: OperationDone, format: Formatter): string {
+export function describeBothViews(operation: OperationDone, format: Formatter): string {
   return `${clientSide(operation, format)}; ${serverSide(operation, format)}`;
 }
 
@@ -67,7 +67,7 @@ export function viewsDiffer(operation: OperationDone): boolean {
   if (client === 'ok') return server !== 'done';
   if (client === 'error') return error?.exception === 'TimeoutException';
   if (client === 'waiting') return server === 'done' || server === 'refused';
-  return requestUnder(fault?.kind) !== 'unsent';
+  return effectOnRequest(fault?.kind) !== 'unsent';
 }
 
 export function clientKnows(facts: OperationFacts, format: Formatter): string {
@@ -86,7 +86,7 @@ export function clientKnows(facts: OperationFacts, format: Formatter): string {
     case 'no-reply':
       if (operation.name === 'fetch') return client.noRecords;
       if (operation.name === 'produce') return client.unknownRecord;
-      if (operation.name === 'sql' && runsWrittenCode(operation.actor, facts.world)) return client.unknown('SQL');
+      if (operation.name === 'sql' && runsInlineProgram(operation.actor, facts.world)) return client.unknown('SQL');
       return operation.name === 'commit' || operation.name === 'commit-transaction'
         ? client.unknownCommit
         : client.unknown(operation.name);
@@ -95,13 +95,13 @@ export function clientKnows(facts: OperationFacts, format: Formatter): string {
   }
 }
 
-function knownReply(facts: OperationFacts, words: Words, format: Formatter): string {
+function knownReply(facts: OperationFacts, words: Messages, format: Formatter): string {
   const { operation } = facts;
   const { name, result } = operation;
   const tag = result?.kind === 'sql' ? result.tag : '';
   if (name === 'fetch' && fetchedRecords(operation).length === 0) return words.client.noRecords;
   if (name === 'produce' && result?.kind === 'record' && !result.record) return words.client.sent;
-  if (statementKindOf(name) === 'marker') return rowCountOf(tag) ? words.client.markerNew : words.client.markerKnown;
+  if (statementKindOf(name) === 'marker') return parseRowCount(tag) ? words.client.markerNew : words.client.markerKnown;
   if (name === 'rollback' && facts.transaction === 'none') return words.client.got(tag);
   return isRead(operation) ? words.client.got(readText(facts, words, format)) : resultText(facts, words, format);
 }
@@ -134,17 +134,17 @@ function isRead({ name, result }: OperationDone): boolean {
 }
 
 /** Counts the records of a batch, which the moment's sentence already lists. */
-function readText(facts: OperationFacts, { server }: Words, format: Formatter): string {
+function readText(facts: OperationFacts, { server }: Messages, format: Formatter): string {
   const { result } = facts.operation;
   return result?.kind === 'records' && result.records.length > 1
     ? server.records(result.records.length)
-    : replyOf(facts, format);
+    : summarizeReply(facts, format);
 }
 
-function resultText(facts: OperationFacts, words: Words, format: Formatter): string {
+function resultText(facts: OperationFacts, words: Messages, format: Formatter): string {
   const { name, result } = facts.operation;
   const { server } = words;
-  const reply = replyOf(facts, format);
+  const reply = summarizeReply(facts, format);
   if (isRead(facts.operation)) return server.returned(readText(facts, words, format));
   const call = TRANSACTION_OPERATIONS.find((each) => each === name);
   if (call) return format.wording.kafka.has[call];
@@ -162,14 +162,14 @@ function resultText(facts: OperationFacts, words: Words, format: Formatter): str
   }
 }
 
-function sqlResultText(tag: string, { operation, transaction }: OperationFacts, { server }: Words): string {
+function sqlResultText(tag: string, { operation, transaction }: OperationFacts, { server }: Messages): string {
   const { name } = operation;
   if (name === 'begin') return server.begun;
   if (name === 'commit' || name === 'rollback') {
     if (transaction === 'none') return server.noTransaction;
     return tag === 'COMMIT' ? server.committed : server.rolledBack;
   }
-  const count = rowCountOf(tag);
+  const count = parseRowCount(tag);
   if (count === null) return server.done;
   if (count === 0) return statementKindOf(name) === 'marker' ? server.markerKnown : server.unchanged;
   return transaction === 'open' ? server.uncommitted : server.written;

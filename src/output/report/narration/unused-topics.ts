@@ -3,14 +3,14 @@ import { eventsOf } from '../../../simulator/trace/steps.js';
 import { topicsOf } from '../../../simulator/trace/world-event.js';
 
 /** Finds the topics that the run does not use, such as those of other branches, provided that it uses some topic. */
-export function unusedTopicsOf({ trace, world }: Pick<Run, 'trace' | 'world'>): string[] {
+export function findUnusedTopics({ trace, world }: Pick<Run, 'trace' | 'world'>): string[] {
   const [appended, operations] = [eventsOf(trace, 'record-appended'), eventsOf(trace, 'operation')];
   const stored = new Set(appended.map(({ event }) => event));
   // The trace does not record the topic of a send that never succeeded.
-  const isUnplaced = operations.some(
+  const hasUnknownTopic = operations.some(
     ({ name, server, subject }) => name === 'produce' && server !== 'done' && !stored.has(subject),
   );
-  if (appended.length === 0 || isUnplaced) return [];
+  if (appended.length === 0 || hasUnknownTopic) return [];
   const acting = new Set(operations.map(({ actor }) => world.processes.get(actor)?.group));
   const used = new Set([
     ...appended.map(({ record }) => record.topic),

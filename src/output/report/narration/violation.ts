@@ -3,25 +3,25 @@
 import { present } from '../../../common/base/assert.js';
 import { placeText } from '../../../common/model/place-text.js';
 import type { Run } from '../../../simulator/engine/run.js';
-import { type Breach, breachesOf } from '../../../simulator/invariants/breaches/breaches.js';
+import { type LocatedViolation, locateViolations } from '../../../simulator/invariants/breaches/breaches.js';
 import { eventsOf } from '../../../simulator/trace/steps.js';
 import type { Formatter } from '../formatter.js';
-import type { Write } from './moment.js';
-import { unusedTopicsOf } from './unused-topics.js';
+import type { LazyText } from './moment.js';
+import { findUnusedTopics } from './unused-topics.js';
 
 /** An invariant violation caused by one step. */
 export interface Violation {
   readonly invariant: string;
   /** The step that caused the violation. It may be reported in a later step. */
   readonly step: number;
-  readonly breaches: readonly Breach[];
+  readonly breaches: readonly LocatedViolation[];
   /** A sentence that names the invariant. */
-  readonly text: Write<string>;
+  readonly text: LazyText<string>;
 }
 
 /** Facts from the finished run that are needed to narrate its earlier steps. */
-export interface Foresight {
-  readonly breaches: readonly Breach[];
+export interface Lookahead {
+  readonly breaches: readonly LocatedViolation[];
   /** The steps that begin with a question to the reader. */
   readonly questions: readonly number[];
   /** The topics that the run does not use. Their replicas are omitted from the report. */
@@ -32,51 +32,53 @@ export interface Foresight {
   readonly from?: number;
 }
 
-export function foresightOf(run: Run): Foresight {
+export function buildLookahead(run: Run): Lookahead {
   // `drained` checks only the final state, so no single step violates it.
-  const judged = new Set(run.invariants.flatMap(({ name, applies }) => (applies && name !== 'drained' ? name : [])));
+  const checked = new Set(run.invariants.flatMap(({ name, applies }) => (applies && name !== 'drained' ? name : [])));
   return {
-    breaches: breachesOf(run).filter(({ invariant, step }) => step > 0 && judged.has(invariant)),
+    breaches: locateViolations(run).filter(({ invariant, step }) => step > 0 && checked.has(invariant)),
     questions: eventsOf(run.trace, 'step-began').flatMap(({ ask, step }) => (ask ? step : [])),
-    unusedTopics: unusedTopicsOf(run),
+    unusedTopics: findUnusedTopics(run),
   };
 }
 
 /** Reporting a lost event reveals that no later step recovers it, which is often the answer to a later question. */
-const knownInHindsight = 'no-lost-event';
+const deferredInvariant = 'no-lost-event';
 
 /** Releases each violation once: at its own step, or with the last question whose answer it could reveal. */
 export class ViolationQueue {
-  #waiting: readonly Breach[];
+  #waiting: readonly LocatedViolation[];
   readonly #lastQuestion: number;
   readonly #from: number;
 
-  constructor({ breaches, questions, from = 0 }: Foresight) {
+  constructor({ breaches, questions, from = 0 }: Lookahead) {
     this.#waiting = breaches;
     this.#lastQuestion = questions.reduce((last, step) => Math.max(last, step), 0);
     this.#from = from;
   }
 
-  take(toldAt: number, showsQuestions: boolean): Violation[] {
-    if (toldAt < this.#from) return [];
-    const mayForetell = !showsQuestions || toldAt >= this.#lastQuestion;
-    const isDue = ({ invariant, step }: Breach) => step <= toldAt && (mayForetell || invariant !== knownInHindsight);
-    const groups = new Map<string, Breach[]>();
+  take(reportedAt: number, showsQuestions: boolean): Violation[] {
+    if (reportedAt < this.#from) return [];
+    const mayForetell = !showsQuestions || reportedAt >= this.#lastQuestion;
+    const isDue = ({ invariant, step }: LocatedViolation) =>
+      step <= reportedAt && (mayForetell || invariant !== deferredInvariant);
+    const groups = new Map<string, LocatedViolation[]>();
     for (const breach of this.#waiting.filter(isDue)) {
       const key = `${breach.step} ${breach.invariant}`;
       groups.set(key, [...(groups.get(key) ?? []), breach]);
     }
     this.#waiting = this.#waiting.filter((breach) => !isDue(breach));
-    return [...groups.values()].map((breaches) => violationOf(breaches, toldAt));
+    return [...groups.values()].map((breaches) => buildViolation(breaches, reportedAt));
   }
 }
 
-function violationOf(breaches: readonly Breach[], toldAt: number): Violation {
+function buildViolation(breaches: readonly LocatedViolation[], reportedAt: number): Violation {
   const first = present(breaches[0], 'breach');
   const { invariant, step } = first;
-  const text: Write<string> = (format) =>
-    format.truncate(format.words.breaks(invariant, step === toldAt ? null : step, breachText(first, format))) +
-    (breaches.length > 1 ? ` ${format.wording.furtherItems(breaches.length - 1)}` : '');
+  const text: LazyText<string> = (format) =>
+    format.truncate(
+      format.words.breaks(invariant, step === reportedAt ? null : step, describeViolation(first, format)),
+    ) + (breaches.length > 1 ? ` ${format.wording.furtherItems(breaches.length - 1)}` : '');
   return { invariant, step, breaches, text };
 }
 
@@ -84,9 +86,12 @@ function violationOf(breaches: readonly Breach[], toldAt: number): Violation {
  * Describes a violation at the time it occurs. The evidence describes the final state, so its offsets and counts may
  * not apply yet.
  */
-export function breachText({ invariant, evidence, rows }: Breach, { words, wording, language }: Formatter): string {
+export function describeViolation(
+  { invariant, evidence, rows }: LocatedViolation,
+  { words, wording, language }: Formatter,
+): string {
   const { code, args, shownArgs } = evidence;
-  if (invariant === knownInHindsight && code !== 'lost-tombstone' && code !== 'lost-part') {
+  if (invariant === deferredInvariant && code !== 'lost-tombstone' && code !== 'lost-part') {
     const { event = '-', record = '' } = args;
     return words.isLost(event === '-' ? placeText(record, language, 'inside') : event);
   }

@@ -3,10 +3,10 @@
 import { writtenPrograms } from '../../../simulator/programs/written/programs.js';
 import type { WorldState } from '../../../simulator/trace/world-state.js';
 
-export function isWritten(program: string | null | undefined): boolean {
+export function isInlineProgram(program: string | null | undefined): boolean {
   return writtenPrograms.some(({ name }) => name === program);
 }
 
-export function runsWrittenCode(process: string, world: WorldState): boolean {
-  return isWritten(world.processes.get(process)?.program);
+export function runsInlineProgram(process: string, world: WorldState): boolean {
+  return isInlineProgram(world.processes.get(process)?.program);
 }

@@ -1,14 +1,14 @@
 import type { LocalText } from '../../../common/model/text.js';
 import type { Run } from '../../../simulator/engine/run.js';
-import type { Breach } from '../../../simulator/invariants/breaches/breaches.js';
+import type { LocatedViolation } from '../../../simulator/invariants/breaches/breaches.js';
 import type { TraceEvent } from '../../../simulator/trace/event.js';
-import type { BreachSubject, Moment, PictureBreach } from '../../picture/picture.js';
+import type { Moment, PictureViolation, ViolationSubject } from '../../picture/picture.js';
 import type { NarratedStep } from '../narration/narrator.js';
-import { breachText, type Violation } from '../narration/violation.js';
+import { describeViolation, type Violation } from '../narration/violation.js';
 import { sentences } from './local-text.js';
 import { verdictText } from './verdict-text.js';
 
-const shownPieces = 2;
+const maxEvidenceItems = 2;
 
 /** Event kinds that precede the operation that causes them in the trace. */
 const early: readonly TraceEvent['kind'][] = [
@@ -30,22 +30,22 @@ export interface DrawnStep {
  * Returns the moments of all steps. Each violation is attached to the moment that caused it, or to the question until
  * which it is deferred.
  */
-export function withBreaches(steps: readonly DrawnStep[], run: Run): Moment[] {
+export function attachViolations(steps: readonly DrawnStep[], run: Run): Moment[] {
   const { trace } = run;
   const moments = steps.flatMap((each) => each.moments);
   const firstOf = (drawn: DrawnStep) => moments.findIndex(({ step }) => step === drawn.step.began.step);
-  const byMoment = new Map<number, PictureBreach[]>();
-  for (const told of steps) {
-    for (const violation of told.step.violations) {
-      const cause = steps.find(({ step }) => step.began.step === violation.step) ?? told;
+  const byMoment = new Map<number, PictureViolation[]>();
+  for (const reported of steps) {
+    for (const violation of reported.step.violations) {
+      const cause = steps.find(({ step }) => step.began.step === violation.step) ?? reported;
       const [first, starts] = [firstOf(cause), cause.origins.map((event) => trace.indexOf(event))];
-      const causes = violation.breaches.map((breach) => first + momentOf(breach, starts, trace));
-      const asked = moments.findLastIndex(({ step, question }) => question && step <= told.step.began.step);
+      const causes = violation.breaches.map((breach) => first + findMomentIndex(breach, starts, trace));
+      const asked = moments.findLastIndex(({ step, question }) => question && step <= reported.step.began.step);
       for (const at of new Set(causes)) {
         const pieces = { ...violation, breaches: violation.breaches.filter((_, index) => causes[index] === at) };
         const index = Math.max(at, asked);
-        const breach = breachOf(pieces, moments[index]?.step, run);
-        const earlier = index > at && { at: at + 1, evidence: evidenceOf(pieces, violation.step) };
+        const breach = toPictureViolation(pieces, moments[index]?.step, run);
+        const earlier = index > at && { at: at + 1, evidence: formatEvidence(pieces, violation.step) };
         byMoment.set(index, [...(byMoment.get(index) ?? []), earlier ? { ...breach, earlier } : breach]);
       }
     }
@@ -57,29 +57,29 @@ export function withBreaches(steps: readonly DrawnStep[], run: Run): Moment[] {
 }
 
 /** Finds the index of a violation's moment within its step. `starts` holds each moment's position in the trace. */
-function momentOf({ at }: Breach, starts: readonly number[], trace: readonly TraceEvent[]): number {
+function findMomentIndex({ at }: LocatedViolation, starts: readonly number[], trace: readonly TraceEvent[]): number {
   const next = early.some((kind) => kind === trace[at]?.kind) ? starts.findIndex((start) => start >= at) : -1;
   return Math.max(0, next >= 0 ? next : starts.findLastIndex((start) => start <= at));
 }
 
-function evidenceOf({ step, breaches }: Violation, toldAt: number | undefined): LocalText[] {
-  const shown = breaches.slice(0, shownPieces);
+function formatEvidence({ step, breaches }: Violation, reportedAt: number | undefined): LocalText[] {
+  const shown = breaches.slice(0, maxEvidenceItems);
   return sentences((format) => [
     ...shown
-      .map((each) => breachText(each, format))
-      .map((text) => (step === toldAt ? text : format.wording.step.ofStep(step, text))),
+      .map((each) => describeViolation(each, format))
+      .map((text) => (step === reportedAt ? text : format.wording.step.ofStep(step, text))),
     breaches.length > shown.length && format.wording.furtherItems(breaches.length - shown.length),
   ]);
 }
 
-function breachOf(violation: Violation, toldAt: number | undefined, run: Run): PictureBreach {
+function toPictureViolation(violation: Violation, reportedAt: number | undefined, run: Run): PictureViolation {
   const { invariant, step, breaches } = violation;
   return {
     invariant,
     step,
     text: verdictText(invariant, 'violated', run),
-    evidence: evidenceOf(violation, toldAt),
-    subjects: breaches.flatMap(({ rows, records, calls }): BreachSubject[] => [
+    evidence: formatEvidence(violation, reportedAt),
+    subjects: breaches.flatMap(({ rows, records, calls }): ViolationSubject[] => [
       ...rows.map(({ database, table, values }) => ({ kind: 'row', database, table, row: values }) as const),
       ...records.map(({ topic, partition, offset }) => ({ kind: 'record', topic, partition, offset }) as const),
       ...calls.map((index) => ({ kind: 'call', index }) as const),

@@ -2,12 +2,12 @@ import type { Run } from '../../../simulator/engine/run.js';
 import { eventsOf } from '../../../simulator/trace/steps.js';
 import { topicsOf } from '../../../simulator/trace/world-event.js';
 import type { WorldState } from '../../../simulator/trace/world-state.js';
-import { brokerId, databaseId, outsideId } from '../../picture/cast.js';
-import type { CastMember, Moment } from '../../picture/picture.js';
-import { unusedTopicsOf } from '../narration/unused-topics.js';
+import { brokerId, databaseId, externalSystemId } from '../../picture/cast.js';
+import type { Moment, PictureNode } from '../../picture/picture.js';
+import { findUnusedTopics } from '../narration/unused-topics.js';
 
 /** Lists the participants and servers, omitting participants that do nothing in this branch. */
-export function castOf({ world, trace }: Pick<Run, 'world' | 'trace'>, moments: readonly Moment[]): CastMember[] {
+export function buildNodes({ world, trace }: Pick<Run, 'world' | 'trace'>, moments: readonly Moment[]): PictureNode[] {
   const servers = new Map<string, Set<string>>();
   for (const { actor, message } of moments) {
     if (actor === null) continue;
@@ -31,9 +31,9 @@ export function castOf({ world, trace }: Pick<Run, 'world' | 'trace'>, moments: 
     } as const;
   });
   const withRole = (...roles: string[]) => participants.filter(({ role }) => roles.includes(role));
-  const uses = (users: readonly CastMember[], server: string) => users.some(({ id }) => servers.get(id)?.has(server));
+  const uses = (users: readonly PictureNode[], server: string) => users.some(({ id }) => servers.get(id)?.has(server));
   const [senders, consumers, clients] = [withRole('producer', 'relay'), withRole('consumer'), withRole('client')];
-  const databases = databasesOf(world);
+  const databases = buildDatabaseNodes(world);
   const sources = databases.filter(({ name, replicaOf }) => {
     const id = databaseId(replicaOf ?? name);
     return uses(senders, id) || (uses(clients, id) && !uses(consumers, id));
@@ -45,9 +45,9 @@ export function castOf({ world, trace }: Pick<Run, 'world' | 'trace'>, moments: 
     .flatMap((began) => began.topics)
     .filter(({ compacted, replicas }) => compacted || replicas)
     .map(({ name, compacted = false, minInSync = null }) => ({ name, compacted, minInSync }));
-  const unusedTopics = unusedTopicsOf({ world, trace });
+  const unusedTopics = findUnusedTopics({ world, trace });
   const broker = { id: brokerId, name: 'Kafka', kind: 'broker', groups } as const;
-  const ordered: CastMember[] = [
+  const ordered: PictureNode[] = [
     ...clients.filter((client) => sources.some(({ id }) => uses([client], id))),
     ...sources,
     ...senders,
@@ -57,12 +57,14 @@ export function castOf({ world, trace }: Pick<Run, 'world' | 'trace'>, moments: 
     ...consumers,
     ...databases,
     ...clients,
-    ...(uses(participants, outsideId) ? [{ id: outsideId, name: 'outside', kind: 'outside' } as const] : []),
+    ...(uses(participants, externalSystemId)
+      ? [{ id: externalSystemId, name: 'outside', kind: 'outside' } as const]
+      : []),
   ];
   return [...new Set(ordered)];
 }
 
-function databasesOf({ databases, replicas }: WorldState): (CastMember & { kind: 'database' })[] {
+function buildDatabaseNodes({ databases, replicas }: WorldState): (PictureNode & { kind: 'database' })[] {
   return [...databases].map(([name, tables]) => ({
     id: databaseId(name),
     name,

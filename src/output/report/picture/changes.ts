@@ -12,7 +12,7 @@ import { formats } from './local-text.js';
 
 /** Applies the event to `world` and returns what it changes in the picture. */
 export function applyEvent(event: TraceEvent, world: WorldState): PictureChange[] {
-  const changes = changesOf(event, world);
+  const changes = toPictureChanges(event, world);
   world.apply(event);
   if (event.kind === 'operation') {
     const fetched = new Map(fetchedRecords(event).map((each) => [`${each.partition} ${each.topic}`, each]));
@@ -64,7 +64,7 @@ function offsetOf({ topic, partition, offset }: { topic: string; partition: numb
   return { topic, partition, offset };
 }
 
-function changesOf(event: TraceEvent, before: WorldState): PictureChange[] {
+function toPictureChanges(event: TraceEvent, before: WorldState): PictureChange[] {
   switch (event.kind) {
     case 'world-began':
       return event.topics.map(({ name, partitions }) => ({ kind: 'partitions', topic: name, count: partitions }));

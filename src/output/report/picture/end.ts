@@ -2,47 +2,51 @@ import { limits } from '../../../common/base/limits.js';
 import { shellWord } from '../../../common/text/visible.js';
 import { runsAsWritten } from '../../../simulator/engine/participants/running-variants.js';
 import type { CheckedInvariant, Run } from '../../../simulator/engine/run.js';
-import { ownProgramsOf } from '../../../simulator/scenario/own-programs.js';
+import { listExternalHandlers } from '../../../simulator/scenario/own-programs.js';
 import { eventsOf } from '../../../simulator/trace/steps.js';
 import type { PictureEnd } from '../../picture/picture.js';
 import { problemsOf } from '../../stored/problems/problems.js';
 import { notExercisedReason } from '../../stored/problems/run-findings.js';
-import { mistakeTexts } from '../findings/own-program.js';
+import { describeHandlerBugs } from '../findings/own-program.js';
 import type { Report } from '../report.js';
 import { missingIdTexts } from '../story/missing-ids.js';
-import { parkedTexts } from '../story/parked.js';
+import { deadLetterTexts } from '../story/parked.js';
 import { runVerdictText } from '../story/run-verdict.js';
 import { suggestionsFor } from '../story/suggestions.js';
 import { evidenceTexts, invariantReasons } from '../story/verdicts.js';
 import { formats, sentence, sentences } from './local-text.js';
 import { verdictText } from './verdict-text.js';
 
-export function endOf(report: Report, run: Run): PictureEnd {
+export function buildPictureEnd(report: Report, run: Run): PictureEnd {
   const { scenario, options } = report;
-  const hasOwnProgram = ownProgramsOf(scenario).size > 0;
+  const hasExternalHandler = listExternalHandlers(scenario).size > 0;
   const blocked = eventsOf(run.trace, 'run-ended')
     .flatMap((ended) => ended.blocked)
     .join(', ');
   return {
     summary: sentence(({ wording }) =>
-      hasOwnProgram ? wording.programReport.verdict[run.verdict] : runVerdictText([run], wording),
+      hasExternalHandler ? wording.programReport.verdict[run.verdict] : runVerdictText([run], wording),
     ),
     invariants: run.invariants
       .filter(({ applies }) => applies)
-      .map((invariant) => verdictOf(invariant, run, hasOwnProgram)),
+      .map((invariant) => buildVerdict(invariant, run, hasExternalHandler)),
     problems: sentences((format) => [
       ...problemsOf(run, format.wording, limits.report).map(({ text }) => text),
       ...invariantReasons(run, format),
       ...(run.verdict === 'as-announced' ? [] : missingIdTexts(run, format)),
-      ...mistakeTexts(run, format.wording),
+      ...describeHandlerBugs(run, format.wording),
       blocked && format.wording.atEnd.stillBlocked(blocked),
     ]),
     teaches: runsAsWritten(scenario, options.variant) && run.verdict === 'as-announced' ? scenario.teaches : null,
-    next: suggestionsOf(report),
+    next: buildSuggestions(report),
   };
 }
 
-function verdictOf(invariant: CheckedInvariant, run: Run, hasOwnProgram: boolean): PictureEnd['invariants'][number] {
+function buildVerdict(
+  invariant: CheckedInvariant,
+  run: Run,
+  hasExternalHandler: boolean,
+): PictureEnd['invariants'][number] {
   const { name, verdict, announced } = invariant;
   const text =
     verdict === 'not-exercised' ? sentence(({ words }) => words.notExercised(name)) : verdictText(name, verdict, run);
@@ -50,15 +54,15 @@ function verdictOf(invariant: CheckedInvariant, run: Run, hasOwnProgram: boolean
   const evidence = sentences((format) => [
     ...evidenceTexts(invariant, format, run),
     verdict === 'not-exercised' && notExercisedReason(invariant, format.wording),
-    hasOwnProgram && announced && format.wording.programReport.unavoidable(name),
+    hasExternalHandler && announced && format.wording.programReport.unavoidable(name),
     skipped && format.words.skippedColumns(skipped),
-    ...(name === 'no-lost-event' ? parkedTexts(run.world, format) : []),
+    ...(name === 'no-lost-event' ? deadLetterTexts(run.world, format) : []),
   ]);
   return { name, verdict, expected: (verdict === 'violated') === announced, text, evidence };
 }
 
 /** Builds the suggested commands. A page contains every branch, so none of them switches branches. */
-function suggestionsOf({ scenario, runs, options }: Report): PictureEnd['next'] {
+function buildSuggestions({ scenario, runs, options }: Report): PictureEnd['next'] {
   // The trace must not depend on the platform, or on the folder that the file is in.
   const report = { scenario, runs, options: { ...options, target: options.target.replace(/^.*[\\/]/, '') } };
   const all = {

@@ -10,7 +10,7 @@ export class Evictions {
   /** Group members left behind by crashed processes. Their session timeouts do not affect the restarted process. */
   readonly #formerMembers = new Set<string>();
 
-  changesOf(event: TraceEvent, world: WorldState): PictureChange[] {
+  track(event: TraceEvent, world: WorldState): PictureChange[] {
     switch (event.kind) {
       case 'membership-lost':
         if (event.cause === 'max.poll.interval.ms') this.#late.add(event.process);

@@ -1,13 +1,13 @@
 import type { LocalText } from '../../../common/model/text.js';
 import { Formatter } from '../formatter.js';
-import type { Write } from '../narration/moment.js';
+import type { LazyText } from '../narration/moment.js';
 import { toSentence } from '../predict/answer.js';
 
 const options = { columns: 80, color: 0, tables: 'changed' } as const;
 
 export const formats = { en: new Formatter('en', options), ru: new Formatter('ru', options) };
 
-export function localText(write: Write<string>): LocalText {
+export function localText(write: LazyText<string>): LocalText {
   return { en: write(formats.en), ru: write(formats.ru) };
 }
 
@@ -15,7 +15,7 @@ export function localText(write: Write<string>): LocalText {
  * Formats text as a sentence. Multi-line text gets no final period, because it ends with a diff row or the author's own
  * text.
  */
-export function sentence(write: Write<string>): LocalText {
+export function sentence(write: LazyText<string>): LocalText {
   return localText((format) => {
     const text = format.truncate(write(format));
     return capitalize(text.includes('\n') ? text : toSentence(text));
@@ -23,7 +23,7 @@ export function sentence(write: Write<string>): LocalText {
 }
 
 /** Skips the entries that are null, false or empty. */
-export function sentences(write: Write<readonly (string | null | false)[]>): LocalText[] {
+export function sentences(write: LazyText<readonly (string | null | false)[]>): LocalText[] {
   const lists = { en: write(formats.en), ru: write(formats.ru) };
   return lists.en.flatMap((text, index) => (text ? sentence(({ language }) => lists[language][index] || '') : []));
 }

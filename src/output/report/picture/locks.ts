@@ -12,7 +12,10 @@ const lockingClause =
  * Infers the rows that a statement locked. The trace has only the query result, so this returns undefined unless the
  * result identifies the rows unambiguously.
  */
-export function locksOf({ operation: { sql, result }, session, world }: Request, database: string): Message['locks'] {
+export function inferLockedRows(
+  { operation: { sql, result }, session, world }: Request,
+  database: string,
+): Message['locks'] {
   if (!sql || result?.kind !== 'sql' || !lockingClause.test(sql.text)) return undefined;
   const table = world.databases.get(database)?.get(lockingSelect.exec(sql.text)?.[1]?.toLowerCase() ?? '');
   const indexes = result.columns.map((column) => table?.info.columns.indexOf(column) ?? -1);

@@ -11,13 +11,13 @@ import { clientKnows, isOneWay, type OperationFacts, serverHas, serverView, view
 import { sqlText } from '../narration/sql.js';
 import { shownValue } from './changes.js';
 import { formats, localText } from './local-text.js';
-import { locksOf } from './locks.js';
+import { inferLockedRows } from './locks.js';
 
 /** The request and the reply that a picture draws between two lanes. */
-export function messageOf(facts: OperationFacts, database: string): Message {
+export function buildMessage(facts: OperationFacts, database: string): Message {
   const { operation } = facts;
-  const record = recordOf(facts);
-  const locks = facts.transaction === 'open' && locksOf(facts, database);
+  const record = findRecord(facts);
+  const locks = facts.transaction === 'open' && inferLockedRows(facts, database);
   const { id, arrived, name, sql, fault, client, blockedBy, result } = operation;
   const request = sql
     ? sqlText(sql)
@@ -41,7 +41,7 @@ export function messageOf(facts: OperationFacts, database: string): Message {
   };
 }
 
-function recordOf({ operation, appended, world }: OperationFacts): LogRecord | undefined {
+function findRecord({ operation, appended, world }: OperationFacts): LogRecord | undefined {
   if (operation.name === 'produce') return appended?.record;
   const [first, second] = fetchedRecords(operation);
   return first && !second ? world.stored(first)?.record : undefined;

@@ -1,37 +1,37 @@
 import type { LocalText } from '../../../common/model/text.js';
 import { runningVariants } from '../../../simulator/engine/participants/running-variants.js';
 import type { Run } from '../../../simulator/engine/run.js';
-import { ownVariants } from '../../../simulator/scenario/variants.js';
+import { scenarioVariants } from '../../../simulator/scenario/variants.js';
 import { variantInfos } from '../../../simulator/suite/cases.js';
 import type { SessionHistory } from '../../../simulator/trace/session-history.js';
-import { type StepEvents, stepsOf } from '../../../simulator/trace/steps.js';
+import { groupBySteps, type StepEvents } from '../../../simulator/trace/steps.js';
 import { WorldState } from '../../../simulator/trace/world-state.js';
 import type { Moment, Picture } from '../../picture/picture.js';
 import { stepHeading } from '../narration/heading.js';
 import { isIdleDrain, Narrator } from '../narration/narrator.js';
-import { foresightOf } from '../narration/violation.js';
-import { isWritten } from '../narration/written.js';
+import { buildLookahead } from '../narration/violation.js';
+import { isInlineProgram } from '../narration/written.js';
 import type { Report } from '../report.js';
 import { branchTitle } from '../story/branches.js';
 import { withAuthor } from './author.js';
-import { withBreaches } from './breaches.js';
-import { castOf } from './cast.js';
+import { attachViolations } from './breaches.js';
+import { buildNodes } from './cast.js';
 import { applyEvent } from './changes.js';
-import { endOf } from './end.js';
+import { buildPictureEnd } from './end.js';
 import { Evictions } from './evictions.js';
 import { localText, sentence, sentences } from './local-text.js';
 import { OpenTransactions } from './open-transactions.js';
 import { StepMoments } from './step-moments.js';
-import { termsOf } from './terms.js';
+import { collectTerms } from './terms.js';
 
-export function pictureOf(report: Report, run: Run, sessions: SessionHistory): Picture {
+export function buildPicture(report: Report, run: Run, sessions: SessionHistory): Picture {
   const state = { world: new WorldState(), sessions, transactions: new OpenTransactions(), evictions: new Evictions() };
   const firstStep = run.trace.findIndex(({ kind }) => kind === 'step-began');
   const initial = (firstStep < 0 ? run.trace : run.trace.slice(0, firstStep)).flatMap((event) =>
     applyEvent(event, state.world),
   );
-  const narrator = new Narrator(report.scenario, report.options.variant, sessions, foresightOf(run));
-  const steps = stepsOf(run.trace).map((events) => {
+  const narrator = new Narrator(report.scenario, report.options.variant, sessions, buildLookahead(run));
+  const steps = groupBySteps(run.trace).map((events) => {
     const step = narrator.narrate(events, state.world);
     const heading = localText(({ wording, language }) => stepHeading(step, wording, language));
     const built = new StepMoments(step, heading, state).build();
@@ -41,8 +41,8 @@ export function pictureOf(report: Report, run: Run, sessions: SessionHistory): P
     const origins = isIdle ? [step.began] : built.map(({ event }) => event);
     return { step, heading, moments, origins };
   });
-  const moments = withBreaches(steps, run);
-  const cast = castOf(run, moments);
+  const moments = attachViolations(steps, run);
+  const cast = buildNodes(run, moments);
   const picture = {
     title: report.scenario.title,
     branchTitle: run.branch.name === null ? null : localText((format) => branchTitle(run.branch, format)),
@@ -51,9 +51,9 @@ export function pictureOf(report: Report, run: Run, sessions: SessionHistory): P
     initial,
     steps: steps.map(({ step, heading }) => ({ index: step.began.step, heading })),
     moments,
-    end: endOf(report, run),
+    end: buildPictureEnd(report, run),
   };
-  return { ...picture, terms: termsOf(picture), variants: variantInfos(report.scenario) };
+  return { ...picture, terms: collectTerms(picture), variants: variantInfos(report.scenario) };
 }
 
 /** Collapses a drain that found no work into a single moment. */
@@ -70,10 +70,12 @@ function idleMoment({ began }: StepEvents, moments: readonly Moment[]): Moment {
 }
 
 function variantSummary({ scenario, options }: Report, cast: ReadonlySet<string>): LocalText | null {
-  const own = ownVariants(scenario)
+  const own = scenarioVariants(scenario)
     .filter(({ name }) => name === options.variant)
     .map((variant) => ({ variant, processes: [] }));
-  const named = scenario.processes.flatMap(({ name, program }) => (cast.has(name) && !isWritten(program) ? name : []));
+  const named = scenario.processes.flatMap(({ name, program }) =>
+    cast.has(name) && !isInlineProgram(program) ? name : [],
+  );
   const running = runningVariants(scenario, options.variant)
     .map(({ variant, processes }) => ({ variant, processes: processes.filter((name) => named.includes(name)) }))
     .filter(({ processes }) => processes.length > 0);

@@ -13,7 +13,7 @@ import { lagTexts } from '../story/stores.js';
 import { applyEvent, transactionChange } from './changes.js';
 import type { Evictions } from './evictions.js';
 import { localText, sentences } from './local-text.js';
-import { messageOf, returnedRows } from './message.js';
+import { buildMessage, returnedRows } from './message.js';
 import type { OpenTransactions } from './open-transactions.js';
 
 /** The state carried from step to step. */
@@ -58,7 +58,7 @@ export class StepMoments {
     const showsLag = began.action === 'check' || events.some(({ kind }) => kind === 'rows-committed');
     this.#extend(last, [
       ...(showsLag ? sentences((format) => lagTexts(this.state.world, format)) : []),
-      ...moments.filter(({ kind }) => kind === 'failure').flatMap(textsOf),
+      ...moments.filter(({ kind }) => kind === 'failure').flatMap(localizeMoment),
     ]);
     const isStopped = events.some(({ kind }) => kind === 'run-stopped');
     return this.#drafts.map(({ event, actor, label, texts: [text = this.heading, ...notes], changes, ...rest }) => ({
@@ -95,7 +95,7 @@ export class StepMoments {
       ({ sessionEnded, owner }) => sessionEnded && owner === actor && !('resumed' in event),
     );
     for (const change of transactions) this.#addTransaction(change, event, lost.includes(change));
-    this.#pending.push(...this.state.evictions.changesOf(event, world));
+    this.#pending.push(...this.state.evictions.track(event, world));
     for (const change of applyEvent(event, world)) this.#pending.push(change);
     if (event.kind === 'operation') {
       if (moment?.request) this.#addOperation(moment, moment.request, lost);
@@ -134,7 +134,7 @@ export class StepMoments {
 
   #noteRollback(draft: Draft, change: TransactionChange): void {
     const { message } = draft;
-    this.#extend(draft, textsOf(rollbackMoment(draft.event, change)));
+    this.#extend(draft, localizeMoment(rollbackMoment(draft.event, change)));
     if (message?.to !== databaseId(change.database) || (message.operation === 'commit' && message.server === 'done'))
       return;
     Object.assign(message, { serverHas: localText(({ wording }) => wording.moments.server.rolledBack) });
@@ -151,9 +151,10 @@ export class StepMoments {
     const isMembership = name === 'join' || name === 'leave';
     const reaction = isMembership && this.#drafts.at(-1)?.actor === brokerId ? this.#drafts.pop() : undefined;
     if (reaction) this.#pending = [...reaction.changes, ...this.#pending];
-    const { texts } = this.#add(moment, { message: messageOf({ ...request, transaction }, database) });
+    const { texts } = this.#add(moment, { message: buildMessage({ ...request, transaction }, database) });
     texts.push(...returnedRows(operation), ...(reaction?.texts ?? []));
-    if (transaction === 'lost') texts.push(...lost.flatMap((change) => textsOf(rollbackMoment(operation, change))));
+    if (transaction === 'lost')
+      texts.push(...lost.flatMap((change) => localizeMoment(rollbackMoment(operation, change))));
   }
 
   /** Merges a crash into the operation that it interrupts, and a start into the preceding stop. */
@@ -188,7 +189,7 @@ export class StepMoments {
     const last = this.#drafts.at(-1);
     if (last && (isAssigned || event.kind === 'broker-changed' || event.kind === 'partitions-added'))
       this.#extend(last, []);
-    const texts = moment?.kind === 'background' && !isAssigned ? textsOf(moment) : [];
+    const texts = moment?.kind === 'background' && !isAssigned ? localizeMoment(moment) : [];
     if (!moment || texts.length === 0) return;
     const isSameKind = last && (last.event.kind === event.kind || (isAboutGroup(last.event) && isAboutGroup(event)));
     const isRelated =
@@ -201,7 +202,7 @@ export class StepMoments {
 
   #add(moment: Moment, more: Partial<Draft> = {}): Draft {
     const { event, actor } = moment;
-    const { texts = textsOf(moment) } = more;
+    const { texts = localizeMoment(moment) } = more;
     const draft = { ...more, event, actor, label: localText(moment.label), texts, changes: this.#pending.splice(0) };
     this.#drafts.push(draft);
     return draft;
@@ -213,7 +214,7 @@ export class StepMoments {
   }
 }
 
-function textsOf(moment: Moment): LocalText[] {
+function localizeMoment(moment: Moment): LocalText[] {
   return sentences((format) => [
     ...moment.sentences(format),
     ...(moment.notes?.(format) ?? []).map(({ text }) => text),

@@ -1,8 +1,8 @@
 import { LANGUAGES, type LocalText } from '../../../common/model/text.js';
-import type { CastMember, Picture, PictureChange, PictureTerm } from '../../picture/picture.js';
+import type { Picture, PictureChange, PictureNode, PictureTerm } from '../../picture/picture.js';
 import { GLOSSARY_TERMS, type GlossaryTerm, glossaries, termsInSentence } from '../../wording/glossary.js';
 
-type Role = Extract<CastMember, { kind: 'participant' }>['role'];
+type Role = Extract<PictureNode, { kind: 'participant' }>['role'];
 
 /** The glossary terms in the page's labels for each change kind and participant role. */
 const drawnTerms: Partial<Record<PictureChange['kind'] | Role, readonly GlossaryTerm[]>> = {
@@ -19,7 +19,7 @@ const drawnTerms: Partial<Record<PictureChange['kind'] | Role, readonly Glossary
 };
 
 /** The glossary's entries that the picture's texts and labels use, in the glossary's order. */
-export function termsOf({ variantSummary, cast, initial, moments, end }: Picture): PictureTerm[] {
+export function collectTerms({ variantSummary, cast, initial, moments, end }: Picture): PictureTerm[] {
   const texts = [
     variantSummary,
     end.teaches,
@@ -42,10 +42,10 @@ export function termsOf({ variantSummary, cast, initial, moments, end }: Picture
   ]);
   if (end.invariants.length > 0) used.add('invariant');
   if (cast.some((member) => member.kind === 'participant' && member.readsCommitted)) used.add('read_committed');
-  return GLOSSARY_TERMS.filter((term) => used.has(term)).map(entryOf);
+  return GLOSSARY_TERMS.filter((term) => used.has(term)).map(toPictureTerm);
 }
 
-function entryOf(term: GlossaryTerm): PictureTerm {
+function toPictureTerm(term: GlossaryTerm): PictureTerm {
   const [en, ru] = [glossaries.en[term], glossaries.ru[term]];
   const both = (key: 'name' | 'text'): LocalText => ({ en: en[key], ru: ru[key] });
   return { term, name: both('name'), text: both('text'), forms: { en: en.forms, ru: ru.forms } };

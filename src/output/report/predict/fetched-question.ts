@@ -1,7 +1,7 @@
 import { fetchedRecords } from '../../../simulator/trace/fetched-records.js';
 import { isAborted, isCommitted } from '../../../simulator/trace/partition-state.js';
-import { fetchObstacleOf } from '../../../simulator/trace/step-facts.js';
-import { ownOperations, type StepEvents } from '../../../simulator/trace/steps.js';
+import { emptyFetchReason } from '../../../simulator/trace/step-facts.js';
+import { operationsSentByStep, type StepEvents } from '../../../simulator/trace/steps.js';
 import type { WorldState } from '../../../simulator/trace/world-state.js';
 import { numberOptions } from './number-options.js';
 
@@ -10,11 +10,11 @@ import { numberOptions } from './number-options.js';
  * the step.
  */
 export function fetchedQuestion(step: StepEvents, world: WorldState) {
-  const [fetch] = ownOperations(step);
+  const [fetch] = operationsSentByStep(step);
   if (fetch?.client !== 'ok' || fetch.fault) return [];
   const records = fetchedRecords(fetch);
   const dependsOnLevel =
-    fetchObstacleOf(fetch)?.kind === 'transaction' ||
+    emptyFetchReason(fetch)?.kind === 'transaction' ||
     records.some(({ topic, partition, offset }) => {
       const log = world.partition(topic, partition);
       const stored = log.at(offset);

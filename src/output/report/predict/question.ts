@@ -1,13 +1,13 @@
 import { isLoss } from '../../../common/model/fault.js';
 import { OUTCOMES } from '../../../common/model/names.js';
 import type { PartitionPlace } from '../../../common/model/place-text.js';
-import { rowCountOf } from '../../../common/model/sql.js';
+import { parseRowCount } from '../../../common/model/sql.js';
 import type { Run } from '../../../simulator/engine/run.js';
 import { statementKindOf } from '../../../simulator/programs/operations.js';
 import type { OperationDone, RecordRef, StepBegan, TraceEvent } from '../../../simulator/trace/event.js';
 import { fetchedRecords } from '../../../simulator/trace/fetched-records.js';
 import type { PartitionState } from '../../../simulator/trace/partition-state.js';
-import { eventsOf, type StepEvents, stepsOf } from '../../../simulator/trace/steps.js';
+import { eventsOf, groupBySteps, type StepEvents } from '../../../simulator/trace/steps.js';
 import { WorldState } from '../../../simulator/trace/world-state.js';
 import { QUESTION_KINDS, type QuestionKind } from '../../wording/question-kinds.js';
 import { fetchedQuestion } from './fetched-question.js';
@@ -45,7 +45,7 @@ interface StateBefore {
  * open or aborted Kafka transaction. A run without such steps uses its `run` steps. Prefers a question that matches the
  * `ask`, then the kind used least so far.
  */
-export function questionsOf(runs: readonly Run[]): Question[][] {
+export function generateQuestions(runs: readonly Run[]): Question[][] {
   const timesAsked = new Map<QuestionKind, number>();
   return runs.map(({ trace }) =>
     candidatesByStep(trace).flatMap((possible) => {
@@ -61,9 +61,9 @@ export function questionsOf(runs: readonly Run[]): Question[][] {
 
 /** Returns all possible questions for each key step, in priority order. */
 function candidatesByStep(trace: readonly TraceEvent[]): Question[][] {
-  const steps = stepsOf(trace).filter(({ began }) => began.line !== null);
-  const decisive = steps.filter(isDecisive);
-  const chosen = decisive.length > 0 ? decisive : steps.filter(({ began }) => began.action === 'run');
+  const steps = groupBySteps(trace).filter(({ began }) => began.line !== null);
+  const keySteps = steps.filter(isKeyStep);
+  const chosen = keySteps.length > 0 ? keySteps : steps.filter(({ began }) => began.action === 'run');
   const fetches = new Map(steps.flatMap((step) => (step.began.action === 'fetch' ? [[step.began.step, step]] : [])));
   const world = new WorldState();
   let before: StateBefore = { rows: new Map(), records: 0, committed: null, hasUncommitted: false };
@@ -84,7 +84,7 @@ function candidatesByStep(trace: readonly TraceEvent[]): Question[][] {
   });
 }
 
-function isDecisive({ began, events }: StepEvents): boolean {
+function isKeyStep({ began, events }: StepEvents): boolean {
   return began.ask !== null || eventsOf(events, 'operation').some(({ fault, server }) => fault || server === 'blocked');
 }
 
@@ -144,7 +144,7 @@ function sqlQuestions(
   if (action !== 'sql' || !operation || operation.fault) return [];
   const { server, client, result } = operation;
   const right = server === 'blocked' ? 'waits' : client === 'error' ? 'error' : 'at-once';
-  const count = result?.kind === 'sql' && client === 'ok' ? rowCountOf(result.tag) : null;
+  const count = result?.kind === 'sql' && client === 'ok' ? parseRowCount(result.tag) : null;
   const subject = '';
   return [
     ...(hasUncommitted || right === 'error'

@@ -1,13 +1,13 @@
-import type { WrittenQuestion } from '../../../simulator/course/questions.js';
+import type { AuthoredQuestion } from '../../../simulator/course/questions.js';
 import { runsAsWritten } from '../../../simulator/engine/participants/running-variants.js';
 import type { Run } from '../../../simulator/engine/run.js';
-import { stepsOf } from '../../../simulator/trace/steps.js';
+import { groupBySteps } from '../../../simulator/trace/steps.js';
 import type { Formatter } from '../formatter.js';
 import { stepText } from '../listing/step-text.js';
 import { statementLines } from '../story/step.js';
-import type { Story } from '../story/story.js';
+import type { RunReport } from '../story/story.js';
 import { toSentence } from './answer.js';
-import { type Question, questionsOf } from './question.js';
+import { generateQuestions, type Question } from './question.js';
 
 /** A possible answer. `code` selects it when answers come from a file or a pipe. */
 export interface Option {
@@ -26,18 +26,18 @@ export interface QuizQuestion {
   readonly right: string;
   readonly because: string;
   /** Absent if the question is generated. */
-  readonly written?: WrittenQuestion;
+  readonly written?: AuthoredQuestion;
 }
 
 /**
  * The questions of each run. Uses the author's quiz if the scenario ran as written, and otherwise generates questions
  * from the trace. A question on a step that several branches share is asked once.
  */
-export function quizOf(story: Story, runs: readonly Run[]): QuizQuestion[][] {
+export function buildQuiz(story: RunReport, runs: readonly Run[]): QuizQuestion[][] {
   const { scenario, options, format } = story;
   const isAsWritten =
     runsAsWritten(scenario, options.variant) && runs.every(({ verdict }) => verdict !== 'not-as-announced');
-  const written = runs.map((run) => writtenQuestions(run, format));
+  const written = runs.map((run) => authoredQuestions(run, format));
   const all = isAsWritten && written.flat().length > 0 ? written : generatedQuestions(story, runs);
   const asked = new Set<string>();
   return all.map((questions, index) =>
@@ -48,9 +48,9 @@ export function quizOf(story: Story, runs: readonly Run[]): QuizQuestion[][] {
   );
 }
 
-function writtenQuestions({ trace }: Run, format: Formatter): QuizQuestion[] {
+function authoredQuestions({ trace }: Run, format: Formatter): QuizQuestion[] {
   const { language } = format;
-  return stepsOf(trace).flatMap((stepEvents) => {
+  return groupBySteps(trace).flatMap((stepEvents) => {
     const { step, ask, quiz } = stepEvents.began;
     if (!ask || !quiz) return [];
     const options = quiz.answers.map((answer, index) => ({ code: String(index + 1), words: answer[language] }));
@@ -68,16 +68,16 @@ function writtenQuestions({ trace }: Run, format: Formatter): QuizQuestion[] {
   });
 }
 
-function generatedQuestions({ scenario, format }: Story, runs: readonly Run[]): QuizQuestion[][] {
+function generatedQuestions({ scenario, format }: RunReport, runs: readonly Run[]): QuizQuestion[][] {
   const { next, ask, option, because } = format.wording.prediction;
-  return questionsOf(runs).map((questions, index) =>
+  return generateQuestions(runs).map((questions, index) =>
     questions.map(({ step, kind, actor, subject, place, options, right }) => {
       const nextStep = runs[index]?.branch.steps[step - 1];
       return {
         step,
         // `concludes` would give the answer away.
         lead: nextStep ? format.item(next(stepText({ ...nextStep, concludes: null }, scenario.events))) : [],
-        text: ask[kind](actor, place ? spelled(subject, place, format) : subject),
+        text: ask[kind](actor, place ? formatSubject(subject, place, format) : subject),
         options: options.map((code) => ({ code, words: option[`${kind} ${code}`] ?? code })),
         right,
         because: because[`${kind} ${right}`] ?? because[kind] ?? '',
@@ -86,7 +86,7 @@ function generatedQuestions({ scenario, format }: Story, runs: readonly Run[]): 
   );
 }
 
-function spelled(subject: string, place: NonNullable<Question['place']>, format: Formatter): string {
+function formatSubject(subject: string, place: NonNullable<Question['place']>, format: Formatter): string {
   return 'offset' in place
     ? format.record(place)
     : `${format.words.ofGroup(subject)}, ${format.partition(place, 'alone')}`;

@@ -38,7 +38,7 @@ function caseLine({ name, status, snapshot }: CaseResult, { suite }: Wording, pa
   const done = snapshot === 'written' || snapshot === 'updated' ? suite[snapshot] : '';
   const word = status === 'passed' ? done : suite.status[status];
   const line = `${signs[status]} ${visible(name)}`;
-  return colourOf(status, paint)(line) + (word === '' ? '' : paint.quiet(` · ${word}`));
+  return statusColor(status, paint)(line) + (word === '' ? '' : paint.quiet(` · ${word}`));
 }
 
 /** Renders the notes of a passed case. For other cases, the notes are printed with the failure. */
@@ -46,7 +46,7 @@ function noteLines({ status, findings }: CaseResult, { paint, columns }: Layout)
   return status === 'passed' ? findings.flatMap(({ text }) => paragraph(text, 4, columns).map(paint.warning)) : [];
 }
 
-export function colourOf(status: CaseStatus, paint: Paint): (text: string) => string {
+export function statusColor(status: CaseStatus, paint: Paint): (text: string) => string {
   return { passed: paint.good, inconclusive: paint.warning, failed: paint.bad, invalid: paint.bad, bug: paint.bad }[
     status
   ];
@@ -69,7 +69,7 @@ function endLines(summary: SuiteSummary, layout: Layout): string[] {
     (kind) => results.filter(({ snapshot }) => snapshot === kind).length,
   ) as [number, number];
   const names = obsolete.map((name) => `  ${visible(name)}`);
-  const colour = colourOf(worstStatus(results), paint);
+  const color = statusColor(worstStatus(results), paint);
   return [
     ...(failures.length > 0 ? ['', paint.heading(suite.failures)] : []),
     ...failures.flatMap((result) => ['', ...failureLines(result, layout)]),
@@ -78,7 +78,7 @@ function endLines(summary: SuiteSummary, layout: Layout): string[] {
       : []),
     ...(pruneCommand ? [paint.code(`$ ${pruneCommand}`)] : []),
     '',
-    ...paragraph(suite.totals(counts, notRun.length), 0, columns).map(colour),
+    ...paragraph(suite.totals(counts, notRun.length), 0, columns).map(color),
     ...(written + updated > 0 ? [suite.snapshots(written, updated)] : []),
     ...(endedBy ? paragraph(suite.notRun[endedBy](notRun.length), 0, columns).map(paint.warning) : []),
   ];
@@ -89,7 +89,7 @@ function failureLines(result: CaseResult, layout: Layout): string[] {
   const { name, file, status, findings, hint } = result;
   const heading = `${signs[status]} ${visible(name)} · ${wording.suite.status[status]}`;
   return [
-    ...paragraph(heading, 0, columns).map(colourOf(status, paint)),
+    ...paragraph(heading, 0, columns).map(statusColor(status, paint)),
     ...groupByCause(findings).flatMap((cause) => causeLines(cause, file, layout)),
     ...(hint ? paragraph(hint, 2, columns).map(paint.quiet) : []),
   ];

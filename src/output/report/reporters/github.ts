@@ -16,7 +16,7 @@ export function githubReporter(wording: Wording, toRepositoryPath = (file: strin
     begin: () => '',
     caseEnded: () => '',
     end: ({ results, obsolete, pruned, pruneCommand, endedBy, notRun, skipped = [] }) => {
-      const errors = mergeIncluded(causesOf(results)).map((cause) => {
+      const errors = mergeIncluded(collectCauses(results)).map((cause) => {
         const { included, result } = cause.finding;
         const { file, line } = included ?? { file: result.file, line: cause.finding.line };
         const names = new Set(cause.findings.map((finding) => finding.result.name));
@@ -56,7 +56,7 @@ function mergeIncluded(causes: readonly CaseCause[]): CaseCause[] {
   return [...merged.values()];
 }
 
-function causesOf(results: readonly CaseResult[]): CaseCause[] {
+function collectCauses(results: readonly CaseResult[]): CaseCause[] {
   const findings = results
     .filter(({ status }) => status !== 'passed')
     .flatMap((result) => result.findings.map((finding) => ({ ...finding, result })));

@@ -19,8 +19,8 @@ export function junitReporter({ suite }: Wording): SuiteReporter {
         '<?xml version="1.0" encoding="UTF-8"?>',
         element(
           'testsuites',
-          { name: 'inbox-sim', ...countsOf(summary) },
-          [...files].map((file) => suiteOf(file, summary, suite.status)),
+          { name: 'inbox-sim', ...countAttributes(summary) },
+          [...files].map((file) => renderSuite(file, summary, suite.status)),
         ),
         '',
       ].join('\n');
@@ -28,14 +28,14 @@ export function junitReporter({ suite }: Wording): SuiteReporter {
   };
 }
 
-type StatusWords = Wording['suite']['status'];
+type StatusLabels = Wording['suite']['status'];
 
-function suiteOf(file: string, summary: SuiteSummary, words: StatusWords): string {
+function renderSuite(file: string, summary: SuiteSummary, words: StatusLabels): string {
   const results = summary.results.filter((result) => result.file === file);
   const notRun = summary.notRun.filter((each) => each.file === file);
   const skipped = summary.skipped?.filter((each) => each.file === file) ?? [];
-  return element('testsuite', { name: file, ...countsOf({ results, notRun, skipped }) }, [
-    ...results.map((result) => caseOf(result, words)),
+  return element('testsuite', { name: file, ...countAttributes({ results, notRun, skipped }) }, [
+    ...results.map((result) => renderCase(result, words)),
     ...skipped.map(({ name, text }) =>
       element('testcase', { name, classname: file, file, time: seconds(0) }, [
         `<skipped${attributesText({ message: text.split('\n')[0] ?? '' })}>${escapeXml(text)}</skipped>`,
@@ -47,7 +47,7 @@ function suiteOf(file: string, summary: SuiteSummary, words: StatusWords): strin
   ]);
 }
 
-function countsOf({
+function countAttributes({
   results,
   notRun,
   skipped = [],
@@ -66,7 +66,7 @@ function seconds(milliseconds: number): string {
   return (milliseconds / 1000).toFixed(3);
 }
 
-function caseOf({ name, file, status, durationMs = 0, findings }: CaseResult, words: StatusWords): string {
+function renderCase({ name, file, status, durationMs = 0, findings }: CaseResult, words: StatusLabels): string {
   const attributes = { name, classname: file, file, time: seconds(durationMs) };
   if (status === 'passed') return element('testcase', attributes, []);
   const kind = status === 'failed' ? 'failure' : 'error';

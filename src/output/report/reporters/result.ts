@@ -1,10 +1,10 @@
 import { limits } from '../../../common/base/limits.js';
 import { visible } from '../../../common/text/visible.js';
 import { overallVerdict } from '../../../simulator/engine/run.js';
-import { ownProgramsOf } from '../../../simulator/scenario/own-programs.js';
+import { listExternalHandlers } from '../../../simulator/scenario/own-programs.js';
 import type { CaseStatus } from '../../../simulator/suite/case-status.js';
 import type { SuiteCase } from '../../../simulator/suite/cases.js';
-import type { PlayedCase } from '../../../simulator/suite/play-case.js';
+import type { ExecutedCase } from '../../../simulator/suite/play-case.js';
 import type { SnapshotResult } from '../../../simulator/suite/snapshot.js';
 import { lineDifference } from '../../stored/problems/line-difference.js';
 import type { RunFinding } from '../../stored/problems/run-findings.js';
@@ -71,25 +71,25 @@ export interface CaseSource {
   readonly frame: (line: number) => readonly string[];
 }
 
-export function toCaseResult(source: CaseSource, played: PlayedCase, wording: Wording): CaseResult {
+export function toCaseResult(source: CaseSource, executed: ExecutedCase, wording: Wording): CaseResult {
   const { suiteCase, file, frame } = source;
-  const { runs, snapshot, mismatch } = played;
+  const { runs, snapshot, mismatch } = executed;
   const findings: Omit<Finding, 'frame'>[] = linkedFindings(runs, file, wording);
   if (mismatch) {
     const text = [wording.suite.repeatDiffers(mismatch.run), `- ${mismatch.first}`, `+ ${mismatch.other}`].join('\n');
     const line = mismatch.line === null ? null : scenarioLine(suiteCase, runs, mismatch.line);
     findings.push({ code: 'unlike-runs', line, text, causeKey: `unlike-runs ${line}` });
   }
-  const snapshotProblem = snapshotFinding(source, played, findings[0], wording);
+  const snapshotProblem = snapshotFinding(source, executed, findings[0], wording);
   if (snapshotProblem) findings.push(snapshotProblem);
   const [note] = runs.flatMap(({ invariants }) => comparisonNotes(invariants, wording));
   if (note) findings.push({ code: 'note', line: null, text: visible(note) });
-  const hint = violatesHint(suiteCase, played, wording);
+  const hint = violatesHint(suiteCase, executed, wording);
   return {
     ...(hint && { hint }),
     name: suiteCase.name,
     file,
-    status: statusOf(played),
+    status: determineStatus(executed),
     snapshot: snapshot.kind === 'ignored' ? null : snapshot.kind,
     findings: findings.map((finding) => ({ ...finding, frame: finding.line === null ? [] : frame(finding.line) })),
   };
@@ -99,16 +99,16 @@ export function toCaseResult(source: CaseSource, played: PlayedCase, wording: Wo
  * Suggests how to declare violations as expected. External handlers get no hint, because their violations must be
  * fixed.
  */
-function violatesHint({ scenario, variant }: SuiteCase, { runs }: PlayedCase, { suite }: Wording): string | null {
+function violatesHint({ scenario, variant }: SuiteCase, { runs }: ExecutedCase, { suite }: Wording): string | null {
   const violated = runs
     .map(({ invariants }) => invariants.filter(({ verdict }) => verdict === 'violated'))
     .find((invariants) => invariants.some(({ announced }) => !announced));
-  if (!violated || ownProgramsOf(scenario).size > 0) return null;
+  if (!violated || listExternalHandlers(scenario).size > 0) return null;
   const list = `[${violated.map(({ name }) => name).join(', ')}]`;
   return visible(suite.violatesHint(`violates: ${variant === null ? list : `{${variant}: ${list}}`}`));
 }
 
-function statusOf({ runs, snapshot, mismatch }: PlayedCase): CaseStatus {
+function determineStatus({ runs, snapshot, mismatch }: ExecutedCase): CaseStatus {
   if (snapshot.kind === 'unreadable' || snapshot.kind === 'unwritable') return 'invalid';
   const verdict = overallVerdict(runs);
   const snapshotFails = ['differs', 'conflict', 'missing'].includes(snapshot.kind);
@@ -118,7 +118,7 @@ function statusOf({ runs, snapshot, mismatch }: PlayedCase): CaseStatus {
 
 function snapshotFinding(
   { suiteCase, snapshot: name, updateCommand }: CaseSource,
-  { runs, text, snapshot, mismatch }: PlayedCase,
+  { runs, text, snapshot, mismatch }: ExecutedCase,
   cause: LinkedFinding | undefined,
   wording: Wording,
 ): Omit<Finding, 'frame'> | null {
@@ -136,7 +136,7 @@ function snapshotFinding(
     }) as const;
   switch (snapshot.kind) {
     case 'differs': {
-      const [stored, found] = [linesOf(snapshot.stored), linesOf(text)];
+      const [stored, found] = [splitLines(snapshot.stored), splitLines(text)];
       const first = found.findIndex((line, index) => line !== stored[index]);
       const lines = [differs(name), ...lineDifference(stored, found, wording, limits.report), ...advice];
       const number = first < 0 ? found.length : first + 1;
@@ -169,6 +169,6 @@ function snapshotFinding(
 }
 
 /** Ignores a trailing newline. */
-function linesOf(text: string): string[] {
+function splitLines(text: string): string[] {
   return text.replace(/\n$/, '').split('\n');
 }

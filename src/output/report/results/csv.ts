@@ -1,7 +1,7 @@
 import type { Language } from '../../../common/model/text.js';
 import { visible } from '../../../common/text/visible.js';
 import type { StudentResult } from '../../../simulator/course/class-results.js';
-import { type Course, lessonsOf } from '../../../simulator/course/course.js';
+import { type Course, courseLessons } from '../../../simulator/course/course.js';
 import { courseWordings } from '../../wording/course-wordings.js';
 import { percent } from './tables.js';
 
@@ -18,7 +18,7 @@ export function renderResultsCsv(
   separator: Separator,
 ): string {
   const { columns, outOf } = courseWordings[language].results;
-  const lessons = lessonsOf(course);
+  const lessons = courseLessons(course);
   const questions = lessons.flatMap((lesson) => lesson.questions).length;
   const challenges = students[0]?.challenges ?? 0;
   const heading = [

@@ -1,16 +1,16 @@
 import { type Language, toOneLine } from '../../../common/model/text.js';
 import { padEnd, paragraph, widthOf, wrap } from '../../../common/text/layout.js';
-import { type ColourLevel, paintFor } from '../../../common/text/paint.js';
+import { type ColorLevel, paintFor } from '../../../common/text/paint.js';
 import { visible } from '../../../common/text/visible.js';
 import type { CourseResult, StudentResult } from '../../../simulator/course/class-results.js';
-import { type Course, lessonsOf } from '../../../simulator/course/course.js';
+import { type Course, courseLessons } from '../../../simulator/course/course.js';
 import type { CheckScore } from '../../../simulator/course/progress.js';
 import type { WrongAnswer } from '../../../simulator/course/wrong-answers.js';
 import { courseWordings } from '../../wording/course-wordings.js';
 
 interface Display {
   readonly columns: number;
-  readonly color: ColourLevel;
+  readonly color: ColorLevel;
 }
 
 /** Rounds down, so that only a full score is 100. Null if there is nothing to count. */
@@ -27,7 +27,7 @@ export function renderClassTable(
   display: Display,
 ): string {
   const { columns, size, wrongAnswer } = courseWordings[language].results;
-  const lessons = lessonsOf(course);
+  const lessons = courseLessons(course);
   const hasChallenges = students.some(({ challenges }) => challenges > 0);
   const studentHeading = [
     columns.name,

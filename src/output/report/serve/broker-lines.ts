@@ -9,11 +9,11 @@ import type { BatchRecord } from '../../../servers/kafka/protocol/record-batch.j
 import type { ServeWording } from '../../wording/en/serve.js';
 import type { MemberNames } from './member-names.js';
 import { replicaLine } from './replica-lines.js';
-import type { Told, Tone } from './serve-line.js';
-import { bytesText, nameText, placeOf } from './shown-text.js';
+import type { LogEntry, Tone } from './serve-line.js';
+import { bytesText, nameText, truncateTopicName } from './shown-text.js';
 import { transactionLine } from './transaction-lines.js';
 
-export type { Told };
+export type { LogEntry };
 
 type EventOf<Kind> = Extract<BrokerEvent, { kind: Kind }>;
 
@@ -24,16 +24,21 @@ const shownBytes = { key: 64, value: 160 };
 /**
  * Returns a function that formats the event, or null if the event is not worth logging. Updates `names` in both cases.
  */
-export function tellBrokerEvent(event: BrokerEvent, names: MemberNames, words: ServeWording): (() => Told[]) | null {
+export function describeBrokerEvent(
+  event: BrokerEvent,
+  names: MemberNames,
+  words: ServeWording,
+): (() => LogEntry[]) | null {
   const { facts, places } = words;
-  const logOf = (place: PartitionPlace, form: PlaceForm = 'alone') => places.partition(placeOf(place), form);
-  const one = (sign: string, tone: Tone, text: () => string) => (): Told[] => [[sign, text(), tone]];
+  const formatPartition = (place: PartitionPlace, form: PlaceForm = 'alone') =>
+    places.partition(truncateTopicName(place), form);
+  const one = (sign: string, tone: Tone, text: () => string) => (): LogEntry[] => [[sign, text(), tone]];
   switch (event.kind) {
     case 'batch-appended':
       return () => recordTexts(event, words).map((text) => ['+', text, 'added']);
     case 'batch-repeated':
       return one('=', 'warning', () =>
-        words.repeated(nameText(event.clientId), places.records(placeOf(event), event.baseOffset)),
+        words.repeated(nameText(event.clientId), places.records(truncateTopicName(event), event.baseOffset)),
       );
     case 'topic-created':
       return one('+', 'plain', () => words.topicCreated(event.topic, event.partitions, senderOf(event)));
@@ -42,20 +47,22 @@ export function tellBrokerEvent(event: BrokerEvent, names: MemberNames, words: S
     case 'partitions-added':
       return one('+', 'plain', () => words.partitionsAdded(event.topic, event.from, event.to));
     case 'log-start-moved':
-      return one('-', 'removed', () => facts.logStart(logOf(event), event.from, event.to, event.cause));
+      return one('-', 'removed', () => facts.logStart(formatPartition(event), event.from, event.to, event.cause));
     case 'log-truncated':
-      return one('-', 'removed', () => facts.truncated(logOf(event), event.to));
+      return one('-', 'removed', () => facts.truncated(formatPartition(event), event.to));
     case 'offset-committed': {
       const { group, offset, previous } = event;
       // Auto-commit repeatedly commits the same offset.
       if (offset === previous) return null;
       const backFrom = previous !== null && previous > offset ? previous : null;
       return one('✓', backFrom === null ? 'plain' : 'warning', () =>
-        words.committed(nameText(group), logOf(event, 'inside'), offset, senderOf(event), backFrom),
+        words.committed(nameText(group), formatPartition(event, 'inside'), offset, senderOf(event), backFrom),
       );
     }
     case 'offset-expired':
-      return one('-', 'removed', () => facts.expired(nameText(event.group), logOf(event, 'inside'), event.offset));
+      return one('-', 'removed', () =>
+        facts.expired(nameText(event.group), formatPartition(event, 'inside'), event.offset),
+      );
     case 'member-joined': {
       const name = names.of(event);
       return one('·', 'quiet', () => words.joins(name, nameText(event.group)));
@@ -74,7 +81,7 @@ export function tellBrokerEvent(event: BrokerEvent, names: MemberNames, words: S
     case 'transactional-id-expired':
       return () => [transactionLine(event, words)];
     case 'log-compacted':
-      return one('-', 'removed', () => words.compacted(logOf(event), countsOf(event.removed)));
+      return one('-', 'removed', () => words.compacted(formatPartition(event), countByCause(event.removed)));
     case 'node-changed':
       return one('»', 'code', () => words.replicas.node[event.state](event.node));
     case 'replicas-changed': {
@@ -83,13 +90,13 @@ export function tellBrokerEvent(event: BrokerEvent, names: MemberNames, words: S
     }
     case 'group-changed': {
       if (event.state !== 'Stable') return null;
-      const handedOver = names.noteAssignments(event);
+      const handedOver = names.recordAssignments(event);
       return one('·', 'plain', () => groupText(event, handedOver, names, words));
     }
   }
 }
 
-function countsOf(removed: EventOf<'log-compacted'>['removed']): [CompactionCause, number][] {
+function countByCause(removed: EventOf<'log-compacted'>['removed']): [CompactionCause, number][] {
   const counts = new Map<CompactionCause, number>();
   for (const { cause } of removed) counts.set(cause, (counts.get(cause) ?? 0) + 1);
   return [...counts];
@@ -104,7 +111,11 @@ function recordTexts(event: EventOf<'batch-appended'>, words: ServeWording): str
   const { records, baseOffset } = event.batch;
   const id = event.transactionalId === undefined ? null : nameText(event.transactionalId);
   const line = (from: BatchRecord, to: BatchRecord, content: string) => {
-    const place = words.places.records(placeOf(event), baseOffset + from.offsetDelta, baseOffset + to.offsetDelta);
+    const place = words.places.records(
+      truncateTopicName(event),
+      baseOffset + from.offsetDelta,
+      baseOffset + to.offsetDelta,
+    );
     return words.record(place, senderOf(event), content, id);
   };
   const contentOf = ({ key, value }: BatchRecord) =>
@@ -123,14 +134,14 @@ function groupText(view: GroupView, handedOver: Assignment, names: MemberNames, 
   const shares = members.map((member) => {
     const name = names.of({ ...member, group });
     return protocolType === consumerProtocolType
-      ? words.share(name, listOf(decodeAssignment(member.assignment)))
+      ? words.share(name, formatAssignment(decodeAssignment(member.assignment)))
       : name;
   });
-  if (handedOver.size > 0) shares.push(words.handedOver(listOf(handedOver)));
+  if (handedOver.size > 0) shares.push(words.handedOver(formatAssignment(handedOver)));
   return words.rebalanced(nameText(group), generation, shares.join('; '));
 }
 
-function listOf(assignment: Assignment): string {
+function formatAssignment(assignment: Assignment): string {
   return [...assignment]
     .filter(([, partitions]) => partitions.length > 0)
     .map(([topic, partitions]) => `${nameText(topic)} [${partitions.toSorted((a, b) => a - b).join(', ')}]`)

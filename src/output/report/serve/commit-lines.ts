@@ -7,8 +7,8 @@ import type { ProxyEvent, ProxyRefusal } from '../../../servers/wire/postgres-pr
 import { proxyLimits, reportLimits } from '../../../servers/wire/postgres-proxy/proxy-limits.js';
 import type { SlotState } from '../../../servers/wire/postgres-proxy/replication/slot.js';
 import type { ServeWording } from '../../wording/en/serve.js';
-import type { Told } from './broker-lines.js';
-import { tellSides } from './fault-lines.js';
+import type { LogEntry } from './broker-lines.js';
+import { describeBothViews } from './fault-lines.js';
 import { nameText } from './shown-text.js';
 
 type FaultEvent = Extract<ProxyEvent, { kind: 'fault' | 'released' }>;
@@ -16,7 +16,7 @@ type FaultEvent = Extract<ProxyEvent, { kind: 'fault' | 'released' }>;
 const shownWrites = 6;
 const shownRowLength = 60;
 
-export function tellCommit(rows: readonly RowChange[], { postgres }: ServeWording): Told[] {
+export function describeCommit(rows: readonly RowChange[], { postgres }: ServeWording): LogEntry[] {
   const groups = new Map<string, { first: RowChange; count: number }>();
   for (const row of rows) {
     const key = `${row.kind} ${nameText(row.table)}`;
@@ -29,7 +29,7 @@ export function tellCommit(rows: readonly RowChange[], { postgres }: ServeWordin
   return [['✓', `COMMIT: ${writes.join('; ')}`, 'plain']];
 }
 
-export function tellConfirm({ name, unconfirmed }: SlotState, { postgres }: ServeWording): Told[] {
+export function describeConfirm({ name, unconfirmed }: SlotState, { postgres }: ServeWording): LogEntry[] {
   return [['✓', postgres.confirmed(nameText(name), unconfirmed), 'plain']];
 }
 
@@ -39,10 +39,10 @@ function valuesText({ before, after }: RowChange): string {
   return ` (${text.length > shownRowLength ? `${text.slice(0, shownRowLength)}…` : text})`;
 }
 
-export function tellCommitFault(event: FaultEvent, words: ServeWording, lang: Language): Told[] {
+export function describeCommitFault(event: FaultEvent, words: ServeWording, lang: Language): LogEntry[] {
   const tables = [...new Set(event.rows.map(({ table }) => nameText(table)))];
   const shown = tables.length > shownWrites ? [...tables.slice(0, shownWrites), '…'] : tables;
-  return tellSides(event, `commit (${shown.join(', ')})`, serverSide(event, words, lang), words, lang);
+  return describeBothViews(event, `commit (${shown.join(', ')})`, serverSide(event, words, lang), words, lang);
 }
 
 function serverSide({ kind, rule, committed }: FaultEvent, words: ServeWording, lang: Language): string {

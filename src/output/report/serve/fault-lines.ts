@@ -5,11 +5,11 @@ import { builtInOperations } from '../../../common/model/operations.js';
 import type { Language } from '../../../common/model/text.js';
 import { durationText } from '../../../common/text/duration.js';
 import type { WireFault } from '../../../servers/wire/armed-faults.js';
-import type { RequestMeaning } from '../../../servers/wire/kafka/faults/fault-rule.js';
+import type { RequestSummary } from '../../../servers/wire/kafka/faults/fault-rule.js';
 import type { PortEvent } from '../../../servers/wire/kafka/port-event.js';
 import type { ServeWording } from '../../wording/en/serve.js';
-import type { Told } from './serve-line.js';
-import { nameText, placeOf } from './shown-text.js';
+import type { LogEntry } from './serve-line.js';
+import { nameText, truncateTopicName } from './shown-text.js';
 
 type FaultEvent = Extract<PortEvent, { kind: 'fault' | 'released' }>;
 
@@ -21,29 +21,29 @@ type AnyFaultEvent = { readonly rule: { readonly fault: WireFault<string> } } & 
 
 const shownPartitions = 4;
 
-export function tellFault(event: FaultEvent, words: ServeWording, lang: Language): Told[] {
-  return tellSides(event, requestText(event.request, words), brokerSide(event, words, lang), words, lang);
+export function describeFault(event: FaultEvent, words: ServeWording, lang: Language): LogEntry[] {
+  return describeBothViews(event, requestText(event.request, words), brokerSide(event, words, lang), words, lang);
 }
 
-export function tellSides(
+export function describeBothViews(
   event: AnyFaultEvent,
   request: string,
   server: string,
   words: ServeWording,
   lang: Language,
-): Told[] {
+): LogEntry[] {
   const { fault } = event.rule;
-  const sides: Told = ['▶', `${clientSide(event, words)}; ${server}`, 'alarm'];
+  const sides: LogEntry = ['▶', `${clientSide(event, words)}; ${server}`, 'alarm'];
   if (event.kind === 'released') return [['…', words.holdEnds(request, fault.kind === 'delay'), 'warning'], sides];
   const text = `${request}: ${faultNote(fault, words, lang)}`;
   return ['milliseconds' in fault ? ['…', text, 'warning'] : ['✗', text, 'bad'], sides];
 }
 
-function requestText({ operation, clientId, group, partitions }: RequestMeaning, words: ServeWording): string {
+function requestText({ operation, clientId, group, partitions }: RequestSummary, words: ServeWording): string {
   const hasOffsets = operation === 'commit-offset' || operation === 'send-offsets';
   const places = partitions.slice(0, shownPartitions).map((each) => {
     if (!hasOffsets) return `${nameText(each.topic)} [${each.partition}]`;
-    return words.offsetOf(each.offset ?? 0, words.places.partition(placeOf(each), 'inside'));
+    return words.offsetOf(each.offset ?? 0, words.places.partition(truncateTopicName(each), 'inside'));
   });
   if (partitions.length > places.length) places.push('…');
   const about = places.length > 0 || group === null ? places.join(', ') : words.ofGroup(nameText(group));

@@ -3,7 +3,7 @@ import { type Assignment, decodeAssignment } from '../../../servers/kafka/protoc
 import type { GroupMember } from '../../../servers/wire/kafka/cluster.js';
 import { nameText } from './shown-text.js';
 
-interface Named {
+interface MemberEntry {
   readonly clientId: string;
   readonly number: number;
   /** Whether another member has had the same client id. */
@@ -15,10 +15,10 @@ interface Named {
 /** Names a member by its client id. Many clients have the same id by default; such members become `id#1`, `id#2`. */
 export class MemberNames {
   /** Members, keyed by group and then by member id. */
-  readonly #groups = new Map<string, Map<string, Named>>();
+  readonly #groups = new Map<string, Map<string, MemberEntry>>();
 
   of(member: GroupMember): string {
-    const { clientId, number, isShared } = this.#named(member);
+    const { clientId, number, isShared } = this.#entryFor(member);
     return nameText(clientId) + (isShared ? `#${number}` : '');
   }
 
@@ -35,14 +35,14 @@ export class MemberNames {
    * Records the assignments of a Stable group. Returns the partitions that a cooperative rebalance revoked and has not
    * reassigned yet.
    */
-  noteAssignments({ group, members, protocolName }: GroupView): Assignment {
+  recordAssignments({ group, members, protocolName }: GroupView): Assignment {
     const handedOver = new Map<string, number[]>();
     if (protocolName !== 'cooperative-sticky') return handedOver;
     const pairsOf = (bytes: Uint8Array = new Uint8Array()) =>
       [...decodeAssignment(bytes)].flatMap(([topic, numbers]) => numbers.map((number) => [topic, number] as const));
     const owned = new Set(members.flatMap(({ assignment }) => pairsOf(assignment).map(String)));
     for (const member of members) {
-      const named = this.#named({ ...member, group });
+      const named = this.#entryFor({ ...member, group });
       for (const [topic, number] of pairsOf(named.assignment).filter((pair) => !owned.has(String(pair)))) {
         if (!handedOver.has(topic)) handedOver.set(topic, []);
         handedOver.get(topic)?.push(number);
@@ -52,12 +52,12 @@ export class MemberNames {
     return handedOver;
   }
 
-  #named(member: GroupMember): Named {
+  #entryFor(member: GroupMember): MemberEntry {
     return this.#groups.get(member.group)?.get(member.memberId) ?? this.#add(member);
   }
 
-  #add({ group, memberId, clientId }: GroupMember): Named {
-    const members = this.#groups.get(group) ?? new Map<string, Named>();
+  #add({ group, memberId, clientId }: GroupMember): MemberEntry {
+    const members = this.#groups.get(group) ?? new Map<string, MemberEntry>();
     const namesakes = [...members.values()].filter((each) => each.clientId === clientId);
     for (const each of namesakes) each.isShared = true;
     const last = namesakes.at(-1)?.number ?? 0;

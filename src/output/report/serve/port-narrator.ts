@@ -4,8 +4,8 @@ import type { PortEvent, Refusal } from '../../../servers/wire/kafka/port-event.
 import { portLimits } from '../../../servers/wire/kafka/port-limits.js';
 import { serve as en, type ServeWording } from '../../wording/en/serve.js';
 import { serve as ru } from '../../wording/ru/serve.js';
-import { type Told, tellBrokerEvent } from './broker-lines.js';
-import { tellFault } from './fault-lines.js';
+import { describeBrokerEvent, type LogEntry } from './broker-lines.js';
+import { describeFault } from './fault-lines.js';
 import { MemberNames } from './member-names.js';
 import type { ServeLine, Tone } from './serve-line.js';
 import { nameText } from './shown-text.js';
@@ -13,8 +13,8 @@ import { nameText } from './shown-text.js';
 export const serveWordings: Readonly<Record<Language, ServeWording>> = { en, ru };
 
 /** Clients retry forever, so each warning is logged at most once per interval. */
-const silenceMilliseconds = 60_000;
-const rememberedComplaints = 1000;
+const warningIntervalMilliseconds = 60_000;
+const maxTrackedWarnings = 1000;
 
 export interface NarratorOptions {
   readonly lang: Language;
@@ -27,7 +27,7 @@ export class PortNarrator {
   readonly words: ServeWording;
   readonly names = new MemberNames();
   /** When each warning was last logged, oldest first. */
-  readonly #complaints = new Map<string, Instant>();
+  readonly #lastWarnedAt = new Map<string, Instant>();
 
   constructor(private readonly options: NarratorOptions) {
     this.words = serveWordings[options.lang];
@@ -37,48 +37,48 @@ export class PortNarrator {
    * Must be called for every event. Returns a function that formats the lines lazily, or null if the event is not worth
    * logging.
    */
-  tell(event: PortEvent): (() => ServeLine[]) | null {
-    const told = this.#tell(event);
-    return told && (() => this.lines(told()));
+  describe(event: PortEvent): (() => ServeLine[]) | null {
+    const entries = this.#describe(event);
+    return entries && (() => this.lines(entries()));
   }
 
-  lines(told: readonly Told[]): ServeLine[] {
-    return told.map(([sign, text, tone]) => this.line(sign, text, tone));
+  lines(entries: readonly LogEntry[]): ServeLine[] {
+    return entries.map(([sign, text, tone]) => this.line(sign, text, tone));
   }
 
   line(sign: string, text: string, tone: Tone): ServeLine {
     return { stamp: { time: new Date(this.options.now()).toTimeString().slice(0, 8), sign }, text, tone };
   }
 
-  #tell(event: PortEvent): (() => Told[]) | null {
+  #describe(event: PortEvent): (() => LogEntry[]) | null {
     const { words } = this;
     switch (event.kind) {
       case 'broker':
-        return tellBrokerEvent(event.event, this.names, words);
+        return describeBrokerEvent(event.event, this.names, words);
       case 'fault':
       case 'released':
-        return () => tellFault(event, words, this.options.lang);
+        return () => describeFault(event, words, this.options.lang);
       case 'refused': {
         const client = event.clientId === null ? null : nameText(event.clientId);
         const text = words.refused(client, refusalText(event.refusal, words));
         // The details of a malformed request may change between retries.
-        return this.complain(text, 'detail' in event.refusal ? `${client} ${event.refusal.reason}` : text);
+        return this.warn(text, 'detail' in event.refusal ? `${client} ${event.refusal.reason}` : text);
       }
       case 'cluster-unreachable':
-        return this.complain(words.unreachable(event.address, event.detail), event.address);
+        return this.warn(words.unreachable(event.address, event.detail), event.address);
       case 'bug':
-        return this.complain(this.options.bugText(event.error).replaceAll('\n', ' '));
+        return this.warn(this.options.bugText(event.error).replaceAll('\n', ' '));
     }
   }
 
   /** Returns a warning, or null if the same warning was logged recently. */
-  complain(text: string, key = text): (() => Told[]) | null {
+  warn(text: string, key = text): (() => LogEntry[]) | null {
     const now = this.options.now();
-    if (now - (this.#complaints.get(key) ?? -Infinity) < silenceMilliseconds) return null;
-    this.#complaints.delete(key);
-    this.#complaints.set(key, now);
-    const [oldest = ''] = this.#complaints.keys();
-    if (this.#complaints.size > rememberedComplaints) this.#complaints.delete(oldest);
+    if (now - (this.#lastWarnedAt.get(key) ?? -Infinity) < warningIntervalMilliseconds) return null;
+    this.#lastWarnedAt.delete(key);
+    this.#lastWarnedAt.set(key, now);
+    const [oldest = ''] = this.#lastWarnedAt.keys();
+    if (this.#lastWarnedAt.size > maxTrackedWarnings) this.#lastWarnedAt.delete(oldest);
     return () => [['✗', text, 'bad']];
   }
 }
@@ -91,7 +91,7 @@ export function refusalText(refusal: Refusal, { refusals }: ServeWording): strin
     case 'broken-batch':
       return refusals[refusal.reason](nameText(refusal.detail));
     case 'limit':
-      return refusals.limits[refusal.limit](inUsualUnit(refusal.limit));
+      return refusals.limits[refusal.limit](toDisplayUnit(refusal.limit));
     case 'topic-setting':
       return refusals.topicSetting(nameText(refusal.topic), nameText(refusal.setting));
     case 'foreign':
@@ -102,7 +102,7 @@ export function refusalText(refusal: Refusal, { refusals }: ServeWording): strin
 }
 
 /** Converts bytes to MiB and milliseconds to seconds. */
-function inUsualUnit(limit: keyof typeof portLimits): number {
+function toDisplayUnit(limit: keyof typeof portLimits): number {
   if (limit.endsWith('Bytes')) return portLimits[limit] / 1024 / 1024;
   return limit.endsWith('Milliseconds') ? portLimits[limit] / 1000 : portLimits[limit];
 }

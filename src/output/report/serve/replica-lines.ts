@@ -1,16 +1,16 @@
 import type { BrokerEvent, ReplicationView } from '../../../servers/kafka/broker/broker-event.js';
 import type { ServeWording } from '../../wording/en/serve.js';
-import type { Told } from './serve-line.js';
-import { placeOf } from './shown-text.js';
+import type { LogEntry } from './serve-line.js';
+import { truncateTopicName } from './shown-text.js';
 
 /** Returns null unless the leader or the in-sync replica set changed. */
 export function replicaLine(
   event: Extract<BrokerEvent, { kind: 'replicas-changed' }>,
   words: ServeWording,
-): Told | null {
+): LogEntry | null {
   const { leader, election, previous } = event;
-  const log = words.places.partition(placeOf(event), 'alone');
-  const inSync = inSyncOf(event);
+  const log = words.places.partition(truncateTopicName(event), 'alone');
+  const inSync = formatInSyncReplicas(event);
   if (leader === null) return previous.leader === null ? null : ['✗', words.replicas.offline(log), 'bad'];
   if (election)
     return [
@@ -18,10 +18,12 @@ export function replicaLine(
       words.replicas.elected(log, leader, election === 'unclean', inSync),
       election === 'clean' ? 'plain' : 'warning',
     ];
-  return inSync === inSyncOf(previous) ? null : ['·', words.replicas.inSync(log, inSync, inSyncOf(previous)), 'plain'];
+  return inSync === formatInSyncReplicas(previous)
+    ? null
+    : ['·', words.replicas.inSync(log, inSync, formatInSyncReplicas(previous)), 'plain'];
 }
 
-function inSyncOf({ replicas }: ReplicationView): string {
+function formatInSyncReplicas({ replicas }: ReplicationView): string {
   return replicas
     .flatMap(({ node, isInSync }) => (isInSync ? node : []))
     .sort((a, b) => a - b)

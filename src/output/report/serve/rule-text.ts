@@ -8,13 +8,13 @@ export type ServeRule = FaultRule | CommitRule;
 /** Formats a rule in `--fault` syntax. */
 export function ruleText(rule: ServeRule): string {
   const { operation, fault, times = 1 } = rule;
-  const conditions = conditionsOf(rule).flatMap(([word, value]) =>
+  const conditions = listConditions(rule).flatMap(([word, value]) =>
     value === undefined ? [] : ` ${word} ${quoted(String(value))}`,
   );
   return `${operation}${conditions.join('')}: ${faultText(fault)}${times > 1 ? ` ${times} times` : ''}`;
 }
 
-function conditionsOf(rule: ServeRule): [word: string, value: string | number | undefined][] {
+function listConditions(rule: ServeRule): [word: string, value: string | number | undefined][] {
   if (rule.operation === 'commit') return [['to', rule.table]];
   const { operation, topic, partition, pastOffset, group, clientId } = rule;
   return [

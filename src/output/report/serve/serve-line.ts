@@ -12,22 +12,22 @@ export interface ServeLine {
   readonly tone: Tone;
 }
 
-const longestLine = 2000;
+const maxLineLength = 2000;
 
 /** Escapes and colors a line. `wrap` splits it into rows that start after `indent` columns. */
-export function paintedLine(
+export function renderServeLine(
   { stamp, text, tone }: ServeLine,
   paint: Paint,
   wrap: (text: string, indent: number) => string[],
 ): string[] {
-  const colour = tone === 'plain' ? (row: string) => row : paint[tone];
-  const shown = visible(text.length > longestLine ? `${text.slice(0, longestLine)}…` : text);
-  if (!stamp) return wrap(shown, 0).map(colour);
+  const color = tone === 'plain' ? (row: string) => row : paint[tone];
+  const shown = visible(text.length > maxLineLength ? `${text.slice(0, maxLineLength)}…` : text);
+  if (!stamp) return wrap(shown, 0).map(color);
   const { time, sign } = stamp;
   return wrap(shown, time.length + 3).map((row, index) =>
-    index === 0 ? `${paint.quiet(time)} ${colour(`${sign} ${row}`)}` : ' '.repeat(time.length + 1) + colour(`  ${row}`),
+    index === 0 ? `${paint.quiet(time)} ${color(`${sign} ${row}`)}` : ' '.repeat(time.length + 1) + color(`  ${row}`),
   );
 }
 
 /** A log line without its timestamp. */
-export type Told = readonly [sign: string, text: string, tone: Tone];
+export type LogEntry = readonly [sign: string, text: string, tone: Tone];

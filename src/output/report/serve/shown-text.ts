@@ -1,14 +1,14 @@
 // Truncates client input for display. Each function takes constant time regardless of input length.
 
 import type { PartitionPlace } from '../../../common/model/place-text.js';
-import { hexOf } from '../../../servers/kafka/protocol/record-text.js';
+import { bytesToHex } from '../../../servers/kafka/protocol/record-text.js';
 
 /** Kafka's maximum topic name length. Client and group ids may be much longer. */
-const longestName = 249;
+const maxNameLength = 249;
 
 export function nameText(name: string): string {
   if (name === '') return '""';
-  return name.length > longestName ? `${name.slice(0, longestName)}…` : name;
+  return name.length > maxNameLength ? `${name.slice(0, maxNameLength)}…` : name;
 }
 
 /**
@@ -19,7 +19,7 @@ export function bytesText(bytes: Uint8Array, limit: number, size: (bytes: number
   if (bytes.length === 0) return '""';
   const text = textAtStart(bytes, limit);
   const shownBytes = text === null ? Math.floor(limit / 4) : limit;
-  const shown = text ?? `\\x${hexOf(bytes.subarray(0, shownBytes))}`;
+  const shown = text ?? `\\x${bytesToHex(bytes.subarray(0, shownBytes))}`;
   return bytes.length > shownBytes ? `${shown}… (${size(bytes.length)})` : shown;
 }
 
@@ -35,6 +35,6 @@ function textAtStart(bytes: Uint8Array, limit: number): string | null {
   }
 }
 
-export function placeOf({ topic, partition }: PartitionPlace): PartitionPlace {
+export function truncateTopicName({ topic, partition }: PartitionPlace): PartitionPlace {
   return { topic: nameText(topic), partition };
 }

@@ -1,7 +1,7 @@
 import type { BrokerEvent } from '../../../servers/kafka/broker/broker-event.js';
 import type { ServeWording } from '../../wording/en/serve.js';
-import type { Told } from './serve-line.js';
-import { nameText, placeOf } from './shown-text.js';
+import type { LogEntry } from './serve-line.js';
+import { nameText, truncateTopicName } from './shown-text.js';
 
 type Kind =
   | 'producer-initialized'
@@ -10,7 +10,7 @@ type Kind =
   | 'offset-sent'
   | 'transactional-id-expired';
 
-export function transactionLine(event: Extract<BrokerEvent, { kind: Kind }>, words: ServeWording): Told {
+export function transactionLine(event: Extract<BrokerEvent, { kind: Kind }>, words: ServeWording): LogEntry {
   const { transactions } = words;
   const id = nameText(event.transactionalId);
   switch (event.kind) {
@@ -22,9 +22,13 @@ export function transactionLine(event: Extract<BrokerEvent, { kind: Kind }>, wor
       if (event.outcome === 'commit') return ['✓', transactions.committed(id), 'plain'];
       return ['-', transactions.aborted(id, event.cause), event.cause === 'producer' ? 'removed' : 'warning'];
     case 'marker-appended':
-      return ['+', transactions.marker(words.places.records(placeOf(event), event.offset), event.outcome, id), 'quiet'];
+      return [
+        '+',
+        transactions.marker(words.places.records(truncateTopicName(event), event.offset), event.outcome, id),
+        'quiet',
+      ];
     case 'offset-sent': {
-      const log = words.places.partition(placeOf(event), 'inside');
+      const log = words.places.partition(truncateTopicName(event), 'inside');
       return ['·', transactions.offsetSent(nameText(event.group), log, event.offset, id), 'plain'];
     }
     case 'transactional-id-expired':

@@ -3,9 +3,9 @@ import type { Scenario } from '../../../simulator/scenario/scenario.js';
 import { eventsOf } from '../../../simulator/trace/steps.js';
 import { topicsOf } from '../../../simulator/trace/world-event.js';
 import type { Formatter } from '../formatter.js';
-import { unusedTopicsOf } from '../narration/unused-topics.js';
+import { findUnusedTopics } from '../narration/unused-topics.js';
 import { uncommittedNote } from './store-counts.js';
-import { databasesOf, namedTables } from './tables.js';
+import { findUsedDatabases, namedTables } from './tables.js';
 
 const maxFacts = 4;
 const maxValueLength = 16;
@@ -14,7 +14,7 @@ const maxValueLength = 16;
 type Facts = ReadonlyMap<string, string>;
 
 /** For each run, the facts that distinguish its final state. If no fact differs, compares the last outcomes. */
-export function differingEnds(scenario: Scenario, runs: readonly Run[], format: Formatter): string[][] {
+export function finalStateDifferences(scenario: Scenario, runs: readonly Run[], format: Formatter): string[][] {
   const stores = differingStores(scenario, runs, format);
   return stores.flat().length > 0 ? stores : differences(runs.map((run) => lastOutcome(run, format)));
 }
@@ -35,7 +35,7 @@ export function differingStores(scenario: Scenario, runs: readonly Run[], format
  * addition, such as a dead-letter topic, is excluded, because it is worth showing that it stayed empty.
  */
 function foreignTopics(runs: readonly Run[]): string[][] {
-  const unused = runs.map(unusedTopicsOf);
+  const unused = runs.map(findUnusedTopics);
   const usesMore = (other: string[], own: string[]) => other.every((topic) => own.includes(topic));
   return unused.map((own) =>
     own.filter((topic) => !unused.some((other) => !other.includes(topic) && usesMore(other, own))),
@@ -74,7 +74,7 @@ function tableFacts(
   format: Formatter,
 ): Facts {
   const facts = new Map([['effects', format.words.effects(world.ledger.length)]]);
-  for (const { name, table } of namedTables(world, databasesOf(scenario, branch))) {
+  for (const { name, table } of namedTables(world, findUsedDatabases(scenario, branch))) {
     facts.set(`table ${name}`, format.words.size(name, table.size));
     const [row] = table.size === 1 ? table.rows() : [];
     for (const [index, column] of table.info.columns.entries()) {

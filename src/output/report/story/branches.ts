@@ -3,7 +3,7 @@ import { visible } from '../../../common/text/visible.js';
 import type { Run } from '../../../simulator/engine/run.js';
 import type { BranchSpec, Scenario } from '../../../simulator/scenario/scenario.js';
 import type { Formatter } from '../formatter.js';
-import { differingEnds } from './branch-ends.js';
+import { finalStateDifferences } from './branch-ends.js';
 
 /** Table cells do not wrap at this space. */
 const noBreakSpace = '\u00a0';
@@ -32,7 +32,7 @@ export function branchHeading(scenario: Scenario, branch: BranchSpec, format: Fo
  */
 export function branchTable(scenario: Scenario, runs: readonly Run[], format: Formatter): string[] {
   const { words, paint, columns } = format;
-  const ends = differingEnds(scenario, runs, format);
+  const ends = finalStateDifferences(scenario, runs, format);
   const rows = scenario.branches.map((branch, index) => {
     const named = [String(index + 1), visible(branchTitle(branch, format))];
     const at = runs.findIndex((each) => each.branch.name === branch.name);

@@ -1,7 +1,7 @@
 // Suggests what to do after a lesson or challenge in a course.
 
 import type { Language } from '../../../common/model/text.js';
-import { type Course, lessonsOf } from '../../../simulator/course/course.js';
+import { type Course, courseLessons } from '../../../simulator/course/course.js';
 import { courseWordings } from '../../wording/course-wordings.js';
 import { pathWordings } from '../../wording/path-wordings.js';
 import { wordings } from '../../wording/wordings.js';
@@ -34,7 +34,7 @@ export function nextOnPath(course: Course, id: string, language: Language): Sugg
 /** Suggests a lesson's companion lesson and, if the lesson is in a chapter, what comes next. */
 export function nextInChapters(course: Course, id: string, language: Language): Suggestion[] {
   const { suggestions } = wordings[language].story;
-  const lessons = lessonsOf({ chapters: course.chapters }).map((lesson) => lesson.id);
+  const lessons = courseLessons({ chapters: course.chapters }).map((lesson) => lesson.id);
   const twin = course.twins.find((pair) => pair.includes(id))?.find((other) => other !== id);
   const offerTwin = (isNext: boolean) => (twin ? [{ command: `run ${twin}`, why: suggestions.twin(isNext) }] : []);
   if (!lessons.includes(id))

@@ -3,7 +3,7 @@ import type { Row } from '../../../common/model/sql.js';
 import type { Violation } from '../narration/violation.js';
 
 /** The rows, records and external calls involved in a step's violations. */
-export class Culprits {
+export class ViolationSubjects {
   readonly #keys: ReadonlySet<string>;
 
   constructor(violations: readonly Violation[]) {

@@ -1,5 +1,5 @@
 import { packItems } from '../../../common/text/layout.js';
-import { variantOf } from '../../../simulator/engine/participants/variant.js';
+import { processVariant } from '../../../simulator/engine/participants/variant.js';
 import { programOf } from '../../../simulator/programs/registry.js';
 import type { BranchSpec, Scenario } from '../../../simulator/scenario/scenario.js';
 import { summarizeSql } from '../../../simulator/scenario/sql-summary.js';
@@ -29,7 +29,7 @@ export function dataFlowLines(
       ? tables.join(', ')
       : format.words.database(name);
   };
-  const chains = chainsOf(flowsOf(scenario, branches));
+  const chains = splitIntoChains(buildFlowGraph(scenario, branches));
   const names = (nodes: readonly string[]) =>
     nodes.slice(0, maxNames).map(label).sort().join(', ') + (nodes.length > maxNames ? ', …' : '');
   return [
@@ -38,7 +38,7 @@ export function dataFlowLines(
   ];
 }
 
-function flowsOf({ processes, actors, databases }: Scenario, branches: readonly BranchSpec[]): Flows {
+function buildFlowGraph({ processes, actors, databases }: Scenario, branches: readonly BranchSpec[]): Flows {
   const flows: Flows = new Map();
   const add = (from: string, to: string) => flows.set(from, (flows.get(from) ?? new Set()).add(to));
   const steps = branches.flatMap((branch) => branch.steps);
@@ -59,7 +59,7 @@ function flowsOf({ processes, actors, databases }: Scenario, branches: readonly 
     const group = consumer && groups.get(consumer.group);
     for (const topic of group ? topicsOf(group) : []) add(`topic ${topic}`, node);
     if (process?.database) connect(step.actor, process.database, programOf(process).ports.includes('changes'));
-    if (process?.topic && variantOf(process, undefined).variant.sends?.produce !== 0)
+    if (process?.topic && processVariant(process, undefined).variant.sends?.produce !== 0)
       add(node, `topic ${process.topic}`);
     const deadLetter = process && groups.get(process.consumer?.group ?? '')?.deadLetter;
     if (deadLetter) add(node, `topic ${deadLetter}`);
@@ -79,7 +79,7 @@ function flowsOf({ processes, actors, databases }: Scenario, branches: readonly 
 type Stage = string[];
 
 /** Greedily splits the graph into chains of stages, so that each edge appears once. */
-function chainsOf(flows: Flows): Stage[][] {
+function splitIntoChains(flows: Flows): Stage[][] {
   const sources: Flows = new Map();
   for (const [from, targets] of flows)
     for (const to of targets) sources.set(to, (sources.get(to) ?? new Set()).add(from));

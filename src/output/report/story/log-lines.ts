@@ -10,7 +10,7 @@ import type { WorldState } from '../../../simulator/trace/world-state.js';
 import { headers } from '../../stored/state-rows.js';
 import type { Formatter } from '../formatter.js';
 import { logName } from '../narration/places.js';
-import type { Culprits } from './culprits.js';
+import type { ViolationSubjects } from './culprits.js';
 import { drawTable, omittedNote, type ShownRow } from './store-grid.js';
 
 /** Whether a record count alone would hide important details, such as transactions, compaction or lagging replicas. */
@@ -20,7 +20,12 @@ export function needsTable({ markers, records, compacted, replicas, end }: Parti
 }
 
 /** The last records and transaction markers of a partition, and its replicas. */
-export function logLines(log: PartitionState, world: WorldState, culprits: Culprits, format: Formatter): string[] {
+export function logLines(
+  log: PartitionState,
+  world: WorldState,
+  violating: ViolationSubjects,
+  format: Formatter,
+): string[] {
   const { kafka, rowsAbove } = format.wording;
   const { step } = world;
   const all = log.recordsAndMarkers;
@@ -29,8 +34,8 @@ export function logLines(log: PartitionState, world: WorldState, culprits: Culpr
   const rows = shown.map(
     (entry): ShownRow => ({
       sign: entry.step === step && step > 0 ? '+' : '',
-      values: cellsOf(entry, format).slice(0, hasTransactions ? 4 : 3),
-      isCulprit: culprits.hasRecord(log, offsetOfEntry(entry)),
+      values: toCells(entry, format).slice(0, hasTransactions ? 4 : 3),
+      isCulprit: violating.hasRecord(log, offsetOfEntry(entry)),
     }),
   );
   const ends = [
@@ -46,7 +51,7 @@ export function logLines(log: PartitionState, world: WorldState, culprits: Culpr
   ];
 }
 
-function cellsOf(entry: StoredRecord | StoredMarker, { wording: { kafka } }: Formatter): (string | null)[] {
+function toCells(entry: StoredRecord | StoredMarker, { wording: { kafka } }: Formatter): (string | null)[] {
   if (!('record' in entry)) return [String(entry.offset), '', kafka.markerCell(entry.outcome), ''];
   const { record, event, transaction } = entry;
   const content = event ?? record.value ?? (record.key === null ? null : kafka.tombstoneCell);

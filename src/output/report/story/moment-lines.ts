@@ -2,7 +2,7 @@ import { limits } from '../../../common/base/limits.js';
 import { differenceLine, packItems, wrap } from '../../../common/text/layout.js';
 import { visible } from '../../../common/text/visible.js';
 import type { OperationDone, TraceEvent } from '../../../simulator/trace/event.js';
-import { runsOwnProgram } from '../../../simulator/trace/own-program.js';
+import { runsExternalHandler } from '../../../simulator/trace/own-program.js';
 import { countOutcomes, createUnitLookup, unitsToShow } from '../../../simulator/trace/step-facts.js';
 import type { WorldState } from '../../../simulator/trace/world-state.js';
 import { type Formatter, indent } from '../formatter.js';
@@ -10,7 +10,7 @@ import type { Line, Moment, Request } from '../narration/moment.js';
 import type { NarratedStep } from '../narration/narrator.js';
 import { operationBrief } from '../narration/operation.js';
 import { sqlText } from '../narration/sql.js';
-import { runsWrittenCode } from '../narration/written.js';
+import { runsInlineProgram } from '../narration/written.js';
 
 const shownCounts = limits.report;
 
@@ -136,7 +136,7 @@ function layOut({ text, tone, sign }: Line, prefix: string, format: Formatter): 
  * external handlers and inline programs.
  */
 function sqlLines({ operation: { actor, unit, sql, arrived }, world }: Request, format: Formatter): string[] {
-  const isWanted = format.options.sql || runsOwnProgram(actor, world) || runsWrittenCode(actor, world);
+  const isWanted = format.options.sql || runsExternalHandler(actor, world) || runsInlineProgram(actor, world);
   return isWanted && unit > 0 && sql?.text.includes(' ') && !arrived ? format.sql(sqlText(sql), indent + 2) : [];
 }
 

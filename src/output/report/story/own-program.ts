@@ -1,23 +1,23 @@
 import { differenceLine } from '../../../common/text/layout.js';
 import type { Run } from '../../../simulator/engine/run.js';
-import { ownProgramsOf } from '../../../simulator/scenario/own-programs.js';
+import { listExternalHandlers } from '../../../simulator/scenario/own-programs.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
 import { isOptionalOperation } from '../../../simulator/trace/own-program.js';
 import { eventsOf } from '../../../simulator/trace/steps.js';
-import { comparisonNotes, logLines, mistakeTexts, ownProcesses } from '../findings/own-program.js';
+import { comparisonNotes, describeHandlerBugs, externalHandlerProcesses, logLines } from '../findings/own-program.js';
 import { type Formatter, indent } from '../formatter.js';
 
 /** One sentence for each command, with the processes that run it. */
 export function commandNotes(scenario: Scenario, { wording }: Formatter): string[] {
   const byCommand = new Map<string, string[]>();
-  for (const [process, { command }] of ownProgramsOf(scenario))
+  for (const [process, { command }] of listExternalHandlers(scenario))
     byCommand.set(command, [...(byCommand.get(command) ?? []), process]);
   return [...byCommand].map(([command, processes]) => wording.programReport.runs(processes.join(', '), command));
 }
 
 /** Lists the violations and untriggered faults that do not count against an external handler. */
-export function excuseLines({ invariants, trace, world }: Run, format: Formatter): string[] {
-  if (ownProcesses(world).length === 0) return [];
+export function exemptionLines({ invariants, trace, world }: Run, format: Formatter): string[] {
+  if (externalHandlerProcesses(world).length === 0) return [];
   const { unavoidable, faultUnused } = format.wording.programReport;
   const excused = invariants.filter(({ announced }) => announced).map(({ name }) => name);
   const unused = eventsOf(trace, 'fault-unfired').filter(isOptionalOperation);
@@ -34,7 +34,7 @@ export function diagnosisLines(runs: readonly Run[], format: Formatter): string[
   const log = runs.map((run) => logLines(run, wording)).find((lines) => lines.length > 0) ?? [];
   const mistakes = runs.flatMap((run) => {
     const { name } = run.branch;
-    return mistakeTexts(run, wording).map((text) => (name === null ? text : wording.atEnd.inBranch(name, text)));
+    return describeHandlerBugs(run, wording).map((text) => (name === null ? text : wording.atEnd.inBranch(name, text)));
   });
   return [
     ...(log.length > 0 ? ['', ...log.flatMap((line) => differenceLine(line, indent, columns))] : []),

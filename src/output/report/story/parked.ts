@@ -1,14 +1,14 @@
 import { limits } from '../../../common/base/limits.js';
 import type { Run } from '../../../simulator/engine/run.js';
-import { parkedRecords } from '../../../simulator/trace/parked-records.js';
+import { deadLetteredRecords } from '../../../simulator/trace/parked-records.js';
 import { topicsOf } from '../../../simulator/trace/world-event.js';
 import type { WorldState } from '../../../simulator/trace/world-state.js';
 import type { Formatter } from '../formatter.js';
 
 /** Returns a sentence for each record in a dead-letter topic. */
-export function parkedTexts(world: WorldState, format: Formatter): string[] {
+export function deadLetterTexts(world: WorldState, format: Formatter): string[] {
   const { words, wording } = format;
-  const all = parkedRecords(world);
+  const all = deadLetteredRecords(world);
   const texts = all
     .slice(0, limits.report.evidence)
     .map(({ group, event, record, copy }) =>

@@ -4,17 +4,17 @@ import type { TraceEvent } from '../../../simulator/trace/event.js';
 import { eventsOf } from '../../../simulator/trace/steps.js';
 import { WorldState } from '../../../simulator/trace/world-state.js';
 import { block, Formatter, type TextOptions } from '../formatter.js';
-import { type Foresight, foresightOf } from '../narration/violation.js';
+import { buildLookahead, type Lookahead } from '../narration/violation.js';
 import type { Report } from '../report.js';
 import { allStoreLines } from './stores.js';
-import { Story } from './story.js';
+import { RunReport } from './story.js';
 
 export function renderText({ scenario, runs, options }: Report, textOptions: TextOptions): string {
-  const story = new Story(scenario, options, textOptions);
+  const story = new RunReport(scenario, options, textOptions);
   let text = '';
   for (const run of runs.filter(({ branch }) => story.shows(branch))) {
     text = (text || story.header(run.world)) + story.beginBranch(run.branch);
-    story.foresee(foresightOf(run));
+    story.setLookahead(buildLookahead(run));
     const world = new WorldState();
     for (const event of run.trace) {
       world.apply(event);
@@ -30,10 +30,10 @@ export function renderStep(
   { scenario, runs, options }: Report,
   textOptions: TextOptions,
   number: number,
-  foresight?: Foresight,
+  foresight?: Lookahead,
 ): string {
-  const story = new Story(scenario, options, textOptions);
-  story.foresee(foresight);
+  const story = new RunReport(scenario, options, textOptions);
+  story.setLookahead(foresight);
   const world = new WorldState();
   for (const event of runs[0]?.trace ?? []) {
     world.apply(event);

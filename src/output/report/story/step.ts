@@ -5,8 +5,8 @@ import { summarizeSql } from '../../../simulator/scenario/sql-summary.js';
 import { headingFetch } from '../../../simulator/scenario/steps/world/run.js';
 import type { TraceEvent } from '../../../simulator/trace/event.js';
 import { fetchedRecords } from '../../../simulator/trace/fetched-records.js';
-import { fetchObstacleOf } from '../../../simulator/trace/step-facts.js';
-import { eventsOf, ownOperations, type StepEvents } from '../../../simulator/trace/steps.js';
+import { emptyFetchReason } from '../../../simulator/trace/step-facts.js';
+import { eventsOf, operationsSentByStep, type StepEvents } from '../../../simulator/trace/steps.js';
 import type { WorldState } from '../../../simulator/trace/world-state.js';
 import { type Formatter, indent } from '../formatter.js';
 import { stepHeading } from '../narration/heading.js';
@@ -14,7 +14,7 @@ import type { NarratedStep } from '../narration/narrator.js';
 import { partitionNote, transactionNote } from '../narration/places.js';
 import { isImmediateSuccess, replyText } from '../narration/reply.js';
 import { sqlText } from '../narration/sql.js';
-import { runsWrittenCode } from '../narration/written.js';
+import { runsInlineProgram } from '../narration/written.js';
 import { momentLines } from './moment-lines.js';
 
 /** Results are right-aligned to this column at most, to keep them near their headings on a wide terminal. */
@@ -29,7 +29,7 @@ export interface StepLines {
 
 export function stepLines(step: NarratedStep, world: WorldState, format: Formatter): StepLines {
   const { began } = step;
-  const result = resultOf(step, world, format);
+  const result = buildHeadingResult(step, world, format);
   const narration = began.say && began.action !== 'say' ? format.prose(began.say[format.language]) : [];
   const lines = headingLines(step, format);
   const gap = Math.min(format.columns, resultColumn) - widthOf(lines.at(-1) ?? '') - widthOf(visible(result.text));
@@ -57,17 +57,17 @@ export function headingLines(step: StepEvents, format: Formatter): string[] {
 /** An actor's statement with its values. Omits a bare BEGIN, COMMIT or ROLLBACK, which would repeat the heading. */
 export function statementLines(step: StepEvents, format: Formatter): string[] {
   const { action, subject } = step.began;
-  if (action !== 'sql' || emptyVariableOf(step)) return [];
-  const [first, second] = ownOperations(step);
+  if (action !== 'sql' || findEmptyVariable(step)) return [];
+  const [first, second] = operationsSentByStep(step);
   const sql = first?.sql ?? { text: subject.text ?? '', values: [] };
   const text = sqlText(second ? { ...sql, values: [] } : sql);
   return /^\w+;?$/.test(text) && summarizeSql(text).verb !== 'other' ? [] : format.sql(text);
 }
 
 /** Returns the name of the step's `each` variable if it was empty, so that nothing was sent. */
-function emptyVariableOf(step: StepEvents): string | undefined {
+function findEmptyVariable(step: StepEvents): string | undefined {
   // A late reply may fill the variable after the step begins.
-  return ownOperations(step).length === 0 ? step.began.subject.emptyEach : undefined;
+  return operationsSentByStep(step).length === 0 ? step.began.subject.emptyEach : undefined;
 }
 
 /** The text to the right of a heading. */
@@ -78,16 +78,16 @@ interface HeadingResult {
   readonly events: readonly TraceEvent[];
 }
 
-function resultOf(step: NarratedStep, world: WorldState, format: Formatter): HeadingResult {
+function buildHeadingResult(step: NarratedStep, world: WorldState, format: Formatter): HeadingResult {
   const { action, actor, subject } = step.began;
-  const variable = emptyVariableOf(step);
+  const variable = findEmptyVariable(step);
   if (variable) return { text: format.words.emptyEach(variable), paint: format.paint.quiet, events: [] };
   const parts: string[] = [];
   const events: TraceEvent[] = action === 'seek' ? eventsOf(step.events, 'position-moved') : [];
-  const [operation, ...others] = ownOperations(step);
+  const [operation, ...others] = operationsSentByStep(step);
   const fetch = headingFetch(step);
   if (fetch) {
-    if (!fetchObstacleOf(fetch)) events.push(fetch);
+    if (!emptyFetchReason(fetch)) events.push(fetch);
     parts.push(
       ...fetchedRecords(fetch).map((record) =>
         (partitionNote(record, world, format) + transactionNote(record, world, format)).replace(/^,? /, ''),
@@ -104,7 +104,7 @@ function resultOf(step: NarratedStep, world: WorldState, format: Formatter): Hea
     );
   }
   const outcomes = eventsOf(step.events, 'concluded').filter(
-    ({ process }) => process === actor && !runsWrittenCode(process, world),
+    ({ process }) => process === actor && !runsInlineProgram(process, world),
   );
   const concluded = outcomes.length === 1 && subject.until !== 'idle' ? outcomes[0] : undefined;
   if (concluded) {

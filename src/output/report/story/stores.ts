@@ -21,7 +21,7 @@ import {
 import { type Formatter, indent } from '../formatter.js';
 import { groupMoment } from '../narration/group-events.js';
 import type { NarratedStep } from '../narration/narrator.js';
-import { Culprits } from './culprits.js';
+import { ViolationSubjects } from './culprits.js';
 import { logLines, needsTable } from './log-lines.js';
 import { kafkaCounts, type StoreCount } from './store-counts.js';
 import { drawTable, gridRows, omittedNote, type ShownRow } from './store-grid.js';
@@ -50,24 +50,24 @@ export function storeLines(
 ): string[] {
   const { began, events } = step;
   const isCheck = began.action === 'check';
-  const culprits = new Culprits(step.violations);
+  const violating = new ViolationSubjects(step.violations);
   if (format.options.tables === 'none') return [...remarks];
-  if (format.options.tables === 'all') return [...allStoreLines(events, world, format, culprits), ...remarks];
+  if (format.options.tables === 'all') return [...allStoreLines(events, world, format, violating), ...remarks];
   const committed = eventsOf(events, 'rows-committed');
   const isChanged = ({ database, table }: NamedTable) => changesTable(committed, database, table.info.name);
   const lines = namedTables(world, null)
     .filter(isChanged)
-    .flatMap(({ database, table }) => tableLines(database, table.info.name, events, culprits, world, format));
+    .flatMap(({ database, table }) => tableLines(database, table.info.name, events, violating, world, format));
   const sizes = namedTables(world, databases)
     .filter((table) => !isChanged(table))
     .filter(({ table }) => isCheck || table.size > 0 || !unused.has(table.info.name))
     .map(({ name, table }) => format.words.size(name, table.size));
-  if (eventsOf(events, 'effect-done').length > 0) lines.push(...ledgerLines(world, culprits, format));
+  if (eventsOf(events, 'effect-done').length > 0) lines.push(...ledgerLines(world, violating, format));
   const logs = isCheck ? [...world.partitions.values()].flat().filter(needsTable).slice(0, shownCounts.partitions) : [];
-  lines.push(...logs.flatMap((log) => logLines(log, world, culprits, format)));
+  lines.push(...logs.flatMap((log) => logLines(log, world, violating, format)));
   const summaries = [
     ...(isCheck || lines.length > 0 || events.some(mayHaveWritten)
-      ? labelledList(isCheck ? format.words.tables : format.words.unchanged, sizes, format)
+      ? labeledList(isCheck ? format.words.tables : format.words.unchanged, sizes, format)
       : []),
     ...(isCheck ? kafkaLines('Kafka', kafkaCounts(world, format), rebalancingFacts(world, format), format) : []),
     ...(isCheck || committed.length > 0 ? lagTexts(world, format).flatMap((text) => format.item(text)) : []),
@@ -81,7 +81,7 @@ function mayHaveWritten(event: TraceEvent): boolean {
   return event.unit > 0 || event.name === 'commit' || event.name === 'rollback' || event.fault !== null;
 }
 
-export function labelledList(label: string, all: readonly string[], { wording, columns }: Formatter): string[] {
+export function labeledList(label: string, all: readonly string[], { wording, columns }: Formatter): string[] {
   const omitted = all.length - shownCounts.rows;
   const [first, ...rest] = [...all.slice(0, shownCounts.rows), ...(omitted > 0 ? [wording.furtherItems(omitted)] : [])];
   return first === undefined ? [] : packItems([`${label}: ${first}`, ...rest], ',', indent, columns);
@@ -101,7 +101,7 @@ function rebalancingFacts({ memberships }: WorldState, { words }: Formatter): st
 /** Renders the status lines for `--step`. */
 export function countLines(counts: readonly StoreCount[], format: Formatter): string[] {
   const tables = counts.flatMap(({ log, text }) => (log === null ? text : []));
-  return [...labelledList(format.words.tables, tables, format), ...kafkaLines('Kafka', counts, [], format)];
+  return [...labeledList(format.words.tables, tables, format), ...kafkaLines('Kafka', counts, [], format)];
 }
 
 /** Renders a list for each partition that has records. Empty topics and `others` follow the last list. */
@@ -116,7 +116,7 @@ function kafkaLines(
   const lists = [...byLog.values()].slice(0, shownCounts.partitions);
   const last = [...(lists.pop() ?? []), ...counts.flatMap(({ log, text }) => (log === '' ? text : [])), ...others];
   return [
-    ...[...lists, last].flatMap((texts) => labelledList(label, texts, format)),
+    ...[...lists, last].flatMap((texts) => labeledList(label, texts, format)),
     ...omittedNote(byLog.size - shownCounts.partitions, format.wording.furtherPartitions, format),
   ];
 }
@@ -151,7 +151,7 @@ export function allStoreLines(
   events: readonly TraceEvent[],
   world: WorldState,
   format: Formatter,
-  culprits = new Culprits([]),
+  violating = new ViolationSubjects([]),
 ): string[] {
   const touched = changedPartitions(world, events);
   const replicas = replicaRows(world, eventsOf(events, 'rows-committed'));
@@ -159,13 +159,13 @@ export function allStoreLines(
     ...eventsOf(events, 'clock-advanced')
       .slice(-1)
       .flatMap(({ clock }) => format.item(format.wording.step.clock(isoInstant(clock))).map(format.paint.quiet)),
-    ...touched.slice(0, shownCounts.partitions).flatMap((log) => logLines(log, world, culprits, format)),
+    ...touched.slice(0, shownCounts.partitions).flatMap((log) => logLines(log, world, violating, format)),
     ...omittedNote(touched.length - shownCounts.partitions, format.wording.furtherPartitions, format),
     ...[...world.databases].flatMap(([database, tables]) =>
-      [...tables.keys()].flatMap((table) => tableLines(database, table, events, culprits, world, format)),
+      [...tables.keys()].flatMap((table) => tableLines(database, table, events, violating, world, format)),
     ),
     ...openTransactions(events).flatMap((open) => uncommittedLines(open, world, format)),
-    ...(world.ledger.length > 0 ? ledgerLines(world, culprits, format) : []),
+    ...(world.ledger.length > 0 ? ledgerLines(world, violating, format) : []),
     ...(replicas.length > 0 ? drawTable(headers.replicas, replicas, format) : []),
     ...groupLines(events, world, format),
   ];
@@ -175,7 +175,7 @@ function tableLines(
   database: string,
   name: string,
   events: readonly TraceEvent[],
-  culprits: Culprits,
+  violating: ViolationSubjects,
   world: WorldState,
   format: Formatter,
 ): string[] {
@@ -186,7 +186,7 @@ function tableLines(
   if (all.length === 0) return format.item(`${title}: ${format.wording.noRows}`).map(format.paint.quiet);
   const marked = limitRows(all, shownCounts.rows).map((row) => ({
     ...row,
-    isCulprit: row.sign !== '' && culprits.hasRow(database, name, row.values),
+    isCulprit: row.sign !== '' && violating.hasRow(database, name, row.values),
   }));
   const rows = withFoldedPayloads(table.info.columns, marked, format);
   return [
@@ -248,10 +248,10 @@ function uncommittedLines(
   return [...format.item(title).map(format.paint.warning), ...tables];
 }
 
-function ledgerLines(world: WorldState, culprits: Culprits, format: Formatter): string[] {
+function ledgerLines(world: WorldState, violating: ViolationSubjects, format: Formatter): string[] {
   const rows = ledgerRows(world, shownCounts.rows).map((row, index, { length }) => ({
     ...row,
-    isCulprit: row.sign !== '' && culprits.hasCall(world.ledger.length - length + index),
+    isCulprit: row.sign !== '' && violating.hasCall(world.ledger.length - length + index),
   }));
   return [
     ...format.item(format.wording.ledger),

@@ -6,16 +6,16 @@ import {
 } from '../../../simulator/engine/participants/running-variants.js';
 import type { Run } from '../../../simulator/engine/run.js';
 import { overallVerdict } from '../../../simulator/engine/run.js';
-import { ownProgramsOf } from '../../../simulator/scenario/own-programs.js';
+import { listExternalHandlers } from '../../../simulator/scenario/own-programs.js';
 import type { BranchSpec, Scenario } from '../../../simulator/scenario/scenario.js';
-import { ownVariants } from '../../../simulator/scenario/variants.js';
+import { scenarioVariants } from '../../../simulator/scenario/variants.js';
 import type { TraceEvent } from '../../../simulator/trace/event.js';
 import { StepCollector } from '../../../simulator/trace/step-collector.js';
 import type { WorldState } from '../../../simulator/trace/world-state.js';
 import { block, Formatter, indent, type TextOptions } from '../formatter.js';
 import { scenarioHeading } from '../narration/heading.js';
 import { isIdleDrain, type NarratedStep, Narrator } from '../narration/narrator.js';
-import type { Foresight } from '../narration/violation.js';
+import type { Lookahead } from '../narration/violation.js';
 import { answerText } from '../predict/answer.js';
 import type { ReportOptions } from '../report.js';
 import { branchHeading, branchTable } from './branches.js';
@@ -26,8 +26,8 @@ import { SharedSteps } from './shared-steps.js';
 import { headingLines, statementLines, stepLines } from './step.js';
 import { initialKafkaLines, storeLines } from './stores.js';
 import { suggestionsFor } from './suggestions.js';
-import { databasesOf, namesOfOtherBranches } from './tables.js';
-import { TermOffers } from './term-offers.js';
+import { findUsedDatabases, namesOfOtherBranches } from './tables.js';
+import { TermHints } from './term-offers.js';
 import { invariantLines, reasonLines, violationLines } from './verdicts.js';
 
 /** A step's text, split at the points where the output may pause. Any part may be empty. */
@@ -39,13 +39,13 @@ const emptyStep: StepText = ['', '', ''];
  * The report that `run` prints. It is built incrementally, so that each step can be printed as soon as it ends. Call
  * `header` once; then `beginBranch`, `addEvent` and `branchEnd` for each branch; then `comparison` and `closing`.
  */
-export class Story {
+export class RunReport {
   readonly format: Formatter;
   readonly #steps = new StepCollector();
   #narrator: Narrator;
-  #foresight: Foresight | undefined;
+  #lookahead: Lookahead | undefined;
   /** Null unless the scenario is a lesson. */
-  readonly #offers: TermOffers | null;
+  readonly #termHints: TermHints | null;
   /** Whether the previous step was only a heading. Such steps get no empty line between them. */
   #wasHeadingOnly = false;
   /** The Kafka state, captured when the first step begins and printed above it. */
@@ -62,13 +62,13 @@ export class Story {
   ) {
     this.format = new Formatter(options.lang, textOptions);
     this.#narrator = new Narrator(scenario, options.variant);
-    this.#offers = textOptions.offersTerms ? new TermOffers(scenario, this.format) : null;
+    this.#termHints = textOptions.offersTerms ? new TermHints(scenario, this.format) : null;
   }
 
   /** Sets the lookahead, so that subsequent steps can report the invariants that they violate. */
-  foresee(foresight: Foresight | undefined): void {
-    this.#foresight = foresight;
-    this.#narrator.foresee(foresight);
+  setLookahead(lookahead: Lookahead | undefined): void {
+    this.#lookahead = lookahead;
+    this.#narrator.setLookahead(lookahead);
   }
 
   /** Whether a branch is shown in full; the others are rows of a table. */
@@ -88,12 +88,12 @@ export class Story {
       .map(({ variant, processes }) =>
         format.words.variant(processes.join(', '), variant.name, variant.correct, variant.summary[options.lang]),
       );
-    const own = ownVariants(scenario).find(({ name }) => name === options.variant);
+    const own = scenarioVariants(scenario).find(({ name }) => name === options.variant);
     if (own) variants.push(format.words.variant(scenario.id, own.name, own.correct, own.summary[options.lang]));
     const notes = [
       ...commandNotes(scenario, format),
       ...variants,
-      ...(options.server ? [format.wording.atEnd.playedOn(options.server)] : []),
+      ...(options.server ? [format.wording.atEnd.ranOn(options.server)] : []),
     ];
     const title = format.prose(scenarioHeading(scenario, options.lang), 0).map(format.paint.heading);
     return `${[...title, ...this.dataFlow(world), ...notes.flatMap((text) => format.item(text, 0))].join('\n')}\n`;
@@ -113,7 +113,7 @@ export class Story {
   beginBranch(branch: BranchSpec): string {
     const { format, scenario } = this;
     if (branch.name === null) return '';
-    this.#databases = databasesOf(scenario, branch);
+    this.#databases = findUsedDatabases(scenario, branch);
     this.#unusedNames = namesOfOtherBranches(scenario, branch);
     return this.#plain(block(branchHeading(scenario, branch, format)));
   }
@@ -121,7 +121,7 @@ export class Story {
   /** Apply `event` to `world` first. Returns the step's text if the event ends a step, otherwise empty parts. */
   addEvent(event: TraceEvent, world: WorldState): StepText {
     if (event.kind === 'world-began') {
-      this.#narrator = new Narrator(this.scenario, this.options.variant, undefined, this.#foresight);
+      this.#narrator = new Narrator(this.scenario, this.options.variant, undefined, this.#lookahead);
       this.#wasHeadingOnly = false;
     }
     const step = this.#steps.add(event);
@@ -154,7 +154,7 @@ export class Story {
     const shared = folded > 0 ? format.prose(words.sharedSteps(folded)).map(paint.quiet) : [];
     const before = this.#plain(block([...this.#initialKafka.splice(0), ...shared]));
     const asked = this.#plain(block(question));
-    this.#offers?.read(question.join('\n'));
+    this.#termHints?.read(question.join('\n'));
     return [before, asked, this.#withTerms(text, isHeadingOnly)];
   }
 
@@ -169,13 +169,13 @@ export class Story {
   }
 
   /** Renders the end of an aborted report, or the end of a rejected branch if `othersContinue` is set. */
-  abortedEnding(reason: string, othersGoOn = false): string {
+  abortedEnding(reason: string, othersContinue = false): string {
     const { format } = this;
     const step = this.#steps.current;
     const heading = step
       ? [...headingLines(step, format).map(format.paint.heading), ...statementLines(step, format)]
       : [];
-    const last = (othersGoOn ? format.words.branchStopped : format.wording.atEnd.aborted)(step?.began.step ?? null);
+    const last = (othersContinue ? format.words.branchStopped : format.wording.atEnd.aborted)(step?.began.step ?? null);
     return block([...heading, ...[...format.prose(reason), '', ...format.prose(last, 0)].map(format.paint.bad)]);
   }
 
@@ -194,7 +194,9 @@ export class Story {
     const isExpected = verdict === 'as-announced';
     // If a branch was rejected, that error ends the report.
     if (isExpected && runs.length < scenario.branches.length) return '';
-    const verdictText = this.#hasOwnProgram ? wording.programReport.verdict[verdict] : runVerdictText(runs, wording);
+    const verdictText = this.#hasExternalHandler
+      ? wording.programReport.verdict[verdict]
+      : runVerdictText(runs, wording);
     const conclusion = [
       ...(isExpected && scenario.teaches && overriddenProcesses(scenario, options.variant).size === 0
         ? format.prose(scenario.teaches[options.lang])
@@ -218,7 +220,7 @@ export class Story {
       ...format
         .prose(verdictText, 0)
         .map((line) => paint.heading(verdict === 'inconclusive' ? paint.warning(line) : paint.bad(line))),
-      ...(variant === null || this.#hasOwnProgram || hasExpectationsFor(scenario, variant)
+      ...(variant === null || this.#hasExternalHandler || hasExpectationsFor(scenario, variant)
         ? []
         : format.prose(wording.noExpectationsFor(variant))),
       ...runs.flatMap((run) => reasonLines(run, format)),
@@ -227,8 +229,8 @@ export class Story {
     return text + block(reasons);
   }
 
-  get #hasOwnProgram(): boolean {
-    return ownProgramsOf(this.scenario).size > 0;
+  get #hasExternalHandler(): boolean {
+    return listExternalHandlers(this.scenario).size > 0;
   }
 
   /**
@@ -236,15 +238,15 @@ export class Story {
    * step.
    */
   #withTerms(text: string, isHeadingOnly = false): string {
-    const offers = this.#offers;
-    if (!offers || text === '') return text;
-    const placed = offers.next(text);
-    offers.read(text);
-    return placed + (isHeadingOnly ? '' : offers.now());
+    const termHints = this.#termHints;
+    if (!termHints || text === '') return text;
+    const placed = termHints.next(text);
+    termHints.read(text);
+    return placed + (isHeadingOnly ? '' : termHints.now());
   }
 
   #plain(text: string): string {
-    return this.#offers?.next(text) ?? text;
+    return this.#termHints?.next(text) ?? text;
   }
 
   #section(title: string, lines: readonly string[]): string {

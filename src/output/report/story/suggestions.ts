@@ -25,7 +25,7 @@ export function suggestionsFor(
   // `--step` accepts no replay token, so it would run different steps.
   const stepping = format.options.isReplay ? [] : [{ command: `${rerun} --step`, why: suggestions.step }];
   const failed = runs.find(({ verdict }) => verdict !== 'as-announced');
-  const replaced = scenario.processes.find(({ ownProgram }) => ownProgram);
+  const replaced = scenario.processes.find(({ externalHandler }) => externalHandler);
   if (replaced) {
     if (format.options.isReplay) return [];
     // Any other command would hit the same failure.

@@ -1,4 +1,4 @@
-import { tokensOf } from '../../../servers/postgres/sql/lexer.js';
+import { tokenize } from '../../../servers/postgres/sql/lexer.js';
 import type { BranchSpec, Scenario } from '../../../simulator/scenario/scenario.js';
 import type { TableRows } from '../../../simulator/trace/table-rows.js';
 import type { WorldState } from '../../../simulator/trace/world-state.js';
@@ -11,7 +11,7 @@ export interface NamedTable {
 }
 
 /** The databases of the participants that take a step in the branch. */
-export function databasesOf({ processes, actors }: Scenario, { steps }: BranchSpec): ReadonlySet<string> {
+export function findUsedDatabases({ processes, actors }: Scenario, { steps }: BranchSpec): ReadonlySet<string> {
   const acting = new Set(steps.flatMap((step) => ('actor' in step ? [step.actor] : [])));
   return new Set([
     ...processes.flatMap(({ name, database }) => (acting.has(name) && database !== null ? [database] : [])),
@@ -27,7 +27,7 @@ export function namesOfOtherBranches({ processes, branches }: Scenario, branch: 
   if (processes.length > 0) return new Set();
   const namesIn = ({ steps }: BranchSpec) =>
     steps
-      .flatMap((step) => (step.action === 'sql' ? tokensOf(step.statement.source) : []))
+      .flatMap((step) => (step.action === 'sql' ? tokenize(step.statement.source) : []))
       .flatMap((token) => (token.kind === 'word' || token.kind === 'identifier' ? token.value : []));
   const own = new Set(namesIn(branch));
   return new Set(branches.flatMap(namesIn).filter((name) => !own.has(name)));

@@ -1,5 +1,5 @@
 import { widthOf } from '../../../common/text/layout.js';
-import { lessonsOf } from '../../../simulator/course/course.js';
+import { courseLessons } from '../../../simulator/course/course.js';
 import { currentCourse } from '../../../simulator/course/current-course.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
 import { type GlossaryTerm, glossaries, termsInSentence } from '../../wording/glossary.js';
@@ -33,10 +33,10 @@ const explainedIn: Readonly<Record<string, readonly GlossaryTerm[]>> = {
 /** A newcomer may run these before any other lesson. */
 const entryLessons = ['kafka-from-zero', 'duplicate-900'];
 
-function termsMetBefore(id: string): GlossaryTerm[] {
+function termsIntroducedBefore(id: string): GlossaryTerm[] {
   if (entryLessons.includes(id)) return [];
   const course = currentCourse();
-  const ids = lessonsOf(course).map((lesson) => lesson.id);
+  const ids = courseLessons(course).map((lesson) => lesson.id);
   const earlier = ids.slice(0, Math.max(0, ids.indexOf(id)));
   const isLater = course.chapters.slice(1).some(({ lessons }) => lessons.some((lesson) => lesson.id === id));
   return [
@@ -49,40 +49,40 @@ function termsMetBefore(id: string): GlossaryTerm[] {
 const lastColumn = 80;
 
 // biome-ignore lint/suspicious/noControlCharactersInRegex: it matches the escape sequences of colours.
-const colours = /\u001b\[[\d;]*m/g;
+const colorCodes = /\u001b\[[\d;]*m/g;
 
 /**
  * Adds an `explain` hint below the lesson block in which a term first appears. The hint is right-aligned and replaces
  * the blank line before the next block, so the report gets no longer. Pass every block through {@link next}, in order.
  */
-export class TermOffers {
+export class TermHints {
   readonly #known: Set<GlossaryTerm>;
   /** Names that must not be mistaken for terms: a participant may be called `publisher` or `consumer`. */
   readonly #names: ReadonlySet<string>;
   /** The terms that have appeared but have no hint yet. */
   readonly #waiting: GlossaryTerm[] = [];
-  #endsWithOffer = false;
+  #endsWithHint = false;
 
   constructor(
     { id, processes, actors }: Scenario,
     readonly format: Formatter,
   ) {
-    this.#known = new Set([...everydayTerms, ...termsMetBefore(id)]);
+    this.#known = new Set([...everydayTerms, ...termsIntroducedBefore(id)]);
     this.#names = new Set([...processes, ...actors].map(({ name }) => name));
   }
 
   /** Replaces the block's leading blank line with a hint. */
   next(block: string): string {
     if (block === '') return '';
-    const isReplaced = this.#endsWithOffer;
-    this.#endsWithOffer = false;
+    const isReplaced = this.#endsWithHint;
+    this.#endsWithHint = false;
     if (!block.startsWith('\n')) return block;
-    return (isReplaced ? '' : this.#offerLine() || '\n') + block.slice(1);
+    return (isReplaced ? '' : this.#hintLine() || '\n') + block.slice(1);
   }
 
   /** Collects the terms in a block. Call it after {@link next}. */
   read(block: string): void {
-    const plain = block.replace(colours, '');
+    const plain = block.replace(colorCodes, '');
     for (const { term, start, end } of termsInSentence(plain, this.format.language)) {
       if (this.#known.has(term) || this.#names.has(plain.slice(start, end))) continue;
       this.#known.add(term);
@@ -92,8 +92,8 @@ export class TermOffers {
 
   /** Returns the hint immediately. Use it after a block that is always followed by a blank line. */
   now(): string {
-    const line = this.#offerLine();
-    this.#endsWithOffer = line !== '';
+    const line = this.#hintLine();
+    this.#endsWithHint = line !== '';
     return line;
   }
 
@@ -101,7 +101,7 @@ export class TermOffers {
    * Builds a hint with as many pending terms as fit. Empty if there are none, or if the screen is too narrow for the
    * command.
    */
-  #offerLine(): string {
+  #hintLine(): string {
     const { words, options, language, columns, paint } = this.format;
     for (let count = this.#waiting.length; count > 0; count--) {
       const names = this.#waiting.slice(0, count).map((term) => glossaries[language][term].name.replaceAll(' ', '-'));

@@ -1,9 +1,9 @@
 import { limits } from '../../../common/base/limits.js';
-import { ownVariantName } from '../../../common/model/own-program.js';
+import { externalHandlerVariantName } from '../../../common/model/own-program.js';
 import { differenceLine } from '../../../common/text/layout.js';
 import { visible } from '../../../common/text/visible.js';
 import type { CheckedInvariant, Run } from '../../../simulator/engine/run.js';
-import { breachesOf } from '../../../simulator/invariants/breaches/breaches.js';
+import { locateViolations } from '../../../simulator/invariants/breaches/breaches.js';
 import { matchesBuiltIn } from '../../../simulator/invariants/matches-built-in.js';
 import { isOptionalOperation } from '../../../simulator/trace/own-program.js';
 import { eventsOf } from '../../../simulator/trace/steps.js';
@@ -12,8 +12,8 @@ import { notExercisedReason } from '../../stored/problems/run-findings.js';
 import { type Formatter, indent } from '../formatter.js';
 import type { Violation } from '../narration/violation.js';
 import { missingIdTexts } from './missing-ids.js';
-import { excuseLines } from './own-program.js';
-import { deadLetterAdvice, parkedTexts } from './parked.js';
+import { exemptionLines } from './own-program.js';
+import { deadLetterAdvice, deadLetterTexts } from './parked.js';
 
 const shownCounts = limits.report;
 
@@ -43,13 +43,13 @@ export function invariantLines(run: Run, format: Formatter): string[] {
       ...format.item(`✗ ${words.violated(invariant.name, invariant.announced)}`).map(paint.bad),
       ...evidenceTexts(invariant, format, run).flatMap((text) => format.prose(text, indent + 2)),
     ]),
-    ...excuseLines(run, format),
+    ...exemptionLines(run, format),
     ...(holding.length > 0 ? format.item(`✓ ${holds}`).map(paint.good) : []),
     ...holding.flatMap((invariant) => columnLines(invariant, format)),
     ...[...missingIdTexts(run, format), ...deadLetterAdvice(run, format)].flatMap((text) =>
       format.item(visible(text)).map(paint.warning),
     ),
-    ...parkedTexts(run.world, format).flatMap((text) => format.item(text).map(paint.warning)),
+    ...deadLetterTexts(run.world, format).flatMap((text) => format.item(text).map(paint.warning)),
     ...(unexercised.length > 0 ? format.item(`○ ${words.notExercised(names(unexercised))}`).map(paint.quiet) : []),
   ];
 }
@@ -81,7 +81,7 @@ export function evidenceTexts(
   const { wording } = format;
   const texts = evidence.slice(0, shownCounts.evidence).map((piece) => {
     const { code, args, shownArgs } = piece;
-    const step = stepOf(name, piece, run);
+    const step = findViolatingStep(name, piece, run);
     const text = format.truncate(wording.evidence[code](args, shownArgs));
     return step === 0 ? text : wording.step.ofStep(step, text);
   });
@@ -90,10 +90,10 @@ export function evidenceTexts(
 }
 
 /** Returns the step that the report identified as violating the invariant, or 0 if there is none. */
-export function stepOf(name: string, piece: CheckedInvariant['evidence'][number], run: Run): number {
+export function findViolatingStep(name: string, piece: CheckedInvariant['evidence'][number], run: Run): number {
   return name === 'drained'
     ? piece.step
-    : (breachesOf(run).find(({ evidence }) => evidence === piece)?.step ?? piece.step);
+    : (locateViolations(run).find(({ evidence }) => evidence === piece)?.step ?? piece.step);
 }
 
 /** Explains why a run did not end as expected. */
@@ -133,7 +133,9 @@ export function invariantReasons(run: Run, format: Formatter): string[] {
   // The unexercised invariants of a stopped run say nothing about the scenario.
   const isStopped = trace.some(({ kind }) => kind === 'run-stopped');
   const unexercised = invariants.filter(({ verdict, needed }) => verdict === 'not-exercised' && needed && !isStopped);
-  const hasOwnProgram = [...world.processes.values()].some(({ variant }) => variant === ownVariantName);
+  const hasExternalHandler = [...world.processes.values()].some(
+    ({ variant }) => variant === externalHandlerVariantName,
+  );
   const unexpected = invariants.flatMap((invariant) => {
     const { name, verdict, announced } = invariant;
     if (verdict === 'holds' && announced) return [words.expectedViolated(name)];
@@ -146,6 +148,6 @@ export function invariantReasons(run: Run, format: Formatter): string[] {
     ...unexercised.map(
       (invariant) => `${words.notExercised(invariant.name)} ${notExercisedReason(invariant, wording)}`,
     ),
-    ...(unexercised.length > 0 && !hasOwnProgram ? [wording.atEnd.howToExercise] : []),
+    ...(unexercised.length > 0 && !hasExternalHandler ? [wording.atEnd.howToExercise] : []),
   ];
 }

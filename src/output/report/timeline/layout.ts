@@ -1,15 +1,15 @@
 // The geometry of a timeline, for the page and for `--format svg`. Time runs to the right.
 
 import type { Language } from '../../../common/model/text.js';
-import { activeCast, brokerId, databaseId, outsideId, replicationOf } from '../../picture/cast.js';
-import { harmfulMoments } from '../../picture/harm.js';
+import { activeNodes, brokerId, databaseId, externalSystemId, findReplication } from '../../picture/cast.js';
+import { findViolatingMoments } from '../../picture/harm.js';
 import type { Message, Moment, Picture } from '../../picture/picture.js';
 import { Canvas, type Column, type Span } from './canvas.js';
 import { drawChanges, laneKey } from './lifelines.js';
 import { fitText, textWidth } from './measure.js';
 import { drawMessage, LEG_WIDTH, messageKey } from './messages.js';
 import { label, line, type Tone } from './shapes.js';
-import { laneTitle, type Sign, signWords } from './words.js';
+import { type LegendSymbol, laneTitle, symbolLabels } from './words.js';
 
 /** The height of the step header row. */
 export const HEADER = 26;
@@ -30,7 +30,7 @@ export interface Layout {
   readonly spans: readonly Span[];
   readonly brackets: readonly Bracket[];
   /** The symbols used, each with the column where it first appears. */
-  readonly legend: readonly { readonly sign: Sign; readonly at: number }[];
+  readonly legend: readonly { readonly sign: LegendSymbol; readonly at: number }[];
 }
 
 /** The columns of one step. */
@@ -51,9 +51,9 @@ interface Bracket {
  * `depth` of each other.
  */
 export function layOut(picture: Picture, lang: Language, depth = Infinity): Layout {
-  const cast = activeCast(picture);
+  const cast = activeNodes(picture);
   const gap = Math.max(LANE_GAP.least, Math.min(LANE_GAP.most, Math.floor(depth / (cast.length - 1))));
-  const harmful = harmfulMoments(picture.moments);
+  const harmful = findViolatingMoments(picture.moments);
   const lanes = cast.map((member, index) => ({
     id: member.id,
     ...laneTitle(member, lang),
@@ -76,14 +76,14 @@ export function layOut(picture: Picture, lang: Language, depth = Infinity): Layo
     const { column } = canvas;
     const actorY = heights.get(actor ?? '');
     const serverY = heights.get(message?.to ?? '');
-    const eventY = actorY ?? heights.get(brokenServerOf(moment)) ?? HEADER + 28;
+    const eventY = actorY ?? heights.get(findAffectedServer(moment)) ?? HEADER + 28;
     let labelY = eventY - 13;
     if (message && actorY !== undefined && serverY !== undefined) {
       drawMessage(canvas, message, earlier.get(message.id), [actorY, serverY]);
       earlier.set(message.id, message);
       if (serverY < actorY) labelY = actorY + 20;
     }
-    const primaryY = heights.get(replicationOf(picture, moment)?.from ?? '');
+    const primaryY = heights.get(findReplication(picture, moment)?.from ?? '');
     if (primaryY !== undefined && actorY !== undefined) {
       canvas.arrow('replication', [column.middle - LEG_WIDTH, primaryY], [column.middle, actorY]);
       if (primaryY < actorY) labelY = actorY + 20;
@@ -95,7 +95,7 @@ export function layOut(picture: Picture, lang: Language, depth = Infinity): Layo
     if (moment.breaches) canvas.mark('breach', [column.middle, serverY ?? eventY]);
     else if (isHarmful && actorY !== undefined) canvas.mark('event', [column.middle, actorY]);
     column.shapes.push(
-      label(text, [column.middle, labelY], isHarmful ? 'lost' : toneOf(moment), { 'text-anchor': 'middle' }),
+      label(text, [column.middle, labelY], isHarmful ? 'lost' : chooseTone(moment), { 'text-anchor': 'middle' }),
     );
 
     const bracket = brackets.at(-1);
@@ -106,7 +106,7 @@ export function layOut(picture: Picture, lang: Language, depth = Infinity): Layo
       brackets.push({ step, heading: headings.get(step) ?? '', headingFrom: column.at, first: column, last: column });
   }
 
-  const legend = (Object.keys(signWords) as Sign[]).flatMap((sign) => {
+  const legend = (Object.keys(symbolLabels) as LegendSymbol[]).flatMap((sign) => {
     const at = canvas.firstUse.get(sign);
     return at === undefined ? [] : [{ sign, at }];
   });
@@ -114,10 +114,10 @@ export function layOut(picture: Picture, lang: Language, depth = Infinity): Layo
 }
 
 /** Returns the id of the server that holds the first row, record or call in the moment's violations. */
-function brokenServerOf({ breaches }: Moment): string {
+function findAffectedServer({ breaches }: Moment): string {
   const subject = breaches?.[0]?.subjects[0];
   if (subject?.kind === 'row') return databaseId(subject.database);
-  return subject ? { record: brokerId, call: outsideId }[subject.kind] : '';
+  return subject ? { record: brokerId, call: externalSystemId }[subject.kind] : '';
 }
 
 /** Finds blocked statements that never get a result, keyed by the moment in which their client gives up or crashes. */
@@ -151,7 +151,7 @@ function drawEvent(canvas: Canvas, { outcome, changes }: Moment, y: number | und
   }
 }
 
-function toneOf({ message, outcome }: Moment): Tone {
+function chooseTone({ message, outcome }: Moment): Tone {
   // Red would say that the operation failed, which a client without a reply cannot know.
   if (message?.client === 'waiting' || message?.client === 'no-reply') return 'unknown';
   if (message) return message.client === 'ok' ? 'ink' : 'lost';

@@ -1,4 +1,4 @@
-import { isCrash, requestUnder } from '../../../common/model/fault.js';
+import { effectOnRequest, isCrash } from '../../../common/model/fault.js';
 import { isLocalCall } from '../../picture/cast.js';
 import type { Message } from '../../picture/picture.js';
 
@@ -9,20 +9,20 @@ export interface Legs {
 }
 
 /** `earlier` is the same operation in its previous moment. */
-export function legsOf(message: Message, earlier: Message | undefined): Legs {
+export function classifyLegs(message: Message, earlier: Message | undefined): Legs {
   const { client, server, fault } = message;
-  const wasSent = isCrash(fault) && requestUnder(fault) !== 'unsent' && !isLocalCall(message);
+  const wasSent = isCrash(fault) && effectOnRequest(fault) !== 'unsent' && !isLocalCall(message);
   const crashedFirst = client === 'crashed' && server === 'nothing' && !wasSent;
   if (!earlier && (client === 'not-sent' || crashedFirst)) return { request: 'unsent', reply: null };
   const request = server === 'pending' ? 'delayed' : server === 'nothing' ? 'lost' : 'arrives';
-  return { request: earlier && earlier.server !== 'pending' ? null : request, reply: replyOf(message) };
+  return { request: earlier && earlier.server !== 'pending' ? null : request, reply: classifyReply(message) };
 }
 
 export function hasAnswered({ server }: Message): boolean {
   return server === 'done' || server === 'refused';
 }
 
-function replyOf(message: Message): Legs['reply'] {
+function classifyReply(message: Message): Legs['reply'] {
   if (!hasAnswered(message) || message.oneWay) return null;
   switch (message.client) {
     case 'ok':

@@ -1,6 +1,6 @@
 import type { Message } from '../../picture/picture.js';
 import type { Canvas } from './canvas.js';
-import { hasAnswered, legsOf } from './legs.js';
+import { classifyLegs, hasAnswered } from './legs.js';
 import { line, type Point } from './shapes.js';
 
 /** How far to the right a request or a reply travels. */
@@ -15,7 +15,7 @@ export function drawMessage(
   earlier: Message | undefined,
   [clientY, serverY]: readonly [number, number],
 ): void {
-  const { request, reply } = legsOf(message, earlier);
+  const { request, reply } = classifyLegs(message, earlier);
   const { middle } = canvas.column;
   const key = messageKey(message);
   const down = Math.sign(serverY - clientY);

@@ -3,7 +3,7 @@ import { fitText } from './measure.js';
 import { label, line, type Shape } from './shapes.js';
 
 /** The shapes between `left` and `right`, back to front. After column `reached` there are only lanes and step numbers. */
-export function sectionOf(layout: Layout, left: number, right: number, reached = layout.columns.length): Shape[] {
+export function drawSection(layout: Layout, left: number, right: number, reached = layout.columns.length): Shape[] {
   const drawnTo = Math.max(left, Math.min(right, layout.columns[reached]?.right ?? layout.width));
   const future = drawnTo < right ? layout.lanes.map(({ y }) => line('guide', [drawnTo, y], [right, y])) : [];
   const spans = layout.spans

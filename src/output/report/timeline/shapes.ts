@@ -1,6 +1,6 @@
 // The shapes of the timeline symbols. No two symbols differ by color alone.
 
-import type { Sign } from './words.js';
+import type { LegendSymbol } from './words.js';
 
 /** The names of the page's color tokens. */
 export type Tone = 'ink' | 'soft' | 'line' | 'card' | 'done' | 'lost' | 'unknown' | 'changed';
@@ -100,7 +100,7 @@ export function mark(kind: Mark, at: Point): Shape[] {
 export const SAMPLE = { width: 28, height: 22 };
 
 /** A small example for the legend. */
-export function sampleOf(sign: Sign): Shape[] {
+export function drawLegendSample(sign: LegendSymbol): Shape[] {
   const at = (x: number): Point => [x, SAMPLE.height / 2];
   switch (sign) {
     case 'request':

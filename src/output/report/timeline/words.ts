@@ -1,10 +1,10 @@
 // The page bundles these labels, so they are kept out of the large message tables in ../wording.
 
 import type { Language, LocalText } from '../../../common/model/text.js';
-import type { CastMember } from '../../picture/picture.js';
+import type { PictureNode } from '../../picture/picture.js';
 
 /** Symbol labels, in legend order. */
-export const signWords = {
+export const symbolLabels = {
   request: { en: 'request', ru: 'запрос' },
   reply: { en: 'reply', ru: 'ответ' },
   done: { en: 'executed by the server', ru: 'сервер выполнил' },
@@ -29,9 +29,9 @@ export const signWords = {
   clock: { en: 'time passes', ru: 'проходит время' },
 } satisfies Record<string, LocalText>;
 
-export type Sign = keyof typeof signWords;
+export type LegendSymbol = keyof typeof symbolLabels;
 
-const roleWords = {
+const roleLabels = {
   producer: { en: 'producer', ru: 'продюсер' },
   relay: { en: 'relay', ru: 'relay' },
   consumer: { en: 'consumer', ru: 'консьюмер' },
@@ -43,15 +43,15 @@ const roleWords = {
 } satisfies Record<string, LocalText>;
 
 /** The two lines that name a lane. A database often has the name of its consumer, so "PostgreSQL" comes first. */
-export function laneTitle(member: CastMember, lang: Language): { name: string; detail: string } {
+export function laneTitle(member: PictureNode, lang: Language): { name: string; detail: string } {
   switch (member.kind) {
     case 'participant':
-      return { name: member.name, detail: roleWords[member.role][lang] };
+      return { name: member.name, detail: roleLabels[member.role][lang] };
     case 'broker':
-      return { name: 'Kafka', detail: roleWords.broker[lang] };
+      return { name: 'Kafka', detail: roleLabels.broker[lang] };
     case 'database':
-      return { name: member.replicaOf === null ? 'PostgreSQL' : roleWords.replica[lang], detail: member.name };
+      return { name: member.replicaOf === null ? 'PostgreSQL' : roleLabels.replica[lang], detail: member.name };
     case 'outside':
-      return { name: roleWords.outside[lang], detail: '' };
+      return { name: roleLabels.outside[lang], detail: '' };
   }
 }

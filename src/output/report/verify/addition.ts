@@ -1,39 +1,40 @@
 // Formats suggested configuration changes, as service file lines or as an equivalent command line.
 
-import type { Invocation, View } from './view.js';
+import type { Invocation, ReportView } from './view.js';
 
-export interface Addition {
+export interface ConfigSuggestion {
   /** The lines to add at the top level of the service file. */
   readonly lines: readonly string[];
   /** Applies the same change to the command line. If absent, the change requires a service file. */
-  readonly inCommand?: (given: Invocation) => Invocation;
+  readonly inCommand?: (invocation: Invocation) => Invocation;
 }
 
-export function additionLines({ lines, inCommand }: Addition, view: View): string[] {
-  const { given, service } = view.subject;
+export function suggestionLines({ lines, inCommand }: ConfigSuggestion, view: ReportView): string[] {
+  const { invocation, service } = view.subject;
   const { advice } = view.words;
   if (service.file !== null) return [...view.prose(advice.inFile(service.file)), ...view.code(lines)];
-  if (inCommand) return [...view.prose(advice.inCommand), ...view.code([view.subject.verifyCommand(inCommand(given))])];
-  return [...view.prose(advice.needsFile), ...view.code([...fileOf(given), ...lines])];
+  if (inCommand)
+    return [...view.prose(advice.inCommand), ...view.code([view.subject.verifyCommand(inCommand(invocation))])];
+  return [...view.prose(advice.needsFile), ...view.code([...toServiceFileLines(invocation), ...lines])];
 }
 
 /**
  * Suggests passing one of our variables under the `name` that the service expects. `template` is the variable's
  * equivalent in a service file.
  */
-export function variableAddition(name: string, ours: string, template: string): Addition {
+export function suggestVariable(name: string, builtInName: string, template: string): ConfigSuggestion {
   return {
     lines: [`env: { ${name}: "${template}" }`],
-    inCommand: (given) => ({ ...given, target: `export ${name}=$${ours}; ${given.target}` }),
+    inCommand: (invocation) => ({ ...invocation, target: `export ${name}=$${builtInName}; ${invocation.target}` }),
   };
 }
 
 /** Returns the complete YAML line, including the list's existing entries. */
-export function listLine(list: 'ignore' | 'compare', entries: readonly string[], { service }: View): string {
+export function listLine(list: 'ignore' | 'compare', entries: readonly string[], { service }: ReportView): string {
   return `${list}: [${[...new Set([...service[list], ...entries])].map(yamlText).join(', ')}]`;
 }
 
-export function ignoreAddition(entries: readonly string[], view: View): Addition {
+export function suggestIgnore(entries: readonly string[], view: ReportView): ConfigSuggestion {
   return { lines: [listLine('ignore', entries, view)] };
 }
 
@@ -47,7 +48,7 @@ export function splitSend(send: string): { topic: string; path: string } {
   return { topic: send.slice(0, at), path: send.slice(at + 1) };
 }
 
-function fileOf({ target, send, setup }: Invocation): string[] {
+function toServiceFileLines({ target, send, setup }: Invocation): string[] {
   return [
     ...(setup.length > 0 ? [`setup: [${setup.map(yamlText).join(', ')}]`] : []),
     'processes:',

@@ -2,41 +2,45 @@
 
 import { padEnd, widthOf, wrap, wrapValue } from '../../../common/text/layout.js';
 import { visible } from '../../../common/text/visible.js';
-import type { CleanRun } from '../../../verify/result.js';
-import { type BugFact, entryOf } from './bug-entry.js';
+import type { BaselineSummary } from '../../../verify/result.js';
+import { type BugFact, buildBugEntry } from './bug-entry.js';
 import type { FoundBug } from './bugs.js';
-import { styleOf } from './outcome.js';
-import type { View } from './view.js';
+import { severityStyle } from './outcome.js';
+import type { ReportView } from './view.js';
 
 /** The few facts that are shown for an entry that is not a failure. */
-const briefly: Partial<Record<FoundBug['weight'], readonly BugFact['key'][]>> = {
-  warning: ['difference', 'database', 'cure', 'lesson', 'shownBy', 'replay', 'harmless', 'meant', 'accept'],
+const briefFactKeys: Partial<Record<FoundBug['severity'], readonly BugFact['key'][]>> = {
+  warning: ['difference', 'database', 'fix', 'lesson', 'shownBy', 'replay', 'harmless', 'meant', 'accept'],
   known: ['shownBy'],
 };
 
 /** The failures come last, so that they stay on the screen. */
-export function bugParagraphs(bugs: readonly FoundBug[], clean: CleanRun, view: View): string[][] {
+export function bugParagraphs(
+  bugs: readonly FoundBug[],
+  baselineSummary: BaselineSummary,
+  view: ReportView,
+): string[][] {
   const { words } = view;
-  const failures = bugs.filter(({ weight }) => weight === 'failed');
-  const inOrder = [...(['known', 'warning', 'inconclusive'] as const), 'failed'].flatMap((weight) =>
-    bugs.filter((bug) => bug.weight === weight),
+  const failures = bugs.filter(({ severity }) => severity === 'failed');
+  const inOrder = [...(['known', 'warning', 'inconclusive'] as const), 'failed'].flatMap((severity) =>
+    bugs.filter((bug) => bug.severity === severity),
   );
   return inOrder.map((bug) => {
-    const { name, sentence, facts } = entryOf(bug, clean, view);
-    const { sign, colour } = styleOf(bug.weight, view);
+    const { name, sentence, facts } = buildBugEntry(bug, baselineSummary, view);
+    const { sign, color } = severityStyle(bug.severity, view);
     const heading = {
       failed: words.bug.numbered(failures.indexOf(bug) + 1, failures.length, name),
       inconclusive: words.bug.suspected(name),
       known: words.bug.known(name),
       warning: name,
-    }[bug.weight];
-    const told = facts.filter(({ key }) => briefly[bug.weight]?.includes(key) ?? true);
-    return [...view.item(`${sign} ${heading}`, 0).map(colour), ...view.prose(sentence), ...factLines(told, view)];
+    }[bug.severity];
+    const shownFacts = facts.filter(({ key }) => briefFactKeys[bug.severity]?.includes(key) ?? true);
+    return [...view.item(`${sign} ${heading}`, 0).map(color), ...view.prose(sentence), ...factLines(shownFacts, view)];
   });
 }
 
 /** Formats the facts in two columns: label and text. */
-export function factLines(facts: readonly BugFact[], { words, paint, columns }: View): string[] {
+export function factLines(facts: readonly BugFact[], { words, paint, columns }: ReportView): string[] {
   const { labels } = words.bug;
   const width = Math.max(0, ...facts.map(({ key }) => widthOf(labels[key])), widthOf(labels.difference));
   const room = columns - width - 4;

@@ -4,25 +4,25 @@ import { visible } from '../../../common/text/visible.js';
 import type { Schedule } from '../../../verify/schedule.js';
 import type { SkippedCase, SuiteSummary } from '../reporters/reporter.js';
 import type { CaseResult, FindingCode } from '../reporters/result.js';
-import { bugsOf, weightAmong } from './bugs.js';
-import { obstacleDetails, obstacleSentence } from './obstacle.js';
-import { nameOf, outcomeSentence } from './outcome.js';
+import { effectiveSeverity, groupIntoBugs } from './bugs.js';
+import { setupErrorDetails, setupErrorSentence } from './obstacle.js';
+import { outcomeName, outcomeSentence } from './outcome.js';
 import { outcomeDetails } from './outcome-details.js';
 import { scheduleText } from './phrases.js';
-import { type Ending, shortfallOf, statusOf } from './verdict.js';
-import type { View } from './view.js';
-import { cleanWarning, lateWarnings, questionDetails } from './warnings.js';
+import { explainIncompleteRun, type VerificationResult, verificationStatus } from './verdict.js';
+import type { ReportView } from './view.js';
+import { formatBaselineWarning, lateWarnings, questionDetails } from './warnings.js';
 
 /**
  * Creates one case per schedule, plus one for the whole run if it failed outside any schedule. `view` must have colors
  * disabled.
  */
-export function summaryOf(ending: Ending, view: View): SuiteSummary {
-  const { clean, schedules, played, stoppedBy } = ending;
-  const file = view.subject.given.target;
-  const caseOf = (schedule: Schedule) => ({ name: `${schedule.id}: ${scheduleText(schedule, view)}`, file });
-  const textOf = (sentence: string, details: readonly string[] = []) => [visible(sentence), ...details].join('\n');
-  const findingOf = (code: FindingCode, text: string, causeKey: string) => ({
+export function toSuiteSummary(ending: VerificationResult, view: ReportView): SuiteSummary {
+  const { baselineSummary, schedules, results: played, stoppedBy } = ending;
+  const file = view.subject.invocation.target;
+  const toCase = (schedule: Schedule) => ({ name: `${schedule.id}: ${scheduleText(schedule, view)}`, file });
+  const joinText = (sentence: string, details: readonly string[] = []) => [visible(sentence), ...details].join('\n');
+  const toFinding = (code: FindingCode, text: string, causeKey: string) => ({
     code,
     line: null,
     text,
@@ -31,54 +31,54 @@ export function summaryOf(ending: Ending, view: View): SuiteSummary {
   });
   const [results, skipped]: [CaseResult[], SkippedCase[]] = [[], []];
   const { isStrict } = view.subject;
-  const bugs = bugsOf(played, clean, view.subject);
+  const bugs = groupIntoBugs(played, baselineSummary, view.subject);
   for (const each of played) {
     const { schedule, milliseconds } = each;
-    const [code, weight] = [nameOf(each), weightAmong(bugs, each)];
+    const [code, severity] = [outcomeName(each), effectiveSeverity(bugs, each)];
     const questions = each.questions.flatMap((question) => questionDetails(question, view));
-    const text = textOf(outcomeSentence(each, view), [
-      ...(clean ? outcomeDetails(each, clean, view) : []),
+    const text = joinText(outcomeSentence(each, view), [
+      ...(baselineSummary ? outcomeDetails(each, baselineSummary, view) : []),
       ...questions,
     ]);
-    const cause = bugs.find(({ shown }) => shown.includes(each))?.clearest.schedule.id;
-    const asked = code === 'question' ? each.questions.map(({ entry }) => entry).join() : null;
-    const causeKey = code === 'out-of-time' ? code : (cause ?? asked ?? schedule.id);
-    const findings = code === 'same' ? [] : [{ ...findingOf(code, text, causeKey), brief: schedule.id }];
+    const cause = bugs.find(({ shown }) => shown.includes(each))?.representative.schedule.id;
+    const questionEntries = code === 'question' ? each.questions.map(({ entry }) => entry).join() : null;
+    const causeKey = code === 'out-of-time' ? code : (cause ?? questionEntries ?? schedule.id);
+    const findings = code === 'same' ? [] : [{ ...toFinding(code, text, causeKey), brief: schedule.id }];
     const durationMs = Math.round(milliseconds);
-    if (weight === 'known') skipped.push({ ...caseOf(schedule), code: weight, text: view.words.bug.known(text) });
-    else if (weight === 'warning' && !isStrict) skipped.push({ ...caseOf(schedule), code, text });
+    if (severity === 'known') skipped.push({ ...toCase(schedule), code: severity, text: view.words.bug.known(text) });
+    else if (severity === 'warning' && !isStrict) skipped.push({ ...toCase(schedule), code, text });
     else
       results.push({
-        ...caseOf(schedule),
-        status: weight === 'warning' ? 'failed' : weight,
+        ...toCase(schedule),
+        status: severity === 'warning' ? 'failed' : severity,
         snapshot: null,
         findings,
         durationMs,
       });
   }
   for (const { code, sentence, details } of [
-    ...(clean?.warnings.map((each) => cleanWarning(each, view)) ?? []),
+    ...(baselineSummary?.warnings.map((each) => formatBaselineWarning(each, view)) ?? []),
     ...lateWarnings(ending, view),
   ]) {
-    const [name, text] = [visible(sentence), textOf(sentence, details)];
+    const [name, text] = [visible(sentence), joinText(sentence, details)];
     if (isStrict)
-      results.push({ name, file, status: 'failed', snapshot: null, findings: [findingOf(code, text, name)] });
+      results.push({ name, file, status: 'failed', snapshot: null, findings: [toFinding(code, text, name)] });
     else skipped.push({ name, file, code, text });
   }
-  const status = statusOf(ending, view.subject);
+  const status = verificationStatus(ending, view.subject);
   if (
     stoppedBy !== 'interrupt' &&
     status !== 'passed' &&
     (stoppedBy || !results.some((each) => each.status === status))
   ) {
     const text = stoppedBy
-      ? textOf(obstacleSentence(stoppedBy, view), obstacleDetails(stoppedBy, view))
-      : textOf(shortfallOf(ending, view) ?? '');
+      ? joinText(setupErrorSentence(stoppedBy, view), setupErrorDetails(stoppedBy, view))
+      : joinText(explainIncompleteRun(ending, view) ?? '');
     const code = status === 'inconclusive' ? 'out-of-time' : status === 'failed' ? 'without-fault' : 'cannot-verify';
-    results.push({ name: view.words.wholeRun, file, status, snapshot: null, findings: [findingOf(code, text, code)] });
+    results.push({ name: view.words.wholeRun, file, status, snapshot: null, findings: [toFinding(code, text, code)] });
   }
   const ended = new Set(played.map(({ schedule }) => schedule.id));
-  const notRun = schedules.filter(({ id }) => !ended.has(id)).map(caseOf);
+  const notRun = schedules.filter(({ id }) => !ended.has(id)).map(toCase);
   const endedBy = stoppedBy === 'interrupt' ? 'interrupted' : notRun.length > 0 ? 'obstacle' : null;
   return { results, skipped, notRun, endedBy, obsolete: [], pruned: false };
 }

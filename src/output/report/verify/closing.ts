@@ -1,42 +1,50 @@
 // The end of the report: what was ignored, what was tested, the bugs and the totals.
 
-import type { SetAside } from '../../../verify/judge/difference.js';
+import type { IgnoredItem } from '../../../verify/judge/difference.js';
 import { groupBy } from '../../../verify/judge/groups.js';
-import type { Played } from '../../../verify/result.js';
+import type { ScheduleResult } from '../../../verify/result.js';
 import { scheduleKinds } from '../../../verify/schedule.js';
-import { entryOf } from './bug-entry.js';
+import { buildBugEntry } from './bug-entry.js';
 import { bugParagraphs } from './bug-lines.js';
-import { bugsOf, type FoundBug, weightAmong } from './bugs.js';
-import { nameOf, type OutcomeName, styleOf, type Weight, weights } from './outcome.js';
-import { type Ending, hasFired, otherWarningsOf, shortfallOf, statusOf } from './verdict.js';
-import type { View } from './view.js';
+import { effectiveSeverity, type FoundBug, groupIntoBugs } from './bugs.js';
+import { type OutcomeName, outcomeName, type Severity, severityByOutcome, severityStyle } from './outcome.js';
+import {
+  countGeneralWarnings,
+  explainIncompleteRun,
+  hasFired,
+  type VerificationResult,
+  verificationStatus,
+} from './verdict.js';
+import type { ReportView } from './view.js';
 import { lateWarnings, questionLines, warningLines } from './warnings.js';
 
-const renamings: readonly SetAside['why'][] = ['id', 'sequence', 'time'];
+const normalizationReasons: readonly IgnoredItem['why'][] = ['id', 'sequence', 'time'];
 const shownIds = 24;
 
-export function closingLines(ending: Ending, view: View): string[] {
-  const { clean, schedules, played, setAside } = ending;
+export function closingLines(ending: VerificationResult, view: ReportView): string[] {
+  const { baselineSummary, schedules, results, setAside } = ending;
   const { words, subject, paint } = view;
-  const bugs = bugsOf(played, clean, subject);
-  const shortfall = shortfallOf(ending, view);
+  const bugs = groupIntoBugs(results, baselineSummary, subject);
+  const shortfall = explainIncompleteRun(ending, view);
   const isReplay = subject.replay !== null;
   const hasTotal = schedules.length > (isReplay ? 1 : 0);
   // A pass needs the lists of what was tried and compared. After a failure they would push the bugs off the screen.
-  const tellsAll = subject.isVerbose || !bugs.some(({ weight }) => weight === 'failed');
-  const told = isReplay ? bugs.filter(({ known }) => known) : bugs;
-  const hasOffer = clean && told.some((bug) => entryOf(bug, clean, view).facts.some(({ key }) => key === 'accept'));
+  const showsAll = subject.isVerbose || !bugs.some(({ severity }) => severity === 'failed');
+  const reportedBugs = isReplay ? bugs.filter(({ known }) => known) : bugs;
+  const hasOffer =
+    baselineSummary &&
+    reportedBugs.some((bug) => buildBugEntry(bug, baselineSummary, view).facts.some(({ key }) => key === 'accept'));
   const advice = [
     ...(hasOffer ? [words.bug.howToAccept(view.service.file)] : []),
-    ...(tellsAll ? [] : [words.bug.more]),
+    ...(showsAll ? [] : [words.bug.more]),
   ];
   const paragraphs = [
-    tellsAll || isReplay ? setAsideLines(setAside, view).map(paint.quiet) : [],
-    !isReplay && played.some(hasFired) && (tellsAll || shortfall) ? triedLines(ending, view).map(paint.quiet) : [],
+    showsAll || isReplay ? ignoredItemLines(setAside, view).map(paint.quiet) : [],
+    !isReplay && results.some(hasFired) && (showsAll || shortfall) ? coverageLines(ending, view).map(paint.quiet) : [],
     lateWarnings(ending, view).flatMap((each) => warningLines(each, view)),
-    hasTotal ? namedLines(played, bugs, view) : [],
-    ...(subject.isVerbose || isReplay ? [] : questionLines(played, view)),
-    ...(clean ? bugParagraphs(told, clean, view) : []),
+    hasTotal ? outcomeListLines(results, bugs, view) : [],
+    ...(subject.isVerbose || isReplay ? [] : questionLines(results, view)),
+    ...(baselineSummary ? bugParagraphs(reportedBugs, baselineSummary, view) : []),
     [
       ...(isReplay || advice.length === 0 ? [] : view.prose(advice.join(' '), 0).map(paint.quiet)),
       ...(shortfall === null ? [] : view.prose(shortfall, 0).map(paint.warning)),
@@ -47,49 +55,55 @@ export function closingLines(ending: Ending, view: View): string[] {
   return paragraphs.flatMap((lines) => (lines.length > 0 ? ['', ...lines] : []));
 }
 
-function totalLines(ending: Ending, bugs: readonly FoundBug[], view: View): string[] {
-  const { weight, text } = totalOf(ending, bugs, view);
-  const { sign, colour } = styleOf(weight, view);
-  return view.item(`${sign} ${text}`, 0).map(colour);
+function totalLines(ending: VerificationResult, bugs: readonly FoundBug[], view: ReportView): string[] {
+  const { severity, text } = overallVerdict(ending, bugs, view);
+  const { sign, color } = severityStyle(severity, view);
+  return view.item(`${sign} ${text}`, 0).map(color);
 }
 
 /** Returns the verdict of the whole run with labeled counts, failures first. */
-export function totalOf(ending: Ending, bugs: readonly FoundBug[], view: View): { weight: Weight; text: string } {
-  const { schedules, played } = ending;
+export function overallVerdict(
+  ending: VerificationResult,
+  bugs: readonly FoundBug[],
+  view: ReportView,
+): { severity: Severity; text: string } {
+  const { schedules, results } = ending;
   const { words, subject } = view;
-  const count = (weight: Weight) => played.filter((each) => weightAmong(bugs, each) === weight).length;
+  const count = (severity: Severity) => results.filter((each) => effectiveSeverity(bugs, each) === severity).length;
   const [failed, warned, passed, known] = [count('failed'), count('warning'), count('passed'), count('known')];
-  const others = otherWarningsOf(ending, subject);
-  const suspected = played.filter((each) => nameOf(each) === 'suspected').length;
-  const unplayed = schedules.length - failed - warned - passed - known - suspected;
-  const status = statusOf(ending, subject);
+  const others = countGeneralWarnings(ending, subject);
+  const suspected = results.filter((each) => outcomeName(each) === 'suspected').length;
+  const notRun = schedules.length - failed - warned - passed - known - suspected;
+  const status = verificationStatus(ending, subject);
   const hasWarnings = warned + others > 0;
-  const ofPass = hasWarnings || known > 0 ? 'warning' : 'passed';
-  const [ofFailures = 0, ofKnown = 0] = ['failed', 'known'].map(
-    (each) => bugs.filter(({ weight }) => weight === each).length,
+  const passSeverity = hasWarnings || known > 0 ? 'warning' : 'passed';
+  const [failedBugs = 0, knownBugs = 0] = ['failed', 'known'].map(
+    (each) => bugs.filter(({ severity }) => severity === each).length,
   );
   const counts = [
-    ...(ofFailures > 0 ? [words.bug.count(ofFailures)] : []),
-    ...(ofKnown > 0 ? [words.bug.knownCount(ofKnown)] : []),
+    ...(failedBugs > 0 ? [words.bug.count(failedBugs)] : []),
+    ...(knownBugs > 0 ? [words.bug.knownCount(knownBugs)] : []),
   ];
   const sentences = [
     ...(counts.length > 0 ? [`${counts.join(', ')}.`] : []),
-    words.total({ all: schedules.length, failed, warned, passed, known, suspected, unplayed }),
+    words.total({ all: schedules.length, failed, warned, passed, known, suspected, notRun }),
     ...(others > 0 ? [words.otherWarnings(others)] : []),
     ...(subject.isStrict && hasWarnings ? [words.strict] : []),
   ];
   return {
-    weight: status === 'inconclusive' ? status : status === 'passed' ? ofPass : 'failed',
+    severity: status === 'inconclusive' ? status : status === 'passed' ? passSeverity : 'failed',
     text: sentences.join(' '),
   };
 }
 
 /** Lists everything that was ignored or normalized, because any of it could hide a bug. Fields are grouped by place. */
-export function setAsideLines(setAside: readonly SetAside[], view: View): string[] {
+export function ignoredItemLines(setAside: readonly IgnoredItem[], view: ReportView): string[] {
   const { words } = view;
   const section = (heading: string, isRenamed: boolean) => {
     const lines = Object.entries(words.whys).flatMap(([why, label]) => {
-      const entries = setAside.filter((each) => each.why === why && renamings.includes(each.why) === isRenamed);
+      const entries = setAside.filter(
+        (each) => each.why === why && normalizationReasons.includes(each.why) === isRenamed,
+      );
       const places = [...groupBy(entries, ({ place }) => place.name)].map(([name, group]) => {
         const fields = [...new Set(group.map(({ field }) => field))];
         if (fields.includes(null)) return name;
@@ -102,14 +116,14 @@ export function setAsideLines(setAside: readonly SetAside[], view: View): string
   return [...section(words.renamed, true), ...section(words.leftOut, false)];
 }
 
-export function triedLines({ played, reuses }: Ending, view: View): string[] {
+export function coverageLines({ results, reuses }: VerificationResult, view: ReportView): string[] {
   const { words, service, subject } = view;
-  const fired = groupBy(played.filter(hasFired), ({ schedule }) => schedule.kind);
+  const fired = groupBy(results.filter(hasFired), ({ schedule }) => schedule.kind);
   const kinds = scheduleKinds.flatMap((kind) => {
     const count = fired.get(kind)?.length ?? 0;
     return count === 0 ? [] : words.kinds[kind] + (count > 1 ? ` ×${count}` : '');
   });
-  const suspected = new Set(played.flatMap((each) => (nameOf(each) === 'suspected' ? each.schedule.kind : [])));
+  const suspected = new Set(results.flatMap((each) => (outcomeName(each) === 'suspected' ? each.schedule.kind : [])));
   const untried = scheduleKinds.flatMap((kind) => (fired.has(kind) || suspected.has(kind) ? [] : words.kinds[kind]));
   const hasPlainRequest = service.input.some((input) => input.kind !== 'send' && !input.idempotent);
   return [
@@ -122,20 +136,21 @@ export function triedLines({ played, reuses }: Ending, view: View): string[] {
 }
 
 /** Lists the schedules by outcome. Unless the report is verbose, it skips those that a bug or a question below covers. */
-function namedLines(played: readonly Played[], bugs: readonly FoundBug[], view: View): string[] {
+function outcomeListLines(results: readonly ScheduleResult[], bugs: readonly FoundBug[], view: ReportView): string[] {
   const { words, subject } = view;
-  const tellsAll = subject.isVerbose || subject.replay !== null;
-  const isTold = (each: Played) => nameOf(each) === 'question' || bugs.some(({ shown }) => shown.includes(each));
-  const byName = groupBy(tellsAll ? played : played.filter((each) => !isTold(each)), nameOf);
-  return (Object.keys(weights) as OutcomeName[]).flatMap((name) =>
-    [...groupBy(byName.get(name) ?? [], (each) => weightAmong(bugs, each))].flatMap(([weight, some]) => {
+  const showsAll = subject.isVerbose || subject.replay !== null;
+  const isCoveredBelow = (each: ScheduleResult) =>
+    outcomeName(each) === 'question' || bugs.some(({ shown }) => shown.includes(each));
+  const byName = groupBy(showsAll ? results : results.filter((each) => !isCoveredBelow(each)), outcomeName);
+  return (Object.keys(severityByOutcome) as OutcomeName[]).flatMap((name) =>
+    [...groupBy(byName.get(name) ?? [], (each) => effectiveSeverity(bugs, each))].flatMap(([severity, some]) => {
       if (name === 'same' || name === 'kept') return [];
       const ids = some.map(({ schedule }) => schedule.id);
-      const { sign, colour } = styleOf(weight, view);
-      const listed = name === 'out-of-time' ? view.few(ids, shownIds) : ids;
+      const { sign, color } = severityStyle(severity, view);
+      const listed = name === 'out-of-time' ? view.truncateList(ids, shownIds) : ids;
       const why =
-        !tellsAll && (name === 'not-fired' || name === 'impossible') ? view.prose(words.warnings[name], 4) : [];
-      return [...view.item(`${sign} ${words.names[name]}: ${listed.join(', ')}`).map(colour), ...why];
+        !showsAll && (name === 'not-fired' || name === 'impossible') ? view.prose(words.warnings[name], 4) : [];
+      return [...view.item(`${sign} ${words.names[name]}: ${listed.join(', ')}`).map(color), ...why];
     }),
   );
 }

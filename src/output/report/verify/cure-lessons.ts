@@ -1,8 +1,8 @@
-import type { cures } from '../../wording/en/verify-cures.js';
+import type { fixes } from '../../wording/en/verify-cures.js';
 
-export type Cure = keyof typeof cures;
+export type SuggestedFix = keyof typeof fixes;
 
-export const lessonByCure: Readonly<Record<Cure, string>> = {
+export const lessonByFix: Readonly<Record<SuggestedFix, string>> = {
   'no-inbox': 'processed-events',
   'inbox-ignored': 'processed-events',
   'kafka-transaction': 'exactly-once-and-a-database',

@@ -1,9 +1,9 @@
 import type { Difference, Item } from '../../../verify/judge/difference.js';
-import { leavesOfValue } from '../../../verify/judge/entries.js';
+import { flattenValue } from '../../../verify/judge/entries.js';
 import { groupBy } from '../../../verify/judge/groups.js';
-import { cut, type View } from './view.js';
+import { cut, type ReportView } from './view.js';
 
-const shown = { places: 5, items: 3, fields: 3, value: 60, item: 130 };
+const displayLimits = { places: 5, items: 3, fields: 3, value: 60, item: 130 };
 
 export interface PlaceDifferences {
   readonly heading: string;
@@ -11,19 +11,19 @@ export interface PlaceDifferences {
 }
 
 /** The first few differences of the first few places, not yet escaped. */
-export function differencesByPlace(differences: readonly Difference[], view: View): PlaceDifferences[] {
+export function differencesByPlace(differences: readonly Difference[], view: ReportView): PlaceDifferences[] {
   const { words } = view;
   const groups = [...groupBy(differences, ({ place }) => words.place(place))];
-  const places = groups.slice(0, shown.places).map(([name, group]): PlaceDifferences => {
+  const places = groups.slice(0, displayLimits.places).map(([name, group]): PlaceDifferences => {
     const [first] = group;
     const hasOtherCount = first !== undefined && first.count.found !== first.count.expected;
-    const rest = group.length - shown.items;
+    const rest = group.length - displayLimits.items;
     return {
       heading: hasOtherCount
         ? `${name}: ${words.count(first.place.kind, first.count.found, first.count.expected)}`
         : name,
       items: [
-        ...group.slice(0, shown.items).map((each) => itemOf(each, view)),
+        ...group.slice(0, displayLimits.items).map((each) => formatDifference(each, view)),
         ...(rest > 0 ? [{ sign: '…', text: words.more(rest) } as const] : []),
       ],
     };
@@ -32,44 +32,47 @@ export function differencesByPlace(differences: readonly Difference[], view: Vie
   return rest > 0 ? [...places, { heading: `… ${words.more(rest)}`, items: [] }] : places;
 }
 
-export function differenceLines(differences: readonly Difference[], view: View): string[] {
+export function differenceLines(differences: readonly Difference[], view: ReportView): string[] {
   const { added, removed, changed, quiet } = view.paint;
-  const colours = { '+': added, '-': removed, '~': changed, '…': quiet };
+  const colors = { '+': added, '-': removed, '~': changed, '…': quiet };
   return differencesByPlace(differences, view).flatMap(({ heading, items }) => [
     ...view.item(heading, 4),
-    ...items.flatMap(({ sign, text }) => view.data(`${sign} ${text}`, 6).map(colours[sign])),
+    ...items.flatMap(({ sign, text }) => view.data(`${sign} ${text}`, 6).map(colors[sign])),
   ]);
 }
 
 /** One difference with its place, not yet escaped. */
-export function differenceText(difference: Difference, view: View): string {
+export function differenceText(difference: Difference, view: ReportView): string {
   const { place, count, kind } = difference;
   const { words } = view;
   const counts =
     kind === 'changed' || count.found === count.expected
       ? ''
       : `${words.count(place.kind, count.found, count.expected)}; `;
-  return `${words.place(place)}: ${counts}${itemOf(difference, view).text}`;
+  return `${words.place(place)}: ${counts}${formatDifference(difference, view).text}`;
 }
 
-function itemOf(difference: Difference, view: View): PlaceDifferences['items'][number] {
+function formatDifference(difference: Difference, view: ReportView): PlaceDifferences['items'][number] {
   const { words } = view;
   const item = itemText(difference.item);
   if (difference.kind === 'extra') return { sign: '+', text: `${words.extra}: ${item}` };
   if (difference.kind === 'missing') return { sign: '-', text: `${words.missing}: ${item}` };
   if (difference.kind === 'early') return { sign: '~', text: words.early(item, itemText(difference.before)) };
   const changes = difference.fields.map(({ field, found, expected }) => {
-    const from = firstShown(found ?? '', expected ?? '');
-    return words.changed(cut(field, shown.value), valueText(found, from), valueText(expected, from));
+    const from = excerptStart(found ?? '', expected ?? '');
+    return words.changed(cut(field, displayLimits.value), valueText(found, from), valueText(expected, from));
   });
-  return { sign: '~', text: [item, view.few(changes, shown.fields).join('; ')].filter(Boolean).join(': ') };
+  return {
+    sign: '~',
+    text: [item, view.truncateList(changes, displayLimits.fields).join('; ')].filter(Boolean).join(': '),
+  };
 }
 
 export function itemText(item: Item): string {
-  const fields = item.filter(([, value]) => value !== null).slice(0, shown.item);
+  const fields = item.filter(([, value]) => value !== null).slice(0, displayLimits.item);
   return cut(
-    fields.map(([field, value]) => `${field}=${valueText(value && withFields(value))}`).join(', '),
-    shown.item,
+    fields.map(([field, value]) => `${field}=${valueText(value && formatProtobuf(value))}`).join(', '),
+    displayLimits.item,
   );
 }
 
@@ -77,22 +80,22 @@ export function itemText(item: Item): string {
  * Formats a Protobuf value as `{1: 5f0c2d1e…, 2: paid, 3.1: 70}`, shortening UUIDs to save space. Other values are
  * unchanged.
  */
-function withFields(value: string): string {
-  const leaves = /^\s*[[{"]/.test(value) ? [] : leavesOfValue('', value);
+function formatProtobuf(value: string): string {
+  const leaves = /^\s*[[{"]/.test(value) ? [] : flattenValue('', value);
   if (!/^\.\d/.test(leaves[0]?.path ?? '')) return value;
-  const fields = leaves.slice(0, shown.item).map(({ path, text }) => `${path.slice(1)}: ${text}`);
+  const fields = leaves.slice(0, displayLimits.item).map(({ path, text }) => `${path.slice(1)}: ${text}`);
   return `{${fields.join(', ').replace(/\b([\da-f]{8})(?:-[\da-f]{4}){3}-[\da-f]{12}\b/g, '$1…')}}`;
 }
 
 /** Where to start showing two long values with a common prefix: shortly before they differ. */
-function firstShown(one: string, other: string): number {
+function excerptStart(one: string, other: string): number {
   let same = 0;
   while (same < one.length && one[same] === other[same]) same++;
-  return same < shown.value - 10 ? 0 : same - 10;
+  return same < displayLimits.value - 10 ? 0 : same - 10;
 }
 
 function valueText(value: string | null, from = 0): string {
   if (value === null) return 'NULL';
-  const text = cut(from > 0 ? `…${value.slice(from).replace(/^\p{Surrogate}/u, '')}` : value, shown.value);
+  const text = cut(from > 0 ? `…${value.slice(from).replace(/^\p{Surrogate}/u, '')}` : value, displayLimits.value);
   return /^$|^NULL$|^\s|\s$/.test(text) ? `"${text}"` : text;
 }

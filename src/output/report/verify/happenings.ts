@@ -5,53 +5,57 @@ import { recordText } from '../../../common/model/place-text.js';
 import { recordName } from '../../../common/model/record.js';
 import type { RowChange } from '../../../common/model/sql.js';
 import { wrapValue } from '../../../common/text/layout.js';
-import { commitOf, isInput } from '../../../verify/change.js';
-import type { Happening, Played } from '../../../verify/result.js';
+import { isInput, toCommitEffect } from '../../../verify/change.js';
+import type { ScheduleResult, TimelineEvent } from '../../../verify/result.js';
 import type { State } from '../../../verify/state.js';
-import { type Told, tellBrokerEvent } from '../serve/broker-lines.js';
+import { describeBrokerEvent, type LogEntry } from '../serve/broker-lines.js';
 import { MemberNames } from '../serve/member-names.js';
 import { serveWordings } from '../serve/port-narrator.js';
-import { paintedLine } from '../serve/serve-line.js';
+import { renderServeLine } from '../serve/serve-line.js';
 import { itemText } from './differences.js';
-import { changeText, inputText, serverNames, statementText } from './phrases.js';
-import { cut, type View } from './view.js';
+import { inputText, serverNames, sideEffectText, statementText } from './phrases.js';
+import { cut, type ReportView } from './view.js';
 
-const shown = { lines: 400, rows: 6, call: 160 };
+const displayLimits = { lines: 400, rows: 6, call: 160 };
 
 /** Describes the timeline events of one schedule. Events must be passed in order. */
-export class HappeningNarrator {
+export class TimelineNarrator {
   readonly #names = new MemberNames();
-  readonly #read = new Set<string>();
+  readonly #fetchedRecords = new Set<string>();
 
   constructor(
     readonly start: State | null,
-    readonly view: View,
+    readonly view: ReportView,
   ) {}
 
   /**
    * Returns a line that describes the event, followed by any detail lines. Returns nothing for an unimportant event.
    */
-  tell(happening: Happening): Told[] {
+  describe(timelineEvent: TimelineEvent): LogEntry[] {
     const { view } = this;
     const { story } = view.words;
-    switch (happening.kind) {
+    switch (timelineEvent.kind) {
       case 'input': {
-        const text = story.comes(inputText(happening.index, view), happening.isRepeat, happening.toSecond === true);
+        const text = story.comes(
+          inputText(timelineEvent.index, view),
+          timelineEvent.isRepeat,
+          timelineEvent.toSecond === true,
+        );
         return [['>', text, 'heading']];
       }
       case 'garbage':
-        return [['>', story.garbageComes(happening.topic), 'heading']];
+        return [['>', story.garbageComes(timelineEvent.topic), 'heading']];
       case 'backlog':
-        return [['…', story.gates[happening.what], 'warning']];
+        return [['…', story.gates[timelineEvent.what], 'warning']];
       case 'server': {
-        const text = story.server[happening.what](serverNames[happening.server]);
-        return [happening.what === 'back' ? ['·', text, 'warning'] : ['✗', text, 'bad']];
+        const text = story.server[timelineEvent.what](serverNames[timelineEvent.server]);
+        return [timelineEvent.what === 'back' ? ['·', text, 'warning'] : ['✗', text, 'bad']];
       }
       case 'statement-fault':
         return [
           [
             '✗',
-            `${statementText(happening.shape, view)}: ${happening.code === null ? story.connectionDies : story.injected(happening.code)}`,
+            `${statementText(timelineEvent.shape, view)}: ${timelineEvent.code === null ? story.connectionDies : story.injected(timelineEvent.code)}`,
             'bad',
           ],
         ];
@@ -59,65 +63,65 @@ export class HappeningNarrator {
         return [
           [
             '<',
-            story[happening.isCommand ? 'commandEnds' : 'responds'](happening.status, happening.index + 1),
+            story[timelineEvent.isCommand ? 'commandEnds' : 'responds'](timelineEvent.status, timelineEvent.index + 1),
             'plain',
           ],
         ];
       case 'broker': {
-        const { event } = happening;
+        const { event } = timelineEvent;
         // verify removes dead members immediately, so do not report a session timeout.
         if (event.kind === 'member-removed' && event.cause === 'session-timeout')
           return [['-', story.removed(this.#names.remove(event), event.group), 'plain']];
-        const told = event.kind === 'batch-appended' && isInput(event) ? { ...event, clientId: '' } : event;
-        return tellBrokerEvent(told, this.#names, serveWordings[view.lang])?.() ?? [];
+        const reported = event.kind === 'batch-appended' && isInput(event) ? { ...event, clientId: '' } : event;
+        return describeBrokerEvent(reported, this.#names, serveWordings[view.lang])?.() ?? [];
       }
       case 'fetched': {
-        const record = recordName(happening);
-        const isRepeat = this.#read.has(record);
-        this.#read.add(record);
-        return [['·', story.fetched(recordText(happening, view.lang), isRepeat), 'plain']];
+        const record = recordName(timelineEvent);
+        const isRepeat = this.#fetchedRecords.has(record);
+        this.#fetchedRecords.add(record);
+        return [['·', story.fetched(recordText(timelineEvent, view.lang), isRepeat), 'plain']];
       }
       case 'commit': {
-        const { rows } = happening;
-        const texts = rows.slice(0, shown.rows).map((row) => this.#rowText(row));
-        if (rows.length > shown.rows) texts.push(view.words.more(rows.length - shown.rows));
+        const { rows } = timelineEvent;
+        const texts = rows.slice(0, displayLimits.rows).map((row) => this.#rowText(row));
+        if (rows.length > displayLimits.rows) texts.push(view.words.more(rows.length - displayLimits.rows));
         return [
-          ['✓', story.commits(changeText(commitOf(rows), view)), 'added'],
-          ...texts.map((text): Told => [' ', text, 'quiet']),
+          ['✓', story.commits(sideEffectText(toCommitEffect(rows), view)), 'added'],
+          ...texts.map((text): LogEntry => [' ', text, 'quiet']),
         ];
       }
       case 'call': {
-        const { stub, method, path, body } = happening.call;
-        return [['+', story.calls(stub, cut(`${method} ${path} ${body}`.trim(), shown.call)), 'added']];
+        const { stub, method, path, body } = timelineEvent.call;
+        return [['+', story.calls(stub, cut(`${method} ${path} ${body}`.trim(), displayLimits.call)), 'added']];
       }
       case 'decoded':
-        return [['·', story.decoded(happening.source), 'plain']];
+        return [['·', story.decoded(timelineEvent.source), 'plain']];
       case 'confirm':
-        return [['✓', story.confirms(happening.source), 'added']];
+        return [['✓', story.confirms(timelineEvent.source), 'added']];
       case 'fault':
-        return [this.#fault(happening)];
+        return [this.#fault(timelineEvent)];
       case 'service': {
-        const { what, process } = happening;
+        const { what, process } = timelineEvent;
         const text = process === undefined ? story.service[what] : story.process(process, what === 'killed');
         return [[what === 'killed' ? '✗' : '·', text, what === 'killed' ? 'bad' : 'warning']];
       }
       case 'exited':
-        return [['✗', story.exited(happening.process, happening.status), 'bad']];
+        return [['✗', story.exited(timelineEvent.process, timelineEvent.status), 'bad']];
     }
   }
 
-  #fault(happening: Happening & { readonly kind: 'fault' }): Told {
+  #fault(timelineEvent: TimelineEvent & { readonly kind: 'fault' }): LogEntry {
     const { view } = this;
     const { story } = view.words;
-    const told = (sign: string, note: string | undefined): Told => [
+    const reported = (sign: string, note: string | undefined): LogEntry => [
       sign,
-      `${changeText(happening.change, view)}: ${note}`,
+      `${sideEffectText(timelineEvent.change, view)}: ${note}`,
       sign === '✗' ? 'bad' : 'warning',
     ];
-    if (happening.fault === 'error') return told('✗', story.injected(happening.code));
-    if (happening.fault === 'released') return told('…', story.released);
-    if (happening.fault === 'held') return told('…', faultTexts.delay.note?.[view.lang]);
-    return told('✗', faultTexts[happening.fault].note?.[view.lang]);
+    if (timelineEvent.fault === 'error') return reported('✗', story.injected(timelineEvent.code));
+    if (timelineEvent.fault === 'released') return reported('…', story.released);
+    if (timelineEvent.fault === 'held') return reported('…', faultTexts.delay.note?.[view.lang]);
+    return reported('✗', faultTexts[timelineEvent.fault].note?.[view.lang]);
   }
 
   /** Formats a row change. An update shows only the key and the changed columns. */
@@ -134,18 +138,18 @@ export class HappeningNarrator {
   }
 }
 
-export function happeningLines({ start, happenings }: Played, view: View): string[] {
-  const narrator = new HappeningNarrator(start, view);
-  const timeOf = (at: number) => (at / 1000).toFixed(3);
-  const width = timeOf(happenings.at(-1)?.at ?? 0).length;
+export function timelineLines({ start, timeline }: ScheduleResult, view: ReportView): string[] {
+  const narrator = new TimelineNarrator(start, view);
+  const formatTime = (at: number) => (at / 1000).toFixed(3);
+  const width = formatTime(timeline.at(-1)?.at ?? 0).length;
   const wrap = (text: string, indent: number) => wrapValue(text, view.columns - indent);
   const lines: string[] = [];
-  for (const [index, happening] of happenings.entries()) {
-    if (lines.length >= shown.lines)
-      return [...lines, ...view.prose(view.words.story.leftOut(happenings.length - index))];
-    for (const [at, [sign, text, tone]] of narrator.tell(happening).entries()) {
-      const time = (at === 0 ? timeOf(happening.at) : '').padStart(width);
-      lines.push(...paintedLine({ stamp: { time, sign }, text, tone }, view.paint, wrap));
+  for (const [index, timelineEvent] of timeline.entries()) {
+    if (lines.length >= displayLimits.lines)
+      return [...lines, ...view.prose(view.words.story.leftOut(timeline.length - index))];
+    for (const [at, [sign, text, tone]] of narrator.describe(timelineEvent).entries()) {
+      const time = (at === 0 ? formatTime(timelineEvent.at) : '').padStart(width);
+      lines.push(...renderServeLine({ stamp: { time, sign }, text, tone }, view.paint, wrap));
     }
   }
   return lines;

@@ -1,16 +1,16 @@
 // Matches the `known` entries of a service file against the bugs that were found.
 
-import type { Played } from '../../../verify/result.js';
-import { triggerOf } from '../../../verify/schedule.js';
+import type { ScheduleResult } from '../../../verify/result.js';
+import { scheduleTrigger } from '../../../verify/schedule.js';
 import { type KnownBug, knownOutcomes, outcomeAliases, triggers } from '../../../verify/service-file/service.js';
 import { yamlText } from './addition.js';
-import { harmOf, placesOf } from './symptoms.js';
+import { differingPlaces, impactName } from './symptoms.js';
 
 /** Returns the narrowest `known` entry that accepts these schedules, or null if none can. */
-export function knownOf(shown: readonly Played[]): KnownBug | null {
-  const is = knownOutcomes.filter((name) => shown.some((each) => harmOf(each) === name));
-  const after = triggers.filter((name) => shown.some(({ schedule }) => triggerOf(schedule) === name));
-  return is.length > 0 ? { is, in: [...new Set(shown.flatMap(placesOf))].sort(), after } : null;
+export function toKnownBug(results: readonly ScheduleResult[]): KnownBug | null {
+  const is = knownOutcomes.filter((name) => results.some((each) => impactName(each) === name));
+  const after = triggers.filter((name) => results.some(({ schedule }) => scheduleTrigger(schedule) === name));
+  return is.length > 0 ? { is, in: [...new Set(results.flatMap(differingPlaces))].sort(), after } : null;
 }
 
 export function knownText(known: KnownBug): string {
@@ -24,8 +24,8 @@ export function knownText(known: KnownBug): string {
  * Returns 0 unless the entry covers all symptoms of the schedules. Otherwise returns the fraction of the entry that
  * they use.
  */
-export function fitOf(line: KnownBug, shown: readonly Played[]): number {
-  const needed = knownOf(shown);
+export function matchScore(line: KnownBug, results: readonly ScheduleResult[]): number {
+  const needed = toKnownBug(results);
   const keys = ['is', 'in', 'after'] as const;
   const covers = (key: (typeof keys)[number]) =>
     needed?.[key].every((item) => (line[key] as readonly string[]).includes(item));
@@ -37,9 +37,12 @@ export function fitOf(line: KnownBug, shown: readonly Played[]): number {
  * Returns the `known` entry that accepts each bug, given as a list of its schedules. An entry accepts only its best
  * match.
  */
-export function acceptedBy(lines: readonly KnownBug[], bugs: readonly (readonly Played[])[]): (KnownBug | null)[] {
+export function matchKnownBugs(
+  lines: readonly KnownBug[],
+  bugs: readonly (readonly ScheduleResult[])[],
+): (KnownBug | null)[] {
   const accepted: (KnownBug | null)[] = bugs.map(() => null);
-  const pairs = lines.flatMap((line) => bugs.map((shown, at) => ({ line, at, fit: fitOf(line, shown) })));
+  const pairs = lines.flatMap((line) => bugs.map((results, at) => ({ line, at, fit: matchScore(line, results) })));
   for (const { line, at, fit } of pairs.sort((one, other) => other.fit - one.fit))
     if (fit > 0 && accepted[at] === null && !accepted.includes(line)) accepted[at] = line;
   return accepted;

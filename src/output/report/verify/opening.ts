@@ -1,22 +1,26 @@
 // The start of the report: the baseline results and the plan.
 
 import { groupBy } from '../../../verify/judge/groups.js';
-import type { CleanRun, Hint } from '../../../verify/result.js';
+import type { BaselineSummary, Hint } from '../../../verify/result.js';
 import { type Schedule, scheduleKinds } from '../../../verify/schedule.js';
-import { additionLines, splitSend, yamlText } from './addition.js';
-import { inputContent, inputText, scheduleText, siteText } from './phrases.js';
-import type { View } from './view.js';
-import { cleanWarning, warningLines } from './warnings.js';
+import { splitSend, suggestionLines, yamlText } from './addition.js';
+import { faultPointText, inputContent, inputText, scheduleText } from './phrases.js';
+import type { ReportView } from './view.js';
+import { formatBaselineWarning, warningLines } from './warnings.js';
 
-const shown = { numbers: 5, hints: 6 };
+const displayLimits = { numbers: 5, hints: 6 };
 
-export function cleanRunLines(clean: CleanRun, schedules: readonly Schedule[], view: View): string[] {
+export function baselineLines(
+  baselineSummary: BaselineSummary,
+  schedules: readonly Schedule[],
+  view: ReportView,
+): string[] {
   const { words, subject } = view;
   const { shard, isVerbose } = subject;
   const planned = isVerbose
     ? words.planned(schedules.length)
-    : words.plannedBriefly(clean.sites.length, schedules.length);
-  const before = [...(isVerbose ? changeLines(clean, view) : []), ...remarkLines(clean, view)];
+    : words.plannedBriefly(baselineSummary.sites.length, schedules.length);
+  const before = [...(isVerbose ? sideEffectLines(baselineSummary, view) : []), ...remarkLines(baselineSummary, view)];
   return [
     ...(before.length > 0 ? [...before, ''] : []),
     ...view.prose([...(shard ? [words.shard(shard.index, shard.count)] : []), planned].join(' '), 0),
@@ -24,18 +28,22 @@ export function cleanRunLines(clean: CleanRun, schedules: readonly Schedule[], v
 }
 
 /** What `--list` prints. */
-export function listLines(clean: CleanRun, schedules: readonly Schedule[], view: View): string[] {
+export function listLines(
+  baselineSummary: BaselineSummary,
+  schedules: readonly Schedule[],
+  view: ReportView,
+): string[] {
   const { words } = view;
   return [
-    ...changeLines(clean, view),
-    ...remarkLines(clean, view),
+    ...sideEffectLines(baselineSummary, view),
+    ...remarkLines(baselineSummary, view),
     '',
     ...view.prose(words.listed(schedules.length), 0),
     ...scheduleLines(schedules, view),
   ];
 }
 
-export function scheduleLines(schedules: readonly Schedule[], view: View): string[] {
+export function scheduleLines(schedules: readonly Schedule[], view: ReportView): string[] {
   const width = Math.max(0, ...schedules.map(({ id }) => id.length));
   const byKind = groupBy(schedules, ({ kind }) => kind);
   return scheduleKinds.flatMap((kind) => {
@@ -48,26 +56,26 @@ export function scheduleLines(schedules: readonly Schedule[], view: View): strin
   });
 }
 
-function remarkLines({ warnings, hints }: CleanRun, view: View): string[] {
+function remarkLines({ warnings, hints }: BaselineSummary, view: ReportView): string[] {
   const { words } = view;
   return [
-    ...warnings.flatMap((each) => ['', ...warningLines(cleanWarning(each, view), view)]),
+    ...warnings.flatMap((each) => ['', ...warningLines(formatBaselineWarning(each, view), view)]),
     ...hints
-      .slice(0, shown.hints)
-      .flatMap((hint) => ['', ...view.item(`${words.note} ${hintText(hint, view)}`, 0), ...hintCure(hint, view)]),
-    ...(hints.length > shown.hints ? view.prose(`… ${words.more(hints.length - shown.hints)}`) : []),
+      .slice(0, displayLimits.hints)
+      .flatMap((hint) => ['', ...view.item(`${words.note} ${hintText(hint, view)}`, 0), ...hintFixLines(hint, view)]),
+    ...(hints.length > displayLimits.hints ? view.prose(`… ${words.more(hints.length - displayLimits.hints)}`) : []),
   ];
 }
 
 /** Lists the side effects, each with the number that its schedule ids start with. */
-function changeLines({ sites, numbered }: CleanRun, view: View): string[] {
+function sideEffectLines({ sites, numbered }: BaselineSummary, view: ReportView): string[] {
   const { words, service } = view;
   const width = String(numbered.length).length;
   const byInput = groupBy(numbered.entries(), ([, { input }]) => input);
   const heading = (inputs: readonly number[]) => {
-    const numbers = view.few(
+    const numbers = view.truncateList(
       inputs.map((index) => String(index + 1)),
-      shown.numbers,
+      displayLimits.numbers,
     );
     return words.story.input(numbers.join(', '), inputs.length, inputContent(inputs[0] ?? 0, view, false));
   };
@@ -78,10 +86,10 @@ function changeLines({ sites, numbered }: CleanRun, view: View): string[] {
   );
   return [
     '',
-    ...view.prose(words.cleanRun, 0),
+    ...view.prose(words.baseline, 0),
     ...[...byInput].flatMap(([index, own]) => [
       ...view.item(heading([index])),
-      ...own.flatMap(([at, site]) => view.data(`${String(at + 1).padStart(width)}  ${siteText(site, view)}`, 4)),
+      ...own.flatMap(([at, site]) => view.data(`${String(at + 1).padStart(width)}  ${faultPointText(site, view)}`, 4)),
     ]),
     ...[...others.values()].flatMap((inputs) =>
       view.item(`${heading(inputs)}: ${changes.has(inputs[0] ?? 0) ? words.sameChanges : words.noChange}`),
@@ -89,7 +97,7 @@ function changeLines({ sites, numbered }: CleanRun, view: View): string[] {
   ];
 }
 
-export function hintText(hint: Hint, view: View): string {
+export function hintText(hint: Hint, view: ReportView): string {
   const { advice } = view.words;
   switch (hint.kind) {
     case 'topic-without-input':
@@ -113,7 +121,7 @@ export function hintText(hint: Hint, view: View): string {
   }
 }
 
-function hintCure(hint: Hint, view: View): string[] {
+function hintFixLines(hint: Hint, view: ReportView): string[] {
   const { words, service, subject } = view;
   if (!('topic' in hint) || (hint.kind !== 'topic-without-input' && hint.kind !== 'no-second-record')) return [];
   const { topic } = hint;
@@ -123,12 +131,12 @@ function hintCure(hint: Hint, view: View): string[] {
     `  - send: { topic: ${yamlText(topic)}, ${key === null ? '' : `key: ${yamlText(key)}, `}value: { id: ${id} } }`,
   ];
   if (hint.kind === 'topic-without-input') {
-    const send = [...subject.given.send, `${topic}=records.jsonl`];
-    return additionLines({ lines: record(null, 'e1'), inCommand: (given) => ({ ...given, send }) }, view);
+    const send = [...subject.invocation.send, `${topic}=records.jsonl`];
+    return suggestionLines({ lines: record(null, 'e1'), inCommand: (given) => ({ ...given, send }) }, view);
   }
-  const file = subject.given.send.map(splitSend).find((send) => send.topic === topic);
+  const file = subject.invocation.send.map(splitSend).find((send) => send.topic === topic);
   if (file) return view.prose(words.advice.addLine(file.path));
   const first = service.input.find((input) => input.kind === 'send' && input.topic === topic);
   if (first?.kind !== 'send') return view.prose(words.advice.addCause);
-  return [...view.prose(words.advice.addRecord), ...additionLines({ lines: record(first.key, 'e2') }, view)];
+  return [...view.prose(words.advice.addRecord), ...suggestionLines({ lines: record(first.key, 'e2') }, view)];
 }

@@ -1,40 +1,48 @@
 // With several databases, a bug in one service also affects all downstream services. This module finds where a
 // difference originates.
 
-import { keyOf } from '../../../verify/change.js';
-import { severalDatabases, splitTable } from '../../../verify/database-names.js';
+import { sideEffectKey } from '../../../verify/change.js';
+import { multiDatabaseNames, splitTable } from '../../../verify/database-names.js';
 import type { Difference } from '../../../verify/judge/difference.js';
-import type { CleanRun, Finding } from '../../../verify/result.js';
-import type { LastingChange } from '../../../verify/schedule.js';
+import type { BaselineSummary, Finding } from '../../../verify/result.js';
+import type { SideEffect } from '../../../verify/schedule.js';
 import type { Service } from '../../../verify/service-file/service.js';
 
-export interface Origin {
+export interface DifferenceOrigin {
   readonly database: string;
   /** The earliest differences, in baseline order. */
   readonly differences: readonly Difference[];
   /** Whether the input reached another database first. */
   readonly isDownstream: boolean;
   /** The baseline, restricted to this database's inboxes and outboxes. */
-  readonly clean: CleanRun;
+  readonly baselineSummary: BaselineSummary;
   /** Whether the side effect belongs to another database. */
-  isForeign(change: LastingChange): boolean;
+  isForeign(change: SideEffect): boolean;
 }
 
 /** Returns null if there is only one database, or if no baseline side effect writes to a place that differs. */
-export function originOf({ input, differences }: Finding, clean: CleanRun, service: Service): Origin | null {
-  if (severalDatabases(service).length === 0) return null;
-  const changes = clean.sites.flatMap((site) => (site.input === input ? site.change : []));
-  const owners = ownersOf(changes, clean);
-  const first = changes.find((change) => differences.some((each) => makes(change, each, changes)));
-  const database = first && owners.get(keyOf(first));
+export function findDifferenceOrigin(
+  { input, differences }: Finding,
+  baselineSummary: BaselineSummary,
+  service: Service,
+): DifferenceOrigin | null {
+  if (multiDatabaseNames(service).length === 0) return null;
+  const changes = baselineSummary.sites.flatMap((site) => (site.input === input ? site.change : []));
+  const owners = databasesBySideEffect(changes, baselineSummary);
+  const first = changes.find((change) => differences.some((each) => causesDifference(change, each, changes)));
+  const database = first && owners.get(sideEffectKey(first));
   if (!first || database === undefined) return null;
-  const own = (tables: readonly string[]) => tables.filter((name) => splitTable(name).database === database);
+  const inDatabase = (tables: readonly string[]) => tables.filter((name) => splitTable(name).database === database);
   return {
     database,
-    differences: differences.filter((each) => makes(first, each, changes)),
+    differences: differences.filter((each) => causesDifference(first, each, changes)),
     isDownstream: [...owners.values()][0] !== database,
-    clean: { ...clean, inboxes: own(clean.inboxes), outboxes: own(clean.outboxes) },
-    isForeign: (change) => (owners.get(keyOf(change)) ?? database) !== database,
+    baselineSummary: {
+      ...baselineSummary,
+      inboxes: inDatabase(baselineSummary.inboxes),
+      outboxes: inDatabase(baselineSummary.outboxes),
+    },
+    isForeign: (change) => (owners.get(sideEffectKey(change)) ?? database) !== database,
   };
 }
 
@@ -42,7 +50,7 @@ export function originOf({ input, differences }: Finding, clean: CleanRun, servi
  * Maps each side effect to its database. A record or call without an outbox is attributed to the database of the latest
  * insert.
  */
-function ownersOf(changes: readonly LastingChange[], { senders = [] }: CleanRun): Map<string, string> {
+function databasesBySideEffect(changes: readonly SideEffect[], { senders = [] }: BaselineSummary): Map<string, string> {
   const owners = new Map<string, string>();
   let lastInsert: string | undefined;
   for (const change of changes) {
@@ -52,7 +60,8 @@ function ownersOf(changes: readonly LastingChange[], { senders = [] }: CleanRun)
     const sender = target === null ? undefined : (senders.find(({ to }) => to === target)?.outbox ?? lastInsert);
     // A slot's source has a database prefix, like a table name.
     const table = change.kind === 'confirm' ? change.source : (writes[0]?.table ?? sender);
-    if (table !== undefined && !owners.has(keyOf(change))) owners.set(keyOf(change), splitTable(table).database);
+    if (table !== undefined && !owners.has(sideEffectKey(change)))
+      owners.set(sideEffectKey(change), splitTable(table).database);
   }
   return owners;
 }
@@ -61,10 +70,10 @@ function ownersOf(changes: readonly LastingChange[], { senders = [] }: CleanRun)
  * Whether the side effect writes the differing data. If a row is updated later, for example when a payment result
  * arrives, changed values are attributed to that update.
  */
-function makes(change: LastingChange, { place, kind }: Difference, all: readonly LastingChange[]): boolean {
+function causesDifference(change: SideEffect, { place, kind }: Difference, all: readonly SideEffect[]): boolean {
   if (change.kind === 'produce') return place.kind === 'topic' && place.name === change.topic;
   if (change.kind === 'call') return place.kind === 'stub' && place.name === change.stub;
-  const writesOf = (each: LastingChange) =>
+  const writesOf = (each: SideEffect) =>
     each.kind === 'commit' && place.kind === 'table' ? each.writes.filter(({ table }) => table === place.name) : [];
   const isUpdated = kind === 'changed' && all.flatMap(writesOf).some((write) => write.kind === 'update');
   return writesOf(change).some((write) => !isUpdated || write.kind === 'update');

@@ -1,53 +1,55 @@
-import type { CleanRun, Played } from '../../../verify/result.js';
+import type { BaselineSummary, ScheduleResult } from '../../../verify/result.js';
 import { overlaps } from '../../../verify/schedule.js';
-import { additionLines, ignoreAddition } from './addition.js';
-import { storyOf } from './aftermath.js';
-import { evidenceOf } from './bug-entry.js';
+import { suggestIgnore, suggestionLines } from './addition.js';
+import { summarizeTimeline } from './aftermath.js';
+import { collectEvidence } from './bug-entry.js';
 import { factLines } from './bug-lines.js';
-import { cureOf, cureOfFate } from './cure.js';
-import { type Cure, lessonByCure } from './cure-lessons.js';
+import { suggestFix, suggestPoisonFix } from './cure.js';
+import { lessonByFix, type SuggestedFix } from './cure-lessons.js';
 import { differenceLines } from './differences.js';
-import { fateText, meaningOf } from './outcome.js';
-import type { View } from './view.js';
+import { explainDiagnosis, poisonHandlingText } from './outcome.js';
+import type { ReportView } from './view.js';
 
 /** The lines below the heading of one schedule. */
-export function outcomeDetails(played: Played, clean: CleanRun, view: View): string[] {
-  const { outcome, schedule } = played;
+export function outcomeDetails(result: ScheduleResult, baselineSummary: BaselineSummary, view: ReportView): string[] {
+  const { outcome, schedule } = result;
   const { words, subject } = view;
   if (outcome.kind === 'same') return [];
   if (outcome.kind === 'not-fired' || outcome.kind === 'impossible' || outcome.kind === 'no-occasion')
     return view.prose(words.warnings[outcome.kind]);
   const command = (label: string, text: string) =>
     `  ${label.padEnd(Math.max(words.lesson.length, words.again.length))} ${view.code([text], 0).join('')}`;
-  const commandsFor = (cure: Cure | null) => [
-    ...(cure ? [command(words.lesson, subject.lessonCommand(lessonByCure[cure]))] : []),
-    ...(subject.replay === null ? [command(words.again, subject.verifyCommand(subject.given, schedule.id))] : []),
+  const commandsFor = (fix: SuggestedFix | null) => [
+    ...(fix ? [command(words.lesson, subject.lessonCommand(lessonByFix[fix]))] : []),
+    ...(subject.replay === null ? [command(words.again, subject.verifyCommand(subject.invocation, schedule.id))] : []),
   ];
   if (outcome.kind === 'poison') {
-    const cure = cureOfFate(played);
-    const fate = view.prose(fateText(outcome.fate, view));
-    if (!cure) return fate;
-    const line = additionLines({ lines: [`on-poison: ${outcome.fate.name}`] }, view);
-    return [...fate, ...view.prose(`${words.cures[cure]} ${words.ifMeant}`), ...line, ...commandsFor(cure)];
+    const fix = suggestPoisonFix(result);
+    const fate = view.prose(poisonHandlingText(outcome.fate, view));
+    if (!fix) return fate;
+    const line = suggestionLines({ lines: [`on-poison: ${outcome.fate.name}`] }, view);
+    return [...fate, ...view.prose(`${words.fixes[fix]} ${words.ifMeant}`), ...line, ...commandsFor(fix)];
   }
   const finding = outcome.kind === 'out-of-time' ? outcome.unconfirmed : outcome.finding;
   if (!finding) return [];
   const { diagnosis, differences } = finding;
-  const cure = cureOf(played, finding, clean, subject);
-  const story = storyOf(played, finding.input, view);
-  const meaning = outcome.kind === 'finding' ? meaningOf(finding, view) : words.warnings[outcome.kind];
+  const fix = suggestFix(result, finding, baselineSummary, subject);
+  const story = summarizeTimeline(result, finding.input, view);
+  const meaning = outcome.kind === 'finding' ? explainDiagnosis(finding, view) : words.warnings[outcome.kind];
   const compared = overlaps(schedule.feed) ? words.differsFromOrders : words.differs(finding.input + 1);
-  const evidence = evidenceOf(played, clean, view).filter(({ key }) => key !== 'log' || finding.news.length > 0);
+  const evidence = collectEvidence(result, baselineSummary, view).filter(
+    ({ key }) => key !== 'log' || finding.news.length > 0,
+  );
   return [
     ...(subject.replay === null ? view.prose(story) : []),
     ...(meaning === null ? [] : view.prose(meaning)),
     ...(differences.length > 0 ? [...view.prose(compared), ...differenceLines(differences, view)] : []),
     ...factLines(evidence, view),
     ...(diagnosis.name === 'stuck' || (subject.replay !== null && finding.log.length > 0) ? view.log(finding.log) : []),
-    ...(cure ? view.prose(words.cures[cure]) : []),
+    ...(fix ? view.prose(words.fixes[fix]) : []),
     ...(finding.mayIgnore.length > 0
-      ? [...view.prose(words.mayIgnore), ...additionLines(ignoreAddition(finding.mayIgnore, view), view)]
+      ? [...view.prose(words.mayIgnore), ...suggestionLines(suggestIgnore(finding.mayIgnore, view), view)]
       : []),
-    ...commandsFor(cure),
+    ...commandsFor(fix),
   ];
 }

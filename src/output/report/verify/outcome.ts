@@ -1,9 +1,9 @@
 // Names and describes the outcome of one schedule.
 
-import type { Fate, Finding, Played } from '../../../verify/result.js';
+import type { Finding, PoisonHandling, ScheduleResult } from '../../../verify/result.js';
 import type { VerifyWording } from '../../wording/en/verify.js';
 import { scheduleText } from './phrases.js';
-import type { View } from './view.js';
+import type { ReportView } from './view.js';
 
 export type OutcomeName = keyof VerifyWording['names'] | 'same';
 
@@ -11,18 +11,18 @@ export type OutcomeName = keyof VerifyWording['names'] | 'same';
  * `warning` and `known` count as neither passed nor failed. `known` can be assigned only after the schedules are
  * grouped into bugs.
  */
-export type Weight = 'passed' | 'failed' | 'warning' | 'inconclusive' | 'known';
+export type Severity = 'passed' | 'failed' | 'warning' | 'inconclusive' | 'known';
 
-const fateNames = { blocks: 'blocked', drops: 'dropped', parks: 'kept' } as const;
+const poisonOutcomeNames = { blocks: 'blocked', drops: 'dropped', parks: 'kept' } as const;
 
-export function nameOf({ outcome, questions }: Played): OutcomeName {
+export function outcomeName({ outcome, questions }: ScheduleResult): OutcomeName {
   if (outcome.kind === 'finding') return outcome.finding.diagnosis.name;
-  if (outcome.kind === 'poison') return fateNames[outcome.fate.name];
+  if (outcome.kind === 'poison') return poisonOutcomeNames[outcome.fate.name];
   if (outcome.kind === 'out-of-time' && outcome.unconfirmed) return 'suspected';
   return outcome.kind === 'same' && questions.length > 0 ? 'question' : outcome.kind;
 }
 
-export const weights: Readonly<Record<OutcomeName, Weight>> = {
+export const severityByOutcome: Readonly<Record<OutcomeName, Severity>> = {
   lost: 'failed',
   doubled: 'failed',
   'half-done': 'failed',
@@ -45,39 +45,39 @@ export const weights: Readonly<Record<OutcomeName, Weight>> = {
   same: 'passed',
 };
 
-export function weightOf(played: Played): Weight {
-  const { outcome } = played;
+export function scheduleSeverity(result: ScheduleResult): Severity {
+  const { outcome } = result;
   if (outcome.kind === 'poison' && outcome.isMeant) return 'passed';
   const diagnosis = outcome.kind === 'finding' ? outcome.finding.diagnosis : null;
-  return diagnosis?.name === 'reordered' && diagnosis.isForbidden ? 'failed' : weights[nameOf(played)];
+  return diagnosis?.name === 'reordered' && diagnosis.isForbidden ? 'failed' : severityByOutcome[outcomeName(result)];
 }
 
-export function styleOf(weight: Weight, { paint }: View) {
-  const colour = weight === 'passed' ? paint.good : weight === 'failed' ? paint.bad : paint.warning;
-  return { sign: { passed: '✓', failed: '✗', warning: '!', known: '!', inconclusive: '○' }[weight], colour };
+export function severityStyle(severity: Severity, { paint }: ReportView) {
+  const color = severity === 'passed' ? paint.good : severity === 'failed' ? paint.bad : paint.warning;
+  return { sign: { passed: '✓', failed: '✗', warning: '!', known: '!', inconclusive: '○' }[severity], color };
 }
 
 /** `sameAsId` is the id of an earlier schedule with the same bug. */
-export function outcomeSentence(played: Played, view: View, like?: string): string {
-  const { schedule, happenings } = played;
+export function outcomeSentence(result: ScheduleResult, view: ReportView, sameAsId?: string): string {
+  const { schedule, timeline } = result;
   const { words } = view;
-  const name = nameOf(played);
+  const name = outcomeName(result);
   if (name === 'same') return words.story.page.same;
-  const id = like === undefined ? schedule.id : `${schedule.id}, ${words.like(like)}`;
-  return `${words.names[name]} (${id}): ${scheduleText(schedule, view, like === undefined ? happenings : [])}`;
+  const id = sameAsId === undefined ? schedule.id : `${schedule.id}, ${words.like(sameAsId)}`;
+  return `${words.names[name]} (${id}): ${scheduleText(schedule, view, sameAsId === undefined ? timeline : [])}`;
 }
 
-export function outcomeHeading(played: Played, view: View, like?: string): string[] {
-  const { sign, colour } = styleOf(weightOf(played), view);
-  return view.item(`${sign} ${outcomeSentence(played, view, like)}`, 0).map(colour);
+export function outcomeHeading(result: ScheduleResult, view: ReportView, sameAsId?: string): string[] {
+  const { sign, color } = severityStyle(scheduleSeverity(result), view);
+  return view.item(`${sign} ${outcomeSentence(result, view, sameAsId)}`, 0).map(color);
 }
 
-export function fateText(fate: Fate, { words }: View): string {
+export function poisonHandlingText(fate: PoisonHandling, { words }: ReportView): string {
   return fate.name === 'parks' ? words.fates.parks(words.place(fate.place)) : words.fates[fate.name];
 }
 
 /** Explains a diagnosis whose name alone is not enough. */
-export function meaningOf({ diagnosis, hasReadAborted }: Finding, { words }: View): string | null {
+export function explainDiagnosis({ diagnosis, hasReadAborted }: Finding, { words }: ReportView): string | null {
   const { meanings } = words;
   if (diagnosis.name === 'half-done')
     return diagnosis.event === 'lost' ? meanings.lostEvent : hasReadAborted ? meanings.aborted : meanings.phantom;

@@ -1,20 +1,20 @@
 // The picture has a server for each database of the service.
 
-import { severalDatabases, splitStatement, splitTable } from '../../../verify/database-names.js';
+import { multiDatabaseNames, splitStatement, splitTable } from '../../../verify/database-names.js';
 import type { Service } from '../../../verify/service-file/service.js';
 
-const only = 'PostgreSQL';
+const defaultName = 'PostgreSQL';
 
 export function picturedDatabases(service: Service): readonly string[] {
-  const names = severalDatabases(service);
-  return names.length > 0 ? names : [only];
+  const names = multiDatabaseNames(service);
+  return names.length > 0 ? names : [defaultName];
 }
 
 export function picturedTable(name: string, service: Service): { database: string; table: string } {
-  return severalDatabases(service).length > 0 ? splitTable(name) : { database: only, table: name };
+  return multiDatabaseNames(service).length > 0 ? splitTable(name) : { database: defaultName, table: name };
 }
 
 /** A login, which has no statement, is attributed to the first database. */
 export function databaseOfStatement(shape: string | null, service: Service): string {
-  return splitStatement(shape ?? '').database ?? picturedDatabases(service)[0] ?? only;
+  return splitStatement(shape ?? '').database ?? picturedDatabases(service)[0] ?? defaultName;
 }

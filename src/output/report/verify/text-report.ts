@@ -1,81 +1,91 @@
-import type { CleanRun, Played } from '../../../verify/result.js';
+import type { BaselineSummary, ScheduleResult } from '../../../verify/result.js';
 import type { Schedule } from '../../../verify/schedule.js';
-import { entryOf } from './bug-entry.js';
-import { bugsOf, type FoundBug, wouldFail } from './bugs.js';
+import { buildBugEntry } from './bug-entry.js';
+import { type FoundBug, groupIntoBugs, wouldFail } from './bugs.js';
 import { closingLines } from './closing.js';
-import { happeningLines } from './happenings.js';
-import { obstacleDetails, obstacleSentence } from './obstacle.js';
-import { cleanRunLines, listLines } from './opening.js';
-import { nameOf, outcomeHeading, weightOf } from './outcome.js';
+import { timelineLines } from './happenings.js';
+import { setupErrorDetails, setupErrorSentence } from './obstacle.js';
+import { baselineLines, listLines } from './opening.js';
+import { outcomeHeading, outcomeName, scheduleSeverity } from './outcome.js';
 import { outcomeDetails } from './outcome-details.js';
 import { scheduleText } from './phrases.js';
-import type { Ending } from './verdict.js';
-import { cut, type View } from './view.js';
-import { cleanWarning, lateWarnings, questionDetails, warningLines } from './warnings.js';
+import type { VerificationResult } from './verdict.js';
+import { cut, type ReportView } from './view.js';
+import { formatBaselineWarning, lateWarnings, questionDetails, warningLines } from './warnings.js';
 
 /** Builds the text report incrementally. Each method returns the next text to print. */
 export class TextReport {
   #wasShort = false;
   /** The schedule results received so far, by id. */
-  readonly #seen = new Map<string, Played>();
+  readonly #seen = new Map<string, ScheduleResult>();
   /** The ids of the schedules reported as suspected. `#found` has those with a final result. */
   readonly #suspects = new Set<string>();
   readonly #found = new Set<string>();
-  readonly #asked = new Set<string>();
+  readonly #printedQuestions = new Set<string>();
 
-  constructor(readonly view: View) {}
+  constructor(readonly view: ReportView) {}
 
   begin(): string {
     const { view } = this;
-    return textOf(view.prose(view.words.begins(cut(view.subject.given.target, 200)), 0));
+    return joinLines(view.prose(view.words.begins(cut(view.subject.invocation.target, 200)), 0));
   }
 
-  list(clean: CleanRun, schedules: readonly Schedule[]): string {
-    return textOf(listLines(clean, schedules, this.view));
+  list(baselineSummary: BaselineSummary, schedules: readonly Schedule[]): string {
+    return joinLines(listLines(baselineSummary, schedules, this.view));
   }
 
-  cleanRun(clean: CleanRun, schedules: readonly Schedule[]): string {
+  baseline(baselineSummary: BaselineSummary, schedules: readonly Schedule[]): string {
     const { view } = this;
-    if (view.subject.replay === null) return textOf(cleanRunLines(clean, schedules, view));
-    return textOf(clean.warnings.flatMap((each) => ['', ...warningLines(cleanWarning(each, view), view)]));
+    if (view.subject.replay === null) return joinLines(baselineLines(baselineSummary, schedules, view));
+    return joinLines(
+      baselineSummary.warnings.flatMap((each) => ['', ...warningLines(formatBaselineWarning(each, view), view)]),
+    );
   }
 
   followUps(schedules: readonly Schedule[]): string {
     const { view } = this;
     const { replay, isVerbose } = view.subject;
-    return replay === null && isVerbose ? textOf(['', ...view.prose(view.words.followUps(schedules.length), 0)]) : '';
+    return replay === null && isVerbose
+      ? joinLines(['', ...view.prose(view.words.followUps(schedules.length), 0)])
+      : '';
   }
 
   /** Reports a schedule whose difference is not confirmed yet. Only the first schedule of each bug is reported. */
-  suspected(played: Played, clean: CleanRun): string {
+  suspected(result: ScheduleResult, baselineSummary: BaselineSummary): string {
     const { view } = this;
-    const bug = this.#bugOf(played, clean);
-    const isTold = ({ schedule: { id } }: Played) => this.#suspects.has(id) || this.#found.has(id);
-    if (!bug || bug.known || !wouldFail(played) || bug.shown.some(isTold)) return '';
-    this.#suspects.add(played.schedule.id);
-    const { facts } = entryOf({ ...bug, clearest: played }, clean, view);
+    const bug = this.#recordAndFindBug(result, baselineSummary);
+    const isReported = ({ schedule: { id } }: ScheduleResult) => this.#suspects.has(id) || this.#found.has(id);
+    if (!bug || bug.known || !wouldFail(result) || bug.shown.some(isReported)) return '';
+    this.#suspects.add(result.schedule.id);
+    const { facts } = buildBugEntry({ ...bug, representative: result }, baselineSummary, view);
     const [difference] = facts.find(({ key }) => key === 'difference')?.lines ?? [];
-    return textOf([...this.#gap(true), ...outcomeHeading(played, view), ...(difference ? view.data(difference) : [])]);
+    return joinLines([
+      ...this.#gap(true),
+      ...outcomeHeading(result, view),
+      ...(difference ? view.data(difference) : []),
+    ]);
   }
 
-  played(played: Played, clean: CleanRun): string {
+  result(result: ScheduleResult, baselineSummary: BaselineSummary): string {
     const { view } = this;
     const { replay, isVerbose } = view.subject;
-    const { id } = played.schedule;
-    const bug = this.#bugOf(played, clean);
-    const like = bug?.shown.find(({ schedule }) => this.#found.has(schedule.id))?.schedule.id;
-    if (bug && played.outcome.kind !== 'out-of-time') this.#found.add(id);
-    if (replay !== null) return this.#inFull(played, clean, like);
-    if (this.#suspects.delete(id) && weightOf(played) === 'passed')
-      return textOf([...this.#gap(true), ...view.item(`✓ ${view.words.bug.cameRight(id)}`, 0).map(view.paint.good)]);
-    if (isVerbose) return this.#inFull(played, clean, like);
-    const isNews = weightOf(played) === 'failed' && !bug?.known && like === undefined;
-    return isNews ? textOf([...this.#gap(true), ...outcomeHeading(played, view)]) : '';
+    const { id } = result.schedule;
+    const bug = this.#recordAndFindBug(result, baselineSummary);
+    const sameAsId = bug?.shown.find(({ schedule }) => this.#found.has(schedule.id))?.schedule.id;
+    if (bug && result.outcome.kind !== 'out-of-time') this.#found.add(id);
+    if (replay !== null) return this.#detailedText(result, baselineSummary, sameAsId);
+    if (this.#suspects.delete(id) && scheduleSeverity(result) === 'passed')
+      return joinLines([...this.#gap(true), ...view.item(`✓ ${view.words.bug.cameRight(id)}`, 0).map(view.paint.good)]);
+    if (isVerbose) return this.#detailedText(result, baselineSummary, sameAsId);
+    const shouldPrint = scheduleSeverity(result) === 'failed' && !bug?.known && sameAsId === undefined;
+    return shouldPrint ? joinLines([...this.#gap(true), ...outcomeHeading(result, view)]) : '';
   }
 
-  #bugOf(played: Played, clean: CleanRun): FoundBug | undefined {
-    this.#seen.set(played.schedule.id, played);
-    return bugsOf([...this.#seen.values()], clean, this.view.subject).find(({ shown }) => shown.includes(played));
+  #recordAndFindBug(result: ScheduleResult, baselineSummary: BaselineSummary): FoundBug | undefined {
+    this.#seen.set(result.schedule.id, result);
+    return groupIntoBugs([...this.#seen.values()], baselineSummary, this.view.subject).find(({ shown }) =>
+      shown.includes(result),
+    );
   }
 
   /** An empty line between two pieces of the report, unless both are short. */
@@ -86,39 +96,42 @@ export class TextReport {
   }
 
   /** `sameAsId` is the id of an earlier schedule with the same bug. */
-  #inFull(played: Played, clean: CleanRun, like: string | undefined): string {
+  #detailedText(result: ScheduleResult, baselineSummary: BaselineSummary, sameAsId: string | undefined): string {
     const { view } = this;
-    const { schedule } = played;
-    const name = nameOf(played);
+    const { schedule } = result;
+    const name = outcomeName(result);
     const isReplay = view.subject.replay !== null;
-    const questions = played.questions.filter(({ entry }) => !this.#asked.has(entry) && this.#asked.add(entry));
-    const isNews = name === 'question' ? questions.length > 0 : !['same', 'out-of-time', 'no-occasion'].includes(name);
-    if (!isReplay && !isNews) return '';
+    const questions = result.questions.filter(
+      ({ entry }) => !this.#printedQuestions.has(entry) && this.#printedQuestions.add(entry),
+    );
+    const shouldPrint =
+      name === 'question' ? questions.length > 0 : !['same', 'out-of-time', 'no-occasion'].includes(name);
+    if (!isReplay && !shouldPrint) return '';
     const heading = view.item(view.words.replays(schedule.id, scheduleText(schedule, view)), 0).map(view.paint.heading);
-    const story = played.happenings.length > 0 ? ['', ...happeningLines(played, view)] : [];
-    return textOf([
+    const story = result.timeline.length > 0 ? ['', ...timelineLines(result, view)] : [];
+    return joinLines([
       ...(isReplay ? ['', ...heading, ...story] : []),
-      ...this.#gap(!isReplay && like !== undefined && questions.length === 0),
-      ...outcomeHeading(played, view, like),
-      ...(like === undefined || isReplay ? outcomeDetails(played, clean, view) : []),
+      ...this.#gap(!isReplay && sameAsId !== undefined && questions.length === 0),
+      ...outcomeHeading(result, view, sameAsId),
+      ...(sameAsId === undefined || isReplay ? outcomeDetails(result, baselineSummary, view) : []),
       ...questions.flatMap((each) => [...view.prose(view.words.question.heading), ...questionDetails(each, view)]),
     ]);
   }
 
-  end(ending: Ending): string {
+  end(ending: VerificationResult): string {
     const { view } = this;
     const { stoppedBy } = ending;
-    if (stoppedBy === null || stoppedBy === 'interrupt') return textOf(closingLines(ending, view));
-    const heading = view.item(`✗ ${obstacleSentence(stoppedBy, view)}`, 0).map(view.paint.bad);
+    if (stoppedBy === null || stoppedBy === 'interrupt') return joinLines(closingLines(ending, view));
+    const heading = view.item(`✗ ${setupErrorSentence(stoppedBy, view)}`, 0).map(view.paint.bad);
     const warnings = lateWarnings({ ...ending, unusedEntries: [] }, view).flatMap((each) => [
       '',
       ...warningLines(each, view),
     ]);
-    const summary = ending.played.length > 0 ? closingLines(ending, view) : warnings;
-    return textOf([...summary, '', ...heading, ...obstacleDetails(stoppedBy, view)]);
+    const summary = ending.results.length > 0 ? closingLines(ending, view) : warnings;
+    return joinLines([...summary, '', ...heading, ...setupErrorDetails(stoppedBy, view)]);
   }
 }
 
-function textOf(lines: readonly string[]): string {
+function joinLines(lines: readonly string[]): string {
   return lines.map((line) => `${line}\n`).join('');
 }

@@ -20,9 +20,9 @@ export interface Invocation {
 }
 
 /** The service and the options that a report describes. */
-export interface Subject {
+export interface ReportSubject {
   readonly service: Service;
-  readonly given: Invocation;
+  readonly invocation: Invocation;
   /** The ids and kinds of the schedules to replay. */
   readonly replay: readonly string[] | null;
   /** Set if only this subset of the schedules runs. */
@@ -35,22 +35,22 @@ export interface Subject {
   readonly isStrict: boolean;
   readonly hasRealKafka: boolean;
   /** Returns the shell command that verifies `invocation` with the user's servers and recovery timeout. */
-  verifyCommand(given: Invocation, replay?: string): string;
+  verifyCommand(invocation: Invocation, replay?: string): string;
   lessonCommand(lesson: string): string;
 }
 
 /** Limits the log, so that the heading and the advice stay on the screen. */
-const mostLogRows = 16;
-const longestLogLine = 300;
+const maxLogRows = 16;
+const maxLogLineLength = 300;
 
 /** Formats text with the language, width and colors of one report. Its methods escape the text passed to them. */
-export class View {
+export class ReportView {
   readonly words: VerifyWording;
   readonly paint: Paint;
   readonly columns: number;
 
   constructor(
-    readonly subject: Subject,
+    readonly subject: ReportSubject,
     readonly lang: Language,
     { columns, color }: Pick<TextOptions, 'columns' | 'color'> = { columns: 80, color: 0 },
   ) {
@@ -85,16 +85,16 @@ export class View {
   log(lines: readonly string[]): string[] {
     if (lines.length === 0) return this.prose(this.words.noLog);
     const wrapped = lines.map((line) =>
-      wrapValue(visible(cut(line.replaceAll('\t', '  '), longestLogLine)), this.columns - 6),
+      wrapValue(visible(cut(line.replaceAll('\t', '  '), maxLogLineLength)), this.columns - 6),
     );
-    while (wrapped.length > 1 && wrapped.flat().length > mostLogRows) wrapped.shift();
+    while (wrapped.length > 1 && wrapped.flat().length > maxLogRows) wrapped.shift();
     const rows = wrapped.flat();
     return [...this.prose(this.words.log), ...rows.map((row) => this.paint.quiet(`    │ ${row}`.trimEnd()))];
   }
 
   /** Returns the first few items, followed by a count of the rest. */
-  few(items: readonly string[], most: number): string[] {
-    return items.length <= most + 1 ? [...items] : [...items.slice(0, most), this.words.more(items.length - most)];
+  truncateList(items: readonly string[], max: number): string[] {
+    return items.length <= max + 1 ? [...items] : [...items.slice(0, max), this.words.more(items.length - max)];
   }
 }
 

@@ -1,19 +1,19 @@
 // Formats questions, and warnings that are not tied to a schedule.
 
-import { severalDatabases, tableIn } from '../../../verify/database-names.js';
+import { multiDatabaseNames, qualifyTable } from '../../../verify/database-names.js';
 import type { Question } from '../../../verify/judge/difference.js';
 import { groupBy } from '../../../verify/judge/groups.js';
-import { copiesEntry } from '../../../verify/judge/roles/user-list.js';
-import type { CleanWarning, Played } from '../../../verify/result.js';
-import { additionLines, listLine } from './addition.js';
+import { duplicatesEntry } from '../../../verify/judge/roles/user-list.js';
+import type { BaselineWarning, ScheduleResult } from '../../../verify/result.js';
+import { listLine, suggestionLines } from './addition.js';
 import { differenceLines } from './differences.js';
 import { knownText } from './known.js';
-import { inputText, refusedText } from './phrases.js';
-import { type Ending, staleLinesOf } from './verdict.js';
-import type { View } from './view.js';
+import { inputText, rejectedRequestText } from './phrases.js';
+import { findStaleKnownBugs, type VerificationResult } from './verdict.js';
+import type { ReportView } from './view.js';
 
 export interface Warning {
-  readonly code: CleanWarning['kind'] | 'refused' | 'unused-entry';
+  readonly code: BaselineWarning['kind'] | 'refused' | 'unused-entry';
   readonly sentence: string;
   /** Lines that are ready to print. */
   readonly details: readonly string[];
@@ -21,14 +21,14 @@ export interface Warning {
 
 const shownIds = 3;
 
-export function warningLines({ sentence, details }: Omit<Warning, 'code'>, view: View): string[] {
+export function warningLines({ sentence, details }: Omit<Warning, 'code'>, view: ReportView): string[] {
   return [...view.item(`! ${sentence}`, 0).map(view.paint.warning), ...details];
 }
 
-export function cleanWarning(warning: CleanWarning, view: View): Warning {
+export function formatBaselineWarning(warning: BaselineWarning, view: ReportView): Warning {
   const { advice } = view.words;
   if (warning.kind === 'sent-again') {
-    const line = view.code([listLine('ignore', [copiesEntry(warning.topic)], view)]);
+    const line = view.code([listLine('ignore', [duplicatesEntry(warning.topic)], view)]);
     const details = [...view.prose(advice.markFails), ...line];
     return { code: warning.kind, sentence: advice.sentAgain(warning.topic, warning.copies), details };
   }
@@ -42,39 +42,39 @@ export function cleanWarning(warning: CleanWarning, view: View): Warning {
             advice.offsetsElsewhere,
             'offsets: elsewhere',
           ];
-  return { code: warning.kind, sentence, details: [...view.prose(text), ...additionLines({ lines: [line] }, view)] };
+  return { code: warning.kind, sentence, details: [...view.prose(text), ...suggestionLines({ lines: [line] }, view)] };
 }
 
 /** The warnings that are known only at the end of the run. */
-export function lateWarnings(ending: Ending, view: View): Warning[] {
+export function lateWarnings(ending: VerificationResult, view: ReportView): Warning[] {
   const { refused, unusedEntries } = ending;
   const { words } = view;
-  const [database] = severalDatabases(view.service);
+  const [database] = multiDatabaseNames(view.service);
   const hintFor = (entry: string) =>
-    database === undefined || entry.includes('/') ? '' : ` ${words.tableOfDatabase(tableIn(database, 'outbox'))}`;
+    database === undefined || entry.includes('/') ? '' : ` ${words.tableOfDatabase(qualifyTable(database, 'outbox'))}`;
   return [
     ...refused.map((each) => {
-      const text = refusedText(each, view);
+      const text = rejectedRequestText(each, view);
       return { code: 'refused', sentence: each.server === 'stub' ? text : words.refused(each.server, text) } as const;
     }),
     ...unusedEntries.map(
       ({ list, entry }) =>
         ({ code: 'unused-entry', sentence: words.unusedEntry(entry, list) + hintFor(entry) }) as const,
     ),
-    ...staleLinesOf(ending, view.subject).map(
+    ...findStaleKnownBugs(ending, view.subject).map(
       (line) => ({ code: 'unused-entry', sentence: words.bug.staleLine(knownText(line)) }) as const,
     ),
   ].map((warning) => ({ ...warning, details: [] }));
 }
 
 /** A paragraph for each question, however many schedules raise it. */
-export function questionLines(played: readonly Played[], view: View): string[][] {
-  const asked = played.flatMap(({ schedule, questions }) =>
+export function questionLines(results: readonly ScheduleResult[], view: ReportView): string[][] {
+  const asked = results.flatMap(({ schedule, questions }) =>
     questions.map((question) => ({ id: schedule.id, question })),
   );
   return [...groupBy(asked, ({ question }) => question.entry).values()].flatMap((some) => {
     const ids = view
-      .few(
+      .truncateList(
         some.map(({ id }) => id),
         shownIds,
       )
@@ -85,7 +85,7 @@ export function questionLines(played: readonly Played[], view: View): string[][]
 }
 
 /** The two values, and the `ignore` and `compare` lines that would answer the question. */
-export function questionDetails(asked: Question, view: View): string[] {
+export function questionDetails(asked: Question, view: ReportView): string[] {
   const { entry, isByName, isOfGrouping, command, differences } = asked;
   const { question } = view.words;
   const why = isOfGrouping ? question.byGrouping : isByName ? question.byName : question.byLikeness;
@@ -108,6 +108,9 @@ export function questionDetails(asked: Question, view: View): string[] {
 }
 
 /** Explains in one sentence how to answer the question. */
-export function settlingText({ entry, command }: Question, { words: { question } }: Pick<View, 'words'>): string {
+export function howToAnswerText(
+  { entry, command }: Question,
+  { words: { question } }: Pick<ReportView, 'words'>,
+): string {
   return command === undefined ? question.onPage(entry) : question.atomicOnPage(command + 1);
 }

@@ -57,7 +57,7 @@ export function problemsOf({ trace, invariants }: Run, wording: TraceWords, show
     }
   }
   if (!hasChecks(trace, invariants) && !problems.some(({ code }) => code === 'stopped')) {
-    problems.push({ code: 'nothing-judged', line: null, text: wording.nothingJudged, unmetInStep: null });
+    problems.push({ code: 'nothing-judged', line: null, text: wording.nothingChecked, unmetInStep: null });
   }
   return problems;
 }

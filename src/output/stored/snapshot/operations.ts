@@ -1,7 +1,7 @@
 import { faultText } from '../../../common/model/fault-text.js';
 import { isKafkaOperation } from '../../../common/model/names.js';
 import { recordName } from '../../../common/model/record.js';
-import { rowCountOf } from '../../../common/model/sql.js';
+import { parseRowCount } from '../../../common/model/sql.js';
 import { padEnd } from '../../../common/text/layout.js';
 import { statementFrame } from '../../../common/text/statement-frame.js';
 import { visible } from '../../../common/text/visible.js';
@@ -48,7 +48,7 @@ export function operationLines(event: OperationDone, step: StepBegan): string[] 
 
 /** The note for a statement that resumed after a lock wait, with its row count. */
 function resumedNote({ result }: OperationDone): string {
-  return wording.resumed(result?.kind === 'sql' ? rowCountOf(result.tag) : null);
+  return wording.resumed(result?.kind === 'sql' ? parseRowCount(result.tag) : null);
 }
 
 /** The rows that an actor's statement returned. */

@@ -7,7 +7,7 @@ import { hasExpectationsFor, runningVariants } from '../../../simulator/engine/p
 import type { CheckedInvariant, Run } from '../../../simulator/engine/run.js';
 import { overallVerdict } from '../../../simulator/engine/run.js';
 import type { BranchSpec, Scenario } from '../../../simulator/scenario/scenario.js';
-import { parkedRecords } from '../../../simulator/trace/parked-records.js';
+import { deadLetteredRecords } from '../../../simulator/trace/parked-records.js';
 import { StepCollector } from '../../../simulator/trace/step-collector.js';
 import { eventsOf, type StepEvents } from '../../../simulator/trace/steps.js';
 import { WorldState } from '../../../simulator/trace/world-state.js';
@@ -32,12 +32,12 @@ export interface TextPiece {
 }
 
 /** Yields the header, then each branch's heading, steps and end, then the overall verdict. */
-export function* snapshotPieces(played: Played, runs: readonly Run[]): Generator<TextPiece> {
-  yield { text: `${headerLines(played).join('\n')}\n`, line: null };
+export function* snapshotPieces(executed: Played, runs: readonly Run[]): Generator<TextPiece> {
+  yield { text: `${headerLines(executed).join('\n')}\n`, line: null };
   for (const run of runs) {
     const world = new WorldState();
     const steps = new StepCollector();
-    yield piece(branchLines(played.scenario, run.branch), null);
+    yield piece(branchLines(executed.scenario, run.branch), null);
     for (const event of run.trace) {
       world.apply(event);
       const step = steps.add(event);
@@ -45,7 +45,7 @@ export function* snapshotPieces(played: Played, runs: readonly Run[]): Generator
     }
     yield piece(endLines(run), run.branch.end.violates?.line ?? null);
   }
-  yield piece(closingLines(played, runs), null);
+  yield piece(closingLines(executed, runs), null);
 }
 
 function piece(lines: readonly string[], at: number | null): TextPiece {
@@ -104,7 +104,7 @@ function endLines(run: Run): string[] {
 }
 
 function parkedLines({ world }: Run): string[] {
-  const all = parkedRecords(world);
+  const all = deadLetteredRecords(world);
   const texts = all
     .slice(0, storedLimits.evidence)
     .map(({ group, event, record, copy }) => wording.parked(group, recordName(record), event, recordName(copy)));

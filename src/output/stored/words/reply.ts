@@ -1,7 +1,7 @@
 import { type BuiltInOperation, isSqlOperation, type Operation } from '../../../common/model/names.js';
 import type { StatementKind } from '../../../common/model/operations.js';
 import { recordName } from '../../../common/model/record.js';
-import { rowCountOf } from '../../../common/model/sql.js';
+import { parseRowCount } from '../../../common/model/sql.js';
 import { visible } from '../../../common/text/visible.js';
 import { statementKindOf } from '../../../simulator/programs/operations.js';
 import type { OperationDone, RecordRef } from '../../../simulator/trace/event.js';
@@ -99,7 +99,7 @@ function successReply({ name, result, subject, server }: OperationDone): Reply {
   // Show PostgreSQL's command tag for an actor's statement. A program's statement has no subject.
   if (subject !== null) return [result.tag, name === 'commit' && result.tag === 'ROLLBACK' ? rolledBackInstead : ''];
   if (statementKindOf(name) !== 'marker') return ['ok'];
-  return rowCountOf(result.tag)
+  return parseRowCount(result.tag)
     ? ['true', 'the marker is new, not yet committed']
     : ['false', 'no row came back: the marker is there already'];
 }

@@ -34,7 +34,7 @@ export const traceEn = {
         : `line ${line}: step ${step} was ${why === 'endless' ? 'stopped: it would go on for ever' : 'not taken'}`,
   stoppedStep: (line: string, step: number, why: string) =>
     line === '-' ? `stopped after the steps: ${why}` : `line ${line}: step ${step} was stopped: ${why}`,
-  nothingJudged: 'nothing was judged: the scenario lists no invariant and expects nothing',
+  nothingChecked: 'nothing was judged: the scenario lists no invariant and expects nothing',
   subjects: {
     offset: (group: string, partition: string) => `offset of ${group} in ${partition}`,
     lag: (group: string, partition: string) => `lag of ${group} in ${partition}`,

@@ -19,7 +19,7 @@ export const traceRu: TraceWords = {
         : `строка ${line}: шаг ${step} ${why === 'endless' ? 'остановлен: он не кончился бы никогда' : 'не выполнен'}`,
   stoppedStep: (line, step, why) =>
     line === '-' ? `остановлено после шагов: ${why}` : `строка ${line}: шаг ${step} остановлен: ${why}`,
-  nothingJudged: 'ничего не проверено: в сценарии нет ни инвариантов, ни ожиданий',
+  nothingChecked: 'ничего не проверено: в сценарии нет ни инвариантов, ни ожиданий',
   subjects: {
     offset: (group, partition) => `offset группы ${group} в ${partition}`,
     lag: (group, partition) => `lag группы ${group} в ${partition}`,

@@ -73,7 +73,7 @@ export const challenge = {
   attack: {
     start: 'Attack the code with faults',
     begun: 'Trying every fault at every line…',
-    progress: (played: number) => `schedules tried: ${played}`,
+    progress: (executed: number) => `schedules tried: ${executed}`,
     lost: (faults: number): string =>
       faults === 0 ? 'The code fails even without a fault:' : `The code fails after ${pluralize(faults, 'fault')}:`,
     otherInput: 'This run uses different orders than the task: the code must work for any input.',

@@ -54,7 +54,7 @@ export const en = {
   },
   /** This message and the next are appended to the error about an unwritable snapshot. */
   snapshotIsReadOnly: 'it is read-only; add --force to overwrite it',
-  snapshotHasTwin: (other: string) =>
+  duplicateSnapshotId: (other: string) =>
     `${other} has the same id, which names the snapshot; change the id in one of the files`,
 
   /** `suggestions` lists similar ids; `path` shows how to refer to a file with that name. */

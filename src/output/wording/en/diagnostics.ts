@@ -36,7 +36,7 @@ const sentences: { readonly [C in DiagnosticCode]: (args: DiagnosticArgs[C]) => 
     `${'${each}'} is only available in a step with "each"; add "each: name" to loop over the rows or records saved under that name`,
   'duplicate-name': ({ what, name }) => `duplicate ${parts.named[what]} "${name}"; change or remove one of the two`,
   'missing-key': ({ keys }) => `${keys.map((key) => `"${key}"`).join(' or ')} is required here; add it`,
-  'actor-lacks': describeLack,
+  'actor-lacks': describeMissingCapability,
   'process-acts': ({ process, action }) =>
     `${process} is a process and can only run its program; write "run: ${process}", or use an actor for ${action}`,
   'wrong-type': ({ expected, found }) => describeMismatch(expected, found),
@@ -114,7 +114,7 @@ function describeMismatch(
   return found === null ? message : `${message}; found ${parts.found(found)}`;
 }
 
-function describeLack({ actor, lack, action }: DiagnosticArgs['actor-lacks']): string {
+function describeMissingCapability({ actor, lack, action }: DiagnosticArgs['actor-lacks']): string {
   switch (lack) {
     case 'database':
       return `${actor} has no database for ${action}; write {${actor}: {database: ...}} in "actors"`;

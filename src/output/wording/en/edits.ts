@@ -20,7 +20,7 @@ export const edits = {
     holds: 'The program survived: no invariant is violated.',
     violated: 'Your changes broke the program.',
     'still-violated': 'The program fails both with and without your changes.',
-    mended: 'With your changes, no invariant is violated any more.',
+    fixed: 'With your changes, no invariant is violated any more.',
     unchecked: 'This run has nothing to check. The tables show what happened.',
     stopped: 'The run stopped early, so the invariants are not fully checked.',
   },

@@ -24,7 +24,7 @@ export const end = {
   /** For each invariant, why the run did not exercise it. */
   notExercised: notExercisedSentences('en'),
   /** Names the server above a report, such as `PostgreSQL 18.4`. */
-  playedOn: (server: string) => `on ${server} (--postgres)`,
+  ranOn: (server: string) => `on ${server} (--postgres)`,
   /** At the end of a run; `names` are sessions. */
   stillBlocked: (names: string) => `still blocked: ${names}`,
   /** Why the run did not exercise a custom SQL invariant. */

@@ -1,4 +1,4 @@
-import type { WaitObstacle } from '../../../common/model/refusal.js';
+import type { UnsupportedWait } from '../../../common/model/refusal.js';
 import type { EngineRefusal } from '../../../servers/postgres/database.js';
 
 const useRealServer = 'Run it on a real server: --postgres local.';
@@ -40,7 +40,7 @@ export const engineRefusals: Readonly<
 };
 
 /** Why a statement cannot wait for a lock. Each text follows the words "the statement". */
-export const waitObstacles: Readonly<Record<WaitObstacle['kind'], (words: string) => string>> = {
+export const waitObstacles: Readonly<Record<UnsupportedWait['kind'], (words: string) => string>> = {
   statement: (words) => `is ${words}, and only INSERT, UPDATE, DELETE and SELECT ... FOR UPDATE can wait`,
   clause: (words) => `has ${words}, and only a single-table statement can wait; read other tables in a subquery`,
   query: () => 'has a subquery that refers to the outer row, locks rows, or calls a function whose result can change',

@@ -8,10 +8,10 @@ export const exploration = {
   bound: (faults: number, kinds: string, crashes: number | null) =>
     `At most ${pluralize(faults, 'fault')} per schedule (${kinds})${crashes === null ? '' : `, at most ${pluralize(crashes, 'crash', 'crashes')} among them`}.`,
   noFaults: 'No faults: only the order of the operations varies.',
-  complete: (schedules: string, states: string, played: string, queries: string) =>
-    `Complete. Schedules: ${schedules}; states: ${states}; schedules run: ${played}; queries: ${queries}.`,
-  incomplete: (schedules: string, states: string, played: string, queries: string) =>
-    `Incomplete. Schedules so far: ${schedules}; states: ${states}; schedules run: ${played}; queries: ${queries}.`,
+  complete: (schedules: string, states: string, executed: string, queries: string) =>
+    `Complete. Schedules: ${schedules}; states: ${states}; schedules run: ${executed}; queries: ${queries}.`,
+  incomplete: (schedules: string, states: string, executed: string, queries: string) =>
+    `Incomplete. Schedules so far: ${schedules}; states: ${states}; schedules run: ${executed}; queries: ${queries}.`,
   stateLimitReached: (states: string) =>
     `The search stopped at its limit of ${states} states. Try fewer faults, processes or events.`,
   refused: (count: number, reasons: readonly EngineRefusal['reason'][]) =>
@@ -20,7 +20,7 @@ export const exploration = {
     `The search gave up on ${pluralize(count, 'schedule')} in which a process keeps repeating the same work.`,
   skippedSteps: (steps: string) => `The search skipped these unsupported steps: ${steps}.`,
   withoutFaults: (names: string) => `No faults were injected into the steps of ${names}.`,
-  lagNotJudged: (names: string) => `The drained invariant ignores the lag of groups with scripted members (${names}).`,
+  lagNotChecked: (names: string) => `The drained invariant ignores the lag of groups with scripted members (${names}).`,
   withoutElections: (topics: string) =>
     `No leader elections were tried: all replicas of ${topics} stayed running and in sync.`,
   otherBranches: (names: string) => `Branches not explored: ${names}.`,
@@ -114,6 +114,6 @@ export const exploration = {
   /** Precedes the command that replays the schedule. */
   replay: 'Replay:',
   saved: (file: string) => `Saved as ${file}. Use it with "inbox-sim run" or "inbox-sim test".`,
-  progress: (played: string, states: string, rate: string, found: boolean) =>
-    `${played} schedules run, ${states} states, ${rate} per second${found ? ', violation found' : ''}`,
+  progress: (executed: string, states: string, rate: string, found: boolean) =>
+    `${executed} schedules run, ${states} states, ${rate} per second${found ? ', violation found' : ''}`,
 };

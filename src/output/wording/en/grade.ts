@@ -34,7 +34,7 @@ export const grade = {
     `The invariant ${invariant} must hold. ${explanation ?? 'The scenario defines it.'}\nRun the command below, and change what your handler does in the step that violates it.`,
   keepRunning:
     'The program must start with the given command, and run until its input ends.\nFix the error shown at the end of its output. If a record fails, answer "unknown: TEXT" and keep reading.',
-  notJudged:
+  notChecked:
     'Your handler was not checked: it processed no record successfully, or no invariant had anything to check. The scenario needs "invariants" and roles for its tables, because its expectations describe only the built-in programs.',
   shownIn: (name: string, others: number) => `Seen in ${name}${others > 0 ? ` and ${others} more` : ''}:`,
   addedFault: (step: number, fault: string) => `Fault injected in step ${step}: ${fault}.`,
@@ -45,7 +45,7 @@ export const grade = {
   nothing: '(no statement and no answer)',
   toChange: 'Suggested fix',
   noVerdict: 'Why there is no verdict',
-  notPlayed: 'not run',
+  notRun: 'not run',
   remarks: 'Warnings (these do not fail any lesson)',
   totals: (lessons: Count, trials: Count, schedules: number) => {
     const part = ({ passed, all }: Count, word: string) => (all > 0 ? `${passed} of ${pluralize(all, word)}` : []);

@@ -96,7 +96,7 @@ export const help = {
     setup: 'without a service file: SQL files or migration folders that prepare the database',
     postgres:
       'local starts a temporary server; postgres://user@host/database creates test databases on your server (default: local)',
-    patience:
+    recoveryTimeout:
       'how long to wait for the service to recover from a fault; must exceed your leases and retry backoffs (default: 70s)',
     budget: 'time limit for the whole verification',
     workers: 'maximum number of schedules to run in parallel (default: based on CPU cores and memory)',

@@ -1,13 +1,13 @@
-import type { MistakeKind } from '../../../simulator/grade/mistakes.js';
+import type { BugPatternKind } from '../../../simulator/grade/mistakes.js';
 
-export interface MistakeText {
+export interface BugPatternText {
   /** A heading, without a final period. */
   readonly name: string;
   readonly what: string;
   readonly advice: string;
 }
 
-export const mistakes: Readonly<Record<MistakeKind, MistakeText>> = {
+export const mistakes: Readonly<Record<BugPatternKind, BugPatternText>> = {
   'offset-as-key': {
     name: 'Deduplication by offset',
     what: 'A republished event gets a new offset, so the inbox does not recognize the duplicate.',

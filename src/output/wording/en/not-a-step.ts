@@ -1,6 +1,6 @@
-import type { MistakenWord } from '../../../common/model/not-a-step.js';
+import type { MistypedStep } from '../../../common/model/not-a-step.js';
 
-export function describeMistakenWord({ word, why, actor, right }: MistakenWord): string {
+export function describeMistakenWord({ word, why, actor, right }: MistypedStep): string {
   return {
     'share-groups': `"${word}" belongs to share groups (KIP-932), which are not simulated; use a consumer group with fetch and commit-offset`,
     'consumer-protocol': `"${word}" belongs to the consumer group protocol of KIP-848, which is not simulated; for incremental rebalances, set "partition.assignment.strategy: cooperative-sticky"`,

@@ -5,7 +5,7 @@ import type { RunVerdict } from '../../../simulator/engine/run.js';
 import type { ProgramFailed } from '../../../simulator/trace/program-event.js';
 import type { StepSkipped } from '../../../simulator/trace/skip-event.js';
 import { programFailureText } from '../program-failure.js';
-import { spelledEvidence } from '../spelled-evidence.js';
+import { readableEvidence } from '../spelled-evidence.js';
 import { brokerFacts } from './broker.js';
 import { comparison } from './comparison.js';
 import { end, subjects } from './end.js';
@@ -86,7 +86,7 @@ export const en = {
   notExpected: 'not expected',
   expectedViolationMissing: 'expected a violation, found none',
   atStep: (step: number) => (step === 0 ? '' : ` (step ${step})`),
-  evidence: spelledEvidence('en'),
+  evidence: readableEvidence('en'),
 
   run: {
     'as-announced': 'The run ended as expected.',
@@ -115,7 +115,7 @@ export const en = {
         : why === 'item-in-transaction' || why === 'no-column'
           ? `line ${line}: the "writes" or "reads" of step ${step} could not be checked`
           : `line ${line}: step ${step} was ${why === 'endless' ? 'stopped: it would never finish' : 'skipped'}`,
-  nothingJudged: 'nothing to check: add "invariants", "end" or an "expect"',
+  nothingChecked: 'nothing to check: add "invariants", "end" or an "expect"',
   /** `line` is `-` after the steps; `why` is a sentence of `failure.stopped`. */
   stoppedStep: (line: string, step: number, why: string) =>
     line === '-' ? `stopped after the steps: ${why}` : `line ${line}: step ${step} was stopped: ${why}`,
@@ -142,7 +142,7 @@ export const en = {
     tombstone: 'no value (a tombstone)',
     groups: 'groups',
     processes: 'processes',
-    knobs: 'options (set on the process; * marks the default)',
+    programOptions: 'options (set on the process; * marks the default)',
     actors: 'actors',
     record: 'record',
     subscribes: 'subscribes',

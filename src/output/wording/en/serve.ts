@@ -6,7 +6,7 @@ import { brokerFacts, sides } from './broker.js';
 import { pluralize } from './pluralize.js';
 
 /** Counts of the events that `serve` did not print. */
-export type LeftOut = Readonly<Record<'records' | 'commits' | 'transactions' | 'other', number>>;
+export type OmittedCounts = Readonly<Record<'records' | 'commits' | 'transactions' | 'other', number>>;
 
 const by = (client: string | null) => (client === null ? '' : ` by ${client}`);
 const example = '"commit-offset past 1: lost-reply"';
@@ -103,7 +103,7 @@ export const serve = {
       stopped: (node: number) => `Broker ${node} is stopped. Type "start ${node}".`,
     },
   },
-  leftOut: ({ records, commits, transactions, other }: LeftOut) =>
+  leftOut: ({ records, commits, transactions, other }: OmittedCounts) =>
     `too many lines; not shown: ${[
       ...(records > 0 ? [pluralize(records, 'stored record')] : []),
       ...(commits > 0 ? [pluralize(commits, 'offset commit')] : []),

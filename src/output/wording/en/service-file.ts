@@ -9,7 +9,8 @@ export const en = {
   noInput:
     'the service needs input; add --send TOPIC=FILE with one JSON record per line, or pass a service file, as in "inbox-sim verify service.yaml"',
   wrongSend: (found: string) => `--send needs a topic and a file, such as orders=events.jsonl; found "${found}"`,
-  wrongPatience: (found: string) => `--recovery-timeout needs a duration from 1ms to 1h, such as 30s; found "${found}"`,
+  invalidRecoveryTimeout: (found: string) =>
+    `--recovery-timeout needs a duration from 1ms to 1h, such as 30s; found "${found}"`,
   flagBesideFile: (flag: string, key: string) =>
     `${flag} applies only when you verify a command; in a service file, use "${key}"`,
 };

@@ -75,8 +75,8 @@ export const advice = {
   findRace:
     'The same input must produce the same side effects. Look for an async call that is not awaited, a race condition or a random choice.',
   unhandled: (input: string) => `Stuck at ${input}, even without faults`,
-  leavesRecord: (group: string, topic: string, patience: string) =>
-    `The record had no effect, and group ${group} did not commit its offset within ${patience}. Later records in ${topic} are blocked too.`,
+  leavesRecord: (group: string, topic: string, recoveryTimeout: string) =>
+    `The record had no effect, and group ${group} did not commit its offset within ${recoveryTimeout}. Later records in ${topic} are blocked too.`,
   poison: (lesson: string) =>
     `Likely cause: a poison record is retried forever. Send it to a dead-letter topic or table and commit its offset. Also commit the offsets of records that you skip. Lesson: ${lesson}`,
   unknownTopic: 'the service is waiting for a topic that does not exist',

@@ -30,7 +30,7 @@ export const bug = {
     sql: 'SQL',
     request: 'Request',
     log: 'Log',
-    cure: 'Suggested fix',
+    fix: 'Suggested fix',
     lesson: 'Lesson',
     shownBy: 'Schedules',
     replay: 'Replay',

@@ -1,5 +1,5 @@
 /** Suggested fixes. `verify` observes only the servers, so each message names the likely cause, not a certain one. */
-export const cures = {
+export const fixes = {
   'no-inbox':
     'The handler probably does not deduplicate. Make it an idempotent consumer: in the same transaction, insert the event id into an inbox table with a unique key, and skip the event if the id already exists.',
   'inbox-ignored':

@@ -17,7 +17,7 @@ export const verifyPage = {
   replayed: (ids: string) => `Only these schedules were run: ${ids}.`,
   contents: 'Contents',
   headings: {
-    obstacle: 'Why verification stopped',
+    setupError: 'Why verification stopped',
     bugs: 'Findings',
     map: 'Fault matrix',
     questions: 'Questions',
@@ -29,7 +29,7 @@ export const verifyPage = {
   story: 'Timeline',
   storyOf: (id: string) => `Timeline of schedule ${id}`,
   needsScript: 'Timelines need JavaScript. The rest of the page works without it.',
-  storiesLeftOut: (count: number) =>
+  timelinesOmitted: (count: number) =>
     `To keep this file small, timelines are omitted for ${pluralize(count, 'schedule')}. To generate one, use --replay ID --format html.`,
   shownBy: (count: number) => pluralize(count, 'schedule'),
   map: {
@@ -60,7 +60,7 @@ export const verifyPage = {
     allInputs: 'Several inputs',
     ofFeed: 'Duplicates or a backlog, without a fault',
     legend: 'Legend',
-    weights: {
+    severities: {
       passed: 'Passed',
       failed: 'Failed',
       warning: 'Warning',

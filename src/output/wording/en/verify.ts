@@ -1,24 +1,24 @@
-import type { Place, SetAside } from '../../../verify/judge/difference.js';
+import type { IgnoredItem, Place } from '../../../verify/judge/difference.js';
 import { pluralize } from './pluralize.js';
 import { advice } from './verify-advice.js';
 import { bug } from './verify-bug.js';
-import { cures } from './verify-cures.js';
+import { fixes } from './verify-cures.js';
 import { story } from './verify-story.js';
 
 const schedules = (count: number) => pluralize(count, 'schedule');
 const items: Readonly<Record<Place['kind'], string>> = { table: 'row', topic: 'event', stub: 'call' };
 
-type Counts = Readonly<Record<'all' | 'failed' | 'warned' | 'passed' | 'known' | 'suspected' | 'unplayed', number>>;
+type Counts = Readonly<Record<'all' | 'failed' | 'warned' | 'passed' | 'known' | 'suspected' | 'notRun', number>>;
 
 /** Messages for `verify`. Each line is escaped as a whole, so callers pass names unescaped. */
 export const verify = {
   advice,
   bug,
-  cures,
+  fixes,
   story,
 
   begins: (target: string) => `Verifying ${target}, starting with a baseline run (no faults).`,
-  cleanRun: 'Side effects in the baseline run:',
+  baseline: 'Side effects in the baseline run:',
   noChange: 'no side effects',
   sameChanges: 'same side effects, not tested separately',
   note: 'Note:',
@@ -146,7 +146,7 @@ export const verify = {
     login: 'repeated logins',
     read: 'repeated reads',
     ignored: 'listed in "ignore"',
-  } satisfies Record<SetAside['why'], string>,
+  } satisfies Record<IgnoredItem['why'], string>,
   unusedEntry: (entry: string, list: string) =>
     `"${entry}" in "${list}" matched nothing in this run. Check its spelling.`,
   tableOfDatabase: (example: string) => `With several databases, a table is written as ${example}.`,
@@ -184,14 +184,14 @@ export const verify = {
   simulatedBroker:
     'Kafka was simulated: groups had no initial rebalance delay, dead members were removed immediately, and fetches waited at most 100 ms.',
   realBroker: 'Kafka was real, but dead group members were removed immediately, and fetches waited at most 100 ms.',
-  total: ({ all, failed, warned, passed, known, suspected, unplayed }: Counts) =>
+  total: ({ all, failed, warned, passed, known, suspected, notRun }: Counts) =>
     `${[
       `${failed} failed`,
       `${warned} with a warning`,
       `${passed} passed`,
       ...(known > 0 ? [`${known} with a known bug`] : []),
       ...(suspected > 0 ? [`${suspected} suspected`] : []),
-      ...(unplayed > 0 ? [`${unplayed} not run`] : []),
+      ...(notRun > 0 ? [`${notRun} not run`] : []),
     ].join(', ')} (${schedules(all)}).`,
   otherWarnings: (count: number) => `${pluralize(count, 'general warning')}.`,
   strict: 'With --strict, warnings count as failures.',
@@ -208,7 +208,7 @@ export const verify = {
   progress: {
     setup: 'Preparing the database',
     starting: 'Starting the service',
-    cleanRun: (input: number, inputs: number) => `Baseline: input ${input} of ${inputs}`,
+    baseline: (input: number, inputs: number) => `Baseline: input ${input} of ${inputs}`,
     tail: 'Baseline: waiting for late side effects',
     schedules: (done: number, total: number) => `Schedules: ${done} of ${total} done`,
     left: (seconds: number) => `about ${seconds < 90 ? `${seconds} s` : `${Math.round(seconds / 60)} min`} left`,
@@ -216,8 +216,8 @@ export const verify = {
     waiting: (count: number) => `${count} recovering`,
     cleaningUp: 'Cleaning up',
     elapsed: (seconds: number) => `${seconds} s`,
-    longWait: (patience: string) =>
-      `A schedule differs from the baseline. Waiting up to ${patience} for the service to recover, in case a lease or retry backoff is pending. If yours are shorter, save time with --recovery-timeout 10s.`,
+    longWait: (recoveryTimeout: string) =>
+      `A schedule differs from the baseline. Waiting up to ${recoveryTimeout} for the service to recover, in case a lease or retry backoff is pending. If yours are shorter, save time with --recovery-timeout 10s.`,
   },
 
   needsUnix: 'verify stops and pauses processes with Unix signals; on Windows, run it in WSL',

@@ -71,7 +71,7 @@ export const challenge: ChallengeWording = {
   attack: {
     start: 'Атаковать код сбоями',
     begun: 'Пробуем каждый сбой на каждой строке…',
-    progress: (played) => `проверено прогонов: ${played}`,
+    progress: (executed) => `проверено прогонов: ${executed}`,
     lost: (faults) =>
       faults === 0
         ? 'Код ломается даже без сбоев:'

@@ -36,7 +36,7 @@ export const ru = {
     results: 'содержит результаты студента, и они пропали бы',
   },
   snapshotIsReadOnly: 'файл доступен только для чтения; чтобы перезаписать, добавьте --force',
-  snapshotHasTwin: (other) => `у ${other} тот же id, а снапшот называется по id; поменяйте id в одном из файлов`,
+  duplicateSnapshotId: (other) => `у ${other} тот же id, а снапшот называется по id; поменяйте id в одном из файлов`,
 
   noScenario: (name, suggestions, path) =>
     `сценария "${name}" нет; ${suggestions === '' ? 'все сценарии показывает "inbox-sim list".' : `может быть, ${suggestions}?`}${

@@ -48,7 +48,7 @@ export const ru = {
     'duplicate-name': ({ what, name }) =>
       `имя ${parts.named[what]} «${name}» встречается дважды; измените или удалите повтор`,
     'missing-key': ({ keys }) => `здесь не хватает ключа ${keys.map((key) => `«${key}»`).join(' или ')}; добавьте его`,
-    'actor-lacks': describeLack,
+    'actor-lacks': describeMissingCapability,
     'process-acts': ({ process, action }) =>
       `${process} — процесс, он выполняет только свою программу; напишите "run: ${process}" или поручите ${action} актору`,
     'wrong-type': ({ expected, found }) => describeMismatch(expected, found),
@@ -185,7 +185,7 @@ function describeMismatch(
   return found === null ? message : `${message}; найдено: ${parts.found(found)}`;
 }
 
-function describeLack({ actor, lack, action }: DiagnosticArgs['actor-lacks']): string {
+function describeMissingCapability({ actor, lack, action }: DiagnosticArgs['actor-lacks']): string {
   switch (lack) {
     case 'database':
       return `у ${actor} нет базы для ${action}; напишите в "actors" {${actor}: {database: ...}}`;

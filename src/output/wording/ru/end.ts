@@ -18,7 +18,7 @@ export const end = {
   evidenceCut: (shown, omitted) => `показано нарушений: ${shown}, не показано: ${omitted}`,
   furtherEvidence: (count) => `... ещё ${count}`,
   notExercised: notExercisedSentences('ru'),
-  playedOn: (server) => `на ${server} (--postgres)`,
+  ranOn: (server) => `на ${server} (--postgres)`,
   stillBlocked: (names) => `всё ещё ждёт блокировку: ${names}`,
   queryNeverRan: 'Его запрос ни разу не выполнялся.',
   howToExercise: 'Добавьте шаги, которые проверят инвариант, или уберите его из "invariants".',

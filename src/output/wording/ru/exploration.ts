@@ -8,10 +8,10 @@ export const exploration = {
   bound: (faults, kinds, crashes) =>
     `Не больше ${faults} ${faults % 10 === 1 && faults !== 11 ? 'сбоя' : 'сбоев'} за прогон (${kinds})${crashes === null ? '' : `, из них падений — не больше ${crashes}`}.`,
   noFaults: 'Без сбоев: меняется только порядок операций.',
-  complete: (schedules, states, played, queries) =>
-    `Перебор полный. Прогонов учтено: ${schedules}, выполнено: ${played}; состояний: ${states}; запросов: ${queries}.`,
-  incomplete: (schedules, states, played, queries) =>
-    `Перебор неполный. Прогонов учтено: ${schedules}, выполнено: ${played}; состояний: ${states}; запросов: ${queries}.`,
+  complete: (schedules, states, executed, queries) =>
+    `Перебор полный. Прогонов учтено: ${schedules}, выполнено: ${executed}; состояний: ${states}; запросов: ${queries}.`,
+  incomplete: (schedules, states, executed, queries) =>
+    `Перебор неполный. Прогонов учтено: ${schedules}, выполнено: ${executed}; состояний: ${states}; запросов: ${queries}.`,
   stateLimitReached: (states) =>
     `Перебор упёрся в лимит состояний: ${states}. Уменьшите число сбоев, процессов или событий.`,
   refused: (count, reasons) =>
@@ -19,7 +19,7 @@ export const exploration = {
   endless: (count) => `Прервано прогонов, в которых процесс зациклился: ${count}. Их результат неизвестен.`,
   skippedSteps: (steps) => `Эти шаги перебор выполнять не умеет, они пропущены: ${steps}.`,
   withoutFaults: (names) => `В шаги ${names} сбои не вносились.`,
-  lagNotJudged: (names) => `Лаг группы, участники которой расписаны по шагам (${names}), для drained не учитывается.`,
+  lagNotChecked: (names) => `Лаг группы, участники которой расписаны по шагам (${names}), для drained не учитывается.`,
   withoutElections: (topics) => `Выборы лидера не проверялись: все реплики ${topics} работали и не отставали.`,
   otherBranches: (names) => `Не проверены ветки: ${names}.`,
   time: {
@@ -99,6 +99,6 @@ export const exploration = {
   },
   replay: 'Воспроизвести:',
   saved: (file) => `Сохранено в ${file}. Запуск: "inbox-sim run" или "inbox-sim test".`,
-  progress: (played, states, rate, found) =>
-    `прогонов: ${played}, состояний: ${states}, в секунду: ${rate}${found ? ', есть нарушения' : ''}`,
+  progress: (executed, states, rate, found) =>
+    `прогонов: ${executed}, состояний: ${states}, в секунду: ${rate}${found ? ', есть нарушения' : ''}`,
 } satisfies typeof en.exploration;

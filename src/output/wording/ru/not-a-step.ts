@@ -1,6 +1,6 @@
-import type { MistakenWord } from '../../../common/model/not-a-step.js';
+import type { MistypedStep } from '../../../common/model/not-a-step.js';
 
-export function describeMistakenWord({ word, why, actor, right }: MistakenWord): string {
+export function describeMistakenWord({ word, why, actor, right }: MistypedStep): string {
   return {
     'share-groups': `«${word}» относится к share groups (KIP-932), а они не симулируются; используйте consumer group с fetch и commit-offset`,
     'consumer-protocol': `«${word}» относится к протоколу групп из KIP-848, а он не симулируется; для ребалансировки без остановки задайте "partition.assignment.strategy: cooperative-sticky"`,

@@ -1,7 +1,7 @@
 import { placeText } from '../../../common/model/place-text.js';
 import type { en } from '../en/report.js';
 import { programFailureText } from '../program-failure.js';
-import { spelledEvidence } from '../spelled-evidence.js';
+import { readableEvidence } from '../spelled-evidence.js';
 import { brokerFacts } from './broker.js';
 import { comparison } from './comparison.js';
 import { end, subjects } from './end.js';
@@ -72,7 +72,7 @@ export const ru = {
   notExpected: 'этого не ожидалось',
   expectedViolationMissing: 'ожидалось нарушение, но его нет',
   atStep: (step) => (step === 0 ? '' : ` (шаг ${step})`),
-  evidence: spelledEvidence('ru'),
+  evidence: readableEvidence('ru'),
 
   run: {
     'as-announced': 'Всё прошло, как описано в сценарии.',
@@ -97,7 +97,7 @@ export const ru = {
         : why === 'item-in-transaction' || why === 'no-column'
           ? `строка ${line}: не удалось проверить "writes" или "reads" шага ${step}`
           : `строка ${line}: шаг ${step} ${why === 'endless' ? 'остановлен: он никогда не закончился бы' : 'пропущен'}`,
-  nothingJudged: 'проверять нечего: добавьте "invariants", "end" или "expect"',
+  nothingChecked: 'проверять нечего: добавьте "invariants", "end" или "expect"',
   stoppedStep: (line, step, why) =>
     line === '-' ? `остановлено после шагов: ${why}` : `строка ${line}: шаг ${step} остановлен: ${why}`,
   noExpectationsFor: (variant) =>
@@ -122,7 +122,7 @@ export const ru = {
     tombstone: 'без значения (tombstone)',
     groups: 'группы',
     processes: 'процессы',
-    knobs: 'параметры программ (ключи процесса; * — по умолчанию)',
+    programOptions: 'параметры программ (ключи процесса; * — по умолчанию)',
     actors: 'акторы',
     record: 'запись',
     subscribes: 'subscribe',

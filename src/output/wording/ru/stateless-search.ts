@@ -10,8 +10,9 @@ export const statelessSearch = {
   mistake: (name) => `Баг: ${name}.`,
   warning: (name) => `Баг, который в этом сценарии не нарушает инвариантов: ${name}.`,
   programFailed: 'Как минимум в одном прогоне ваш обработчик так и не ответил на запись.',
-  complete: (played) => `Перебор полный. Выполнено прогонов: ${played}, каждый с чистой базой и новыми процессами.`,
-  incomplete: (played) => `Перебор неполный. Выполнено прогонов: ${played}, каждый с чистой базой и новыми процессами.`,
+  complete: (executed) => `Перебор полный. Выполнено прогонов: ${executed}, каждый с чистой базой и новыми процессами.`,
+  incomplete: (executed) =>
+    `Перебор неполный. Выполнено прогонов: ${executed}, каждый с чистой базой и новыми процессами.`,
   reduced: 'Перестановки независимых операций считаются одним прогоном.',
   leftOut: (withoutFaults, withFaults) =>
     `В очереди остались прогоны: ${withoutFaults} без сбоев и ${withFaults} со сбоями. Каждый может добавить новые.`,
@@ -28,8 +29,8 @@ export const statelessSearch = {
   heldSoFar: 'ок?',
   heldSoFarNote: 'ок? — в выполненных прогонах нарушений нет, но перебор неполный',
   saved: (file, command) => `Сохранено в ${file}. Сценарий будет падать, пока вы не исправите обработчик: ${command}`,
-  progress: (played, queued, found) =>
-    `прогонов: ${played}${queued === null ? '' : `, в очереди: ${queued}`}${found ? ', есть нарушения' : ''}`,
+  progress: (executed, queued, found) =>
+    `прогонов: ${executed}${queued === null ? '' : `, в очереди: ${queued}`}${found ? ', есть нарушения' : ''}`,
   seconds: (used, budget) => `${used}/${budget} с`,
   shortening: 'Сокращаем найденный пример',
 } satisfies typeof en.statelessSearch;

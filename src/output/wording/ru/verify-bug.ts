@@ -30,7 +30,7 @@ export const bug: typeof en = {
     sql: 'SQL',
     request: 'Запрос',
     log: 'Лог',
-    cure: 'Как исправить',
+    fix: 'Как исправить',
     lesson: 'Урок',
     shownBy: 'Расписания',
     replay: 'Повтор',

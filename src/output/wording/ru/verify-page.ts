@@ -17,7 +17,7 @@ export const verifyPage: VerifyPageWording = {
   replayed: (ids) => `В этом прогоне выполнено только: ${ids}.`,
   contents: 'Содержание',
   headings: {
-    obstacle: 'Почему проверка остановилась',
+    setupError: 'Почему проверка остановилась',
     bugs: 'Что найдено',
     map: 'Матрица сбоев',
     questions: 'Вопросы',
@@ -29,7 +29,7 @@ export const verifyPage: VerifyPageWording = {
   story: 'Хронология',
   storyOf: (id) => `Хронология расписания ${id}`,
   needsScript: 'Для разбора по шагам нужен JavaScript. Всё остальное работает без него.',
-  storiesLeftOut: (count) =>
+  timelinesOmitted: (count) =>
     `Чтобы файл не разрастался, часть расписаний нельзя открыть по шагам (всего ${count}). Любое из них покажет --replay ID --format html.`,
   shownBy: (count) => pluralize(count, 'расписание', 'расписания', 'расписаний'),
   map: {
@@ -59,7 +59,7 @@ export const verifyPage: VerifyPageWording = {
     allInputs: 'Несколько входов',
     ofFeed: 'Повтор или очередь без сбоя',
     legend: 'Обозначения',
-    weights: {
+    severities: {
       passed: 'Пройдено',
       failed: 'Не пройдено',
       warning: 'Предупреждение',

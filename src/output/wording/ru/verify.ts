@@ -2,7 +2,7 @@ import type { VerifyWording } from '../en/verify.js';
 import { pluralize } from './pluralize.js';
 import { advice } from './verify-advice.js';
 import { bug } from './verify-bug.js';
-import { cures } from './verify-cures.js';
+import { fixes } from './verify-cures.js';
 import { story } from './verify-story.js';
 
 const places = { table: 'таблица', topic: 'топик', stub: 'заглушка' };
@@ -15,11 +15,11 @@ const items = {
 export const verify = {
   advice,
   bug,
-  cures,
+  fixes,
   story,
 
   begins: (target) => `Проверяем ${target}. Сначала эталонный прогон (без сбоев).`,
-  cleanRun: 'Побочные эффекты эталонного прогона:',
+  baseline: 'Побочные эффекты эталонного прогона:',
   noChange: 'побочных эффектов нет',
   sameChanges: 'те же побочные эффекты, отдельно не проверяются',
   note: 'Примечание:',
@@ -187,14 +187,14 @@ export const verify = {
   simulatedBroker:
     'Вместо Kafka работал симулятор: группа стартует без начальной задержки, упавший участник исключается сразу, fetch ждёт не дольше 100 мс.',
   realBroker: 'Kafka была настоящей, но упавший участник исключался из группы сразу, а fetch ждал не дольше 100 мс.',
-  total: ({ all, failed, warned, passed, known, suspected, unplayed }) =>
+  total: ({ all, failed, warned, passed, known, suspected, notRun }) =>
     `${[
       `С ошибкой: ${failed}`,
       `с предупреждением: ${warned}`,
       `успешно: ${passed}`,
       ...(known > 0 ? [`с известным багом: ${known}`] : []),
       ...(suspected > 0 ? [`под подозрением: ${suspected}`] : []),
-      ...(unplayed > 0 ? [`не выполнено: ${unplayed}`] : []),
+      ...(notRun > 0 ? [`не выполнено: ${notRun}`] : []),
     ].join(', ')}. Всего расписаний: ${all}.`,
   otherWarnings: (count) => `Общих предупреждений: ${count}.`,
   strict: 'С --strict предупреждение считается ошибкой.',
@@ -209,7 +209,7 @@ export const verify = {
   progress: {
     setup: 'Готовим базу',
     starting: 'Запускаем сервис',
-    cleanRun: (input, inputs) => `Эталонный прогон: вход ${input} из ${inputs}`,
+    baseline: (input, inputs) => `Эталонный прогон: вход ${input} из ${inputs}`,
     tail: 'Эталонный прогон: ждём отложенных эффектов',
     schedules: (done, total) => `Расписания: готово ${done} из ${total}`,
     left: (seconds) => `ещё около ${seconds < 90 ? `${seconds} с` : `${Math.round(seconds / 60)} мин`}`,
@@ -217,8 +217,8 @@ export const verify = {
     waiting: (count) => `в ожидании ${count}`,
     cleaningUp: 'Убираем за собой',
     elapsed: (seconds) => `${seconds} с`,
-    longWait: (patience) =>
-      `В одном из расписаний состояние пока отличается от эталонного. Ждём восстановления ${patience}: у сервиса ещё может истечь lease или пауза между ретраями. Если они у вас короче, сократите ожидание: --recovery-timeout 10s.`,
+    longWait: (recoveryTimeout) =>
+      `В одном из расписаний состояние пока отличается от эталонного. Ждём восстановления ${recoveryTimeout}: у сервиса ещё может истечь lease или пауза между ретраями. Если они у вас короче, сократите ожидание: --recovery-timeout 10s.`,
   },
 
   needsUnix: 'verify останавливает и замораживает процессы сигналами Unix; в Windows запускайте его в WSL',

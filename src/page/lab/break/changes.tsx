@@ -4,7 +4,7 @@ import { useRequest } from './use-request.js';
 
 const noticeKinds = {
   holds: 'done',
-  mended: 'done',
+  fixed: 'done',
   violated: 'error',
   'still-violated': 'error',
   unchecked: 'warning',
@@ -12,7 +12,7 @@ const noticeKinds = {
 };
 
 export function Verdict({
-  lab: { playback, setPanelLarge },
+  playground: { playback, setPanelLarge },
   lang,
   words,
   choices: { verdict, violation },
@@ -41,9 +41,10 @@ export function Verdict({
   );
 }
 
-export function Changes({ lab, lang, words, choices, goTo, undoFrom }: Editing) {
-  const { isBusy, error, start } = useRequest(lab.spec);
-  const keep = (use: (text: string) => unknown) => start(() => lab.client.call('keep', lab.spec, { lang }).then(use));
+export function Changes({ playground, lang, words, choices, goTo, undoFrom }: Editing) {
+  const { isBusy, error, start } = useRequest(playground.spec);
+  const keep = (use: (text: string) => unknown) =>
+    start(() => playground.client.call('keep', playground.spec, { lang }).then(use));
   return (
     <div class="lab-stack break-changes">
       <h3 class="lab-heading">{words.changes}</h3>
@@ -80,7 +81,7 @@ export function Changes({ lab, lang, words, choices, goTo, undoFrom }: Editing) 
           type="button"
           class="lab-button"
           aria-disabled={isBusy}
-          onClick={() => keep((text) => lab.store.edit(text))}
+          onClick={() => keep((text) => playground.store.edit(text))}
         >
           {words.edit}
         </button>

@@ -1,10 +1,10 @@
-import type { Choices, Target } from '../../../app/lab/choices.js';
+import type { Choices, FaultTarget } from '../../../app/lab/choices.js';
 import { type FaultKind, isDelay } from '../../../common/model/fault.js';
 import type { Editing } from './editing.js';
 import { targetOn } from './selection.js';
 
-export function Faults({ lab, words, choices, picture, at, goTo, add }: Editing) {
-  const { screen } = lab.playback;
+export function Faults({ playground, words, choices, picture, at, goTo, add }: Editing) {
+  const { screen } = playground.playback;
   const { moments } = picture;
   const target = targetOn(screen, choices, picture);
   if (!target) return <p class="lab-hint">{words.noRequests}</p>;
@@ -51,6 +51,6 @@ export function Faults({ lab, words, choices, picture, at, goTo, add }: Editing)
   );
 }
 
-function isOwnDelay({ fault, moment }: Target, { changes }: Choices): boolean {
+function isOwnDelay({ fault, moment }: FaultTarget, { changes }: Choices): boolean {
   return isDelay(fault) && changes.some((change) => change.moment === moment);
 }

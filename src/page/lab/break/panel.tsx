@@ -1,20 +1,20 @@
 import './break.css';
 import { maxEdits } from '../../../simulator/stepping/edit.js';
-import type { Lab } from '../use-lab.js';
+import type { Playground } from '../use-lab.js';
 import { Changes, Verdict } from './changes.js';
-import { choicesIn, editingOf } from './editing.js';
+import { choicesIn, createEditing } from './editing.js';
 import { Faults } from './faults.js';
 import { labels } from './labels.js';
 import { Crashed, Processes } from './processes.js';
 import { Sql } from './sql.js';
 
-export function BreakPanel({ lab }: { lab: Lab }) {
-  const words = labels[lab.lang];
-  const choices = choicesIn(lab.played, lab);
-  const editing = choices && editingOf(lab, choices);
-  const { length } = lab.spec.edits;
+export function BreakPanel({ playground }: { playground: Playground }) {
+  const words = labels[playground.lang];
+  const choices = choicesIn(playground.played, playground);
+  const editing = choices && createEditing(playground, choices);
+  const { length } = playground.spec.edits;
   return (
-    <div class="break" data-playing={lab.isPlaying}>
+    <div class="break" data-playing={playground.isPlaying}>
       {length >= maxEdits && (
         <p class="lab-notice" data-kind="warning">
           {words.full(maxEdits)}
@@ -25,11 +25,11 @@ export function BreakPanel({ lab }: { lab: Lab }) {
         {editing && <Verdict {...editing} />}
       </div>
       {choices?.notes.map((note) => (
-        <p class="lab-hint">{note[lab.lang]}</p>
+        <p class="lab-hint">{note[playground.lang]}</p>
       ))}
       {editing && length > 0 && <Crashed {...editing} />}
       {editing && <Processes {...editing} />}
-      <Sql lab={lab} />
+      <Sql playground={playground} />
       {editing && length > 0 && <Changes {...editing} />}
     </div>
   );

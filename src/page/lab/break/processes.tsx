@@ -1,9 +1,9 @@
-import type { Gap } from '../../../app/lab/choices.js';
+import type { InsertionPoint } from '../../../app/lab/choices.js';
 import type { Editing } from './editing.js';
 import { gapAfter } from './selection.js';
 
 /** Groups the actions available between two operations by participant. A crashed participant can only restart. */
-function byProcess({ actions }: Gap) {
+function byProcess({ actions }: InsertionPoint) {
   const named = actions.filter((action) => action.kind !== 'wait');
   return [...new Set(named.map(({ process }) => process))].map((process) => ({
     process,
@@ -15,7 +15,7 @@ export function Processes({ words, choices, picture, at, goTo, add }: Editing) {
   const gap = gapAfter(at, choices);
   if (!gap) return null;
   const requests = new Map(choices.targets.map(({ moment, name }) => [moment, name]));
-  const nameOf = ({ at: point, moment }: Gap) => {
+  const nameOf = ({ at: point, moment }: InsertionPoint) => {
     if (point === 'end') return words.atEnd(picture.moments[moment - 2]?.step ?? 0);
     const [request, step] = [requests.get(moment), picture.moments[moment - 1]?.step ?? 0];
     return request ? `${words.before(request)} (${words.step(step)})` : words.beforeStep(step);
@@ -66,7 +66,7 @@ export function Crashed({ words, choices, at, add }: Editing) {
   const gap = gapAfter(at, choices);
   if (!gap) return null;
   const next = choices.gaps[choices.gaps.indexOf(gap) + 1] ?? gap;
-  const crashedAt = (each: Gap) =>
+  const crashedAt = (each: InsertionPoint) =>
     byProcess(each).flatMap(({ process, kinds }) => (kinds.includes('crash') ? [] : process));
   const crashed = gap.moment > at ? crashedAt(gap).filter((process) => crashedAt(next).includes(process)) : [];
   return (

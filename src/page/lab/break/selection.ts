@@ -1,6 +1,6 @@
 // Selects the request and the insertion point (gap) that the panel offers on each screen.
 
-import type { Choices, Gap, Target } from '../../../app/lab/choices.js';
+import type { Choices, FaultTarget, InsertionPoint } from '../../../app/lab/choices.js';
 import type { Picture } from '../../../output/picture/picture.js';
 import { type Edit, pointKey } from '../../../simulator/stepping/edit.js';
 import type { Screen } from '../../player/screens.js';
@@ -11,7 +11,7 @@ const suggested = ['commit', 'commit-transaction', 'effect', 'commit-offset', 'p
 /**
  * Suggests a fault target. Prefers programs to scripted actors, which do not retry and so often leave nothing to check.
  */
-function suggestedTarget(targets: readonly Target[], cast: Picture['cast']): Target | undefined {
+function suggestedTarget(targets: readonly FaultTarget[], cast: Picture['cast']): FaultTarget | undefined {
   const programs = cast.filter((member) => member.kind === 'participant' && member.variant !== null);
   const ranked = suggested.flatMap((name) => targets.filter(({ at }) => at.operation === name));
   return ranked.find(({ at }) => programs.some(({ id }) => id === at.actor)) ?? ranked[0] ?? targets[0];
@@ -25,7 +25,7 @@ export function targetOn(
   { kind, at: [at = 0] }: Screen,
   { targets, changes }: Choices,
   { cast, moments }: Picture,
-): Target | undefined {
+): FaultTarget | undefined {
   if (kind === 'start' || kind === 'end')
     return targets.find(({ moment }) => moment === changes.at(-1)?.moment) ?? suggestedTarget(targets, cast);
   const shown = kind === 'question' ? at + 1 : at;
@@ -37,7 +37,7 @@ export function targetOn(
   );
 }
 
-export function gapAfter(at: number, { gaps }: Choices): Gap | undefined {
+export function gapAfter(at: number, { gaps }: Choices): InsertionPoint | undefined {
   return gaps.find(({ moment }) => moment > at) ?? gaps.at(-1);
 }
 

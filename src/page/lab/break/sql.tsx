@@ -1,10 +1,10 @@
 import { useMemo, useState } from 'preact/hooks';
 import type { QueryResult } from '../../../app/lab/query.js';
-import type { Lab } from '../use-lab.js';
+import type { Playground } from '../use-lab.js';
 import { labels } from './labels.js';
 import { useRequest } from './use-request.js';
 
-export function Sql({ lab: { client, lang, spec, playback } }: { lab: Lab }) {
+export function Sql({ playground: { client, lang, spec, playback } }: { playground: Playground }) {
   const words = labels[lang];
   const [chosen, setChosen] = useState('');
   const [typed, setTyped] = useState<string>();
@@ -54,7 +54,7 @@ export function Sql({ lab: { client, lang, spec, playback } }: { lab: Lab }) {
           )}
           {value && (
             <p class={isOutdated ? 'lab-notice' : 'lab-hint'} data-kind="warning">
-              {isOutdated ? words.outdated : summaryOf(value, words)}
+              {isOutdated ? words.outdated : summarizeResult(value, words)}
             </p>
           )}
         </div>
@@ -69,7 +69,7 @@ function firstQuery(table: string | undefined): string {
   return `SELECT * FROM ${/^(?!(?:user|order|group)$)[a-z_][a-z\d_]*$/.test(table) ? table : `"${table.replaceAll('"', '""')}"`}`;
 }
 
-function summaryOf({ tag, columns, rows, count }: QueryResult, words: typeof labels.en): string {
+function summarizeResult({ tag, columns, rows, count }: QueryResult, words: typeof labels.en): string {
   if (columns.length === 0) return tag;
   return rows.length < count ? words.firstRows(rows.length, count) : words.rows(count);
 }

@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks';
 
-interface Finished<T> {
+interface FinishedRequest<T> {
   readonly key: unknown;
   readonly value?: T;
   readonly error?: string;
@@ -9,7 +9,7 @@ interface Finished<T> {
 /** One call to the simulator at a time. Its result becomes outdated when `key` changes. */
 export function useRequest<T>(key: unknown) {
   const [isBusy, setBusy] = useState(false);
-  const [finished, setFinished] = useState<Finished<T>>();
+  const [finished, setFinished] = useState<FinishedRequest<T>>();
   return {
     ...{ isBusy, value: finished?.value, error: finished?.key === key ? finished?.error : undefined },
     isOutdated: finished?.key !== key,

@@ -8,8 +8,8 @@ import type {
 import { Prose } from '../../popup/terms.js';
 import { EngineStatus } from '../client/status.js';
 import { FoldedPart, Hints } from './help.js';
-import type { Words } from './labels.js';
-import { faultsIn, harmIn } from './shown.js';
+import type { ChallengeLabels } from './labels.js';
+import { describeFirstViolation, faultMoments } from './shown.js';
 import type { Game } from './use-challenge.js';
 import { type Turn, useMoves } from './use-moves.js';
 import { AfterWin, FinalRows, Verdict, Watch, WatchRun } from './verdict.js';
@@ -17,9 +17,9 @@ import { AfterWin, FinalRows, Verdict, Watch, WatchRun } from './verdict.js';
 type Props = { readonly game: Game; readonly challenge: PageChallenge & { readonly kind: 'break' } };
 
 const keyOf = ({ step, actor, operation, nth }: OperationPlace) => [step, actor, operation, nth].join(' ');
-const nameOf = ({ at, sql }: Pick<PageOperation, 'at' | 'sql'>, words: Words) =>
+const nameOf = ({ at, sql }: Pick<PageOperation, 'at' | 'sql'>, words: ChallengeLabels) =>
   sql ?? words.requests[at.operation] ?? at.operation;
-const unitName = ({ at, record }: Pick<PageOperation, 'at' | 'record'>, words: Words) =>
+const unitName = ({ at, record }: Pick<PageOperation, 'at' | 'record'>, words: ChallengeLabels) =>
   record === null ? `${words.works(at.actor)}, ${words.step(at.step)}` : words.handles(at.actor, record);
 
 export function BreakTask({ game, challenge }: Props) {
@@ -121,7 +121,7 @@ const reveal = (element: Element | null) => element?.scrollIntoView({ block: 'ne
 function Result({ game, challenge, turn, undo }: Props & { readonly turn: Turn; undo(): void }) {
   const { words, lang } = game;
   const { isWon, moves, picture, notices } = turn.played;
-  const harm = harmIn(picture);
+  const harm = describeFirstViolation(picture);
   const undoButton = (
     <button type="button" class={isWon ? 'link' : 'lab-button lab-primary'} data-action="undo" onClick={undo}>
       {words.undo}
@@ -134,7 +134,7 @@ function Result({ game, challenge, turn, undo }: Props & { readonly turn: Turn; 
         <p>{notice[lang]}</p>
       ))}
       {!isWon &&
-        faultsIn(picture).map((at) => (
+        faultMoments(picture).map((at) => (
           <p>
             <Prose text={picture.moments[at - 1]?.text ?? ''} />
           </p>

@@ -1,13 +1,13 @@
 import './editor.css';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { PagePart } from '../../../output/json-trace/page-challenge.js';
-import type { Words } from './labels.js';
+import type { ChallengeLabels } from './labels.js';
 import { endOfLine, lineAt, withLineMoved } from './lines.js';
 
 interface Props {
   readonly part: PagePart;
   readonly text: string;
-  readonly words: Words;
+  readonly words: ChallengeLabels;
   /** The error to show. `line` is 1-based. */
   readonly mistake: { readonly line: number | null; readonly why: string } | null;
   onChange(text: string): void;

@@ -77,7 +77,7 @@ export function Listing({ text }: { text: string }) {
 }
 
 /** A syntax reference for the code that the student can edit. */
-export function Reminder({ game: { words }, parts }: { game: Game; parts: readonly PagePart[] }) {
+export function SyntaxReference({ game: { words }, parts }: { game: Game; parts: readonly PagePart[] }) {
   const programs = [...new Set(parts.flatMap(({ program }) => program ?? []))];
   const fields = [...new Set(parts.flatMap((part) => part.fields))];
   if (programs.length === 0) return null;

@@ -162,4 +162,4 @@ const ru: typeof en = {
 };
 
 export const labels = { en, ru };
-export type Words = typeof en;
+export type ChallengeLabels = typeof en;

@@ -1,14 +1,14 @@
 import type { PagePart } from '../../../output/json-trace/page-challenge.js';
 import { Prose } from '../../popup/terms.js';
-import { EngineStatus, useLabStatus } from '../client/status.js';
+import { EngineStatus, usePlaygroundStatus } from '../client/status.js';
 import { Editor } from './editor.js';
-import { FoldedPart, Hints, Listing, Reminder } from './help.js';
-import { faultsIn, harmIn } from './shown.js';
+import { FoldedPart, Hints, Listing, SyntaxReference } from './help.js';
+import { describeFirstViolation, faultMoments } from './shown.js';
 import { type AttackResult, useAttack } from './use-attack.js';
 import type { Game } from './use-challenge.js';
 import { AfterWin, FinalRows, Verdict, Watch, WatchRun } from './verdict.js';
 
-export function MendTask({ game }: { game: Game }) {
+export function FixTask({ game }: { game: Game }) {
   const { challenge, client, words, lang, work, isStored, changeWork } = game;
   const attack = useAttack(game);
   const { result } = attack;
@@ -51,7 +51,7 @@ export function MendTask({ game }: { game: Game }) {
           </button>
         )}
       </div>
-      <Reminder game={game} parts={own} />
+      <SyntaxReference game={game} parts={own} />
       {challenge.parts.map((part) => part.solution === null && <FoldedPart key={part.id} game={game} part={part} />)}
       <Hints game={game}>
         <Solution game={game} parts={own} />
@@ -67,7 +67,7 @@ interface ButtonProps {
 }
 
 function AttackButton({ game: { words, client }, attack: { played, start, stop }, isWon }: ButtonProps) {
-  const isLoading = useLabStatus(client).kind === 'loading';
+  const isLoading = usePlaygroundStatus(client).kind === 'loading';
   const isIdle = played === null;
   return (
     <div class="lab-row challenge-attack">
@@ -88,7 +88,7 @@ function Result({ game, result, isOutdated }: { game: Game; result: AttackResult
   const { words, lang } = game;
   const { end, picture } = result;
   const title = end.kind === 'lost' ? words.lost(end.faults) : words[end.kind];
-  const harm = picture && harmIn(picture);
+  const harm = picture && describeFirstViolation(picture);
   return (
     <Verdict end={end.kind} title={title} result={result}>
       {isOutdated && <p class="lab-hint">{words.outdated}</p>}
@@ -103,7 +103,7 @@ function Result({ game, result, isOutdated }: { game: Game; result: AttackResult
       {end.kind === 'lost' && picture && (
         <>
           {end.isOtherInput && <p>{words.otherInput}</p>}
-          {faultsIn(picture).map((at) => (
+          {faultMoments(picture).map((at) => (
             <p>
               <Prose text={picture.moments[at - 1]?.text ?? ''} />
             </p>

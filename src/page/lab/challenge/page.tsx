@@ -4,13 +4,13 @@ import type { PageChallenge } from '../../../output/json-trace/page-challenge.js
 import { PlayerView } from '../../player/player.js';
 import { Prose } from '../../popup/terms.js';
 import { labels as labLabels } from '../labels.js';
-import type { LabData } from '../state/run-set.js';
+import type { PlaygroundData } from '../state/run-set.js';
 import { BreakTask } from './break-task.js';
-import { MendTask } from './mend-task.js';
+import { FixTask } from './mend-task.js';
 import { type Game, useChallenge } from './use-challenge.js';
 
 /** Shows the task next to the player. A narrow window shows one at a time. */
-export function ChallengePage({ data, challenge }: { data: LabData; challenge: PageChallenge }) {
+export function ChallengePage({ data, challenge }: { data: PlaygroundData; challenge: PageChallenge }) {
   const game = useChallenge(data, challenge);
   const { words, lang, playback, view, setView, record } = game;
   useViewChange(view);
@@ -26,7 +26,7 @@ export function ChallengePage({ data, challenge }: { data: LabData; challenge: P
               <Prose text={challenge.goal} />
             </p>
           </div>
-          {challenge.kind === 'break' ? <BreakTask game={game} challenge={challenge} /> : <MendTask game={game} />}
+          {challenge.kind === 'break' ? <BreakTask game={game} challenge={challenge} /> : <FixTask game={game} />}
         </section>
         <p class="challenge-caption">{playback.run.picture.end.summary[lang]}</p>
         <button type="button" class="lab-button challenge-return" data-action="task" onClick={() => setView('task')}>

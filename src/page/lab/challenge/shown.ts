@@ -1,9 +1,9 @@
 import type { LocalText } from '../../../common/model/text.js';
 import type { Picture } from '../../../output/picture/picture.js';
 import type { Run } from '../../player/runs.js';
-import { labels, type Words } from './labels.js';
+import { type ChallengeLabels, labels } from './labels.js';
 
-export type Caption = keyof Words['shows'];
+export type Caption = keyof ChallengeLabels['shows'];
 
 let count = 0;
 
@@ -25,12 +25,12 @@ export function shownRun(picture: Picture, caption: Caption, start = picture): R
 }
 
 /** Returns the 1-based numbers of the moments that have a fault. */
-export function faultsIn({ moments }: Picture): number[] {
+export function faultMoments({ moments }: Picture): number[] {
   return moments.flatMap(({ message }, index) => (message?.fault && !message.late ? index + 1 : []));
 }
 
 /** The first violation as one sentence; null if all invariants hold. */
-export function harmIn({ moments, end }: Picture): LocalText | null {
+export function describeFirstViolation({ moments, end }: Picture): LocalText | null {
   const violated = end.invariants.find(({ verdict }) => verdict === 'violated');
   const first = moments.flatMap(({ breaches = [] }) => breaches)[0] ?? violated;
   return first ? (first.evidence[0] ?? first.text) : null;

@@ -1,11 +1,11 @@
 import { useRef, useState } from 'preact/hooks';
-import type { CodeAttacked } from '../../../app/lab/challenge.js';
+import type { FixAttemptResult } from '../../../app/lab/challenge.js';
 import { labels } from './labels.js';
-import { faultsIn } from './shown.js';
+import { faultMoments } from './shown.js';
 import type { Work } from './stored-work.js';
 import type { Game } from './use-challenge.js';
 
-export interface AttackResult extends CodeAttacked {
+export interface AttackResult extends FixAttemptResult {
   /** The texts that this attack tested. */
   readonly texts: Work['texts'];
 }
@@ -21,7 +21,7 @@ export function useAttack({ client, source, lang, start: first, work: { texts },
     setPlayed(null);
     setResult(null);
   };
-  const undecided = (en: string, ru = en): CodeAttacked => ({
+  const undecided = (en: string, ru = en): FixAttemptResult => ({
     end: { kind: 'undecided', why: { en, ru } },
     picture: null,
   });
@@ -39,7 +39,7 @@ export function useAttack({ client, source, lang, start: first, work: { texts },
     setResult({ ...attacked, texts });
     const { end, picture } = attacked;
     if (end.kind === 'won') win();
-    if (picture) show(picture, end.kind === 'won' ? 'survived' : 'attack', faultsIn(picture)[0] ?? 'end');
+    if (picture) show(picture, end.kind === 'won' ? 'survived' : 'attack', faultMoments(picture)[0] ?? 'end');
     else show(first, 'startCode', 0);
   };
   const stop = () => {

@@ -2,11 +2,11 @@ import { useEffect, useMemo, useState } from 'preact/hooks';
 import { present } from '../../../common/base/assert.js';
 import type { PageChallenge } from '../../../output/json-trace/page-challenge.js';
 import type { Picture } from '../../../output/picture/picture.js';
-import { recordOf, rememberSolution, rememberWin } from '../../course/lesson-page.js';
+import { challengeStatus, rememberSolution, rememberWin } from '../../course/lesson-page.js';
 import { useAddress } from '../../player/use-address.js';
 import { usePlayback } from '../../player/use-playback.js';
-import { LabClient } from '../client/client.js';
-import type { LabData } from '../state/run-set.js';
+import { PlaygroundClient } from '../client/client.js';
+import type { PlaygroundData } from '../state/run-set.js';
 import { labels } from './labels.js';
 import { type Caption, shownRun } from './shown.js';
 import { StoredWork, type Work } from './stored-work.js';
@@ -14,9 +14,9 @@ import { StoredWork, type Work } from './stored-work.js';
 /** The state and actions shared by the components of a challenge page. */
 export type Game = ReturnType<typeof useChallenge>;
 
-export function useChallenge(data: LabData, challenge: PageChallenge) {
-  const { course, traces, lang, lab } = data;
-  const [client] = useState(() => new LabClient(new URL(lab.assets, location.href)));
+export function useChallenge(data: PlaygroundData, challenge: PageChallenge) {
+  const { course, traces, lang, lab: playground } = data;
+  const [client] = useState(() => new PlaygroundClient(new URL(playground.assets, location.href)));
   const isEmbedded = new URLSearchParams(location.search).has('embed');
   useEffect(() => {
     if (!isEmbedded) client.start();
@@ -40,22 +40,22 @@ export function useChallenge(data: LabData, challenge: PageChallenge) {
       },
     },
   );
-  const [record, setRecord] = useState(() => recordOf(course));
+  const [record, setRecord] = useState(() => challengeStatus(course));
   return {
     ...{ challenge, course, client, isEmbedded, playback, start, view, setView, record, goTo: setAt },
     ...useWork(`inbox-sim:challenge:${course?.id ?? ''}:${traces[0]?.scenario.id}`),
-    ...{ lang: playback.lang, words: labels[playback.lang], source: lab.source },
+    ...{ lang: playback.lang, words: labels[playback.lang], source: playground.source },
     show(picture: Picture, caption: Caption, screen: string | number) {
       setRun(shownRun(picture, caption, start));
       setAt(String(screen));
     },
     win() {
       rememberWin(course);
-      setRecord(recordOf(course));
+      setRecord(challengeStatus(course));
     },
     openSolution() {
       rememberSolution(course);
-      setRecord(recordOf(course));
+      setRecord(challengeStatus(course));
     },
   };
 }

@@ -1,12 +1,12 @@
 import { useState } from 'preact/hooks';
-import type { MovesPlayed } from '../../../app/lab/challenge.js';
+import type { BreakAttemptResult } from '../../../app/lab/challenge.js';
 import type { PageMove } from '../../../output/json-trace/page-challenge.js';
-import { faultsIn } from './shown.js';
+import { faultMoments } from './shown.js';
 import type { Game } from './use-challenge.js';
 
 export interface Turn {
   readonly moves: readonly PageMove[];
-  readonly played: MovesPlayed;
+  readonly played: BreakAttemptResult;
 }
 
 /** Stores the run after each move, so that undo does not need the simulator. */
@@ -19,7 +19,7 @@ export function useMoves({ client, source, lang, start, show, win }: Game) {
     setTurns(next);
     setError(null);
     if (!played) show(start, 'start', 0);
-    else show(played.picture, 'moves', played.isWon ? 'end' : (faultsIn(played.picture).at(-1) ?? 'end'));
+    else show(played.picture, 'moves', played.isWon ? 'end' : (faultMoments(played.picture).at(-1) ?? 'end'));
   };
   const play = async (before: readonly Turn[], moves: readonly PageMove[]) => {
     if (isPlaying) return;

@@ -6,7 +6,7 @@ import type { Picture } from '../../../output/picture/picture.js';
 import { sceneAt } from '../../../output/picture/scene.js';
 import { type PathLink, pathLinks } from '../../course/lesson-page.js';
 import { Prose } from '../../popup/terms.js';
-import { faultsIn } from './shown.js';
+import { faultMoments } from './shown.js';
 import type { Game } from './use-challenge.js';
 
 const looks = {
@@ -92,7 +92,7 @@ export function FinalRows({ game: { words }, picture }: { game: Game; picture: P
 
 /** Buttons that jump to the run's start, first fault and end in the diagram. */
 export function Watch({ game: { words, playback, goTo, setView } }: { game: Game }) {
-  const [fault] = faultsIn(playback.run.picture);
+  const [fault] = faultMoments(playback.run.picture);
   const places = [['start', '0'], ...(fault ? [['fault', String(fault)] as const] : []), ['end', 'end']] as const;
   const watch = (screen: string) => {
     goTo(screen);

@@ -4,9 +4,9 @@ import { Countdown } from '../worker/countdown.js';
 import type { EndReason, FromSimulator, PostgresState } from '../worker/messages.js';
 import { Connection } from './connection.js';
 import { Downloads } from './downloads.js';
-import { type LabError, labError } from './lab-error.js';
+import { type PlaygroundError, playgroundError } from './lab-error.js';
 
-export type LabStatus =
+export type PlaygroundStatus =
   /** `busy` means that pending calls have reported no result or progress for several seconds. */
   | { readonly kind: 'idle' | 'ready' | 'busy' }
   /** At 100 percent, PostgreSQL is starting. */
@@ -25,7 +25,7 @@ export interface CallOptions<Progress> {
 
 interface PendingCall extends CallOptions<unknown> {
   resolve(value: unknown): void;
-  reject(error: LabError): void;
+  reject(error: PlaygroundError): void;
 }
 
 const busySeconds = 3;
@@ -34,13 +34,13 @@ const busySeconds = 3;
  * The page's client for the simulator worker. The worker is stateless, so the first call after a failure starts a new
  * one.
  */
-export class LabClient {
-  #status: LabStatus = { kind: 'idle' };
+export class PlaygroundClient {
+  #status: PlaygroundStatus = { kind: 'idle' };
   #connection: Connection | null = null;
   #lastCall = 0;
   readonly #downloads: Downloads;
   readonly #pending = new Map<number, PendingCall>();
-  readonly #subscribers = new Set<(status: LabStatus) => void>();
+  readonly #subscribers = new Set<(status: PlaygroundStatus) => void>();
   readonly #untilBusy = new Countdown(busySeconds, () => {
     if (this.#status.kind === 'ready') this.#setStatus({ kind: 'busy' });
   });
@@ -52,12 +52,12 @@ export class LabClient {
     });
   }
 
-  get status(): LabStatus {
+  get status(): PlaygroundStatus {
     return this.#status;
   }
 
   /** Returns a function that unsubscribes. */
-  subscribe(listener: (status: LabStatus) => void): () => void {
+  subscribe(listener: (status: PlaygroundStatus) => void): () => void {
     this.#subscribers.add(listener);
     return () => void this.#subscribers.delete(listener);
   }
@@ -74,19 +74,19 @@ export class LabClient {
     this.#end('stopped');
   }
 
-  /** Rejects with a {@link LabError}. */
+  /** Rejects with a {@link PlaygroundError}. */
   async call<Name extends MethodName>(
     name: Name,
     args: ArgsOf<Name>,
     options: CallOptions<ProgressOf<Name>>,
   ): Promise<ResultOf<Name>> {
     const { lang, signal } = options;
-    if (signal?.aborted) throw labError('cancelled', lang);
+    if (signal?.aborted) throw playgroundError('cancelled', lang);
     const id = ++this.#lastCall;
     const connection = this.#connect();
     const abort = () => {
       connection.send({ kind: 'abort', id });
-      if (!connection.hasWorker) this.#pending.get(id)?.reject(labError('cancelled', lang));
+      if (!connection.hasWorker) this.#pending.get(id)?.reject(playgroundError('cancelled', lang));
     };
     connection.send({ kind: 'call', id, name, args, lang });
     signal?.addEventListener('abort', abort);
@@ -113,7 +113,7 @@ export class LabClient {
     const call = 'id' in message ? this.#pending.get(message.id) : undefined;
     if (message.kind === 'postgres') this.#showState(message.state);
     else if (message.kind === 'result') call?.resolve(message.value);
-    else if (message.kind === 'failed') call?.reject(labError(message.failure, call.lang, message.detail));
+    else if (message.kind === 'failed') call?.reject(playgroundError(message.failure, call.lang, message.detail));
     else if (message.kind === 'progress') {
       this.#resetBusy();
       call?.onProgress?.(message.value);
@@ -123,7 +123,7 @@ export class LabClient {
   #end(reason: EndReason): void {
     this.#connection?.close();
     this.#connection = null;
-    for (const { reject, lang } of this.#pending.values()) reject(labError(reason, lang));
+    for (const { reject, lang } of this.#pending.values()) reject(playgroundError(reason, lang));
     this.#showState(reason);
   }
 
@@ -139,7 +139,7 @@ export class LabClient {
     if (this.#status.kind === 'busy') this.#setStatus({ kind: 'ready' });
   }
 
-  #setStatus(status: LabStatus): void {
+  #setStatus(status: PlaygroundStatus): void {
     if (JSON.stringify(status) === JSON.stringify(this.#status)) return;
     this.#status = status;
     for (const listener of [...this.#subscribers]) listener(status);

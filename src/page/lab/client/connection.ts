@@ -1,5 +1,11 @@
 import { Countdown } from '../worker/countdown.js';
-import { Ended, type EndReason, type FromSimulator, reasonOf, type ToSimulator } from '../worker/messages.js';
+import {
+  type EndReason,
+  type FromSimulator,
+  SimulatorStopped,
+  type ToSimulator,
+  toEndReason,
+} from '../worker/messages.js';
 import { startSandboxed } from '../worker/sandbox.js';
 import type { Downloads } from './downloads.js';
 
@@ -25,7 +31,7 @@ export class Connection {
     listener: Listener,
   ) {
     this.#listener = listener;
-    this.#start().catch((error) => this.#listener?.onFailure(reasonOf(error)));
+    this.#start().catch((error) => this.#listener?.onFailure(toEndReason(error)));
   }
 
   /** False while the worker's script is being downloaded. */
@@ -47,30 +53,30 @@ export class Connection {
   }
 
   async #start(): Promise<void> {
-    if (location.protocol === 'file:') throw new Ended('file');
+    if (location.protocol === 'file:') throw new SimulatorStopped('file');
     const lacksFeature = ['Worker', 'WebAssembly', 'DecompressionStream'].some((name) => !Reflect.get(self, name));
     // A sandboxed frame has no origin, so it may not read the site's files.
-    if (lacksFeature || self.origin === 'null') throw new Ended('unsupported');
+    if (lacksFeature || self.origin === 'null') throw new SimulatorStopped('unsupported');
     const [manifest, script] = await Promise.all([this.downloads.manifest(), this.downloads.read('simulator.js')]);
     if (!this.#listener) return;
     try {
       this.#worker = startSandboxed(script, { manifest }, (reason) => this.#listener?.onFailure(reason));
     } catch {
-      throw new Ended('unsupported');
+      throw new SimulatorStopped('unsupported');
     }
     this.#worker.onmessage = ({ data }) => this.#receive(data);
-    this.#expectSignOfLife();
+    this.#resetWatchdog();
     for (const message of this.#unsent.splice(0)) this.send(message);
   }
 
-  #expectSignOfLife(): void {
+  #resetWatchdog(): void {
     this.#silence.restart();
     this.#nextPing.restart();
   }
 
   #receive(message: FromSimulator): void {
     if (!this.#listener) return;
-    this.#expectSignOfLife();
+    this.#resetWatchdog();
     if (message.kind === 'download') void this.#download(message.id, message.names);
     else this.#listener.onMessage(message);
   }
@@ -83,7 +89,7 @@ export class Connection {
       const buffers = files.map(([, bytes]) => bytes.buffer);
       this.send({ kind: 'downloaded', id, assets: new Map(files) }, buffers);
     } catch (error) {
-      this.send({ kind: 'downloaded', id, assets: reasonOf(error) });
+      this.send({ kind: 'downloaded', id, assets: toEndReason(error) });
     }
   }
 }

@@ -1,5 +1,5 @@
 import { Countdown } from '../worker/countdown.js';
-import { type Bytes, Ended, type Manifest, postgresAssets, reasonOf } from '../worker/messages.js';
+import { type Bytes, type Manifest, postgresAssets, SimulatorStopped, toEndReason } from '../worker/messages.js';
 
 /** Downloads time out if none of them receives data for this long. */
 const silentSeconds = 30;
@@ -40,7 +40,7 @@ export class Downloads {
    * @throws SimulatorStopped
    */
   async readForWorker(name: string): Promise<Bytes> {
-    if (!Object.hasOwn(this.#sizes, name)) throw new Ended('download');
+    if (!Object.hasOwn(this.#sizes, name)) throw new SimulatorStopped('download');
     return this.read(name);
   }
 
@@ -53,7 +53,7 @@ export class Downloads {
     } catch (error) {
       this.#files.delete(name);
       this.#received.delete(name);
-      throw new Ended(reasonOf(error) === 'memory' ? 'memory' : 'download');
+      throw new SimulatorStopped(toEndReason(error) === 'memory' ? 'memory' : 'download');
     }
   }
 
@@ -64,7 +64,7 @@ export class Downloads {
     try {
       const { ok, body, headers } = await fetch(new URL(name, this.folder), { signal: controller.signal });
       // Some hosts and captive portals return an HTML page for every URL.
-      if (!ok || !body || headers.get('Content-Type')?.startsWith('text/html')) throw new Ended('download');
+      if (!ok || !body || headers.get('Content-Type')?.startsWith('text/html')) throw new SimulatorStopped('download');
       const reader = (await unzipped(body)).getReader();
       const chunks: Bytes[] = [];
       for (let next = await reader.read(); !next.done; next = await reader.read()) {
@@ -90,6 +90,6 @@ async function unzipped(body: ReadableStream<Bytes>): Promise<ReadableStream<Byt
   const reader = start.getReader();
   const { value } = await reader.read();
   reader.cancel().catch(() => {});
-  if (!value) throw new Ended('download');
+  if (!value) throw new SimulatorStopped('download');
   return value[0] === 0x1f ? whole.pipeThrough(new DecompressionStream('gzip')) : whole;
 }

@@ -3,7 +3,7 @@ import type { FailureKind } from '../worker/messages.js';
 import { engineLabels } from './labels.js';
 
 /** Why a call failed. The message is ready to show. */
-export class LabError extends Error {
+export class PlaygroundError extends Error {
   override readonly name = 'LabError';
 
   constructor(
@@ -14,8 +14,8 @@ export class LabError extends Error {
   }
 }
 
-export function labError(kind: FailureKind, lang: Language, detail = ''): LabError {
+export function playgroundError(kind: FailureKind, lang: Language, detail = ''): PlaygroundError {
   const { bug, reasons } = engineLabels[lang];
-  if (kind === 'scenario') return new LabError(kind, detail);
-  return new LabError(kind, kind === 'bug' ? bug(detail) : reasons[kind]);
+  if (kind === 'scenario') return new PlaygroundError(kind, detail);
+  return new PlaygroundError(kind, kind === 'bug' ? bug(detail) : reasons[kind]);
 }

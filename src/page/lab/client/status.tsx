@@ -1,10 +1,10 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { Language } from '../../../common/model/text.js';
-import type { LabClient, LabStatus } from './client.js';
+import type { PlaygroundClient, PlaygroundStatus } from './client.js';
 import { engineLabels } from './labels.js';
 import './status.css';
 
-export function useLabStatus(client: LabClient): LabStatus {
+export function usePlaygroundStatus(client: PlaygroundClient): PlaygroundStatus {
   const [status, setStatus] = useState(client.status);
   useLayoutEffect(() => {
     setStatus(client.status);
@@ -14,8 +14,8 @@ export function useLabStatus(client: LabClient): LabStatus {
 }
 
 /** PostgreSQL's status line, with a button to stop or restart it. */
-export function EngineStatus({ client, lang }: { readonly client: LabClient; readonly lang: Language }) {
-  const status = useLabStatus(client);
+export function EngineStatus({ client, lang }: { readonly client: PlaygroundClient; readonly lang: Language }) {
+  const status = usePlaygroundStatus(client);
   const line = useRef<HTMLDivElement>(null);
   const words = engineLabels[lang];
   const canStart = status.kind === 'ended' && status.reason !== 'file' && status.reason !== 'unsupported';
@@ -26,7 +26,7 @@ export function EngineStatus({ client, lang }: { readonly client: LabClient; rea
   };
   return (
     <div class="engine-status" data-status={status.kind} ref={line} tabIndex={-1}>
-      <span role="status">{sentenceOf(status, lang)}</span>
+      <span role="status">{describeStatus(status, lang)}</span>
       {status.kind === 'loading' && <progress max={100} value={status.percent} aria-label={words.loading} />}
       {(canStart || status.kind === 'busy') && (
         <button type="button" class="lab-button" onClick={canStart ? start : () => client.end()}>
@@ -37,7 +37,7 @@ export function EngineStatus({ client, lang }: { readonly client: LabClient; rea
   );
 }
 
-function sentenceOf(status: LabStatus, lang: Language): string {
+function describeStatus(status: PlaygroundStatus, lang: Language): string {
   const words = engineLabels[lang];
   if (status.kind === 'loading') return status.percent < 100 ? words.loading : words.starting;
   if (status.kind === 'ended') return words.reasons[status.reason];

@@ -1,7 +1,7 @@
 import { useRef, useState } from 'preact/hooks';
 import type { SearchTarget } from '../../../app/lab/search.js';
 import { isSameSource } from '../state/run-set.js';
-import type { Lab } from '../use-lab.js';
+import type { Playground } from '../use-lab.js';
 import { searchLabels } from './labels.js';
 import { defaultOptions, OptionFields } from './options.js';
 import { createPageState } from './page-state.js';
@@ -13,13 +13,13 @@ import './search.css';
 
 const useOptions = createPageState(defaultOptions);
 
-export function SearchPanel({ lab }: { readonly lab: Lab }) {
-  const { lang } = lab;
+export function SearchPanel({ playground }: { readonly playground: Playground }) {
+  const { lang } = playground;
   const labels = searchLabels[lang];
   const [options, setOptions] = useOptions();
   const [areOptionsOpen, setOptionsOpen] = useState(false);
-  const { search: latest, start, stop } = useSearch(lab);
-  const example = useExample(lab);
+  const { search: latest, start, stop } = useSearch(playground);
+  const example = useExample(playground);
   const startButton = useRef<HTMLButtonElement>(null);
   const { target } = example;
   const isCurrent = latest !== null && isSameTarget(latest.target, target);
@@ -32,7 +32,8 @@ export function SearchPanel({ lab }: { readonly lab: Lab }) {
   const searchVariant = async (variant: string) => {
     // Move the focus, because the pressed button disappears with the old result.
     startButton.current?.focus();
-    if ((await example.leave({ variant })) && lab.store.state.address.panel === 'search') begin({ ...target, variant });
+    if ((await example.leave({ variant })) && playground.store.state.address.panel === 'search')
+      begin({ ...target, variant });
   };
   const isPrimary = !isRunning && (!isCurrent || areOptionsOpen || search?.kind === 'failed');
   return (
@@ -59,7 +60,12 @@ export function SearchPanel({ lab }: { readonly lab: Lab }) {
       {target.edits.length > 0 && <p class="lab-hint">{labels.ignoresEdits}</p>}
       <SearchStatus search={search} isCurrent={isCurrent} lang={lang} />
       {search?.kind === 'done' && (
-        <Result result={search.result} lab={lab} example={example} onSearchVariant={isCurrent ? searchVariant : null} />
+        <Result
+          result={search.result}
+          playground={playground}
+          example={example}
+          onSearchVariant={isCurrent ? searchVariant : null}
+        />
       )}
     </div>
   );

@@ -1,20 +1,25 @@
 import type { SearchResult } from '../../../app/lab/search.js';
 import type { StepSummary } from '../../../output/report/explore/counterexample.js';
-import type { Lab } from '../use-lab.js';
+import type { Playground } from '../use-lab.js';
 import { searchLabels } from './labels.js';
 import { FaultTable, Statistics } from './tables.js';
 import type { Example } from './use-example.js';
 
 interface Props {
   readonly result: SearchResult;
-  readonly lab: Lab;
+  readonly playground: Playground;
   readonly example: Example;
   readonly onSearchVariant: ((name: string) => void) | null;
 }
 
-export function Result({ result: { report, counterexample, wrongVariant }, lab, example, onSearchVariant }: Props) {
-  const labels = searchLabels[lab.lang];
-  const { shortest, matrix, statistics } = report[lab.lang];
+export function Result({
+  result: { report, counterexample, wrongVariant },
+  playground,
+  example,
+  onSearchVariant,
+}: Props) {
+  const labels = searchLabels[playground.lang];
+  const { shortest, matrix, statistics } = report[playground.lang];
   const isShown = example.shownText === counterexample;
   return (
     <>
@@ -29,7 +34,7 @@ export function Result({ result: { report, counterexample, wrongVariant }, lab, 
               {isShown ? labels.back : labels.show}
             </button>
             {isShown && (
-              <button type="button" class="lab-button" onClick={() => lab.openPanel('share')}>
+              <button type="button" class="lab-button" onClick={() => playground.openPanel('share')}>
                 {labels.share}
               </button>
             )}
@@ -51,7 +56,7 @@ export function Result({ result: { report, counterexample, wrongVariant }, lab, 
             </button>
           </div>
           <p class="lab-hint">
-            <b>{wrongVariant.name}</b> {wrongVariant.summary[lab.lang]}
+            <b>{wrongVariant.name}</b> {wrongVariant.summary[playground.lang]}
           </p>
         </>
       )}

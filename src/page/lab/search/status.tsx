@@ -1,7 +1,7 @@
 import type { SearchResult } from '../../../app/lab/search.js';
 import type { Language } from '../../../common/model/text.js';
 import { searchLabels } from './labels.js';
-import type { Running, Search } from './use-search.js';
+import type { RunningSearch, Search } from './use-search.js';
 
 interface Props {
   readonly search: Search | null;
@@ -39,7 +39,7 @@ export function SearchStatus({ search, isCurrent, lang }: Props) {
   );
 }
 
-function phaseOf({ progress, isStopping }: Running) {
+function phaseOf({ progress, isStopping }: RunningSearch) {
   if (isStopping) return 'stopping';
   if (!progress) return 'waiting';
   return progress.isShortening ? 'shortening' : progress.foundViolation ? 'found' : 'searching';

@@ -1,10 +1,10 @@
 import { useLayoutEffect } from 'preact/hooks';
 import type { SearchOptions, SearchProgress, SearchResult, SearchTarget } from '../../../app/lab/search.js';
-import type { LabError } from '../client/lab-error.js';
-import type { Lab } from '../use-lab.js';
+import type { PlaygroundError } from '../client/lab-error.js';
+import type { Playground } from '../use-lab.js';
 import { createPageState } from './page-state.js';
 
-export interface Running {
+export interface RunningSearch {
   readonly kind: 'running';
   /** Null while the search waits for PostgreSQL. */
   readonly progress: SearchProgress | null;
@@ -12,9 +12,9 @@ export interface Running {
 }
 
 type Stage =
-  | Running
+  | RunningSearch
   | { readonly kind: 'done'; readonly result: SearchResult }
-  | { readonly kind: 'failed'; readonly error: LabError };
+  | { readonly kind: 'failed'; readonly error: PlaygroundError };
 
 export type Search = Stage & { readonly target: SearchTarget };
 
@@ -25,7 +25,7 @@ let latest: AbortController | null = null;
  * Manages the latest search. A search occupies PostgreSQL, so it stops when the user leaves the panel or runs something
  * else.
  */
-export function useSearch({ client, lang, panel, isPlaying }: Lab) {
+export function useSearch({ client, lang, panel, isPlaying }: Playground) {
   const [search, setSearch] = useLatestSearch();
   const stop = () => {
     latest?.abort();
@@ -46,7 +46,7 @@ export function useSearch({ client, lang, panel, isPlaying }: Lab) {
         result: await client.call('search', { ...target, ...options }, { lang, signal, onProgress }),
       });
     } catch (error) {
-      enter({ kind: 'failed', error: error as LabError });
+      enter({ kind: 'failed', error: error as PlaygroundError });
     }
   };
   useLayoutEffect(() => {

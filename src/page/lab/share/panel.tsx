@@ -1,13 +1,13 @@
 import { useRef, useState } from 'preact/hooks';
 import { addressUrl } from '../../player/use-address.js';
 import { TOO_LONG } from '../state/link.js';
-import type { Lab } from '../use-lab.js';
-import { frameCode, reachOf } from './addresses.js';
+import type { Playground } from '../use-lab.js';
+import { classifyHost, frameCode } from './addresses.js';
 import { labels } from './labels.js';
 
 const LONG_LINK_CHARS = 2000;
 
-export function SharePanel({ lab: { store, lang, playback } }: { lab: Lab }) {
+export function SharePanel({ playground: { store, lang, playback } }: { playground: Playground }) {
   const [isFromStart, setFromStart] = useState(false);
   const words = labels[lang];
   const { run, other, screen } = playback;
@@ -20,7 +20,7 @@ export function SharePanel({ lab: { store, lang, playback } }: { lab: Lab }) {
     );
   const link = addressUrl({ own, run: run.id, vs: other?.id ?? '', at: isFromStart ? '0' : screen.id, lang });
   link.searchParams.delete('embed');
-  const reach = reachOf(link);
+  const reach = classifyHost(link);
   return (
     <div class="lab-stack">
       {store.state.isOutdated && (

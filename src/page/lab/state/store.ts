@@ -1,4 +1,4 @@
-import type { Played } from '../../../app/lab/play.js';
+import type { PlaygroundRunResult } from '../../../app/lab/play.js';
 import type { RunSpec, Source } from '../../../app/lab/run-spec.js';
 import { sharedLength } from '../../player/align.js';
 import type { Address } from '../../player/use-address.js';
@@ -7,15 +7,15 @@ import { LinkError, packRun, TOO_LONG, unpackRun } from './link.js';
 import {
   addRun,
   changedRun,
+  type ExecuteRun,
+  findRun,
   hasRun,
   isSameSource,
-  type LabData,
-  type LabRun,
   lacksChangedRun,
   missingVariants,
-  type Play,
+  type PlaygroundData,
+  type PlaygroundRun,
   type RunSet,
-  runOf,
   storedRuns,
   textOf,
   withoutChange,
@@ -31,7 +31,7 @@ export interface TextState {
   readonly isOutdated: boolean;
 }
 
-export interface LabState extends TextState {
+export interface PlaygroundState extends TextState {
   readonly address: Address;
   readonly set: RunSet;
   /** Set while the URL refers to a run that is not loaded. The page then shows no run. */
@@ -41,13 +41,13 @@ export interface LabState extends TextState {
 }
 
 /** A screen's id, or a function that finds it in the new run. */
-export type Target = string | ((played: Played) => string | undefined);
+export type Target = string | ((played: PlaygroundRunResult) => string | undefined);
 
 /** Keeps the displayed runs, the URL and the user's draft in sync. */
-export class LabStore {
-  state: LabState;
+export class PlaygroundStore {
+  state: PlaygroundState;
   readonly drafts: Drafts;
-  readonly played = new WeakMap<LabRun, Played>();
+  readonly played = new WeakMap<PlaygroundRun, PlaygroundRunResult>();
   onChange = () => {};
   private readonly stored: RunSet;
   private request = new AbortController();
@@ -55,9 +55,9 @@ export class LabStore {
   private typed: readonly string[] = [];
 
   constructor(
-    data: LabData,
+    data: PlaygroundData,
     private readonly tab: Tab,
-    private readonly play: (spec: RunSpec, signal: AbortSignal) => Promise<Played>,
+    private readonly play: (spec: RunSpec, signal: AbortSignal) => Promise<PlaygroundRunResult>,
   ) {
     const scenario = data.traces[0]?.scenario;
     this.stored = storedRuns(data);
@@ -65,8 +65,8 @@ export class LabStore {
     this.state = this.lessonAt({});
   }
 
-  get run(): LabRun {
-    return runOf(this.state.set, this.state.address.run);
+  get run(): PlaygroundRun {
+    return findRun(this.state.set, this.state.address.run);
   }
 
   /** Loads the run that the URL refers to: on page load, after Back, and for a pasted link. */
@@ -74,11 +74,11 @@ export class LabStore {
     const { address, state } = this.tab.read();
     const draft = this.drafts.list().find(({ id }) => id === state.draft) ?? null;
     const ids = [address.run ?? '', address.vs ?? ''];
-    const needsPlay =
+    const needsRun =
       'own' in address || lacksChangedRun(this.stored, ids) || missingVariants(this.stored, ids).length > 0;
     this.cancel();
-    this.set({ ...this.lessonAt(address), draft, isOutdated: draft !== null, opening: needsPlay ? {} : null });
-    if (!needsPlay) return;
+    this.set({ ...this.lessonAt(address), draft, isOutdated: draft !== null, opening: needsRun ? {} : null });
+    if (!needsRun) return;
     await this.attempt(async (play, signal) => {
       const spec = address.own === undefined ? null : (state.spec ?? (await this.unpack(address.own)));
       signal.throwIfAborted();
@@ -149,8 +149,8 @@ export class LabStore {
   }
 
   /** Runs the current branch with another variant, without displaying it. */
-  async loadVariant(variant: string): Promise<LabRun | undefined> {
-    let loaded: LabRun | undefined;
+  async loadVariant(variant: string): Promise<PlaygroundRun | undefined> {
+    let loaded: PlaygroundRun | undefined;
     await this.attempt(async (play, signal) => {
       const { set, run } = await this.add(this.state.set, { ...this.run.spec, variant, edits: [] }, play);
       signal.throwIfAborted();
@@ -170,7 +170,7 @@ export class LabStore {
   reset(): void {
     const { run, state } = this;
     const set = state.origin === 'page' ? withoutChange(state.set) : this.stored;
-    const lesson = runOf(set, run.original?.id ?? run.id);
+    const lesson = findRun(set, run.original?.id ?? run.id);
     const at = state.opening ? '0' : this.placeIn(lesson);
     this.cancel();
     this.typed = [];
@@ -206,7 +206,7 @@ export class LabStore {
     return this.show({ source: { ...('text' in source && source), text }, variant: null, branch: null }, '0');
   }
 
-  private set(change: Partial<LabState>): void {
+  private set(change: Partial<PlaygroundState>): void {
     this.state = { ...this.state, ...change };
     if (change.draft && !this.typed.includes(change.draft.text)) this.typed = [change.draft.text];
     this.onChange();
@@ -215,14 +215,14 @@ export class LabStore {
   private async dropChange(address: Address): Promise<void> {
     const set = withoutChange(this.state.set);
     await this.attempt(async (_, signal) => {
-      const own = await this.pack(runOf(set, address.run).spec);
+      const own = await this.pack(findRun(set, address.run).spec);
       signal.throwIfAborted();
       this.set({ set, address: { ...address, own } });
       this.save(true);
     });
   }
 
-  private async attempt(work: (play: Play, signal: AbortSignal) => Promise<void>): Promise<boolean> {
+  private async attempt(work: (play: ExecuteRun, signal: AbortSignal) => Promise<void>): Promise<boolean> {
     this.cancel();
     const { signal } = this.request;
     this.set({ isPlaying: true });
@@ -243,14 +243,14 @@ export class LabStore {
     this.set({ isPlaying: false, error: null });
   }
 
-  private async add(known: RunSet, spec: RunSpec, play: Play) {
+  private async add(known: RunSet, spec: RunSpec, play: ExecuteRun) {
     const added = await addRun(known, spec, play);
     this.played.set(added.run, added.played);
     return added;
   }
 
   /** Returns the last screen, up to the current one, that `run` shares with the current run. */
-  private placeIn({ picture }: LabRun): string {
+  private placeIn({ picture }: PlaygroundRun): string {
     const { at = '0' } = this.state.address;
     const shared = sharedLength(this.run.picture.moments, picture.moments);
     return at === 'end' ? at : String(Math.min(shared, Number.parseInt(at, 10) - Number(/\D$/.test(at)) || 0));
@@ -276,7 +276,7 @@ export class LabStore {
     return isSameSource(source, this.stored.source);
   }
 
-  private lessonAt(address: Address): LabState {
+  private lessonAt(address: Address): PlaygroundState {
     const idle = { opening: null, isPlaying: false, error: null };
     return { address, set: this.stored, origin: 'page', draft: null, isOutdated: false, ...idle };
   }

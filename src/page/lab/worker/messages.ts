@@ -43,14 +43,14 @@ export type EndReason =
 export type FailureKind = EndReason | 'scenario' | 'cancelled' | 'bug';
 
 /** Carries a stop reason to the code that can localize it. */
-export class Ended extends Error {
+export class SimulatorStopped extends Error {
   constructor(readonly reason: EndReason) {
     super(reason);
   }
 }
 
-export function reasonOf(error: unknown): EndReason {
-  if (error instanceof Ended) return error.reason;
+export function toEndReason(error: unknown): EndReason {
+  if (error instanceof SimulatorStopped) return error.reason;
   // The page shows only the reason, but a bug report needs the error.
   self.console.warn(error);
   // Browsers have no common error classes for these.

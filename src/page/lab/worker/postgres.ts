@@ -2,7 +2,7 @@
 
 import { assets, takeAsset } from './files.js';
 import { type EmscriptenFiles, limitFiles, limitHeap } from './memory-limit.js';
-import { reasonOf } from './messages.js';
+import { toEndReason } from './messages.js';
 import { removeNetwork, scope } from './sandbox.js';
 import { connectToSimulator, endThisThread } from './threads.js';
 
@@ -45,7 +45,7 @@ WebAssembly.instantiateStreaming = async (response, imports) =>
 
 const create = pglite.PGlite.create.bind(pglite.PGlite);
 pglite.PGlite.create = async (options) => {
-  const instance = await create(options).catch((error) => endThisThread(reasonOf(error)));
+  const instance = await create(options).catch((error) => endThisThread(toEndReason(error)));
   limitFiles(instance.Module.FS);
   return instance;
 };

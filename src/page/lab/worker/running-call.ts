@@ -1,11 +1,11 @@
 import type { PostgresEngine } from '../../../app/engine.js';
 import { NothingPlayed, UsageError } from '../../../app/errors.js';
-import type { LabContext } from '../../../app/lab/context.js';
-import { labMethods, type MethodName } from '../../../app/lab/methods.js';
+import type { PlaygroundContext } from '../../../app/lab/context.js';
+import { type MethodName, playgroundMethods } from '../../../app/lab/methods.js';
 import { toEngineLimits, withoutScenarioTimeout } from '../../../app/limits.js';
 import { setLanguage } from '../../../app/words.js';
 import { Countdown } from './countdown.js';
-import { type Call, Ended, type FailureKind, type FromSimulator, reasonOf } from './messages.js';
+import { type Call, type FailureKind, type FromSimulator, SimulatorStopped, toEndReason } from './messages.js';
 import type { SharedPostgres } from './shared-postgres.js';
 
 /**
@@ -34,7 +34,10 @@ export class RunningCall {
     try {
       setLanguage(lang);
       // The types of `PlaygroundClient` guarantee a valid name and arguments.
-      const method = labMethods[name as MethodName] as (args: unknown, context: LabContext<unknown>) => unknown;
+      const method = playgroundMethods[name as MethodName] as (
+        args: unknown,
+        context: PlaygroundContext<unknown>,
+      ) => unknown;
       const value = await method(args, {
         lang,
         signal: this.#controller.signal,
@@ -45,7 +48,7 @@ export class RunningCall {
       this.send(failure ? { kind: 'failed', id, failure, detail: '' } : { kind: 'result', id, value });
     } catch (error) {
       const detail = error instanceof Error ? error.message : String(error);
-      this.send({ kind: 'failed', id, failure: this.#interruption() ?? this.#kindOf(error), detail });
+      this.send({ kind: 'failed', id, failure: this.#interruption() ?? this.#classifyFailure(error), detail });
     } finally {
       this.#grace?.stop();
       this.#endTurn();
@@ -89,11 +92,11 @@ export class RunningCall {
     return failure === 'memory' || failure === 'memory-limit' ? failure : null;
   }
 
-  #kindOf(error: unknown): FailureKind {
+  #classifyFailure(error: unknown): FailureKind {
     if (error instanceof UsageError || error instanceof NothingPlayed) return 'scenario';
     if (this.#controller.signal.aborted) return 'cancelled';
-    const reason = reasonOf(error);
-    if (error instanceof Ended || reason === 'memory') return reason;
+    const reason = toEndReason(error);
+    if (error instanceof SimulatorStopped || reason === 'memory') return reason;
     return (this.#grace && this.postgres.failure) ?? 'bug';
   }
 }

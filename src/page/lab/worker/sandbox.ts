@@ -2,7 +2,7 @@
 // access to the site's storage and caches. It also inherits the page's Content-Security-Policy, which blocks other
 // hosts. A worker loaded from the site's URL would need response headers for this, and a static host sets none.
 
-import { type Bytes, type EndReason, reasonOf } from './messages.js';
+import { type Bytes, type EndReason, toEndReason } from './messages.js';
 
 interface WorkerScope {
   readonly startData: unknown;
@@ -37,7 +37,7 @@ export function startSandboxed(script: Bytes, startData: unknown, onFailure: (re
   worker.onerror = (event) => {
     event.preventDefault();
     // The event has no message if the browser refused to start the worker.
-    onFailure(event.message ? reasonOf(event.message) : 'unsupported');
+    onFailure(event.message ? toEndReason(event.message) : 'unsupported');
   };
   worker.onmessageerror = () => onFailure('memory');
   worker.postMessage({ script, startData });

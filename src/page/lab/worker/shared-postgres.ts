@@ -5,7 +5,7 @@ import { extensionBundles, splitExtensions } from '../../../servers/postgres/sql
 import type { EngineLimits } from '../../../servers/postgres/watchdog.js';
 import { Countdown } from './countdown.js';
 import { browserHost } from './host.js';
-import { Ended, type EndReason, type PostgresState, postgresAssets, reasonOf } from './messages.js';
+import { type EndReason, type PostgresState, postgresAssets, SimulatorStopped, toEndReason } from './messages.js';
 
 type Download = (names: readonly string[]) => Promise<void>;
 
@@ -67,10 +67,10 @@ export class SharedPostgres {
 
   #started(): Promise<PgliteServer> {
     this.#server ??= this.#start().catch((error) => {
-      const reason = this.failure ?? reasonOf(error);
+      const reason = this.failure ?? toEndReason(error);
       this.#server = null;
       this.onState(reason);
-      throw new Ended(reason);
+      throw new SimulatorStopped(reason);
     });
     return this.#server;
   }
@@ -80,7 +80,7 @@ export class SharedPostgres {
     this.onState('loading');
     await this.download(postgresAssets);
     const server = new BrowserServer(this.download, (error) => {
-      this.failure = error instanceof LimitExceeded ? 'time-limit' : reasonOf(error.cause ?? error);
+      this.failure = error instanceof LimitExceeded ? 'time-limit' : toEndReason(error.cause ?? error);
       this.onState(this.failure);
     });
     const timeout = new Countdown(startSeconds, () => {

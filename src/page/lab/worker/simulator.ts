@@ -3,7 +3,7 @@
 import { enableYielding } from '../../../common/base/event-loop.js';
 import { assets } from './files.js';
 import { browserHost } from './host.js';
-import { type Assets, Ended, type EndReason, type FromSimulator, type ToSimulator } from './messages.js';
+import { type Assets, type EndReason, type FromSimulator, SimulatorStopped, type ToSimulator } from './messages.js';
 import { adaptAdviceToPage } from './page-advice.js';
 import { RunningCall } from './running-call.js';
 import { removeNetwork, scope } from './sandbox.js';
@@ -23,7 +23,7 @@ async function download(wanted: readonly string[]): Promise<void> {
   send({ kind: 'download', id, names });
   const result = await new Promise<Assets | EndReason>((resolve) => downloads.set(id, resolve));
   downloads.delete(id);
-  if (typeof result === 'string') throw new Ended(result);
+  if (typeof result === 'string') throw new SimulatorStopped(result);
   for (const [name, bytes] of result) assets.set(name, bytes);
 }
 

@@ -2,7 +2,7 @@
 
 import type { ParentThread, Thread, ThreadListener } from '../../../common/platform/platform.js';
 import { asset, assets, manifest } from './files.js';
-import { type Assets, Ended, type EndReason } from './messages.js';
+import { type Assets, type EndReason, SimulatorStopped } from './messages.js';
 import { scope, startSandboxed } from './sandbox.js';
 
 /** Each message carries the assets that the worker does not have yet. */
@@ -22,7 +22,7 @@ export function startPostgresThread(data: unknown, listener: ThreadListener): Th
   };
   const fail = (reason: EndReason) => {
     worker.terminate();
-    listener.onError(new Ended(reason));
+    listener.onError(new SimulatorStopped(reason));
   };
   const worker = startSandboxed(asset('postgres.js'), { manifest, ...wrap(data) }, fail);
   worker.onmessage = ({ data: reply }: MessageEvent<FromPostgres>) =>
@@ -54,5 +54,5 @@ function unwrap({ message, added }: ToPostgres): unknown {
 /** Asks the simulator to terminate this worker. That works in the middle of a statement too. */
 export function endThisThread(reason: EndReason): never {
   scope.postMessage({ ended: reason } satisfies FromPostgres);
-  throw new Ended(reason);
+  throw new SimulatorStopped(reason);
 }

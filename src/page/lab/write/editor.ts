@@ -17,7 +17,7 @@ import { type Complete, suggestions } from './suggestions.js';
 import { tabKey } from './tab-key.js';
 import { changedPart, indentAfter } from './text-edits.js';
 import { theme } from './theme.js';
-import { translationsIn } from './translations.js';
+import { findTranslations } from './translations.js';
 
 export interface EditorOptions {
   readonly complete: Complete;
@@ -100,7 +100,7 @@ export class Editor {
   }
 
   /** Call this when the editor's height changes while the user is typing. */
-  keepCursorInSight(): void {
+  keepCursorVisible(): void {
     if (this.view.hasFocus) this.view.dispatch({ scrollIntoView: true });
   }
 
@@ -121,7 +121,7 @@ export class Editor {
   #foldTranslations(): void {
     if (!this.#lang) return;
     unfoldAll(this.view);
-    this.view.dispatch({ effects: translationsIn(this.text, this.#lang).map((range) => foldEffect.of(range)) });
+    this.view.dispatch({ effects: findTranslations(this.text, this.#lang).map((range) => foldEffect.of(range)) });
   }
 
   #clamp(offset: number): number {

@@ -1,7 +1,7 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import type { Played } from '../../../app/lab/play.js';
-import { picturesOf } from '../../../output/json-trace/pictures.js';
-import type { Lab } from '../use-lab.js';
+import type { PlaygroundRunResult } from '../../../app/lab/play.js';
+import { extractPictures } from '../../../output/json-trace/pictures.js';
+import type { Playground } from '../use-lab.js';
 import { Editor } from './editor.js';
 import { readScenarioFile } from './files.js';
 import { labels, type Notice } from './labels.js';
@@ -12,27 +12,31 @@ import { useLiveRun } from './use-live-run.js';
 import { type Texts, useTexts } from './use-texts.js';
 import './write.css';
 
-export function WritePanel({ lab }: { lab: Lab }) {
-  const texts = useTexts(lab);
-  return texts ? <Workspace lab={lab} texts={texts} /> : <p class="lab-hint">{lab.words.loading}</p>;
+export function WritePanel({ playground }: { playground: Playground }) {
+  const texts = useTexts(playground);
+  return texts ? (
+    <Workspace playground={playground} texts={texts} />
+  ) : (
+    <p class="lab-hint">{playground.words.loading}</p>
+  );
 }
 
-function Workspace({ lab, texts }: { lab: Lab; texts: Texts }) {
-  const { lang, playback, played, spec } = lab;
+function Workspace({ playground, texts }: { playground: Playground; texts: Texts }) {
+  const { lang, playback, played, spec } = playground;
   const words = labels[lang];
-  const { host, editor, notice, openFile } = useEditor(lab, texts.inEditor);
+  const { host, editor, notice, openFile } = useEditor(playground, texts.inEditor);
   // The steps of a manually edited run do not match the text.
-  const lines = played && spec.edits.length === 0 ? branchOf(played, spec.branch).lines : [];
+  const lines = played && spec.edits.length === 0 ? findBranch(played, spec.branch).lines : [];
   const shown = { moments: playback.run.picture.moments, lines };
-  const { status, problems, retry } = useLiveRun(lab, texts, (next) =>
-    samePlace(playback.screen, shown, branchOf(next, spec.branch), editor?.markedLine ?? null),
+  const { status, problems, retry } = useLiveRun(playground, texts, (next) =>
+    samePlace(playback.screen, shown, findBranch(next, spec.branch), editor?.markedLine ?? null),
   );
-  useStepMark(editor, shownLine(shown, playback.screen), texts, lab.panel === 'write');
+  useStepMark(editor, shownLine(shown, playback.screen), texts, playground.panel === 'write');
   useFirstScroll(editor, shownLine(shown, playback.screen) ?? lines[0] ?? null);
-  const variant = status === 'surprised' && lab.draft === null && spec.variant;
+  const variant = status === 'surprised' && playground.draft === null && spec.variant;
   return (
     <div class="write" data-status={status} data-checked={problems !== null}>
-      {editor && <Toolbar lab={lab} editor={editor} onFile={openFile} />}
+      {editor && <Toolbar playground={playground} editor={editor} onFile={openFile} />}
       {notice && (
         <p class="lab-notice" data-kind="warning" role="alert">
           {words.notices[notice]}
@@ -53,12 +57,12 @@ function Workspace({ lab, texts }: { lab: Lab; texts: Texts }) {
   );
 }
 
-function useEditor(lab: Lab, text: string) {
+function useEditor(playground: Playground, text: string) {
   const host = useRef<HTMLDivElement>(null);
   const [editor, setEditor] = useState<Editor | null>(null);
   const [notice, setNotice] = useState<Notice | null>(null);
-  const latest = useRef({ lab, editor });
-  latest.current = { lab, editor };
+  const latest = useRef({ playground, editor });
+  latest.current = { playground, editor };
   const openFile = async (file: File) => {
     const read = await readScenarioFile(file);
     setNotice(typeof read === 'string' ? read : null);
@@ -67,8 +71,8 @@ function useEditor(lab: Lab, text: string) {
   useLayoutEffect(() => {
     const created = new Editor(host.current as HTMLElement, text, {
       complete: (typed, offset) =>
-        lab.client.call('complete', { text: typed, offset }, { lang: latest.current.lab.lang }),
-      onChange: (typed) => latest.current.lab.setDraft(typed),
+        playground.client.call('complete', { text: typed, offset }, { lang: latest.current.playground.lang }),
+      onChange: (typed) => latest.current.playground.setDraft(typed),
       onNotice: setNotice,
       onFile: openFile,
     });
@@ -79,7 +83,7 @@ function useEditor(lab: Lab, text: string) {
     editor?.replace(text, 'page');
     setNotice(null);
   }, [editor, text]);
-  useLayoutEffect(() => editor?.setLanguage(lab.lang), [editor, lab.lang]);
+  useLayoutEffect(() => editor?.setLanguage(playground.lang), [editor, playground.lang]);
   return { host, editor, notice, openFile };
 }
 
@@ -111,10 +115,10 @@ function useFirstScroll(editor: Editor | null, line: number | null): void {
 }
 
 /** Finds a branch by name. Falls back to the first branch if the text no longer has it. */
-function branchOf({ trace, marks }: Played, name: string | null): RunWithLines {
+function findBranch({ trace, marks }: PlaygroundRunResult, name: string | null): RunWithLines {
   const index = Math.max(
     0,
     marks.steps.findIndex(({ branch }) => branch === name),
   );
-  return { moments: picturesOf(trace)[index]?.moments ?? [], lines: marks.steps[index]?.lines ?? [] };
+  return { moments: extractPictures(trace)[index]?.moments ?? [], lines: marks.steps[index]?.lines ?? [] };
 }

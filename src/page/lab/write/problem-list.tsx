@@ -23,7 +23,7 @@ export function ProblemList({ editor, problems, lang }: Props) {
     setRows(numbered.sort((a, b) => Number(b.severity === 'error') - Number(a.severity === 'error')));
   }, [problems, lang]);
   useLayoutEffect(() => {
-    if (rows.length > 0) editor.keepCursorInSight();
+    if (rows.length > 0) editor.keepCursorVisible();
   }, [rows]);
   if (rows.length === 0) return null;
   return (

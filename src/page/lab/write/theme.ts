@@ -2,10 +2,10 @@ import { HighlightStyle, syntaxHighlighting } from '@codemirror/language';
 import { EditorView, tooltips } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
 
-const underline = (style: string, colour: string) => ({
+const underline = (style: string, color: string) => ({
   backgroundImage: 'none',
-  backgroundColor: `var(--${colour}-bg)`,
-  textDecoration: `underline ${style} var(--${colour})`,
+  backgroundColor: `var(--${color}-bg)`,
+  textDecoration: `underline ${style} var(--${color})`,
   textDecorationSkipInk: 'none',
   textUnderlineOffset: '3px',
 });

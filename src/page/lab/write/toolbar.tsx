@@ -1,7 +1,7 @@
 import { startCompletion } from '@codemirror/autocomplete';
 import { redo, redoDepth, undo, undoDepth } from '@codemirror/commands';
 import { useRef } from 'preact/hooks';
-import type { Lab } from '../use-lab.js';
+import type { Playground } from '../use-lab.js';
 import type { Editor } from './editor.js';
 import { downloadScenario } from './files.js';
 import { labels } from './labels.js';
@@ -15,8 +15,16 @@ const icons = {
   reset: 'M2.5 2v3.5H6M2.7 5.5A5.8 5.8 0 1 1 2.5 10',
 };
 
-export function Toolbar({ lab, editor, onFile }: { lab: Lab; editor: Editor; onFile(file: File): void }) {
-  const words = labels[lab.lang];
+export function Toolbar({
+  playground,
+  editor,
+  onFile,
+}: {
+  playground: Playground;
+  editor: Editor;
+  onFile(file: File): void;
+}) {
+  const words = labels[playground.lang];
   const picker = useRef<HTMLInputElement>(null);
   const { view } = editor;
   const button = (action: keyof typeof icons, act: () => void, isEnabled = true) => (
@@ -48,7 +56,7 @@ export function Toolbar({ lab, editor, onFile }: { lab: Lab; editor: Editor; onF
       {button('suggest', suggest)}
       {button('open', () => picker.current?.click())}
       {button('download', () => downloadScenario(editor.text))}
-      {button('reset', lab.reset, lab.draft !== null || lab.origin !== 'page')}
+      {button('reset', playground.reset, playground.draft !== null || playground.origin !== 'page')}
       <input
         ref={picker}
         type="file"

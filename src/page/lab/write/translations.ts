@@ -4,7 +4,7 @@ import { LANGUAGES, type Language } from '../../../common/model/text.js';
 const minLength = 60;
 
 /** Finds the long texts in languages other than `lang`. Each range runs from the key's colon to the end of the text. */
-export function translationsIn(text: string, lang: Language): { from: number; to: number }[] {
+export function findTranslations(text: string, lang: Language): { from: number; to: number }[] {
   const keys = LANGUAGES.filter((each) => each !== lang).join('|');
   const entry = new RegExp(`^(( +)(?:${keys}): )(.*(?:\\n\\2 +\\S.*)*)`, 'gm');
   const hasOwn = new RegExp(`^[ -]+${lang}: `, 'm').test(text);

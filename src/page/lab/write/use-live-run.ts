@@ -1,8 +1,8 @@
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
-import type { Played } from '../../../app/lab/play.js';
+import type { PlaygroundRunResult } from '../../../app/lab/play.js';
 import type { TextProblem } from '../../../app/lab/text-problem.js';
-import { LabError } from '../client/lab-error.js';
-import type { Lab } from '../use-lab.js';
+import { PlaygroundError } from '../client/lab-error.js';
+import type { Playground } from '../use-lab.js';
 import type { WriteLabels } from './labels.js';
 import type { Texts } from './use-texts.js';
 
@@ -16,9 +16,9 @@ interface Check {
 }
 
 interface Latest {
-  readonly lab: Lab;
+  readonly playground: Playground;
   readonly texts: Texts;
-  placeIn(played: Played): string;
+  placeIn(played: PlaygroundRunResult): string;
 }
 
 export interface LiveRun {
@@ -29,9 +29,9 @@ export interface LiveRun {
 }
 
 /** Validates and runs the editor's text whenever the user stops typing. */
-export function useLiveRun(lab: Lab, texts: Texts, placeIn: Latest['placeIn']): LiveRun {
-  const latest = useRef({ lab, texts, placeIn });
-  latest.current = { lab, texts, placeIn };
+export function useLiveRun(playground: Playground, texts: Texts, placeIn: Latest['placeIn']): LiveRun {
+  const latest = useRef({ playground, texts, placeIn });
+  latest.current = { playground, texts, placeIn };
   const [lastCheck, setCheck] = useState<Check | null>(null);
   const [attempt, setAttempt] = useState(0);
   const retry = () => {
@@ -41,7 +41,7 @@ export function useLiveRun(lab: Lab, texts: Texts, placeIn: Latest['placeIn']): 
   useLayoutEffect(() => {
     const request = new AbortController();
     const timer = window.setTimeout(async () => {
-      const check = await checkAndPlay(latest, request.signal);
+      const check = await checkAndRun(latest, request.signal);
       if (!request.signal.aborted) setCheck(check);
     }, TYPING_PAUSE_MS);
     return () => {
@@ -55,60 +55,60 @@ export function useLiveRun(lab: Lab, texts: Texts, placeIn: Latest['placeIn']): 
   const isShown = texts.inEditor === texts.inPicture;
   const isOvertaken = check?.result === 'displaced' || (check?.result === 'played' && !isShown);
   useEffect(() => {
-    if (isOvertaken && !lab.isPlaying) retry();
-    else if (check || isShown) lab.setOutdated(!isShown);
+    if (isOvertaken && !playground.isPlaying) retry();
+    else if (check || isShown) playground.setOutdated(!isShown);
   });
   useEffect(() => {
     // Retry only in the editor panel. Elsewhere, the text that crashed PostgreSQL would cancel the user's run and crash
     // it again.
-    if (check?.result !== 'broken' || lab.panel !== 'write') return undefined;
-    return lab.client.subscribe(({ kind }) => kind === 'ready' && retry());
-  }, [check, lab.panel]);
+    if (check?.result !== 'broken' || playground.panel !== 'write') return undefined;
+    return playground.client.subscribe(({ kind }) => kind === 'ready' && retry());
+  }, [check, playground.panel]);
 
-  const ofRun = isShown ? lab.played?.marks.problems : undefined;
+  const ofRun = isShown ? playground.played?.marks.problems : undefined;
   // For example, the user chose a variant that cannot run.
-  const error = check?.result === 'played' && lab.error?.kind === 'scenario' ? lab.error : null;
+  const error = check?.result === 'played' && playground.error?.kind === 'scenario' ? playground.error : null;
   const problems = useMemo(
-    () => check && [...(error ? [problemOf(error)] : []), ...check.problems, ...(ofRun ?? [])],
+    () => check && [...(error ? [toProblem(error)] : []), ...check.problems, ...(ofRun ?? [])],
     [check, ofRun, error],
   );
   const statusNow = (): LiveRun['status'] => {
     if (!isShown) return check && !isOvertaken ? 'failed' : 'playing';
     if (ofRun?.some(({ severity }) => severity === 'error')) return 'surprised';
-    return lab.draft === null ? 'untouched' : 'played';
+    return playground.draft === null ? 'untouched' : 'played';
   };
   return { status: statusNow(), problems, retry: check?.result === 'broken' ? retry : null };
 }
 
-async function checkAndPlay(latest: { readonly current: Latest }, signal: AbortSignal): Promise<Check> {
-  const { client, lang, spec, store } = latest.current.lab;
+async function checkAndRun(latest: { readonly current: Latest }, signal: AbortSignal): Promise<Check> {
+  const { client, lang, spec, store } = latest.current.playground;
   const text = latest.current.texts.inEditor;
   const source = { ...('text' in spec.source && spec.source), text };
   try {
     const problems = await client.call('diagnose', { source }, { lang, signal });
     signal.throwIfAborted();
     if (problems.some(({ severity }) => severity === 'error')) return { text, problems, result: 'wrong' };
-    const { lab, texts } = latest.current;
+    const { playground, texts } = latest.current;
     // After Undo, the diagram may already show this text while the undone text is still running or has failed.
-    if (lab.draft === null || (text === texts.inPicture && !lab.isPlaying && !lab.error))
+    if (playground.draft === null || (text === texts.inPicture && !playground.isPlaying && !playground.error))
       return { text, problems, result: 'played' };
     // A draft from a link may contain CRLF, and the playground identifies a draft by its text.
-    if (lab.draft !== text) lab.setDraft(text);
-    if (await lab.show({ source }, (played) => latest.current.placeIn(played)))
+    if (playground.draft !== text) playground.setDraft(text);
+    if (await playground.show({ source }, (played) => latest.current.placeIn(played)))
       return { text, problems, result: 'played' };
     const { error } = store.state;
     if (!error) return { text, problems, result: 'displaced' };
-    if (!(error instanceof LabError && error.kind === 'scenario')) throw error;
+    if (!(error instanceof PlaygroundError && error.kind === 'scenario')) throw error;
     const causes = await client
       .call('diagnoseRun', { source, variant: spec.variant }, { lang, signal })
       .catch(() => []);
-    return { text, problems: [...(causes.length > 0 ? causes : [problemOf(error)]), ...problems], result: 'wrong' };
+    return { text, problems: [...(causes.length > 0 ? causes : [toProblem(error)]), ...problems], result: 'wrong' };
   } catch (error) {
     const isInStatus = client.status.kind === 'ended';
-    return { text, problems: isInStatus ? [] : [problemOf(error as Error)], result: 'broken' };
+    return { text, problems: isInStatus ? [] : [toProblem(error as Error)], result: 'broken' };
   }
 }
 
-function problemOf({ message }: Error): TextProblem {
+function toProblem({ message }: Error): TextProblem {
   return { severity: 'error', message: { en: message, ru: message }, span: null };
 }

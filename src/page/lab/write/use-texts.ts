@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { normalizeSource } from '../../../common/yaml/normalize-source.js';
-import { useLabStatus } from '../client/status.js';
-import type { Lab } from '../use-lab.js';
+import { usePlaygroundStatus } from '../client/status.js';
+import type { Playground } from '../use-lab.js';
 
 export interface Texts {
   readonly inEditor: string;
@@ -9,9 +9,9 @@ export interface Texts {
 }
 
 /** Returns null while the lesson's text is loading from the worker. */
-export function useTexts({ client, lang, lesson, spec: { source }, draft }: Lab): Texts | null {
+export function useTexts({ client, lang, lesson, spec: { source }, draft }: Playground): Texts | null {
   const [lessonText, setLessonText] = useState<string | null>(null);
-  const hasEnded = useLabStatus(client).kind === 'ended';
+  const hasEnded = usePlaygroundStatus(client).kind === 'ended';
   const [tried] = useState({ once: false });
   useEffect(() => {
     if (lessonText !== null || (hasEnded && tried.once)) return;

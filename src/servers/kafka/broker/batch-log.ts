@@ -5,7 +5,7 @@ import { LazyBatch, lastOffsetOf, maxTimestampOf, type RecordBatch } from '../pr
 import type { TransactionName } from './broker-event.js';
 import type { SegmentEntry } from './segments.js';
 
-export interface RecordPlace {
+export interface RecordPosition {
   readonly offset: number;
   readonly timestamp: Instant;
 }
@@ -36,13 +36,13 @@ export class BatchLog extends OffsetLog<Entry> {
 
   /** Builds the entry for appending `stored` to the log. */
   nextEntry(stored: StoredBatch): Entry {
-    return entryOf(stored, this.entries.at(-1));
+    return buildEntry(stored, this.entries.at(-1));
   }
 
   /** Replaces the batches below `offset` with `kept`. */
   replaceBelow(offset: number, kept: readonly StoredBatch[]): void {
     const entries: Entry[] = [];
-    for (const stored of [...kept, ...this.between(offset)]) entries.push(entryOf(stored, entries.at(-1)));
+    for (const stored of [...kept, ...this.between(offset)]) entries.push(buildEntry(stored, entries.at(-1)));
     this.replace(entries);
   }
 
@@ -67,7 +67,7 @@ export class BatchLog extends OffsetLog<Entry> {
   }
 
   /** The first readable record with this timestamp or a later one. A marker counts as a record. */
-  firstRecordSince(timestamp: Instant): RecordPlace | null {
+  firstRecordSince(timestamp: Instant): RecordPosition | null {
     const { entries } = this;
     for (let index = this.countBelow(timestamp, ({ newest }) => newest); index < entries.length; index++) {
       const entry = entries[index] as Entry;
@@ -79,7 +79,7 @@ export class BatchLog extends OffsetLog<Entry> {
   }
 
   /** The first of the readable records with the largest timestamp. */
-  newestRecord(): RecordPlace | null {
+  newestRecord(): RecordPosition | null {
     const { entries } = this;
     const known = this.firstRecordSince(Math.max(0, entries.at(-1)?.newest ?? 0));
     if (known) return known;
@@ -100,14 +100,14 @@ export class BatchLog extends OffsetLog<Entry> {
     return entry && lastOffsetIn(entry) < limit ? entry : undefined;
   }
 
-  #readableRecords({ batch }: Entry): RecordPlace[] {
+  #readableRecords({ batch }: Entry): RecordPosition[] {
     return (batch.marker ? [{ offsetDelta: 0, timestamp: batch.marker.timestamp }] : batch.records)
       .map(({ offsetDelta, timestamp }) => ({ offset: batch.baseOffset + offsetDelta, timestamp }))
       .filter(({ offset }) => offset >= this.start && offset < this.highWatermark);
   }
 }
 
-function entryOf({ batch: given, transaction }: StoredBatch, previous: Entry | undefined): Entry {
+function buildEntry({ batch: given, transaction }: StoredBatch, previous: Entry | undefined): Entry {
   const batch = given.encoded && !(given instanceof LazyBatch) ? new LazyBatch(given, given.encoded) : given;
   const timestamp = maxTimestampOf(batch);
   const newest = Math.max(previous?.newest ?? timestamp, timestamp);

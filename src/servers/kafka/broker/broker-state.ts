@@ -1,10 +1,10 @@
 import type { BrokerConfig } from '../config/broker-config.js';
 import type { Emit } from './broker-event.js';
 import type { GroupCoordinator } from './group-coordinator.js';
-import type { Memory } from './memory.js';
+import type { MemoryBudget } from './memory.js';
 import type { OffsetStore } from './offset-store.js';
 import type { Outages } from './outages.js';
-import type { Replies } from './replies.js';
+import type { ReplyQueue } from './replies.js';
 import type { Topics } from './topics.js';
 import type { TransactionCoordinator } from './transactions/transaction-coordinator.js';
 
@@ -15,8 +15,8 @@ export interface BrokerState {
   readonly coordinator: GroupCoordinator;
   readonly offsets: OffsetStore;
   readonly outages: Outages;
-  readonly replies: Replies;
-  readonly memory: Memory;
+  readonly replies: ReplyQueue;
+  readonly memory: MemoryBudget;
   readonly emit: Emit;
   readonly transactions: TransactionCoordinator;
 }

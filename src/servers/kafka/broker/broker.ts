@@ -1,6 +1,6 @@
 import { present } from '../../../common/base/assert.js';
 import { earliest, type Instant } from '../../../common/base/time.js';
-import { eventIdOf } from '../../../common/model/event-id.js';
+import { extractEventId } from '../../../common/model/event-id.js';
 import { type BrokerOverrides, brokerSettings, type TopicOverrides } from '../config/broker-config.js';
 import { configure } from '../config/settings.js';
 import { scenarioSetup } from '../config/topic-setup.js';
@@ -10,9 +10,9 @@ import type { BrokerEvent, Emit, GroupView, ReplicationView } from './broker-eve
 import type { BrokerState } from './broker-state.js';
 import type { CommittedOffset } from './committed-offset.js';
 import { cleanerCheck } from './compaction/cleaner.js';
-import { type FingerprintScope, fingerprintOf } from './fingerprint.js';
+import { type FingerprintScope, fingerprintBroker } from './fingerprint.js';
 import { GroupCoordinator } from './group-coordinator.js';
-import { Memory, memoryOfState, memoryOfTransactions } from './memory.js';
+import { MemoryBudget, memoryOfState, memoryOfTransactions } from './memory.js';
 import { OffsetStore } from './offset-store.js';
 import { type EventIdReader, Outages } from './outages.js';
 import type { PartitionLog } from './partition-log.js';
@@ -20,7 +20,7 @@ import type { PeriodicCheck } from './periodic-check.js';
 import { syncErrorReply } from './rebalancer.js';
 import type { NodeState } from './replicas/replica-set.js';
 import { changeReplicas, lagCheck } from './replicas/replication.js';
-import { Replies } from './replies.js';
+import { ReplyQueue } from './replies.js';
 import { handlers } from './requests/handlers.js';
 import { retentionChecks } from './retention.js';
 import { Topics } from './topics.js';
@@ -40,13 +40,13 @@ export class Broker implements Endpoint {
   readonly #events: BrokerEvent[] = [];
 
   /** @throws KafkaRefusal ConfigException */
-  constructor(overrides: BrokerOverrides = {}, startedAt: Instant = 0, readEventId: EventIdReader = eventIdOf) {
+  constructor(overrides: BrokerOverrides = {}, startedAt: Instant = 0, readEventId: EventIdReader = extractEventId) {
     const config = configure(brokerSettings, overrides);
     const emit: Emit = (change, at) => void this.#events.push({ ...change, at });
-    const replies = new Replies();
+    const replies = new ReplyQueue();
     this.outages = new Outages(readEventId);
     const offsets = new OffsetStore();
-    const memory = new Memory(() => this.storedBytes());
+    const memory = new MemoryBudget(() => this.storedBytes());
     const state: BrokerState = {
       config,
       topics: new Topics(),
@@ -165,7 +165,7 @@ export class Broker implements Endpoint {
    * Empties all partitions without resetting their offsets, and deletes the committed offsets for which `keeps` returns
    * false. A real broker would not delete the offsets of a group that has members.
    */
-  forget(keeps: (group: string, topic: string) => boolean): void {
+  purge(keeps: (group: string, topic: string) => boolean): void {
     const { topics, offsets, coordinator } = this.#state;
     for (const { name } of topics.all()) for (const log of this.partitions(name)) log.deleteBefore(log.highWatermark);
     for (const { group } of coordinator.groups().map((each) => each.view()))
@@ -231,7 +231,7 @@ export class Broker implements Endpoint {
     if (state === 'running') topics.nodeStates.delete(node);
     else topics.nodeStates.set(node, state);
     emit({ kind: 'node-changed', node, state }, now);
-    changeReplicas(this.#state, (replicas) => replicas.followNodes(now), now);
+    changeReplicas(this.#state, (replicas) => replicas.applyNodeStates(now), now);
     replies.flush(now);
   }
 
@@ -279,6 +279,6 @@ export class Broker implements Endpoint {
 
   /** The broker's state as plain data, for comparing schedules. */
   fingerprint(scope: FingerprintScope): unknown {
-    return fingerprintOf(this.#state, scope);
+    return fingerprintBroker(this.#state, scope);
   }
 }

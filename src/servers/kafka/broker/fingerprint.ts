@@ -1,10 +1,10 @@
 import type { RecordBatch } from '../protocol/record-batch.js';
-import { hexOf, textOf } from '../protocol/record-text.js';
+import { bytesToHex, bytesToText } from '../protocol/record-text.js';
 import type { BrokerState } from './broker-state.js';
 import type { Group } from './group.js';
 import type { PartitionLog } from './partition-log.js';
 import type { ReplicaSet } from './replicas/replica-set.js';
-import type { Transactional } from './transactions/transactional.js';
+import type { TransactionMetadata } from './transactions/transactional.js';
 
 /** Optional parts of the fingerprint that matter only in some runs. Including one makes more states distinct. */
 export interface FingerprintScope {
@@ -19,23 +19,23 @@ export interface FingerprintScope {
 }
 
 /** Excludes producer ids, whose values are arbitrary, and delayed Fetch and Produce requests. */
-export function fingerprintOf(state: BrokerState, scope: FingerprintScope): unknown {
+export function fingerprintBroker(state: BrokerState, scope: FingerprintScope): unknown {
   const { topics, coordinator, offsets, outages } = state;
   const groups = coordinator.groups().map((group) => {
     // If a group ever had members, its offset retention starts when it becomes empty, not at commit time.
-    const isAgeing = scope.commitTimes && group.protocolType === null;
+    const isAging = scope.commitTimes && group.protocolType === null;
     const committed = offsets
       .of(group.id)
       .map(({ topic, partition, offset, metadata, committedAt }) => [
         `${topic}-${partition}`,
-        [offset, metadata, isAgeing && committedAt],
+        [offset, metadata, isAging && committedAt],
       ]);
-    return [group.id, [Object.fromEntries(committed), group.protocolType !== null && ofMembers(group, scope)]];
+    return [group.id, [Object.fromEntries(committed), group.protocolType !== null && fingerprintMembers(group, scope)]];
   });
-  const logs = topics.logs().map((log) => ofLog(log, scope));
+  const logs = topics.logs().map((log) => fingerprintLog(log, scope));
   const transactions = state.transactions
     .all()
-    .map((each) => [each.transactionalId, ofTransactional(each, state, scope)]);
+    .map((each) => [each.transactionalId, fingerprintTransaction(each, state, scope)]);
   return [
     logs,
     Object.fromEntries(groups),
@@ -45,7 +45,11 @@ export function fingerprintOf(state: BrokerState, scope: FingerprintScope): unkn
   ];
 }
 
-function ofTransactional(producer: Transactional, { offsets }: BrokerState, { timers }: FingerprintScope): unknown {
+function fingerprintTransaction(
+  producer: TransactionMetadata,
+  { offsets }: BrokerState,
+  { timers }: FingerprintScope,
+): unknown {
   const { transactionalId, clientId, state, epoch, lastEpoch, timeoutMs, startedAt, updatedAt } = producer;
   const logs = [...producer.logs].map(([{ topic, partition }, marker]) => [`${topic}-${partition}`, marker]);
   return [
@@ -58,14 +62,14 @@ function ofTransactional(producer: Transactional, { offsets }: BrokerState, { ti
   ];
 }
 
-function ofLog(log: PartitionLog, scope: FingerprintScope): unknown {
+function fingerprintLog(log: PartitionLog, scope: FingerprintScope): unknown {
   const { retryingProducers } = scope;
   const isCompacted = log.config['cleanup.policy'] !== 'delete';
   const timestamps = scope.timestamps || isCompacted;
   const batches = log.batches();
   return [
     [log.start, log.end, log.followerEnd],
-    batches.map(contentOf),
+    batches.map(serializeBatch),
     timestamps && batches.map(({ records }) => records.map(({ timestamp }) => timestamp).join()),
     timestamps && log.segments().map((each) => [each.base, each.bytes, each.firstTimestamp, each.largestTimestamp]),
     retryingProducers.map((clientId) => log.producers.fingerprint(clientId)),
@@ -75,13 +79,13 @@ function ofLog(log: PartitionLog, scope: FingerprintScope): unknown {
       log.between(log.start).map(({ transaction }) => transaction?.transactionalId ?? null),
       log.transactions.fingerprint(),
     ],
-    log.replicas && ofReplicas(log.replicas, scope),
+    log.replicas && fingerprintReplicas(log.replicas, scope),
   ];
 }
 
-function ofReplicas(replicas: ReplicaSet, { timers }: FingerprintScope): unknown {
+function fingerprintReplicas(replicas: ReplicaSet, { timers }: FingerprintScope): unknown {
   const hidden = replicas.all.map(({ diverged, caughtUpAt }) => [
-    diverged.map(({ batch }) => contentOf(batch)),
+    diverged.map(({ batch }) => serializeBatch(batch)),
     timers && caughtUpAt,
   ]);
   return [replicas.view(), hidden];
@@ -90,10 +94,10 @@ function ofReplicas(replicas: ReplicaSet, { timers }: FingerprintScope): unknown
 /** Cached because stored batches are immutable, and `explore` fingerprints them after every move. */
 const contents = new WeakMap<RecordBatch, string>();
 
-function contentOf(batch: RecordBatch): string {
+function serializeBatch(batch: RecordBatch): string {
   const known = contents.get(batch);
   if (known !== undefined) return known;
-  const field = (bytes: Uint8Array | null) => bytes && textOf(bytes);
+  const field = (bytes: Uint8Array | null) => bytes && bytesToText(bytes);
   const records = batch.records.map(({ offsetDelta, key, value, headers }) => [
     [offsetDelta, field(key), field(value)],
     headers.map((header) => [header.key, field(header.value)]),
@@ -103,10 +107,10 @@ function contentOf(batch: RecordBatch): string {
   return content;
 }
 
-function ofMembers(group: Group, { timers }: FingerprintScope): unknown {
+function fingerprintMembers(group: Group, { timers }: FingerprintScope): unknown {
   const members = [...group.members.values()].map((member) => [
     [member.memberId, member.clientId, member.instanceId, member.sessionTimeout, member.rebalanceTimeout],
-    [member.protocols.map(({ name, metadata }) => [name, hexOf(metadata)]), hexOf(member.assignment)],
+    [member.protocols.map(({ name, metadata }) => [name, bytesToHex(metadata)]), bytesToHex(member.assignment)],
     [member.awaitingJoin !== null, member.awaitingSync !== null, group.pendingSync.has(member.memberId)],
     timers && [member.lastSeen, member.heartbeats],
   ]);

@@ -3,7 +3,7 @@ import type { BrokerConfig } from '../config/broker-config.js';
 import type { Emit } from './broker-event.js';
 import { Group, sessionDeadline } from './group.js';
 import { Rebalancer } from './rebalancer.js';
-import type { Replies } from './replies.js';
+import type { ReplyQueue } from './replies.js';
 
 /**
  * Manages classic protocol groups and their timers (`GroupMetadataManager`). Member metadata and assignments are opaque
@@ -14,7 +14,7 @@ export class GroupCoordinator {
   readonly #groups = new Map<string, Group>();
   #memberCount = 0;
 
-  constructor(config: BrokerConfig, emit: Emit, replies: Replies) {
+  constructor(config: BrokerConfig, emit: Emit, replies: ReplyQueue) {
     this.rebalancer = new Rebalancer(config, emit, replies);
   }
 

@@ -5,7 +5,7 @@ import type { GroupProtocol, JoinGroupRequest } from '../protocol/join-group.js'
 import { type Group, type Member, noBytes } from './group.js';
 
 /** Whether the client shares a protocol with all members (`ClassicGroup.supportsProtocols`). */
-export function fitsGroup(group: Group | undefined, { protocolType, protocols }: JoinGroupRequest): boolean {
+export function supportsProtocols(group: Group | undefined, { protocolType, protocols }: JoinGroupRequest): boolean {
   if (!group || group.state === 'Empty') return protocolType !== '' && protocols.length > 0;
   const isShared = sharedBy(group);
   return protocolType === group.protocolType && protocols.some(isShared);
@@ -44,7 +44,7 @@ export function areEqualProtocols(one: readonly GroupProtocol[], other: readonly
  * place where the coordinator parses member metadata; Kafka does it to expire unused offsets (rule C14,
  * `ClassicGroup.computeSubscribedTopics`).
  */
-export function subscribedTopicsOf(group: Group): ReadonlySet<string> | null {
+export function computeSubscribedTopics(group: Group): ReadonlySet<string> | null {
   if (group.protocolType !== consumerProtocolType) return null;
   const topics = [...group.members.values()].map((member) => decodeSubscribedTopics(metadataOf(group, member)));
   return topics.every((each) => each !== null) ? new Set(topics.flat()) : null;

@@ -33,7 +33,7 @@ export class LeaderEpochs {
   }
 
   /** The end of `epoch`, or of the latest known epoch before it. */
-  endOf(epoch: number, log: { readonly start: number; readonly end: number }): EpochEnd {
+  endOffsetFor(epoch: number, log: { readonly start: number; readonly end: number }): EpochEnd {
     if (epoch === this.#current) return { leaderEpoch: epoch, endOffset: log.end };
     const next = this.#starts.find((start) => start.epoch > epoch);
     if (epoch === -1 || !next) return unknownEpoch;
@@ -42,8 +42,8 @@ export class LeaderEpochs {
   }
 
   /** Validates the leader epoch that a client sent. The value -1 skips the check. */
-  errorFor(believed = -1): BrokerErrorName | null {
-    if (believed === -1 || believed === this.#current) return null;
-    return believed < this.#current ? 'FENCED_LEADER_EPOCH' : 'UNKNOWN_LEADER_EPOCH';
+  errorFor(clientEpoch = -1): BrokerErrorName | null {
+    if (clientEpoch === -1 || clientEpoch === this.#current) return null;
+    return clientEpoch < this.#current ? 'FENCED_LEADER_EPOCH' : 'UNKNOWN_LEADER_EPOCH';
   }
 }

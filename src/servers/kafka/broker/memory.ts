@@ -5,7 +5,7 @@ import type { Group } from './group.js';
 import type { OffsetStore } from './offset-store.js';
 import type { PartitionLog } from './partition-log.js';
 import type { Topic } from './topics.js';
-import type { Transactional } from './transactions/transactional.js';
+import type { TransactionMetadata } from './transactions/transactional.js';
 
 /** The memory overhead of each object in 64-bit V8, excluding its payload and names, rounded up. */
 export const overhead = {
@@ -41,10 +41,10 @@ const shareOfLogs = 15 / 16;
  * Enforces the broker's memory limit. It sums the reservations, and measures the actual state only when the sum reaches
  * the limit, so callers never have to report freed memory.
  */
-export class Memory {
+export class MemoryBudget {
   #limit: { readonly bytes: number; readonly onRefusal: () => void } | null = null;
   /** An upper bound for the current memory usage. */
-  #taken = Number.POSITIVE_INFINITY;
+  #reserved = Number.POSITIVE_INFINITY;
   #isMeasured = false;
 
   constructor(readonly measure: () => number) {}
@@ -59,15 +59,15 @@ export class Memory {
   }
 
   /** Reserves memory, or returns false if the limit would be exceeded. */
-  take(bytes: number, purpose: 'logs' | 'groups'): boolean {
+  reserve(bytes: number, purpose: 'logs' | 'groups'): boolean {
     if (!this.#limit || bytes <= 0) return true;
     const most = this.#limit.bytes * (purpose === 'logs' ? shareOfLogs : 1) - bytes;
-    if (this.#taken > most && !this.#isMeasured) {
-      this.#taken = this.measure();
+    if (this.#reserved > most && !this.#isMeasured) {
+      this.#reserved = this.measure();
       this.#isMeasured = true;
     }
-    const fits = this.#taken <= most;
-    if (fits) this.#taken += bytes;
+    const fits = this.#reserved <= most;
+    if (fits) this.#reserved += bytes;
     else this.#limit.onRefusal();
     return fits;
   }
@@ -118,7 +118,7 @@ export function memoryOfPendingOffset(group: string, topic: string, metadata: st
   return overhead.pendingOffset + memoryOfText(group, group) + memoryOfOffset(topic, metadata);
 }
 
-export function memoryOfTransactions(all: Iterable<Transactional>, { pending }: OffsetStore): number {
+export function memoryOfTransactions(all: Iterable<TransactionMetadata>, { pending }: OffsetStore): number {
   return sum(all, ({ transactionalId, clientId, logs, groups, firstTries }) => {
     const ofGroups = sum(groups, (group) => overhead.setting + memoryOfText(group));
     const ofOffsets = sum(pending.of(transactionalId), ({ group, topic, metadata }) =>

@@ -1,7 +1,7 @@
 import type { LogRecord } from '../../../common/model/record.js';
 import type { InjectedErrorOf } from '../errors.js';
 import type { RecordBatch } from '../protocol/record-batch.js';
-import { logRecordOf } from '../protocol/record-text.js';
+import { toLogRecord } from '../protocol/record-text.js';
 
 /** Selects either the records with one event id or all records for one topic. The other field is null. */
 interface Target {
@@ -28,10 +28,10 @@ export class Outages {
   }
 
   /** The error for a batch; null if the broker accepts it. One rejected event fails its whole batch. */
-  refusalOf(topic: string, partition: number, batch: RecordBatch): InjectedErrorOf<'produce'> | null {
+  findInjectedError(topic: string, partition: number, batch: RecordBatch): InjectedErrorOf<'produce'> | null {
     if (this.#refusals.size === 0) return null;
     for (const record of batch.records) {
-      const event = this.eventIdOf(logRecordOf(topic, partition, batch, record));
+      const event = this.eventIdOf(toLogRecord(topic, partition, batch, record));
       const error = this.#refusals.get(keyOf({ event, topic: null }));
       if (error) return error;
     }

@@ -3,15 +3,15 @@ import { type TopicConfig, topicSettings } from '../config/broker-config.js';
 import { configure } from '../config/settings.js';
 import { KafkaRefusal } from '../errors.js';
 import { lastOffsetOf, maxTimestampOf, type RecordBatch } from '../protocol/record-batch.js';
-import { BatchLog, type Entry, type RecordPlace, type StoredBatch } from './batch-log.js';
+import { BatchLog, type Entry, type RecordPosition, type StoredBatch } from './batch-log.js';
 import type { TransactionName } from './broker-event.js';
 import { LeaderEpochs } from './leader-epochs.js';
-import { type BatchPlace, ProducerState } from './producer-state.js';
+import { type BatchMetadata, ProducerState } from './producer-state.js';
 import type { ReplicaSet } from './replicas/replica-set.js';
 import { type RetentionCause, type Segment, Segments } from './segments.js';
 import { TransactionIndex } from './transactions/transaction-index.js';
 
-export interface AppendResult extends BatchPlace {
+export interface AppendResult extends BatchMetadata {
   /** The stored batch. Null for a retry, which gets the offsets of the original (rule P5). */
   readonly stored: RecordBatch | null;
 }
@@ -140,11 +140,11 @@ export class PartitionLog {
     return this.#log.readableBytes(offset, limit, maxBytes);
   }
 
-  firstRecordSince(timestamp: Instant): RecordPlace | null {
+  firstRecordSince(timestamp: Instant): RecordPosition | null {
     return this.#log.firstRecordSince(timestamp);
   }
 
-  newestRecord(): RecordPlace | null {
+  newestRecord(): RecordPosition | null {
     return this.#log.newestRecord();
   }
 

@@ -3,7 +3,7 @@ import { KafkaRefusal } from '../errors.js';
 import { isControl, lastOffsetOf, maxTimestampOf, type RecordBatch } from '../protocol/record-batch.js';
 
 /** The batch metadata that a partition keeps even after the batch is deleted. */
-export interface BatchPlace {
+export interface BatchMetadata {
   readonly baseOffset: number;
   readonly lastOffset: number;
   readonly timestamp: Instant;
@@ -14,7 +14,7 @@ interface KnownProducer {
   readonly epoch: number;
   /** The last offset of the producer's latest batch or marker. */
   readonly lastOffset: number;
-  readonly batches: readonly (BatchPlace & { readonly baseSequence: number; readonly nextSequence: number })[];
+  readonly batches: readonly (BatchMetadata & { readonly baseSequence: number; readonly nextSequence: number })[];
 }
 
 /** The broker recognizes a retry among this many of a producer's latest batches (`ProducerStateEntry`). */
@@ -39,14 +39,14 @@ export class ProducerState {
    * unknown producer may have any sequence number (`ProducerAppendInfo.checkSequence`).
    * @throws KafkaRefusal OUT_OF_ORDER_SEQUENCE_NUMBER, INVALID_PRODUCER_EPOCH
    */
-  checkSequence(batch: RecordBatch): BatchPlace | null {
+  checkSequence(batch: RecordBatch): BatchMetadata | null {
     const { producerId, producerEpoch: epoch, baseSequence } = batch;
     const producer = this.#producers.get(producerId);
     if (!producer) return null;
     if (epoch < producer.epoch)
       throw new KafkaRefusal('INVALID_PRODUCER_EPOCH', `epoch ${epoch} is older than ${producer.epoch}`);
     const earlier = epoch === producer.epoch ? producer.batches : [];
-    const original = originalOf(batch, producer);
+    const original = findOriginalBatch(batch, producer);
     if (original) return original;
     const expected = earlier.at(-1)?.nextSequence ?? 0;
     if (baseSequence === expected) return null;
@@ -75,7 +75,7 @@ export class ProducerState {
   }
 
   isRetry(batch: RecordBatch): boolean {
-    return originalOf(batch, this.#producers.get(batch.producerId)) !== undefined;
+    return findOriginalBatch(batch, this.#producers.get(batch.producerId)) !== undefined;
   }
 
   /** Ignores the batch of a producer that is not idempotent. */
@@ -125,7 +125,7 @@ export class ProducerState {
   }
 }
 
-function originalOf(batch: RecordBatch, producer: KnownProducer | undefined): BatchPlace | undefined {
+function findOriginalBatch(batch: RecordBatch, producer: KnownProducer | undefined): BatchMetadata | undefined {
   if (producer?.epoch !== batch.producerEpoch) return undefined;
   const next = nextSequenceOf(batch);
   return producer.batches.find((each) => each.baseSequence === batch.baseSequence && each.nextSequence === next);

@@ -5,8 +5,8 @@ import type { JoinGroupReply } from '../protocol/join-group.js';
 import type { SyncGroupReply } from '../protocol/sync-group.js';
 import type { Emit, GroupState, RemovalCause } from './broker-event.js';
 import { type Group, type Member, noBytes, sessionDeadline } from './group.js';
-import { areEqualProtocols, metadataOf, selectProtocol, subscribedTopicsOf } from './group-protocols.js';
-import type { Replies } from './replies.js';
+import { areEqualProtocols, computeSubscribedTopics, metadataOf, selectProtocol } from './group-protocols.js';
+import type { ReplyQueue } from './replies.js';
 
 /**
  * The state machine that takes a group to its next generation (`GroupMetadataManager`, classic protocol). In the join
@@ -18,7 +18,7 @@ export class Rebalancer {
   constructor(
     readonly config: BrokerConfig,
     readonly emit: Emit,
-    readonly replies: Replies,
+    readonly replies: ReplyQueue,
   ) {}
 
   /** Fires the group's timers that are due. */
@@ -36,7 +36,7 @@ export class Rebalancer {
   addMember(group: Group, member: Member, now: Instant): void {
     group.add(member);
     if (group.state === 'PreparingRebalance' && group.previousState === 'Empty') group.newMemberAdded = true;
-    this.emit({ kind: 'member-joined', ...nameOf(group, member) }, now);
+    this.emit({ kind: 'member-joined', ...toMemberName(group, member) }, now);
     this.#rebalanceOrCompleteJoin(group, now);
   }
 
@@ -63,7 +63,7 @@ export class Rebalancer {
     group.replace(old.memberId, next);
     next.assignment = old.assignment;
     this.#emitRemoval(group, old, 'fenced', now);
-    this.emit({ kind: 'member-joined', ...nameOf(group, next) }, now);
+    this.emit({ kind: 'member-joined', ...toMemberName(group, next) }, now);
     if (group.state === 'Stable' && selectProtocol(group) === group.protocolName) {
       this.emit({ kind: 'group-changed', ...group.view() }, now);
       this.#acceptJoin(group, next, true, now);
@@ -123,7 +123,7 @@ export class Rebalancer {
     }
     group.generation++;
     group.protocolName = selectProtocol(group);
-    group.subscribedTopics = subscribedTopicsOf(group);
+    group.subscribedTopics = computeSubscribedTopics(group);
     this.transitionTo(group, group.members.size === 0 ? 'Empty' : 'CompletingRebalance', now);
     if (group.members.size === 0) return;
     group.syncDeadline = now + group.rebalanceTimeout;
@@ -198,11 +198,11 @@ export class Rebalancer {
   }
 
   #emitRemoval(group: Group, member: Member, cause: RemovalCause, now: Instant): void {
-    this.emit({ kind: 'member-removed', cause, ...nameOf(group, member) }, now);
+    this.emit({ kind: 'member-removed', cause, ...toMemberName(group, member) }, now);
   }
 }
 
-function nameOf({ id }: Group, { memberId, clientId, instanceId }: Member) {
+function toMemberName({ id }: Group, { memberId, clientId, instanceId }: Member) {
   return { group: id, memberId, clientId, instanceId };
 }
 

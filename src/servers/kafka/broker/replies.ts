@@ -2,7 +2,7 @@ import { earliest, type Instant } from '../../../common/base/time.js';
 import type { PartitionLog } from './partition-log.js';
 
 /** A Fetch that waits for records, or a Produce that waits for the follower. Kafka calls it a delayed operation. */
-interface Wait {
+interface DelayedOperation {
   /** The callback that came with the request. */
   readonly sender: object;
   readonly deadline: Instant;
@@ -13,11 +13,11 @@ interface Wait {
 }
 
 /** Pending replies. They are sent only after the current request or tick is fully applied. */
-export class Replies {
+export class ReplyQueue {
   readonly #queue: (() => void)[] = [];
   /** Maps each delayed operation to the watcher registered on its logs. */
-  readonly #waits = new Map<Wait, () => void>();
-  readonly #changed = new Set<Wait>();
+  readonly #waits = new Map<DelayedOperation, () => void>();
+  readonly #changed = new Set<DelayedOperation>();
   #flushing = false;
 
   queue(respond: () => void): void {
@@ -25,7 +25,7 @@ export class Replies {
   }
 
   /** Responds as soon as the request is ready, or else at its deadline. */
-  wait(wait: Wait, now: Instant): void {
+  wait(wait: DelayedOperation, now: Instant): void {
     if (wait.deadline <= now || wait.isReady()) {
       wait.respond(now);
       return;
@@ -62,7 +62,7 @@ export class Replies {
     }
   }
 
-  #end(wait: Wait, watcher: () => void): void {
+  #end(wait: DelayedOperation, watcher: () => void): void {
     this.#waits.delete(wait);
     this.#changed.delete(wait);
     for (const log of wait.logs) log.watchers.delete(watcher);

@@ -36,7 +36,7 @@ function deleteOldSegments({ topics, emit }: BrokerState, now: Instant): void {
 function nextExpiry(state: BrokerState): Instant | null {
   const instants = state.coordinator.groups().flatMap((group) => {
     if (isUnused(state, group)) return Number.NEGATIVE_INFINITY;
-    return state.offsets.of(group.id).map((committed) => expiryOf(state, group, committed));
+    return state.offsets.of(group.id).map((committed) => computeExpiry(state, group, committed));
   });
   return earliest(instants);
 }
@@ -45,7 +45,7 @@ function expireOffsets(state: BrokerState, now: Instant): void {
   const { coordinator, offsets, emit } = state;
   for (const group of coordinator.groups()) {
     for (const committed of offsets.of(group.id)) {
-      const due = expiryOf(state, group, committed);
+      const due = computeExpiry(state, group, committed);
       if (due === null || due > now) continue;
       offsets.delete(group.id, committed);
       const { topic, partition, offset } = committed;
@@ -55,7 +55,7 @@ function expireOffsets(state: BrokerState, now: Instant): void {
   }
 }
 
-function expiryOf({ config, offsets }: BrokerState, group: Group, committed: CommittedOffset): Instant | null {
+function computeExpiry({ config, offsets }: BrokerState, group: Group, committed: CommittedOffset): Instant | null {
   const since = unusedSince(group, committed);
   if (since === null || offsets.pending.has(group.id, committed)) return null;
   return since + config['offsets.retention.minutes'] * 60_000;

@@ -38,7 +38,7 @@ export class Topics {
 
   /** Finds a topic whose name is the same if `.` and `_` are treated as equal, as they are in Kafka's metrics. */
   collidingWith(name: string): Topic | undefined {
-    return this.#byMetricName.get(metricNameOf(name));
+    return this.#byMetricName.get(toMetricName(name));
   }
 
   logs(): PartitionLog[] {
@@ -55,11 +55,11 @@ export class Topics {
   }
 
   create(name: string, partitions: number, setup: TopicSetup, now: Instant, replicas: number | null = null): Topic {
-    const topic = { name, id: topicIdOf(++this.#created, now), setup, replicas, logs: [] };
+    const topic = { name, id: generateTopicId(++this.#created, now), setup, replicas, logs: [] };
     this.nodeCount = Math.max(this.nodeCount, replicas ?? 1);
     this.#byName.set(name, topic);
     this.#byId.set(topic.id, topic);
-    this.#byMetricName.set(metricNameOf(name), topic);
+    this.#byMetricName.set(toMetricName(name), topic);
     this.grow(topic, partitions, now);
     return topic;
   }
@@ -75,12 +75,12 @@ export class Topics {
   delete({ name, id, logs }: Topic): void {
     this.#byName.delete(name);
     this.#byId.delete(id);
-    this.#byMetricName.delete(metricNameOf(name));
+    this.#byMetricName.delete(toMetricName(name));
     for (const log of logs) log.close();
   }
 }
 
-function metricNameOf(name: string): string {
+function toMetricName(name: string): string {
   return name.replaceAll('.', '_');
 }
 
@@ -88,7 +88,7 @@ function metricNameOf(name: string): string {
  * Uses a counter instead of Kafka's random UUID, so that runs are deterministic. The time is included so that an id
  * cached from an earlier broker cannot match a different topic. The last of the 22 characters holds only two bits.
  */
-function topicIdOf(number: number, now: Instant): string {
+function generateTopicId(number: number, now: Instant): string {
   const digits = (value: number) => Math.abs(Math.trunc(value)).toString(36).padStart(10, '0').slice(-10);
   return `T${digits(now)}${digits(number)}A`;
 }

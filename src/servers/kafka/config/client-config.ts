@@ -1,6 +1,6 @@
 import { limits } from '../../../common/base/limits.js';
 import type { SettingConflict } from '../../../common/model/kafka-setting.js';
-import { ASSIGNOR_WORDS } from '../consumer/assignors/names.js';
+import { ASSIGNOR_NAMES } from '../consumer/assignors/names.js';
 import { KafkaRefusal } from '../errors.js';
 import { PARTITIONERS } from '../producer/partitioner.js';
 import { configure, type Overrides, type ResolvedConfig, type Settings, type SettingTable } from './settings.js';
@@ -25,7 +25,7 @@ const consumerTable = {
   'partition.assignment.strategy': {
     type: 'enum',
     default: 'range,cooperative-sticky',
-    values: ASSIGNOR_WORDS,
+    values: ASSIGNOR_NAMES,
     isList: true,
   },
   'group.protocol': {

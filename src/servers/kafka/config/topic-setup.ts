@@ -25,14 +25,14 @@ interface KafkaSetting {
   readonly accepts: (value: string) => boolean;
 }
 
-const largestLong = '9223372036854775807';
-const largestArray = 2 ** 31 - 9;
+const maxLong = '9223372036854775807';
+const maxArraySize = 2 ** 31 - 9;
 /** The broker's `message.max.bytes`. */
 export const defaultBatchBytes = 1_048_588;
 const { known } = topicSettings;
 
-function whole(type: 'int' | 'long', initial: number | string, min: number, max?: number): KafkaSetting {
-  const largest = BigInt(max ?? (type === 'int' ? 2 ** 31 - 1 : largestLong));
+function integerSetting(type: 'int' | 'long', initial: number | string, min: number, max?: number): KafkaSetting {
+  const largest = BigInt(max ?? (type === 'int' ? 2 ** 31 - 1 : maxLong));
   const accepts = (value: string) => /^[+-]?\d{1,30}$/.test(value) && Number(value) >= min && BigInt(value) <= largest;
   return { type, default: String(initial), accepts };
 }
@@ -41,12 +41,12 @@ function oneOf(initial: string, values: readonly string[]): KafkaSetting {
   return { type: 'string', default: initial, accepts: (value) => values.includes(value) };
 }
 
-const itemsOf = (list: string) => (list === '' ? [] : list.split(',').map((item) => item.trim()));
+const splitList = (list: string) => (list === '' ? [] : list.split(',').map((item) => item.trim()));
 const flag: KafkaSetting = { type: 'boolean', default: 'false', accepts: (value) => /^(?:true|false)$/i.test(value) };
 const replicas: KafkaSetting = {
   type: 'list',
   default: '',
-  accepts: (value) => value === '*' || itemsOf(value).every((item) => /^(?:\d+:\d+)?$/.test(item)),
+  accepts: (value) => value === '*' || splitList(value).every((item) => /^(?:\d+:\d+)?$/.test(item)),
 };
 
 /** Mirrors Kafka's `LogConfig`. */
@@ -55,53 +55,53 @@ const kafkaSettings = new Map<string, KafkaSetting>(
     'cleanup.policy': {
       type: 'list',
       default: known['cleanup.policy'].default,
-      accepts: (value) => itemsOf(value).every((item) => item === 'compact' || item === 'delete'),
+      accepts: (value) => splitList(value).every((item) => item === 'compact' || item === 'delete'),
     },
-    'compression.gzip.level': whole('int', -1, -1, 9),
-    'compression.lz4.level': whole('int', 9, 1, 17),
+    'compression.gzip.level': integerSetting('int', -1, -1, 9),
+    'compression.lz4.level': integerSetting('int', 9, 1, 17),
     'compression.type': oneOf('producer', ['uncompressed', 'zstd', 'lz4', 'snappy', 'gzip', 'producer']),
-    'compression.zstd.level': whole('int', 3, -131_072, 22),
-    'delete.retention.ms': whole('long', 86_400_000, 0),
+    'compression.zstd.level': integerSetting('int', 3, -131_072, 22),
+    'delete.retention.ms': integerSetting('long', 86_400_000, 0),
     'errors.deadletterqueue.group.enable': flag,
-    'file.delete.delay.ms': whole('long', 60_000, 0),
-    'flush.messages': whole('long', largestLong, 1),
-    'flush.ms': whole('long', largestLong, 0),
+    'file.delete.delay.ms': integerSetting('long', 60_000, 0),
+    'flush.messages': integerSetting('long', maxLong, 1),
+    'flush.ms': integerSetting('long', maxLong, 0),
     'follower.replication.throttled.replicas': replicas,
-    'index.interval.bytes': whole('int', 4096, 0),
+    'index.interval.bytes': integerSetting('int', 4096, 0),
     'leader.replication.throttled.replicas': replicas,
-    'local.retention.bytes': whole('long', -2, -2),
-    'local.retention.ms': whole('long', -2, -2),
-    'max.compaction.lag.ms': whole('long', largestLong, 1),
-    'max.decompressed.message.bytes': whole('int', largestArray, 1),
-    'max.message.bytes': whole('int', defaultBatchBytes, 0),
-    'message.timestamp.after.max.ms': whole('long', known['message.timestamp.after.max.ms'].default, 0),
-    'message.timestamp.before.max.ms': whole('long', largestLong, 0),
+    'local.retention.bytes': integerSetting('long', -2, -2),
+    'local.retention.ms': integerSetting('long', -2, -2),
+    'max.compaction.lag.ms': integerSetting('long', maxLong, 1),
+    'max.decompressed.message.bytes': integerSetting('int', maxArraySize, 1),
+    'max.message.bytes': integerSetting('int', defaultBatchBytes, 0),
+    'message.timestamp.after.max.ms': integerSetting('long', known['message.timestamp.after.max.ms'].default, 0),
+    'message.timestamp.before.max.ms': integerSetting('long', maxLong, 0),
     'message.timestamp.type': oneOf(known['message.timestamp.type'].default, known['message.timestamp.type'].values),
     'min.cleanable.dirty.ratio': {
       type: 'double',
       default: '0.5',
       accepts: (value) => value !== '' && Number(value) >= 0 && Number(value) <= 1,
     },
-    'min.compaction.lag.ms': whole('long', 0, 0),
-    'min.insync.replicas': whole('int', 1, 1),
+    'min.compaction.lag.ms': integerSetting('long', 0, 0),
+    'min.insync.replicas': integerSetting('int', 1, 1),
     preallocate: flag,
-    'remote.copy.lag.bytes': whole('long', -1, -1),
-    'remote.copy.lag.ms': whole('long', 0, -1),
+    'remote.copy.lag.bytes': integerSetting('long', -1, -1),
+    'remote.copy.lag.ms': integerSetting('long', 0, -1),
     'remote.log.copy.disable': flag,
     'remote.log.delete.on.disable': flag,
     'remote.storage.enable': flag,
-    'retention.bytes': whole('long', known['retention.bytes'].default, -(2 ** 63)),
-    'retention.ms': whole('long', known['retention.ms'].default, -1),
-    'segment.bytes': whole('int', known['segment.bytes'].default, 2 ** 20),
-    'segment.index.bytes': whole('int', 10_485_760, 4),
-    'segment.jitter.ms': whole('long', 0, 0),
-    'segment.ms': whole('long', known['segment.ms'].default, 1),
+    'retention.bytes': integerSetting('long', known['retention.bytes'].default, -(2 ** 63)),
+    'retention.ms': integerSetting('long', known['retention.ms'].default, -1),
+    'segment.bytes': integerSetting('int', known['segment.bytes'].default, 2 ** 20),
+    'segment.index.bytes': integerSetting('int', 10_485_760, 4),
+    'segment.jitter.ms': integerSetting('long', 0, 0),
+    'segment.ms': integerSetting('long', known['segment.ms'].default, 1),
     'unclean.leader.election.enable': flag,
   } satisfies Record<string, KafkaSetting>),
 );
 
 /** Kafka's own tests use this setting for segments below 1 MiB. DescribeConfigs omits it unless it is set. */
-const smallSegments = { name: 'internal.segment.bytes', setting: whole('int', 0, known['segment.bytes'].min) };
+const smallSegments = { name: 'internal.segment.bytes', setting: integerSetting('int', 0, known['segment.bytes'].min) };
 
 const settingOf = (name: string) => (name === smallSegments.name ? smallSegments.setting : kafkaSettings.get(name));
 
@@ -111,7 +111,7 @@ const settingOf = (name: string) => (name === smallSegments.name ? smallSegments
  */
 export function scenarioSetup(overrides: TopicOverrides): TopicSetup {
   const given = new Map(Object.entries(overrides).map(([name, value]) => [name, String(value)]));
-  return { ...setupOf(given), config: configure(topicSettings, overrides) };
+  return { ...buildSetup(given), config: configure(topicSettings, overrides) };
 }
 
 /**
@@ -127,22 +127,22 @@ export function requestedSetup(configs: readonly { name: string; value: string |
       throw new KafkaRefusal('INVALID_CONFIG', `${name} cannot be ${value?.slice(0, 200) ?? null}`);
     given.set(name, value.trim());
   }
-  if (numberOf(given, 'min.compaction.lag.ms') > numberOf(given, 'max.compaction.lag.ms'))
+  if (getNumber(given, 'min.compaction.lag.ms') > getNumber(given, 'max.compaction.lag.ms'))
     throw new KafkaRefusal('INVALID_CONFIG', 'min.compaction.lag.ms cannot exceed max.compaction.lag.ms');
-  return setupOf(given);
+  return buildSetup(given);
 }
 
 /** Returns the name of a setting that enables behavior that is not simulated, or null. */
-export function misleadingSetting({ given }: TopicSetup): string | null {
-  if (textOf(given, 'remote.storage.enable').toLowerCase() === 'true') return 'remote.storage.enable';
-  return numberOf(given, 'max.decompressed.message.bytes') < largestArray ? 'max.decompressed.message.bytes' : null;
+export function findUnsimulatedSetting({ given }: TopicSetup): string | null {
+  if (getString(given, 'remote.storage.enable').toLowerCase() === 'true') return 'remote.storage.enable';
+  return getNumber(given, 'max.decompressed.message.bytes') < maxArraySize ? 'max.decompressed.message.bytes' : null;
 }
 
 /** Describes every setting, sorted by name. */
 export function describeSetup({ given }: TopicSetup): DescribedSetting[] {
   return [...new Set([...kafkaSettings.keys(), ...given.keys()])].sort().map((name) => ({
     name,
-    value: textOf(given, name),
+    value: getString(given, name),
     readOnly: false,
     configSource: given.has(name) ? configSources.topic : sourceOfDefault(name),
     configType: configTypes[settingOf(name)?.type ?? 'string'],
@@ -154,39 +154,39 @@ function sourceOfDefault(name: string): number {
   return name === 'min.insync.replicas' ? configSources.allBrokers : configSources.default;
 }
 
-function setupOf(given: ReadonlyMap<string, string>): TopicSetup {
-  const policies = itemsOf(textOf(given, 'cleanup.policy'));
+function buildSetup(given: ReadonlyMap<string, string>): TopicSetup {
+  const policies = splitList(getString(given, 'cleanup.policy'));
   const isCompacted = policies.includes('compact');
   const deletes = policies.includes('delete');
   return {
     given,
     config: {
       'cleanup.policy': isCompacted ? (deletes ? 'compact,delete' : 'compact') : 'delete',
-      'retention.ms': deletes ? numberOf(given, 'retention.ms') : -1,
-      'retention.bytes': deletes ? numberOf(given, 'retention.bytes') : -1,
-      'segment.bytes': numberOf(given, given.has(smallSegments.name) ? smallSegments.name : 'segment.bytes'),
-      'segment.ms': numberOf(given, 'segment.ms'),
+      'retention.ms': deletes ? getNumber(given, 'retention.ms') : -1,
+      'retention.bytes': deletes ? getNumber(given, 'retention.bytes') : -1,
+      'segment.bytes': getNumber(given, given.has(smallSegments.name) ? smallSegments.name : 'segment.bytes'),
+      'segment.ms': getNumber(given, 'segment.ms'),
       'message.timestamp.type':
         given.get('message.timestamp.type') === 'LogAppendTime' ? 'LogAppendTime' : 'CreateTime',
-      'message.timestamp.after.max.ms': numberOf(given, 'message.timestamp.after.max.ms'),
-      'delete.retention.ms': numberOf(given, 'delete.retention.ms'),
-      'min.cleanable.dirty.ratio': numberOf(given, 'min.cleanable.dirty.ratio'),
-      'min.compaction.lag.ms': numberOf(given, 'min.compaction.lag.ms'),
-      'max.compaction.lag.ms': Math.min(numberOf(given, 'max.compaction.lag.ms'), Number.MAX_SAFE_INTEGER),
-      'min.insync.replicas': numberOf(given, 'min.insync.replicas'),
-      'unclean.leader.election.enable': textOf(given, 'unclean.leader.election.enable').toLowerCase() === 'true',
+      'message.timestamp.after.max.ms': getNumber(given, 'message.timestamp.after.max.ms'),
+      'delete.retention.ms': getNumber(given, 'delete.retention.ms'),
+      'min.cleanable.dirty.ratio': getNumber(given, 'min.cleanable.dirty.ratio'),
+      'min.compaction.lag.ms': getNumber(given, 'min.compaction.lag.ms'),
+      'max.compaction.lag.ms': Math.min(getNumber(given, 'max.compaction.lag.ms'), Number.MAX_SAFE_INTEGER),
+      'min.insync.replicas': getNumber(given, 'min.insync.replicas'),
+      'unclean.leader.election.enable': getString(given, 'unclean.leader.election.enable').toLowerCase() === 'true',
     },
-    maxBatchBytes: numberOf(given, 'max.message.bytes'),
-    maxRecordAge: numberOf(given, 'message.timestamp.before.max.ms'),
+    maxBatchBytes: getNumber(given, 'max.message.bytes'),
+    maxRecordAge: getNumber(given, 'message.timestamp.before.max.ms'),
     isCompacted,
     deletes,
   };
 }
 
-function textOf(given: ReadonlyMap<string, string>, name: string): string {
+function getString(given: ReadonlyMap<string, string>, name: string): string {
   return given.get(name) ?? settingOf(name)?.default ?? '';
 }
 
-function numberOf(given: ReadonlyMap<string, string>, name: string): number {
-  return Number(textOf(given, name));
+function getNumber(given: ReadonlyMap<string, string>, name: string): number {
+  return Number(getString(given, name));
 }

@@ -4,14 +4,14 @@ import { partitionName, type TopicPartition } from '../client/topic-partition.js
 import { KafkaRefusal } from '../errors.js';
 import { specialTimestamps } from '../protocol/list-offsets.js';
 import type { ConsumerEvent, PositionCause } from './consumer-event.js';
-import type { Fetched, Fetcher, Position } from './fetcher.js';
+import type { Fetcher, FetchResult, Position } from './fetcher.js';
 import type { ParsedReset } from './offset-reset.js';
 
 /** `request.timeout.ms`: how long the client waits before it retries an offset lookup that found nothing. */
 const requestTimeout = 30_000;
 
 /** Why a fetch returns no records from a partition that may have some. */
-export type PartitionObstacle = 'paused' | 'pending-offset' | 'transaction' | 'no-leader';
+export type EmptyPartitionReason = 'paused' | 'pending-offset' | 'transaction' | 'no-leader';
 
 function hasNoLeader(error: unknown): boolean {
   return error instanceof KafkaRefusal && ['NOT_LEADER_OR_FOLLOWER', 'OFFSET_NOT_AVAILABLE'].includes(error.code);
@@ -85,14 +85,14 @@ export class AssignedPartition implements TopicPartition {
       return this.#hasRecord();
     } catch (error) {
       if (!(error instanceof KafkaRefusal)) throw error;
-      if (error.code === 'FENCED_LEADER_EPOCH') this.#followLeader(now);
+      if (error.code === 'FENCED_LEADER_EPOCH') this.#validatePosition(now);
       else if (error.code === 'OFFSET_OUT_OF_RANGE') this.#resetOutOfRange(now);
       else throw error;
       return error.code === 'FENCED_LEADER_EPOCH' ? this.isReady(now) : this.#hasRecord();
     }
   }
 
-  get obstacle(): PartitionObstacle | null {
+  get emptyFetchReason(): EmptyPartitionReason | null {
     if (this.isPaused || this.waitsFor) return this.isPaused ? 'paused' : this.waitsFor;
     const fetched = this.#position && this.#fetch(1);
     if (this.#position && !fetched) return 'no-leader';
@@ -149,7 +149,7 @@ export class AssignedPartition implements TopicPartition {
   }
 
   /** Null without a position or a leader. */
-  #fetch(max: number, leaderEpoch = -1): Fetched | null {
+  #fetch(max: number, leaderEpoch = -1): FetchResult | null {
     try {
       return this.#position && this.fetcher.fetch(this.partition, this.#position, max, leaderEpoch);
     } catch (error) {
@@ -181,7 +181,7 @@ export class AssignedPartition implements TopicPartition {
    * Validates the position after a leader change. If the new leader lacks records that were already read, the consumer
    * rewinds to where the logs diverge (rule L12).
    */
-  #followLeader(now: Instant): void {
+  #validatePosition(now: Instant): void {
     const { offset = 0, epoch = -1 } = this.#position ?? {};
     const end = epoch < 0 ? null : this.fetcher.endOfEpoch(this.partition, epoch);
     if (end && end.endOffset < offset) {

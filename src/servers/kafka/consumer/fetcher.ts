@@ -7,7 +7,7 @@ import { type FetchedPartition, isolationLevels } from '../protocol/fetch.js';
 import { specialTimestamps } from '../protocol/list-offsets.js';
 import type { EpochEnd } from '../protocol/offset-for-leader-epoch.js';
 import { lastOffsetOf, type RecordBatch } from '../protocol/record-batch.js';
-import { logRecordOf } from '../protocol/record-text.js';
+import { toLogRecord } from '../protocol/record-text.js';
 
 /** The next offset to read, and the leader epoch of the batch before it; -1 if the client has not seen that batch. */
 export interface Position {
@@ -15,7 +15,7 @@ export interface Position {
   readonly epoch: number;
 }
 
-export interface Fetched {
+export interface FetchResult {
   readonly records: LogRecord[];
   /**
    * The position after the last record if `max` records were returned; otherwise the position after all readable data.
@@ -78,7 +78,7 @@ export class Fetcher {
    * Up to `max` records from a position on, without markers and, for `read_committed`, aborted records (rules L5, L7).
    * @throws KafkaRefusal OFFSET_OUT_OF_RANGE, FENCED_LEADER_EPOCH, or an error of a partition without a leader.
    */
-  fetch(partition: number, from: Position, max: number, leaderEpoch = -1): Fetched {
+  fetch(partition: number, from: Position, max: number, leaderEpoch = -1): FetchResult {
     const records: LogRecord[] = [];
     let next = from;
     while (records.length < max) {
@@ -97,7 +97,7 @@ export class Fetcher {
         for (const record of isAborted(batch, reply) ? [] : batch.records) {
           const offset = batch.baseOffset + record.offsetDelta;
           if (offset < from.offset) continue;
-          records.push(logRecordOf(this.topic, partition, batch, record));
+          records.push(toLogRecord(this.topic, partition, batch, record));
           if (records.length === max) return { records, next: { offset: offset + 1, epoch }, isHeldBack: false };
         }
         next = { offset: lastOffsetOf(batch) + 1, epoch };

@@ -9,7 +9,7 @@ import type { MemberIdentity } from '../protocol/heartbeat.js';
 import type { HeartbeatSchedule } from '../protocol/implied-heartbeats.js';
 import type { JoinGroupReply } from '../protocol/join-group.js';
 import type { Claim } from './assignors/assignor.js';
-import { assignGroup, metadataOf, noClaim } from './assignors/group-assignment.js';
+import { assignGroup, encodeMemberMetadata, noClaim } from './assignors/group-assignment.js';
 import { type AssignorName, parseAssignors } from './assignors/names.js';
 
 export interface MembershipOptions {
@@ -45,9 +45,9 @@ export class GroupRequests {
   join(owned: readonly TopicPartition[], now: Instant, respond: Respond<'JoinGroup'>): void {
     const { group, topics, config } = this.options;
     const { generationId: generation, userDataVersion } = this;
-    const common = metadataOf(topics, generation, { partitions: owned, generation }, userDataVersion);
+    const common = encodeMemberMetadata(topics, generation, { partitions: owned, generation }, userDataVersion);
     const metadataFor = (name: AssignorName) =>
-      name === 'sticky' ? metadataOf(topics, generation, this.lastAssignment, userDataVersion) : common;
+      name === 'sticky' ? encodeMemberMetadata(topics, generation, this.lastAssignment, userDataVersion) : common;
     const request = {
       groupId: group,
       sessionTimeoutMs: config['session.timeout.ms'],

@@ -185,7 +185,7 @@ export class Membership {
     this.#isBusy = false;
     if (this.#state === 'joining') this.#heartbeats.resume(now, now);
     this.#reply.release(now);
-    if (this.#pendingAssignment) this.#take(this.#pendingAssignment, now);
+    if (this.#pendingAssignment) this.#applyAssignment(this.#pendingAssignment, now);
   }
 
   #maintain(now: Instant): void {
@@ -241,13 +241,13 @@ export class Membership {
   #onSync({ assignment }: SyncGroupReply, now: Instant): void {
     this.#state = 'stable';
     if (this.#isBusy) this.#pendingAssignment = assignment;
-    else this.#take(assignment, now);
+    else this.#applyAssignment(assignment, now);
   }
 
   /**
    * A cooperative member that must revoke partitions rejoins immediately, so that they can be reassigned (rule G15).
    */
-  #take(assignment: Uint8Array, now: Instant): void {
+  #applyAssignment(assignment: Uint8Array, now: Instant): void {
     const { memberId, generation } = this;
     const partitions = [...decodeAssignment(assignment)].flatMap(([topic, numbers]) =>
       numbers.map((partition) => ({ topic, partition })),

@@ -6,7 +6,7 @@ import { numbersIn, type TopicPartition } from '../client/topic-partition.js';
 import { type ConsumerConfig, configureConsumer } from '../config/client-config.js';
 import { KafkaRefusal } from '../errors.js';
 import { isolationLevels } from '../protocol/fetch.js';
-import type { PartitionObstacle } from './assigned-partition.js';
+import type { EmptyPartitionReason } from './assigned-partition.js';
 import { Assignment } from './assignment.js';
 import type { ConsumerEvent } from './consumer-event.js';
 import type { ConsumerOptions } from './consumer-options.js';
@@ -91,8 +91,8 @@ export abstract class RecordReader {
   }
 
   /** Returns why a partition that is not ready yields no records; null if it has none or is not assigned. */
-  obstacle(partition: number, topic = this.firstTopic): PartitionObstacle | null {
-    return this.partitions.find({ topic, partition })?.obstacle ?? null;
+  emptyFetchReason(partition: number, topic = this.firstTopic): EmptyPartitionReason | null {
+    return this.partitions.find({ topic, partition })?.emptyFetchReason ?? null;
   }
 
   /** Returns up to `max` records without advancing the position. */

@@ -9,7 +9,7 @@ import { injectedMessage, KafkaRefusal } from '../errors.js';
 import { batchBytes } from '../protocol/batch-size.js';
 import type { ProducedPartition } from '../protocol/produce.js';
 import { type BatchIdentity, noProducer } from '../protocol/record-batch.js';
-import { batchOf } from '../protocol/record-text.js';
+import { createBatch } from '../protocol/record-text.js';
 import { KeylessPartitioner } from './keyless-partitioner.js';
 import { partitionOfKey } from './partitioner.js';
 import { Sequences } from './sequences.js';
@@ -90,7 +90,7 @@ export class Producer {
       state: 'pending',
       send: ++this.#lastSend,
     };
-    const identity = this.#identityOf(enqueued);
+    const identity = this.#resolveIdentity(enqueued);
     if (this.transactions.id !== null) this.#records.add(enqueued, identity);
     this.#inFlightOf(enqueued.record).push(enqueued.send);
     return enqueued;
@@ -238,7 +238,11 @@ export class Producer {
   #produce(enqueued: EnqueuedRecord, timestamp: Instant, now: Instant): ProducedPartition {
     const { record } = enqueued;
     const transactionalId = this.transactions.id;
-    const plain = batchOf(record, timestamp, this.#records.identityOf(enqueued.send) ?? this.#identityOf(enqueued));
+    const plain = createBatch(
+      record,
+      timestamp,
+      this.#records.identityOf(enqueued.send) ?? this.#resolveIdentity(enqueued),
+    );
     const batch = transactionalId === null ? plain : { ...plain, isTransactional: true };
     const topicData = [{ name: record.topic, partitionData: [{ index: record.partition, records: [batch] }] }];
     const acks = this.config.acks === 'all' ? -1 : Number(this.config.acks);
@@ -246,9 +250,9 @@ export class Producer {
     return only(only(responses).partitionResponses);
   }
 
-  #identityOf(enqueued: EnqueuedRecord): BatchIdentity {
+  #resolveIdentity(enqueued: EnqueuedRecord): BatchIdentity {
     if (!this.config['enable.idempotence']) return noProducer;
-    return this.#sequences.identityOf(
+    return this.#sequences.assignIdentity(
       enqueued,
       this.transactions.producer ?? { producerId: this.#producerId, producerEpoch: 0 },
     );
@@ -289,6 +293,6 @@ export class Producer {
   #keylessPartition(record: NewRecord, partitions: number): number {
     const keyless = this.#keyless.get(record.topic) ?? new KeylessPartitioner(this.config, this.#producerId);
     this.#keyless.set(record.topic, keyless);
-    return keyless.next(partitions, batchBytes(batchOf(record, 0)), this.#link.network.now);
+    return keyless.next(partitions, batchBytes(createBatch(record, 0)), this.#link.network.now);
   }
 }

@@ -25,7 +25,7 @@ export class Sequences {
    * Assigns the next sequence number to a new send, and the original number to a retry. Numbering restarts at 0 when
    * the coordinator issues a new epoch.
    */
-  identityOf({ record, send }: Send, producer: ProducerIdentity): BatchIdentity {
+  assignIdentity({ record, send }: Send, producer: ProducerIdentity): BatchIdentity {
     const { producerId, producerEpoch } = producer;
     const known = this.#partitions.get(partitionName(record));
     const isCurrent = known?.producer.producerId === producerId && known.producer.producerEpoch === producerEpoch;
@@ -54,11 +54,11 @@ export class Sequences {
   /**
    * Starts a new epoch for the partition and renumbers the remaining sends, including this one unless it is abandoned.
    */
-  renumber({ record, send: number }: Send, isGivenUp: boolean): void {
+  renumber({ record, send: number }: Send, isAbandoned: boolean): void {
     const numbering = this.#partitions.get(partitionName(record));
     const cause = numbering?.sends.get(number);
     if (!numbering || !cause) return;
-    cause.settled = isGivenUp;
+    cause.settled = isAbandoned;
     numbering.epoch++;
     numbering.next = 0;
     for (const send of numbering.sends.values()) {

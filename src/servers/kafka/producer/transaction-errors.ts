@@ -25,13 +25,13 @@ const abortable = (exception: string): TransactionFailure => ({ state: 'abortabl
 
 type Failures = Readonly<Record<string, TransactionFailure>>;
 
-const ofEveryCall: Failures = {
+const commonFailures: Failures = {
   INVALID_PRODUCER_EPOCH: fatal('ProducerFencedException'),
   PRODUCER_FENCED: fatal('ProducerFencedException'),
   TRANSACTIONAL_ID_AUTHORIZATION_FAILED: fatal('TransactionalIdAuthorizationException'),
 };
 
-const ofEndTxn: Failures = {
+const endTxnFailures: Failures = {
   INVALID_PRODUCER_ID_MAPPING: fatal('InvalidPidMappingException'),
   INVALID_TXN_STATE: fatal('InvalidTxnStateException'),
 };
@@ -52,13 +52,13 @@ const failures: Readonly<Record<TransactionCallName, Failures>> = {
     TRANSACTION_ABORTABLE: abortable('TransactionAbortableException'),
     UNKNOWN_MEMBER_ID: abortable('CommitFailedException'),
   },
-  'commit-transaction': { ...ofEndTxn, TRANSACTION_ABORTABLE: abortable('TransactionAbortableException') },
-  'abort-transaction': ofEndTxn,
+  'commit-transaction': { ...endTxnFailures, TRANSACTION_ABORTABLE: abortable('TransactionAbortableException') },
+  'abort-transaction': endTxnFailures,
 };
 
 /** Null if the client retries until the call times out. */
-export function failureOfCall(call: TransactionCallName, code: string): TransactionFailure | null {
-  return retried.includes(code) ? null : (failures[call][code] ?? ofEveryCall[code] ?? fatal('KafkaException'));
+export function classifyCallError(call: TransactionCallName, code: string): TransactionFailure | null {
+  return retried.includes(code) ? null : (failures[call][code] ?? commonFailures[code] ?? fatal('KafkaException'));
 }
 
 const fatalForRecords = [
@@ -69,7 +69,7 @@ const fatalForRecords = [
 ];
 
 /** Returns the effect of a permanently failed record on its transaction. */
-export function failureOfRecord(code: string): TransactionFailure {
+export function classifyRecordError(code: string): TransactionFailure {
   if (fatalForRecords.includes(code)) return fatal(exceptionOf(code));
   const isWrapped = isRetriedSend(code) || code === 'INVALID_TXN_STATE';
   return abortable(isWrapped ? 'TransactionAbortableException' : exceptionOf(code));

@@ -6,8 +6,8 @@ import type { ProducerConfig } from '../config/client-config.js';
 import { type ErrorCode, KafkaRefusal } from '../errors.js';
 import type { ProducerIdentity } from './sequences.js';
 import {
-  failureOfCall,
-  failureOfRecord,
+  classifyCallError,
+  classifyRecordError,
   type TransactionCallName,
   type TransactionFailure,
 } from './transaction-errors.js';
@@ -56,7 +56,7 @@ export type TransactionState =
   | 'ready'
   | 'in-transaction';
 
-interface Memory {
+interface ClientState {
   readonly state: TransactionState;
   /** The exception that caused the error state. */
   readonly error: string | null;
@@ -72,7 +72,13 @@ interface Memory {
 export class Transactions {
   /** Null for a producer without transactions. */
   readonly id: string | null;
-  #memory: Memory = { state: 'uninitialized', error: null, producer: null, isStarted: false, lateOffsets: [] };
+  #clientState: ClientState = {
+    state: 'uninitialized',
+    error: null,
+    producer: null,
+    isStarted: false,
+    lateOffsets: [],
+  };
 
   constructor(
     readonly link: BrokerLink,
@@ -83,16 +89,16 @@ export class Transactions {
   }
 
   get state(): TransactionState {
-    return this.#memory.state;
+    return this.#clientState.state;
   }
 
   get producer(): ProducerIdentity | null {
-    return this.#memory.producer;
+    return this.#clientState.producer;
   }
 
   /** Plain data; null without a transactional id. */
   get fingerprint(): unknown {
-    return this.id === null ? null : this.#memory;
+    return this.id === null ? null : this.#clientState;
   }
 
   /** @throws KafkaRefusal IllegalStateException, or the exception of an error state. */
@@ -111,18 +117,18 @@ export class Transactions {
   prepare(call: TransactionCall): TransactionRequest {
     this.#admit(call);
     const isEnd = call.name === 'commit-transaction' || call.name === 'abort-transaction';
-    const isLocal = isEnd && !this.#memory.isStarted;
+    const isLocal = isEnd && !this.#clientState.isStarted;
     /** The client's state if the reply is lost. */
-    let unanswered: Memory | null = null;
+    let unanswered: ClientState | null = null;
     let hasTimedOut = false;
     const timeOut = () => {
       if (hasTimedOut) return;
       hasTimedOut = true;
-      this.#memory = unanswered ?? this.#memory;
-      if (call.name === 'send-offsets') this.#update({ lateOffsets: [...this.#memory.lateOffsets, call] });
+      this.#clientState = unanswered ?? this.#clientState;
+      if (call.name === 'send-offsets') this.#update({ lateOffsets: [...this.#clientState.lateOffsets, call] });
     };
     const refuse = (code: string) => {
-      const failure = failureOfCall(call.name, code);
+      const failure = classifyCallError(call.name, code);
       if (failure) this.#fail(failure);
       else timeOut();
       return failure?.exception ?? 'TimeoutException';
@@ -130,7 +136,7 @@ export class Transactions {
     const send = (now: Instant) => {
       const isClear = this.#sendLateOffsets(now) && (!isEnd || this.records.flush(now));
       this.#throwError();
-      unanswered = this.#memory;
+      unanswered = this.#clientState;
       const code = isClear ? this.#ask(call, isLocal, now) : 'REQUEST_TIMED_OUT';
       if (code) throw new KafkaRefusal(code, `the broker answers ${code}`, refuse(code));
     };
@@ -139,7 +145,7 @@ export class Transactions {
 
   /** Closing a producer aborts its open transaction, and still sends any call that timed out (rule X9). */
   close(now: Instant): void {
-    if (!this.#memory.isStarted || this.state === 'fatal-error') return;
+    if (!this.#clientState.isStarted || this.state === 'fatal-error') return;
     try {
       this.prepare({ name: this.state === 'committing' ? 'commit-transaction' : 'abort-transaction' }).send(now);
     } catch (error) {
@@ -162,7 +168,7 @@ export class Transactions {
 
   /** Call this when the producer gives up on a record. */
   failRecord(code: string): void {
-    if (this.state === 'in-transaction' || this.state === 'committing') this.#fail(failureOfRecord(code));
+    if (this.state === 'in-transaction' || this.state === 'committing') this.#fail(classifyRecordError(code));
   }
 
   #admit(call: TransactionCall): void {
@@ -184,29 +190,30 @@ export class Transactions {
   }
 
   #require(state: TransactionState, action: string): void {
-    const { error } = this.#memory;
+    const { error } = this.#clientState;
     if (this.id !== null && this.state === state) return;
     if (error === 'ProducerFencedException') throw new KafkaRefusal(error, `cannot ${action}: the producer is fenced`);
     if (error === 'InvalidProducerEpochException')
       throw new KafkaRefusal(error, `cannot ${action}: the producer has sent a record with an old epoch`);
-    if (error) throw new KafkaRefusal('KafkaException', `cannot ${action} after ${error}: ${obstacles[this.state]}`);
-    const obstacle = this.id === null ? 'the producer has no transactional.id' : obstacles[this.state];
+    if (error)
+      throw new KafkaRefusal('KafkaException', `cannot ${action} after ${error}: ${invalidStateReasons[this.state]}`);
+    const obstacle = this.id === null ? 'the producer has no transactional.id' : invalidStateReasons[this.state];
     throw new KafkaRefusal('IllegalStateException', `cannot ${action}: ${obstacle}`);
   }
 
   /** Anything queued before an error fails with that error. */
   #throwError(): void {
-    const { error } = this.#memory;
+    const { error } = this.#clientState;
     if (error) throw new KafkaRefusal('KafkaException', `the transaction has failed with ${error}`, error);
   }
 
   /** Returns false if the client has to retry a call. */
   #sendLateOffsets(now: Instant): boolean {
-    for (let [call] = this.#memory.lateOffsets; call; [call] = this.#memory.lateOffsets) {
+    for (let [call] = this.#clientState.lateOffsets; call; [call] = this.#clientState.lateOffsets) {
       const code = this.#commitOffsets(call, now);
-      const failure = code && failureOfCall(call.name, code);
+      const failure = code && classifyCallError(call.name, code);
       if (code && !failure) return false;
-      this.#update({ lateOffsets: this.#memory.lateOffsets.slice(1) });
+      this.#update({ lateOffsets: this.#clientState.lateOffsets.slice(1) });
       if (failure && (this.state !== 'aborting' || failure.state === 'fatal-error')) this.#fail(failure);
     }
     return true;
@@ -247,13 +254,13 @@ export class Transactions {
     this.#update({ state, error: state === 'uninitialized' ? null : exception, lateOffsets: [] });
   }
 
-  #update(change: Partial<Memory>): void {
-    this.#memory = { ...this.#memory, ...change };
+  #update(change: Partial<ClientState>): void {
+    this.#clientState = { ...this.#clientState, ...change };
   }
 }
 
 /** For each state, the reason given when a call is not allowed in it. */
-const obstacles: Readonly<Record<TransactionState, string>> = {
+const invalidStateReasons: Readonly<Record<TransactionState, string>> = {
   uninitialized: 'the producer has not called initTransactions',
   initializing: 'initTransactions has timed out and must be called again',
   ready: 'the producer is initialized and has no open transaction',

@@ -1,5 +1,5 @@
-import { type BatchRecord, baseTimestampOf, type RecordBatch, writtenRecordsOf } from './record-batch.js';
-import { bytesOf } from './record-text.js';
+import { type BatchRecord, baseTimestampOf, type RecordBatch, toWireRecords } from './record-batch.js';
+import { textToBytes } from './record-text.js';
 
 /** The header of a batch in message format v2 (`DefaultRecordBatch.RECORD_BATCH_OVERHEAD`). */
 export const batchHeaderBytes = 61;
@@ -20,7 +20,10 @@ function fieldBytes(field: Uint8Array | null): number {
 /** `DefaultRecord.sizeInBytes`. */
 function recordBytes({ offsetDelta, timestamp, key, value, headers }: BatchRecord, baseTimestamp: number): number {
   const attributesAndDeltas = 1 + varintBytes(offsetDelta) + varintBytes(timestamp - baseTimestamp);
-  const headerBytes = headers.reduce((sum, each) => sum + fieldBytes(bytesOf(each.key)) + fieldBytes(each.value), 0);
+  const headerBytes = headers.reduce(
+    (sum, each) => sum + fieldBytes(textToBytes(each.key)) + fieldBytes(each.value),
+    0,
+  );
   const body = attributesAndDeltas + fieldBytes(key) + fieldBytes(value) + varintBytes(headers.length) + headerBytes;
   return varintBytes(body) + body;
 }
@@ -29,5 +32,5 @@ function recordBytes({ offsetDelta, timestamp, key, value, headers }: BatchRecor
 export function batchBytes(batch: RecordBatch): number {
   if (batch.encoded) return batch.encoded.bytes.length;
   const baseTimestamp = baseTimestampOf(batch);
-  return writtenRecordsOf(batch).reduce((sum, record) => sum + recordBytes(record, baseTimestamp), batchHeaderBytes);
+  return toWireRecords(batch).reduce((sum, record) => sum + recordBytes(record, baseTimestamp), batchHeaderBytes);
 }

@@ -2,7 +2,7 @@
 // `ConsumerProtocolAssignment`). Every version starts with the fields of version 0, so the decoders accept all
 // versions.
 
-import { bytesOf, textOf } from './record-text.js';
+import { bytesToText, textToBytes } from './record-text.js';
 
 export const consumerProtocolType = 'consumer';
 
@@ -53,7 +53,7 @@ function int32(value: number): number[] {
 }
 
 function string(text: string): number[] {
-  const bytes = bytesOf(text);
+  const bytes = textToBytes(text);
   return [...int16(bytes.length), ...bytes];
 }
 
@@ -84,7 +84,7 @@ class Reader {
   }
 
   string(): string {
-    return textOf(this.take(this.integer(2)));
+    return bytesToText(this.take(this.integer(2)));
   }
 
   array<Item>(read: () => Item): Item[] {

@@ -71,7 +71,7 @@ export function baseTimestampOf(batch: RecordBatch): Instant {
  * Returns the records as encoded on the wire. A marker's key holds its type, and its value holds the coordinator epoch,
  * which is always 0 here.
  */
-export function writtenRecordsOf({ marker, records }: RecordBatch): readonly BatchRecord[] {
+export function toWireRecords({ marker, records }: RecordBatch): readonly BatchRecord[] {
   if (!marker) return records;
   const key = Uint8Array.of(0, 0, 0, marker.outcome === 'commit' ? 1 : 0);
   return [{ offsetDelta: 0, timestamp: marker.timestamp, key, value: new Uint8Array(6), headers: [] }];

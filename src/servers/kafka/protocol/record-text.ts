@@ -7,30 +7,30 @@ import { type BatchIdentity, type BatchRecord, noProducer, type RecordBatch } fr
 const encoder = new TextEncoder();
 const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 
-export function bytesOf(text: string): Uint8Array {
+export function textToBytes(text: string): Uint8Array {
   return encoder.encode(text);
 }
 
 /** Bytes that are not UTF-8 become `\x` and hexadecimal digits, as PostgreSQL prints a bytea. */
-export function textOf(bytes: Uint8Array): string {
+export function bytesToText(bytes: Uint8Array): string {
   try {
     return decoder.decode(bytes);
   } catch {
-    return `\\x${hexOf(bytes)}`;
+    return `\\x${bytesToHex(bytes)}`;
   }
 }
 
-export function hexOf(bytes: Uint8Array): string {
+export function bytesToHex(bytes: Uint8Array): string {
   return Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
 }
 
 /** Creates a batch with a single record. */
-export function batchOf(
+export function createBatch(
   { key, value, headers }: Pick<NewRecord, 'key' | 'value' | 'headers'>,
   timestamp: Instant,
   { producerId, producerEpoch, baseSequence }: BatchIdentity = noProducer,
 ): RecordBatch {
-  const encode = (text: string | null) => (text === null ? null : bytesOf(text));
+  const encode = (text: string | null) => (text === null ? null : textToBytes(text));
   const record: BatchRecord = {
     offsetDelta: 0,
     timestamp,
@@ -50,14 +50,14 @@ export function batchOf(
   };
 }
 
-export function logRecordOf(topic: string, partition: number, batch: RecordBatch, record: BatchRecord): LogRecord {
+export function toLogRecord(topic: string, partition: number, batch: RecordBatch, record: BatchRecord): LogRecord {
   return {
     topic,
     partition,
     offset: batch.baseOffset + record.offsetDelta,
-    key: record.key && textOf(record.key),
-    value: record.value && textOf(record.value),
-    headers: record.headers.map(({ key, value }) => [key, value && textOf(value)]),
+    key: record.key && bytesToText(record.key),
+    value: record.value && bytesToText(record.value),
+    headers: record.headers.map(({ key, value }) => [key, value && bytesToText(value)]),
     timestamp: record.timestamp,
   };
 }

@@ -8,7 +8,7 @@ import type { Table } from '../table.js';
  * Returns an SQL expression for the schema's OID. It is NULL, and matches no tables, if the definition dropped its
  * schema in a DO block.
  */
-function schemaOf(database: string): string {
+function schemaOidSql(database: string): string {
   return `to_regnamespace(${literal(identifier(database))})`;
 }
 
@@ -16,7 +16,7 @@ function schemaOf(database: string): string {
 export function tablesQuery(database: string): string {
   return `SELECT relname, relkind, relispartition,
       (SELECT true FROM pg_catalog.pg_attribute WHERE attrelid = c.oid AND attgenerated = 'v' LIMIT 1)
-    FROM pg_catalog.pg_class c WHERE relnamespace = ${schemaOf(database)} AND relkind IN ('r', 'p') ORDER BY oid`;
+    FROM pg_catalog.pg_class c WHERE relnamespace = ${schemaOidSql(database)} AND relkind IN ('r', 'p') ORDER BY oid`;
 }
 
 /** Whether {@link tablesQuery} found a table that needs `capture_listed`: one with partitions or virtual columns. */
@@ -31,7 +31,7 @@ export function columnListsQuery(database: string): string {
       ', ' ORDER BY a.attnum)
     FROM pg_class c JOIN pg_attribute a ON a.attrelid = c.oid
       LEFT JOIN pg_attrdef d ON d.adrelid = a.attrelid AND d.adnum = a.attnum
-    WHERE c.relnamespace = ${schemaOf(database)} AND NOT c.relispartition AND a.attnum > 0 AND NOT a.attisdropped
+    WHERE c.relnamespace = ${schemaOidSql(database)} AND NOT c.relispartition AND a.attnum > 0 AND NOT a.attisdropped
       AND c.relkind IN ('r', 'p')
     GROUP BY c.oid, c.relname HAVING c.relkind = 'p' OR bool_or(a.attgenerated = 'v')`;
 }

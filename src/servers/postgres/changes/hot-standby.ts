@@ -27,7 +27,7 @@ export async function executeOnStandby(
   send: () => Promise<SessionResult>,
   raise: (code: string, message: string) => Promise<SessionResult>,
 ): Promise<SessionResult> {
-  const error = standbyErrorOf(text);
+  const error = findStandbyError(text);
   if (!error) return send();
   if (error.immediate) return raise(error.code, error.message);
   const result = await send();
@@ -35,7 +35,7 @@ export async function executeOnStandby(
 }
 
 /** The standby's error for `text`; null if a standby accepts it, or if a read-only transaction already rejects it. */
-function standbyErrorOf(text: string): StandbyError | null {
+function findStandbyError(text: string): StandbyError | null {
   const tokens = splitStatements(text)[0]?.tokens ?? [];
   const [first] = tokens;
   if (isWord(first, 'begin', 'start', 'set')) return checkTransactionMode(tokens);

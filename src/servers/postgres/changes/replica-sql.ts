@@ -96,7 +96,7 @@ export function replaySql(captured: readonly Row[], tables: ReplicaTables): stri
     if (kind === 'TRUNCATE') return [`DELETE FROM ${table.source}`];
     return [
       ...(before == null ? [] : [`DELETE FROM ${table.source} "!" WHERE ${rowCondition(table, before)}`]),
-      ...(after == null ? [] : [insertSql(table, valuesOf(table, after))]),
+      ...(after == null ? [] : [insertSql(table, parseValues(table, after))]),
     ];
   });
   // One statement on the primary becomes several here, so a constraint checked at the end of a statement must be
@@ -106,7 +106,7 @@ export function replaySql(captured: readonly Row[], tables: ReplicaTables): stri
   );
 }
 
-function valuesOf(table: ReplicaTable, text: string): Row {
+function parseValues(table: ReplicaTable, text: string): Row {
   // A row without columns prints as "()", which would parse as one null.
   return table.columns.length === 0 ? [] : parseRowText(text);
 }
@@ -120,7 +120,7 @@ function insertSql(table: ReplicaTable, row: Row): string {
 
 /** A WHERE condition for the row that prints as `text`. Without a primary key, it picks one of the identical rows. */
 function rowCondition(table: ReplicaTable, text: string): string {
-  const row = valuesOf(table, text);
+  const row = parseValues(table, text);
   const byKey = table.key.map((column) => `"!".${identifier(column)} = ${constant(valueIn(table, row, column))}`);
   if (byKey.length > 0) return byKey.join(' AND ');
   return `("!".tableoid, "!".ctid) = (SELECT "?".tableoid, "?".ctid FROM ${table.source} "?"

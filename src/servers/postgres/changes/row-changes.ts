@@ -10,12 +10,12 @@ export function toRowChanges(
   captured: readonly Row[],
   database: string,
   columnTypes: ReadonlyMap<string, readonly number[]>,
-  normalise: (row: Row, types: readonly number[]) => Row,
+  normalize: (row: Row, types: readonly number[]) => Row,
 ): RowChange[] {
   const parseRow = (text: string, table: string): Row => {
     const types = present(columnTypes.get(table), `columns of ${table}`);
     // A row without columns prints as "()", which would parse as one null.
-    return types.length === 0 ? [] : normalise(parseRowText(text), types);
+    return types.length === 0 ? [] : normalize(parseRowText(text), types);
   };
   // DELETE ... RETURNING yields rows in physical order, so sort them by `seq`.
   return captured

@@ -4,7 +4,7 @@
 import { platform } from '#platform';
 import type { BoundValue } from '../backend-reply.js';
 import { int16, sizeAt, valueFields, withHeader } from '../framing.js';
-import { hexOf } from './binary-format.js';
+import { encodeHex } from './binary-format.js';
 
 const dataRow = 'D'.charCodeAt(0);
 
@@ -38,7 +38,7 @@ export function withHexColumns(messages: Uint8Array, binaryColumns: readonly boo
       const length = view.getInt32(at);
       const value = length < 0 ? null : messages.subarray(at + 4, at + 4 + length);
       at += 4 + (value?.length ?? 0);
-      return valueFields(value && isBinary ? hexOf(value) : value);
+      return valueFields(value && isBinary ? encodeHex(value) : value);
     });
     rewritten.push(message('D', [int16(binaryColumns.length), ...fields]));
   }

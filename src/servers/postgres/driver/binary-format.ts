@@ -37,14 +37,14 @@ export async function convertToBinary(type: number, value: string, convert: Conv
   if (textTypes.includes(type)) return { kind: 'done', value: new TextEncoder().encode(value) };
   const hex = await convert({ text: toHexSql, type, value });
   if (hex.kind === 'error') return hex;
-  return { kind: 'done', value: bytesOf(hex.value) };
+  return { kind: 'done', value: decodeHex(hex.value) };
 }
 
-export function hexOf(bytes: Uint8Array): string {
+export function encodeHex(bytes: Uint8Array): string {
   return Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
 }
 
-export function bytesOf(hex: string): Uint8Array {
+export function decodeHex(hex: string): Uint8Array {
   return Uint8Array.from(hex.match(/../g) ?? [], (byte) => Number.parseInt(byte, 16));
 }
 
@@ -60,14 +60,14 @@ export async function withTextRows(
   for (const row of rows) {
     for (const [index, { type }] of (result.typedColumns ?? []).entries()) {
       const hex = row[index];
-      const text = binaryColumns[index] && hex ? await convertToText(type, bytesOf(hex), convert) : null;
+      const text = binaryColumns[index] && hex ? await convertToText(type, decodeHex(hex), convert) : null;
       if (text?.kind === 'done') row[index] = text.value;
     }
   }
   return { ...sent, answer: { kind: 'done', result: { ...result, rows, rawRows: result.rows } } };
 }
 
-export function convertedValueOf({ failure, results }: BackendReply): Converted<string> {
+export function toConversionResult({ failure, results }: BackendReply): Converted<string> {
   if (failure) return { kind: 'error', failure };
   return { kind: 'done', value: present(results[0]?.rows[0]?.[0], 'converted value') };
 }

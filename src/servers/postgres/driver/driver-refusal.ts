@@ -1,7 +1,7 @@
 import { type RefusalCode, SERVER_ONLY } from '../../../common/model/refusal.js';
 import type { SqlValue } from '../../../common/model/sql.js';
 import { blockTokens } from '../sql/code.js';
-import { type Refusal, refusalOf, refusedCallIn } from '../sql/refusal.js';
+import { findRefusal, type Refusal, refusedCallIn } from '../sql/refusal.js';
 import { splitStatements } from '../sql/split.js';
 import { type Assignment, parseSet, setConfigCalls } from './set-command.js';
 
@@ -24,9 +24,9 @@ type DriverRefusal = Pick<Refusal, 'code' | 'words'>;
  * Checks a driver's SQL. A driver may send anything that a scenario step may, and may also change most session
  * settings.
  */
-export function driverRefusalOf(text: string, parameters: readonly SqlValue[]): DriverRefusal | null {
+export function checkDriverSql(text: string, parameters: readonly SqlValue[]): DriverRefusal | null {
   for (const statement of splitStatements(text)) {
-    const command = refusalOf(statement, 'step');
+    const command = findRefusal(statement, 'step');
     if (command && !allowedCodes.includes(command.code)) return command;
     const tokens = [...statement.tokens, ...blockTokens(statement)];
     const assignments = [parseSet(statement.tokens) ?? [], setConfigCalls(tokens, parameters)].flat();

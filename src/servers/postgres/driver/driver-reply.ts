@@ -1,14 +1,14 @@
-import type { HostResult, StatementShape } from '../../../common/model/own-program.js';
+import type { HostResult, StatementDescription } from '../../../common/model/own-program.js';
 import { ERROR_FIELDS, type ErrorFields, type SqlResult } from '../../../common/model/sql.js';
 import type { TypedResult } from '../server-ids.js';
 
 /** `result` must come from a driver session. */
-export function shapeOf({ parameterTypes = [], typedColumns = null }: SqlResult): StatementShape {
+export function toStatementShape({ parameterTypes = [], typedColumns = null }: SqlResult): StatementDescription {
   return { parameterTypes, columns: typedColumns };
 }
 
 /** `result` must come from a driver session. */
-export function hostResultOf({ tag, rows, rawRows, typedColumns = null, reportedSettings }: SqlResult): HostResult {
+export function toHostResult({ tag, rows, rawRows, typedColumns = null, reportedSettings }: SqlResult): HostResult {
   return { tag, rows: rawRows ?? rows, columns: typedColumns, ...(reportedSettings && { reportedSettings }) };
 }
 
@@ -30,15 +30,15 @@ export function describedResult(
 }
 
 /** Call for each ParameterStatus, which follows the last result of a reply. */
-export function noteReportedSetting(results: TypedResult[], name: string, value: string): void {
+export function recordReportedSetting(results: TypedResult[], name: string, value: string): void {
   const last = results.pop();
   if (last) results.push({ ...last, reportedSettings: { ...last.reportedSettings, [name]: value } });
 }
 
 /** Copies the fields that are set. To a driver, the schema of every table is `public`. */
-export function errorFieldsOf(error: ErrorFields, normalise = (text: string) => text): ErrorFields {
+export function copyErrorFields(error: ErrorFields, normalize = (text: string) => text): ErrorFields {
   const fields = Object.fromEntries(
-    ERROR_FIELDS.flatMap((name) => (error[name] ? [[name, normalise(error[name])]] : [])),
+    ERROR_FIELDS.flatMap((name) => (error[name] ? [[name, normalize(error[name])]] : [])),
   );
   return error.schema ? { ...fields, schema: 'public' } : fields;
 }

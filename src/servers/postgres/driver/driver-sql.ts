@@ -2,10 +2,10 @@ import type { SqlResult } from '../../../common/model/sql.js';
 import { EngineRefusal, type SessionResult, type TableRows } from '../database.js';
 import type { SessionCall } from '../session-call.js';
 import { withoutPublic } from '../sql/adapted-sql.js';
-import { tokensOf } from '../sql/lexer.js';
+import { tokenize } from '../sql/lexer.js';
 import { literal } from '../sql/quote.js';
-import { driverRefusalOf } from './driver-refusal.js';
-import { skippedTagOf, withoutSkippedSetConfig } from './skipped-statements.js';
+import { checkDriverSql } from './driver-refusal.js';
+import { findSkippedTag, withoutSkippedSetConfig } from './skipped-statements.js';
 
 /** The catalog columns and the function that give a schema's name. */
 const schemaColumn = /\b(?:nspname|schemaname|(?:current|table|constraint|sequence|udt)_schema)\b/i;
@@ -34,12 +34,12 @@ export class DriverSql {
     send: (call: SessionCall) => Promise<SessionResult>,
   ): Promise<SessionResult> {
     const text = withoutSkippedSetConfig(withoutPublic(call.text), call.parameters);
-    const tag = skippedTagOf(text, this.tables);
+    const tag = findSkippedTag(text, this.tables);
     if (tag !== null) {
       const sent = await send({ ...call, text: harmlessSql });
       return mapResult(sent, (result) => ({ ...result, tag, columns: [], rows: [], typedColumns: null }));
     }
-    const refusal = driverRefusalOf(text, call.parameters);
+    const refusal = checkDriverSql(text, call.parameters);
     if (refusal) throw new EngineRefusal('refused-sql', [session, refusal.words, refusal.code]);
     const sent = await send(this.#withRealSchema({ ...call, text }));
     return mapResult(sent, (result) => this.#withPublicSchema(result, text));
@@ -48,7 +48,7 @@ export class DriverSql {
   /** Lets a catalog query for the schema `public` find the database's tables. */
   #withRealSchema(call: SessionCall): SessionCall {
     if (!readsSchemaNames(call.text)) return call;
-    const text = tokensOf(call.text)
+    const text = tokenize(call.text)
       .filter((token) => token.text === "'public'")
       .reduceRight((sql, { start, end }) => sql.slice(0, start) + literal(this.schema) + sql.slice(end), call.text);
     return {
@@ -59,7 +59,7 @@ export class DriverSql {
   }
 
   #withOwnTablesOnly(text: string): string {
-    const starts = new Set(tokensOf(text).map(({ start }) => start));
+    const starts = new Set(tokenize(text).map(({ start }) => start));
     const visible = `SELECT c.oid FROM pg_catalog.pg_class c JOIN pg_catalog.pg_namespace n ON n.oid = c.relnamespace
       WHERE n.nspname IN (${literal(this.schema)}, 'pg_catalog')`;
     return text.replace(visibilityCall, (found, oid: string, at: number) =>

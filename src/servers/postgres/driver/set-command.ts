@@ -27,12 +27,12 @@ export function parseSet(tokens: readonly Token[]): Assignment | null {
 
 export function setConfigCalls(tokens: readonly Token[], parameters: readonly SqlValue[]): Assignment[] {
   // A statement that is only described has no values yet.
-  const argumentOf = (token: Token | undefined) =>
+  const resolveArgument = (token: Token | undefined) =>
     (token?.kind === 'parameter' ? parameters[Number(token.text.slice(1)) - 1] : token?.value)?.toLowerCase() ??
     'default';
   return tokens.flatMap((token, at) =>
     token.value === 'set_config' && isOperator(tokens[at + 1], '(')
-      ? [{ name: argumentOf(tokens[at + 2]), value: argumentOf(tokens[at + 4]) }]
+      ? [{ name: resolveArgument(tokens[at + 2]), value: resolveArgument(tokens[at + 4]) }]
       : [],
   );
 }

@@ -8,7 +8,7 @@ import { type Assignment, parseSet, setConfigCalls } from './set-command.js';
  * Returns the command tag to fake for a statement that is not allowed here but would be a no-op on the handler's own
  * server. Connection pools and startup code send such statements. Returns null for any other statement.
  */
-export function skippedTagOf(text: string, tables: readonly TableRows[]): string | null {
+export function findSkippedTag(text: string, tables: readonly TableRows[]): string | null {
   const [statement, second] = splitStatements(text);
   if (!statement || second) return null;
   const { tokens } = statement;

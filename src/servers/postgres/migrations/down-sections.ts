@@ -1,5 +1,5 @@
 import { blankOut } from '../sql/blank-out.js';
-import { type Span, tokensOf } from '../sql/lexer.js';
+import { type Span, tokenize } from '../sql/lexer.js';
 
 interface Markers {
   readonly up?: RegExp;
@@ -27,7 +27,7 @@ const tools: readonly Markers[] = [
 
 /** Blanks out a migration's down sections, preserving line numbers. */
 export function withoutDownSections(sql: string): string {
-  const comments = tokensOf(sql).filter(({ kind }) => kind === 'comment');
+  const comments = tokenize(sql).filter(({ kind }) => kind === 'comment');
   const used = tools.filter(({ up, down, needsUp }) =>
     comments.some(({ text }) => up?.test(text) || (!needsUp && down.test(text))),
   );

@@ -14,19 +14,19 @@ export interface MigrationPlan {
  * `paths` are relative to the migrations directory. `readText` is called for a file whose name does not show whether it
  * is an up or down migration.
  */
-export function planMigrations(paths: readonly string[], textOf: (path: string) => string): MigrationPlan {
+export function planMigrations(paths: readonly string[], readText: (path: string) => string): MigrationPlan {
   const sorted = sortBy(paths.toSorted(), padNumbers);
   const sql = sorted.filter((path) => /\.sql$/i.test(path));
-  const { applied, skipped } = planFlyway(sql) ?? planByName(sql, textOf);
+  const { applied, skipped } = planFlyway(sql) ?? planByName(sql, readText);
   // Some tools keep a script next to the SQL of the same migration.
-  const versions = new Set(sql.map(versionOf));
-  const code = sorted.filter((path) => codePattern.test(path) && !versions.has(versionOf(path)));
+  const versions = new Set(sql.map(parseVersion));
+  const code = sorted.filter((path) => codePattern.test(path) && !versions.has(parseVersion(path)));
   return { applied, skipped: [...skipped, ...code.map((file) => ({ file, why: 'not-sql' as const }))] };
 }
 
 const codePattern = /(?:^|\/)V?\d[^/]*\.(?:[cm]?[jt]s|go|java|kt|py|rb|php|cs|exs|sh|xml|pg?sql|sql\.gz)$/i;
 
-function versionOf(path: string): string | undefined {
+function parseVersion(path: string): string | undefined {
   return /(?:^|\/)(V?\d+)[^/]*$/.exec(path)?.[1];
 }
 
@@ -61,7 +61,7 @@ const downWords = ['down', 'undo', 'rollback', 'revert'];
  * A word such as `down` may just be part of a description, as in `3_drill_down.sql`. It marks a down migration if
  * another file has the same name without it. Otherwise the file is classified by its statements.
  */
-function planByName(paths: readonly string[], textOf: (path: string) => string): MigrationPlan {
+function planByName(paths: readonly string[], readText: (path: string) => string): MigrationPlan {
   const named = paths.map((path) => {
     const words = path.toLowerCase().split(/[\s._/-]+/);
     const stem = words.filter((word) => !upWords.includes(word) && !downWords.includes(word)).join(' ');
@@ -72,7 +72,7 @@ function planByName(paths: readonly string[], textOf: (path: string) => string):
   const left = named.filter(({ path, stem, saysDown }) => !downName.test(path) && !(saysDown && upStems.has(stem)));
   const endsWithDown = /(?:^|[\s._/-])(?:down|rollback)\.sql$|(?:^|\/)(?:down|rollback)\//i;
   const all = left.map(({ path }) => path);
-  const doubtful = new Set(all.filter((path) => endsWithDown.test(path) && removesSomething(textOf(path))));
+  const doubtful = new Set(all.filter((path) => endsWithDown.test(path) && removesSomething(readText(path))));
   return {
     applied: all.filter((path) => !doubtful.has(path)),
     skipped: [...doubtful].map((file) => ({ file, why: 'looks-down' })),

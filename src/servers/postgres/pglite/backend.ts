@@ -6,7 +6,7 @@ import type { ErrorFields, Row, SqlFailure, SqlValue } from '../../../common/mod
 import type { BackendReply, BoundValue, TransactionStatus } from '../backend-reply.js';
 import { EngineBroken } from '../database.js';
 import { bindMessage, withHexColumns } from '../driver/binary-columns.js';
-import { describedResult, errorFieldsOf, noteReportedSetting } from '../driver/driver-reply.js';
+import { copyErrorFields, describedResult, recordReportedSetting } from '../driver/driver-reply.js';
 import { type ReplyLimits, ReplyReader } from '../reply-reader.js';
 import type { TypedResult } from '../server-ids.js';
 import { LockWaitDetector } from '../sessions/lock-wait-detector.js';
@@ -113,16 +113,16 @@ export class Backend {
   /** Runs the simulator's own SQL and returns the last result. A failure is a {@link Bug}. */
   runInternal(text: string, values?: readonly SqlValue[], types?: readonly number[]): TypedResult {
     return (
-      this.#resultsOf(values ? this.statement(text, values, null, types) : this.script(text)).at(-1) ?? emptyResult
+      this.#unwrapResults(values ? this.statement(text, values, null, types) : this.script(text)).at(-1) ?? emptyResult
     );
   }
 
   /** Like {@link runInternal}, but returns one result per statement. */
   runInternalBatch(statements: readonly string[]): readonly TypedResult[] {
-    return this.#resultsOf(this.script(statements.join(';\n')));
+    return this.#unwrapResults(this.script(statements.join(';\n')));
   }
 
-  #resultsOf({ failure, results }: PgliteReply): readonly TypedResult[] {
+  #unwrapResults({ failure, results }: PgliteReply): readonly TypedResult[] {
     if (failure) throw new Bug(`PostgreSQL answered ${failure.code}: ${failure.message}`);
     return results;
   }
@@ -184,7 +184,7 @@ export class Backend {
         types = [];
         rows = [];
       } else if (received instanceof protocol.messages.DatabaseError) {
-        if (!failure) errorFields = errorFieldsOf(received);
+        if (!failure) errorFields = copyErrorFields(received);
         failure ??= {
           code: received.code ?? 'XX000',
           constraint: received.constraint ?? null,
@@ -196,7 +196,7 @@ export class Backend {
       } else if (received instanceof protocol.messages.ParameterDescriptionMessage) {
         parameterTypes = received.dataTypeIDs;
       } else if (received instanceof protocol.messages.ParameterStatusMessage) {
-        noteReportedSetting(results, received.parameterName, received.parameterValue);
+        recordReportedSetting(results, received.parameterName, received.parameterValue);
       } else if (received.name === 'emptyQuery') {
         results.push(emptyResult);
       }

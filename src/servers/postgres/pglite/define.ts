@@ -1,5 +1,5 @@
 import { present } from '../../../common/base/assert.js';
-import { failureOfDefinition } from '../definition-failed.js';
+import { toDefinitionError } from '../definition-failed.js';
 import type { ReplyLimits } from '../reply-reader.js';
 import { extensionBundles, installExtensionSql, repeatableUuidSql, splitExtensions } from '../sql/extensions.js';
 import { identifier } from '../sql/quote.js';
@@ -29,6 +29,6 @@ export function defineDatabase(
   if (failure) backend.checkAlive();
   if (status !== 'I') backend.runInternal('ROLLBACK');
   identity.clear();
-  const failed = failureOfDefinition(database, sql, { done: results.length, failure, open: status !== 'I' });
+  const failed = toDefinitionError(database, sql, { done: results.length, failure, open: status !== 'I' });
   if (failed) throw failed;
 }

@@ -6,7 +6,7 @@ import { CaptureReader } from '../changes/capture-reader.js';
 import { CommitLog } from '../changes/commit-log.js';
 import { PgliteReplicas } from '../changes/pglite-replicas.js';
 import { type Converted, EngineRefusal, type SavedState, type TableRows } from '../database.js';
-import { refusalOfDefinition } from '../definition-failed.js';
+import { checkDefinition } from '../definition-failed.js';
 import type { Conversion } from '../driver/binary-format.js';
 import type { ReplyLimits } from '../reply-reader.js';
 import { ServerIds } from '../server-ids.js';
@@ -15,7 +15,7 @@ import { convertValue } from '../sessions/convert-value.js';
 import { Parking } from '../sessions/parking.js';
 import { SessionScheduler } from '../sessions/session-scheduler.js';
 import { newSessionState, type SessionState } from '../sessions/session-state.js';
-import { exclusiveHoldersOf } from '../sessions/table-locks.js';
+import { findExclusiveHolders } from '../sessions/table-locks.js';
 import { type ResumedCall, WaitQueue, type WorkerCallResult } from '../sessions/wait-queue.js';
 import type { DatabaseRoles } from '../setup-sql.js';
 import { dropExtensionsSql } from '../sql/extensions.js';
@@ -100,7 +100,7 @@ export class Instance {
     }
     const database = this.#register(name, definition, roles, false);
     this.#restartPolicy.recordSql(definition);
-    const refused = refusalOfDefinition(name, definition);
+    const refused = checkDefinition(name, definition);
     if (refused) throw refused;
     this.#define(name, definition);
     database.tables = installCapture(this.backend, name, roles);
@@ -219,7 +219,7 @@ export class Instance {
 
   tables(database: string): TableRows[] {
     this.#asServer();
-    const lockers = exclusiveHoldersOf(database, this.#sessions.values());
+    const lockers = findExclusiveHolders(database, this.#sessions.values());
     if (lockers.length > 0) throw new EngineRefusal('locked-table', lockers);
     this.backend.checkAlive();
     return this.#read(this.#database(database));

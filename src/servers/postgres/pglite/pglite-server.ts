@@ -18,7 +18,7 @@ import { DriverSql } from '../driver/driver-sql.js';
 import { type EngineLimits, Watchdog } from '../watchdog.js';
 import { PgliteSession, type SendRequest } from './pglite-session.js';
 import {
-  deserialiseError,
+  deserializeError,
   type WorkerReply,
   type WorkerRequest,
   type WorkerStart,
@@ -217,7 +217,7 @@ export class PgliteServer implements DatabaseServer {
       pending?.resolve(reply.value);
       return;
     }
-    const error = deserialiseError(reply.failure);
+    const error = deserializeError(reply.failure);
     pending?.reject(error);
     if (error instanceof EngineBroken) this.#abort(error);
   }

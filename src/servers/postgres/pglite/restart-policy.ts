@@ -5,16 +5,18 @@ import { maySurviveReset } from '../sql/setting-changes.js';
 export class RestartPolicy {
   #databases = 0;
   #resets = 0;
-  #hasLastingSetting = false;
+  #hasPersistentSetting = false;
 
   get needsRestart(): boolean {
     return (
-      this.#hasLastingSetting || this.#databases >= limits.databasesPerThread || this.#resets >= limits.resetsPerThread
+      this.#hasPersistentSetting ||
+      this.#databases >= limits.databasesPerThread ||
+      this.#resets >= limits.resetsPerThread
     );
   }
 
   recordSql(text: string): void {
-    this.#hasLastingSetting ||= maySurviveReset(text);
+    this.#hasPersistentSetting ||= maySurviveReset(text);
   }
 
   recordDatabase(): void {

@@ -38,7 +38,10 @@ export class SavedRows {
     const tables = [...this.databases].flatMap(([database, { tables }]) =>
       tables.map(({ name, source }) => ({ database, table: name, source })),
     );
-    const names = [...[...this.databases.keys()].flatMap((database) => this.#sequencesOf(database)), 'inbox_sim.uuid'];
+    const names = [
+      ...[...this.databases.keys()].flatMap((database) => this.#listSequences(database)),
+      'inbox_sim.uuid',
+    ];
     const results = this.backend.runInternalBatch([
       ...tables.map(({ source }) => `SELECT ${rowTextSql('t')} FROM ${source} t`),
       ...names.map((name) => `SELECT last_value, is_called FROM ${name}`),
@@ -87,7 +90,7 @@ export class SavedRows {
     }
   }
 
-  #sequencesOf(database: string): readonly string[] {
+  #listSequences(database: string): readonly string[] {
     const { rows } = this.backend.runInternal(
       `SELECT c.oid::regclass::text FROM pg_catalog.pg_class c
        WHERE c.relnamespace = ${literal(identifier(database))}::regnamespace AND c.relkind = 'S' ORDER BY c.oid`,

@@ -58,7 +58,7 @@ export type WorkerReply =
 export type WorkerArguments<M extends WorkerMethod> = Parameters<Instance[M]>;
 export type WorkerValue<M extends WorkerMethod> = ReturnType<Instance[M]>;
 
-export function serialiseError(error: unknown): WorkerFailure {
+export function serializeError(error: unknown): WorkerFailure {
   if (error instanceof EngineRefusal) {
     return { name: error.name, reason: error.reason, sessions: error.sessions, obstacle: error.obstacle };
   }
@@ -72,7 +72,7 @@ export function serialiseError(error: unknown): WorkerFailure {
   return { name: 'Bug', message: error instanceof Error ? error.message : String(error) };
 }
 
-export function deserialiseError(failure: WorkerFailure): Error {
+export function deserializeError(failure: WorkerFailure): Error {
   switch (failure.name) {
     case 'EngineRefusal':
       return new EngineRefusal(failure.reason, failure.sessions, failure.obstacle);

@@ -7,7 +7,7 @@ import { readArchive, readWaitOffset } from './archive.js';
 import { Backend } from './backend.js';
 import { Instance } from './instance.js';
 import {
-  serialiseError,
+  serializeError,
   type WorkerReply,
   type WorkerRequest,
   type WorkerStart,
@@ -25,7 +25,7 @@ void platform.parentThread().then((parent) => {
       const value: WorkerStarted = { fromArchive, module };
       parent.post({ id: 0, kind: 'done', value } satisfies WorkerReply);
     },
-    (error: unknown) => parent.post({ id: 0, kind: 'failed', failure: serialiseError(error) } satisfies WorkerReply),
+    (error: unknown) => parent.post({ id: 0, kind: 'failed', failure: serializeError(error) } satisfies WorkerReply),
   );
   parent.onMessage((request) => void handleRequest(parent, started, request as WorkerRequest));
 });
@@ -39,7 +39,7 @@ async function handleRequest(parent: ParentThread, started: Starting, request: W
     const call = instance[method] as (...values: readonly unknown[]) => unknown;
     reply = { id, kind: 'done', value: call.apply(instance, [...args]) };
   } catch (error) {
-    reply = { id, kind: 'failed', failure: serialiseError(error) };
+    reply = { id, kind: 'failed', failure: serializeError(error) };
   }
   parent.post(reply);
 }

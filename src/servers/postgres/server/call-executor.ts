@@ -9,8 +9,8 @@ import {
   type ResumedStatement,
   type SessionResult,
 } from '../database.js';
-import { type Conversion, convertedValueOf } from '../driver/binary-format.js';
-import { driverResult, errorFieldsOf } from '../driver/driver-reply.js';
+import { type Conversion, toConversionResult } from '../driver/binary-format.js';
+import { copyErrorFields, driverResult } from '../driver/driver-reply.js';
 import type { DriverSql } from '../driver/driver-sql.js';
 import { hasErrorFields, type SessionCall, sendCall } from '../session-call.js';
 import { identifier, literal } from '../sql/quote.js';
@@ -76,7 +76,7 @@ export class CallExecutor {
     const converter = this.#converters.get(database) ?? new ServerSession('conversions', database, executor, null);
     this.#converters.set(database, converter);
     const { connection } = await this.#connect(converter);
-    return convertedValueOf(await this.run.aborter.guard(connection.statement(text, [value], null, [type])));
+    return toConversionResult(await this.run.aborter.guard(connection.statement(text, [value], null, [type])));
   }
 
   async call(session: ServerSession, call: SessionCall): Promise<SessionResult> {
@@ -159,7 +159,7 @@ export class CallExecutor {
   }
 
   /** The names of the sessions that hold or await an ACCESS EXCLUSIVE lock on a table of the database. */
-  async lockersOf({ schema }: ServerDatabase): Promise<string[]> {
+  async findExclusiveLockers({ schema }: ServerDatabase): Promise<string[]> {
     const { admin, aborter } = this.run;
     const { rows } = await aborter.guard(
       admin.runInternal(`SELECT DISTINCT pid FROM pg_catalog.pg_locks WHERE mode = 'AccessExclusiveLock' AND relation IN (
@@ -245,7 +245,7 @@ export class CallExecutor {
     const { results, failure, errorFields, status, overflow } = present(reply, 'reply');
     const result = failure ? null : results.at(-1);
     if (result === undefined) throw new EngineBroken('PostgreSQL returned no result for a statement');
-    const { names, aborter, limits, normaliser } = this.run;
+    const { names, aborter, limits, normalizer } = this.run;
     if (session.database.usesTransactionIds || usesTransactionIds(call.text))
       await trackTransactionIds(this.run, call.text, ...call.parameters);
     const changes = this.#changes(session, captured);
@@ -259,15 +259,15 @@ export class CallExecutor {
     const transaction = transactionStates[status];
     if (result && session.driver)
       return { answer: { kind: 'done', result: driverResult(result) }, changes, transaction };
-    if (result) return { answer: { kind: 'done', result: normaliser.result(result) }, changes, transaction };
+    if (result) return { answer: { kind: 'done', result: normalizer.result(result) }, changes, transaction };
     const { name: own } = session.database;
     const others = [...names.databases.filter((name) => name !== own), 'inbox_sim'];
     const translated = translateSchemaError(text, present(failure, 'failure'), { own, others });
     if (translated.kind === 'own-name') throw new EngineRefusal('own-schema', [session.name, own]);
     const extra = session.driver &&
-      hasErrorFields(call) && { fields: errorFieldsOf(errorFields, (field) => names.normalise(field)) };
+      hasErrorFields(call) && { fields: copyErrorFields(errorFields, (field) => names.normalize(field)) };
     return {
-      answer: { kind: 'error', failure: { ...normaliser.failure(translated.failure), ...extra } },
+      answer: { kind: 'error', failure: { ...normalizer.failure(translated.failure), ...extra } },
       changes,
       transaction,
     };
@@ -287,7 +287,7 @@ export class CallExecutor {
 
   #changes({ database }: ServerSession, captured: readonly Row[]): RowChange[] {
     return toRowChanges(captured, database.schema, database.columnTypes, (row, types) =>
-      this.run.normaliser.row(row, types),
+      this.run.normalizer.row(row, types),
     );
   }
 }

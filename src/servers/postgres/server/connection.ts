@@ -8,7 +8,7 @@ import type { TypedResult } from '../server-ids.js';
 import { type ServerAddress, withoutSecrets } from './address.js';
 import { connectMilliseconds, markKnown } from './connect-time.js';
 import { Exchange, type Query } from './exchange.js';
-import { reasonOf, ServerUnavailable } from './unavailable.js';
+import { classifyConnectionError, ServerUnavailable } from './unavailable.js';
 
 /** The startup settings of a connection. RESET and DISCARD return to these values. */
 export type Settings = Readonly<Record<string, string>>;
@@ -46,7 +46,7 @@ export class ServerConnection {
     this.#address = address;
     this.#client = new pg.Client({
       connectionString: address.connectionString,
-      options: `${address.options} ${optionsOf(settings)}`.trim(),
+      options: `${address.options} ${formatOptions(settings)}`.trim(),
       application_name: applicationName,
       connectionTimeoutMillis: connectMilliseconds(address),
       keepAlive: true,
@@ -205,14 +205,14 @@ export class ServerConnection {
 }
 
 /** Formats `settings` as the startup parameter `options`, in which spaces and backslashes must be escaped. */
-function optionsOf(settings: Settings): string {
+function formatOptions(settings: Settings): string {
   return Object.entries(settings)
     .map(([name, value]) => `-c ${name}=${value.replaceAll(/[\\ ]/g, '\\$&')}`)
     .join(' ');
 }
 
 function toUnavailable(error: unknown, address: ServerAddress): ServerUnavailable {
-  const reason = reasonOf(error);
+  const reason = classifyConnectionError(error);
   const { message = '' } = error as { message?: string };
   return new ServerUnavailable(
     reason,

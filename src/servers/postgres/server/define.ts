@@ -1,5 +1,5 @@
 import type { SqlFailure } from '../../../common/model/sql.js';
-import { type DefinitionFailed, failureOfDefinition, refusalOfDefinition } from '../definition-failed.js';
+import { checkDefinition, type DefinitionFailed, toDefinitionError } from '../definition-failed.js';
 import { roleSql } from '../setup-sql.js';
 import { splitExtensions } from '../sql/extensions.js';
 import { identifier } from '../sql/quote.js';
@@ -26,7 +26,7 @@ export async function defineDatabase(
   const { admin, names, aborter } = run;
   const { schema, roles, name } = database;
   await createSchema(run, database);
-  const refused = refusalOfDefinition(name, definition);
+  const refused = checkDefinition(name, definition);
   if (refused) throw refused;
   await runDefinition(run, database, definition);
   const [[user = ''] = []] = (await aborter.guard(admin.runInternal('SELECT current_user'))).rows as string[][];
@@ -70,7 +70,7 @@ export async function runDefinition(run: RunContext, database: ServerDatabase, d
     done: results.length,
     failure: failure && translateFailure(run, database, sql, rewritten.restorePosition(failure)),
   };
-  const failed: DefinitionFailed | null = failureOfDefinition(database.name, sql, {
+  const failed: DefinitionFailed | null = toDefinitionError(database.name, sql, {
     ...result,
     open: status !== 'I',
   });
@@ -85,6 +85,6 @@ function translateFailure(
 ): SqlFailure {
   const others = [...run.names.databases.filter((other) => other !== name), 'inbox_sim'];
   const translated = translateSchemaError(definition, failure, { own: name, others });
-  if (translated.kind === 'error') return run.normaliser.failure(translated.failure);
+  if (translated.kind === 'error') return run.normalizer.failure(translated.failure);
   return { ...failure, message: `on a server the database ${name} has another name: leave out "${name}."` };
 }

@@ -2,7 +2,7 @@ import pg from 'pg';
 import type { ErrorFields, Row, SqlFailure } from '../../../common/model/sql.js';
 import type { BackendReply, BoundValue, TransactionStatus } from '../backend-reply.js';
 import { bindMessage } from '../driver/binary-columns.js';
-import { describedResult, errorFieldsOf, noteReportedSetting } from '../driver/driver-reply.js';
+import { copyErrorFields, describedResult, recordReportedSetting } from '../driver/driver-reply.js';
 import type { TypedResult } from '../server-ids.js';
 
 type ParameterListener = (message: { dataTypeIDs: number[] }) => void;
@@ -74,7 +74,7 @@ export class Exchange {
       parameterTypes = dataTypeIDs;
     };
     const onSetting: SettingListener = ({ parameterName, parameterValue }) =>
-      noteReportedSetting(this.#results, parameterName, parameterValue);
+      recordReportedSetting(this.#results, parameterName, parameterValue);
     wire.on('parameterDescription', onParameters);
     wire.on('parameterStatus', onSetting);
     wire.once('readyForQuery', ({ status }) => {
@@ -128,7 +128,7 @@ export class Exchange {
   /** Ignores connection errors, which also arrive as the client's `error` event. */
   handleError(error: unknown): void {
     if (!(error instanceof pg.DatabaseError)) return;
-    if (!this.#failure) this.#errorFields = errorFieldsOf(error);
+    if (!this.#failure) this.#errorFields = copyErrorFields(error);
     this.#failure ??= {
       code: error.code ?? 'XX000',
       constraint: error.constraint ?? null,

@@ -23,7 +23,7 @@ import type { ServerConnection } from './connection.js';
 import { defineDatabase } from './define.js';
 import { releaseExtensions } from './extensions.js';
 import { ServerReplicas } from './replicas.js';
-import { ReplyNormaliser } from './reply-normaliser.js';
+import { ReplyNormalizer } from './reply-normaliser.js';
 import { type RunContext, trackTransactionIds } from './run-context.js';
 import { RunNames } from './run-names.js';
 import { runSchemaSql } from './run-schema.js';
@@ -210,7 +210,7 @@ export class PostgresServer implements DatabaseServer {
       address: this.address,
       facts,
       names,
-      normaliser: new ReplyNormaliser(names),
+      normalizer: new ReplyNormalizer(names),
       admin,
       host: this.options.host,
       aborter: this.#aborter,
@@ -238,7 +238,7 @@ export class PostgresServer implements DatabaseServer {
         return this.#toTableRows(await this.#aborter.guard(readTables(this.#executor.run.admin, database.tables)));
       } catch (error) {
         if (!(error instanceof TableLocked)) throw error;
-        const holders = await this.#executor.lockersOf(database);
+        const holders = await this.#executor.findExclusiveLockers(database);
         if (holders.length > 0) throw new EngineRefusal('locked-table', holders);
         // No session holds the lock, so it is a brief one, such as autovacuum's. Retry.
         await this.#pause();
@@ -248,7 +248,7 @@ export class PostgresServer implements DatabaseServer {
 
   #toTableRows(tables: readonly TypedTable[]): TableRows[] {
     return tables.map(({ table, result }) => {
-      const { columns, rows } = this.#executor.run.normaliser.result(result);
+      const { columns, rows } = this.#executor.run.normalizer.result(result);
       return { table, columns, rows };
     });
   }

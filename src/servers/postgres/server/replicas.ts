@@ -86,7 +86,7 @@ export class ServerReplicas {
   }
 
   #changes({ schema, columnTypes }: ServerDatabase, captured: readonly Row[]): RowChange[] {
-    return toRowChanges(captured, schema, columnTypes, (row, types) => this.run.normaliser.row(row, types));
+    return toRowChanges(captured, schema, columnTypes, (row, types) => this.run.normalizer.row(row, types));
   }
 
   async #queryAll(statements: readonly string[]): Promise<void> {

@@ -3,7 +3,7 @@ import { ServerIds, type TypedResult } from '../server-ids.js';
 import type { RunNames } from './run-names.js';
 
 /** Makes a server's replies the same in every run: renumbers ids and restores the scenario's schema and role names. */
-export class ReplyNormaliser {
+export class ReplyNormalizer {
   readonly #ids = new ServerIds();
   #nextId = 0;
 
@@ -24,24 +24,24 @@ export class ReplyNormaliser {
   /** If the rows may have changed, `rawRows` keeps the originals, for values that are sent back to PostgreSQL. */
   result(typed: TypedResult): SqlResult {
     const numbered = this.#ids.renumberResult(typed);
-    const rows = numbered.rows.map((row) => this.#normaliseNames(row));
+    const rows = numbered.rows.map((row) => this.#normalizeNames(row));
     const differs = numbered.rawRows !== undefined || rows.some((row, index) => row !== numbered.rows[index]);
     const { tag, columns } = typed;
     return differs ? { tag, columns, rows, rawRows: typed.rows } : { tag, columns, rows };
   }
 
   row(row: Row, types: readonly number[]): Row {
-    return this.#normaliseNames(this.#ids.renumberRow(row, types));
+    return this.#normalizeNames(this.#ids.renumberRow(row, types));
   }
 
   failure(failure: SqlFailure): SqlFailure {
-    return { ...failure, message: this.names.normalise(failure.message) };
+    return { ...failure, message: this.names.normalize(failure.message) };
   }
 
   /** Returns the same array if nothing changes; {@link result} relies on that. */
-  #normaliseNames(row: Row): Row {
+  #normalizeNames(row: Row): Row {
     const { run } = this.names;
     if (!row.some((value) => value?.includes(run))) return row;
-    return row.map((value) => (value === null ? null : this.names.normalise(value)));
+    return row.map((value) => (value === null ? null : this.names.normalize(value)));
   }
 }

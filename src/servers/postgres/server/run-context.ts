@@ -4,20 +4,20 @@ import type { EngineLimits } from '../watchdog.js';
 import type { Aborter } from './aborter.js';
 import type { ServerAddress } from './address.js';
 import type { ServerConnection } from './connection.js';
-import type { ReplyNormaliser } from './reply-normaliser.js';
+import type { ReplyNormalizer } from './reply-normaliser.js';
 import type { RunNames } from './run-names.js';
 import type { ServerFacts } from './server-facts.js';
 
 /** Call after SQL that uses transaction ids: gives the normalizer the literals of `texts` and the server's next id. */
 export async function trackTransactionIds(
-  { aborter, admin, normaliser }: RunContext,
+  { aborter, admin, normalizer }: RunContext,
   ...texts: readonly (string | null)[]
 ): Promise<void> {
-  normaliser.recordLiterals(...texts);
+  normalizer.recordLiterals(...texts);
   const { rows } = await aborter.guard(
     admin.runInternal('SELECT pg_catalog.pg_snapshot_xmax(pg_catalog.pg_current_snapshot())'),
   );
-  normaliser.setNextId(Number(rows[0]?.[0]));
+  normalizer.setNextId(Number(rows[0]?.[0]));
 }
 
 /** The state and services that the parts of the server engine share during a scenario. */
@@ -25,7 +25,7 @@ export interface RunContext {
   readonly address: ServerAddress;
   readonly facts: ServerFacts;
   readonly names: RunNames;
-  readonly normaliser: ReplyNormaliser;
+  readonly normalizer: ReplyNormalizer;
   /** The engine's own connection, which reads system views and tables, and cleans up. */
   readonly admin: ServerConnection;
   readonly host: Host;

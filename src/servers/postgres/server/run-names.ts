@@ -53,7 +53,7 @@ export class RunNames {
   }
 
   /** Replaces the run's schema and role names in `text` with the scenario's. */
-  normalise(text: string): string {
+  normalize(text: string): string {
     if (!text.includes(this.run)) return text;
     const truncated = [...this.#schemas].filter(([database, schema]) => schema !== `${this.shared}_${database}`);
     return truncated

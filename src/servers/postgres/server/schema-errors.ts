@@ -1,5 +1,5 @@
 import { type SqlFailure, textOffset } from '../../../common/model/sql.js';
-import { type Token, tokensOf } from '../sql/lexer.js';
+import { type Token, tokenize } from '../sql/lexer.js';
 import { isOperator } from '../sql/split.js';
 
 /** The SQLSTATEs for an undefined table, schema, function and type. */
@@ -39,7 +39,7 @@ export function translateSchemaError(
 
 /** The qualifiers in `text`. If the error points at a token, only that token is considered. */
 function qualifiersIn(text: string, { position }: SqlFailure): string[] {
-  const tokens = tokensOf(text).filter(({ kind }) => kind !== 'comment');
+  const tokens = tokenize(text).filter(({ kind }) => kind !== 'comment');
   const errorOffset = position === null ? null : textOffset(text, position);
   const errorIndex = errorOffset === null ? -1 : tokens.findIndex(({ start }) => start === errorOffset);
   return tokens.flatMap((_, index) => {

@@ -36,8 +36,8 @@ export async function captureTables(
   const columns = await admin.runInternal(columnsQuery(schema));
   const ordered: ServerTable[] = [];
   for (const table of tables) {
-    const sorted = { ...table, order: orderOf(columns.rows.filter(([tableName]) => tableName === table.name)) };
-    const { failure } = await admin.script(`${queryOf(sorted)} LIMIT 0`);
+    const sorted = { ...table, order: buildOrderBy(columns.rows.filter(([tableName]) => tableName === table.name)) };
+    const { failure } = await admin.script(`${buildSelect(sorted)} LIMIT 0`);
     ordered.push(failure ? { ...table, order: orderByText } : sorted);
   }
   return ordered;
@@ -51,14 +51,14 @@ function columnsQuery(schema: string): string {
 }
 
 /** Sorts text by bytes, as PGlite does, regardless of the server's locale. */
-function orderOf(columns: readonly TypedResult['rows'][number][]): string {
+function buildOrderBy(columns: readonly TypedResult['rows'][number][]): string {
   const keys = columns.map(
     ([, name, isText]) => `t.${identifier(present(name, 'column'))}${isText === 't' ? ' COLLATE "C"' : ''}`,
   );
   return keys.length === 0 ? '' : `ORDER BY ${keys.join(', ')}`;
 }
 
-function queryOf({ source, order }: ServerTable): string {
+function buildSelect({ source, order }: ServerTable): string {
   return `SELECT * FROM ${source} t ${order}`;
 }
 
@@ -73,7 +73,7 @@ export async function readTables(admin: ServerConnection, tables: readonly Serve
     [
       'BEGIN ISOLATION LEVEL REPEATABLE READ, READ ONLY',
       `LOCK TABLE ${sources} IN ACCESS SHARE MODE NOWAIT`,
-      ...tables.map(queryOf),
+      ...tables.map(buildSelect),
       'COMMIT',
     ].join('; '),
   );

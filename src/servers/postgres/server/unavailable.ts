@@ -80,8 +80,8 @@ const byMessage: readonly (readonly [RegExp, UnavailableReason])[] = [
 ];
 
 /** Classifies a connection error. A host with several addresses yields one error for each; the first decides. */
-export function reasonOf(error: unknown): UnavailableReason {
-  if (error instanceof AggregateError && error.errors.length > 0) return reasonOf(error.errors[0]);
+export function classifyConnectionError(error: unknown): UnavailableReason {
+  if (error instanceof AggregateError && error.errors.length > 0) return classifyConnectionError(error.errors[0]);
   const { code, message = '' } = error as { code?: unknown; message?: string };
   // Only the message distinguishes missing encryption from other 28000 errors.
   if (code === '28000' && /no pg_hba\.conf entry .*no encryption/.test(message)) return 'tls-required';

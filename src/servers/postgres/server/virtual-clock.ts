@@ -4,7 +4,7 @@
 
 import { type Instant, isoInstant } from '../../../common/base/time.js';
 import { type SqlFailure, textOffset } from '../../../common/model/sql.js';
-import { bodiesOf, calledAt, codeTokens, isString, maxCodeDepth, offsetsIn } from '../sql/code.js';
+import { calledAt, codeTokens, findBodies, isString, maxCodeDepth, offsetsIn } from '../sql/code.js';
 import type { Span, Token } from '../sql/lexer.js';
 import { isOperator, isWord, splitStatements } from '../sql/split.js';
 import { clockFunctions, clockKeywords } from './clock-functions.js';
@@ -42,7 +42,7 @@ export function withVirtualClock(sql: string, schema: string, definedAt: Instant
     .flatMap(({ tokens }) => {
       const scope = { schema, storedAt: definedAt, hasOwnPath: false, depth: 0 };
       const inBody = { ...scope, hasOwnPath: tokens.some((token) => isWord(token, 'search_path')) };
-      return [...editsIn(tokens, scope), ...bodiesOf(tokens).flatMap((body) => editsInString(body, inBody))];
+      return [...editsIn(tokens, scope), ...findBodies(tokens).flatMap((body) => editsInString(body, inBody))];
     })
     .toSorted((one, other) => one.start - other.start);
   const text =

@@ -54,7 +54,7 @@ export function classifyWait(
       : null;
   }
   const [xid] = tag.fields;
-  const owner = ownerOf(xid, sessions);
+  const owner = findTransactionOwner(xid, sessions);
   const [line = '', ...outer] = context.split('\n');
   const [, action, tuple, relation = ''] = tupleContext.exec(line) ?? [];
   if (tag.kind !== lockKinds.transaction || !owner || form.kind === 'advisory' || !tuple) return null;
@@ -96,7 +96,7 @@ export function mayWaitOn(table: TableFacts, { kind }: WaitingForm, facts: Datab
 }
 
 /** The session whose prepared transaction, or one of its subtransactions, has the id `xid`. */
-export function ownerOf(xid: number, sessions: readonly SessionState[]): SessionState | undefined {
+export function findTransactionOwner(xid: number, sessions: readonly SessionState[]): SessionState | undefined {
   return sessions.find(({ prepared }) => prepared && prepared.firstXid <= xid && xid < prepared.endXid);
 }
 

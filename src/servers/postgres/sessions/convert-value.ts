@@ -1,5 +1,5 @@
 import type { Converted } from '../database.js';
-import { type Conversion, convertedValueOf } from '../driver/binary-format.js';
+import { type Conversion, toConversionResult } from '../driver/binary-format.js';
 import { identifier } from '../sql/quote.js';
 import type { SessionScheduler } from './session-scheduler.js';
 import type { SessionState } from './session-state.js';
@@ -20,12 +20,12 @@ export function convertValue(
   const failedAt = scheduler.failedSavepoint;
   // The error has already undone everything since that savepoint.
   if (failedAt !== null) backend.runInternal(`ROLLBACK TO ${identifier(failedAt)}`);
-  const isInside = failedAt !== null || scheduler.acceptsQueryOf(session);
+  const isInside = failedAt !== null || scheduler.canRunInternalQuery(session);
   if (!isInside) scheduler.takeIdentity(session);
   backend.clock.now = now();
   backend.runInternal(isInside ? `SAVEPOINT ${savepoint}` : 'BEGIN');
   const reply = backend.statement(text, [value], null, [type]);
   backend.runInternal(isInside ? `ROLLBACK TO ${savepoint}; RELEASE ${savepoint}` : 'ROLLBACK');
   if (failedAt !== null) backend.script('SELECT 1 / 0');
-  return convertedValueOf(reply);
+  return toConversionResult(reply);
 }

@@ -46,7 +46,7 @@ export function finishCall(
   if (reply.overflow === 'rowsPerAnswer') throw new LimitExceeded('answer-rows', limits.rowsPerAnswer, 'rows');
   if (reply.overflow === 'answerBytes') throw new LimitExceeded('answer-bytes', limits.answerBytes, 'bytes');
   return {
-    answer: answerOf(services, session, call, reply),
+    answer: toAnswer(services, session, call, reply),
     changes,
     transaction: transactionStates[reply.status],
   };
@@ -57,7 +57,7 @@ function pinTransactionIds(services: SessionServices): void {
   for (const { transaction } of services.sessions.values()) if (transaction) transaction.canOnlyEnd = true;
 }
 
-function answerOf({ ids }: SessionServices, { isDriver }: SessionState, call: SessionCall, reply: PgliteReply): Answer {
+function toAnswer({ ids }: SessionServices, { isDriver }: SessionState, call: SessionCall, reply: PgliteReply): Answer {
   const { failure, errorFields: fields } = reply;
   if (failure) return { kind: 'error', failure: isDriver && hasErrorFields(call) ? { ...failure, fields } : failure };
   const result = present(reply.results.at(-1), 'result');

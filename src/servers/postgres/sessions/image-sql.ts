@@ -19,7 +19,7 @@ export function buildRestoreStatements({ changes, locks }: SavepointLevel, facts
   let rows: Row[] = [];
   for (const [index, [, , relation, kind, before, after]] of changes.entries()) {
     const table = present(facts.byName.get(relation ?? ''), `table ${relation}`);
-    const row = after == null ? null : rowOf(table, after);
+    const row = after == null ? null : parseRow(table, after);
     if (kind === 'INSERT' && row) {
       rows.push(row);
       // Consecutive inserts into one table become one statement.
@@ -42,7 +42,7 @@ export function buildRestoreStatements({ changes, locks }: SavepointLevel, facts
   return statements;
 }
 
-function rowOf(table: TableFacts, text: string): Row {
+function parseRow(table: TableFacts, text: string): Row {
   return table.columns.length === 0 ? [] : parseRowText(text);
 }
 
@@ -64,7 +64,7 @@ function assignments(table: TableFacts, row: Row): string {
 
 /** Matches the row whose text form is `text`: by key or, in a table without one, any one identical row. */
 function rowCondition(table: TableFacts, text: string): string {
-  const row = rowOf(table, text);
+  const row = parseRow(table, text);
   if (table.key.length > 0)
     return keyCondition(
       table,

@@ -1,7 +1,7 @@
 import type { Token } from '../sql/lexer.js';
 import { isPlain } from '../sql/plain-sql.js';
 import { isOperator, isWord, splitStatements } from '../sql/split.js';
-import { depthsOf, type InsertForm, parseWaitingForm } from './waiting-form.js';
+import { computeDepths, type InsertForm, parseWaitingForm } from './waiting-form.js';
 
 /**
  * Parses a single-statement inbox: `WITH fresh AS (INSERT of one row) [INSERT INTO other] SELECT ... FROM fresh`. The
@@ -12,7 +12,7 @@ export function parseLeadingInsert(text: string): InsertForm | null {
   const tokens = splitStatements(text)[0]?.tokens ?? [];
   const [first, name, , opening] = tokens;
   if (!isWord(first, 'with') || !name || !isWord(tokens[2], 'as') || !isOperator(opening, '(')) return null;
-  const closing = depthsOf(tokens).indexOf(0, 4);
+  const closing = computeDepths(tokens).indexOf(0, 4);
   const form = parseWaitingForm(text, tokens.slice(4, closing));
   if (form?.kind !== 'insert' || form.rowCount !== 1) return null;
   const rest = tokens.slice(closing + 1);
@@ -31,7 +31,7 @@ function readsOnly(tokens: readonly Token[], name: string): boolean {
   const [source, next] = [query[from + 1], query[from + 2]];
   const endsSource = !next || isOperator(next, ')') || isWord(next, 'where', 'on', 'returning');
   const hasMore = query.some((token, at) => at !== from && isWord(token, 'from', 'table', 'union', 'or', 'case'));
-  const isLazy = depthsOf(query)[from] !== 0 && query.some((token) => isWord(token, 'coalesce'));
+  const isLazy = computeDepths(query)[from] !== 0 && query.some((token) => isWord(token, 'coalesce'));
   return from > 0 && source?.value === name && endsSource && !hasMore && !isLazy && isPlain(query, 0, true);
 }
 

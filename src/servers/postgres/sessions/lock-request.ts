@@ -28,7 +28,7 @@ export function rowLocksConflict(one: LockStrength, other: LockStrength): boolea
   return pair.includes('NO KEY UPDATE');
 }
 
-/** Whether `later` has to queue behind `earlier`. Always false for table locks, which `blockersOf` handles. */
+/** Whether `later` has to queue behind `earlier`. Always false for table locks, which `findBlockers` handles. */
 export function queuesBehind(later: LockRequest | null, earlier: LockRequest | null): boolean {
   if (!earlier || !later) return false;
   if ('key' in earlier)

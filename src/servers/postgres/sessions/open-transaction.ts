@@ -70,9 +70,9 @@ export class OpenTransaction {
     this.isUntouched = false;
     if (unrestorableTags.includes(tag)) this.canOnlyEnd = true;
     if (tag === 'SAVEPOINT' || hasLockingClause(text)) this.locksRows = true;
-    if (tag === 'SAVEPOINT') this.savepoints.push({ name: savepointNameOf(text), xid: nextXid });
+    if (tag === 'SAVEPOINT') this.savepoints.push({ name: parseSavepointName(text), xid: nextXid });
     if (tag !== 'RELEASE' && tag !== 'ROLLBACK') return;
-    const at = this.savepoints.findLastIndex(({ name }) => name === savepointNameOf(text));
+    const at = this.savepoints.findLastIndex(({ name }) => name === parseSavepointName(text));
     // The name was not recognized, for example because it has escapes.
     if (at < 0) this.canOnlyEnd = true;
     else this.savepoints.length = tag === 'RELEASE' ? at : at + 1;
@@ -85,7 +85,7 @@ export class OpenTransaction {
 }
 
 /** `text` is a SAVEPOINT, RELEASE or ROLLBACK TO. */
-function savepointNameOf(text: string): string {
+function parseSavepointName(text: string): string {
   const last = splitStatements(text)[0]?.tokens.at(-1);
   assert(last !== undefined, `no savepoint in ${text}`);
   return last.value;
@@ -101,7 +101,7 @@ export function isRollbackToSavepoint(text: string): boolean {
 }
 
 /** Recognizes a plain COMMIT or ROLLBACK. Null for anything else, including AND CHAIN and ROLLBACK TO. */
-export function transactionEndOf({ kind, text }: SessionCall): 'COMMIT' | 'ROLLBACK' | null {
+export function parseTransactionEnd({ kind, text }: SessionCall): 'COMMIT' | 'ROLLBACK' | null {
   if (kind === 'commit') return 'COMMIT';
   if (kind === 'rollback') return 'ROLLBACK';
   if (kind !== 'execute' || !/commit|end|rollback|abort/i.test(text)) return null;

@@ -65,7 +65,7 @@ class RowLockScan {
     const target = literal(this.table.target);
     const blocks = this.transaction.locksRows
       ? `pg_catalog.generate_series(0, pg_catalog.pg_relation_size(${target}) / 8192 - 1)`
-      : `pg_catalog.unnest('{${[...new Set([...this.#visible.keys()].map(blockOf))]}}'::bigint[])`;
+      : `pg_catalog.unnest('{${[...new Set([...this.#visible.keys()].map(parseBlockNumber))]}}'::bigint[])`;
     const { rows } = this.backend.runInternal(
       `SELECT b, pg_catalog.encode(inbox_sim.get_raw_page(${target}, b), 'hex') FROM ${blocks} b`,
     );
@@ -78,7 +78,7 @@ class RowLockScan {
     // On a row that the transaction wrote itself, only FOR UPDATE can be stronger than the write's own lock.
     const isOwnRow = tuple.xmin >= transaction.firstXid;
     const single = tuple.strength === null || ignoreWriter ? [] : [{ xid: tuple.xmax, strength: tuple.strength }];
-    const lockers = tuple.strength === null ? this.#membersOf(tuple.xmax) : single;
+    const lockers = tuple.strength === null ? this.#readMultixactMembers(tuple.xmax) : single;
     const isKeptByUpdate = tuple.isChanged && tuple.strength !== null;
     return lockers
       .filter(({ xid, strength }) => xid >= transaction.firstXid && (!isOwnRow || strength === 'UPDATE'))
@@ -116,7 +116,7 @@ class RowLockScan {
     return this.table.key.map((column) => values[this.table.columns.indexOf(column)] ?? null);
   }
 
-  #membersOf(multixact: number): { xid: number; strength: LockStrength }[] {
+  #readMultixactMembers(multixact: number): { xid: number; strength: LockStrength }[] {
     const { rows } = this.backend.runInternal(
       `SELECT xid, mode FROM pg_catalog.pg_get_multixact_members('${multixact}')`,
     );
@@ -132,6 +132,6 @@ class RowLockScan {
   }
 }
 
-function blockOf(ctid: string): number {
+function parseBlockNumber(ctid: string): number {
   return Number(ctid.slice(1, ctid.indexOf(',')));
 }

@@ -23,7 +23,7 @@ export function checkSupported(session: SessionState, call: SessionCall, session
   const words = findServerOnlyWords(call.text, session.isDriver);
   if (words !== null) throw new EngineRefusal('server-only', [session.name, words]);
   const other = [...sessions].find((each) => each !== session && each.transaction);
-  const reason = other && concurrencyRefusalOf(call.text);
+  const reason = other && checkConcurrentStatement(call.text);
   if (reason) throw new EngineRefusal(reason, [session.name, other.name]);
 }
 
@@ -44,7 +44,7 @@ export function findServerOnlyWords(text: string, isDriver = false): string | nu
 }
 
 /** The reason to reject a statement while another session has an open transaction; null if it may run. */
-export function concurrencyRefusalOf(text: string): 'views' | null {
+export function checkConcurrentStatement(text: string): 'views' | null {
   const isView = (token: Token | undefined) => isName(token) && sessionViews.test(token.value);
   return /pg_/i.test(text) && someCode(text, (tokens, index) => isView(tokens[index])) ? 'views' : null;
 }

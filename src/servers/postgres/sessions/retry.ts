@@ -1,5 +1,5 @@
 import { present } from '../../../common/base/assert.js';
-import type { WaitObstacle } from '../../../common/model/refusal.js';
+import type { UnsupportedWait } from '../../../common/model/refusal.js';
 import { EngineRefusal } from '../database.js';
 import type { SessionCall } from '../session-call.js';
 import { identifier, literal } from '../sql/quote.js';
@@ -21,7 +21,7 @@ export function retryStatement(
 ): Turn {
   const { backend, identity, parking } = services;
   const { call, rows, clock, sequencesBefore: sequences, parent } = blocked;
-  const refusal = (kind: WaitObstacle['kind'], words = '') =>
+  const refusal = (kind: UnsupportedWait['kind'], words = '') =>
     new EngineRefusal('waits', [session.name], { kind, words });
   if (parent?.isReplaced) throw refusal('parent', parent.table.name);
   if (rows?.needsOldVersions) throw refusal('key-share');

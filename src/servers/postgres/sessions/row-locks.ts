@@ -56,7 +56,7 @@ export function parseLockedTuples(page: HexPage, block: number): LockedTuple[] {
       next: readCtid(page, at + nextOffset),
       xmin: readUint32(page, at),
       xmax,
-      strength: isMulti ? null : strengthOf(mask, mask2),
+      strength: isMulti ? null : decodeStrength(mask, mask2),
       isChanged: (mask & bits.lockOnly) === 0,
     });
   }
@@ -69,7 +69,7 @@ function readCtid(page: HexPage, at: number): string {
   return `(${block},${readUint16(page, at + 4)})`;
 }
 
-function strengthOf(mask: number, mask2: number): LockStrength {
+function decodeStrength(mask: number, mask2: number): LockStrength {
   // An update or delete holds at least NO KEY UPDATE, regardless of the lock bits.
   if ((mask & bits.lockOnly) === 0) return (mask2 & bits.keysUpdated) === 0 ? 'NO KEY UPDATE' : 'UPDATE';
   if ((mask & bits.exclusive) === 0) return 'KEY SHARE';
@@ -103,10 +103,10 @@ function readUint16(page: HexPage, at: number): number {
 }
 
 function readByte(page: HexPage, at: number): number {
-  return (digitOf(page.charCodeAt(2 * at)) << 4) | digitOf(page.charCodeAt(2 * at + 1));
+  return (decodeHexDigit(page.charCodeAt(2 * at)) << 4) | decodeHexDigit(page.charCodeAt(2 * at + 1));
 }
 
 /** '0' to '9' have the codes 0x30 to 0x39, 'a' to 'f' 0x61 to 0x66. */
-function digitOf(code: number): number {
+function decodeHexDigit(code: number): number {
   return (code & 0xf) + 9 * (code >> 6);
 }

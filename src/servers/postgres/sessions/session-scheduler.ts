@@ -9,7 +9,7 @@ import { mayChangeSettings } from '../sql/setting-changes.js';
 import { isWord, splitStatements } from '../sql/split.js';
 import { finishCall, transactionStates } from './finish-call.js';
 import type { LockTag } from './lock-wait-detector.js';
-import { isRollbackToSavepoint, OpenTransaction, transactionEndOf } from './open-transaction.js';
+import { isRollbackToSavepoint, OpenTransaction, parseTransactionEnd } from './open-transaction.js';
 import type { Parking } from './parking.js';
 import { checkSupported } from './refused-statements.js';
 import { readSequences, type SequenceState } from './sequences.js';
@@ -81,7 +81,7 @@ export class SessionScheduler {
   }
 
   /** Whether an internal query for `session` may run inside the active transaction without changing its behavior. */
-  acceptsQueryOf(session: SessionState): boolean {
+  canRunInternalQuery(session: SessionState): boolean {
     if (this.#status !== 'T') return false;
     return (
       this.#active === session ||
@@ -129,10 +129,10 @@ export class SessionScheduler {
 
   /** Runs one call. `clock` is the time at which the session sent it. */
   run(session: SessionState, call: SessionCall, clock: Instant): Turn {
-    const command = this.#active === session ? null : transactionEndOf(call);
+    const command = this.#active === session ? null : parseTransactionEnd(call);
     if (command && session.transaction?.image) return this.#endParked(session, command);
     const image = session.transaction?.image;
-    if (image && call.kind === 'describe' && transactionEndOf({ ...call, kind: 'execute' }))
+    if (image && call.kind === 'describe' && parseTransactionEnd({ ...call, kind: 'execute' }))
       return describeEnd(image.aborted);
     checkSupported(session, call, this.services.sessions.values());
     this.switchTo(session);

@@ -23,7 +23,7 @@ const accessExclusive = 8;
 /** Ordinary reads and writes take only the modes below this one, which never conflict with each other. */
 export const firstStrongMode = 4;
 
-function modeOf(name: string): number {
+function parseLockMode(name: string): number {
   return modes.indexOf(name);
 }
 
@@ -46,14 +46,14 @@ const preparable = ['select', 'insert', 'update', 'delete', 'merge', 'with', 'va
 const tableStatements = ['lock', 'truncate'];
 
 /** How to find a statement's table locks: prepare it or run it. Null for statements that are not probed. */
-export function probeMethodOf(text: string): 'prepare' | 'run' | null {
+export function chooseProbeMethod(text: string): 'prepare' | 'run' | null {
   const [first] = splitStatements(text)[0]?.tokens ?? [];
   if (isWord(first, ...tableStatements)) return 'run';
   return first?.text === '(' || isWord(first, ...preparable) ? 'prepare' : null;
 }
 
 /** The table locks of the session's transaction, plus the table lock held by a statement that waits for a row. */
-function locksOf({ transaction, blocked }: SessionState): readonly TableLock[] {
+function heldTableLocks({ transaction, blocked }: SessionState): readonly TableLock[] {
   const held = transaction?.tableLocks ?? [];
   const form = blocked?.form;
   if (!form || !('table' in form)) return held;
@@ -64,7 +64,7 @@ function locksOf({ transaction, blocked }: SessionState): readonly TableLock[] {
  * The sessions that hold a conflicting lock or are queued ahead for one. As in PostgreSQL's `ProcSleep`, `session` goes
  * ahead of a waiter that it already blocks with a lock in `held`.
  */
-export function blockersOf(
+export function findBlockers(
   session: SessionState,
   wanted: TableLock,
   held: readonly TableLock[],
@@ -73,7 +73,7 @@ export function blockersOf(
   const others = [...sessions].filter((other) => other !== session && other.database === session.database);
   const isSameTable = ({ table }: TableLock) => table === wanted.table;
   const holders = others.filter((other) =>
-    locksOf(other).some((lock) => isSameTable(lock) && tableLocksConflict(lock.mode, wanted.mode)),
+    heldTableLocks(other).some((lock) => isSameTable(lock) && tableLocksConflict(lock.mode, wanted.mode)),
   );
   const queue = others
     .flatMap((other) => {
@@ -96,9 +96,9 @@ export function blockersOf(
 /** A quick check before the probe: false if no table lock can conflict. */
 export function mayWaitForTable(session: SessionState, text: string, sessions: Iterable<SessionState>): boolean {
   const others = [...sessions].filter((other) => other !== session && other.database === session.database);
-  const probe = probeMethodOf(text);
+  const probe = chooseProbeMethod(text);
   if (probe === null) return false;
-  if (probe === 'run') return others.some((other) => locksOf(other).length > 0 || other.blocked !== null);
+  if (probe === 'run') return others.some((other) => heldTableLocks(other).length > 0 || other.blocked !== null);
   return others.some(
     ({ transaction, blocked }) =>
       transaction?.tableLocks.some(({ mode }) => mode >= firstStrongMode) || blocked?.form.kind === 'table',
@@ -106,7 +106,7 @@ export function mayWaitForTable(session: SessionState, text: string, sessions: I
 }
 
 /** The names of the sessions that hold ACCESS EXCLUSIVE on a table of `database`. */
-export function exclusiveHoldersOf(database: string, sessions: Iterable<SessionState>): string[] {
+export function findExclusiveHolders(database: string, sessions: Iterable<SessionState>): string[] {
   return [...sessions]
     .filter((session) => session.database === database)
     .filter(({ transaction }) => transaction?.tableLocks.some(({ mode }) => mode === accessExclusive))
@@ -117,6 +117,6 @@ export function exclusiveHoldersOf(database: string, sessions: Iterable<SessionS
 export function parseTableLocks(rows: readonly (readonly (string | null)[])[], facts: DatabaseFacts): TableLock[] {
   return rows.flatMap(([oid, mode]) => {
     const table = facts.byOid.get(oid ?? '');
-    return table ? [{ table: table.name, mode: modeOf(mode ?? '') }] : [];
+    return table ? [{ table: table.name, mode: parseLockMode(mode ?? '') }] : [];
   });
 }

@@ -4,7 +4,7 @@ import { isWord, splitStatements } from '../sql/split.js';
 import { lockKinds } from './lock-wait-detector.js';
 import type { SessionServices } from './session-services.js';
 import type { SessionState } from './session-state.js';
-import { blockersOf, firstUserOid, mayWaitForTable, parseTableLocks, probeMethodOf } from './table-locks.js';
+import { chooseProbeMethod, findBlockers, firstUserOid, mayWaitForTable, parseTableLocks } from './table-locks.js';
 import type { TableLock } from './transaction-image.js';
 
 export interface TableWait {
@@ -26,10 +26,10 @@ export function probeTableWait(
   inTransaction: boolean,
 ): TableWait | null {
   const { text } = call;
-  const takesLocks = call.kind === 'execute' || (call.kind === 'describe' && probeMethodOf(text) === 'prepare');
+  const takesLocks = call.kind === 'execute' || (call.kind === 'describe' && chooseProbeMethod(text) === 'prepare');
   if (!takesLocks || !mayWaitForTable(session, text, sessions.values())) return null;
   const facts = parking.facts(session.database);
-  const usesPrepare = probeMethodOf(text) === 'prepare';
+  const usesPrepare = chooseProbeMethod(text) === 'prepare';
   const tokens = splitStatements(text)[0]?.tokens ?? [];
   // PostgreSQL rejects LOCK TABLE outside a transaction.
   if (!inTransaction && isWord(tokens[0], 'lock')) return null;
@@ -46,7 +46,7 @@ export function probeTableWait(
   const wanted = awaited && wait ? [{ table: awaited.name, mode: wait.mode }] : taken.filter((lock) => !isHeld(lock));
   const positionOf = ({ table }: TableLock) => tokens.findIndex((token) => isName(token) && token.value === table);
   for (const lock of wanted.toSorted((one, other) => positionOf(one) - positionOf(other))) {
-    const blockers = blockersOf(session, lock, held, sessions.values());
+    const blockers = findBlockers(session, lock, held, sessions.values());
     if (blockers.length > 0) return { lock, blockers };
   }
   return null;

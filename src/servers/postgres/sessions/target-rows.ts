@@ -8,7 +8,7 @@ import { type RowsForm, withUsedParameters } from './waiting-form.js';
 /** Joins the columns of a key; unlikely to occur in a value. */
 const separator = '\u001f';
 
-function keyTextOf(key: Row): string {
+function serializeKey(key: Row): string {
   return key.join(separator);
 }
 
@@ -65,7 +65,9 @@ export class TargetRows {
     const { alias } = this.form;
     const columns = this.table.key.map((column) => `${alias}.${identifier(column)}`);
     const tuples = this.#keys.map((key) => `(${key.map((value) => literal(value ?? '')).join(', ')})`);
-    const positions = JSON.stringify(Object.fromEntries(this.#keys.map((key, position) => [keyTextOf(key), position])));
+    const positions = JSON.stringify(
+      Object.fromEntries(this.#keys.map((key, position) => [serializeKey(key), position])),
+    );
     const keyText = columns.map((column) => `${column}::pg_catalog.text`).join(` || ${literal(separator)} || `);
     return this.form.restrictTo(
       tuples.length === 0 ? 'false' : `(${columns.join(', ')}) IN (${tuples.join(', ')})`,
@@ -75,9 +77,9 @@ export class TargetRows {
 
   /** Picks the target rows from a result of `findRows`, in their original order. */
   intersect(found: readonly Row[]): readonly Row[] {
-    const byKey = new Map(found.map((row) => [keyTextOf(row.slice(1)), row]));
+    const byKey = new Map(found.map((row) => [serializeKey(row.slice(1)), row]));
     return this.#keys.flatMap((key) => {
-      const row = byKey.get(keyTextOf(key));
+      const row = byKey.get(serializeKey(key));
       return row ? [row] : [];
     });
   }

@@ -1,4 +1,4 @@
-import type { WaitObstacle } from '../../../common/model/refusal.js';
+import type { UnsupportedWait } from '../../../common/model/refusal.js';
 import { isPlainCall } from '../sql/plain-sql.js';
 import { isOperator, isWord, splitStatements } from '../sql/split.js';
 import { mayWaitOn } from './classify-wait.js';
@@ -9,7 +9,11 @@ import type { DatabaseFacts } from './table-facts.js';
 const clauses = ['join', 'using', 'union', 'group', 'having', 'distinct', 'from'];
 
 /** Finds the part of a statement to name when its wait is rejected. Pass `knownKind` if inlining a subquery failed. */
-export function findObstacle(text: string, facts: DatabaseFacts, knownKind?: 'query'): WaitObstacle | undefined {
+export function findUnsupportedPart(
+  text: string,
+  facts: DatabaseFacts,
+  knownKind?: 'query',
+): UnsupportedWait | undefined {
   const tokens = splitStatements(text)[0]?.tokens ?? [];
   const [first] = tokens;
   if (isWord(first, 'with')) return { kind: 'clause', words: 'WITH' };

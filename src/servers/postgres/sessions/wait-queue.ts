@@ -4,7 +4,7 @@ import type { RowChange } from '../../../common/model/sql.js';
 import { type Answer, EngineRefusal, type SessionResult } from '../database.js';
 import type { SessionCall } from '../session-call.js';
 import { mayCall } from '../sql/code.js';
-import { type ClassifiedWait, classifyWait, ownerOf, rankOf } from './classify-wait.js';
+import { type ClassifiedWait, classifyWait, findTransactionOwner, rankOf } from './classify-wait.js';
 import { type HeldRows, holdRows, planRetry } from './held-rows.js';
 import { formIgnoringSubqueries, inlineSubqueries } from './inline-subqueries.js';
 import { parseLeadingInsert } from './leading-insert.js';
@@ -15,7 +15,7 @@ import type { SessionScheduler, Wait } from './session-scheduler.js';
 import type { SessionServices } from './session-services.js';
 import type { BlockedStatement, SessionState } from './session-state.js';
 import { findRows, ReferencedRow, TargetRows } from './target-rows.js';
-import { findObstacle } from './wait-obstacle.js';
+import { findUnsupportedPart } from './wait-obstacle.js';
 import { parseWaitingForm, type RowsForm, type WaitingForm } from './waiting-form.js';
 
 /** The final result of a statement that was blocked. */
@@ -172,7 +172,7 @@ export class WaitQueue {
   #inlineSubqueries(session: SessionState, call: SessionCall, { tag }: Wait): SessionCall {
     const inlined = call.kind === 'execute' ? inlineSubqueries(this.services.backend, call) : call;
     if (inlined) return inlined;
-    const holder = ownerOf(tag?.fields[0] ?? 0, [...this.services.sessions.values()]);
+    const holder = findTransactionOwner(tag?.fields[0] ?? 0, [...this.services.sessions.values()]);
     throw this.#refusal(session, call, holder, 'query');
   }
 
@@ -191,7 +191,7 @@ export class WaitQueue {
     holder?: SessionState,
     knownKind?: 'query',
   ): EngineRefusal {
-    const obstacle = findObstacle(text, this.services.parking.facts(database), knownKind);
+    const obstacle = findUnsupportedPart(text, this.services.parking.facts(database), knownKind);
     return new EngineRefusal('waits', [name, ...(holder ? [holder.name] : [])], obstacle);
   }
 

@@ -1,5 +1,5 @@
 import type { SessionCall } from '../session-call.js';
-import { type Token, tokensOf } from '../sql/lexer.js';
+import { type Token, tokenize } from '../sql/lexer.js';
 import { isPlain } from '../sql/plain-sql.js';
 import { isOperator, isWord, splitStatements } from '../sql/split.js';
 import { type LockStrength, lockStrengths } from './row-locks.js';
@@ -57,7 +57,7 @@ export function parseWaitingForm(text: string, tokens = splitStatements(text)[0]
 }
 
 /** The nesting depth of each token. A parenthesis or bracket has the depth of the tokens outside it. */
-export function depthsOf(tokens: readonly Token[]): number[] {
+export function computeDepths(tokens: readonly Token[]): number[] {
   let depth = 0;
   return tokens.map((token) => {
     if (isOperator(token, ')') || isOperator(token, ']')) depth--;
@@ -95,7 +95,7 @@ function parseInsert(text: string, tokens: readonly Token[]): InsertForm | null 
   if (!isWord(tokens[1], 'into')) return null;
   const table = tableAt(tokens, 2);
   if (!table) return null;
-  const depths = depthsOf(tokens);
+  const depths = computeDepths(tokens);
   const values = tokens.findIndex((token, index) => depths[index] === 0 && isWord(token, 'values'));
   if (values < 0 || !isPlain(tokens, values)) return null;
   const end = tokens.findIndex(
@@ -127,7 +127,7 @@ function parseInsert(text: string, tokens: readonly Token[]): InsertForm | null 
 function parseUpdate(text: string, tokens: readonly Token[]): RowsForm | null {
   const table = tableAt(tokens, 1);
   if (!table || !isWord(tokens[table.next], 'set')) return null;
-  const depths = depthsOf(tokens);
+  const depths = computeDepths(tokens);
   const findTopLevel = (...words: string[]) =>
     tokens.findIndex((token, index) => index > table.next && depths[index] === 0 && isWord(token, ...words));
   const set = tokens.slice(table.next + 1, indexOrEnd(tokens, findTopLevel('where', 'returning')));
@@ -154,7 +154,7 @@ function parseDelete(text: string, tokens: readonly Token[]): RowsForm | null {
 }
 
 function parseLockingRead(text: string, tokens: readonly Token[]): RowsForm | null {
-  const depths = depthsOf(tokens);
+  const depths = computeDepths(tokens);
   const from = tokens.findIndex((token, index) => depths[index] === 0 && isWord(token, 'from'));
   const table = from < 0 ? null : tableAt(tokens, from + 1);
   if (!table || !isPlain(tokens, 1)) return null;
@@ -188,7 +188,7 @@ function buildRowsForm(
   table: { readonly name: string; readonly alias: string; readonly next: number },
   { endKeywords, ...rest }: Pick<RowsForm, 'strength' | 'setColumns'> & { readonly endKeywords: readonly string[] },
 ): RowsForm | null {
-  const depths = depthsOf(tokens);
+  const depths = computeDepths(tokens);
   const find = (...words: string[]) =>
     tokens.findIndex((token, index) => index >= table.next && depths[index] === 0 && isWord(token, ...words));
   const where = find('where');
@@ -223,7 +223,7 @@ function buildRowsForm(
 
 /** Drops unused parameters and renumbers the rest, because PostgreSQL cannot infer the type of an unused one. */
 export function withUsedParameters(part: string, call: SessionCall): SessionCall {
-  const tokens = tokensOf(part).filter(({ kind }) => kind === 'parameter');
+  const tokens = tokenize(part).filter(({ kind }) => kind === 'parameter');
   const used = [...new Set(tokens.map(({ text }) => Number(text.slice(1))))].toSorted((one, other) => one - other);
   let text = '';
   let at = 0;
@@ -242,6 +242,6 @@ export function withUsedParameters(part: string, call: SessionCall): SessionCall
 function isAdvisory(tokens: readonly Token[]): boolean {
   const [, name, opening] = tokens;
   const functions = ['pg_advisory_xact_lock', 'pg_advisory_xact_lock_shared'];
-  const closing = depthsOf(tokens).indexOf(0, 3);
+  const closing = computeDepths(tokens).indexOf(0, 3);
   return isWord(name, ...functions) && isOperator(opening, '(') && isPlain(tokens, 2) && closing === tokens.length - 1;
 }

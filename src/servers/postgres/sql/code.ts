@@ -1,7 +1,7 @@
 // Distinguishes SQL code from data. The body of a function or DO block is a string to the lexer, but it is code. All
 // other strings and all comments are data, regardless of their content.
 
-import { type Token, tokensOf } from './lexer.js';
+import { type Token, tokenize } from './lexer.js';
 import { isOperator, isWord, type StatementTokens, splitStatements } from './split.js';
 
 export function isString(token: Token | undefined): boolean {
@@ -9,7 +9,7 @@ export function isString(token: Token | undefined): boolean {
 }
 
 /** The strings of a statement that are the body of a DO block, a function or a procedure. */
-export function bodiesOf(tokens: readonly Token[]): Token[] {
+export function findBodies(tokens: readonly Token[]): Token[] {
   if (isWord(tokens[0], 'do')) return tokens.filter(isString);
   if (!isWord(tokens[0], 'create') || !isWord(tokens[isWord(tokens[1], 'or') ? 3 : 1], 'function', 'procedure'))
     return [];
@@ -36,7 +36,7 @@ export function offsetsIn({ kind, text, value }: Token): (offset: number) => num
  * statement's source.
  */
 export function blockTokens({ tokens }: Pick<StatementTokens, 'tokens'>): Token[] {
-  return bodiesOf(tokens).flatMap((body) => {
+  return findBodies(tokens).flatMap((body) => {
     const offsetOf = offsetsIn(body);
     return codeTokens(body.value).map((token) => {
       const [start, end] = [offsetOf(token.start), offsetOf(token.end)];
@@ -46,7 +46,7 @@ export function blockTokens({ tokens }: Pick<StatementTokens, 'tokens'>): Token[
 }
 
 export function codeTokens(text: string): Token[] {
-  return tokensOf(text).filter(({ kind }) => kind !== 'comment');
+  return tokenize(text).filter(({ kind }) => kind !== 'comment');
 }
 
 /**
@@ -73,7 +73,7 @@ export function someCode(
     if (depth === maxCodeDepth) return false;
     const isDynamic = depth > 0 && tokens.some((_, index) => isDynamicSql(tokens, index));
     const inner =
-      depth === 0 ? bodiesOf(tokens) : tokens.filter((token) => isDynamic || token.kind === 'dollar-string');
+      depth === 0 ? findBodies(tokens) : tokens.filter((token) => isDynamic || token.kind === 'dollar-string');
     return inner.some((token) => isString(token) && search(codeTokens(token.value), depth + 1));
   };
   return splitStatements(text).some(({ tokens }) => search(tokens, 0));

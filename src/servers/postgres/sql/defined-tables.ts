@@ -18,7 +18,7 @@ export interface DefinedTables {
 const constraintKeywords = ['constraint', 'primary', 'unique', 'check', 'foreign', 'exclude'];
 
 /** Finds the tables that a database definition creates, without running it. */
-export function tablesOf(definition: string): DefinedTables {
+export function findDefinedTables(definition: string): DefinedTables {
   const tables = new Map<string, DefinedTable>();
   let complete = true;
   for (const { tokens } of splitStatements(definition)) {

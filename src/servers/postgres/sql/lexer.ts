@@ -68,7 +68,7 @@ const reservedWords: ReadonlySet<string> = new Set([
 ]);
 
 /** Tokenizes SQL as PostgreSQL's scanner does, but keeps comments as tokens. Never throws, even on invalid SQL. */
-export function tokensOf(text: string): Token[] {
+export function tokenize(text: string): Token[] {
   const tokens: Token[] = [];
   let at = 0;
   while (at < text.length) {

@@ -15,7 +15,7 @@ export interface Refusal extends Span {
 }
 
 /** Where a statement occurs: in a scenario step or in a database definition. */
-export type Place = 'step' | 'definition';
+export type SqlContext = 'step' | 'definition';
 
 const byFirstWord = new Map<string, RefusalCode>([
   ...['listen', 'notify', 'unlisten'].map(pairWith('notification')),
@@ -71,7 +71,7 @@ function pairWith(code: RefusalCode): (name: string) => [string, RefusalCode] {
 }
 
 /** Why `statement` is rejected at `place`; null if it is allowed. {@link refusedCallIn} checks its function calls. */
-export function refusalOf(statement: StatementTokens, place: Place): Refusal | null {
+export function findRefusal(statement: StatementTokens, place: SqlContext): Refusal | null {
   return checkCommand(statement.tokens, place) ?? (place === 'step' ? checkSelectInto(statement.tokens) : null);
 }
 
@@ -96,7 +96,7 @@ function checkCall(name: string, tokens: readonly Token[], index: number): Refus
   return byFunction.get(name);
 }
 
-function checkCommand(tokens: readonly Token[], place: Place): Refusal | null {
+function checkCommand(tokens: readonly Token[], place: SqlContext): Refusal | null {
   const [first, second] = tokens;
   if (first?.kind !== 'word') return null;
   const code = byFirstWord.get(first.value);
@@ -115,7 +115,7 @@ function checkCommand(tokens: readonly Token[], place: Place): Refusal | null {
   return schemaWords.includes(first.value) ? checkSchemaChange(tokens, place) : null;
 }
 
-function checkSchemaChange(tokens: readonly Token[], place: Place): Refusal | null {
+function checkSchemaChange(tokens: readonly Token[], place: SqlContext): Refusal | null {
   const [first] = tokens;
   let words = tokens.slice(0, 2);
   if (place === 'definition' && isWord(first, 'create') && isWord(tokens[1], 'extension')) {
@@ -143,7 +143,7 @@ function checkSchemaChange(tokens: readonly Token[], place: Place): Refusal | nu
  * A step may use SET LOCAL, SET TRANSACTION and SET CONSTRAINTS, which end with the transaction. A definition may also
  * use plain SET, because its settings are discarded afterwards.
  */
-function checkSet(tokens: readonly Token[], place: Place): Refusal | null {
+function checkSet(tokens: readonly Token[], place: SqlContext): Refusal | null {
   const [first, second] = tokens;
   const at = isWord(second, 'local', 'session') && !isWord(tokens[2], 'authorization') ? 2 : 1;
   const target = tokens[at];

@@ -1,6 +1,6 @@
 // Conservative checks for SQL that changes settings, also in function bodies.
 
-import { bodiesOf, calledAt, isDynamicSql, someCode } from './code.js';
+import { calledAt, findBodies, isDynamicSql, someCode } from './code.js';
 import type { Token } from './lexer.js';
 import { isOperator, isWord } from './split.js';
 
@@ -28,7 +28,7 @@ function settingAt(tokens: readonly Token[], index: number): number {
 /** SQL that could do anything: it runs dynamic SQL, has a body with escapes, or may become the superuser. */
 const isArbitrary: Check = (tokens, index, isBody) =>
   (isDynamicSql(tokens, index) && (isBody || index === 0)) ||
-  (index === 0 && bodiesOf(tokens).some(({ text }, at) => at > 0 || /^[eu].*\\/is.test(text))) ||
+  (index === 0 && findBodies(tokens).some(({ text }, at) => at > 0 || /^[eu].*\\/is.test(text))) ||
   (isWord(tokens[index], 'session') && isWord(tokens[index + 1], 'authorization')) ||
   tokens[settingAt(tokens, index)]?.value.toLowerCase() === 'session_authorization' ||
   (callsSetConfig(tokens, index, isBody) && tokens[index + 2]?.value.toLowerCase() === 'session_authorization') ||

@@ -1,4 +1,4 @@
-import { type Span, type Token, tokensOf } from './lexer.js';
+import { type Span, type Token, tokenize } from './lexer.js';
 
 /** The tokens of one statement, without comments and the final semicolon. Never empty. */
 export interface StatementTokens extends Span {
@@ -14,13 +14,13 @@ const maxCachedLength = 2000;
 export function splitStatements(text: string): readonly StatementTokens[] {
   const cached = cache.get(text);
   if (cached) return cached;
-  const statements = statementsOf(text);
+  const statements = splitUncached(text);
   if (cache.size === maxCacheEntries) cache.clear();
   if (text.length <= maxCachedLength) cache.set(text, statements);
   return statements;
 }
 
-function statementsOf(text: string): StatementTokens[] {
+function splitUncached(text: string): StatementTokens[] {
   const statements: StatementTokens[] = [];
   let tokens: Token[] = [];
   let parentheses = 0;
@@ -32,7 +32,7 @@ function statementsOf(text: string): StatementTokens[] {
     parentheses = 0;
     blocks = 0;
   };
-  for (const token of tokensOf(text)) {
+  for (const token of tokenize(text)) {
     if (token.kind === 'comment') continue;
     if (isOperator(token, ';') && parentheses === 0 && blocks === 0) {
       finish();

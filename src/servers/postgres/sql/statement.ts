@@ -1,6 +1,6 @@
 import { blockTokens } from './code.js';
 import type { Span, Token } from './lexer.js';
-import { type Place, type Refusal, refusalOf, refusedCallIn } from './refusal.js';
+import { findRefusal, type Refusal, refusedCallIn, type SqlContext } from './refusal.js';
 import { isOperator, isWord, splitStatements } from './split.js';
 import { findUnrepeatable } from './unrepeatable.js';
 
@@ -53,11 +53,11 @@ export function isQuery(text: string): boolean {
       isOperator(tokens[index - 1], '(') &&
       isWord(tokens[index - 2], 'as', 'materialized'),
   );
-  return !writes && isWord(mainKeywordOf(tokens), 'select', 'values', 'table');
+  return !writes && isWord(findMainKeyword(tokens), 'select', 'values', 'table');
 }
 
 /** The keyword that starts the main statement after a WITH clause. */
-function mainKeywordOf(tokens: readonly Token[]): Token | undefined {
+function findMainKeyword(tokens: readonly Token[]): Token | undefined {
   let depth = 0;
   return tokens.find((token) => {
     if (isOperator(token, '(')) depth++;
@@ -71,29 +71,31 @@ export function describeDefinition(text: string): Pick<StatementDescription, 'co
   return describe(text, 'definition');
 }
 
-function describe(text: string, place: Place): StatementDescription {
+function describe(text: string, place: SqlContext): StatementDescription {
   const statements = splitStatements(text);
   const [first, second] = statements;
-  const { kind, chain } = first ? kindOf(first.tokens) : { kind: 'empty' as const, chain: false };
+  const { kind, chain } = first ? classifyStatement(first.tokens) : { kind: 'empty' as const, chain: false };
   const parts = statements.map((statement) => [...statement.tokens, ...blockTokens(statement)]);
   return {
     count: statements.length,
     kind,
     chain,
-    isolation: kind === 'begin' && first ? isolationOf(first.tokens) : null,
+    isolation: kind === 'begin' && first ? parseIsolationLevel(first.tokens) : null,
     second: second ? { start: second.start, end: second.end } : null,
-    refusal: firstOf(
-      statements.flatMap((statement, index) => refusalOf(statement, place) ?? refusedCallIn(parts[index] ?? []) ?? []),
+    refusal: earliestRefusal(
+      statements.flatMap(
+        (statement, index) => findRefusal(statement, place) ?? refusedCallIn(parts[index] ?? []) ?? [],
+      ),
     ),
     unrepeatable: parts.flatMap(findUnrepeatable),
   };
 }
 
-function firstOf(refusals: readonly Refusal[]): Refusal | null {
+function earliestRefusal(refusals: readonly Refusal[]): Refusal | null {
   return refusals.toSorted((one, other) => one.start - other.start)[0] ?? null;
 }
 
-function kindOf(tokens: readonly Token[]): { kind: StatementKind; chain: boolean } {
+function classifyStatement(tokens: readonly Token[]): { kind: StatementKind; chain: boolean } {
   const [first, second] = tokens;
   const chain = isWord(tokens.at(-1), 'chain') && !isWord(tokens.at(-2), 'no');
   if (isWord(first, 'begin') || (isWord(first, 'start') && isWord(second, 'transaction'))) {
@@ -110,7 +112,7 @@ function kindOf(tokens: readonly Token[]): { kind: StatementKind; chain: boolean
   return { kind: 'query', chain: false };
 }
 
-function isolationOf(tokens: readonly Token[]): IsolationLevel | null {
+function parseIsolationLevel(tokens: readonly Token[]): IsolationLevel | null {
   const level = tokens.findIndex((token, index) => isWord(token, 'level') && isWord(tokens[index - 1], 'isolation'));
   if (level < 0) return null;
   const [one, two] = [tokens[level + 1]?.value, tokens[level + 2]?.value];

@@ -5,12 +5,12 @@ export class ByteBudget {
   constructor(readonly limit: number) {}
 
   /** Reserves bytes, and returns false if that exceeds the limit. The caller must release them in either case. */
-  take(bytes: number): boolean {
+  reserve(bytes: number): boolean {
     this.#used += bytes;
     return this.#used <= this.limit;
   }
 
-  giveBack(bytes: number): void {
+  release(bytes: number): void {
     this.#used -= bytes;
   }
 }

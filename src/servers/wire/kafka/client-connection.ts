@@ -4,12 +4,12 @@ import { ClientSocket } from './client-socket.js';
 import { type AnyReply, type Cluster, type ClusterConnection, ConnectionLost, type PortHost } from './cluster.js';
 import { BrokenMessage, UnsupportedRequest } from './codec/codec-errors.js';
 import { decodeRequest, encodeReply, type WireRequest } from './codec/frames.js';
-import { firstErrorOf } from './faults/broker-side.js';
+import { findFirstError } from './faults/broker-side.js';
 import type { KafkaFaults } from './faults/fault-rule.js';
 import { sendWithFault } from './faults/send-with-fault.js';
 import type { Refusal } from './port-event.js';
 import { unsupportedFeature } from './unsupported-features.js';
-import { offers, versionsReply, versionsRetryReply } from './versions.js';
+import { supportsRequest, versionsReply, versionsRetryReply } from './versions.js';
 
 /**
  * How long to wait for the cluster's reply after the client disconnects. More requests may be queued behind the current
@@ -32,7 +32,7 @@ export class ClientConnection {
   readonly #upstream: ClusterConnection;
   #clientId: string | null = null;
   /** Cancels the wait for the cluster's reply. */
-  #giveUp: (() => void) | null = null;
+  #cancelWait: (() => void) | null = null;
   #linger: NodeJS.Timeout | undefined;
   #isAborted = false;
 
@@ -54,7 +54,7 @@ export class ClientConnection {
   async serve(): Promise<void> {
     try {
       for (let frame = await this.#client.next(); frame; frame = await this.#client.next()) {
-        const reply = await this.#answer(frame);
+        const reply = await this.#handleFrame(frame);
         if (reply) await this.#client.write(reply);
       }
     } catch (error) {
@@ -70,11 +70,11 @@ export class ClientConnection {
   abort(): void {
     this.#isAborted = true;
     this.#client.close();
-    this.#giveUp?.();
+    this.#cancelWait?.();
   }
 
   /** Returns the encoded reply, or null if Kafka would send none. */
-  async #answer(frame: Uint8Array): Promise<Uint8Array | null> {
+  async #handleFrame(frame: Uint8Array): Promise<Uint8Array | null> {
     const { cluster, faults, report } = this.host;
     let request: WireRequest;
     try {
@@ -82,7 +82,7 @@ export class ClientConnection {
     } catch (error) {
       if (!(error instanceof UnsupportedRequest)) throw error;
       if (error.name === 'ApiVersions') return versionsRetryReply(error.correlationId);
-      return this.#refuseRequest(error.clientId, error.name, error.version);
+      return this.#rejectRequest(error.clientId, error.name, error.version);
     }
     this.#clientId = request.clientId;
     if (request.api === 'ApiVersions') return encodeReply(request, versionsReply(cluster));
@@ -91,8 +91,8 @@ export class ClientConnection {
       this.#report(unsupported.refusal);
       return encodeReply(request, unsupported.reply);
     }
-    if (!offers(cluster, request)) return this.#refuseRequest(request.clientId, request.api, request.version);
-    const reply = await sendWithFault(this.#withinLimits(request), {
+    if (!supportsRequest(cluster, request)) return this.#rejectRequest(request.clientId, request.api, request.version);
+    const reply = await sendWithFault(this.#capFetchSize(request), {
       faults,
       report,
       topicName: (id) => cluster.topicName(id),
@@ -101,12 +101,12 @@ export class ClientConnection {
     });
     if (request.api !== 'Produce' || request.body.acks !== 0) return encodeReply(request, reply);
     // With acks=0, Kafka can signal an error to the producer only by closing the connection.
-    if (firstErrorOf(reply)) throw new ConnectionLost();
+    if (findFirstError(reply)) throw new ConnectionLost();
     return null;
   }
 
   /** Caps the size of a fetch. A broker is allowed to return less than `fetch.max.bytes`. */
-  #withinLimits(request: WireRequest): WireRequest {
+  #capFetchSize(request: WireRequest): WireRequest {
     if (request.api !== 'Fetch') return request;
     const maxBytes = Math.min(request.body.maxBytes, this.host.limits.requestBytes);
     return { ...request, body: { ...request.body, maxBytes } };
@@ -116,22 +116,22 @@ export class ClientConnection {
     if (this.#isAborted) throw new ConnectionLost();
     try {
       return await new Promise((resolve, reject) => {
-        this.#giveUp = () => reject(new ConnectionLost());
+        this.#cancelWait = () => reject(new ConnectionLost());
         if (!this.#client.isOpen) this.#startLinger();
         this.#upstream.send(request).then(resolve, reject);
       });
     } finally {
-      this.#giveUp = null;
+      this.#cancelWait = null;
       clearTimeout(this.#linger);
     }
   }
 
   #startLinger(): void {
-    if (this.#giveUp) this.#linger = setTimeout(this.#giveUp, lingerMilliseconds);
+    if (this.#cancelWait) this.#linger = setTimeout(this.#cancelWait, lingerMilliseconds);
   }
 
   /** The protocol has no reply for an unknown request, so Kafka closes the connection too. */
-  #refuseRequest(clientId: string | null, api: string, version: number): never {
+  #rejectRequest(clientId: string | null, api: string, version: number): never {
     this.#clientId = clientId;
     this.#report({ reason: 'unsupported-request', api, version });
     throw new ConnectionLost();

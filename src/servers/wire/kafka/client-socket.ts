@@ -14,7 +14,7 @@ const tlsAlert = Uint8Array.of(0x15, 0x03, 0x03, 0x00, 0x02, 0x02, 0x28);
 const backlog = { frames: 256, bytes: 1024 * 1024 };
 
 /** The size of the API key, the version and the correlation id. */
-const smallestRequest = 8;
+const minRequestBytes = 8;
 
 export interface SocketOwner {
   readonly limits: PortLimits;
@@ -30,7 +30,7 @@ export class ClientSocket {
   readonly #splitter: FrameSplitter<Refusal>;
   #waitingBytes = 0;
   /** The bytes that this socket reserved from the budget. `#currentBytes` of them belong to the current request. */
-  #taken = 0;
+  #reservedBytes = 0;
   #currentBytes = 0;
   #deadline: NodeJS.Timeout | null = null;
   #wake = () => {};
@@ -42,7 +42,7 @@ export class ClientSocket {
     readonly owner: SocketOwner,
   ) {
     this.#splitter = new FrameSplitter(
-      (size, sizeField) => this.#refusalOf(size, sizeField),
+      (size, sizeField) => this.#checkFrameSize(size, sizeField),
       (frame) => this.#add(frame),
     );
     socket.on('data', (chunk: Buffer) => this.#read(chunk));
@@ -59,12 +59,12 @@ export class ClientSocket {
    * Returns the next request, or null if there are no more. Requests received before a disconnect are still returned.
    */
   async next(): Promise<Buffer | null> {
-    this.#giveBack(this.#currentBytes);
-    while (this.#frames.length === 0 && this.#isOpen) await this.#change();
+    this.#release(this.#currentBytes);
+    while (this.#frames.length === 0 && this.#isOpen) await this.#waitForChange();
     const frame = this.#frames.shift() ?? null;
     this.#currentBytes = frame?.length ?? 0;
     this.#waitingBytes -= this.#currentBytes;
-    this.#pace();
+    this.#applyBackpressure();
     return frame;
   }
 
@@ -77,9 +77,9 @@ export class ClientSocket {
       this.#wake();
     });
     if (this.socket.writableLength === 0) return;
-    if (!this.#take(reply.length)) this.refuse({ reason: 'limit', limit: 'bufferedBytes' });
-    while (!isWritten && this.#isOpen) await this.#change();
-    this.#giveBack(reply.length);
+    if (!this.#reserve(reply.length)) this.refuse({ reason: 'limit', limit: 'bufferedBytes' });
+    while (!isWritten && this.#isOpen) await this.#waitForChange();
+    this.#release(reply.length);
   }
 
   refuse(refusal: Refusal): void {
@@ -98,24 +98,24 @@ export class ClientSocket {
   /** Closes the socket and releases its budget. Must be the last call. */
   dispose(): void {
     this.close();
-    this.#giveBack(this.#taken);
+    this.#release(this.#reservedBytes);
   }
 
   #read(chunk: Buffer): void {
     const refusal = this.#isOpen ? this.#splitter.push(chunk) : null;
     if (refusal) this.refuse(refusal);
-    else this.#pace();
+    else this.#applyBackpressure();
   }
 
-  #refusalOf(size: number, sizeField: Buffer): Refusal | null {
+  #checkFrameSize(size: number, sizeField: Buffer): Refusal | null {
     const { requestBytes } = this.owner.limits;
-    if (size < smallestRequest || size > requestBytes) {
+    if (size < minRequestBytes || size > requestBytes) {
       if (this.#isFirst && sizeField[0] === 0x16 && sizeField[1] === 0x03) return { reason: 'tls' };
       if (this.#isFirst && /^[ -~]+$/.test(sizeField.toString('latin1'))) return { reason: 'not-kafka' };
       if (size > requestBytes) return { reason: 'limit', limit: 'requestBytes' };
       return { reason: 'broken-request', detail: `a request cannot have ${size} bytes` };
     }
-    return this.#take(size) ? null : { reason: 'limit', limit: 'bufferedBytes' };
+    return this.#reserve(size) ? null : { reason: 'limit', limit: 'bufferedBytes' };
   }
 
   #add(frame: Buffer): void {
@@ -127,7 +127,7 @@ export class ClientSocket {
   }
 
   /** Pauses or resumes reading. The request timeout runs only while reading is active. */
-  #pace(): void {
+  #applyBackpressure(): void {
     if (!this.#isOpen) return;
     const isFull = this.#frames.length >= backlog.frames || this.#waitingBytes >= backlog.bytes;
     if (isFull) this.socket.pause();
@@ -148,7 +148,7 @@ export class ClientSocket {
     this.owner.closed();
   }
 
-  #change(): Promise<void> {
+  #waitForChange(): Promise<void> {
     return new Promise((resolve) => {
       this.#wake = resolve;
     });
@@ -159,13 +159,13 @@ export class ClientSocket {
     this.#deadline = null;
   }
 
-  #take(bytes: number): boolean {
-    this.#taken += bytes;
-    return this.owner.budget.take(bytes);
+  #reserve(bytes: number): boolean {
+    this.#reservedBytes += bytes;
+    return this.owner.budget.reserve(bytes);
   }
 
-  #giveBack(bytes: number): void {
-    this.#taken -= bytes;
-    this.owner.budget.giveBack(bytes);
+  #release(bytes: number): void {
+    this.#reservedBytes -= bytes;
+    this.owner.budget.release(bytes);
   }
 }

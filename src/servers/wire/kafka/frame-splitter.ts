@@ -9,7 +9,7 @@ export class FrameSplitter<Problem> {
 
   constructor(
     /** Validates a frame's size before memory is allocated. Must reject a negative size. */
-    readonly problemOf: (size: number, sizeField: Buffer) => Problem | null,
+    readonly checkSize: (size: number, sizeField: Buffer) => Problem | null,
     /** Receives each frame without its size prefix. */
     readonly onFrame: (frame: Buffer) => void,
   ) {}
@@ -28,7 +28,7 @@ export class FrameSplitter<Problem> {
       this.#filled = 0;
       if (this.#target === this.#size) {
         const size = this.#size.readInt32BE();
-        const problem = this.problemOf(size, this.#size);
+        const problem = this.checkSize(size, this.#size);
         if (problem !== null) return problem;
         // Avoid Node's buffer pool: a stored record would keep the whole pool slab in memory.
         this.#target = Buffer.allocUnsafeSlow(size);

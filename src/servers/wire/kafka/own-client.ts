@@ -2,7 +2,7 @@ import { on } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { RecordBatch } from '../../kafka/protocol/record-batch.js';
-import { batchOf } from '../../kafka/protocol/record-text.js';
+import { createBatch } from '../../kafka/protocol/record-text.js';
 import type { Address, Cluster } from './cluster.js';
 import { encodeBatches } from './codec/batches.js';
 import { type ErrorName, errorName } from './codec/error-codes.js';
@@ -11,7 +11,7 @@ import type { Draft, ReplyBody, RequestBody } from './codec/messages.js';
 import { FrameSplitter } from './frame-splitter.js';
 
 /** Distinguishes our requests from the service's. An empty id would not, because some clients use one. */
-export const ownClientId = 'inbox-sim-input';
+export const internalClientId = 'inbox-sim-input';
 
 /** The newest API versions that identify topics and groups the way this client does. */
 const newestVersions = {
@@ -24,7 +24,7 @@ const newestVersions = {
 } as const;
 
 /** Errors returned while a new topic or the first group waits for a leader. Nothing was stored, so a retry is safe. */
-const passingErrors: readonly ErrorName[] = [
+const retriableErrors: readonly ErrorName[] = [
   'COORDINATOR_LOAD_IN_PROGRESS',
   'COORDINATOR_NOT_AVAILABLE',
   'LEADER_NOT_AVAILABLE',
@@ -42,7 +42,7 @@ interface Result {
 }
 
 /** A failed write. The message is Kafka's or Node's error. */
-export class NotStored extends Error {
+export class KafkaWriteFailed extends Error {
   constructor(
     readonly topic: string,
     message: string,
@@ -55,12 +55,12 @@ export class NotStored extends Error {
  * A minimal Kafka client that creates topics, produces records and commits offsets through our own port. Its methods
  * throw `KafkaWriteFailed`.
  */
-export class OwnClient {
+export class InternalClient {
   constructor(
     readonly port: Address,
     readonly versions: Cluster['versions'],
     readonly signal: AbortSignal,
-    readonly clientId = ownClientId,
+    readonly clientId = internalClientId,
   ) {}
 
   createTopic(topic: {
@@ -73,16 +73,16 @@ export class OwnClient {
     const topics = [
       { name: topic.name, numPartitions: topic.partitions, replicationFactor: topic.replicas ?? -1, configs },
     ];
-    return this.#insist(
+    return this.#retry(
       topic.name,
-      async () => (await this.#ask(this.port, 'CreateTopics', { topics, timeoutMs })).topics[0],
+      async () => (await this.#request(this.port, 'CreateTopics', { topics, timeoutMs })).topics[0],
     );
   }
 
   produce(name: string, index: number, batch: RecordBatch): Promise<void> {
     return this.#atLeader(name, index, async (leader) => {
       const topicData = [{ name, partitionData: [{ index, records: encodeBatches([batch], -1) }] }];
-      const { responses } = await this.#ask(leader, 'Produce', {
+      const { responses } = await this.#request(leader, 'Produce', {
         transactionalId: null,
         acks: -1,
         timeoutMs,
@@ -94,29 +94,29 @@ export class OwnClient {
 
   /** Makes an empty partition start at `offset`, as if retention had deleted the earlier records. */
   async skipOffsets(name: string, partitionIndex: number, offset: number): Promise<void> {
-    const batch = batchOf({ key: null, value: '', headers: [] }, Date.now());
+    const batch = createBatch({ key: null, value: '', headers: [] }, Date.now());
     const records = batch.records.flatMap((record) =>
       Array.from({ length: offset }, (_, offsetDelta) => ({ ...record, offsetDelta })),
     );
     await this.produce(name, partitionIndex, { ...batch, records, lastOffsetDelta: offset - 1 });
     await this.#atLeader(name, partitionIndex, async (leader) => {
       const topics = [{ name, partitions: [{ partitionIndex, offset }] }];
-      return (await this.#ask(leader, 'DeleteRecords', { topics, timeoutMs })).topics[0]?.partitions[0];
+      return (await this.#request(leader, 'DeleteRecords', { topics, timeoutMs })).topics[0]?.partitions[0];
     });
   }
 
   commitOffset(group: string, topic: string, partitionIndex: number, committedOffset: number): Promise<void> {
-    return this.#insist(topic, async () => {
-      const coordinator = await this.#ask(this.port, 'FindCoordinator', { key: group });
+    return this.#retry(topic, async () => {
+      const coordinator = await this.#request(this.port, 'FindCoordinator', { key: group });
       if (coordinator.errorCode !== 0) return coordinator;
       const topics = [{ name: topic, partitions: [{ partitionIndex, committedOffset }] }];
-      return (await this.#ask(coordinator, 'OffsetCommit', { groupId: group, topics })).topics[0]?.partitions[0];
+      return (await this.#request(coordinator, 'OffsetCommit', { groupId: group, topics })).topics[0]?.partitions[0];
     });
   }
 
   #atLeader(name: string, index: number, attempt: (leader: Address) => Promise<Result | undefined>): Promise<void> {
-    return this.#insist(name, async () => {
-      const { brokers, topics } = await this.#ask(this.port, 'Metadata', {
+    return this.#retry(name, async () => {
+      const { brokers, topics } = await this.#request(this.port, 'Metadata', {
         topics: [{ name }],
         allowAutoTopicCreation: false,
       });
@@ -127,22 +127,22 @@ export class OwnClient {
   }
 
   /** Retries until the timeout. `attempt` returns undefined while the partition has no leader. */
-  async #insist(topic: string, attempt: () => Promise<Result | undefined>): Promise<void> {
+  async #retry(topic: string, attempt: () => Promise<Result | undefined>): Promise<void> {
     for (const end = performance.now() + timeoutMs; ; await sleep(retryMilliseconds)) {
       this.signal.throwIfAborted();
       const result = await attempt().catch((error: Error) => {
         this.signal.throwIfAborted();
-        throw new NotStored(topic, error.message);
+        throw new KafkaWriteFailed(topic, error.message);
       });
       const name = result ? errorName(result.errorCode) : 'LEADER_NOT_AVAILABLE';
       if (name === null) return;
-      if (!passingErrors.includes(name) || performance.now() > end)
-        throw new NotStored(topic, result?.errorMessage ? `${name} (${result.errorMessage})` : name);
+      if (!retriableErrors.includes(name) || performance.now() > end)
+        throw new KafkaWriteFailed(topic, result?.errorMessage ? `${name} (${result.errorMessage})` : name);
     }
   }
 
   /** Sends one request on a new connection. */
-  async #ask<A extends keyof typeof newestVersions>(
+  async #request<A extends keyof typeof newestVersions>(
     address: Address,
     api: A,
     body: Draft<RequestBody<A>>,

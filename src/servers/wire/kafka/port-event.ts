@@ -1,5 +1,5 @@
 import type { BrokerEvent } from '../../kafka/broker/broker-event.js';
-import type { FaultRule, RequestMeaning } from './faults/fault-rule.js';
+import type { FaultRule, RequestSummary } from './faults/fault-rule.js';
 import type { PortLimits } from './port-limits.js';
 
 /** Why the port or its backing cluster rejected a client. */
@@ -22,20 +22,20 @@ export type BrokerSide =
   | { readonly did: 'applied' }
   | { readonly did: 'refused'; readonly error: string };
 
-interface FaultOn {
+interface FaultContext {
   readonly rule: FaultRule;
-  readonly request: RequestMeaning;
+  readonly request: RequestSummary;
 }
 
 export type PortEvent =
   | { readonly kind: 'broker'; readonly event: BrokerEvent }
   /** `clientId` is null if the client has not sent it yet. */
   | { readonly kind: 'refused'; readonly clientId: string | null; readonly refusal: Refusal }
-  | ({ readonly kind: 'fault'; readonly broker: BrokerSide } & FaultOn)
+  | ({ readonly kind: 'fault'; readonly broker: BrokerSide } & FaultContext)
   /**
    * A held request reached the broker, or a held reply was released. The client may have disconnected in the meantime.
    */
-  | ({ readonly kind: 'released'; readonly broker: BrokerSide; readonly clientWaits: boolean } & FaultOn)
+  | ({ readonly kind: 'released'; readonly broker: BrokerSide; readonly clientWaits: boolean } & FaultContext)
   /** A connection to the real cluster failed. `detail` is Node's error message. */
   | { readonly kind: 'cluster-unreachable'; readonly address: string; readonly detail: string }
   /** An internal error in inbox-sim closed one connection. */

@@ -4,7 +4,7 @@ import { ArmedFaults } from '../armed-faults.js';
 import { ByteBudget } from './byte-budget.js';
 import { ClientConnection, type ConnectionHost } from './client-connection.js';
 import { type Address, type Cleanup, type Cluster, ConnectionLost } from './cluster.js';
-import { type KafkaFaults, meetsRule } from './faults/fault-rule.js';
+import { type KafkaFaults, matchesRule } from './faults/fault-rule.js';
 import type { PortEvent } from './port-event.js';
 import { type PortLimits, portLimits } from './port-limits.js';
 
@@ -23,7 +23,7 @@ export interface KafkaPort {
   readonly address: Address;
   readonly faults: KafkaFaults;
   /** Simulates a broker restart: closes all existing and new connections until the returned function is called. */
-  goAway(): () => void;
+  startOutage(): () => void;
   /** Closes the listeners immediately, and then the cluster. */
   close(): Promise<Cleanup | null>;
 }
@@ -72,7 +72,7 @@ export async function openKafkaPort({ port, cluster, onEvent, limits: changed }:
   }
 
   const address = await listen(port, null);
-  const faults = new ArmedFaults(meetsRule);
+  const faults = new ArmedFaults(matchesRule);
   const budget = new ByteBudget(limits.bufferedBytes);
   const host: ConnectionHost = { address, limits, listenerFor, report: onEvent, cluster, faults, budget };
   cluster.attach(host);
@@ -84,7 +84,7 @@ export async function openKafkaPort({ port, cluster, onEvent, limits: changed }:
     return cluster.close();
   }
 
-  function goAway(): () => void {
+  function startOutage(): () => void {
     isAway = true;
     for (const connection of connections) connection.abort();
     return () => {
@@ -92,5 +92,5 @@ export async function openKafkaPort({ port, cluster, onEvent, limits: changed }:
     };
   }
 
-  return { address, faults, goAway, close: () => (closing ??= close()) };
+  return { address, faults, startOutage, close: () => (closing ??= close()) };
 }

@@ -7,11 +7,16 @@ import { type ApiName, apiNames, apis, type Draft, type ReplyBody } from './code
  * The port answers these APIs itself. The last three are advertised only so that they can be rejected and reported;
  * otherwise a client would give up without sending a request.
  */
-const ownApis: readonly ApiName[] = ['ApiVersions', 'SaslHandshake', 'ConsumerGroupHeartbeat', 'ShareGroupHeartbeat'];
+const locallyHandledApis: readonly ApiName[] = [
+  'ApiVersions',
+  'SaslHandshake',
+  'ConsumerGroupHeartbeat',
+  'ShareGroupHeartbeat',
+];
 
 export const transactionFeature = 'transaction.version';
 
-export function offers({ versions }: Pick<Cluster, 'versions'>, { api, version }: RequestHead): boolean {
+export function supportsRequest({ versions }: Pick<Cluster, 'versions'>, { api, version }: RequestHead): boolean {
   const range = versions.get(api);
   return range !== undefined && version >= range.min && version <= range.max;
 }
@@ -22,7 +27,7 @@ export function versionsReply({
 }: Pick<Cluster, 'versions' | 'transactionVersion'>): Draft<ReplyBody<'ApiVersions'>> {
   const apiKeys = apiNames.flatMap((api) => {
     const { key: apiKey, minVersion, maxVersion, offeredMinVersion } = apis[api];
-    const range = ownApis.includes(api) ? { min: minVersion, max: maxVersion } : versions.get(api);
+    const range = locallyHandledApis.includes(api) ? { min: minVersion, max: maxVersion } : versions.get(api);
     if (!range) return [];
     return [{ apiKey, minVersion: range.min <= minVersion ? offeredMinVersion : range.min, maxVersion: range.max }];
   });

@@ -2,7 +2,7 @@
 
 import { int32 } from '../../postgres/framing.js';
 import type { MessageReader } from './message-reader.js';
-import { messageOf, stringField } from './messages.js';
+import { encodeMessage, stringField } from './messages.js';
 
 export const protocolVersion = 3 << 16;
 
@@ -51,7 +51,7 @@ export function negotiateVersion(
   const extensions = [...parameters.keys()].filter((name) => name.startsWith('_pq_.'));
   for (const name of extensions) parameters.delete(name);
   if (version === protocolVersion && extensions.length === 0) return;
-  write(messageOf('v', int32(protocolVersion), int32(extensions.length), ...extensions.map(stringField)));
+  write(encodeMessage('v', int32(protocolVersion), int32(extensions.length), ...extensions.map(stringField)));
 }
 
 export function asksForReplication(parameters: ReadonlyMap<string, string>): boolean {

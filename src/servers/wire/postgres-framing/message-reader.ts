@@ -4,7 +4,7 @@ import { headerBytes, sizeAt } from '../../postgres/framing.js';
 export const maxStartupBytes = 10_000;
 
 /** The length field is a signed integer. */
-const largestSize = 2 ** 31;
+const maxMessageSize = 2 ** 31;
 
 /** A source of bytes. Each PostgreSQL port supplies its own reading strategy and error types. */
 export interface MessageSource {
@@ -40,7 +40,7 @@ export class MessageReader {
   async message(maxBytes = this.maxBytes): Promise<Buffer | null> {
     if (!(await this.#fill(headerBytes))) return null;
     const size = this.#nextSize();
-    if (size < headerBytes || size > largestSize) throw this.source.broken('invalid message length');
+    if (size < headerBytes || size > maxMessageSize) throw this.source.broken('invalid message length');
     if (size > maxBytes) throw this.source.tooLarge(size, maxBytes);
     return (await this.#fill(size)) ? this.#take(size) : null;
   }

@@ -3,7 +3,7 @@
 import { withHeader } from '../../postgres/framing.js';
 
 /** Encodes a message. Pass '' as the type for the startup message. */
-export function messageOf(type: string, ...fields: readonly Uint8Array[]): Buffer {
+export function encodeMessage(type: string, ...fields: readonly Uint8Array[]): Buffer {
   return Buffer.concat(withHeader(type, fields));
 }
 
@@ -15,7 +15,7 @@ export function stringField(text: string): Buffer {
  * Encodes an ErrorResponse. `more` holds additional fields keyed by their one-letter codes; fields without a value are
  * omitted.
  */
-export function errorOf(
+export function encodeError(
   severity: 'ERROR' | 'FATAL',
   code: string,
   text: string,
@@ -24,5 +24,5 @@ export function errorOf(
   const fields = Object.entries({ S: severity, V: severity, C: code, M: text, ...more })
     .filter(([, value]) => value !== null && value !== undefined)
     .map(([letter, value]) => stringField(`${letter}${value}`));
-  return messageOf('E', ...fields, stringField(''));
+  return encodeMessage('E', ...fields, stringField(''));
 }

@@ -1,5 +1,5 @@
 import type { Socket } from 'node:net';
-import { typeOf } from '../../postgres/framing.js';
+import { messageType } from '../../postgres/framing.js';
 import { send } from './messages.js';
 
 /** A larger reply is sent in parts, as it would be when the server's own buffer fills up. */
@@ -9,7 +9,7 @@ const maxWithheldBytes = 1024 * 1024;
  * Buffers replies to one client. The server normally buffers a reply until the commit finishes, but our triggers'
  * notices flush it early. Buffering it here lets a fault still drop the whole reply.
  */
-export class ClientSide {
+export class ReplyBuffer {
   #queue: Buffer[] = [];
   #bytes = 0;
   #withholds = false;
@@ -22,7 +22,7 @@ export class ClientSide {
 
   constructor(readonly socket: Socket) {}
 
-  get waits(): boolean {
+  get isWaiting(): boolean {
     return this.socket.writable;
   }
 
@@ -43,7 +43,7 @@ export class ClientSide {
 
   /** Returns the message types queued since the last write, or null if it is too late to discard them. */
   typesSinceWrite(): string[] | null {
-    return this.#writeAt === null ? null : this.#queue.slice(this.#writeAt).map(typeOf);
+    return this.#writeAt === null ? null : this.#queue.slice(this.#writeAt).map(messageType);
   }
 
   dropSinceWrite(): void {
@@ -56,7 +56,7 @@ export class ClientSide {
   }
 
   /** Sends the queued replies unless they must be withheld. */
-  async pass(): Promise<void> {
+  async sendUnlessWithheld(): Promise<void> {
     if (!this.#withholds || this.#wantsFlush || this.#bytes > maxWithheldBytes) await this.send();
   }
 

@@ -19,6 +19,6 @@ export interface CommitRule extends WireRule<Commit> {
 
 export type CommitFaults = ArmedFaults<CommitRule, Commit>;
 
-export function meetsRule({ table }: CommitRule, { rows }: Commit): boolean {
+export function matchesRule({ table }: CommitRule, { rows }: Commit): boolean {
   return table === undefined || rows.some((row) => row.table === table);
 }

@@ -1,11 +1,11 @@
 import type { RowChange } from '../../../common/model/sql.js';
 import type { CommitFaults, CommitRule } from './commit-rule.js';
-import type { Gatekeeper, Verdict } from './gatekeeper.js';
+import type { GateDecision, Gatekeeper } from './gatekeeper.js';
 import type { PreparedTransaction, PreparedTransactions } from './prepared-transactions.js';
 import type { ProxyEvent } from './proxy-event.js';
-import { type CommitMoment, type InjectedError, injectedError } from './real-errors.js';
+import { type CommitContext, type InjectedError, injectedError } from './real-errors.js';
 import type { Slots } from './replication/slots.js';
-import type { AtGate } from './written-rows.js';
+import type { GateMessage } from './written-rows.js';
 
 export interface CommitHost {
   readonly faults: CommitFaults;
@@ -22,7 +22,7 @@ export interface CommitSession {
   cut(): void;
   /** Sends a FATAL error, and closes both sides. */
   endWith(error: InjectedError): Promise<void>;
-  place(): CommitMoment['place'];
+  place(): CommitContext['place'];
 }
 
 interface OpenCommit {
@@ -33,14 +33,14 @@ interface OpenCommit {
   readonly error: InjectedError | null;
   rows: readonly RowChange[];
   /** Null while the commit is held. */
-  verdict: Verdict | null;
+  verdict: GateDecision | null;
 }
 
 /**
  * Manages one session's commits from the commit gate (see gate-sql.ts) to completion, injecting the fault of the first
  * matching rule.
  */
-export class Commits {
+export class CommitInterceptor {
   #open: OpenCommit | null = null;
   #position = '0/0';
 
@@ -64,7 +64,7 @@ export class Commits {
   }
 
   /** A COMMIT PREPARED bypasses the gate, so only its command tag or an error signals that it finished. */
-  get isOfPrepared(): boolean {
+  get isCommitPrepared(): boolean {
     return this.#open?.form === 'commit-prepared';
   }
 
@@ -72,7 +72,7 @@ export class Commits {
    * Handles a transaction that reached the gate. `name` is set for a PREPARE TRANSACTION, which commits nothing and
    * gets no fault.
    */
-  async atGate({ transaction, isolation, position, rows }: AtGate, name: string | null): Promise<void> {
+  async atGate({ transaction, isolation, position, rows }: GateMessage, name: string | null): Promise<void> {
     this.#position = position;
     // Chained deferred triggers wrote more rows after the gate fired, which queued the gate again.
     if (this.#open) {
@@ -86,12 +86,12 @@ export class Commits {
   }
 
   /** Call this before forwarding a COMMIT PREPARED. Resolves to null if a fault closed the session. */
-  beforeCommitPrepared({ transaction, rows }: PreparedTransaction): Promise<Verdict | null> {
+  beforeCommitPrepared({ transaction, rows }: PreparedTransaction): Promise<GateDecision | null> {
     // The isolation checks already ran during PREPARE TRANSACTION.
     return this.#begin('commit-prepared', transaction, { rows, isolation: 'read committed', place: 'commit' });
   }
 
-  async #begin(form: OpenCommit['form'], transaction: string, moment: CommitMoment): Promise<Verdict | null> {
+  async #begin(form: OpenCommit['form'], transaction: string, moment: CommitContext): Promise<GateDecision | null> {
     const { faults, report } = this.host;
     const { rows } = moment;
     const rule = faults.take(() => ({ rows }))?.rule ?? null;
@@ -101,9 +101,9 @@ export class Commits {
     if (rule && rule.fault.kind !== 'lost-reply' && rule.fault.kind !== 'late-reply') {
       const { fault } = rule;
       // Start the hold before reporting it, so that a listener can count or release it.
-      const goesOn = fault.kind === 'delay' ? faults.hold(fault.milliseconds) : error?.severity === 'ERROR';
+      const shouldContinue = fault.kind === 'delay' ? faults.hold(fault.milliseconds) : error?.severity === 'ERROR';
       report({ kind: 'fault', rule, rows, committed: false, ...(error && { code: error.code }) });
-      if (!(await goesOn)) {
+      if (!(await shouldContinue)) {
         this.#open = null;
         if (error) await this.session.endWith(error);
         else this.session.cut();
@@ -122,9 +122,9 @@ export class Commits {
     const { faults, gatekeeper, prepared, slots, report } = this.host;
     if (!this.#open?.verdict) return;
     const { form, transaction, rule, rows, verdict } = this.#open;
-    const committed = verdict === 'pass' && (isCertain || (await gatekeeper.statusOf(transaction)) === 'committed');
+    const committed = verdict === 'pass' && (isCertain || (await gatekeeper.queryStatus(transaction)) === 'committed');
     this.#open = null;
-    if (form !== 'commit-prepared') gatekeeper.forget(transaction, verdict).catch(() => {});
+    if (form !== 'commit-prepared') gatekeeper.releaseDecision(transaction, verdict).catch(() => {});
     if (typeof form === 'object') prepared.add({ name: form.name, transaction, rows });
     if (form !== 'commit') await prepared.settle();
     else if (committed) {
@@ -134,9 +134,9 @@ export class Commits {
     if (!rule) return;
     const { fault } = rule;
     if (fault.kind === 'lost-reply' || fault.kind === 'late-reply') {
-      const goesOn = fault.kind === 'late-reply' && faults.hold(fault.milliseconds);
+      const shouldContinue = fault.kind === 'late-reply' && faults.hold(fault.milliseconds);
       report({ kind: 'fault', rule, rows, committed });
-      if (!(await goesOn)) return this.session.cut();
+      if (!(await shouldContinue)) return this.session.cut();
     }
     if (fault.kind === 'delay' || fault.kind === 'late-reply') {
       report({ kind: 'released', rule, rows, committed, clientWaits: this.session.clientWaits() });

@@ -2,19 +2,21 @@
 // one user, and the server may belong to the user, so such statements are rewritten and reported. This is enough for
 // typical scripts. Anything that it misses is denied by the server, because the run's role lacks the privileges.
 
-import { type Token, tokensOf } from '../../postgres/sql/lexer.js';
+import { type Token, tokenize } from '../../postgres/sql/lexer.js';
 import { identifier, literal } from '../../postgres/sql/quote.js';
 import { isOperator, isWord, type StatementTokens, splitStatements } from '../../postgres/sql/split.js';
 import { needsSuperuser, superuserSetting } from './needs-superuser.js';
 import type { Rewrite } from './rewrites.js';
 import type { Upstream } from './upstream.js';
 
-type Place = Pick<Upstream, 'database' | 'ownsServer'> & { readonly role: { readonly superuser: string } | null };
-type Tell = (rewrite: Rewrite) => void;
+type TargetDatabase = Pick<Upstream, 'database' | 'ownsServer'> & {
+  readonly role: { readonly superuser: string } | null;
+};
+type RewriteListener = (rewrite: Rewrite) => void;
 type Replacement = readonly [kind: Rewrite['kind'], sql: string];
 
-const nothing = "DO 'BEGIN END'";
-const skipped: Replacement = ['server', nothing];
+const noOpSql = "DO 'BEGIN END'";
+const skipped: Replacement = ['server', noOpSql];
 
 /** A quick check that lets most statements skip the lexer. */
 const firstWords = /\b(?:create|alter|drop|grant|revoke|reassign|comment\s+on)\b/i;
@@ -23,19 +25,23 @@ const verbs = ['create', 'alter', 'drop', 'grant', 'revoke', 'reassign', 'commen
 const shownChars = 120;
 
 /** Rewrites the statements in `text` that would have effects outside the database. All other bytes are unchanged. */
-export function confine(text: string, place: Place, tell: Tell): string {
-  if (!firstWords.test(text) && !(place.role && superuserSetting.test(text))) return text;
+export function confine(text: string, targetDatabase: TargetDatabase, onRewrite: RewriteListener): string {
+  if (!firstWords.test(text) && !(targetDatabase.role && superuserSetting.test(text))) return text;
   return replaceEach(text, splitStatements(text), (statement) =>
-    isWord(statement.tokens[0], 'do') && !place.ownsServer
-      ? confineBlock(text, statement, place, tell)
-      : told(replacementOf(text, statement, place), text.slice(statement.start, statement.end), tell),
+    isWord(statement.tokens[0], 'do') && !targetDatabase.ownsServer
+      ? confineBlock(text, statement, targetDatabase, onRewrite)
+      : reportRewrite(
+          rewriteStatement(text, statement, targetDatabase),
+          text.slice(statement.start, statement.end),
+          onRewrite,
+        ),
   );
 }
 
 /** Formats the start of a statement as one line for display. */
 export function shownStatement(sql: string): string {
   let [shown, at] = ['', 0];
-  for (const token of tokensOf(sql)) {
+  for (const token of tokenize(sql)) {
     if (token.kind === 'comment') continue;
     shown += (token.start > at ? ' ' : '') + (isString(token) ? "'...'" : token.text);
     at = token.end;
@@ -44,8 +50,8 @@ export function shownStatement(sql: string): string {
   return shown.trim();
 }
 
-function told(replacement: Replacement | null, sql: string, tell: Tell): string | null {
-  if (replacement) tell({ kind: replacement[0], statement: shownStatement(sql) });
+function reportRewrite(replacement: Replacement | null, sql: string, onRewrite: RewriteListener): string | null {
+  if (replacement) onRewrite({ kind: replacement[0], statement: shownStatement(sql) });
   return replacement?.[1] ?? null;
 }
 
@@ -65,16 +71,22 @@ function replaceEach(
 }
 
 /** Rewrites each statement inside a DO block separately, so that the rest of the block still runs. */
-function confineBlock(text: string, { tokens, start, end }: StatementTokens, place: Place, tell: Tell): string | null {
+function confineBlock(
+  text: string,
+  { tokens, start, end }: StatementTokens,
+  targetDatabase: TargetDatabase,
+  onRewrite: RewriteListener,
+): string | null {
   const token = tokens.find((each, index) => isString(each) && !isWord(tokens[index - 1], 'language'));
   // The lexer does not decode the escapes of E'...'.
   if (!token?.closed || !/^['$]/.test(token.text)) return null;
   const body = token.value;
   const confined = replaceEach(body, splitStatements(body).flatMap(withoutControlWords), (statement) => {
     const own = body.slice(statement.start, statement.end);
-    if (!isWord(statement.tokens[0], 'execute')) return told(replacementOf(body, statement, place), own, tell);
+    if (!isWord(statement.tokens[0], 'execute'))
+      return reportRewrite(rewriteStatement(body, statement, targetDatabase), own, onRewrite);
     const sql = executedText(statement.tokens);
-    return told(replacementOfExecute(own, sql, place), sql, tell);
+    return reportRewrite(rewriteExecute(own, sql, targetDatabase), sql, onRewrite);
   });
   if (confined === body) return null;
   const tag = token.text.slice(0, token.text.indexOf('$', 1) + 1);
@@ -100,17 +112,21 @@ function executedText(tokens: readonly Token[]): string {
   return strings.join('_') + (isString(tokens.at(-1)) ? '' : '_');
 }
 
-function replacementOfExecute(own: string, sql: string, place: Place): Replacement | null {
+function rewriteExecute(own: string, sql: string, targetDatabase: TargetDatabase): Replacement | null {
   const [statement, second] = splitStatements(sql);
-  const [kind] = (statement && !second && replacementOf(sql, statement, place)) || [];
-  if (kind === 'superuser') return place.role && [kind, asSuperuserBlock(own, place.role.superuser)];
+  const [kind] = (statement && !second && rewriteStatement(sql, statement, targetDatabase)) || [];
+  if (kind === 'superuser') return targetDatabase.role && [kind, asSuperuserBlock(own, targetDatabase.role.superuser)];
   if (kind === 'database')
     return /\bcurrent_database\b/i.test(own) && /^\s*alter\s+database/i.test(sql) ? null : skipped;
   const isSkipped = kind === 'server' || (kind === 'owner' && /^\s*alter\b/i.test(sql));
-  return isSkipped ? [kind, nothing] : null;
+  return isSkipped ? [kind, noOpSql] : null;
 }
 
-function replacementOf(text: string, { tokens, start, end }: StatementTokens, place: Place): Replacement | null {
+function rewriteStatement(
+  text: string,
+  { tokens, start, end }: StatementTokens,
+  targetDatabase: TargetDatabase,
+): Replacement | null {
   const [verb, object] = tokens;
   const own = text.slice(start, end);
   const isRole = isWord(object, 'role', 'user', 'group') && !isWord(tokens[2], 'mapping');
@@ -118,25 +134,26 @@ function replacementOf(text: string, { tokens, start, end }: StatementTokens, pl
     const setting = tokens[isWord(tokens[3], 'in') ? 6 : 3];
     const index = setting ? tokens.indexOf(setting) : -1;
     if (!setting || !isWord(setting, 'set', 'reset') || isWord(tokens[index + 1], 'tablespace', 'role')) return skipped;
-    const ours = `ALTER DATABASE ${identifier(place.database)} ${text.slice(setting.start, end)}`;
-    return ['database', asSuperuser(ours, place)];
+    const ours = `ALTER DATABASE ${identifier(targetDatabase.database)} ${text.slice(setting.start, end)}`;
+    return ['database', asSuperuser(ours, targetDatabase)];
   }
   if (isWord(verb, 'create') && isRole) {
-    if (!place.ownsServer) return skipped;
-    return ['if-possible', ignoring('duplicate_object OR unique_violation OR undefined_object', own)];
+    if (!targetDatabase.ownsServer) return skipped;
+    return ['if-possible', ignoreErrors('duplicate_object OR unique_violation OR undefined_object', own)];
   }
   if (isWord(verb, 'create', 'alter', 'drop', 'reassign')) {
     if (isRole || isWord(object, 'database', 'tablespace', 'system', 'owned')) return skipped;
-    if (changesOwner(tokens)) return ['owner', nothing];
+    if (changesOwner(tokens)) return ['owner', noOpSql];
   }
   if (isWord(verb, 'comment') && isWord(tokens[2], 'database', 'role', 'tablespace')) return skipped;
   if (isWord(verb, 'grant', 'revoke') || (isWord(verb, 'alter') && isWord(object, 'default'))) {
     const on = tokens.findIndex((token) => isWord(token, 'on'));
-    if (on < 0 ? !place.ownsServer : isWord(tokens[on + 1], 'database', 'tablespace', 'parameter')) return skipped;
-    const lenient = ignoring('undefined_object OR unique_violation', own);
+    if (on < 0 ? !targetDatabase.ownsServer : isWord(tokens[on + 1], 'database', 'tablespace', 'parameter'))
+      return skipped;
+    const lenient = ignoreErrors('undefined_object OR unique_violation', own);
     // Without FOR ROLE, default privileges are those of the current role.
-    const isOfCurrentRole = isWord(verb, 'alter') && !tokens.some((token) => isWord(token, 'for'));
-    return ['if-possible', isOfCurrentRole ? lenient : asSuperuser(lenient, place)];
+    const isForCurrentRole = isWord(verb, 'alter') && !tokens.some((token) => isWord(token, 'for'));
+    return ['if-possible', isForCurrentRole ? lenient : asSuperuser(lenient, targetDatabase)];
   }
   if (isWord(verb, 'create') && isWord(object, 'schema')) {
     const index = tokens.findIndex((token) => isWord(token, 'authorization'));
@@ -145,7 +162,7 @@ function replacementOf(text: string, { tokens, start, end }: StatementTokens, pl
     const name = isWord(before, 'schema', 'exists') ? role.text : '';
     return ['owner', text.slice(start, word.start) + name + text.slice(role.end, end)];
   }
-  return place.role && needsSuperuser(tokens) ? ['superuser', asSuperuser(own, place)] : null;
+  return targetDatabase.role && needsSuperuser(tokens) ? ['superuser', asSuperuser(own, targetDatabase)] : null;
 }
 
 function isString(token: Token | undefined): boolean {
@@ -159,11 +176,11 @@ function changesOwner(tokens: readonly Token[]): boolean {
   return !isWord(tokens[1], 'table') || !tokens.some((token) => isOperator(token, ','));
 }
 
-function ignoring(conditions: string, statement: string): string {
+function ignoreErrors(conditions: string, statement: string): string {
   return `DO ${literal(`BEGIN EXECUTE ${literal(statement)}; EXCEPTION WHEN ${conditions} THEN NULL; END`)}`;
 }
 
-function asSuperuser(statement: string, { role }: Place): string {
+function asSuperuser(statement: string, { role }: TargetDatabase): string {
   return role ? `DO ${literal(asSuperuserBlock(`EXECUTE ${literal(statement)}`, role.superuser))}` : statement;
 }
 

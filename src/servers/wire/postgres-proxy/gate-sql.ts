@@ -19,7 +19,7 @@ export const gateCodes = { row: 'IS001', commit: 'IS002', refused: 'IS003', slot
  * The proxy signals its decision through advisory locks, which are visible at any isolation level. It holds (key, 0)
  * while it is running. It locks (key, ticket) in shared mode to allow a commit, and in exclusive mode to reject it.
  */
-export function ticketOf(transaction: string): number {
+export function toLockTicket(transaction: string): number {
   return Number(BigInt(transaction) % 2_000_000_000n) + 1;
 }
 

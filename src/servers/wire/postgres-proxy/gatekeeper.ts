@@ -2,9 +2,9 @@ import { randomInt } from 'node:crypto';
 import type { ServerAddress } from '../../postgres/server/address.js';
 import { ServerConnection } from '../../postgres/server/connection.js';
 import { commonSettings } from '../../postgres/server/settings.js';
-import { ticketOf } from './gate-sql.js';
+import { toLockTicket } from './gate-sql.js';
 
-export type Verdict = 'pass' | 'refuse';
+export type GateDecision = 'pass' | 'refuse';
 
 const lockSuffix = { pass: '_shared', refuse: '' } as const;
 
@@ -25,17 +25,17 @@ export class Gatekeeper {
     return this.#connection;
   }
 
-  async decide(transaction: string, verdict: Verdict): Promise<void> {
-    await this.#select(`pg_advisory_lock${lockSuffix[verdict]}(${this.key}, ${ticketOf(transaction)})`);
+  async decide(transaction: string, decision: GateDecision): Promise<void> {
+    await this.#select(`pg_advisory_lock${lockSuffix[decision]}(${this.key}, ${toLockTicket(transaction)})`);
   }
 
   /** Releases the decision lock. Call it after the transaction ends. */
-  async forget(transaction: string, verdict: Verdict): Promise<void> {
-    await this.#select(`pg_advisory_unlock${lockSuffix[verdict]}(${this.key}, ${ticketOf(transaction)})`);
+  async releaseDecision(transaction: string, decision: GateDecision): Promise<void> {
+    await this.#select(`pg_advisory_unlock${lockSuffix[decision]}(${this.key}, ${toLockTicket(transaction)})`);
   }
 
   /** Returns `committed`, `aborted` or `in progress`. A prepared transaction is `in progress`. */
-  statusOf(transaction: string): Promise<string | null> {
+  queryStatus(transaction: string): Promise<string | null> {
     return this.#select(`pg_xact_status('${BigInt(transaction)}')`);
   }
 

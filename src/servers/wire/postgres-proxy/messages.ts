@@ -4,16 +4,16 @@ import type { Socket } from 'node:net';
 import { headerBytes, int32 } from '../../postgres/framing.js';
 import { protocolVersion } from '../postgres-framing/handshake.js';
 import { MessageReader, type MessageSource } from '../postgres-framing/message-reader.js';
-import { errorOf, messageOf } from '../postgres-framing/messages.js';
-import { brokenMessage, pastLimit, Refused } from './proxy-event.js';
+import { encodeError, encodeMessage } from '../postgres-framing/messages.js';
+import { brokenMessage, ConnectionRejected, limitExceeded } from './proxy-event.js';
 
 /** Names and values are raw bytes held in Latin-1 strings, because the client chooses their encoding. */
 export function startupMessage(parameters: Iterable<readonly [string, string]>): Buffer {
-  return messageOf('', int32(protocolVersion), Buffer.from(`${[...parameters].flat().join('\0')}\0\0`, 'latin1'));
+  return encodeMessage('', int32(protocolVersion), Buffer.from(`${[...parameters].flat().join('\0')}\0\0`, 'latin1'));
 }
 
 /** Parses the fields of an ErrorResponse or NoticeResponse, keyed by their one-letter codes. */
-export function fieldsOf(message: Buffer): Readonly<Record<string, string>> {
+export function parseErrorFields(message: Buffer): Readonly<Record<string, string>> {
   const fields = message.toString('utf8', headerBytes).split('\0');
   return Object.fromEntries(fields.map((field) => [field.charAt(0), field.slice(1)]));
 }
@@ -24,7 +24,7 @@ export function errorMessage(
   text: string,
   { detail, hint }: { readonly detail?: string; readonly hint?: string } = {},
 ): Buffer {
-  return errorOf(severity, code, text, { D: detail || null, H: hint || null });
+  return encodeError(severity, code, text, { D: detail || null, H: hint || null });
 }
 
 /** Writes messages, and resolves when the socket can accept more data or closes. */
@@ -43,7 +43,7 @@ export async function send(socket: Socket, messages: readonly Buffer[]): Promise
  * Creates a reader that reads only on demand, which applies backpressure to the sender. The reader throws
  * `ConnectionRejected`.
  */
-export function readerOf(socket: Socket, maxBytes: number, received?: Buffer): MessageReader {
+export function createReader(socket: Socket, maxBytes: number, received?: Buffer): MessageReader {
   const chunks: AsyncIterator<Buffer> = socket.iterator({ destroyOnReturn: false });
   const source: MessageSource = {
     nextChunk: () =>
@@ -51,9 +51,9 @@ export function readerOf(socket: Socket, maxBytes: number, received?: Buffer): M
         ({ done, value }) => (done ? null : value),
         () => null,
       ),
-    notPostgres: (code, text) => new Refused({ reason: 'not-postgres' }, code, text),
+    notPostgres: (code, text) => new ConnectionRejected({ reason: 'not-postgres' }, code, text),
     broken: brokenMessage,
-    tooLarge: () => pastLimit('messageBytes', maxBytes),
+    tooLarge: () => limitExceeded('messageBytes', maxBytes),
   };
   return new MessageReader(source, maxBytes, received);
 }

@@ -1,7 +1,7 @@
 import type { RowChange } from '../../../common/model/sql.js';
-import { typeOf } from '../../postgres/framing.js';
+import { messageType } from '../../postgres/framing.js';
 import { isWord, splitStatements } from '../../postgres/sql/split.js';
-import { messageOf } from '../postgres-framing/messages.js';
+import { encodeMessage } from '../postgres-framing/messages.js';
 import type { Gatekeeper } from './gatekeeper.js';
 import type { ProxyEvent } from './proxy-event.js';
 
@@ -36,7 +36,7 @@ export class PreparedTransactions {
   /** Asks the server which prepared transactions ended, and reports each commit once. */
   async settle(): Promise<void> {
     for (const prepared of [...this.#waiting]) {
-      const status = await this.gatekeeper.statusOf(prepared.transaction);
+      const status = await this.gatekeeper.queryStatus(prepared.transaction);
       if (status !== 'in progress' && this.#waiting.delete(prepared) && status === 'committed')
         this.report({ kind: 'committed', rows: prepared.rows });
     }
@@ -58,6 +58,6 @@ export function preparedName(query: string, tags: number): string | null {
  * Builds a replacement for a Query or Execute that is certain to fail: its text is neither valid SQL nor a portal name.
  */
 export function failingRequest(request: Buffer): Buffer {
-  const type = typeOf(request);
-  return messageOf(type, Buffer.from('refused by inbox-sim\0'), Buffer.alloc(type === 'E' ? 4 : 0));
+  const type = messageType(request);
+  return encodeMessage(type, Buffer.from('refused by inbox-sim\0'), Buffer.alloc(type === 'E' ? 4 : 0));
 }

@@ -16,7 +16,7 @@ export type ProxyRefusal =
   /** The server rejected the login. */
   | { readonly reason: 'server'; readonly detail: string };
 
-interface FaultOn extends Commit {
+interface FaultContext extends Commit {
   readonly rule: CommitRule;
   /**
    * Whether the transaction is committed at this point. The server may still reject a commit whose reply is to be lost
@@ -49,9 +49,9 @@ export type ProxyEvent =
   /** A commit that wrote rows. It is reported before the reply is forwarded, and before any fault on that reply. */
   | ({ readonly kind: 'committed' } & Commit)
   /** For an injected error, `code` is the SQLSTATE that the client receives. */
-  | ({ readonly kind: 'fault'; readonly code?: string } & FaultOn)
+  | ({ readonly kind: 'fault'; readonly code?: string } & FaultContext)
   /** A held commit finished, or a held reply was released. The client may have disconnected in the meantime. */
-  | ({ readonly kind: 'released'; readonly clientWaits: boolean } & FaultOn)
+  | ({ readonly kind: 'released'; readonly clientWaits: boolean } & FaultContext)
   /** A transaction that may have changed the set of tables ended. Any new tables are already being watched. */
   | { readonly kind: 'tables-changed' }
   | { readonly kind: 'refused'; readonly refusal: ProxyRefusal }
@@ -59,7 +59,7 @@ export type ProxyEvent =
   | { readonly kind: 'bug'; readonly error: unknown };
 
 /** Thrown to close one connection with a FATAL error. */
-export class Refused extends Error {
+export class ConnectionRejected extends Error {
   constructor(
     readonly refusal: ProxyRefusal,
     readonly code: string,
@@ -69,16 +69,16 @@ export class Refused extends Error {
   }
 }
 
-export function brokenMessage(detail: string): Refused {
-  return new Refused({ reason: 'broken-message', detail }, '08P01', detail);
+export function brokenMessage(detail: string): ConnectionRejected {
+  return new ConnectionRejected({ reason: 'broken-message', detail }, '08P01', detail);
 }
 
-export function noReplication(): Refused {
+export function noReplication(): ConnectionRejected {
   const message = 'inbox-sim allows replication only on its own temporary server: omit --postgres URL';
-  return new Refused({ reason: 'replication' }, '0A000', message);
+  return new ConnectionRejected({ reason: 'replication' }, '0A000', message);
 }
 
-export function pastLimit(limit: keyof ProxyLimits, value: number): Refused {
+export function limitExceeded(limit: keyof ProxyLimits, value: number): ConnectionRejected {
   const code = limit === 'connections' ? '53300' : '54000';
-  return new Refused({ reason: 'limit', limit }, code, `inbox-sim: past the limit ${limit} = ${value}`);
+  return new ConnectionRejected({ reason: 'limit', limit }, code, `inbox-sim: past the limit ${limit} = ${value}`);
 }

@@ -2,16 +2,16 @@ import { once } from 'node:events';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
 import { ServerUnavailable } from '../../postgres/server/unavailable.js';
 import { ArmedFaults } from '../armed-faults.js';
-import { type CommitFaults, meetsRule } from './commit-rule.js';
+import { type CommitFaults, matchesRule } from './commit-rule.js';
 import { keySetting } from './gate-sql.js';
-import { errorMessage, readerOf } from './messages.js';
-import { noReplication, type ProxyEvent, pastLimit, Refused } from './proxy-event.js';
+import { createReader, errorMessage } from './messages.js';
+import { ConnectionRejected, limitExceeded, noReplication, type ProxyEvent } from './proxy-event.js';
 import { type ProxyLimits, proxyLimits } from './proxy-limits.js';
 import { serverErrors } from './real-errors.js';
 import type { ConfirmFaults } from './replication/confirm-rule.js';
-import { askedDatabaseSetting } from './replication/slot-sql.js';
+import { requestedDatabaseSetting } from './replication/slot-sql.js';
 import { Session } from './session.js';
-import { hostFor, hostOf } from './session-hosts.js';
+import { createSessionHost, hostFor } from './session-hosts.js';
 import { readStartup } from './startup.js';
 import type { StatementWatcher } from './statements.js';
 import { logIn, type Upstream } from './upstream.js';
@@ -38,7 +38,7 @@ export interface PostgresProxy {
    */
   sessions(): number;
   /** Simulates a server restart: terminates all sessions and rejects logins until the returned function is called. */
-  goAway(): () => void;
+  startOutage(): () => void;
   /** The sessions that stream a replication slot. */
   streams(): Pick<Session, 'goSilent'>[];
   /** Stops listening immediately, and resolves when all sessions have ended. */
@@ -53,11 +53,13 @@ export interface PostgresProxy {
 export async function openPostgresProxy(options: ProxyOptions): Promise<PostgresProxy> {
   const { upstream, watcher, onEvent: report } = options;
   const limits = { ...proxyLimits, ...options.limits };
-  const faults: CommitFaults = new ArmedFaults(meetsRule);
+  const faults: CommitFaults = new ArmedFaults(matchesRule);
   const confirmFaults: ConfirmFaults = new ArmedFaults(() => true);
   const fail = (client: Socket, error: unknown) =>
-    endFor(client, error, (event) => (closing && event.kind === 'refused' ? undefined : report(event)));
-  const hosts = [upstream].flat().map((each) => hostOf(each, { watcher, faults, report, fail }, confirmFaults));
+    closeWithError(client, error, (event) => (closing && event.kind === 'refused' ? undefined : report(event)));
+  const hosts = [upstream]
+    .flat()
+    .map((each) => createSessionHost(each, { watcher, faults, report, fail }, confirmFaults));
   const clients = new Set<Socket>();
   const sessions = new Set<Session>();
   const serving = new Set<Promise<void>>();
@@ -65,8 +67,8 @@ export async function openPostgresProxy(options: ProxyOptions): Promise<Postgres
   let closing: Promise<void> | null = null;
 
   async function serve(client: Socket): Promise<void> {
-    const reader = readerOf(client, limits.messageBytes);
-    const tooSlow = () => fail(client, pastLimit('startupMilliseconds', limits.startupMilliseconds));
+    const reader = createReader(client, limits.messageBytes);
+    const tooSlow = () => fail(client, limitExceeded('startupMilliseconds', limits.startupMilliseconds));
     const timer = setTimeout(tooSlow, limits.startupMilliseconds);
     const isTooMany = clients.size > limits.connections;
     const startup = await readStartup(client, reader).finally(() => clearTimeout(timer));
@@ -74,14 +76,14 @@ export async function openPostgresProxy(options: ProxyOptions): Promise<Postgres
       if (startup) await Promise.all([...sessions].map((session) => session.cancel(startup.key)));
       return client.destroySoon();
     }
-    if (isTooMany) throw pastLimit('connections', limits.connections);
+    if (isTooMany) throw limitExceeded('connections', limits.connections);
     const host = hostFor(hosts, startup.parameters);
     if (startup.isReplication && !host.upstream.ownsServer) throw noReplication();
     const refusal = isAway ? serverErrors.startingUp : watcher?.login();
     if (refusal) return void client.end(errorMessage('FATAL', refusal.code, refusal.message));
     await host.gatekeeper.connect();
     const parameters = startup.parameters.set(keySetting, String(host.gatekeeper.key));
-    parameters.set(askedDatabaseSetting, parameters.get('database') || (parameters.get('user') ?? ''));
+    parameters.set(requestedDatabaseSetting, parameters.get('database') || (parameters.get('user') ?? ''));
     const server = await logIn(host.upstream, parameters, limits.messageBytes);
     if (client.destroyed) return void server.socket.destroy();
     const session = new Session(client, reader, server, host, startup);
@@ -117,7 +119,7 @@ export async function openPostgresProxy(options: ProxyOptions): Promise<Postgres
     confirmFaults,
     sessions: () => sessions.size,
     streams: () => [...sessions].filter(({ isStreaming }) => isStreaming),
-    goAway() {
+    startOutage() {
       isAway = true;
       for (const session of sessions) void session.endWith(serverErrors.shutdown);
       return () => {
@@ -140,15 +142,19 @@ async function dropUntil(ended: Promise<unknown>, faults: readonly (CommitFaults
 }
 
 /** Closes a connection, and reports the reason to the client and the event listener. */
-function endFor(client: Socket, error: unknown, report: ProxyOptions['onEvent']): void {
-  const refused = error instanceof ServerUnavailable ? refusalOf(error) : error;
-  if (refused instanceof Refused) {
+function closeWithError(client: Socket, error: unknown, report: ProxyOptions['onEvent']): void {
+  const refused = error instanceof ServerUnavailable ? toRejection(error) : error;
+  if (refused instanceof ConnectionRejected) {
     report({ kind: 'refused', refusal: refused.refusal });
     if (client.writable) client.write(errorMessage('FATAL', refused.code, refused.message));
   } else report({ kind: 'bug', error });
   client.destroySoon();
 }
 
-function refusalOf({ reason, message }: ServerUnavailable): Refused {
-  return new Refused({ reason: 'server', detail: message }, reason === 'connections' ? '53300' : '08006', message);
+function toRejection({ reason, message }: ServerUnavailable): ConnectionRejected {
+  return new ConnectionRejected(
+    { reason: 'server', detail: message },
+    reason === 'connections' ? '53300' : '08006',
+    message,
+  );
 }

@@ -22,7 +22,10 @@ interface Internals {
  * Uses `pg` for TLS and authentication, then takes over its socket. `buildStartup` returns the startup message.
  * @throws The `pg` error, which may contain the user name.
  */
-export async function openRawSession(address: ServerAddress, startupOf: (user: string) => Buffer): Promise<RawSession> {
+export async function openRawSession(
+  address: ServerAddress,
+  buildStartup: (user: string) => Buffer,
+): Promise<RawSession> {
   const { connectionString } = address;
   const client = new pg.Client({
     connectionString,
@@ -46,7 +49,7 @@ export async function openRawSession(address: ServerAddress, startupOf: (user: s
     stream.on('data', read);
   };
   // `pg` would add a client_encoding of its own.
-  connection.startup = ({ user }) => connection.stream.write(startupOf(user));
+  connection.startup = ({ user }) => connection.stream.write(buildStartup(user));
   client.on('error', () => {});
   try {
     await client.connect();

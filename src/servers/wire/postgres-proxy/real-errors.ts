@@ -8,7 +8,7 @@ import type { Commit } from './commit-rule.js';
  * Placeholders that a rule can use instead of a SQLSTATE, which is then chosen per commit. `passing` is a transient
  * error that is gone by the next attempt; `lasting` is a persistent one.
  */
-export const troubles = { passing: 'passing', lasting: 'lasting' } as const;
+export const errorCategories = { passing: 'passing', lasting: 'lasting' } as const;
 
 export interface InjectedError {
   /** The server closes the connection after a FATAL error. */
@@ -18,10 +18,10 @@ export interface InjectedError {
   readonly detail?: string;
   readonly hint?: string;
   /** Whether the error is the reply to the last write statement, replacing that statement's rows and command tag. */
-  readonly isOfStatement: boolean;
+  readonly isStatementError: boolean;
 }
 
-export interface CommitMoment extends Commit {
+export interface CommitContext extends Commit {
   /** The value of `transaction_isolation`. */
   readonly isolation: string;
   /**
@@ -32,7 +32,7 @@ export interface CommitMoment extends Commit {
   readonly place: 'statement' | 'pipeline' | 'commit';
 }
 
-const ofStatement = { severity: 'ERROR', isOfStatement: true } as const;
+const statementError = { severity: 'ERROR', isStatementError: true } as const;
 
 const pivot: InjectedError = {
   severity: 'ERROR',
@@ -40,16 +40,16 @@ const pivot: InjectedError = {
   message: 'could not serialize access due to read/write dependencies among transactions',
   detail: 'Reason code: Canceled on identification as a pivot, during commit attempt.',
   hint: 'The transaction might succeed if retried.',
-  isOfStatement: false,
+  isStatementError: false,
 };
 const concurrentUpdate = {
-  ...ofStatement,
+  ...statementError,
   code: '40001',
   message: 'could not serialize access due to concurrent update',
 };
-const cancelled = { ...ofStatement, code: '57014', message: 'canceling statement due to user request' };
+const canceled = { ...statementError, code: '57014', message: 'canceling statement due to user request' };
 const diskFull = {
-  ...ofStatement,
+  ...statementError,
   code: '53100',
   message: 'could not extend file "base/16384/16385": No space left on device',
   hint: 'Check free disk space.',
@@ -60,7 +60,7 @@ const terminated = {
   message: 'terminating connection due to administrator command',
 } as const;
 
-const inPlace = { severity: 'ERROR', isOfStatement: false } as const;
+const inPlace = { severity: 'ERROR', isStatementError: false } as const;
 
 /** Errors for a statement that has not run yet, a login and an idle session. */
 export const serverErrors = {
@@ -73,8 +73,13 @@ export const serverErrors = {
   }),
   badText: { ...inPlace, code: '22021', message: 'invalid byte sequence for encoding "UTF8": 0x00' },
   badNumber: { ...inPlace, code: '22003', message: 'integer out of range' },
-  shutdown: { ...terminated, isOfStatement: false },
-  startingUp: { severity: 'FATAL', code: '57P03', message: 'the database system is starting up', isOfStatement: false },
+  shutdown: { ...terminated, isStatementError: false },
+  startingUp: {
+    severity: 'FATAL',
+    code: '57P03',
+    message: 'the database system is starting up',
+    isStatementError: false,
+  },
 } as const;
 
 /**
@@ -83,13 +88,13 @@ export const serverErrors = {
  * stops the whole server. Such a commit can realistically fail only by losing its session, as in a shutdown or
  * failover.
  */
-export function injectedError(code: string, { rows, isolation, place }: CommitMoment): InjectedError {
-  if (!Object.hasOwn(troubles, code))
-    return { severity: 'ERROR', code, message: 'injected by inbox-sim', isOfStatement: false };
-  const isPassing = code === troubles.passing;
+export function injectedError(code: string, { rows, isolation, place }: CommitContext): InjectedError {
+  if (!Object.hasOwn(errorCategories, code))
+    return { severity: 'ERROR', code, message: 'injected by inbox-sim', isStatementError: false };
+  const isPassing = code === errorCategories.passing;
   if (isPassing && isolation === 'serializable') return pivot;
-  if (place !== 'statement') return { ...terminated, isOfStatement: place === 'pipeline' };
+  if (place !== 'statement') return { ...terminated, isStatementError: place === 'pipeline' };
   const write = rows.at(-1)?.kind;
-  if (isPassing) return isolation === 'repeatable read' && write === 'update' ? concurrentUpdate : cancelled;
-  return write === 'insert' || write === 'update' ? diskFull : cancelled;
+  if (isPassing) return isolation === 'repeatable read' && write === 'update' ? concurrentUpdate : canceled;
+  return write === 'insert' || write === 'update' ? diskFull : canceled;
 }

@@ -1,5 +1,5 @@
-import { headerBytes, typeOf } from '../../postgres/framing.js';
-import { messageOf } from '../postgres-framing/messages.js';
+import { headerBytes, messageType } from '../../postgres/framing.js';
+import { encodeMessage } from '../postgres-framing/messages.js';
 import { confine } from './confine.js';
 import { brokenMessage, noReplication } from './proxy-event.js';
 import { withDatabaseName } from './replication/database-name.js';
@@ -18,7 +18,7 @@ export interface Request {
 
 /** @throws ConnectionRejected */
 export function readRequest(message: Buffer, upstream: Upstream, shownDatabase: string | null): Request {
-  const type = typeOf(message);
+  const type = messageType(message);
   if (!clientTypes.includes(type)) throw brokenMessage(`invalid frontend message type ${message.readUInt8()}`);
   if (type !== 'Q' && type !== 'P') return { message, text: null };
   const start = type === 'Q' ? headerBytes : message.indexOf(0, headerBytes) + 1;
@@ -35,5 +35,5 @@ export function readRequest(message: Buffer, upstream: Upstream, shownDatabase: 
   );
   if (confined === sent) return { message, text };
   const parts = [message.subarray(headerBytes, start), Buffer.from(confined, 'latin1'), message.subarray(end)];
-  return { message: messageOf(type, ...parts), text };
+  return { message: encodeMessage(type, ...parts), text };
 }

@@ -15,7 +15,7 @@ export interface Rewrite {
   readonly statement: string;
 }
 
-const mostRewrites = 10_000;
+const maxRewrites = 10_000;
 
 /** The rewrites of one run. Each schedule repeats the migrations, so equal statements count once. */
 export class Rewrites {
@@ -28,7 +28,7 @@ export class Rewrites {
 
   add(rewrite: Rewrite): void {
     const key = `${rewrite.kind} ${rewrite.statement}`;
-    if (this.#seen.has(key) || this.#seen.size >= mostRewrites) return;
+    if (this.#seen.has(key) || this.#seen.size >= maxRewrites) return;
     this.#seen.set(key, rewrite);
     this.onNew(rewrite);
   }

@@ -1,19 +1,23 @@
 import { Gatekeeper } from './gatekeeper.js';
 import { PreparedTransactions } from './prepared-transactions.js';
-import { type ProxyEvent, Refused } from './proxy-event.js';
+import { ConnectionRejected, type ProxyEvent } from './proxy-event.js';
 import type { ConfirmFaults } from './replication/confirm-rule.js';
 import { Slots } from './replication/slots.js';
 import type { SessionHost } from './session.js';
 import type { StatementWatcher } from './statements.js';
 import type { Upstream } from './upstream.js';
 
-type Shared = Omit<SessionHost, 'upstream' | 'gatekeeper' | 'prepared' | 'slots'>;
+type SharedHostState = Omit<SessionHost, 'upstream' | 'gatekeeper' | 'prepared' | 'slots'>;
 
 /**
  * Creates the state shared by one database's sessions. Login and statement events include the database name, if it has
  * one.
  */
-export function hostOf(upstream: Upstream, shared: Shared, confirmFaults: ConfirmFaults): SessionHost {
+export function createSessionHost(
+  upstream: Upstream,
+  shared: SharedHostState,
+  confirmFaults: ConfirmFaults,
+): SessionHost {
   const gatekeeper = new Gatekeeper(upstream.address);
   const prepared = new PreparedTransactions(gatekeeper, shared.report);
   const slots = new Slots(upstream, gatekeeper, shared.report, confirmFaults);
@@ -42,5 +46,5 @@ export function hostFor(hosts: readonly SessionHost[], parameters: ReadonlyMap<s
   if (host) return host;
   const known = hosts.flatMap(({ upstream }) => upstream.name ?? []);
   const message = `database "${name}" does not exist; inbox-sim has ${known.join(', ')}`;
-  throw new Refused({ reason: 'unknown-database', name, known }, '3D000', message);
+  throw new ConnectionRejected({ reason: 'unknown-database', name, known }, '3D000', message);
 }

@@ -1,18 +1,18 @@
 import type { Socket } from 'node:net';
-import { headerBytes, typeOf } from '../../postgres/framing.js';
+import { headerBytes, messageType } from '../../postgres/framing.js';
 import type { MessageReader } from '../postgres-framing/message-reader.js';
-import { ClientSide } from './client-side.js';
-import { type CommitHost, Commits } from './commits.js';
+import { ReplyBuffer } from './client-side.js';
+import { type CommitHost, CommitInterceptor } from './commits.js';
 import { gateCodes } from './gate-sql.js';
-import { errorMessage, fieldsOf, send } from './messages.js';
+import { errorMessage, parseErrorFields, send } from './messages.js';
 import { PreparedTexts } from './prepared-texts.js';
 import { failingRequest, preparedName } from './prepared-transactions.js';
-import type { CommitMoment, InjectedError } from './real-errors.js';
-import { shownDatabaseOf } from './replication/database-name.js';
+import type { CommitContext, InjectedError } from './real-errors.js';
+import { chooseShownDatabase } from './replication/database-name.js';
 import { type SlotHost, SlotSession } from './replication/slot-session.js';
 import { readRequest } from './requests.js';
 import type { Startup } from './startup.js';
-import { Statements } from './statements.js';
+import { StatementTracker } from './statements.js';
 import type { ServerSide } from './upstream.js';
 import { WrittenRows } from './written-rows.js';
 
@@ -35,17 +35,17 @@ const beginTags = /^(?:BEGIN|START TRANSACTION)\0/;
 
 /** Proxies one authenticated client to its PostgreSQL backend. */
 export class Session {
-  readonly #client: ClientSide;
-  readonly #commits: Commits;
+  readonly #client: ReplyBuffer;
+  readonly #commits: CommitInterceptor;
   readonly #slots: SlotSession;
   readonly #shownDatabase: string | null;
   readonly #written: WrittenRows;
   #key: Buffer | null = null;
   readonly #prepared = new PreparedTexts();
-  readonly #statements = new Statements();
-  #saidGoodbye = false;
+  readonly #statements = new StatementTracker();
+  #sentTerminate = false;
   /** Set once the backend is being terminated, so that no further commit passes the gate. */
-  #isCut = false;
+  #isTerminating = false;
   /** Set if the backend is gone, but the client must not find out until it next writes. */
   #isSilent = false;
   #mayHaveNewTables = false;
@@ -65,23 +65,27 @@ export class Session {
     private readonly host: SessionHost,
     { parameters, isReplication }: Startup & { readonly kind: 'session' },
   ) {
-    this.#shownDatabase = shownDatabaseOf(parameters);
-    this.#client = new ClientSide(client);
+    this.#shownDatabase = chooseShownDatabase(parameters);
+    this.#client = new ReplyBuffer(client);
     this.#written = new WrittenRows(host.upstream);
     const ends = { cut: () => this.cut(), endWith: (error: InjectedError) => this.endWith(error) };
-    this.#commits = new Commits(host, { ...ends, clientWaits: () => this.#client.waits, place: () => this.#place() });
+    this.#commits = new CommitInterceptor(host, {
+      ...ends,
+      clientWaits: () => this.#client.isWaiting,
+      place: () => this.#place(),
+    });
     this.#slots = new SlotSession(host, { ...ends, hasEnded: () => server.socket.destroyed }, isReplication);
   }
 
   /** Resolves when the backend disconnects. */
   async run(): Promise<void> {
     const { socket } = this.#client;
-    socket.on('close', () => this.#clientLeft());
-    void this.#passRequests()
+    socket.on('close', () => this.#onClientClosed());
+    void this.#forwardRequests()
       .catch((error) => this.host.fail(socket, error))
-      .then(() => this.#clientLeft());
+      .then(() => this.#onClientClosed());
     try {
-      await this.#passReplies();
+      await this.#forwardReplies();
       if (this.#isSilent) return;
       await this.#commits.end(false);
       await this.host.prepared.settle();
@@ -130,20 +134,20 @@ export class Session {
   }
 
   #addError(error: InjectedError): void {
-    if (error.isOfStatement) this.#client.dropSinceWrite();
+    if (error.isStatementError) this.#client.dropSinceWrite();
     this.#client.add(errorMessage(error.severity, error.code, error.message, error));
   }
 
-  #place(): CommitMoment['place'] {
+  #place(): CommitContext['place'] {
     const types = this.#hasBegun ? null : this.#client.typesSinceWrite();
     if (types === null) return 'commit';
     // A ParseComplete, or the tag of a second statement.
     return types.includes('1') || types.indexOf('C') !== types.lastIndexOf('C') ? 'pipeline' : 'statement';
   }
 
-  #clientLeft(): void {
-    if (this.#isCut || this.server.socket.destroyed) return;
-    if (!this.#saidGoodbye && this.#commits.transaction === null) this.#terminate();
+  #onClientClosed(): void {
+    if (this.#isTerminating || this.server.socket.destroyed) return;
+    if (!this.#sentTerminate && this.#commits.transaction === null) this.#terminate();
     else this.#timer ??= setTimeout(() => this.#endGrace(), graceMilliseconds);
   }
 
@@ -158,15 +162,15 @@ export class Session {
    */
   #terminate(): void {
     const { socket } = this.server;
-    if (this.#isCut || socket.destroyed) return;
-    this.#isCut = true;
+    if (this.#isTerminating || socket.destroyed) return;
+    this.#isTerminating = true;
     clearTimeout(this.#timer);
     if (!this.#key) return void socket.destroy();
     this.host.gatekeeper.signal(this.#key.readInt32BE(), 'terminate').catch(() => socket.destroy());
     this.#timer = setTimeout(() => socket.destroy(), 5 * graceMilliseconds);
   }
 
-  async #passRequests(): Promise<void> {
+  async #forwardRequests(): Promise<void> {
     for (let batch = await this.requests.messages(); batch; batch = await this.requests.messages()) {
       if (this.#isSilent) return void this.#client.socket.resetAndDestroy();
       const messages: Buffer[] = [];
@@ -175,9 +179,9 @@ export class Session {
           if (await this.#slots.confirm(sent, () => send(this.server.socket, [...messages.splice(0), sent]))) continue;
           return;
         }
-        const message = await this.#watched(this.#slots.request(this.#onRequest(sent)));
+        const message = await this.#applyWatcher(this.#slots.request(this.#onRequest(sent)));
         if (!message) return this.cut();
-        const type = typeOf(message);
+        const type = messageType(message);
         const prepared = 'QE'.includes(type) && this.#isReady ? this.host.prepared.committedBy(this.#lastText) : null;
         if ('QS'.includes(type)) this.#awaitsReady = true;
         if (prepared) this.#client.withhold();
@@ -190,12 +194,12 @@ export class Session {
   }
 
   /** Passes a request to the watcher. Returns the message to forward, or null to close the connection. */
-  async #watched(request: Buffer): Promise<Buffer | null> {
+  async #applyWatcher(request: Buffer): Promise<Buffer | null> {
     const { watcher } = this.host;
     const statement = watcher && this.#statements.read(request, this.#lastText);
     const fault = statement ? await watcher.statement(statement) : null;
     if (fault === 'cut') return null;
-    return fault ? this.#statements.failing(request, fault) : request;
+    return fault ? this.#statements.replaceWithFailure(request, fault) : request;
   }
 
   /** Whether the next command tag or error will belong to the next request. */
@@ -205,45 +209,46 @@ export class Session {
 
   #onRequest(sent: Buffer): Buffer {
     const { message, text: parsed } = readRequest(sent, this.host.upstream, this.#shownDatabase);
-    const text = this.#prepared.textOf(message, parsed);
-    const type = typeOf(message);
+    const text = this.#prepared.resolveText(message, parsed);
+    const type = messageType(message);
     this.#lastText = text ?? this.#lastText;
     if (text !== null) this.host.report({ kind: 'statement', text });
     if (text !== null && tableTexts.test(text)) this.#mayHaveNewTables = true;
-    if (type === 'X') this.#saidGoodbye = true;
+    if (type === 'X') this.#sentTerminate = true;
     if ('HSQ'.includes(type)) this.#client.wantsFlush = type === 'H';
-    if (type === 'H' && this.#commits.transaction === null) void this.#client.pass();
+    if (type === 'H' && this.#commits.transaction === null) void this.#client.sendUnlessWithheld();
     return message;
   }
 
-  async #passReplies(): Promise<void> {
+  async #forwardReplies(): Promise<void> {
     const { reader } = this.server;
     for (let batch = await reader.messages(); batch; batch = await reader.messages()) {
       if (this.#isSilent) continue;
       for (const message of batch) {
         // Fast path: data rows need no processing, and there may be millions of them.
-        if (typeOf(message) === 'D' && this.#commits.transaction === null && !this.#slots.readsRows)
+        if (messageType(message) === 'D' && this.#commits.transaction === null && !this.#slots.readsRows)
           this.#client.add(message);
         else await this.#onReply(await this.#slots.reply(message));
       }
-      await this.#client.pass();
+      await this.#client.sendUnlessWithheld();
     }
   }
 
   async #onReply(message: Buffer): Promise<void> {
-    const type = typeOf(message);
-    const { C: code = '', M: text = '' } = type === 'N' || type === 'E' ? fieldsOf(message) : {};
+    const type = messageType(message);
+    const { C: code = '', M: text = '' } = type === 'N' || type === 'E' ? parseErrorFields(message) : {};
     if (type === 'N' && (code === gateCodes.row || code === gateCodes.commit)) return this.#onTrigger(code, text);
-    if (type === 'N' && code === gateCodes.slot) return this.#isCut ? undefined : this.#slots.notice(text);
+    if (type === 'N' && code === gateCodes.slot) return this.#isTerminating ? undefined : this.#slots.notice(text);
     // The proxy handles authentication, so the client receives only AuthenticationOk.
     if (type === 'R' && message.readInt32BE(headerBytes) !== 0) return;
     if (type === 'K') this.#key = message.subarray(headerBytes);
-    const { isOfPrepared } = this.#commits;
-    const ofCommit = code === gateCodes.refused || (isOfPrepared && type === 'E') ? this.#commits.injectedError : null;
+    const { isCommitPrepared } = this.#commits;
+    const ofCommit =
+      code === gateCodes.refused || (isCommitPrepared && type === 'E') ? this.#commits.injectedError : null;
     const injected = ofCommit ?? (type === 'E' ? this.#statements.injectedFor(code, text) : null);
     // A commit inside a procedure may have succeeded even if an error follows.
-    if (isOfPrepared ? 'CE'.includes(type) : type !== 'N') await this.#commits.end(type !== 'E');
-    if (type === 'E' && !injected && !this.#isCut) this.host.report({ kind: 'error', code, message: text });
+    if (isCommitPrepared ? 'CE'.includes(type) : type !== 'N') await this.#commits.end(type !== 'E');
+    if (type === 'E' && !injected && !this.#isTerminating) this.host.report({ kind: 'error', code, message: text });
     if (type === 'C') await this.#onTag(message.toString('latin1', headerBytes));
     if (type === 'Z') [this.#tags, this.#awaitsReady] = [0, false];
     if (type === 'Z' && message.toString('latin1', headerBytes) === 'I') await this.#onIdle();
@@ -268,7 +273,7 @@ export class Session {
     const transaction = gate?.transaction ?? this.#written.add(text);
     if (transaction !== this.#commits.transaction) await this.#commits.end(true);
     if (!gate) this.#client.markWrite();
-    else if (!this.#isCut) await this.#commits.atGate(gate, preparedName(gate.query, this.#tags));
+    else if (!this.#isTerminating) await this.#commits.atGate(gate, preparedName(gate.query, this.#tags));
   }
 
   async #onIdle(): Promise<void> {

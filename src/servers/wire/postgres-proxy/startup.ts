@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net';
 import { asksForReplication, negotiateVersion, readFirstRequest } from '../postgres-framing/handshake.js';
 import type { MessageReader } from '../postgres-framing/message-reader.js';
-import { brokenMessage, Refused } from './proxy-event.js';
+import { brokenMessage, ConnectionRejected } from './proxy-event.js';
 
 export type Startup =
   /** `key` is the body of the session's BackendKeyData. */
@@ -15,11 +15,11 @@ export type Startup =
 export async function readStartup(client: Socket, reader: MessageReader): Promise<Startup | null> {
   const request = await readFirstRequest(reader, (reply) => client.write(reply));
   return request?.kind === 'session'
-    ? sessionOf(client, request.version, request.parameters.toString('latin1'))
+    ? parseSessionStartup(client, request.version, request.parameters.toString('latin1'))
     : request;
 }
 
-function sessionOf(client: Socket, version: number, text: string): Startup {
+function parseSessionStartup(client: Socket, version: number, text: string): Startup {
   if (!/^(?:[^\0]+\0[^\0]*\0)*\0$/.test(text)) throw brokenMessage('invalid startup packet layout');
   const parameters = new Map(
     [...text.matchAll(/([^\0]+)\0([^\0]*)\0/g)].map(([, name = '', value = '']) => [name, value]),
@@ -27,7 +27,11 @@ function sessionOf(client: Socket, version: number, text: string): Startup {
   const isReplication = parameters.get('replication') === 'database';
   // Physical replication would expose every database on the server.
   if (!isReplication && asksForReplication(parameters)) {
-    throw new Refused({ reason: 'physical-replication' }, '0A000', 'inbox-sim supports only logical replication');
+    throw new ConnectionRejected(
+      { reason: 'physical-replication' },
+      '0A000',
+      'inbox-sim supports only logical replication',
+    );
   }
   negotiateVersion(version, parameters, (reply) => client.write(reply));
   return { kind: 'session', parameters, isReplication };

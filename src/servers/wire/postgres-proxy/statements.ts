@@ -1,4 +1,4 @@
-import { headerBytes, typeOf } from '../../postgres/framing.js';
+import { headerBytes, messageType } from '../../postgres/framing.js';
 import { failingRequest } from './prepared-transactions.js';
 import type { InjectedError } from './real-errors.js';
 
@@ -33,7 +33,7 @@ const leadingComments = /^(?:\s+|--.*|\/\*[\s\S]*?\*\/)+/;
 const endsBlock = /^(?:commit|end|abort|prepare\s+transaction|rollback(?!\s+to\b))\b|;\s*commit\s*;?\s*$/i;
 
 /** Tracks one session's statements, and can inject an error into one of them. */
-export class Statements {
+export class StatementTracker {
   #writes: number | null = null;
   #bind: Buffer | null = null;
   #error: InjectedError | null = null;
@@ -43,12 +43,12 @@ export class Statements {
    * statement.
    */
   read(request: Buffer, sql: string): Statement | null {
-    const type = typeOf(request);
+    const type = messageType(request);
     if (type === 'B') this.#bind = request;
     if (type !== 'Q' && type !== 'E') return null;
     const text = sql.replace(leadingComments, '');
-    const parameters = type === 'E' && this.#bind ? parametersOf(this.#bind) : [];
-    const statement = { text, ...classOf(text), writesBefore: this.#writes, parameters };
+    const parameters = type === 'E' && this.#bind ? parseParameters(this.#bind) : [];
+    const statement = { text, ...classifyStatement(text), writesBefore: this.#writes, parameters };
     if (statement.kind === 'begin') this.#writes = 0;
     if (statement.kind === 'write' && this.#writes !== null) this.#writes++;
     if (endsBlock.test(text)) this.#writes = null;
@@ -59,7 +59,7 @@ export class Statements {
    * Replaces the request with one that fails, so that the server aborts the transaction and skips the pipeline, as
    * after a real error.
    */
-  failing(request: Buffer, error: InjectedError): Buffer {
+  replaceWithFailure(request: Buffer, error: InjectedError): Buffer {
     this.#error = error;
     return failingRequest(request);
   }
@@ -70,7 +70,7 @@ export class Statements {
   }
 }
 
-function classOf(text: string): Pick<Statement, 'kind' | 'verb'> {
+function classifyStatement(text: string): Pick<Statement, 'kind' | 'verb'> {
   const first = /^\w*/.exec(text)?.[0].toUpperCase() ?? '';
   const inWith =
     first === 'WITH' ? /\b(?:insert(?=\s+into)|delete(?=\s+from)|update(?=\s+\S+\s+(?:\w+\s+){0,2}set\b))/i : null;
@@ -81,7 +81,7 @@ function classOf(text: string): Pick<Statement, 'kind' | 'verb'> {
 }
 
 /** Returns as many parameters as it can parse. Rejecting a malformed Bind is left to the server. */
-function parametersOf(bind: Buffer): Buffer[] {
+function parseParameters(bind: Buffer): Buffer[] {
   const parameters: Buffer[] = [];
   let at = bind.indexOf(0, bind.indexOf(0, headerBytes) + 1) + 1;
   if (at <= headerBytes || at + 2 > bind.length) return parameters;

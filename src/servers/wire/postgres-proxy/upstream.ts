@@ -1,8 +1,8 @@
 import type { Socket } from 'node:net';
 import { type ServerAddress, withoutSecrets } from '../../postgres/server/address.js';
 import type { MessageReader } from '../postgres-framing/message-reader.js';
-import { readerOf, startupMessage } from './messages.js';
-import { Refused } from './proxy-event.js';
+import { createReader, startupMessage } from './messages.js';
+import { ConnectionRejected } from './proxy-event.js';
 import { openRawSession } from './raw-session.js';
 import type { Rewrites } from './rewrites.js';
 
@@ -60,7 +60,7 @@ export async function logIn(
         new Map([...parameters, ['options', options], ['user', asBytes(user)], ['database', database], ...last]),
       );
     const { socket, received } = await openRawSession(as, startupOf);
-    return { socket, reader: readerOf(socket, maxBytes, received) };
+    return { socket, reader: createReader(socket, maxBytes, received) };
   };
   try {
     if (!role) return await open(address);
@@ -77,7 +77,7 @@ export async function logIn(
   } catch (error) {
     const { code, message, severity } = error as { code?: string; message: string; severity?: string };
     const detail = withoutSecrets(message || String(code), address);
-    throw new Refused({ reason: 'server', detail }, severity && code ? code : '08006', detail);
+    throw new ConnectionRejected({ reason: 'server', detail }, severity && code ? code : '08006', detail);
   }
 }
 

@@ -12,7 +12,7 @@ type RowMessage = [
   after: string | null,
 ];
 
-export interface AtGate {
+export interface GateMessage {
   readonly transaction: string;
   readonly isolation: string;
   /** A WAL position after the rows and before the commit record. */
@@ -39,15 +39,15 @@ export class WrittenRows {
     if (transaction !== this.#transaction) this.clear();
     this.#transaction = transaction;
     this.#bytes += message.length / 2;
-    const rowOf = (text: string | null) =>
+    const parseRow = (text: string | null) =>
       text === null || this.#bytes > reportLimits.bytes ? null : parseRowText(text);
     // A row number is reused after a rollback to a savepoint undoes that row.
-    this.#rows.splice(number - 1, Infinity, { table, kind, before: rowOf(before), after: rowOf(after) });
+    this.#rows.splice(number - 1, Infinity, { table, kind, before: parseRow(before), after: parseRow(after) });
     return transaction;
   }
 
   /** Parses the gate's message. The row count is missing after RESET ALL. */
-  atGate(message: string): AtGate {
+  atGate(message: string): GateMessage {
     const [transaction = '', count, isolation = '', position = '0/0', hex = ''] = message.split(',');
     const query = Buffer.from(hex, 'hex').toString();
     return { transaction, isolation, position, query, rows: this.#rows.slice(0, count ? Number(count) : undefined) };

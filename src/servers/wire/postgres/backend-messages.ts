@@ -2,7 +2,7 @@
 
 import type { HostSession, TypedColumn } from '../../../common/model/own-program.js';
 import { int16, int32, valueFields } from '../../postgres/framing.js';
-import { errorOf, messageOf, stringField } from '../postgres-framing/messages.js';
+import { encodeError, encodeMessage, stringField } from '../postgres-framing/messages.js';
 import type { WireError } from './wire-error.js';
 
 /** `pg_type.typlen` of the common fixed-size types. Other types are reported as variable, which is -1. */
@@ -21,51 +21,51 @@ const typeSizes = new Map<number, number>(
 
 const statusLetters = { none: 'I', open: 'T', aborted: 'E' } as const;
 
-export const passwordRequest = messageOf('R', int32(3));
-export const authenticationOk = messageOf('R', int32(0));
-export const parseComplete = messageOf('1');
-export const bindComplete = messageOf('2');
-export const closeComplete = messageOf('3');
-export const emptyQueryResponse = messageOf('I');
-export const portalSuspended = messageOf('s');
+export const passwordRequest = encodeMessage('R', int32(3));
+export const authenticationOk = encodeMessage('R', int32(0));
+export const parseComplete = encodeMessage('1');
+export const bindComplete = encodeMessage('2');
+export const closeComplete = encodeMessage('3');
+export const emptyQueryResponse = encodeMessage('I');
+export const portalSuspended = encodeMessage('s');
 
 export function parameterStatus(name: string, value: string): Buffer {
-  return messageOf('S', stringField(name), stringField(value));
+  return encodeMessage('S', stringField(name), stringField(value));
 }
 
 export function backendKeyData(processId: number, secret: number): Buffer {
-  return messageOf('K', int32(processId), int32(secret));
+  return encodeMessage('K', int32(processId), int32(secret));
 }
 
 export function readyForQuery(transaction: HostSession['transaction']): Buffer {
-  return messageOf('Z', Buffer.from(statusLetters[transaction]));
+  return encodeMessage('Z', Buffer.from(statusLetters[transaction]));
 }
 
 export function commandComplete(tag: string): Buffer {
-  return messageOf('C', stringField(tag));
+  return encodeMessage('C', stringField(tag));
 }
 
 export function parameterDescription(types: readonly number[]): Buffer {
-  return messageOf('t', int16(types.length), ...types.map(int32));
+  return encodeMessage('t', int16(types.length), ...types.map(int32));
 }
 
 /** RowDescription, or NoData for a statement without rows. No column has a source table or a type modifier. */
 export function rowDescription(columns: readonly TypedColumn[] | null, isBinary: readonly boolean[] = []): Buffer {
-  if (!columns) return messageOf('n');
+  if (!columns) return encodeMessage('n');
   const fields = columns.flatMap(({ name, type }, index) => [
     ...[stringField(name), int32(0), int16(0)],
     ...[int32(type), int16(typeSizes.get(type) ?? -1), int32(-1)],
     int16(isBinary[index] ? 1 : 0),
   ]);
-  return messageOf('T', int16(columns.length), ...fields);
+  return encodeMessage('T', int16(columns.length), ...fields);
 }
 
 export function dataRow(values: readonly (Uint8Array | string | null)[]): Buffer {
-  return messageOf('D', int16(values.length), ...values.flatMap(valueFields));
+  return encodeMessage('D', int16(values.length), ...values.flatMap(valueFields));
 }
 
 export function errorResponse({ failure, severity, hint }: WireError): Buffer {
-  return errorOf(severity, failure.code, failure.message, {
+  return encodeError(severity, failure.code, failure.message, {
     D: failure.fields?.detail,
     H: hint ?? failure.fields?.hint,
     P: failure.position,

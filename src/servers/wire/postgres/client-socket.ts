@@ -1,5 +1,5 @@
 import type { Socket } from 'node:net';
-import { headerBytes, typeOf } from '../../postgres/framing.js';
+import { headerBytes, messageType } from '../../postgres/framing.js';
 import { type FirstRequest, readFirstRequest } from '../postgres-framing/handshake.js';
 import { MessageReader, type MessageSource } from '../postgres-framing/message-reader.js';
 import { MessageBody } from './message-body.js';
@@ -93,7 +93,7 @@ export class ClientSocket {
     while (this.socket.writableLength > wireLimits.messageBytes && !this.socket.destroyed) await this.nextEvent();
     const message = await this.reader.message(headerBytes + maxBytes);
     if (!message) throw new Disconnected();
-    return { type: typeOf(message), body: new MessageBody(message.subarray(headerBytes)) };
+    return { type: messageType(message), body: new MessageBody(message.subarray(headerBytes)) };
   }
 
   private async nextChunk(): Promise<Buffer | null> {

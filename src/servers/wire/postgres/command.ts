@@ -1,6 +1,6 @@
 import type { Token } from '../../postgres/sql/lexer.js';
 import { isWord, splitStatements } from '../../postgres/sql/split.js';
-import { type CursorCommand, cursorCommandOf } from './cursor-command.js';
+import { type CursorCommand, parseCursorCommand } from './cursor-command.js';
 
 /** One statement of a client's query. */
 export interface Command {
@@ -12,18 +12,18 @@ export interface Command {
   readonly cursor: CursorCommand | null;
 }
 
-export function commandsOf(query: string): Command[] {
+export function parseCommands(query: string): Command[] {
   return splitStatements(query).map(({ tokens, start, end }) => ({
     text: query.slice(start, end),
     tokens,
     prefix: query.slice(0, start),
-    kind: kindOf(tokens),
-    cursor: cursorCommandOf(tokens),
+    kind: classifyCommand(tokens),
+    cursor: parseCursorCommand(tokens),
   }));
 }
 
 /** A malformed DEALLOCATE or DISCARD is `other`, so that the host reports the error. */
-function kindOf(tokens: readonly Token[]): Command['kind'] {
+function classifyCommand(tokens: readonly Token[]): Command['kind'] {
   const [first, second, third] = tokens;
   if (isWord(first, 'begin', 'start')) return 'begin';
   if (isWord(first, 'rollback') && (isWord(second, 'to') || isWord(third, 'to'))) return 'rollback-to';

@@ -30,7 +30,7 @@ const functions = new Map<string, Kind>([
 const realSql = { user: 'current_user', database: 'current_database()', processId: 'pg_backend_pid()' };
 
 /** The catalog columns that hold each name, and the relations with those columns. */
-const catalogueColumns: readonly (readonly [Kind, column: RegExp, relation: RegExp])[] = [
+const catalogColumns: readonly (readonly [Kind, column: RegExp, relation: RegExp])[] = [
   ['database', /^(?:\w+_catalog|catalog_name)$/, /^information_schema$/],
   ['database', /^datname$/, /^pg_(?:database|stat_\w+)$/],
   ['user', /^(?:rolname|usename)$/, /^pg_(?:roles|user|stat_activity)$/],
@@ -85,7 +85,7 @@ function answerEdits(tokens: readonly Token[], names: ConnectionNames): Edit[] {
 
 /** Maps the connection's name to the real name in conditions such as `table_catalog = $1`. */
 function searchEdits(tokens: readonly Token[], names: ConnectionNames): Edit[] {
-  const columns = catalogueColumns.filter(([, , relation]) => tokens.some(({ value }) => relation.test(value)));
+  const columns = catalogColumns.filter(([, , relation]) => tokens.some(({ value }) => relation.test(value)));
   return tokens.flatMap((token, at) => {
     const found = nameAt(tokens, at);
     const kind = found?.kind ?? columns.find(([, column]) => column.test(token.value))?.[0];

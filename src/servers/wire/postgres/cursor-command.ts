@@ -24,32 +24,32 @@ const shorthands = new Map([
 ]);
 
 /** Null for other statements, and for malformed ones, whose error the host reports. */
-export function cursorCommandOf(tokens: readonly Token[]): CursorCommand | null {
+export function parseCursorCommand(tokens: readonly Token[]): CursorCommand | null {
   const [first, second] = tokens;
   if (isWord(first, 'declare')) {
     const query = tokens.findIndex((token) => isWord(token, 'for'));
     const options = tokens.slice(2, query).map(({ value }) => value);
-    const name = nameOf(second);
+    const name = parseName(second);
     return name
       ? { kind: 'declare', name, isBinary: options.includes('binary'), isHeld: options.includes('with') }
       : null;
   }
   if (isWord(first, 'close') && tokens.length === 2) {
-    const name = nameOf(second);
+    const name = parseName(second);
     if (isWord(second, 'all')) return { kind: 'close-all' };
     return name ? { kind: 'close', name } : null;
   }
   if (!isWord(first, 'fetch', 'move') || !second) return null;
-  const name = nameOf(tokens.at(-1));
-  const direction = directionOf(tokens.slice(1, isWord(tokens.at(-2), 'from', 'in') ? -2 : -1));
+  const name = parseName(tokens.at(-1));
+  const direction = parseDirection(tokens.slice(1, isWord(tokens.at(-2), 'from', 'in') ? -2 : -1));
   return name && direction ? { kind: isWord(first, 'fetch') ? 'fetch' : 'move', name, direction } : null;
 }
 
-function nameOf(token: Token | undefined): string | null {
+function parseName(token: Token | undefined): string | null {
   return token?.closed && (token.kind === 'word' || token.kind === 'identifier') ? token.value : null;
 }
 
-function directionOf(tokens: readonly Token[]): Direction | null {
+function parseDirection(tokens: readonly Token[]): Direction | null {
   const words = tokens.map(({ text }) => text.toLowerCase()).join(' ');
   const pattern = /^(?:(forward|backward|absolute|relative) )?(?:(all)|(?:([+-]) )?(\d\w*))$/;
   const [found, word = 'forward', all, sign, digits = ''] = pattern.exec(shorthands.get(words) ?? words) ?? [];

@@ -1,16 +1,16 @@
 import { present } from '../../../common/base/assert.js';
-import type { StatementShape } from '../../../common/model/own-program.js';
+import type { StatementDescription } from '../../../common/model/own-program.js';
 import { identifier } from '../../postgres/sql/quote.js';
 import { isWord } from '../../postgres/sql/split.js';
 import { isQuery } from '../../postgres/sql/statement.js';
-import { type Command, commandsOf } from './command.js';
+import { type Command, parseCommands } from './command.js';
 import { noValues } from './host-calls.js';
 import { type BoundStatement, Portal, type StoredResult } from './portal.js';
-import { binaryColumnsOf } from './result-rows.js';
+import { chooseBinaryColumns } from './result-rows.js';
 import { sqlError } from './wire-error.js';
 import { type EndsBatch, type WireSession, withoutRows } from './wire-session.js';
 
-type Columns = StatementShape['columns'];
+type Columns = StatementDescription['columns'];
 
 /** The first words of statements that may change rows. */
 const writingWords = ['insert', 'update', 'delete', 'merge', 'with', 'truncate', 'call', 'do'];
@@ -22,10 +22,10 @@ const writingWords = ['insert', 'update', 'delete', 'merge', 'with', 'truncate',
 export class Cursors {
   constructor(private readonly session: WireSession) {}
 
-  async describe(command: Command, parameterTypes: readonly number[]): Promise<StatementShape> {
+  async describe(command: Command, parameterTypes: readonly number[]): Promise<StatementDescription> {
     const portal = command.cursor?.kind === 'fetch' && this.session.portals.get(command.cursor.name);
     if (!portal) return this.session.describe(command, parameterTypes);
-    this.session.refuseIfAborted(command);
+    this.session.rejectIfAborted(command);
     return { parameterTypes, columns: portal.statement.columns };
   }
 
@@ -40,7 +40,7 @@ export class Cursors {
     const { portals, host } = this.session;
     const portal = portals.get(name);
     if (portal) return portal;
-    if (portals.declared.has(name)) this.session.refuseIfAborted(null);
+    if (portals.declared.has(name)) this.session.rejectIfAborted(null);
     const command = commandOn(name, `FETCH ${count > 0 ? count : 'ALL'} FROM`);
     const { columns } = name === '' || host.transaction === 'aborted' ? noRows : await host.describe(command, []);
     if (!columns) throw sqlError('34000', `portal "${name}" does not exist`);
@@ -76,10 +76,10 @@ export class Cursors {
     const portal = cursor?.name && session.portals.get(cursor.name);
     if (!cursor || !portal) {
       await this.startQueriesBefore(command);
-      const binaryColumns = await binaryColumnsOf(session.host, statement);
+      const binaryColumns = await chooseBinaryColumns(session.host, statement);
       return { ...(await session.run(command, { ...statement.values, binaryColumns }, endsBatch)), binaryColumns };
     }
-    session.refuseIfAborted(command);
+    session.rejectIfAborted(command);
     if (cursor.kind === 'declare') throw duplicateError(portal.name);
     if (cursor.kind !== 'fetch' && cursor.kind !== 'move') {
       session.portals.close(portal.name);
@@ -122,7 +122,7 @@ const noRows = { columns: null };
 const continuesBatch: EndsBatch = async () => false;
 
 function commandOn(name: string, words: string): Command {
-  return present(commandsOf(`${words} ${identifier(name)}`)[0], 'command');
+  return present(parseCommands(`${words} ${identifier(name)}`)[0], 'command');
 }
 
 function duplicateError(name: string): Error {

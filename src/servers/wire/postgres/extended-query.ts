@@ -1,7 +1,7 @@
 import type { SqlValue } from '../../../common/model/sql.js';
 import * as backend from './backend-messages.js';
 import type { ClientSocket } from './client-socket.js';
-import { commandsOf } from './command.js';
+import { parseCommands } from './command.js';
 import { Cursors } from './cursors.js';
 import { decodeText, type MessageBody } from './message-body.js';
 import { sendRows } from './result-rows.js';
@@ -24,7 +24,7 @@ export class ExtendedQuery {
 
   async parse(body: MessageBody): Promise<void> {
     const name = body.string();
-    const [command = null, second] = commandsOf(body.string());
+    const [command = null, second] = parseCommands(body.string());
     const parameterTypes = body.list(() => body.oid());
     body.expectEnd();
     const { statements } = this.session;
@@ -49,7 +49,7 @@ export class ExtendedQuery {
       const required = `prepared statement "${statementName}" requires ${parameterTypes.length}`;
       throw sqlError('08P01', `bind message supplies ${values.length} parameters, but ${required}`);
     }
-    this.session.refuseIfAborted(command);
+    this.session.rejectIfAborted(command);
     const parameters: SqlValue[] = [];
     for (const [index, type] of parameterTypes.entries()) {
       const value = values[index];
@@ -66,7 +66,7 @@ export class ExtendedQuery {
   async describe(body: MessageBody): Promise<void> {
     const { isPortal, name } = readTarget(body, 'DESCRIBE');
     const statement = isPortal ? (await this.cursors.find(name)).statement : this.session.statement(name);
-    if (statement.columns) this.session.refuseIfAborted(statement.command);
+    if (statement.columns) this.session.rejectIfAborted(statement.command);
     if ('parameterTypes' in statement) this.client.send(backend.parameterDescription(statement.parameterTypes));
     this.client.send(backend.rowDescription(statement.columns, 'isBinary' in statement ? statement.isBinary : []));
   }
@@ -77,7 +77,7 @@ export class ExtendedQuery {
     const portal = await this.cursors.find(name, maxRows);
     const { command, columns, isBinary } = portal.statement;
     if (!command) return this.client.send(backend.emptyQueryResponse);
-    this.session.refuseIfAborted(command);
+    this.session.rejectIfAborted(command);
     const isHostCursor = portal !== this.session.portals.get(name);
     const count = maxRows > 0 ? maxRows : Number.POSITIVE_INFINITY;
     const page = await this.cursors.use(

@@ -3,7 +3,7 @@ import type {
   HostRequest,
   HostResult,
   HostSession,
-  StatementShape,
+  StatementDescription,
 } from '../../../common/model/own-program.js';
 import { closesSession } from '../../../common/model/sql.js';
 import type { Command } from './command.js';
@@ -30,7 +30,7 @@ export class HostCalls {
     return this.openSession().transaction;
   }
 
-  async describe({ text, prefix }: QueryPart, parameterTypes: readonly number[]): Promise<StatementShape> {
+  async describe({ text, prefix }: QueryPart, parameterTypes: readonly number[]): Promise<StatementDescription> {
     const statement = withConnectionNames(text, this.names);
     return unwrap(await this.openSession().describe(statement, parameterTypes), statement === text ? prefix : null);
   }

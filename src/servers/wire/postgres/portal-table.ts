@@ -44,7 +44,7 @@ export class PortalTable {
   }
 
   /** Call it after the host has run `command`. */
-  follow({ kind, tokens, cursor }: Command): void {
+  track({ kind, tokens, cursor }: Command): void {
     if (cursor?.kind === 'declare') this.declared.set(cursor.name, cursor);
     if (cursor?.kind === 'close-all') this.closeAll();
     if (kind === 'end') this.endTransaction();

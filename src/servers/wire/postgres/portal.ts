@@ -1,4 +1,4 @@
-import type { HostResult, StatementShape } from '../../../common/model/own-program.js';
+import type { HostResult, StatementDescription } from '../../../common/model/own-program.js';
 import type { Row } from '../../../common/model/sql.js';
 import type { Command } from './command.js';
 import type { Direction } from './cursor-command.js';
@@ -6,7 +6,7 @@ import type { BoundValues } from './host-calls.js';
 import { sqlError } from './wire-error.js';
 
 /** A statement with its parameters and result formats. */
-export interface BoundStatement extends Pick<StatementShape, 'columns'> {
+export interface BoundStatement extends Pick<StatementDescription, 'columns'> {
   /** Null for an empty query. */
   readonly command: Command | null;
   readonly values: BoundValues;

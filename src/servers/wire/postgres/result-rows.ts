@@ -3,7 +3,7 @@
 
 import { present } from '../../../common/base/assert.js';
 import type { SqlValue } from '../../../common/model/sql.js';
-import { bytesOf } from '../../postgres/driver/binary-format.js';
+import { decodeHex } from '../../postgres/driver/binary-format.js';
 import { holdsAnonymousRecords } from '../../postgres/driver/binary-records.js';
 import { dataRow } from './backend-messages.js';
 import type { HostCalls } from './host-calls.js';
@@ -25,7 +25,7 @@ const formatSettings = [
 ];
 
 /** The columns that the host must return in the binary format; empty if there are none. */
-export async function binaryColumnsOf(host: HostCalls, { columns, isBinary }: BoundStatement): Promise<boolean[]> {
+export async function chooseBinaryColumns(host: HostCalls, { columns, isBinary }: BoundStatement): Promise<boolean[]> {
   const types = (columns ?? []).map(({ type }, index) => (isBinary[index] ? type : 0));
   const inexact = new Set(types.filter(holdsAnonymousRecords));
   for (const setting of formatSettings) {
@@ -49,7 +49,7 @@ export async function sendRows(
       if (value === null || !(isBinary[index] || binaryColumns[index])) continue;
       const { type } = present(columns?.[index], 'column');
       if (!binaryColumns[index]) values[index] = await host.toBinary(type, value);
-      else values[index] = isBinary[index] ? bytesOf(value) : await host.toText(type, bytesOf(value));
+      else values[index] = isBinary[index] ? decodeHex(value) : await host.toText(type, decodeHex(value));
     }
     send(dataRow(values));
   }

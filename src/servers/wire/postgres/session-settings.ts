@@ -57,7 +57,7 @@ export class SessionSettings {
   }
 
   /** Call it after the host has run `command`. */
-  async follow({ tokens }: Command): Promise<void> {
+  async track({ tokens }: Command): Promise<void> {
     if (!isWord(tokens[0], 'reset', 'discard')) return;
     const words = tokens.slice(1).map(({ value }) => value.toLowerCase());
     // The host does not know that the startup values are this session's defaults.

@@ -1,7 +1,7 @@
 import type { SqlFailure } from '../../../common/model/sql.js';
 import { commandComplete, emptyQueryResponse, rowDescription } from './backend-messages.js';
 import type { ClientSocket } from './client-socket.js';
-import { type Command, commandsOf } from './command.js';
+import { type Command, parseCommands } from './command.js';
 import { Cursors } from './cursors.js';
 import { noValues } from './host-calls.js';
 import type { MessageBody } from './message-body.js';
@@ -11,7 +11,7 @@ import type { WireSession } from './wire-session.js';
 
 /** Answers a Query message, except for the final ReadyForQuery. */
 export async function runSimpleQuery(client: ClientSocket, session: WireSession, body: MessageBody): Promise<void> {
-  const commands = commandsOf(body.string());
+  const commands = parseCommands(body.string());
   body.expectEnd();
   session.statements.delete('');
   session.portals.close('');
@@ -22,7 +22,7 @@ export async function runSimpleQuery(client: ClientSocket, session: WireSession,
   await checkSyntaxAfterCommit(session, commands);
   const cursors = new Cursors(session);
   for (const command of commands) {
-    await refuseParameters(session, command);
+    await rejectParameters(session, command);
     const isLast = command === commands.at(-1);
     const columns = await cursors.binaryCursorColumns(command);
     const isBinary = columns?.map(() => true) ?? [];
@@ -36,7 +36,7 @@ export async function runSimpleQuery(client: ClientSocket, session: WireSession,
 }
 
 /** The host uses the extended protocol, where a parameter without a value is a protocol error. */
-async function refuseParameters(session: WireSession, command: Command): Promise<void> {
+async function rejectParameters(session: WireSession, command: Command): Promise<void> {
   const parameter = command.tokens.find(({ kind }) => kind === 'parameter');
   if (!parameter) return;
   const position = [...(command.prefix + command.text.slice(0, parameter.start - command.prefix.length))].length + 1;

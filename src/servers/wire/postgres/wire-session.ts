@@ -1,4 +1,4 @@
-import type { HostResult, StatementShape } from '../../../common/model/own-program.js';
+import type { HostResult, StatementDescription } from '../../../common/model/own-program.js';
 import { isWord } from '../../postgres/sql/split.js';
 import { type Command, needsTransactionBlock } from './command.js';
 import type { BoundValues, HostCalls } from './host-calls.js';
@@ -7,7 +7,7 @@ import type { SessionSettings } from './session-settings.js';
 import { sqlError, WireError } from './wire-error.js';
 import type { WireHints } from './wire-words.js';
 
-export interface PreparedStatement extends StatementShape {
+export interface PreparedStatement extends StatementDescription {
   /** Null for an empty query. */
   readonly command: Command | null;
 }
@@ -39,13 +39,13 @@ export class WireSession {
   }
 
   /** An aborted transaction accepts only the commands that end it or roll it back. */
-  refuseIfAborted(command: Command | null): void {
+  rejectIfAborted(command: Command | null): void {
     if (this.host.transaction !== 'aborted' || command?.kind === 'end' || command?.kind === 'rollback-to') return;
     throw sqlError('25P02', 'current transaction is aborted, commands ignored until end of transaction block');
   }
 
-  async describe(command: Command, parameterTypes: readonly number[]): Promise<StatementShape> {
-    this.refuseIfAborted(command);
+  async describe(command: Command, parameterTypes: readonly number[]): Promise<StatementDescription> {
+    this.rejectIfAborted(command);
     return runsLocally(command) ? { parameterTypes, columns: null } : this.host.describe(command, parameterTypes);
   }
 
@@ -69,8 +69,8 @@ export class WireSession {
       throw opensTransaction ? beginError(error) : error;
     });
     if (kind === 'begin' || kind === 'end') this.isImplicit = false;
-    this.portals.follow(command);
-    await this.settings.follow(command);
+    this.portals.track(command);
+    await this.settings.track(command);
     return result;
   }
 
@@ -90,7 +90,7 @@ export class WireSession {
 
   /** Returns the command tag. */
   private async runLocally(command: Command): Promise<string> {
-    this.refuseIfAborted(command);
+    this.rejectIfAborted(command);
     if (command.kind === 'copy') throw sqlError('0A000', 'inbox-sim does not support COPY', this.hints.copy);
     const target = command.tokens.at(-1);
     const name = target?.value ?? '';
@@ -111,7 +111,7 @@ export class WireSession {
     this.deallocateAll();
     this.portals.closeAll();
     await this.host.execute(command);
-    await this.settings.follow(command);
+    await this.settings.track(command);
   }
 
   private deallocateAll(): void {

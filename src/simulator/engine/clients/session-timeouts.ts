@@ -39,7 +39,7 @@ export interface Timeout {
  * Returns the timeout settings that a statement names. Returns null if it cannot access any, even by listing all
  * settings.
  */
-function timeoutsIn(statement: string): TimeoutSetting[] | null {
+function findTimeoutSettings(statement: string): TimeoutSetting[] | null {
   if (!/_timeout|pg_settings|show/i.test(statement)) return null;
   const isNamed = (name: string) =>
     someCode(statement, (tokens, index) => {
@@ -77,7 +77,7 @@ export class SessionTimeouts {
   constructor(readonly session: Session) {}
 
   async execute(statement: string, send: () => Promise<SessionResult>, now: Instant): Promise<SessionResult> {
-    const named = timeoutsIn(statement);
+    const named = findTimeoutSettings(statement);
     if (named) await this.#setOnServer(this.#limits);
     const executed = await send();
     const { answer, transaction } = executed;

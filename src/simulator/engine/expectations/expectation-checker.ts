@@ -31,7 +31,7 @@ export class ExpectationChecker {
     defaultVariant: string | undefined,
     finalViolations: ExpectedViolations | null,
     /** Whether the variant's steps differ from the scenario's default steps. */
-    readonly hasOwnSteps = false,
+    readonly hasVariantSteps = false,
   ) {
     this.#checksAll = variant === defaultVariant || !this.#namesVariant(finalViolations);
     this.#finalViolations = finalViolations;
@@ -47,7 +47,7 @@ export class ExpectationChecker {
    * scenario.
    */
   unexpectedError(line: number, code: string): void {
-    if (this.#checksAll || (this.hasOwnSteps && code.startsWith('42'))) {
+    if (this.#checksAll || (this.hasVariantSteps && code.startsWith('42'))) {
       this.#emit({ line, subject: 'error', expected: ['-'], found: [code] });
     }
   }
@@ -74,7 +74,7 @@ export class ExpectationChecker {
     }
     for (const { line, topic, partition, records } of log) {
       const found = world.partitions.get(topic)?.[partition];
-      this.compare(line, `${topic}-${partition}`, ...printRecords(records, found ? logOf(found) : []));
+      this.compare(line, `${topic}-${partition}`, ...printRecords(records, found ? logEntries(found) : []));
     }
     for (const { line, group, members } of assignment) {
       const comparison = { line, subject: `members of ${group}`, ...printAssignment(group, members, world) };
@@ -129,7 +129,7 @@ export class ExpectationChecker {
   }
 }
 
-function logOf({ topic, partition, recordsAndMarkers }: PartitionState): Required<ExpectedRecord>[] {
+function logEntries({ topic, partition, recordsAndMarkers }: PartitionState): Required<ExpectedRecord>[] {
   return recordsAndMarkers.map((entry) => {
     if ('record' in entry) return recordFields({ ...entry.record, event: entry.event }, entry);
     const marker = entry.outcome === 'committed' ? 'commit' : 'abort';

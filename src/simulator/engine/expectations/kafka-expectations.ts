@@ -16,7 +16,9 @@ export function checkKafkaState(expected: KafkaExpectation, world: WorldState, c
   checkOffsets('high-watermark', 'highWatermark', expected.highWatermark);
   for (const { line, consumer, partitions } of expected.paused) {
     const topics = topicsOfGroup(world.processes.get(consumer)?.group ?? '', world);
-    const found = topics.flatMap((topic) => world.pausedOf(consumer, topic).map((partition) => ({ topic, partition })));
+    const found = topics.flatMap((topic) =>
+      world.pausedPartitions(consumer, topic).map((partition) => ({ topic, partition })),
+    );
     compare(line, `paused of ${consumer}`, [printPartitions(partitions, topics)], [printPartitions(found, topics)]);
   }
   for (const { line, id, state } of expected.transactions)

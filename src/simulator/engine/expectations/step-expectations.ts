@@ -1,4 +1,4 @@
-import { rowCountOf } from '../../../common/model/sql.js';
+import { parseRowCount } from '../../../common/model/sql.js';
 import { exceptionOf } from '../../../servers/kafka/errors.js';
 import type { ExpectedValue, StepExpectation } from '../../scenario/expectation.js';
 import type { Step } from '../../scenario/scenario.js';
@@ -39,7 +39,7 @@ function checkResults(
   const results = operations.flatMap(({ result }) => (result?.kind === 'sql' ? [result] : []));
   const last = operations.at(-1);
   const failed = operations.find(({ error }) => error !== null)?.error;
-  const counts = results.flatMap(({ tag }) => rowCountOf(tag) ?? []);
+  const counts = results.flatMap(({ tag }) => parseRowCount(tag) ?? []);
   checkField('outcome', outcome);
   checkField('tag', results.at(-1)?.tag ?? null);
   checkField('count', counts.length > 0 ? String(counts.reduce((sum, count) => sum + count, 0)) : null);
@@ -55,7 +55,7 @@ function checkResults(
   if (expect.records) {
     const { world } = checker.recorder.monitor;
     const records = operations
-      .flatMap(recordsOf)
+      .flatMap(resultRecords)
       .map((record) => recordFields(record, world.partition(record.topic, record.partition).at(record.offset)));
     checker.compare(expect.records.line, 'records', ...printRecords(expect.records.value, records));
   }
@@ -75,12 +75,12 @@ function checkExpectedErrors(
   const errors = step.action === 'run' || all.length === 0 ? [all.find((error) => error !== null) ?? null] : all;
   const [only = '-'] = value;
   const expected = value.length === 1 ? errors.map(() => only) : value;
-  const found = errors.map((error, at) => (error ? nameOf(error, expected[at] ?? '') : '-'));
+  const found = errors.map((error, at) => (error ? matchErrorName(error, expected[at] ?? '') : '-'));
   checker.compare(line, 'error', expected, found);
 }
 
 /** Returns `expected` if it is one of the error's names, otherwise the error code. */
-function nameOf({ code, exception = exceptionOf(code) }: OperationError, expected: string): string {
+function matchErrorName({ code, exception = exceptionOf(code) }: OperationError, expected: string): string {
   // An error that the client raises itself has the exception as its code.
   return expected === exception || exceptionOf(expected) === code ? expected : code;
 }
@@ -103,7 +103,11 @@ export function expectsErrors({ expect }: Step): boolean {
 }
 
 /** The latest event of each operation of the step. A delayed or blocked operation has several. */
-export function operationsOf(step: Step, events: readonly TraceEvent[], sentIds: ReadonlySet<number>): OperationDone[] {
+export function findStepOperations(
+  step: Step,
+  events: readonly TraceEvent[],
+  sentIds: ReadonlySet<number>,
+): OperationDone[] {
   const byId = new Map<number, OperationDone>();
   let withinStep = true;
   for (const event of events) {
@@ -117,7 +121,7 @@ export function operationsOf(step: Step, events: readonly TraceEvent[], sentIds:
   return [...byId.values()];
 }
 
-function recordsOf({ result }: OperationDone): readonly RecordRef[] {
+function resultRecords({ result }: OperationDone): readonly RecordRef[] {
   if (result?.kind === 'records') return result.records;
   return result?.kind === 'record' && result.record ? [result.record] : [];
 }

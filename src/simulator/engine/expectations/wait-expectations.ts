@@ -1,4 +1,4 @@
-import { rowCountOf } from '../../../common/model/sql.js';
+import { parseRowCount } from '../../../common/model/sql.js';
 import type { Step } from '../../scenario/scenario.js';
 import type { OperationDone, TraceEvent } from '../../trace/event.js';
 import type { ExpectationChecker } from './expectation-checker.js';
@@ -37,6 +37,6 @@ export function checkWaits(checker: ExpectationChecker, step: Step, events: read
 
 function rowCountOrError({ result, error }: OperationDone): string {
   if (error) return error.code;
-  const rows = result?.kind === 'sql' ? rowCountOf(result.tag) : null;
+  const rows = result?.kind === 'sql' ? parseRowCount(result.tag) : null;
   return rows === null ? '-' : String(rows);
 }

@@ -5,10 +5,10 @@ import type { SentCommit } from '../../../servers/kafka/client/offset-commit.js'
 import type { ConsumedRecord } from '../../programs/ports.js';
 import type { Selection } from '../../scenario/steps/consuming.js';
 import type { RecordRef } from '../../trace/event.js';
-import type { FetchObstacle } from '../../trace/group-event.js';
+import type { EmptyFetchReason } from '../../trace/group-event.js';
 import type { ConsumerSession } from '../clients/consumer-session.js';
 import { kafkaClient, silentKafkaClient } from './client-library.js';
-import { injectedFailure, KafkaCall, preparing } from './kafka-call.js';
+import { clientWithPrepare, injectedFailure, KafkaCall } from './kafka-call.js';
 import { type ClientLibrary, type ServerCall, type ServerResult, successResult } from './server-call.js';
 
 /** Programs fetch one record at a time. */
@@ -57,7 +57,7 @@ export class FetchCall extends KafkaCall {
     world.recordKafkaEvents();
     if (ready.length === 0) {
       client.waitInPoll();
-      return this.#resultFor([], this.#findObstacle());
+      return this.#resultFor([], this.#explainEmptyFetch());
     }
     const partitions = ready.toSorted(
       (one, other) => Number(other.partition === firstPartition) - Number(one.partition === firstPartition),
@@ -75,12 +75,12 @@ export class FetchCall extends KafkaCall {
   }
 
   /** Explains why a fetch returned nothing. Returns null if the consumer is simply caught up. */
-  #findObstacle(): FetchObstacle | null {
+  #explainEmptyFetch(): EmptyFetchReason | null {
     const { client, group } = this.consumer;
     const state = client.membershipState;
     if (state === 'joining' || state === 'syncing') return { kind: 'rebalance', group: group.name };
     for (const { topic, partition } of this.consumer.selected(this.selection)) {
-      const kind = client.obstacle(partition, topic);
+      const kind = client.emptyFetchReason(partition, topic);
       if (kind !== null && kind !== 'transaction') return { kind, topic, partition };
       const offset = client.position(partition, topic);
       if (offset === null) continue;
@@ -91,7 +91,7 @@ export class FetchCall extends KafkaCall {
     return null;
   }
 
-  #resultFor(records: readonly RecordRef[], obstacle: FetchObstacle | null = null): ServerResult {
+  #resultFor(records: readonly RecordRef[], obstacle: EmptyFetchReason | null = null): ServerResult {
     const why = obstacle ? { obstacle } : {};
     if (this.shape === 'many') return successResult({ kind: 'records', records, ...why }, records);
     return successResult({ kind: 'record', record: records[0] ?? null, ...why }, records);
@@ -113,7 +113,7 @@ export class CommitOffsetCall extends KafkaCall {
    * An async commit is in flight once it is prepared, and the consumer's later commits queue behind it (rule C10). A
    * consumer that knows it is no longer a member sends nothing, so no fault can hit its commit.
    */
-  override readonly client = preparing(() => {
+  override readonly client = clientWithPrepare(() => {
     const { consumer, metadata } = this;
     const { topic, partition, offset } = this.committed;
     if (this.async) this.#sent = consumer.client.commitAsync(partition, offset, metadata, topic);

@@ -25,7 +25,7 @@ export abstract class KafkaCall implements ServerCall {
     try {
       return await this.execute();
     } catch (error) {
-      if (error instanceof KafkaRefusal) return failureResult(failureOf(error));
+      if (error instanceof KafkaRefusal) return failureResult(toFailure(error));
       throw error;
     } finally {
       this.world.recordKafkaEvents();
@@ -40,20 +40,20 @@ export abstract class KafkaCall implements ServerCall {
 }
 
 /** Creates a Kafka client that runs `work` before sending. `work` may reject the request. */
-export function preparing(work: () => void): ClientLibrary {
+export function clientWithPrepare(work: () => void): ClientLibrary {
   const prepare = () => {
     try {
       work();
       return null;
     } catch (error) {
-      if (error instanceof KafkaRefusal) return kafkaClient.errorFor(failureOf(error));
+      if (error instanceof KafkaRefusal) return kafkaClient.errorFor(toFailure(error));
       throw error;
     }
   };
   return { ...kafkaClient, prepare };
 }
 
-function failureOf({ code, exception, message }: KafkaRefusal): Failure {
+function toFailure({ code, exception, message }: KafkaRefusal): Failure {
   return { code, constraint: null, position: null, exception, message, sent: !clientSideExceptions.includes(code) };
 }
 

@@ -3,11 +3,11 @@ import type { LocalCall } from '../../../common/model/names.js';
 import { KafkaRefusal } from '../../../servers/kafka/errors.js';
 import type { ProducerState } from '../../trace/transaction-event.js';
 import type { ProducerSession } from '../clients/producer-session.js';
-import { preparing } from './kafka-call.js';
+import { clientWithPrepare } from './kafka-call.js';
 import type { ServerCall } from './server-call.js';
 
 /** Makes a call that sends no request. Returns a failing operation if the client rejects the call, otherwise null. */
-export function refusedLocalCall(name: LocalCall, call: () => void, producerState?: ProducerState): ServerCall | null {
+export function tryLocalCall(name: LocalCall, call: () => void, producerState?: ProducerState): ServerCall | null {
   try {
     call();
     return null;
@@ -34,7 +34,7 @@ function localCall(name: LocalCall, check: () => void, act: () => void): ServerC
   return {
     name,
     subject: null,
-    client: preparing(check),
+    client: clientWithPrepare(check),
     isServerDown: () => false,
     async apply() {
       act();

@@ -22,9 +22,9 @@ export function operationEvent(
   result: ServerResult | null,
   error: Error | undefined,
 ): OperationDone {
-  const server = serverViewOf(result, client);
+  const server = toServerView(result, client);
   const code = error && 'code' in error ? String(error.code) : result?.failure?.code;
-  const exception = result?.failure ? result.failure.exception : exceptionOf(error);
+  const exception = result?.failure ? result.failure.exception : clientException(error);
   return {
     kind: 'operation',
     id,
@@ -57,11 +57,11 @@ export function operationEvent(
 }
 
 /** The Java exception of a client-side error, if its name differs from the error code. */
-function exceptionOf(error: Error | undefined): string | null | undefined {
+function clientException(error: Error | undefined): string | null | undefined {
   return error instanceof KafkaError && error.exception !== error.code ? error.exception : undefined;
 }
 
-function serverViewOf(result: ServerResult | null, client: ClientView): ServerView {
+function toServerView(result: ServerResult | null, client: ClientView): ServerView {
   if (!result) return client === 'waiting' ? 'pending' : 'nothing';
   if (result.blocked) return 'blocked';
   if (result.isLocal || result.failure?.sent === false) return 'nothing';

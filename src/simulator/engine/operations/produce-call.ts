@@ -6,14 +6,14 @@ import { injectedMessage, KafkaRefusal } from '../../../servers/kafka/errors.js'
 import type { Acknowledgement, EnqueuedRecord } from '../../../servers/kafka/producer/producer.js';
 import type { ProducerSession } from '../clients/producer-session.js';
 import type { KafkaWorld } from '../world/kafka-world.js';
-import { injectedFailure, KafkaCall, preparing } from './kafka-call.js';
+import { clientWithPrepare, injectedFailure, KafkaCall } from './kafka-call.js';
 import { type ServerResult, successResult } from './server-call.js';
 
 /** Sends one record to the broker. */
 export class ProduceCall extends KafkaCall {
   readonly name = 'produce';
   #enqueued: EnqueuedRecord | null = null;
-  override readonly client = preparing(() => {
+  override readonly client = clientWithPrepare(() => {
     this.#enqueued = this.enqueue();
     this.producer.client.checkUsable();
   });

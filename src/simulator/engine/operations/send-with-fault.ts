@@ -1,4 +1,4 @@
-import { isCrash, requestUnder } from '../../../common/model/fault.js';
+import { effectOnRequest, isCrash } from '../../../common/model/fault.js';
 import type { ClientView } from '../../trace/event.js';
 import type { Recorder } from '../recorder.js';
 import type { InFlight } from '../world/in-flight.js';
@@ -51,7 +51,7 @@ export async function sendWithFault(
   }
   if (isLocal) return receiveReply(operation, 'at-once', { ...(await call.apply()), isLocal });
   // An outage does not matter to a request that is not sent, and a delayed one may find the server up again.
-  const request = requestUnder(fault?.kind);
+  const request = effectOnRequest(fault?.kind);
   if (call.isServerDown() && request !== 'unsent' && request !== 'delayed') {
     await call.loseConnection(undefined);
     if (isCrash(fault?.kind)) return crashSender(operation, null, errorOf(call.client.noReply()));

@@ -4,7 +4,7 @@ import type { TransactionCall as Call, TransactionRequest } from '../../../serve
 import type { OperationResult } from '../../trace/event.js';
 import type { ProducerSession } from '../clients/producer-session.js';
 import { kafkaClient } from './client-library.js';
-import { injectedFailure, KafkaCall, preparing } from './kafka-call.js';
+import { clientWithPrepare, injectedFailure, KafkaCall } from './kafka-call.js';
 import { type ClientLibrary, type ServerResult, successResult } from './server-call.js';
 
 /** A call of a transactional producer that waits for a coordinator. */
@@ -12,7 +12,7 @@ export class TransactionCall extends KafkaCall {
   readonly name: TransactionOperation;
   #request: TransactionRequest | null = null;
   override readonly client: ClientLibrary = {
-    ...preparing(() => {
+    ...clientWithPrepare(() => {
       this.#request = this.producer.client.transactions.prepare(this.call);
     }),
     sendsNothing: () => this.#prepared().isLocal,

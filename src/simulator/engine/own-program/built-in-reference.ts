@@ -4,12 +4,12 @@ import { present } from '../../../common/base/assert.js';
 import { isApplied } from '../../../common/model/names.js';
 import { recordName } from '../../../common/model/record.js';
 import {
-  contentOf,
+  type BuiltInReference,
+  compareWithBuiltIn,
   type Handling,
-  judgeAgainst,
   matchesBuiltIn,
-  type Reference,
   type ReferenceRow,
+  recordContentKey,
 } from '../../invariants/matches-built-in.js';
 import type { NamedVerdict } from '../../invariants/registry.js';
 import { programOf } from '../../programs/registry.js';
@@ -38,25 +38,25 @@ const cache = new WeakMap<object, Map<string, ReadonlyMap<string, Handling>>>();
  * Checks `matches-built-in` for a finished run. Returns no verdicts if there are no external handlers. Close the world
  * first, because this may reset its server.
  */
-export async function judgeOwnPrograms({ options }: World): Promise<NamedVerdict[]> {
+export async function checkExternalHandlers({ options }: World): Promise<NamedVerdict[]> {
   const { scenario, branch, recorder } = options;
   const teams = new Map<string, ProcessSpec[]>();
-  for (const spec of scenario.processes.filter(({ ownProgram }) => ownProgram)) {
+  for (const spec of scenario.processes.filter(({ externalHandler }) => externalHandler)) {
     const key = JSON.stringify([spec.program, spec.database, topicsOf(groupOf(spec, branch))]);
     teams.set(key, [...(teams.get(key) ?? []), spec]);
   }
-  const references: Reference[] = [];
+  const references: BuiltInReference[] = [];
   for (const specs of teams.values()) {
     const spec = present(specs[0], 'process');
     const processes = specs.map(({ name }) => name);
-    const handlings = await handlingsOf(
+    const handlings = await computeHandlings(
       spec,
-      recordsFor(processes, topicsOf(groupOf(spec, branch)), recorder.events),
+      selectRecords(processes, topicsOf(groupOf(spec, branch)), recorder.events),
       options,
     );
     references.push({ processes, database: present(spec.database, 'database'), handlings });
   }
-  const verdict = judgeAgainst(references, recorder.events, recorder.monitor.world);
+  const verdict = compareWithBuiltIn(references, recorder.events, recorder.monitor.world);
   return verdict ? [{ name: matchesBuiltIn, applies: true, ...verdict }] : [];
 }
 
@@ -76,7 +76,7 @@ function groupOf({ consumer }: ProcessSpec, { groups }: WorldOptions['branch']) 
 }
 
 /** Returns the records to replay, deduplicated by content. Returns none if the processes received none. */
-function recordsFor(
+function selectRecords(
   processes: readonly string[],
   topics: readonly string[],
   trace: readonly TraceEvent[],
@@ -87,10 +87,10 @@ function recordsFor(
     ({ record }) => topics.includes(record.topic) && delivered.size > 0,
   );
   const wanted = all.filter(({ record }, index) => index < undeliveredRecords || delivered.has(recordName(record)));
-  return [...new Map(wanted.map((each) => [contentOf(each.record), each])).values()];
+  return [...new Map(wanted.map((each) => [recordContentKey(each.record), each])).values()];
 }
 
-async function handlingsOf(
+async function computeHandlings(
   spec: ProcessSpec,
   records: readonly RecordAppended[],
   options: WorldOptions,
@@ -100,16 +100,16 @@ async function handlingsOf(
     'database',
   );
   const { schema, bindings, rows } = database;
-  const contents = records.map(({ record, event }) => [contentOf(record), event]);
+  const contents = records.map(({ record, event }) => [recordContentKey(record), event]);
   const key = JSON.stringify([spec.program, schema, bindings, rows, contents]);
   const known = cache.get(options.server) ?? new Map<string, ReadonlyMap<string, Handling>>();
   cache.set(options.server, known);
-  const handlings = known.get(key) ?? classify(await playAll(spec, records, options), schema.kind === 'built-in');
+  const handlings = known.get(key) ?? classify(await replayAll(spec, records, options), schema.kind === 'built-in');
   if (known.size < cachedReferences) known.set(key, handlings);
   return handlings;
 }
 
-interface Played {
+interface ReplayedRecord {
   readonly appended: RecordAppended;
   readonly outcome: 'applied' | 'already-applied' | 'failed';
   readonly rows: readonly ReferenceRow[];
@@ -120,25 +120,25 @@ interface Played {
 /**
  * Replays all records. A record that shares its event id with another needs a fresh database, or it would write no row.
  */
-async function playAll(
+async function replayAll(
   spec: ProcessSpec,
   records: readonly RecordAppended[],
   options: WorldOptions,
-): Promise<Played[]> {
+): Promise<ReplayedRecord[]> {
   if (records.length === 0) return [];
-  const played = await playOnce(spec, records, options);
-  const isDuplicate = ({ outcome }: Played) => outcome === 'already-applied';
-  if (!played.some(({ outcome }) => outcome === 'applied')) return played;
-  const again = played.filter(isDuplicate).map(({ appended }) => appended);
-  return [...played.filter((each) => !isDuplicate(each)), ...(await playAll(spec, again, options))];
+  const executed = await replayOnce(spec, records, options);
+  const isDuplicate = ({ outcome }: ReplayedRecord) => outcome === 'already-applied';
+  if (!executed.some(({ outcome }) => outcome === 'applied')) return executed;
+  const again = executed.filter(isDuplicate).map(({ appended }) => appended);
+  return [...executed.filter((each) => !isDuplicate(each)), ...(await replayAll(spec, again, options))];
 }
 
-async function playOnce(
+async function replayOnce(
   own: ProcessSpec,
   records: readonly RecordAppended[],
   { scenario, branch, server, recorder: original }: WorldOptions,
-): Promise<Played[]> {
-  const { ownProgram: _, ...spec } = own;
+): Promise<ReplayedRecord[]> {
+  const { externalHandler: _, ...spec } = own;
   // All records go into one partition, which keeps their order.
   const { topics: _topics, ...single } = groupOf(own, branch);
   const group = { ...single, reset: 'earliest', committed: [] } as const;
@@ -158,7 +158,7 @@ async function playOnce(
           ? { name: topic.name, partitions: 1, config: {}, ...(eventId && { eventId }), records: initial }
           : { ...topic, records: [] },
       ),
-      processes: [{ ...spec, variant: programOf(spec).defaultVariant, knobs: {}, consumer }],
+      processes: [{ ...spec, variant: programOf(spec).defaultVariant, programOptions: {}, consumer }],
       actors: [],
     },
     branch: { ...branch, ...invariants, groups: [group] },
@@ -166,18 +166,21 @@ async function playOnce(
     server,
     recorder,
   });
-  const played: Played[] = [];
+  const executed: ReplayedRecord[] = [];
   for (const appended of records) {
     const from = recorder.events.length;
     await present(world.processes.get(spec.name), 'process').runUnit(new FaultPlan([]), null);
-    played.push({ appended, ...resultOf(recorder.events.slice(from), recorder) });
+    executed.push({ appended, ...extractResult(recorder.events.slice(from), recorder) });
   }
-  return played;
+  return executed;
 }
 
-function resultOf(events: readonly TraceEvent[], { monitor, serverMessages }: Recorder): Omit<Played, 'appended'> {
+function extractResult(
+  events: readonly TraceEvent[],
+  { monitor, serverMessages }: Recorder,
+): Omit<ReplayedRecord, 'appended'> {
   const { outcome = 'unknown', reason } = eventsOf(events, 'concluded')[0] ?? {};
-  if (isApplied(outcome)) return { outcome, rows: rowsOf(events, monitor.world), error: null };
+  if (isApplied(outcome)) return { outcome, rows: extractInsertedRows(events, monitor.world), error: null };
   const failed = eventsOf(events, 'operation').find(({ error }) => error);
   const hasSql = eventsOf(events, 'operation').some(({ sql }) => sql);
   const text = (failed && serverMessages.get(failed.id)) ?? reason ?? '';
@@ -186,7 +189,7 @@ function resultOf(events: readonly TraceEvent[], { monitor, serverMessages }: Re
 }
 
 /** Returns the inserted rows, without the columns set to a default or the current time, which may differ. */
-function rowsOf(events: readonly TraceEvent[], world: WorldState): ReferenceRow[] {
+function extractInsertedRows(events: readonly TraceEvent[], world: WorldState): ReferenceRow[] {
   return eventsOf(events, 'operation').flatMap(({ sql }) => {
     const [, table = '', names = '', values = ''] = builtInInsert.exec(sql?.text ?? '') ?? [];
     const columns = names.split(', ').filter((_, index) => values.split(', ')[index]?.startsWith('$'));
@@ -206,23 +209,23 @@ const builtInInsert = /^INSERT INTO (\w+) ?\((.*?)\)\s+VALUES \((.*)\)/;
  * Classifies records by how the built-in variant handled them. That variant defines a valid event only for the built-in
  * schema and format. With another schema, it can detect only that a value is not a JSON object.
  */
-function classify(played: readonly Played[], isBuiltInSchema: boolean): Map<string, Handling> {
-  const storesSome = played.some(({ error }) => !error);
-  const hasItsFormat = ({ appended: { record, event } }: Played) => {
-    const object = objectIn(record.value);
+function classify(executed: readonly ReplayedRecord[], isBuiltInSchema: boolean): Map<string, Handling> {
+  const storesSome = executed.some(({ error }) => !error);
+  const hasItsFormat = ({ appended: { record, event } }: ReplayedRecord) => {
+    const object = parseObject(record.value);
     return object ? 'event_id' in object : event === null;
   };
-  const knowsFormat = isBuiltInSchema && (storesSome || played.every(hasItsFormat));
+  const knowsFormat = isBuiltInSchema && (storesSome || executed.every(hasItsFormat));
   return new Map(
-    played.map(({ appended: { record }, rows, error }): [string, Handling] => {
-      if (!error) return [contentOf(record), { kind: 'valid', rows }];
-      const isInvalid = knowsFormat ? error.isData : storesSome && record.value !== null && !objectIn(record.value);
-      return [contentOf(record), isInvalid ? { kind: 'invalid' } : { kind: 'fails', error: error.text }];
+    executed.map(({ appended: { record }, rows, error }): [string, Handling] => {
+      if (!error) return [recordContentKey(record), { kind: 'valid', rows }];
+      const isInvalid = knowsFormat ? error.isData : storesSome && record.value !== null && !parseObject(record.value);
+      return [recordContentKey(record), isInvalid ? { kind: 'invalid' } : { kind: 'fails', error: error.text }];
     }),
   );
 }
 
-function objectIn(value: string | null): object | null {
+function parseObject(value: string | null): object | null {
   try {
     const parsed: unknown = JSON.parse(value ?? '');
     return typeof parsed === 'object' && !Array.isArray(parsed) ? parsed : null;

@@ -1,6 +1,6 @@
 import type { SqlOperation } from '../../../common/model/names.js';
 import type { HostReply, HostRequest } from '../../../common/model/own-program.js';
-import { rowCountOf, type SqlResult } from '../../../common/model/sql.js';
+import { parseRowCount, type SqlResult } from '../../../common/model/sql.js';
 import { EngineRefusal, type ResumedStatement, type SessionResult } from '../../../servers/postgres/database.js';
 import { isQuery } from '../../../servers/postgres/sql/statement.js';
 import { postgresDriver } from '../operations/client-library.js';
@@ -18,7 +18,7 @@ export interface DriverRequest extends HostRequest {
   reply(reply: HostReply<SqlResult>): void;
 }
 
-export interface Triaged {
+export interface StatementClassification {
   /** The operation name; null for driver housekeeping, such as a ping. */
   readonly operation: SqlOperation | null;
   /**
@@ -72,7 +72,7 @@ export class DriverCall extends SqlCall implements ProgramCall {
     readonly host: DriverHost,
     readonly driver: DriverConnection,
     readonly sent: DriverRequest,
-    readonly triaged: Triaged,
+    readonly triaged: StatementClassification,
   ) {
     const name = triaged.operation ?? 'sql';
     const { statement, parameters } = sent;
@@ -85,7 +85,7 @@ export class DriverCall extends SqlCall implements ProgramCall {
       return this.executed ?? (await this.applyOrThrow());
     } catch (error) {
       if (!(error instanceof EngineRefusal)) throw error;
-      return this.refused(error);
+      return this.handleRefusal(error);
     }
   }
 
@@ -95,7 +95,7 @@ export class DriverCall extends SqlCall implements ProgramCall {
   }
 
   /** Turns a refusal into an SQL error for the program. */
-  async refused(error: EngineRefusal): Promise<ServerResult> {
+  async handleRefusal(error: EngineRefusal): Promise<ServerResult> {
     const refusal = this.host.refuse(error);
     this.#refusal = refusal;
     if (this.driver.transaction === 'open') await this.#abortAfterRefusal();
@@ -132,8 +132,9 @@ export class DriverCall extends SqlCall implements ProgramCall {
     const result = super.handleAnswer(executed);
     const { current, connection } = this.driver;
     // The rest of the engine sees only the handler's transactions.
-    connection.inTransaction &&= current.isHandlers;
-    if (answer.kind === 'done' && rowCountOf(answer.result.tag)) current.hasWritten ||= !isQuery(this.sent.statement);
+    connection.inTransaction &&= current.belongsToHandler;
+    if (answer.kind === 'done' && parseRowCount(answer.result.tag))
+      current.hasWritten ||= !isQuery(this.sent.statement);
     return result;
   }
 }

@@ -29,7 +29,7 @@ export interface ProgramCall extends ServerCall {
 
 export interface DriverTransaction {
   /** Whether the transaction belongs to the handler. Set by the first statement that relates to the current record. */
-  isHandlers: boolean;
+  belongsToHandler: boolean;
   /** The statements that ran before the transaction was attributed to the handler. */
   readonly held: ProgramCall[];
   /** Whether the transaction has run only BEGIN. */
@@ -42,11 +42,11 @@ export interface DriverTransaction {
 }
 
 export function newTransaction(): DriverTransaction {
-  return { isHandlers: false, held: [], isEmpty: true, triesToWrite: false, hasWritten: false, staysOpen: false };
+  return { belongsToHandler: false, held: [], isEmpty: true, triesToWrite: false, hasWritten: false, staysOpen: false };
 }
 
 /** A program sent SQL that neither PostgreSQL engine supports, before it handled its first record. */
-export class StartUpRefusal extends EngineRefusal {
+export class StartupRefusal extends EngineRefusal {
   /** Whether the SQL looks like a migration. Functions are excluded, because Sequelize's `findOrCreate` creates one. */
   get isMigration(): boolean {
     const [, words = '', code = ''] = this.sessions;
@@ -90,7 +90,7 @@ export class DriverSessions {
    * program handles that error.
    */
   noteRefusal({ reason, sessions, obstacle }: EngineRefusal, isStartUp: boolean): void {
-    this.#refusal ??= new (isStartUp ? StartUpRefusal : EngineRefusal)(reason, this.tracedNames(sessions), obstacle);
+    this.#refusal ??= new (isStartUp ? StartupRefusal : EngineRefusal)(reason, this.tracedNames(sessions), obstacle);
   }
 
   throwRefusal(): void {

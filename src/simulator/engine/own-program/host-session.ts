@@ -3,11 +3,11 @@ import type {
   HostRequest,
   HostResult,
   HostSession,
-  StatementShape,
+  StatementDescription,
 } from '../../../common/model/own-program.js';
 import type { SqlResult } from '../../../common/model/sql.js';
 import { type DriverSession, EngineRefusal } from '../../../servers/postgres/database.js';
-import { hostResultOf, shapeOf } from '../../../servers/postgres/driver/driver-reply.js';
+import { toHostResult, toStatementShape } from '../../../servers/postgres/driver/driver-reply.js';
 import { cancelled, type DriverHost, type DriverRequest } from './driver-call.js';
 import type { DriverConnection } from './driver-sessions.js';
 import type { Task } from './task-queue.js';
@@ -39,14 +39,14 @@ export class QueuedSession implements HostSession {
     return this.driver?.transaction ?? 'none';
   }
 
-  async describe(statement: string, parameterTypes: readonly number[]): Promise<HostReply<StatementShape>> {
+  async describe(statement: string, parameterTypes: readonly number[]): Promise<HostReply<StatementDescription>> {
     const reply = await this.#request({ statement, parameters: [], parameterTypes }, true);
-    return reply.kind === 'done' ? { kind: 'done', value: shapeOf(reply.value) } : reply;
+    return reply.kind === 'done' ? { kind: 'done', value: toStatementShape(reply.value) } : reply;
   }
 
   async execute(request: HostRequest): Promise<HostReply<HostResult>> {
     const reply = await this.#request(request, false);
-    return reply.kind === 'done' ? { kind: 'done', value: hostResultOf(reply.value) } : reply;
+    return reply.kind === 'done' ? { kind: 'done', value: toHostResult(reply.value) } : reply;
   }
 
   toText(type: number, value: Uint8Array): Promise<HostReply<string>> {

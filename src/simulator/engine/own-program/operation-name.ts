@@ -18,7 +18,7 @@ const housekeepingCalls = /^(?:select|values|cast|varchar|version|now|set_config
  * statement that writes both an inbox row and a business row is `tryInbox`. `statements` come from the replaced
  * built-in program, because the scenario's faults refer to their names.
  */
-export function operationNameOf(
+export function inferOperationName(
   text: string,
   tables: readonly TableInfo[],
   statements: Program['statements'],
@@ -29,7 +29,7 @@ export function operationNameOf(
   if (kind === 'begin' || kind === 'commit' || kind === 'rollback') return kind;
   const tokens = [...statement.tokens, ...blockTokens(statement)];
   if (isWord(tokens[0], ...housekeepingCommands) && !isWord(tokens[1], 'constraints')) return null;
-  if (isQuery(text)) return asksAboutServer(tokens, tables) ? null : 'sql';
+  if (isQuery(text)) return isServerMetadataQuery(tokens, tables) ? null : 'sql';
   if (isWord(tokens[0], 'prepare', 'explain', 'delete')) return 'sql';
   const written = writtenTables(tokens);
   const roles = tables.filter(({ name }) => written.includes(name)).map(({ binding }) => binding?.role);
@@ -43,7 +43,7 @@ function isName(token: Token): boolean {
 }
 
 /** Whether a query is a ping or reads only the catalog. */
-function asksAboutServer(tokens: readonly Token[], tables: readonly TableInfo[]): boolean {
+function isServerMetadataQuery(tokens: readonly Token[], tables: readonly TableInfo[]): boolean {
   const names = tokens.filter(isName).map(({ value }) => value);
   if (tables.some(({ name }) => names.includes(name))) return false;
   if (names.some((name) => name.includes('_advisory_') && name !== 'pg_advisory_unlock_all')) return false;

@@ -39,7 +39,7 @@ export class ProgramConnections {
     return this.drivers.filter((driver) => {
       const { transaction, current, connection } = driver;
       const isOpen = transaction !== 'none' && !connection.blocked;
-      return driver !== except && isOpen && !current.isHandlers && !current.staysOpen;
+      return driver !== except && isOpen && !current.belongsToHandler && !current.staysOpen;
     });
   }
 

@@ -1,11 +1,11 @@
 import { platform } from '#platform';
 import { present } from '../../../common/base/assert.js';
 import { limits } from '../../../common/base/limits.js';
-import { type EventIdPlaces, eventIdOf } from '../../../common/model/event-id.js';
-import type { OwnProgram, ProgramAnswer, RunningProgram } from '../../../common/model/own-program.js';
+import { type EventIdPlaces, extractEventId } from '../../../common/model/event-id.js';
+import type { ExternalHandler, ProgramAnswer, RunningProgram } from '../../../common/model/own-program.js';
 import { recordName } from '../../../common/model/record.js';
 import type { Database, EngineRefusal } from '../../../servers/postgres/database.js';
-import type { ConsumedRecord, OwnHandler } from '../../programs/ports.js';
+import type { ConsumedRecord, ExternalHandlerPort } from '../../programs/ports.js';
 import { programOf } from '../../programs/registry.js';
 import type { ProcessSpec } from '../../scenario/setup.js';
 import type { ProgramProblem } from '../../trace/program-event.js';
@@ -20,7 +20,7 @@ import { type StatementHost, StatementRunner, type Turn } from './statement-runn
 import { type Task, TaskQueue } from './task-queue.js';
 import { Triage } from './triage.js';
 
-const { ownProgram: bounds } = limits;
+const { externalHandler: bounds } = limits;
 
 /**
  * Runs an external handler from its first record to a crash or a restart. The program's calls wait in one queue, which
@@ -42,7 +42,7 @@ export class ProgramHost implements StatementHost {
   constructor(
     readonly world: SqlWorld,
     readonly spec: ProcessSpec,
-    readonly program: OwnProgram,
+    readonly program: ExternalHandler,
     readonly database: Database,
     readonly deadLetter: string | undefined,
   ) {
@@ -56,7 +56,7 @@ export class ProgramHost implements StatementHost {
   }
 
   /** The handler for one unit of work, whose operations go to `send`. */
-  handler(send: Turn['send']): OwnHandler {
+  handler(send: Turn['send']): ExternalHandlerPort {
     const counts = () => ({ statements: 0, errors: 0 });
     const turn: Turn = { send, handlers: counts(), hidden: counts(), waitedMilliseconds: 0, answer: null };
     this.#turn = turn;
@@ -107,7 +107,7 @@ export class ProgramHost implements StatementHost {
     // A strict decoder would reject an unknown key, so send headers only to a program that needs them.
     const needsHeaders = places?.some((place) => place.startsWith('header'));
     const record = { topic, partition, offset, key, value, ...(needsHeaders && { headers }) };
-    this.triage.beginRecord(record, eventIdOf(consumed, places));
+    this.triage.beginRecord(record, extractEventId(consumed, places));
     this.isBetweenRecords = false;
     this.#running ??= this.program.start(
       { database: this.database.name, connect: () => this.#connect() },
@@ -177,8 +177,10 @@ export class ProgramHost implements StatementHost {
     // program.
     const { blocked } = this.connections;
     const turn = this.turn;
-    const patience = blocked?.driver?.current.isHandlers ? bounds.selfBlockMilliseconds : bounds.answerMilliseconds;
-    const limit = blocked ? patience : milliseconds;
+    const blockedTimeout = blocked?.driver?.current.belongsToHandler
+      ? bounds.selfBlockMilliseconds
+      : bounds.answerMilliseconds;
+    const limit = blocked ? blockedTimeout : milliseconds;
     const start = platform.host.milliseconds();
     const task = await this.tasks.next(limit === null ? null : Math.max(0, limit - turn.waitedMilliseconds));
     if (limit !== null) turn.waitedMilliseconds += platform.host.milliseconds() - start;

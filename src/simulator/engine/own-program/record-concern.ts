@@ -2,7 +2,7 @@
 
 import type { SqlOperation } from '../../../common/model/names.js';
 import type { DeliveredRecord } from '../../../common/model/own-program.js';
-import { tokensOf } from '../../../servers/postgres/sql/lexer.js';
+import { tokenize } from '../../../servers/postgres/sql/lexer.js';
 import { isWord } from '../../../servers/postgres/sql/split.js';
 import { isQuery } from '../../../servers/postgres/sql/statement.js';
 import type { DriverRequest } from './driver-call.js';
@@ -36,12 +36,12 @@ export function recordValues({ topic, key, value }: DeliveredRecord, event: stri
  * Whether a statement inserts an inbox row or a business row, waits for an explicit lock, or contains one of the
  * record's values.
  */
-export function concernsRecord(
+export function relatesToRecord(
   operation: SqlOperation,
   { statement, parameters, isBetweenRecords }: DriverRequest,
   { names, all }: RecordValues,
 ): boolean {
-  const tokens = tokensOf(statement).filter(({ kind }) => kind !== 'comment');
+  const tokens = tokenize(statement).filter(({ kind }) => kind !== 'comment');
   // A background job may delete old inbox rows or mark rows as published, but it never inserts them.
   if (operation !== 'sql' && tokens.some((token) => isWord(token, 'insert'))) return true;
   if (isBetweenRecords) return false;

@@ -8,51 +8,54 @@ export type ErrorReply = HostReply<never> & { readonly kind: 'error' };
 export function refusalReply(refusal: EngineRefusal, language: Language = 'en'): ErrorReply {
   const message = { en: 'inbox-sim cannot run this statement', ru: 'inbox-sim не может выполнить этот запрос' };
   const failure = { code: '0A000', constraint: null, position: null, message: message[language] };
-  return { kind: 'error', failure, hint: hintOf(refusal)[language] };
+  return { kind: 'error', failure, hint: refusalHint(refusal)[language] };
 }
 
-function hintOf({ reason, sessions: [, detail] }: EngineRefusal): LocalText {
+function refusalHint({ reason, sessions: [, detail] }: EngineRefusal): LocalText {
   switch (reason) {
     case 'refused-sql':
-      return onAnyServer(`does not support ${detail}`, `не поддерживает ${detail}`);
+      return anyServerHint(`does not support ${detail}`, `не поддерживает ${detail}`);
     case 'setting':
-      return onAnyServer(`does not let a program change ${detail}`, `не позволяет менять ${detail}`);
+      return anyServerHint(`does not let a program change ${detail}`, `не позволяет менять ${detail}`);
     case 'own-schema':
-      return onAnyServer(`does not support the schema prefix ${detail}`, `не поддерживает префикс схемы ${detail}`);
+      return anyServerHint(`does not support the schema prefix ${detail}`, `не поддерживает префикс схемы ${detail}`);
     case 'server-only':
-      return embedded(`run ${detail}, which needs a dedicated backend`, `выполнить ${detail} без отдельного бэкенда`);
+      return embeddedHint(
+        `run ${detail}, which needs a dedicated backend`,
+        `выполнить ${detail} без отдельного бэкенда`,
+      );
     case 'isolation':
-      return embedded(
+      return embeddedHint(
         'run a statement while another transaction above READ COMMITTED is open',
         'выполнить запрос, пока открыта другая транзакция с изоляцией выше READ COMMITTED',
       );
     case 'deferred':
-      return embedded(
+      return embeddedHint(
         'run a statement while another transaction has deferred constraints',
         'выполнить запрос, пока открыта другая транзакция с отложенными ограничениями',
       );
     case 'waits':
     case 'lock-waits':
-      return embedded('make this statement wait for a lock', 'воспроизвести ожидание блокировки для этого запроса');
+      return embeddedHint('make this statement wait for a lock', 'воспроизвести ожидание блокировки для этого запроса');
     case 'too-many':
-      return embedded('keep this many transactions open', 'держать столько открытых транзакций');
+      return embeddedHint('keep this many transactions open', 'держать столько открытых транзакций');
     case 'views':
-      return embedded('show the state of other sessions', 'показать состояние других сессий');
+      return embeddedHint('show the state of other sessions', 'показать состояние других сессий');
     default:
-      return embedded(
+      return embeddedHint(
         'keep all the state of a transaction while another session runs',
         'сохранить всё состояние транзакции, пока работает другая сессия',
       );
   }
 }
 
-function embedded(en: string, ru: string): LocalText {
+function embeddedHint(en: string, ru: string): LocalText {
   return {
     en: `The embedded PostgreSQL cannot ${en}. Use a real server: --postgres local.`,
     ru: `Встроенный PostgreSQL не может ${ru}. Запустите на настоящем сервере: --postgres local.`,
   };
 }
 
-function onAnyServer(en: string, ru: string): LocalText {
+function anyServerHint(en: string, ru: string): LocalText {
   return { en: `The simulator ${en}, even with --postgres.`, ru: `Симулятор ${ru}, даже с --postgres.` };
 }

@@ -4,7 +4,7 @@ import type { SqlResult } from '../../../common/model/sql.js';
 import { EngineRefusal } from '../../../servers/postgres/database.js';
 import type { ProgramProblem } from '../../trace/program-event.js';
 import type { ServerCall } from '../operations/server-call.js';
-import { DriverCall, type DriverRequest, type Triaged } from './driver-call.js';
+import { DriverCall, type DriverRequest, type StatementClassification } from './driver-call.js';
 import type { DriverConnection, ProgramCall } from './driver-sessions.js';
 import type { QueuedSession, SessionHost } from './host-session.js';
 import type { ProgramConnections } from './program-connections.js';
@@ -29,7 +29,7 @@ export interface StatementHost extends SessionHost {
   fail(problem: ProgramProblem): never;
 }
 
-const { ownProgram: bounds } = limits;
+const { externalHandler: bounds } = limits;
 const undefinedTable = '42P01';
 
 /** Runs an external handler's statements. Those that handle a record become operations; the rest run untraced. */
@@ -41,9 +41,9 @@ export class StatementRunner {
 
   async serve(session: QueuedSession, request: DriverRequest): Promise<void> {
     const driver = session.open();
-    const triaged: Triaged = driver.connection.lost
+    const triaged: StatementClassification = driver.connection.lost
       ? { operation: null, role: 'hidden' }
-      : await this.host.triage.of(request, driver);
+      : await this.host.triage.classify(request, driver);
     this.#count(triaged, request);
     if (triaged.role === 'hidden') return this.#runHidden(session, request, triaged, true);
     // Let a short background transaction finish first, so that its timing does not affect the run.
@@ -53,7 +53,7 @@ export class StatementRunner {
     this.host.tasks.postpone(run, isAlone, bounds.otherTransactionMilliseconds);
   }
 
-  #count({ role }: Triaged, { statement }: DriverRequest): void {
+  #count({ role }: StatementClassification, { statement }: DriverRequest): void {
     const turn = this.host.turn;
     const [counts, factor] = role === 'hidden' ? [turn.hidden, bounds.hiddenFactor] : [turn.handlers, 1];
     const { statements, errors } = counts;
@@ -62,7 +62,12 @@ export class StatementRunner {
     counts.statements++;
   }
 
-  async #runHidden(session: QueuedSession, request: DriverRequest, triaged: Triaged, mayWait: boolean): Promise<void> {
+  async #runHidden(
+    session: QueuedSession,
+    request: DriverRequest,
+    triaged: StatementClassification,
+    mayWait: boolean,
+  ): Promise<void> {
     const { connection } = session.open();
     if (connection.lost) return request.reply({ kind: 'lost' });
     this.host.connections.nameSession(connection);
@@ -73,7 +78,7 @@ export class StatementRunner {
       } catch (error) {
         if (!(error instanceof EngineRefusal)) throw error;
         if (this.host.postponeRefused(error, () => this.#runHidden(session, request, triaged, false))) return;
-        call.executed = await call.refused(error);
+        call.executed = await call.handleRefusal(error);
       }
       const { blocked, failure, reply } = call.executed;
       if (triaged.operation && driver.usedBy === null) driver.usedBy = 'other';
@@ -87,7 +92,11 @@ export class StatementRunner {
     });
   }
 
-  async #runOperation(driver: DriverConnection, request: DriverRequest, triaged: Triaged): Promise<void> {
+  async #runOperation(
+    driver: DriverConnection,
+    request: DriverRequest,
+    triaged: StatementClassification,
+  ): Promise<void> {
     if (driver.connection.lost) return request.reply({ kind: 'lost' });
     this.host.turn.waitedMilliseconds = 0;
     for (const other of this.host.connections.otherTransactions(driver)) {
@@ -109,8 +118,8 @@ export class StatementRunner {
     this.host.connections.nameSession(connection);
     this.host.connections.latest = connection;
     Object.assign(driver, { hasOperations: true, usedBy: 'handler' });
-    if (current.isHandlers) return null;
-    current.isHandlers = true;
+    if (current.belongsToHandler) return null;
+    current.belongsToHandler = true;
     connection.inTransaction = driver.transaction !== 'none';
     for (const call of current.held.splice(0)) {
       call.isPassive = call.name !== 'begin';

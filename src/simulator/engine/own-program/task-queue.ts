@@ -2,7 +2,7 @@ import { platform } from '#platform';
 
 export type Task = () => Promise<void>;
 
-interface Postponed {
+interface PostponedTask {
   readonly task: Task;
   readonly isReady: () => boolean;
   milliseconds: number;
@@ -11,7 +11,7 @@ interface Postponed {
 /** Queues a program's requests until the engine gives the program its turn. */
 export class TaskQueue {
   readonly #tasks: Task[] = [];
-  readonly #postponed: Postponed[] = [];
+  readonly #postponed: PostponedTask[] = [];
   #wake = () => {};
 
   push(task: Task): void {

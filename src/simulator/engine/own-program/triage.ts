@@ -2,22 +2,22 @@
 // pollers and driver housekeeping. The decision is based on what a statement does, so it does not depend on timing.
 
 import type { SqlOperation } from '../../../common/model/names.js';
-import type { DeliveredRecord, OwnProgram } from '../../../common/model/own-program.js';
+import type { DeliveredRecord, ExternalHandler } from '../../../common/model/own-program.js';
 import type { TableInfo } from '../../../common/model/sql.js';
 import { isQuery } from '../../../servers/postgres/sql/statement.js';
 import type { Program } from '../../programs/program.js';
-import type { DriverRequest, Triaged } from './driver-call.js';
+import type { DriverRequest, StatementClassification } from './driver-call.js';
 import { type DriverConnection, newTransaction } from './driver-sessions.js';
-import { operationNameOf } from './operation-name.js';
-import { concernsRecord, type RecordValues, recordValues } from './record-concern.js';
+import { inferOperationName } from './operation-name.js';
+import { type RecordValues, recordValues, relatesToRecord } from './record-concern.js';
 
-type StatementRole = Triaged['role'];
+type StatementRole = StatementClassification['role'];
 
 /**
  * The programs that sent SQL while not handling a record. Remembered across restarts, because a restarted program may
  * not run long enough to do it again.
  */
-const workInBackground = new WeakSet<OwnProgram>();
+const programsWithBackgroundWork = new WeakSet<ExternalHandler>();
 
 /** Classifies a program's statements. Each start of the program gets a new instance. */
 export class Triage {
@@ -27,7 +27,7 @@ export class Triage {
   #values: RecordValues = { names: new Set(), all: new Set() };
 
   constructor(
-    readonly program: OwnProgram,
+    readonly program: ExternalHandler,
     readonly tables: () => readonly TableInfo[],
     readonly statements: Program['statements'],
   ) {}
@@ -37,30 +37,30 @@ export class Triage {
     this.#isBeginExpected = this.hasHandled;
   }
 
-  async of(request: DriverRequest, driver: DriverConnection): Promise<Triaged> {
+  async classify(request: DriverRequest, driver: DriverConnection): Promise<StatementClassification> {
     const { statement, isDescribe, isImplicit, isBetweenRecords } = request;
     if (driver.transaction === 'none') driver.current = newTransaction();
-    const operation = isDescribe ? null : operationNameOf(statement, this.tables(), this.statements);
+    const operation = isDescribe ? null : inferOperationName(statement, this.tables(), this.statements);
     driver.current.isEmpty &&= operation === 'begin';
     // A batch of settings has an implicit transaction too.
     if (operation === null || (isImplicit && operation === 'begin')) return { operation: null, role: 'hidden' };
-    const role = await this.#roleOf(operation, request, driver);
+    const role = await this.#chooseRole(operation, request, driver);
     if (role !== 'hidden') {
       this.hasHandled = true;
       this.#isBeginExpected = false;
     } else if (isBetweenRecords && operation !== 'rollback' && operation !== 'commit')
-      workInBackground.add(this.program);
+      programsWithBackgroundWork.add(this.program);
     return { operation, role };
   }
 
-  async #roleOf(operation: SqlOperation, request: DriverRequest, driver: DriverConnection): Promise<StatementRole> {
+  async #chooseRole(operation: SqlOperation, request: DriverRequest, driver: DriverConnection): Promise<StatementRole> {
     const { current } = driver;
-    if (operation === 'commit' || operation === 'rollback') return roleOfEnd(operation, driver);
+    if (operation === 'commit' || operation === 'rollback') return classifyTransactionEnd(operation, driver);
     const isHandlers =
-      current.isHandlers ||
+      current.belongsToHandler ||
       (operation === 'begin'
         ? this.#isHandlersBegin(request, driver)
-        : concernsRecord(operation, request, this.#values));
+        : relatesToRecord(operation, request, this.#values));
     if (!isHandlers) return 'hidden';
     current.triesToWrite ||= operation !== 'begin' && !isQuery(request.statement);
     return 'active';
@@ -73,17 +73,17 @@ export class Triage {
   #isHandlersBegin({ isBetweenRecords }: DriverRequest, { usedBy, connection }: DriverConnection): boolean {
     // Only the handler's sessions get killed.
     if (connection.sessionEnded) return true;
-    const mayBeOther = workInBackground.has(this.program) || isBetweenRecords || usedBy === 'other';
+    const mayBeOther = programsWithBackgroundWork.has(this.program) || isBetweenRecords || usedBy === 'other';
     return this.#isBeginExpected && !mayBeOther;
   }
 }
 
 /** Classifies a COMMIT or ROLLBACK. A fault at `commit` must hit the transaction that wrote rows. */
-async function roleOfEnd(operation: SqlOperation, driver: DriverConnection): Promise<StatementRole> {
+async function classifyTransactionEnd(operation: SqlOperation, driver: DriverConnection): Promise<StatementRole> {
   const { current, transaction, connection, hasOperations } = driver;
   // A pool may roll back an idle connection.
   if (transaction === 'none') return !hasOperations ? 'hidden' : operation === 'rollback' ? 'active' : 'passive';
-  if (!current.isHandlers) return 'hidden';
+  if (!current.belongsToHandler) return 'hidden';
   if (operation === 'rollback') return current.triesToWrite ? 'active' : 'passive';
   // A query may have called a function that writes.
   const hasWritten = current.hasWritten || (transaction === 'open' && (await connection.uncommitted()).length > 0);

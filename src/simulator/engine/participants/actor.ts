@@ -14,7 +14,7 @@ import type { FaultPlan } from '../operations/fault-plan.js';
 import { evaluateItemAccess, type ItemAccess, missingColumn } from '../operations/item-access.js';
 import { type ClientResult, sendWithFault } from '../operations/send-with-fault.js';
 import { type ActorRequest, runActorStep } from '../steps/actor-steps.js';
-import { originOf, type StepOrigin, skipStep } from '../steps/skip-step.js';
+import { currentStepOrigin, type StepOrigin, skipStep } from '../steps/skip-step.js';
 import type { ActorLife } from './actor-life.js';
 import {
   ActorMemory,
@@ -106,7 +106,8 @@ export class Actor extends Participant<ActorLife> {
     try {
       const items = step.each === null ? [null] : life.memory.itemsOf(step.each);
       if (step.action === 'ack')
-        return items.flatMap((item) => evaluateQueued(step.name, step.each, scopeOf(this.world, life, item))).length;
+        return items.flatMap((item) => evaluateQueued(step.name, step.each, createScope(this.world, life, item)))
+          .length;
       if (step.action === 'commit-offset') return items.length * step.offsets.length;
       return items.length * (step.action === 'produce' ? step.count : 1);
     } catch (error) {
@@ -118,7 +119,7 @@ export class Actor extends Participant<ActorLife> {
   /**
    * Evaluates the references in `text`, skipping those without a value. With `each`, uses the first and the last item.
    */
-  valuesIn(text: string, each: string | null): Record<string, string> {
+  evaluateReferences(text: string, each: string | null): Record<string, string> {
     const { life } = this;
     const parsed = parseTemplate(text);
     const values: Record<string, string> = {};
@@ -127,7 +128,7 @@ export class Actor extends Participant<ActorLife> {
       try {
         const items = each === null ? [null] : life.memory.itemsOf(each);
         const [first, last] = [items[0], items.at(-1)].map(
-          (item) => evaluate([reference], scopeOf(this.world, life, item ?? null)) ?? 'null',
+          (item) => evaluate([reference], createScope(this.world, life, item ?? null)) ?? 'null',
         );
         values[referenceText(reference)] =
           first === last ? `${first}` : [first, last].join(items.length > 2 ? ' … ' : ', ');
@@ -145,7 +146,7 @@ export class Actor extends Participant<ActorLife> {
    */
   async runStep(step: Step & ActorAction, plan: FaultPlan, onFaultError?: () => void): Promise<void> {
     const life = this.requireLife();
-    const origin = originOf(this.world.recorder, step);
+    const origin = currentStepOrigin(this.world.recorder, step);
     const progress: StepInProgress = {
       step,
       origin,
@@ -156,15 +157,15 @@ export class Actor extends Participant<ActorLife> {
       failed: false,
       hasStored: false,
     };
-    await this.#sendAll(progress, this.#requestsOf(progress));
+    await this.#sendAll(progress, this.#generateRequests(progress));
   }
 
   /** Lazy, because an iteration of `each` may depend on the replies to earlier ones. */
-  *#requestsOf(progress: StepInProgress): Requests {
+  *#generateRequests(progress: StepInProgress): Requests {
     const { step, life } = progress;
     const remember = (value: MemoryValue) => storeResult(progress, value);
     for (const item of step.each === null ? [null] : life.memory.itemsOf(step.each)) {
-      const scope = scopeOf(this.world, life, item);
+      const scope = createScope(this.world, life, item);
       progress.failed = false;
       progress.items = step.writes || step.reads ? evaluateItemAccess(step, scope) : undefined;
       yield* runActorStep(step.action, step, { world: this.world, life, scope, remember });
@@ -244,7 +245,11 @@ function blockedBy(action: ActorAction): string | null {
   return TRANSACTION_OPERATIONS.some((name) => name === action.action) ? producerSession : null;
 }
 
-function scopeOf({ recorder }: ParticipantWorld, { memory, lastFetched }: ActorLife, item: MemoryValue | null): Scope {
+function createScope(
+  { recorder }: ParticipantWorld,
+  { memory, lastFetched }: ActorLife,
+  item: MemoryValue | null,
+): Scope {
   return { memory, item, lastFetched, eventIdOf: (record) => recorder.eventIdOf(record) };
 }
 

@@ -98,7 +98,7 @@ function concatenate(parts: readonly MemoryValue[]): MemoryValue {
 function splitItems(value: MemoryValue | undefined): MemoryValue[] | null {
   switch (value?.kind) {
     case 'rows':
-      return value.rows.map((_, index) => rowOf(value, index));
+      return value.rows.map((_, index) => selectRow(value, index));
     case 'records':
       return value.records.map((record) => ({ ...value, records: [record] }));
     case 'queued':
@@ -179,7 +179,7 @@ function referencedValue(reference: Reference, scope: Scope, recipient: Recipien
     return record && scope.eventIdOf(record);
   }
   const { value, rest } = resolve(reference, scope);
-  const found = value && scalarOf(value, rest, scope, recipient);
+  const found = value && selectScalar(value, rest, scope, recipient);
   if (found === undefined) throw new NoValue(referenceText(reference), describeContents(reference, scope));
   return found;
 }
@@ -202,11 +202,11 @@ function resolve(
   return items && index !== null ? { value: items.at(index), rest } : { value, rest: path };
 }
 
-function rowOf(value: Extract<MemoryValue, { kind: 'rows' }>, index: number): MemoryValue {
+function selectRow(value: Extract<MemoryValue, { kind: 'rows' }>, index: number): MemoryValue {
   return { ...value, rows: value.rows.slice(index, index + 1), rawRows: value.rawRows.slice(index, index + 1) };
 }
 
-function scalarOf(
+function selectScalar(
   value: MemoryValue,
   path: readonly string[],
   scope: Scope,
@@ -226,7 +226,7 @@ function scalarOf(
     }
     case 'records': {
       const [record, ...others] = value.records;
-      return record && others.length === 0 ? partOf(record, path, scope) : undefined;
+      return record && others.length === 0 ? readRecordPart(record, path, scope) : undefined;
     }
     case 'queued':
       return undefined;
@@ -236,7 +236,11 @@ function scalarOf(
 const recordParts = ['topic', 'partition', 'offset', 'next', 'key', 'event', 'value', 'headers'] as const;
 
 /** Reads one of `recordParts`, `value.<member>` or `headers.<name>`. */
-function partOf(record: LogRecord, [part = '', ...rest]: readonly string[], scope: Scope): string | null | undefined {
+function readRecordPart(
+  record: LogRecord,
+  [part = '', ...rest]: readonly string[],
+  scope: Scope,
+): string | null | undefined {
   if (part === 'value' && rest.length > 0) return memberText(record.value, rest);
   if (part === 'headers') return lastHeader(record.headers, rest.join('.'));
   if (rest.length > 0) return undefined;

@@ -51,7 +51,7 @@ export interface Owner {
 type Send = (call: ServerCall) => Promise<unknown>;
 
 /** Builds a program's ports. Every request goes through `send`, so the engine decides when it runs. */
-export function portsOf(owner: Owner, clients: Clients, send: Send): Omit<Ports, 'conclude'> {
+export function createPorts(owner: Owner, clients: Clients, send: Send): Omit<Ports, 'conclude'> {
   const { name, world } = owner;
   const deadLetter = clients.consumer?.group.deadLetter;
   return {
@@ -68,7 +68,7 @@ export function portsOf(owner: Owner, clients: Clients, send: Send): Omit<Ports,
         return request;
       },
     },
-    clock: clockOf(world),
+    clock: createClock(world),
     newId: () => {
       const id = world.newId();
       clients.ids = [...clients.ids, id];
@@ -139,7 +139,7 @@ function changeStream({ name, world }: Owner, { stream }: Clients, send: Send): 
   };
 }
 
-function clockOf(world: ProcessWorld): Clock {
+function createClock(world: ProcessWorld): Clock {
   return {
     now: () => world.now(),
     sleepUntil: async (instant) => {

@@ -17,7 +17,7 @@ import type { ServerCall } from '../operations/server-call.js';
 import { DriverCall } from '../own-program/driver-call.js';
 import { ProgramHost } from '../own-program/program-host.js';
 import { type Life, Participant } from './participant.js';
-import { type Clients, type ProcessWorld, portsOf } from './process-ports.js';
+import { type Clients, createPorts, type ProcessWorld } from './process-ports.js';
 import { type Signal, UnitOfWork } from './unit-of-work.js';
 
 interface ProcessLife extends Clients {
@@ -69,8 +69,8 @@ export class Process extends Participant<ProcessLife> {
       gate,
       memory: this.program.variant.newMemory(),
       host:
-        spec.ownProgram && database
-          ? new ProgramHost(world, spec, spec.ownProgram, database, this.group?.deadLetter)
+        spec.externalHandler && database
+          ? new ProgramHost(world, spec, spec.externalHandler, database, this.group?.deadLetter)
           : null,
       producer: (spec.topic ?? this.group?.deadLetter) ? new ProducerSession(world, spec.name, spec.producer) : null,
       request: null,
@@ -140,9 +140,11 @@ export class Process extends Participant<ProcessLife> {
   /** Runs the program until its unit of work ends, it dies, it has to wait, or it reaches the operation `until`. */
   async runUnit(plan: FaultPlan, until: Pause | null): Promise<RunEnd> {
     const life = this.requireLife();
-    const { variant, knobs } = this.program;
+    const { variant, programOptions } = this.program;
     life.pause = until && { until, seen: 0 };
-    life.unit ??= new UnitOfWork(++this.#lastUnit, (send) => variant.unit(this.#ports(life, send), life.memory, knobs));
+    life.unit ??= new UnitOfWork(++this.#lastUnit, (send) =>
+      variant.unit(this.#ports(life, send), life.memory, programOptions),
+    );
     return this.#runProgram(plan, life, life.unit);
   }
 
@@ -216,7 +218,7 @@ export class Process extends Participant<ProcessLife> {
   #ports(life: ProcessLife, send: (call: ServerCall) => Promise<unknown>): Ports {
     const { name, world, spec } = this;
     return {
-      ...portsOf({ name, world, topic: spec.topic }, life, send),
+      ...createPorts({ name, world, topic: spec.topic }, life, send),
       ownHandler: life.host?.handler(send),
       conclude: (record, outcome, error) => this.#conclude(record, outcome, error),
     };

@@ -1,7 +1,7 @@
 import type { ProgramVariant } from '../../programs/program.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { defaultVariantName } from '../../scenario/variants.js';
-import { variantOf } from './variant.js';
+import { processVariant } from './variant.js';
 
 export interface RunningVariant {
   readonly program: string;
@@ -13,7 +13,7 @@ export interface RunningVariant {
 export function runningVariants({ processes }: Scenario, override: string | null): RunningVariant[] {
   const running = new Map<ProgramVariant, RunningVariant>();
   for (const spec of processes) {
-    const { variant } = variantOf(spec, override ?? undefined);
+    const { variant } = processVariant(spec, override ?? undefined);
     const entry = running.get(variant) ?? { program: spec.program, variant, processes: [] };
     entry.processes.push(spec.name);
     running.set(variant, entry);
@@ -30,16 +30,16 @@ export function hasExpectationsFor({ processes, branches }: Scenario, variant: s
 /** The names of the processes whose variant `override` changes. */
 export function overriddenProcesses({ processes }: Scenario, override: string | null): ReadonlySet<string> {
   const changed = processes.filter(
-    (spec) => variantOf(spec, override ?? undefined).variant.name !== variantOf(spec, undefined).variant.name,
+    (spec) => processVariant(spec, override ?? undefined).variant.name !== processVariant(spec, undefined).variant.name,
   );
   return new Set(changed.map(({ name }) => name));
 }
 
 /** Whether `override` is a variant that the scenario defines, with different steps. */
-export function isOwnVariant({ variants }: Scenario, override: string | null): boolean {
+export function isScenarioVariant({ variants }: Scenario, override: string | null): boolean {
   return variants?.some(({ name }) => name === override) === true;
 }
 
 export function runsAsWritten(scenario: Scenario, override: string | null): boolean {
-  return overriddenProcesses(scenario, override).size === 0 && !isOwnVariant(scenario, override);
+  return overriddenProcesses(scenario, override).size === 0 && !isScenarioVariant(scenario, override);
 }

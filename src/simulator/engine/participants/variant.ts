@@ -1,4 +1,4 @@
-import { ownVariant } from '../../programs/own-variant.js';
+import { externalHandlerVariant } from '../../programs/own-variant.js';
 import { programOf } from '../../programs/registry.js';
 import { type ResolvedVariant, resolveVariant, switchVariant } from '../../programs/resolve-variant.js';
 import type { ProcessSpec } from '../../scenario/setup.js';
@@ -7,7 +7,7 @@ import type { ProcessSpec } from '../../scenario/setup.js';
 const cache = new WeakMap<ProcessSpec, Map<string | undefined, ResolvedVariant>>();
 
 /** The variant that a process runs: `override` if its program has that variant, otherwise the scenario's. */
-export function variantOf(spec: ProcessSpec, override: string | undefined): ResolvedVariant {
+export function processVariant(spec: ProcessSpec, override: string | undefined): ResolvedVariant {
   const byOverride = cache.get(spec) ?? new Map<string | undefined, ResolvedVariant>();
   cache.set(spec, byOverride);
   const found = byOverride.get(override) ?? findVariant(spec, override);
@@ -17,7 +17,8 @@ export function variantOf(spec: ProcessSpec, override: string | undefined): Reso
 
 function findVariant(spec: ProcessSpec, override: string | undefined): ResolvedVariant {
   const program = programOf(spec);
-  if (spec.ownProgram) return { ...resolveVariant(program, null, spec.knobs), variant: ownVariant };
-  const other = override === undefined ? null : switchVariant(program, override, spec.knobs);
-  return other ?? resolveVariant(program, spec.variant, spec.knobs);
+  if (spec.externalHandler)
+    return { ...resolveVariant(program, null, spec.programOptions), variant: externalHandlerVariant };
+  const other = override === undefined ? null : switchVariant(program, override, spec.programOptions);
+  return other ?? resolveVariant(program, spec.variant, spec.programOptions);
 }

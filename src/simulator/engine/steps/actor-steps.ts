@@ -8,7 +8,7 @@ import type { ActorAction } from '../../scenario/steps/registry.js';
 import type { ConsumerSession } from '../clients/consumer-session.js';
 import { CommitOffsetCall, FetchCall, JoinCall, LeaveCall } from '../operations/consumer-calls.js';
 import { EffectCall } from '../operations/effect-call.js';
-import { beginCall, refusedLocalCall } from '../operations/local-call.js';
+import { beginCall, tryLocalCall } from '../operations/local-call.js';
 import { ProduceCall } from '../operations/produce-call.js';
 import type { ServerCall } from '../operations/server-call.js';
 import { SqlCall, type SqlRequest } from '../operations/sql-call.js';
@@ -90,7 +90,7 @@ const actorSteps: { readonly [W in ActorStep]: (step: Step & { action: W }, cont
   },
 
   *fetch({ max, topic, partition }, { life, remember }) {
-    const consumer = consumerOf(life);
+    const consumer = requireConsumer(life);
     yield {
       call: new FetchCall(consumer, max ?? consumer.client.config['max.poll.records'], { topic, partition }, 'many'),
       onReply(records: LogRecord[]) {
@@ -101,22 +101,22 @@ const actorSteps: { readonly [W in ActorStep]: (step: Step & { action: W }, cont
   },
 
   *'commit-offset'(step, { life, scope }) {
-    const consumer = consumerOf(life);
-    for (const offset of offsetsOf(step, consumer, scope))
+    const consumer = requireConsumer(life);
+    for (const offset of evaluateOffsets(step, consumer, scope))
       yield { call: new CommitOffsetCall(consumer, offset, step.metadata, step.async) };
   },
 
   seek({ topic, partition, offset }, { life, scope }) {
-    consumerOf(life).seek(partition, evaluateNumber(offset, scope), topic);
+    requireConsumer(life).seek(partition, evaluateNumber(offset, scope), topic);
     return [];
   },
 
   *join(_step, { life }) {
-    yield { call: new JoinCall(consumerOf(life)) };
+    yield { call: new JoinCall(requireConsumer(life)) };
   },
 
   *leave(_step, { life }) {
-    yield { call: new LeaveCall(consumerOf(life)) };
+    yield { call: new LeaveCall(requireConsumer(life)) };
   },
 
   'init-transactions': transactionRequest,
@@ -124,11 +124,11 @@ const actorSteps: { readonly [W in ActorStep]: (step: Step & { action: W }, cont
   'begin-transaction': ({ action, faults }, { life: { producer } }) =>
     faults.length > 0
       ? [{ call: beginCall(producer) }]
-      : requestIfRefused(refusedLocalCall(action, () => producer.beginTransaction(), producer.transactionState)),
+      : requestIfRefused(tryLocalCall(action, () => producer.beginTransaction(), producer.transactionState)),
 
   *'send-offsets'(step, { life, scope }) {
-    const consumer = consumerOf(life);
-    const offsets = [...offsetsOf(step, consumer, scope)].map((each) => ({ ...each, metadata: step.metadata }));
+    const consumer = requireConsumer(life);
+    const offsets = [...evaluateOffsets(step, consumer, scope)].map((each) => ({ ...each, metadata: step.metadata }));
     const group = consumer.client.groupMetadata();
     yield { call: new TransactionCall(life.producer, { name: 'send-offsets', group, offsets }) };
   },
@@ -169,7 +169,7 @@ function transactionRequest(
 }
 
 function setPaused(step: Step & { action: 'pause' | 'resume' }, { life }: Context): Requests {
-  return requestIfRefused(refusedLocalCall(step.action, () => consumerOf(life).setPaused(step.action, step)));
+  return requestIfRefused(tryLocalCall(step.action, () => requireConsumer(life).setPaused(step.action, step)));
 }
 
 function requestIfRefused(call: ServerCall | null): Requests {
@@ -177,7 +177,11 @@ function requestIfRefused(call: ServerCall | null): Requests {
 }
 
 /** Lazy, so that an offset without a value fails only after the earlier ones are sent. */
-function* offsetsOf({ topic, offsets }: Offsets, { group }: ConsumerSession, scope: Scope): Iterable<PartitionOffset> {
+function* evaluateOffsets(
+  { topic, offsets }: Offsets,
+  { group }: ConsumerSession,
+  scope: Scope,
+): Iterable<PartitionOffset> {
   for (const { partition, offset } of offsets) {
     yield {
       topic: evaluate(topic, scope) ?? group.topic,
@@ -187,6 +191,6 @@ function* offsetsOf({ topic, offsets }: Offsets, { group }: ConsumerSession, sco
   }
 }
 
-function consumerOf({ consumer }: ActorLife): ConsumerSession {
+function requireConsumer({ consumer }: ActorLife): ConsumerSession {
   return present(consumer, 'consumer');
 }

@@ -6,7 +6,7 @@ import type { Recorder } from '../recorder.js';
 export type StepOrigin = NonNullable<StepSkipped['of']>;
 
 /** Call while `step` is the current step. */
-export function originOf(recorder: Recorder, step: Step): StepOrigin {
+export function currentStepOrigin(recorder: Recorder, step: Step): StepOrigin {
   return { step: recorder.monitor.world.step, line: step.line };
 }
 

@@ -9,7 +9,7 @@ import type { ExpectationChecker } from '../expectations/expectation-checker.js'
 import type { FaultPlan } from '../operations/fault-plan.js';
 import type { World } from '../world/world.js';
 import { runOneUnit, runUntilIdle } from './run-process.js';
-import { originOf, skipStep } from './skip-step.js';
+import { currentStepOrigin, skipStep } from './skip-step.js';
 
 interface Context {
   readonly world: World;
@@ -24,7 +24,7 @@ const worldSteps: { readonly [W in WorldStep]: (step: Step & { action: W }, cont
   async run(step, { world, plan }) {
     const process = present(world.processes.get(step.actor), `process ${step.actor}`);
     if (process.state !== 'ready') return skipStep(world.recorder, { why: process.state, subject: step.actor });
-    const origin = originOf(world.recorder, step);
+    const origin = currentStepOrigin(world.recorder, step);
     process.submitRequest(step.request);
     if (step.until === 'idle') await runUntilIdle(process, plan, origin);
     else await runOneUnit(process, plan, step.until, origin);

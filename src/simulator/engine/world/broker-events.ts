@@ -2,13 +2,13 @@ import type { Broker } from '../../../servers/kafka/broker/broker.js';
 import type { BrokerEvent, GroupView } from '../../../servers/kafka/broker/broker-event.js';
 import { consumerProtocolType, decodeAssignment } from '../../../servers/kafka/protocol/consumer-protocol.js';
 import { lastOffsetOf } from '../../../servers/kafka/protocol/record-batch.js';
-import { logRecordOf } from '../../../servers/kafka/protocol/record-text.js';
+import { toLogRecord } from '../../../servers/kafka/protocol/record-text.js';
 import type { TraceEvent } from '../../trace/event.js';
 import type { GroupMember } from '../../trace/group-event.js';
 import type { OffsetCommitted } from '../../trace/store-event.js';
 import type { WorldState } from '../../trace/world-state.js';
 import { ReplicaEvents } from './replica-events.js';
-import { outcomeOf, transactionChangedEvent } from './transaction-events.js';
+import { transactionChangedEvent, transactionOutcomes } from './transaction-events.js';
 
 /** Takes the broker's new events and converts them to trace events. A client id is a participant's name. */
 export function takeBrokerEvents(broker: Broker, world: WorldState): TraceEvent[] {
@@ -23,8 +23,8 @@ export function takeBrokerEvents(broker: Broker, world: WorldState): TraceEvent[
   const views = outdated.size === 0 ? [] : broker.groups().filter(({ group }) => outdated.has(group));
   const replicas = new ReplicaEvents(broker, world);
   return [
-    ...events.flatMap((event) => [toTraceEvents(event, world), replicas.follow(event)].flat()),
-    ...replicas.rest(),
+    ...events.flatMap((event) => [toTraceEvents(event, world), replicas.track(event)].flat()),
+    ...replicas.remainingChanges(),
     ...views.map((view) => groupChangedEvent(view, world)),
   ];
 }
@@ -51,7 +51,7 @@ function toTraceEvents(event: BrokerEvent, world: WorldState): TraceEvent | Trac
       const { topic, partition, batch, transactionalId } = event;
       const transaction = transactionalId !== undefined && { transactionalId };
       return batch.records.map((stored) => {
-        const record = logRecordOf(topic, partition, batch, stored);
+        const record = toLogRecord(topic, partition, batch, stored);
         const endsWithGap = stored === batch.records.at(-1) && stored.offsetDelta < batch.lastOffsetDelta;
         const logEnd = endsWithGap && { logEnd: lastOffsetOf(batch) + 1 };
         return { kind: 'record-appended', record, event: world.eventIdOf(record), ...logEnd, ...transaction };
@@ -75,7 +75,14 @@ function toTraceEvents(event: BrokerEvent, world: WorldState): TraceEvent | Trac
       return transactionChangedEvent(event, processOf(event.clientId, world));
     case 'marker-appended': {
       const { topic, partition, offset, transactionalId, outcome } = event;
-      return { kind: 'marker-appended', topic, partition, offset, transactionalId, outcome: outcomeOf[outcome] };
+      return {
+        kind: 'marker-appended',
+        topic,
+        partition,
+        offset,
+        transactionalId,
+        outcome: transactionOutcomes[outcome],
+      };
     }
     case 'offset-sent': {
       const { group, topic, partition, offset, transactionalId, clientId } = event;

@@ -8,10 +8,10 @@ import {
   type TopicSpec,
 } from '../../scenario/setup.js';
 import type { ParticipantInfo, TopicInfo } from '../../trace/event.js';
-import { variantOf } from '../participants/variant.js';
+import { processVariant } from '../participants/variant.js';
 
 /** The processes and actors of a scenario, as the trace lists them. */
-export function castOf(scenario: Scenario, variant: string | undefined): ParticipantInfo[] {
+export function describeParticipants(scenario: Scenario, variant: string | undefined): ParticipantInfo[] {
   return [
     ...scenario.processes.map((spec) => processInfo(spec, variant, scenario)),
     ...scenario.actors.map((spec) => actorInfo(spec, scenario)),
@@ -46,9 +46,9 @@ function consumerInfo(
 }
 
 function processInfo(spec: ProcessSpec, override: string | undefined, scenario: Scenario): ParticipantInfo {
-  const { variant, knobs } = variantOf(spec, override);
+  const { variant, programOptions } = processVariant(spec, override);
   const topic = scenario.topics.find(({ name }) => name === spec.topic);
-  const records = (knobs.publishes ?? 'one-record') as RecordsPerRow;
+  const records = (programOptions.publishes ?? 'one-record') as RecordsPerRow;
   return {
     name: spec.name,
     program: spec.program,

@@ -17,7 +17,7 @@ import type { Scenario } from '../../scenario/scenario.js';
 import type { DatabaseSpec, ProcessSpec, ReplicaSpec, SeedRow } from '../../scenario/setup.js';
 import type { DatabaseInfo } from '../../trace/event.js';
 import type { RowsCommitted } from '../../trace/store-event.js';
-import { variantOf } from '../participants/variant.js';
+import { processVariant } from '../participants/variant.js';
 import { ScenarioFailed, SetupStopped } from '../scenario-failed.js';
 import { withTypedPendingValues } from './pending-values.js';
 import type { Replication } from './replication.js';
@@ -84,32 +84,32 @@ function initialRows({ name, initial }: Database): RowsCommitted {
 }
 
 /** The name and SQL of each database; null if the scenario has a replica. */
-export function definitionsOf(
+export function buildDefinitions(
   { databases, processes }: Scenario,
   variant: string | undefined,
 ): readonly (readonly [name: string, sql: string])[] | null {
   if (databases.some(({ replica }) => replica !== null)) return null;
-  return databases.map((spec) => [spec.name, withRows(spec, schemaOf(spec, processes, variant).sql)]);
+  return databases.map((spec) => [spec.name, withRows(spec, resolveSchema(spec, processes, variant).sql)]);
 }
 
 /** The variants that use a database may replace its built-in schema, and may add tables to any schema. */
-export function schemaOf(
+export function resolveSchema(
   { name, schema, bindings }: DatabaseSpec,
   processes: readonly ProcessSpec[],
   variant: string | undefined,
 ): Definition {
   const variants = processes
     .filter(({ database }) => database === name)
-    .map((spec) => variantOf(spec, variant).variant);
+    .map((spec) => processVariant(spec, variant).variant);
   const additions = [...new Set(variants.flatMap(({ addition }) => addition ?? []))];
   const startSql = processes
     .filter(({ database }) => database === name)
-    .flatMap((spec) => Object.values(programOf(spec).startSql?.(variantOf(spec, variant).knobs) ?? {}));
+    .flatMap((spec) => Object.values(programOf(spec).startSql?.(processVariant(spec, variant).programOptions) ?? {}));
   const sql = (base: string) => [base, ...additions.map((addition) => addition.sql), ...startSql].join('\n');
   if (schema.kind === 'custom') return { sql: sql(adaptDefinition(schema.sql)), bindings: bindings ?? [] };
   // An external handler is written for the correct schema, even if a buggy variant shares its database.
-  const hasOwnProgram = processes.some(({ database, ownProgram }) => database === name && ownProgram);
-  const variantSchema = hasOwnProgram ? undefined : variants.flatMap((each) => each.schema ?? [])[0];
+  const hasExternalHandler = processes.some(({ database, externalHandler }) => database === name && externalHandler);
+  const variantSchema = hasExternalHandler ? undefined : variants.flatMap((each) => each.schema ?? [])[0];
   const definition = variantSchema ?? present(builtInSchemas[schema.name], `schema ${schema.name}`);
   const base = additions.reduce((all, addition) => addition.bindings?.(all) ?? all, definition.bindings);
   return { sql: sql(definition.sql), bindings: bindings ?? base };

@@ -4,7 +4,7 @@ import { lastOffsetOf } from '../../../servers/kafka/protocol/record-batch.js';
 import { inSyncBrokers, type ReplicasChanged } from '../../trace/log-event.js';
 import type { WorldState } from '../../trace/world-state.js';
 
-interface Touched {
+interface TouchedPartition {
   readonly topic: string;
   readonly partition: number;
   /** The leader's log end after the events so far. */
@@ -17,7 +17,7 @@ interface Touched {
  * but the trace needs every log end offset.
  */
 export class ReplicaEvents {
-  readonly #touched = new Map<string, Touched>();
+  readonly #touched = new Map<string, TouchedPartition>();
 
   constructor(
     readonly broker: Broker,
@@ -25,11 +25,11 @@ export class ReplicaEvents {
   ) {}
 
   /** Call it with every event, in order. */
-  follow(event: BrokerEvent): ReplicasChanged[] {
+  track(event: BrokerEvent): ReplicasChanged[] {
     switch (event.kind) {
       case 'replicas-changed': {
         const touched = this.#touch(event.topic, event.partition);
-        return changeOf(touched, event, event.election);
+        return toChangeEvents(touched, event, event.election);
       }
       case 'batch-appended':
         this.#setEnd(event, lastOffsetOf(event.batch) + 1);
@@ -56,19 +56,19 @@ export class ReplicaEvents {
   }
 
   /** Returns events for the changes in the affected partitions that are not reported yet. */
-  rest(): ReplicasChanged[] {
+  remainingChanges(): ReplicasChanged[] {
     return [...this.#touched.values()].flatMap((touched) => {
       const { topic, partition } = touched;
       const view = this.broker.replication(topic, partition);
-      return view ? changeOf({ ...touched, end: this.broker.partition(topic, partition).end }, view, null) : [];
+      return view ? toChangeEvents({ ...touched, end: this.broker.partition(topic, partition).end }, view, null) : [];
     });
   }
 
-  #setEnd({ topic, partition }: Pick<Touched, 'topic' | 'partition'>, end: number): void {
+  #setEnd({ topic, partition }: Pick<TouchedPartition, 'topic' | 'partition'>, end: number): void {
     if (this.broker.replication(topic, partition)) this.#touch(topic, partition).end = end;
   }
 
-  #touch(topic: string, partition: number): Touched {
+  #touch(topic: string, partition: number): TouchedPartition {
     const key = `${partition} ${topic}`;
     const log = this.world.partitions.get(topic)?.[partition];
     const touched = this.#touched.get(key) ?? { topic, partition, end: log?.end ?? 0, latest: log?.replicas ?? null };
@@ -78,7 +78,11 @@ export class ReplicaEvents {
 }
 
 /** Returns an event for the new replica state, or none if the trace already has it. */
-function changeOf(touched: Touched, view: ReplicationView, election: 'clean' | 'unclean' | null): ReplicasChanged[] {
+function toChangeEvents(
+  touched: TouchedPartition,
+  view: ReplicationView,
+  election: 'clean' | 'unclean' | null,
+): ReplicasChanged[] {
   const { topic, partition, end, latest } = touched;
   const { leader, leaderEpoch, heldAt } = view;
   const replicas = view.replicas.map(({ node, end: own, isInSync, state }) => ({

@@ -13,7 +13,7 @@ import type { Recorder } from '../recorder.js';
 import { takeBrokerEvents } from './broker-events.js';
 import { topicInfo } from './cast.js';
 import { compareTables } from './compare-tables.js';
-import { type CreatedDatabase, createDatabase, type Definition, schemaOf } from './databases.js';
+import { type CreatedDatabase, createDatabase, type Definition, resolveSchema } from './databases.js';
 import { InFlight } from './in-flight.js';
 import { commitInitialOffsets } from './initial-offsets.js';
 import { appendInitialRecords } from './initial-records.js';
@@ -71,7 +71,7 @@ export class Servers implements ProcessWorld {
   /** @throws ScenarioFailed if PostgreSQL rejects a database definition. */
   static async start(setup: ServerSetup): Promise<Servers> {
     const servers = new Servers(setup);
-    servers.beginTrace(await servers.createStores((spec) => schemaOf(spec, [], undefined)));
+    servers.beginTrace(await servers.createStores((spec) => resolveSchema(spec, [], undefined)));
     return servers;
   }
 
@@ -192,7 +192,7 @@ export class Servers implements ProcessWorld {
     });
     const replicas = new ReplicaEvents(this.broker, this.recorder.monitor.world);
     for (const topic of topics) if (topic.replicas) replicas.touchTopic(topic.name);
-    for (const event of replicas.rest()) this.recorder.emit(event);
+    for (const event of replicas.remainingChanges()) this.recorder.emit(event);
     appendInitialRecords(this, topics);
     for (const { rows } of created) if (rows.changes.length > 0) this.recorder.emit(rows);
     commitInitialOffsets(this, groups);

@@ -5,7 +5,7 @@ type CoordinatorEvent = BrokerEvent & {
   readonly kind: 'producer-initialized' | 'transaction-began' | 'transaction-ended';
 };
 
-export const outcomeOf = { commit: 'committed', abort: 'aborted' } as const;
+export const transactionOutcomes = { commit: 'committed', abort: 'aborted' } as const;
 
 export function transactionChangedEvent(event: CoordinatorEvent, process: string | null): TransactionChanged {
   const { transactionalId, producerId, producerEpoch: epoch } = event;
@@ -16,5 +16,5 @@ export function transactionChangedEvent(event: CoordinatorEvent, process: string
     return { ...common, state: 'ready', ...(previous !== null && { previous }) };
   }
   const { outcome, cause } = event;
-  return { ...common, state: outcomeOf[outcome], ...(cause !== 'producer' && { cause }) };
+  return { ...common, state: transactionOutcomes[outcome], ...(cause !== 'producer' && { cause }) };
 }

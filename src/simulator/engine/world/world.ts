@@ -10,10 +10,10 @@ import { queryInvariant } from '../expectations/custom-invariants.js';
 import { checkInvariantColumns } from '../expectations/data-invariants.js';
 import { Actor } from '../participants/actor.js';
 import { Process } from '../participants/process.js';
-import { variantOf } from '../participants/variant.js';
+import { processVariant } from '../participants/variant.js';
 import type { Recorder } from '../recorder.js';
-import { castOf } from './cast.js';
-import { schemaOf } from './databases.js';
+import { describeParticipants } from './cast.js';
+import { resolveSchema } from './databases.js';
 import { Servers } from './servers.js';
 
 export interface WorldOptions {
@@ -33,7 +33,7 @@ export class World extends Servers {
   private constructor(readonly options: WorldOptions) {
     const { scenario, branch, variant, server, recorder } = options;
     const { databases, broker, topics } = scenario;
-    const clients = castOf(scenario, variant);
+    const clients = describeParticipants(scenario, variant);
     super({
       recorder,
       postgres: server,
@@ -131,7 +131,7 @@ export class World extends Servers {
 
   async #build(): Promise<void> {
     const { scenario, branch, variant } = this.options;
-    const created = await this.createStores((spec) => schemaOf(spec, scenario.processes, variant));
+    const created = await this.createStores((spec) => resolveSchema(spec, scenario.processes, variant));
     const infos = created.map(({ info }) => info);
     for (const invariant of branch.dataInvariants) checkInvariantColumns(invariant, infos);
     this.beginTrace(created);
@@ -139,7 +139,7 @@ export class World extends Servers {
       branch.groups.find((group) => group.name === name) ?? null;
     for (const spec of scenario.processes) {
       const database = spec.database === null ? null : this.database(spec.database);
-      const process = new Process(this, spec, variantOf(spec, variant), groupOf(spec.consumer?.group), database);
+      const process = new Process(this, spec, processVariant(spec, variant), groupOf(spec.consumer?.group), database);
       this.processes.set(spec.name, process);
       if (database && programOf(spec).ports.includes('changes')) this.slots.create(spec.name, database.name);
     }

@@ -1,7 +1,7 @@
 import { assert } from '../../../common/base/assert.js';
 import type { Outcome } from '../../../common/model/names.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
-import { operationsOf, unexpectedErrors } from '../../engine/expectations/step-expectations.js';
+import { findStepOperations, unexpectedErrors } from '../../engine/expectations/step-expectations.js';
 import type { Run } from '../../engine/run.js';
 import { StepRefused } from '../../engine/step-player.js';
 import type { EvidenceCode } from '../../invariants/registry.js';
@@ -9,15 +9,15 @@ import { type BaseScenario, generateScenarioYaml } from '../../scenario/generate
 import type { Schedule, ScheduledStep } from '../../scenario/generate/schedule.js';
 import { loadScenario } from '../../scenario/load.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { type RunSetup, runsWrongVariant } from '../free-run/setup.js';
+import { type RunSetup, runsBuggyVariant } from '../free-run/setup.js';
 import type { TimeUse } from '../free-run/time-use.js';
 import { CachingServerPool } from '../reply-cache/caching-server-pool.js';
 import { type Description, describeRun } from './description.js';
-import { finalStateOf } from './final-state.js';
-import { isAdvance, lacksTime, type Played, playGenerated } from './played.js';
+import { describeFinalState } from './final-state.js';
+import { type GeneratedRun, isAdvance, omitsNeededAdvance, runGenerated } from './played.js';
 
 /** A schedule as an ordinary scenario, together with its run. */
-export interface Counterexample extends Played {
+export interface Counterexample extends GeneratedRun {
   readonly schedule: Schedule;
   readonly violated: readonly string[];
   readonly faults: number;
@@ -42,7 +42,7 @@ async function isCausedByVariant(
   { invariant }: Violation,
   serverFor: ServerFor,
 ): Promise<boolean> {
-  const corrected = await play(scheduleToYaml({ ...base, useCorrectVariants: true }, schedule, {}), serverFor);
+  const corrected = await loadAndRun(scheduleToYaml({ ...base, useCorrectVariants: true }, schedule, {}), serverFor);
   if (!corrected || corrected === 'refused') return false;
   return !corrected.run.invariants.some(({ name, verdict }) => name === invariant && verdict === 'violated');
 }
@@ -63,9 +63,9 @@ export async function shrink(
   signal?: AbortSignal,
 ): Promise<Counterexample | null> {
   const { base } = setup;
-  const hasWrongVariant = runsWrongVariant(setup);
+  const hasWrongVariant = runsBuggyVariant(setup);
   const pool = new CachingServerPool(server);
-  const serverFor: ServerFor = (scenario) => pool.of(scenario);
+  const serverFor: ServerFor = (scenario) => pool.serverFor(scenario);
   let schedule: Schedule = { steps, without: {} };
   const tried = new Set<string>();
   const isCounterexample = async (smaller: Schedule) => {
@@ -73,12 +73,12 @@ export async function shrink(
     // Removing a name that the YAML does not define gives the same text again.
     if (tried.has(text)) return false;
     tried.add(text);
-    const played = await play(text, serverFor, setup.time);
-    if (!reproduces(violation, played)) return false;
+    const executed = await loadAndRun(text, serverFor, setup.time);
+    if (!reproduces(violation, executed)) return false;
     if (hasWrongVariant) return isCausedByVariant(base, smaller, violation, serverFor);
-    return !lacksTime(setup, schedule.steps, smaller.steps, played.run);
+    return !omitsNeededAdvance(setup, schedule.steps, smaller.steps, executed.run);
   };
-  const first = await play(scheduleToYaml(base, schedule, {}), serverFor, setup.time);
+  const first = await loadAndRun(scheduleToYaml(base, schedule, {}), serverFor, setup.time);
   if (first === 'refused') return null;
   assert(reproduces(violation, first), `PostgreSQL does not confirm that ${violation.invariant} is violated`);
   if (!(await isCounterexample(schedule))) return null;
@@ -132,12 +132,16 @@ function* shrinkCandidates({ steps, without }: Schedule, setup: RunSetup, mayDro
 }
 
 /** Returns null if the text does not load, as when it uses a removed definition, and `refused` for a rejected step. */
-async function play(text: string, serverFor: ServerFor, time?: TimeUse): Promise<Played | 'refused' | null> {
+async function loadAndRun(
+  text: string,
+  serverFor: ServerFor,
+  time?: TimeUse,
+): Promise<GeneratedRun | 'refused' | null> {
   const loaded = loadScenario(text);
   if (loaded.kind !== 'scenario') return null;
   const { scenario } = loaded;
   try {
-    return await playGenerated(scenario, serverFor(scenario), time);
+    return await runGenerated(scenario, serverFor(scenario), time);
   } catch (error) {
     if (error instanceof StepRefused) return 'refused';
     throw error;
@@ -145,16 +149,19 @@ async function play(text: string, serverFor: ServerFor, time?: TimeUse): Promise
 }
 
 /** Reruns a scenario that already ran successfully. */
-async function playAgain(text: string, server: DatabaseServer): Promise<Played> {
-  const played = await play(text, () => server);
-  assert(played !== null && played !== 'refused', 'a counterexample cannot be played again');
-  return played;
+async function rerun(text: string, server: DatabaseServer): Promise<GeneratedRun> {
+  const executed = await loadAndRun(text, () => server);
+  assert(executed !== null && executed !== 'refused', 'a counterexample cannot be played again');
+  return executed;
 }
 
 /** A run with a skipped step or an unfired fault does not count: it did not follow the schedule. */
-function reproduces({ invariant, reason }: Violation, played: Played | 'refused' | null): played is Played {
-  if (!played || played === 'refused' || played.unavoidable.includes(invariant)) return false;
-  const { run } = played;
+function reproduces(
+  { invariant, reason }: Violation,
+  executed: GeneratedRun | 'refused' | null,
+): executed is GeneratedRun {
+  if (!executed || executed === 'refused' || executed.unavoidable.includes(invariant)) return false;
+  const { run } = executed;
   if (run.trace.some(({ kind }) => kind === 'step-skipped' || kind === 'fault-unfired')) return false;
   const found = run.invariants.find(({ name }) => name === invariant);
   return found?.verdict === 'violated' && found.evidence[0]?.code === reason;
@@ -169,13 +176,13 @@ export async function toScenario(
   schedule: Schedule,
   server: DatabaseServer,
 ): Promise<Counterexample | null> {
-  const first = await playAgain(scheduleToYaml(base, schedule, {}), server);
+  const first = await rerun(scheduleToYaml(base, schedule, {}), server);
   // An invariant that the schedule does not exercise would make the scenario inconclusive.
   const notExercised = first.run.invariants.filter(({ verdict, needed }) => verdict === 'not-exercised' && needed);
   const without = { ...schedule.without, invariants: notExercised.map(({ name }) => name) };
   const steps = schedule.steps.map((step, index) => {
-    const outcome = 'run' in step ? outcomeOf(first.run, index + 1) : null;
-    const errors = 'step' in step || 'yaml' in step ? errorsOf(first.run, index + 1) : null;
+    const outcome = 'run' in step ? findStepOutcome(first.run, index + 1) : null;
+    const errors = 'step' in step || 'yaml' in step ? findStepErrors(first.run, index + 1) : null;
     // A step that expects its error would apply `concludes`, which this run did not.
     const interrupted = errors && !errors.includes('-') && first.run.branch.steps[index]?.concludes;
     return {
@@ -187,18 +194,18 @@ export async function toScenario(
   });
   // If only some items of `each` fail, `concludes` stays and now applies to all of them.
   const failsInPart = steps.some(({ errors }) => errors?.includes('-'));
-  const { run } = failsInPart ? await playAgain(scheduleToYaml(base, { steps, without }, {}), server) : first;
+  const { run } = failsInPart ? await rerun(scheduleToYaml(base, { steps, without }, {}), server) : first;
   const violated = run.invariants.filter(({ verdict }) => verdict === 'violated').map(({ name }) => name);
-  const end = { ...finalStateOf(first.run.world), violates: violated };
+  const end = { ...describeFinalState(first.run.world), violates: violated };
   const text = scheduleToYaml(base, { steps, without }, end, describeRun(base, first.scenario, run));
-  const second = await playAgain(text, server);
+  const second = await rerun(text, server);
   if (second.run.verdict !== 'as-announced') return null;
   const faults = steps.reduce((sum, step) => sum + countFaults(step), 0);
   return { schedule: { steps, without }, violated, faults, text, ...second };
 }
 
 /** The last outcome within a step; `step` counts from 1. */
-function outcomeOf({ trace }: Run, step: number): Outcome | null {
+function findStepOutcome({ trace }: Run, step: number): Outcome | null {
   const from = trace.findIndex((event) => event.kind === 'step-began' && event.step === step);
   const to = trace.findIndex((event) => event.kind === 'step-ended' && event.step === step);
   const last = trace.slice(from, to).findLast(({ kind }) => kind === 'concluded');
@@ -206,7 +213,7 @@ function outcomeOf({ trace }: Run, step: number): Outcome | null {
 }
 
 /** The errors of a step, one per operation and `-` for none. Null if the step had no unexpected error. */
-function errorsOf({ trace, branch }: Run, number: number): readonly string[] | null {
+function findStepErrors({ trace, branch }: Run, number: number): readonly string[] | null {
   const step = branch.steps[number - 1];
   if (!step || !('actor' in step)) return null;
   const events = trace.slice(trace.findIndex((event) => event.kind === 'step-began' && event.step === number));
@@ -219,7 +226,7 @@ function errorsOf({ trace, branch }: Run, number: number): readonly string[] | n
       break;
     if (event.kind === 'operation' && !event.arrived && event.subject === step.statement.source) sentIds.add(event.id);
   }
-  const operations = operationsOf(step, events, sentIds);
+  const operations = findStepOperations(step, events, sentIds);
   return unexpectedErrors(step, operations).length === 0 ? null : operations.map(({ error }) => error?.code ?? '-');
 }
 

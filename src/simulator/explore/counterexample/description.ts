@@ -38,14 +38,14 @@ export function describeRun(base: BaseScenario, { processes }: Scenario, { branc
   const isChecked = invariants.some(({ verdict }) => verdict === 'holds');
   return {
     title: inBothLanguages((words) => {
-      const [only, ...others] = branch.steps.flatMap((step) => faultsOf(step, words));
+      const [only, ...others] = branch.steps.flatMap((step) => describeFaults(step, words));
       const title = base.asWritten ? words.byHand(id) : words.breaks(base.variant ?? id);
       return only && others.length === 0 ? `${title} (${only})` : title;
     }),
     teaches: inBothLanguages((words) => {
       const variants = processes.map(({ name, variant }) => `${variant} (${name})`);
       const faults = branch.steps.flatMap((step, index) =>
-        faultsOf(step, words).map((fault) => `${fault} (${words.step} ${index + 1})`),
+        describeFaults(step, words).map((fault) => `${fault} (${words.step} ${index + 1})`),
       );
       return [
         words.origin(id, base.branch),
@@ -59,7 +59,7 @@ export function describeRun(base: BaseScenario, { processes }: Scenario, { branc
 
 const failureSteps: readonly Step['action'][] = ['crash', 'freeze', 'kill-session', 'recreate-slot'];
 
-function faultsOf(step: Step, words: typeof en): string[] {
+function describeFaults(step: Step, words: typeof en): string[] {
   if (failureSteps.includes(step.action) && 'actor' in step) return [`${step.action} ${step.actor}`];
   return step.faults.map(({ fault, operation, occurrence }) =>
     words.fault(fault.kind, occurrence === 1 ? operation : `${operation} ${occurrence}`),

@@ -3,14 +3,14 @@ import { topicsOf } from '../../trace/world-event.js';
 import type { WorldState } from '../../trace/world-state.js';
 
 /** Tables, offsets, logs and effects, in the form of a scenario's final expectations. */
-export function finalStateOf(world: WorldState): Readonly<Record<string, unknown>> {
+export function describeFinalState(world: WorldState): Readonly<Record<string, unknown>> {
   const tables = [...world.databases].flatMap(([database, all]) =>
     [...all].map(
       ([table, stored]) => [`${database}.${table}`, [...stored.rows()].map(({ values }) => values)] as const,
     ),
   );
   const logs = [...world.partitions].map(([topic, all]) => {
-    return [topic, Object.fromEntries(all.map((log) => [log.partition, log.recordsAndMarkers.map(entryOf)]))];
+    return [topic, Object.fromEntries(all.map((log) => [log.partition, log.recordsAndMarkers.map(describeLogEntry)]))];
   });
   const offsets = [...world.groups.values()].flatMap((group) => {
     const topics = topicsOf(group).flatMap((topic) => {
@@ -30,7 +30,7 @@ export function finalStateOf(world: WorldState): Readonly<Record<string, unknown
   };
 }
 
-function entryOf(entry: StoredRecord | StoredMarker): unknown {
+function describeLogEntry(entry: StoredRecord | StoredMarker): unknown {
   if (!('record' in entry)) return { marker: entry.outcome === 'committed' ? 'commit' : 'abort' };
   const { event, transaction } = entry;
   return transaction ? { ...(event !== null && { event }), transaction: transaction.state } : event;

@@ -1,12 +1,12 @@
 import { limits } from '../../../common/base/limits.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
 import type { Move } from '../free-run/move.js';
-import { type RunSetup, runsWrongVariant, startRun } from '../free-run/setup.js';
+import { type RunSetup, runsBuggyVariant, startRun } from '../free-run/setup.js';
 import type { CachingServer } from '../reply-cache/caching-server.js';
-import { finishAndJudge } from '../search/judge.js';
+import { finishAndCheck } from '../search/judge.js';
 import { type State, violatedWithoutFaults } from '../search/state-graph.js';
 import { type Counterexample, shrink } from './counterexample.js';
-import { groupByHarm } from './harm.js';
+import { groupByImpact } from './harm.js';
 import { ScheduleRecorder } from './schedule-recorder.js';
 import { shortestPaths } from './shortest-paths.js';
 
@@ -23,14 +23,14 @@ export async function findCounterexample(
   signal: AbortSignal | undefined,
 ): Promise<Counterexample | null> {
   const violatedAtEnds = states.flatMap(({ violated }) => violated ?? []);
-  for (const wanted of groupByHarm(setup, violatedAtEnds)) {
+  for (const wanted of groupByImpact(setup, violatedAtEnds)) {
     for (const moves of candidatePaths(setup, root, states, wanted, signal)) {
       const run = await startRun(setup, cachingServer);
       const recorder = new ScheduleRecorder(run);
       for (const move of moves) await recorder.take(move);
       const steps = recorder.steps();
       // Stopping early can itself violate an invariant, so accept only violations that a complete schedule has too.
-      const verdict = (await finishAndJudge(run)).verdicts.find(({ name }) => wanted.includes(name));
+      const verdict = (await finishAndCheck(run)).verdicts.find(({ name }) => wanted.includes(name));
       if (!verdict) continue;
       cachingServer.release();
       const violation = { invariant: verdict.name, reason: verdict.evidence[0]?.code };
@@ -56,7 +56,7 @@ function* candidatePaths(
   const isEnd = (state: State) => wanted.some((name) => state.violated?.includes(name));
   const leadsToEnd = (state: State) => wanted.some((name) => violated.get(state)?.has(name));
   let tries = 0;
-  for (const moves of shortestPaths(root, runsWrongVariant(setup) ? leadsToEnd : isEnd)) {
+  for (const moves of shortestPaths(root, runsBuggyVariant(setup) ? leadsToEnd : isEnd)) {
     yield moves;
     if (!signal?.aborted && ++tries < limits.explore.counterexampleCandidates) continue;
     const [toEnd] = shortestPaths(root, isEnd);

@@ -8,7 +8,7 @@ import type { RunSetup } from '../free-run/setup.js';
 import type { TimeUse } from '../free-run/time-use.js';
 
 /** A schedule that was run as an ordinary scenario. */
-export interface Played {
+export interface GeneratedRun {
   readonly scenario: Scenario;
   readonly run: Run;
   /** The violations that Kafka's retention or an expired offset caused. */
@@ -16,7 +16,7 @@ export interface Played {
 }
 
 /** Runs the only branch of a generated scenario. */
-export async function playGenerated(scenario: Scenario, server: DatabaseServer, time?: TimeUse): Promise<Played> {
+export async function runGenerated(scenario: Scenario, server: DatabaseServer, time?: TimeUse): Promise<GeneratedRun> {
   const losses = new KafkaLosses(time?.offsetsExpire ?? false);
   const run = await runBranch(scenario, present(scenario.branches[0], 'branch'), server, {
     onEvent: (event, world) => losses.observe(event, world),
@@ -33,7 +33,7 @@ export function isAdvance({ script }: RunSetup, step: ScheduledStep): boolean {
  * Whether `shorter` omits an `advance` step of `steps` and leaves work unfinished. That work may only be waiting for
  * time to pass.
  */
-export function lacksTime(
+export function omitsNeededAdvance(
   setup: RunSetup,
   steps: readonly ScheduledStep[],
   shorter: readonly ScheduledStep[],

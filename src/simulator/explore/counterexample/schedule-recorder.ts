@@ -5,7 +5,7 @@ import { allOperations } from '../../programs/operations.js';
 import type { Request } from '../../programs/ports.js';
 import type { ScheduledFault, ScheduledStep } from '../../scenario/generate/schedule.js';
 import type { FreeRun } from '../free-run/free-run.js';
-import { faultOf, type Move } from '../free-run/move.js';
+import { createFault, type Move } from '../free-run/move.js';
 
 /** Consecutive operations of one process within one unit of work. A turn becomes one `run` step. */
 interface Turn {
@@ -67,7 +67,7 @@ export class ScheduleRecorder {
     }
     for (const step of this.#steps) {
       if (!('operations' in step) || step.next !== undefined) continue;
-      step.next = this.#nextOf(step);
+      step.next = this.#nextOperation(step);
       step.waited ||= step.next === undefined;
     }
   }
@@ -123,12 +123,12 @@ export class ScheduleRecorder {
     turn.next = undefined;
     if (kind === null) return;
     const occurrence = turn.operations.filter((name) => name === operation).length;
-    const fault = { operation, occurrence, fault: faultOf(kind, operation) };
+    const fault = { operation, occurrence, fault: createFault(kind, operation) };
     turn.faults.push(fault);
     if (isDelay(kind)) this.#inFlight.set(process, { faults: turn.faults, index: turn.faults.length - 1, kind });
   }
 
-  #nextOf({ process, unit }: Turn): Operation | null | undefined {
+  #nextOperation({ process, unit }: Turn): Operation | null | undefined {
     const status = this.run.statusOf(process);
     if (status.waits) return undefined;
     return status.unit === unit ? status.next : null;

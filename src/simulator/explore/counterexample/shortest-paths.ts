@@ -30,7 +30,7 @@ export function* shortestPaths(root: State, isTarget: (state: State) => boolean)
       const key = `${stateIds.get(state)} ${lastMover}`;
       if (seen.has(key)) continue;
       seen.add(key);
-      if (!visited.has(state) && isTarget(state)) yield movesOf(path);
+      if (!visited.has(state) && isTarget(state)) yield pathToMoves(path);
       visited.add(state);
       for (const edge of state.edges ?? []) {
         const { move, to } = edge;
@@ -50,7 +50,7 @@ export function* shortestPaths(root: State, isTarget: (state: State) => boolean)
   }
 }
 
-function movesOf(path: Path): Move[] {
+function pathToMoves(path: Path): Move[] {
   const moves: Move[] = [];
   for (let { previous } = path; previous; previous = previous.path.previous) moves.push(previous.edge.move);
   return moves.reverse();

@@ -9,13 +9,13 @@ import type { OperationDone, TraceEvent } from '../../trace/event.js';
 import { fetchedRecords } from '../../trace/fetched-records.js';
 import type { WorldState } from '../../trace/world-state.js';
 import type { ActorPlan, ActorUnit } from './actor-plan.js';
-import { hasSuccessor, isLostConflict, isOldEpoch, isTimeout } from './failures.js';
-import { faultOf, type Move } from './move.js';
-import { hasPaused, type Position, positionsOf } from './positions.js';
+import { hasSuccessor, isRetryableConflict, isStaleEpoch, isTimeout } from './failures.js';
+import { createFault, type Move } from './move.js';
+import { consumerPositions, hasPaused, type Position } from './positions.js';
 import type { RepliesSeen } from './replies-seen.js';
 import type { LocalState } from './run-state.js';
 import type { ScriptedStep } from './script.js';
-import { commitsOffset, namesReadBy, operationOf, verbOf } from './step-facts.js';
+import { commitsOffset, faultableOperation, namesReadBy, stepVerb } from './step-facts.js';
 import { StepFault } from './step-fault.js';
 
 /** The state of one pass through a unit of work. */
@@ -74,7 +74,7 @@ export class ActorLoop {
     const isOver = this.#mustRestart || (this.plan.role !== null && !this.#unit);
     const replies = isOver ? null : this.replies.fingerprint(this.actor.name, 0);
     const position = [this.#unitIndex, queue.length, queue[0]?.index];
-    const clients = [this.actor.openSessions, transactionsOf(this.actor)];
+    const clients = [this.actor.openSessions, transactionFingerprint(this.actor)];
     return [position, round, sent, replies, clients, this.#mustRestart, this.isIdle, this.#lastBatch];
   }
 
@@ -84,7 +84,7 @@ export class ActorLoop {
       return { next: this.#mustRestart ? 'restart' : null, fetchPositions: null, fetchesAnyPartition: true };
     }
     const { step, index } = scripted;
-    const operation = this.plan.role && operationOf(step);
+    const operation = this.plan.role && faultableOperation(step);
     return {
       next: 'step',
       ...(operation && isActorStep(step)
@@ -102,7 +102,7 @@ export class ActorLoop {
     const step = { ...scripted.step, firstPartition: firstPartition ?? null };
     const fault =
       kind && site
-        ? new StepFault({ operation: site.operation, occurrence, fault: faultOf(kind, site.operation) })
+        ? new StepFault({ operation: site.operation, occurrence, fault: createFault(kind, site.operation) })
         : null;
     this.#round.queue = this.#round.queue.slice(1);
     this.#round.emptyNames = this.#round.emptyNames.filter((name) => name !== step.as);
@@ -131,7 +131,7 @@ export class ActorLoop {
     const sent = this.#sent;
     if (!sent) return;
     const { scripted, fault } = sent;
-    const operation = operationOf(scripted.step);
+    const operation = faultableOperation(scripted.step);
     for (const event of events) {
       if (event.kind === 'operation' && event.actor === this.actor.name && event.name === operation)
         sent.operations.push(event);
@@ -142,8 +142,8 @@ export class ActorLoop {
     const commits = ({ step }: ScriptedStep) => commitsOffset(step, this.#unit?.steps ?? []);
     if (commits(scripted) && !this.#round.queue.some(commits))
       this.#round.isCommitted = sent.operations.at(-1)?.server === 'done';
-    const lostConflict = sent.operations.some(isLostConflict);
-    const isFenced = !scripted.expectsError && sent.operations.some(isOldEpoch);
+    const lostConflict = sent.operations.some(isRetryableConflict);
+    const isFenced = !scripted.expectsError && sent.operations.some(isStaleEpoch);
     const timedOut = !scripted.expectsError && sent.operations.some(isTimeout);
     if (isFenced && hasSuccessor(this.actor.name, this.#state)) this.#stop();
     else if (hasFailed || timedOut || isFenced || (lostConflict && this.plan.loops)) this.#recover();
@@ -171,7 +171,7 @@ export class ActorLoop {
   }
 
   get #positions(): readonly Position[] {
-    return positionsOf(this.#state, this.actor.name);
+    return consumerPositions(this.#state, this.actor.name);
   }
 
   get #hasRequestInFlight(): boolean {
@@ -222,10 +222,10 @@ export class ActorLoop {
       if (round.found === 'work') return;
       // After a wait the result may be out of date.
       this.isIdle = this.#isLastUnit && !lastOperation.arrived;
-      const boundary = round.queue.find(({ step }) => ['begin', 'commit', 'rollback'].includes(verbOf(step) ?? ''));
+      const boundary = round.queue.find(({ step }) => ['begin', 'commit', 'rollback'].includes(stepVerb(step) ?? ''));
       const inKafka = round.queue.find(({ step }) => step.action.endsWith('-transaction'));
       round.queue = round.queue.filter(
-        (each) => [boundary, inKafka].includes(each) && !(verbOf(each.step) ?? each.step.action).startsWith('begin'),
+        (each) => [boundary, inKafka].includes(each) && !(stepVerb(each.step) ?? each.step.action).startsWith('begin'),
       );
     }
   }
@@ -269,7 +269,7 @@ export class ActorLoop {
 }
 
 /** Returns the producer's transaction state. Like the broker's fingerprint, it omits the producer id. */
-function transactionsOf({ producer }: Actor): string | null {
+function transactionFingerprint({ producer }: Actor): string | null {
   if (!producer?.transactionState) return null;
   return JSON.stringify(producer.client.transactions.fingerprint, (key, value) => (key === 'producerId' ? 0 : value));
 }

@@ -3,7 +3,7 @@
 import type { BranchSpec, Scenario, Step } from '../../scenario/scenario.js';
 import { topicsOf } from '../../trace/world-event.js';
 import type { Script, ScriptedStep } from './script.js';
-import { commitsOffset, ignoresConflict, isSend, namesReadBy, tableOf, verbOf, wordsOf } from './step-facts.js';
+import { commitsOffset, ignoresConflict, isSend, namesReadBy, sqlWords, stepTable, stepVerb } from './step-facts.js';
 
 /**
  * How an actor recovers. A consumer or relay finds its work again after a restart; a writer cannot, because its request
@@ -34,14 +34,14 @@ export interface ActorPlan {
   readonly joins: boolean;
 }
 
-interface ActorSurroundings {
+interface ActorContext {
   /** The topics that the actor consumes. */
   readonly topics: readonly string[];
   readonly hasProcesses: boolean;
   readonly isOutbox: (table: string) => boolean;
 }
 
-export function plansOf(
+export function planActors(
   { actors, databases, processes }: Scenario,
   { groups }: BranchSpec,
   { steps }: Script,
@@ -50,22 +50,22 @@ export function plansOf(
   return new Map(
     actors.map(({ name, consumer }) => {
       const script = steps.get(name) ?? [];
-      const emptied = script.flatMap(({ step }) => (verbOf(step) === 'delete' ? tableOf(step) : []));
+      const emptied = script.flatMap(({ step }) => (stepVerb(step) === 'delete' ? stepTable(step) : []));
       const queues = sources.filter(({ table, pendingColumns }) => pendingColumns || emptied.includes(table));
       const isOutbox = (table: string) => /outbox/i.test(table) || queues.some((each) => each.table === table);
       const topics = groups.filter((group) => group.name === consumer?.group).flatMap(topicsOf);
-      return [name, planOf(script, { topics, isOutbox, hasProcesses: processes.length > 0 })];
+      return [name, planActor(script, { topics, isOutbox, hasProcesses: processes.length > 0 })];
     }),
   );
 }
 
-function planOf(script: readonly ScriptedStep[], surroundings: ActorSurroundings): ActorPlan {
-  const fetches = fetchesOf(script);
-  const polls = fetches.length > 0 ? fetches : outboxQueriesOf(script, surroundings);
+function planActor(script: readonly ScriptedStep[], context: ActorContext): ActorPlan {
+  const fetches = findUnitFetches(script);
+  const polls = fetches.length > 0 ? fetches : findOutboxQueries(script, context);
   const role = fetches.length > 0 ? 'consumer' : polls.length > 0 ? 'relay' : 'writer';
   const joins = script.some(({ step }) => step.action === 'join');
   // A group waits for a crashed member's session timeout, and the script does not advance the clock for that.
-  if (joins || !canRecover(script, role, surroundings)) {
+  if (joins || !canRecover(script, role, context)) {
     const units = [{ role: 'writer', steps: script, poll: null }] as const;
     return { role: null, units, startup: [], init: null, loops: false, carriesState: true, joins };
   }
@@ -73,7 +73,7 @@ function planOf(script: readonly ScriptedStep[], surroundings: ActorSurroundings
   // A final fetch only confirms that nothing is left. In a different order, it would consume a record and drop it.
   if (units.at(-1)?.poll && units.at(-1)?.steps.length === 1) {
     const working = units.findLastIndex(({ steps }) => steps.length > 1);
-    if (canLoop(units[working], surroundings)) units.length = working + 1;
+    if (canLoop(units[working], context)) units.length = working + 1;
   }
   const [first] = units;
   return {
@@ -81,7 +81,7 @@ function planOf(script: readonly ScriptedStep[], surroundings: ActorSurroundings
     units,
     startup: role === 'writer' || !first || first.poll ? [] : first.steps.filter(({ step }) => preparesClient(step)),
     init: script.find(({ step }) => step.action === 'init-transactions') ?? null,
-    loops: canLoop(units.at(-1), surroundings),
+    loops: canLoop(units.at(-1), context),
     carriesState: units.some(dependsOnEarlierUnit),
     joins,
   };
@@ -90,7 +90,7 @@ function planOf(script: readonly ScriptedStep[], surroundings: ActorSurroundings
 function canRecover(
   script: readonly ScriptedStep[],
   role: ActorRole,
-  { isOutbox, hasProcesses }: ActorSurroundings,
+  { isOutbox, hasProcesses }: ActorContext,
 ): boolean {
   const has = (test: (step: Step) => boolean) => script.some(({ step }) => test(step));
   // The script hard-codes which pass sees the duplicate, so neither pass is valid after a different crash.
@@ -99,12 +99,12 @@ function canRecover(
   // This writer only supplies input to the programs: under any fault, that input is either fully written or absent.
   if (hasProcesses && isOneTransaction(script)) return false;
   // A relay that never queries its outbox cannot tell what is left to send.
-  if (has(isSend) && !has(inserts) && has((step) => isOutbox(tableOf(step) ?? ''))) return false;
+  if (has(isSend) && !has(inserts) && has((step) => isOutbox(stepTable(step) ?? ''))) return false;
   return has((step) => step.action === 'effect' || step.action === 'commit-transaction' || mayWrite(step));
 }
 
 function isOneTransaction(script: readonly ScriptedStep[]): boolean {
-  const verbs = script.map(({ step }) => verbOf(step));
+  const verbs = script.map(({ step }) => stepVerb(step));
   const sessions = new Set(script.map(({ step }) => step.action === 'sql' && step.session));
   if (verbs.includes(null) || sessions.size > 1) return false;
   const end = verbs.findIndex((verb) => verb === 'commit' || verb === 'rollback');
@@ -112,7 +112,7 @@ function isOneTransaction(script: readonly ScriptedStep[]): boolean {
 }
 
 /** A fetch starts a new unit only after an offset commit or a restart: until then, a restart reads everything again. */
-function fetchesOf(script: readonly ScriptedStep[]): ScriptedStep[] {
+function findUnitFetches(script: readonly ScriptedStep[]): ScriptedStep[] {
   const relevant = script.filter(
     ({ step }) => step.action === 'fetch' || step.action === 'restart' || commitsOffset(step, script),
   );
@@ -120,11 +120,11 @@ function fetchesOf(script: readonly ScriptedStep[]): ScriptedStep[] {
 }
 
 /** For each send, the outbox query that supplies its rows, or else the last one before it. */
-function outboxQueriesOf(script: readonly ScriptedStep[], { isOutbox }: ActorSurroundings): ScriptedStep[] {
+function findOutboxQueries(script: readonly ScriptedStep[], { isOutbox }: ActorContext): ScriptedStep[] {
   const found = script.flatMap(({ step: send }, at) => {
     if (!isSend(send)) return [];
     const names = namesReadBy(send);
-    const queries = script.slice(0, at).filter(({ step }) => !inserts(step) && wordsOf(step).some(isOutbox));
+    const queries = script.slice(0, at).filter(({ step }) => !inserts(step) && sqlWords(step).some(isOutbox));
     const supplier = queries.findLast(({ step }) => step.as !== null && names.includes(step.as));
     return supplier ?? queries.findLast(({ step }) => !mayWrite(step)) ?? [];
   });
@@ -132,7 +132,7 @@ function outboxQueriesOf(script: readonly ScriptedStep[], { isOutbox }: ActorSur
 }
 
 function splitIntoUnits(script: readonly ScriptedStep[], polls: readonly ScriptedStep[], role: ActorRole): ActorUnit[] {
-  const starts = new Set(polls.map((poll) => startOf(script, poll)));
+  const starts = new Set(polls.map((poll) => findUnitStart(script, poll)));
   const groups: ScriptedStep[][] = [];
   for (const [at, each] of script.entries()) {
     if (at === 0 || starts.has(at) || endsLife(each) || endsLife(script[at - 1])) groups.push([]);
@@ -148,31 +148,32 @@ function splitIntoUnits(script: readonly ScriptedStep[], polls: readonly Scripte
  * Finds where a unit of work starts. A unit includes the BEGIN before its poll. A relay's unit also includes
  * preparatory steps, such as claiming rows.
  */
-function startOf(script: readonly ScriptedStep[], poll: ScriptedStep): number {
+function findUnitStart(script: readonly ScriptedStep[], poll: ScriptedStep): number {
   const before = script.slice(0, script.indexOf(poll));
-  const born = before.findLastIndex((each) => endsLife(each) || each.step.action === 'init-transactions') + 1;
-  const isFirstWork = before.slice(born).every(({ step }) => !isSend(step) && !inserts(step));
-  if (poll.step.action === 'sql' && isFirstWork) return born;
-  const last = (...words: string[]) => before.findLastIndex(({ step }) => words.includes(verbOf(step) ?? step.action));
+  const afterRestart = before.findLastIndex((each) => endsLife(each) || each.step.action === 'init-transactions') + 1;
+  const isFirstWork = before.slice(afterRestart).every(({ step }) => !isSend(step) && !inserts(step));
+  if (poll.step.action === 'sql' && isFirstWork) return afterRestart;
+  const last = (...words: string[]) =>
+    before.findLastIndex(({ step }) => words.includes(stepVerb(step) ?? step.action));
   const openAt = (begin: string, ...ends: string[]) =>
-    last(begin) >= born && last(begin) > last(...ends) ? last(begin) : [];
+    last(begin) >= afterRestart && last(begin) > last(...ends) ? last(begin) : [];
   const open = [
     openAt('begin', 'commit', 'rollback'),
     openAt('begin-transaction', 'commit-transaction', 'abort-transaction'),
   ].flat();
   if (open.length > 0) return Math.min(...open);
   const previous = before.at(-1)?.step;
-  const readsCursor = previous?.as && tableOf(previous) && namesReadBy(poll.step).includes(previous.as);
+  const readsCursor = previous?.as && stepTable(previous) && namesReadBy(poll.step).includes(previous.as);
   return readsCursor && !mayWrite(previous) ? before.length - 1 : before.length;
 }
 
 /** Whether the unit can repeat: it works for any batch and creates no new work for itself. */
-function canLoop(unit: ActorUnit | undefined, { topics, isOutbox }: ActorSurroundings): boolean {
+function canLoop(unit: ActorUnit | undefined, { topics, isOutbox }: ActorContext): boolean {
   if (!unit?.poll) return false;
   const steps = unit.steps.map(({ step }) => step);
   if (!steps.flatMap(namesReadBy).includes(unit.poll.step.as ?? '')) return false;
   return !steps.some((step) => {
-    if (unit.role === 'relay') return inserts(step) && isOutbox(tableOf(step) ?? '');
+    if (unit.role === 'relay') return inserts(step) && isOutbox(stepTable(step) ?? '');
     return (
       step.action === 'seek' || commitsFixedOffset(step) || ('record' in step && topics.includes(step.record.topic))
     );
@@ -194,7 +195,7 @@ function dependsOnEarlierUnit({ steps }: ActorUnit): boolean {
 
 function preparesClient(step: Step): boolean {
   if (['seek', 'pause', 'resume', 'init-transactions'].includes(step.action)) return true;
-  return wordsOf(step)[0] === 'set' || (verbOf(step) === 'select' && step.as !== null);
+  return sqlWords(step)[0] === 'set' || (stepVerb(step) === 'select' && step.as !== null);
 }
 
 function endsLife(scripted: ScriptedStep | undefined): boolean {
@@ -202,12 +203,12 @@ function endsLife(scripted: ScriptedStep | undefined): boolean {
 }
 
 function inserts(step: Step): boolean {
-  return wordsOf(step).includes('insert');
+  return sqlWords(step).includes('insert');
 }
 
 /** A SELECT without a table may call a function that writes. */
 function mayWrite(step: Step): boolean {
-  const verb = verbOf(step);
-  if (verb === 'select') return tableOf(step) === null;
+  const verb = stepVerb(step);
+  if (verb === 'select') return stepTable(step) === null;
   return verb === 'insert' || verb === 'update' || verb === 'delete' || verb === 'other';
 }

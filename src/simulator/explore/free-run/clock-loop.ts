@@ -34,7 +34,7 @@ export class ClockLoop {
 
   get localState(): LocalState {
     // Retention would delete the record on which a consumer is stuck, so the run is also checked before that.
-    const mayEnd = !this.#hasEnded && (!this.next || this.time.kafkaForgets);
+    const mayEnd = !this.#hasEnded && (!this.next || this.time.kafkaDataExpires);
     return {
       fingerprint: [this.#taken, this.#hasEnded],
       next: this.next ? 'advance' : null,
@@ -63,7 +63,7 @@ export class ClockLoop {
    */
   get sharedFingerprint(): unknown {
     if (this.advances.length === 0) return null;
-    if (!this.time.kafkaForgets && !this.time.compacts) return this.#frozen;
+    if (!this.time.kafkaDataExpires && !this.time.compacts) return this.#frozen;
     const { events, monitor } = this.world.recorder;
     const deleted = events.flatMap((event) => {
       if (event.kind !== 'record-appended' || monitor.world.holds(event.record)) return [];

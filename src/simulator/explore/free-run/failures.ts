@@ -4,7 +4,7 @@ import type { OperationDone } from '../../trace/event.js';
 import type { WorldState } from '../../trace/world-state.js';
 
 /** Whether the error is a serialization failure or a deadlock, which the client should retry. */
-export function isLostConflict({ error }: OperationDone): boolean {
+export function isRetryableConflict({ error }: OperationDone): boolean {
   return error?.code === '40001' || error?.code === '40P01';
 }
 
@@ -17,7 +17,7 @@ export function isTimeout({ error, arrived }: OperationDone): boolean {
  * Whether the coordinator ended the producer's transaction, because it timed out or another producer took over the
  * transactional id.
  */
-export function isOldEpoch({ error }: OperationDone): boolean {
+export function isStaleEpoch({ error }: OperationDone): boolean {
   return ['PRODUCER_FENCED', 'INVALID_PRODUCER_EPOCH', 'INVALID_TXN_STATE'].includes(error?.code ?? '');
 }
 

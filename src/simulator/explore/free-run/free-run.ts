@@ -1,7 +1,7 @@
 import { present } from '../../../common/base/assert.js';
 import type { Operation } from '../../../common/model/names.js';
 import { sessionName } from '../../../common/model/session-name.js';
-import { rowCountOf } from '../../../common/model/sql.js';
+import { parseRowCount } from '../../../common/model/sql.js';
 import type { FingerprintScope } from '../../../servers/kafka/broker/fingerprint.js';
 import { KafkaRefusal } from '../../../servers/kafka/errors.js';
 import type { ExpectationChecker } from '../../engine/expectations/expectation-checker.js';
@@ -18,13 +18,13 @@ import type { ActorPlan } from './actor-plan.js';
 import { ClockLoop } from './clock-loop.js';
 import type { KafkaLosses } from './kafka-losses.js';
 import { clockName, type Move } from './move.js';
-import { logEndsOf, mayStartAtOtherOffset, positionsOf } from './positions.js';
+import { collectLogEnds, consumerPositions, mayStartAtOtherOffset } from './positions.js';
 import { ProcessLoop } from './process-loop.js';
 import { RepliesSeen } from './replies-seen.js';
 import {
-  brokerScopeOf,
+  computeBrokerScope,
   type LocalState,
-  mayBringWork,
+  mayCreateWork,
   nextActionOf,
   type ParticipantSessions,
   readsChanges,
@@ -87,7 +87,7 @@ export class FreeRun {
     { script, plans, time, redelivered }: RunPlan,
   ) {
     this.clock = new ClockLoop(world, time.matters ? script.advances : [], time);
-    this.#brokerScope = brokerScopeOf(script, time);
+    this.#brokerScope = computeBrokerScope(script, time);
     this.#executor = new StepExecutor(world, expectations);
     for (const [name, plan] of plans) {
       const actor = world.participant(name);
@@ -126,7 +126,7 @@ export class FreeRun {
       ],
       clock:
         this.clock.time.inSql || this.clock.time.timedClients.some((name) => processes.has(name)) ? world.clock : null,
-      logEnds: logEndsOf(world),
+      logEnds: collectLogEnds(world),
       senders: inFlight.senders,
       dependsOnNames: inFlight.size > 0 || changes.some((unread) => unread !== null),
     };
@@ -140,13 +140,13 @@ export class FreeRun {
     const isGroupMember = state.processes.get(name)?.partitions === null;
     const { isIdle } = actor ?? this.#loopOf(name);
     const { waiting, consumer } = this.world.participant(name);
-    const otherwise = endsWaitsOfMembers(state, name) ? 'anything' : 'nothing';
+    const otherwise = canUnblockMembers(state, name) ? 'anything' : 'nothing';
     const changedBy = isGroupMember ? 'anything' : isIdle ? 'wake-up' : waiting ? 'unblocking' : otherwise;
     const common = [state.fingerprintOf(name), clock.fingerprintOf(name), consumer?.client.fingerprint];
     const hasTimer = clock.time.timedClients.includes(name);
     if (actor) {
       const mayStartElsewhere =
-        !this.#replies.hasPolled(name) && (clock.time.kafkaForgets || mayStartAtOtherOffset(state, name));
+        !this.#replies.hasPolled(name) && (clock.time.kafkaDataExpires || mayStartAtOtherOffset(state, name));
       const fingerprint = [actor.fingerprint, common, mayStartElsewhere];
       return { fingerprint, ...actor.nextMove, occurrence: 1, changedBy, hasTimer };
     }
@@ -157,7 +157,7 @@ export class FreeRun {
       next,
       ...(loop.failedRecord && !clock.hasEnded && { atRest: 'redeliver' }),
       occurrence: this.#replies.count(name, loop.process.unit, next) + 1,
-      fetchPositions: next === 'fetch' ? positionsOf(state, name) : null,
+      fetchPositions: next === 'fetch' ? consumerPositions(state, name) : null,
       fetchesAnyPartition: true,
       changedBy,
       hasTimer,
@@ -268,7 +268,7 @@ export class FreeRun {
 
   /** Whether an idle process may find work after this event. */
   #wakesIdle(event: TraceEvent): boolean {
-    if (event.kind !== 'operation') return mayBringWork(event);
+    if (event.kind !== 'operation') return mayCreateWork(event);
     if (event.name !== 'rollback' && event.name !== 'commit') return false;
     const actor = this.#actors.get(event.actor);
     if (actor?.plan.role) return actor.mayHoldLocks;
@@ -281,11 +281,11 @@ export class FreeRun {
  * Whether the participant's transactions can unblock group members. A member waiting in poll gets its position when the
  * transaction that holds its group's offset ends.
  */
-function endsWaitsOfMembers({ processes }: WorldState, name: string): boolean {
+function canUnblockMembers({ processes }: WorldState, name: string): boolean {
   if (processes.get(name)?.transactionalId === undefined) return false;
   return [...processes.values()].some(({ partitions }) => partitions === null);
 }
 
 function touchedRows({ name, result }: OperationDone): boolean {
-  return name !== 'fetch' && result?.kind === 'sql' && (result.rows.length > 0 || (rowCountOf(result.tag) ?? 0) > 0);
+  return name !== 'fetch' && result?.kind === 'sql' && (result.rows.length > 0 || (parseRowCount(result.tag) ?? 0) > 0);
 }

@@ -1,7 +1,7 @@
 import { INVARIANTS } from '../../../common/model/names.js';
 import { partitionKey } from '../../../common/model/record.js';
 import { matchesBuiltIn } from '../../invariants/matches-built-in.js';
-import { logsOf } from '../../invariants/read-offsets.js';
+import { groupLogs } from '../../invariants/read-offsets.js';
 import type { EvidenceCode, NamedVerdict } from '../../invariants/registry.js';
 import type { GroupInfo, RunNote, TraceEvent } from '../../trace/event.js';
 import { restartPosition } from '../../trace/restart-position.js';
@@ -53,23 +53,24 @@ export class KafkaLosses {
   observe(event: TraceEvent, world: WorldState): void {
     switch (event.kind) {
       case 'offset-committed':
-        this.#expired.delete(keyOf(event));
+        this.#expired.delete(groupPartitionKey(event));
         break;
       case 'offset-expired':
         this.count++;
-        this.#expired.set(keyOf(event), event.offset);
-        this.#affected.add(keyOf(event));
+        this.#expired.set(groupPartitionKey(event), event.offset);
+        this.#affected.add(groupPartitionKey(event));
         break;
       case 'log-start-moved':
         this.count++;
-        for (const place of placesOf(world)) {
+        for (const place of listGroupPartitions(world)) {
           if (place.topic !== event.topic || place.partition !== event.partition) continue;
-          this.#affected.add(keyOf(place));
+          this.#affected.add(groupPartitionKey(place));
           this.#hasSkipped ||= this.#skipsTo(event.offset, place, world);
         }
         break;
       case 'clock-advanced':
-        for (const place of placesOf(world)) if (place.info.reset.startsWith('by_')) this.#affected.add(keyOf(place));
+        for (const place of listGroupPartitions(world))
+          if (place.info.reset.startsWith('by_')) this.#affected.add(groupPartitionKey(place));
         break;
       case 'position-moved':
         if (event.cause === 'reset' && this.#isAffected(event))
@@ -109,7 +110,8 @@ export class KafkaLosses {
   /** Whether retention or offset expiration caused this violation at the end of a run. */
   explains({ name, evidence }: Pick<NamedVerdict, 'name' | 'evidence'>, world: WorldState): boolean {
     if (evidence.some(({ code }) => outsideKafka.includes(code) || duplicates.includes(code))) return false;
-    const hasLoss = this.#hasSkipped || placesOf(world).some((place) => this.#skipsAfterRestart(place, world));
+    const hasLoss =
+      this.#hasSkipped || listGroupPartitions(world).some((place) => this.#skipsAfterRestart(place, world));
     if (name === 'drained') return hasLoss || this.#expired.size > 0;
     // Custom invariants may depend on any record.
     return hasLoss && (name === 'no-lost-event' || ![...INVARIANTS, matchesBuiltIn].some((each) => each === name));
@@ -119,11 +121,11 @@ export class KafkaLosses {
    * If offsets can expire, every partition is affected: having no committed offset yet is equivalent to losing it
    * later.
    */
-  #isAffected(place: Place): boolean {
-    return this.offsetsExpire || this.#affected.has(keyOf(place));
+  #isAffected(place: GroupPartition): boolean {
+    return this.offsetsExpire || this.#affected.has(groupPartitionKey(place));
   }
 
-  #skipsAfterRestart(place: Place & { readonly info: GroupInfo }, world: WorldState): boolean {
+  #skipsAfterRestart(place: GroupPartition & { readonly info: GroupInfo }, world: WorldState): boolean {
     if (!this.#isAffected(place)) return false;
     const { topic, partition, info } = place;
     const start = restartPosition(world, info, partition, topic) ?? world.partition(topic, partition).end;
@@ -131,25 +133,26 @@ export class KafkaLosses {
   }
 
   /** Whether a record lies between `offset` and the offset that the group committed last, even if that has expired. */
-  #skipsTo(offset: number, place: Place, world: WorldState): boolean {
-    const progress = world.committed(place.group, place.topic, place.partition) ?? this.#expired.get(keyOf(place));
+  #skipsTo(offset: number, place: GroupPartition, world: WorldState): boolean {
+    const progress =
+      world.committed(place.group, place.topic, place.partition) ?? this.#expired.get(groupPartitionKey(place));
     return world.partition(place.topic, place.partition).skipsRecord(progress ?? 0, offset);
   }
 }
 
-interface Place {
+interface GroupPartition {
   readonly group: string;
   readonly topic: string;
   readonly partition: number;
 }
 
-function keyOf({ group, topic, partition }: Place): string {
+function groupPartitionKey({ group, topic, partition }: GroupPartition): string {
   return partitionKey(group, topic, partition);
 }
 
-function placesOf(world: WorldState): (Place & { readonly info: GroupInfo })[] {
+function listGroupPartitions(world: WorldState): (GroupPartition & { readonly info: GroupInfo })[] {
   return [...world.groups.values()].flatMap((info) =>
-    logsOf(world, info).map(({ topic, partition }) => ({
+    groupLogs(world, info).map(({ topic, partition }) => ({
       group: info.name,
       topic,
       partition,

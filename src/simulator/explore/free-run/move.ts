@@ -21,7 +21,7 @@ export function isOptional({ action }: Move): boolean {
 }
 
 /** An actor's step that faults can hit. */
-export interface StepSite {
+export interface StepFaultPoint {
   /** The index of the step in the original branch. */
   readonly step: number;
   readonly operation: Operation;
@@ -36,7 +36,7 @@ export interface Move {
   /** The fault injected into the operation, if any. */
   readonly fault: FaultKind | null;
   /** Present if the fault is in an actor's step. */
-  readonly site?: StepSite;
+  readonly site?: StepFaultPoint;
   /** Counts operations of this name within the unit of work, or within an actor's step; absent for the first. */
   readonly occurrence?: number;
   /** The partition that a fetch reads first; absent unless several have a record. */
@@ -62,7 +62,7 @@ const errorCodes: Readonly<Partial<Record<Operation, string>>> = {
 const statementErrorCode = '53200';
 
 /** The concrete fault that a free run injects. A delay lasts until an `arrival` move or the end of the run. */
-export function faultOf(kind: FaultKind, operation: Operation): Fault {
+export function createFault(kind: FaultKind, operation: Operation): Fault {
   if (isError(kind)) return { kind, code: errorCodes[operation] ?? statementErrorCode };
   if (isDelay(kind)) return { kind, until: { at: 'end' } };
   return { kind };

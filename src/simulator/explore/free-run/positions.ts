@@ -31,7 +31,7 @@ export interface LogEnd {
 
 export type LogEnds = Readonly<Record<string, LogEnd>>;
 
-export function logEndsOf(state: WorldState): LogEnds {
+export function collectLogEnds(state: WorldState): LogEnds {
   const endOf = (log: PartitionState): LogEnd => {
     const { topic, partition, lastStableOffset, afterLastRecord, start, end } = log;
     const last = log.records.findLast((stored) => stored.record.offset < lastStableOffset && !isAborted(stored));
@@ -55,14 +55,14 @@ export function hasNothingToFetch({ log, offset, group, readsCommitted }: Positi
   return (readsCommitted ? ends.afterLastCommitted : ends.afterLast) <= offset && offset <= ends.end;
 }
 
-export function positionsOf(state: WorldState, name: string): readonly Position[] {
+export function consumerPositions(state: WorldState, name: string): readonly Position[] {
   const group = state.groupOf(name);
   if (!group) return [];
   const readsCommitted = state.processes.get(name)?.readsCommitted === true;
   return topicsOf(group).flatMap((topic) =>
     state
       .partitionsOf(name, topic)
-      .filter((partition) => !state.pausedOf(name, topic).includes(partition))
+      .filter((partition) => !state.pausedPartitions(name, topic).includes(partition))
       .map((partition) => ({
         log: `${topic}-${partition}`,
         topic,
@@ -90,5 +90,5 @@ export function mayStartAtOtherOffset(state: WorldState, name: string): boolean 
 
 export function hasPaused(state: WorldState, name: string): boolean {
   const group = state.groupOf(name);
-  return group !== undefined && topicsOf(group).some((topic) => state.pausedOf(name, topic).length > 0);
+  return group !== undefined && topicsOf(group).some((topic) => state.pausedPartitions(name, topic).length > 0);
 }

@@ -7,7 +7,7 @@ import { FaultPlan } from '../../engine/operations/fault-plan.js';
 import type { Process, RunEnd } from '../../engine/participants/process.js';
 import type { Request } from '../../programs/ports.js';
 import type { RecordRef, TraceEvent } from '../../trace/event.js';
-import { faultOf } from './move.js';
+import { createFault } from './move.js';
 import type { RepliesSeen } from './replies-seen.js';
 import { readsChanges } from './run-state.js';
 
@@ -87,7 +87,7 @@ export class ProcessLoop {
   async operate(kind: FaultKind | null): Promise<void> {
     const { process } = this;
     const { name } = present(process.nextCall, `operation of ${process.name}`);
-    const faults = kind === null ? [] : [{ line: 0, operation: name, fault: faultOf(kind, name), occurrence: 1 }];
+    const faults = kind === null ? [] : [{ line: 0, operation: name, fault: createFault(kind, name), occurrence: 1 }];
     const from = process.world.recorder.events.length;
     this.#hadFault ||= kind !== null;
     this.#afterRun(await process.runUnit(new FaultPlan(faults), 'next'));

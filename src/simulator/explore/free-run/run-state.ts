@@ -3,7 +3,7 @@ import { isSqlOperation } from '../../../common/model/names.js';
 import type { FingerprintScope } from '../../../servers/kafka/broker/fingerprint.js';
 import type { Process } from '../../engine/participants/process.js';
 import type { OperationDone, RunNote, TraceEvent } from '../../trace/event.js';
-import type { MoveAction, OptionalAction, StepSite } from './move.js';
+import type { MoveAction, OptionalAction, StepFaultPoint } from './move.js';
 import type { LogEnds, Position } from './positions.js';
 import type { Script } from './script.js';
 import type { TimeUse } from './time-use.js';
@@ -36,7 +36,7 @@ export interface LocalState {
   /** An extra move that is offered when nothing but the clock can move. */
   readonly atRest?: OptionalAction;
   /** Present if `next` is a step that faults can hit. */
-  readonly sends?: StepSite;
+  readonly sends?: StepFaultPoint;
   /** Which call of `next` this is in the unit of work, from 1. It adds no states: `fingerprint` implies it. */
   readonly occurrence: number;
   /** Null unless the next action is a fetch. The fetch is enabled once a position is not at the end of its log. */
@@ -53,13 +53,13 @@ export interface LocalState {
 }
 
 /** The parts of the broker's state that can affect this run. */
-export function brokerScopeOf({ steps }: Script, time: TimeUse): FingerprintScope {
+export function computeBrokerScope({ steps }: Script, time: TimeUse): FingerprintScope {
   // Only `ack` sends a record with a previously assigned sequence number. Any other send uses the next number.
   const retrying = [...steps].filter(([, own]) => own.some(({ step }) => step.action === 'ack'));
   return {
     timestamps: time.inRecords,
     timers: time.matters,
-    commitTimes: time.kafkaForgets && time.offsetsExpire,
+    commitTimes: time.kafkaDataExpires && time.offsetsExpire,
     retryingProducers: retrying.map(([actor]) => actor),
   };
 }
@@ -85,7 +85,7 @@ export function isDatabaseOnly(events: readonly TraceEvent[]): boolean {
 }
 
 /** Whether an idle participant may find work after the event. A consumer waits at its fetch, and is not idle. */
-export function mayBringWork(event: Exclude<TraceEvent, OperationDone>): boolean {
+export function mayCreateWork(event: Exclude<TraceEvent, OperationDone>): boolean {
   switch (event.kind) {
     case 'rows-committed':
     case 'process':

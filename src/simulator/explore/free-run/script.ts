@@ -37,12 +37,12 @@ const lifeCycleSteps = ['crash', 'restart', 'freeze', 'thaw', 'kill-session'] as
 const redundantSteps = ['check', 'say', 'run', ...lifeCycleSteps] as const;
 
 /** Groups a branch's steps by participant. */
-export function scriptOf({ actors }: Scenario, { steps }: BranchSpec): Script {
+export function buildScript({ actors }: Scenario, { steps }: BranchSpec): Script {
   const scripts = new Map<string, ScriptedStep[]>(actors.map(({ name }) => [name, []]));
   const requests = new Map<string, Request[]>();
   const advances: Advance[] = [];
   const omitted: Step[] = [];
-  const members = membersOf(steps);
+  const members = findGroupMembers(steps);
   for (const [index, step] of steps.entries()) {
     const script = 'actor' in step ? scripts.get(step.actor) : undefined;
     if (script) {
@@ -57,7 +57,7 @@ export function scriptOf({ actors }: Scenario, { steps }: BranchSpec): Script {
 }
 
 /** Maps each actor that joins a group to whether any of its fetches stores the records with `as`. */
-function membersOf(steps: readonly Step[]): ReadonlyMap<string, boolean> {
+function findGroupMembers(steps: readonly Step[]): ReadonlyMap<string, boolean> {
   const saving = new Set(steps.flatMap((step) => (step.action === 'fetch' && step.as !== null ? step.actor : [])));
   return new Map(steps.flatMap((step) => (step.action === 'join' ? [[step.actor, saving.has(step.actor)]] : [])));
 }

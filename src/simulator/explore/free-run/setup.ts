@@ -2,18 +2,18 @@ import { assert, present } from '../../../common/base/assert.js';
 import type { InvariantName } from '../../../common/model/names.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
 import { ExpectationChecker } from '../../engine/expectations/expectation-checker.js';
-import { variantOf } from '../../engine/participants/variant.js';
+import { processVariant } from '../../engine/participants/variant.js';
 import { Recorder } from '../../engine/recorder.js';
 import { World } from '../../engine/world/world.js';
 import { type BaseScenario, generateScenarioYaml } from '../../scenario/generate/scenario-yaml.js';
 import { loadScenario } from '../../scenario/load.js';
 import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
 import { branchInVariant } from '../../scenario/variants.js';
-import { plansOf } from './actor-plan.js';
+import { planActors } from './actor-plan.js';
 import { FreeRun, type RunPlan } from './free-run.js';
 import { KafkaLosses } from './kafka-losses.js';
-import { scriptOf } from './script.js';
-import { timeUseOf } from './time-use.js';
+import { buildScript } from './script.js';
+import { analyzeTimeUse } from './time-use.js';
 
 /** Everything needed to start a free run, any number of times. */
 export interface RunSetup extends RunPlan {
@@ -24,7 +24,7 @@ export interface RunSetup extends RunPlan {
 }
 
 /** The selected branch of the original scenario. */
-export function branchOf({ scenario, branch, variant }: BaseScenario): BranchSpec {
+export function selectedBranch({ scenario, branch, variant }: BaseScenario): BranchSpec {
   const written = present(
     scenario.branches.find(({ name }) => name === branch),
     `branch ${branch}`,
@@ -33,18 +33,18 @@ export function branchOf({ scenario, branch, variant }: BaseScenario): BranchSpe
 }
 
 /** Whether some process runs a variant that is deliberately buggy. */
-export function runsWrongVariant({ scenario }: RunSetup): boolean {
-  return scenario.processes.some((spec) => !variantOf(spec, undefined).variant.correct);
+export function runsBuggyVariant({ scenario }: RunSetup): boolean {
+  return scenario.processes.some((spec) => !processVariant(spec, undefined).variant.correct);
 }
 
 /** Returns the invariants that the running variants cannot guarantee under every fault, even if they are correct. */
 export function notGuaranteedBy({ scenario }: RunSetup): readonly InvariantName[] {
-  return [...new Set(scenario.processes.flatMap((spec) => variantOf(spec, undefined).variant.exemptFrom ?? []))];
+  return [...new Set(scenario.processes.flatMap((spec) => processVariant(spec, undefined).variant.exemptFrom ?? []))];
 }
 
 /** Reduces the branch to actors' steps and clients' requests, and loads the result as an ordinary scenario. */
 export function prepareSetup(base: BaseScenario): RunSetup {
-  const original = scriptOf(base.scenario, branchOf(base));
+  const original = buildScript(base.scenario, selectedBranch(base));
   const scripted = [...original.steps.values()].flat().toSorted((one, other) => one.index - other.index);
   const requestSteps = [...original.requests].flatMap(([run, requests]) =>
     requests.map((request) => ({ run, request })),
@@ -65,7 +65,7 @@ export function prepareSetup(base: BaseScenario): RunSetup {
   assert(loaded.kind === 'scenario', `the scenario generated for a free run of ${id} is invalid`);
   const { scenario } = loaded;
   const branch = present(scenario.branches[0], 'branch');
-  const reloaded = scriptOf(scenario, branch);
+  const reloaded = buildScript(scenario, branch);
   // Schedules refer to steps by their index in the original branch.
   const reindexed = new Map(
     [...reloaded.steps].map(([actor, all]) => [
@@ -74,8 +74,8 @@ export function prepareSetup(base: BaseScenario): RunSetup {
     ]),
   );
   const script = { ...original, requests: reloaded.requests, steps: reindexed };
-  const time = timeUseOf(scenario, branch, script.advances, text);
-  return { base, scenario, branch, script, plans: plansOf(scenario, branch, script), time, redelivered: [] };
+  const time = analyzeTimeUse(scenario, branch, script.advances, text);
+  return { base, scenario, branch, script, plans: planActors(scenario, branch, script), time, redelivered: [] };
 }
 
 /** Starts a free run, with every participant paused before its first move. */

@@ -3,16 +3,16 @@ import { eachName } from '../../../common/yaml/template.js';
 import type { Step } from '../../scenario/scenario.js';
 import { type SqlVerb, summarizeSql, withoutComments } from '../../scenario/sql-summary.js';
 
-export function verbOf(step: Step): SqlVerb | null {
+export function stepVerb(step: Step): SqlVerb | null {
   return step.action === 'sql' ? summarizeSql(step.statement.text).verb : null;
 }
 
-export function tableOf(step: Step): string | null {
+export function stepTable(step: Step): string | null {
   return step.action === 'sql' ? summarizeSql(step.statement.text).table : null;
 }
 
 /** The keywords and names in the step's SQL. */
-export function wordsOf(step: Step): string[] {
+export function sqlWords(step: Step): string[] {
   if (step.action !== 'sql') return [];
   return withoutComments(step.statement.text).flatMap((token) =>
     token.kind === 'word' || token.kind === 'identifier' ? token.value : [],
@@ -30,7 +30,7 @@ export function commitsOffset({ action }: Step, all: readonly { readonly step: S
 }
 
 /** The operation of an actor's step that the search can put a fault on, if any. */
-export function operationOf(step: Step): Operation | null {
+export function faultableOperation(step: Step): Operation | null {
   if (step.action === 'sql') return step.operation;
   if (step.action === 'ack') return 'produce';
   return ['fetch', 'produce', 'commit-offset', 'effect', ...TRANSACTION_OPERATIONS].includes(step.action)
@@ -41,18 +41,18 @@ export function operationOf(step: Step): Operation | null {
 /** Returns the variable names that the step reads. An empty name means the last fetched record. */
 export function namesReadBy(step: Step): string[] {
   const queued = step.action === 'ack' || step.action === 'nack' ? step.name.split('.', 1) : [];
-  return [...referencesIn(step), ...queued, step.each ?? eachName].filter((name) => name !== eachName);
+  return [...findReferences(step), ...queued, step.each ?? eachName].filter((name) => name !== eachName);
 }
 
 /** Finds references by their structure, because each step type stores its templates in different fields. */
-function referencesIn(value: unknown): string[] {
+function findReferences(value: unknown): string[] {
   if (typeof value !== 'object' || value === null) return [];
-  return 'name' in value && 'path' in value ? [String(value.name)] : Object.values(value).flatMap(referencesIn);
+  return 'name' in value && 'path' in value ? [String(value.name)] : Object.values(value).flatMap(findReferences);
 }
 
 /** Whether `next` writes even if the ON CONFLICT DO NOTHING of `step` finds a duplicate. */
 export function ignoresConflict(step: Step, next: Step | undefined): boolean {
-  const skipsDuplicate = (each: Step) => verbOf(each) === 'insert' && wordsOf(each).includes('nothing');
+  const skipsDuplicate = (each: Step) => stepVerb(each) === 'insert' && sqlWords(each).includes('nothing');
   if (!next || step.as !== null || !skipsDuplicate(step) || skipsDuplicate(next)) return false;
-  return verbOf(next) === 'insert' || verbOf(next) === 'update';
+  return stepVerb(next) === 'insert' || stepVerb(next) === 'update';
 }

@@ -17,7 +17,7 @@ export interface TimeUse {
   /** Whether enough time passes to expire an offset. */
   readonly offsetsExpire: boolean;
   /** Whether enough time may pass to expire an offset, delete a record or change where an offset reset lands. */
-  readonly kafkaForgets: boolean;
+  readonly kafkaDataExpires: boolean;
   /**
    * Whether compaction may remove a record. The author opted into compaction, so the resulting losses are violations.
    */
@@ -31,7 +31,7 @@ const readsClock =
   /\b(?:now|today|tomorrow|yesterday|age|timeofday|timestamp|extension|processed_at)\b|current_(?:time|date)|localtime|_timestamp|uuid_?(?:v|gen)|timeout|sleep/i;
 
 /** Analyzes how a scenario depends on time. `text` is the scenario's YAML with its schemas inline. */
-export function timeUseOf(
+export function analyzeTimeUse(
   scenario: Scenario,
   { groups }: BranchSpec,
   advances: readonly Advance[],
@@ -53,19 +53,19 @@ export function timeUseOf(
   // A record with an explicit timestamp may already be old when the run starts.
   const recordsAge =
     resetByTime.length > 0 || total >= shortestRetention(scenario) || /\btimestamp["']?\s*:/.test(text);
-  const kafkaForgets = passes && (offsetsExpire || recordsAge);
+  const kafkaDataExpires = passes && (offsetsExpire || recordsAge);
   const compacts =
     passes && scenario.topics.some(({ config }) => configure(topicSettings, config)['cleanup.policy'] !== 'delete');
   const hasTransactions = [...scenario.actors, ...scenario.processes].some(
     ({ producer }) => producer['transactional.id'],
   );
-  const matters = passes && (inSql || kafkaForgets || compacts || hasTransactions || timedClients.length > 0);
+  const matters = passes && (inSql || kafkaDataExpires || compacts || hasTransactions || timedClients.length > 0);
   return {
     matters,
     inSql,
     inRecords: recordsAge || /\btimestamp\b/.test(text),
     offsetsExpire,
-    kafkaForgets,
+    kafkaDataExpires,
     compacts,
     timedClients,
   };

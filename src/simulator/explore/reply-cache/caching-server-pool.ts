@@ -1,5 +1,5 @@
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
-import { definitionsOf } from '../../engine/world/databases.js';
+import { buildDefinitions } from '../../engine/world/databases.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { CachingServer } from './caching-server.js';
 
@@ -14,8 +14,8 @@ export class CachingServerPool {
   constructor(readonly server: DatabaseServer) {}
 
   /** The server to run `scenario` on. It is valid until the next call. */
-  of(scenario: Scenario, variant?: string): DatabaseServer {
-    const definitions = definitionsOf(scenario, variant);
+  serverFor(scenario: Scenario, variant?: string): DatabaseServer {
+    const definitions = buildDefinitions(scenario, variant);
     const key = JSON.stringify(definitions);
     // A replica cannot be restored, so a scenario with one runs uncached.
     const found = definitions && (this.#byDefinitions.get(key) ?? new CachingServer(this.server));

@@ -12,13 +12,13 @@ import {
   type SessionResult,
   type TableRows,
 } from '../../../servers/postgres/database.js';
-import { concurrencyRefusalOf } from '../../../servers/postgres/sessions/refused-statements.js';
+import { checkConcurrentStatement } from '../../../servers/postgres/sessions/refused-statements.js';
 import { BackingServer } from './backing-server.js';
 import { CachingSession, type SessionHost } from './caching-session.js';
 import { initialStateId, ReplyCache } from './reply-cache.js';
 import {
+  collectInitialRows,
   emptyReply,
-  initialRowsOf,
   type PendingQuery,
   type Query,
   type ServerState,
@@ -203,7 +203,7 @@ export class CachingServer implements DatabaseServer, StateTracker, SessionHost 
    * deferred, so the refusal has to come from here.
    */
   #refuseIfConcurrent(session: CachingSession, { kind, text }: Pick<Query, 'kind' | 'text'>): void {
-    const reason = kind === 'execute' ? concurrencyRefusalOf(text) : null;
+    const reason = kind === 'execute' ? checkConcurrentStatement(text) : null;
     if (!reason) return;
     this.#recentQueries = null;
     const other = [...this.#sessions.values()].find((each) => each !== session && each.deferredBegin !== null);
@@ -261,7 +261,7 @@ export class CachingServer implements DatabaseServer, StateTracker, SessionHost 
   async #currentState(): Promise<ServerState> {
     if (this.#current) return this.#current;
     const saved = await this.#backing.save();
-    const rows = initialRowsOf(this.#backing.databases);
+    const rows = collectInitialRows(this.#backing.databases);
     const start = this.#cache.intern({
       baseline: { saved, since: [] },
       rows,

@@ -5,12 +5,12 @@ import { compareByRoute } from './route.js';
 import {
   type CachedReply,
   type CacheEntry,
-  fingerprintOf,
-  keyOf,
+  fingerprintReply,
   type NewState,
   type PendingQuery,
   type Query,
   type ServerState,
+  serverStateKey,
   stateAfter,
 } from './server-state.js';
 import { type RecordedReply, SymmetricReplies } from './symmetric-replies.js';
@@ -66,7 +66,7 @@ export class ReplyCache {
     const found = this.find(this.#stateById(state), query);
     if (!found || 'refusal' in found) return found?.refusal.reason ?? null;
     const { reply, to } = found;
-    return { fingerprint: fingerprintOf(reply), to: to.id, unblocksOthers: reply.resumed.length > 0 };
+    return { fingerprint: fingerprintReply(reply), to: to.id, unblocksOthers: reply.resumed.length > 0 };
   }
 
   /** Loads the missing replies, in an order that keeps the routes between their states short. */
@@ -87,7 +87,7 @@ export class ReplyCache {
 
   /** Returns the stored state equal to `state`, adding it if it is new. */
   intern(state: NewState): ServerState {
-    const key = keyOf(state, this.backing.hasCounters);
+    const key = serverStateKey(state, this.backing.hasCounters);
     const cached = this.#states.get(key);
     if (cached) return cached;
     const rows = JSON.stringify([...state.rows]);

@@ -3,7 +3,7 @@
 
 import { compareStrings } from '../../../common/base/compare.js';
 import type { Instant } from '../../../common/base/time.js';
-import { type Row, type RowChange, rowCountOf, type SqlValue } from '../../../common/model/sql.js';
+import { parseRowCount, type Row, type RowChange, type SqlValue } from '../../../common/model/sql.js';
 import type {
   Answer,
   EngineRefusal,
@@ -13,7 +13,7 @@ import type {
 } from '../../../servers/postgres/database.js';
 
 export interface CachedReply {
-  /** See {@link fingerprintOf}. */
+  /** See {@link fingerprintReply}. */
   readonly fingerprint: string;
   /** The id of the next state. */
   readonly to: number;
@@ -147,7 +147,9 @@ const leavesNoSessionState =
   /^\s*(?:begin|start|commit|end|rollback|abort|savepoint|release|insert|update|delete|select|with|values|merge|table|show|set\s+local)\b(?![\s\S]*(?:advisory|set_config|pg_notify))/i;
 const mayUseCounter = /\b(?:insert|merge|nextval|setval|\w*uuid\w*)\b/i;
 
-export function initialRowsOf(databases: readonly { name: string; initial: readonly TableRows[] }[]): CommittedRows {
+export function collectInitialRows(
+  databases: readonly { name: string; initial: readonly TableRows[] }[],
+): CommittedRows {
   return new Map(
     databases.flatMap(({ name, initial }) =>
       initial.map(({ table, rows }) => [`${name}.${table}`, rows.map(serializeRow).sort()] as const),
@@ -162,7 +164,7 @@ export function initialRowsOf(databases: readonly { name: string; initial: reado
 export function mayHoldNothing({ kind, text }: Query, { answer, transaction }: Reply, hasCounters: boolean): boolean {
   if (kind !== 'execute' || answer.kind !== 'done' || transaction !== 'open') return false;
   return (
-    onlyReads.test(text) || (!hasCounters && leavesNoSessionState.test(text) && rowCountOf(answer.result.tag) === 0)
+    onlyReads.test(text) || (!hasCounters && leavesNoSessionState.test(text) && parseRowCount(answer.result.tag) === 0)
   );
 }
 
@@ -211,7 +213,7 @@ export function stateAfter(
  * States with the same key are merged. With `hasCounters` the key includes counter use and the order of transactions
  * across databases; otherwise their order matters only within a database.
  */
-export function keyOf(
+export function serverStateKey(
   { baseline, rows, open, waiting, sessionStatements, counterUses }: NewState,
   hasCounters: boolean,
 ): string {
@@ -234,18 +236,18 @@ function collapseIfAborted(
 
 function recordStatement(request: readonly unknown[], answer: Answer): ExecutedStatement {
   const blockedBy = answer.kind === 'blocked' ? answer.by.toSorted() : [];
-  return { text: JSON.stringify([...request, observablePartOf(answer)]), blockedBy };
+  return { text: JSON.stringify([...request, observablePart(answer)]), blockedBy };
 }
 
 /** The part of a reply that a program acts on. An error's message and position are ignored. */
-function observablePartOf(answer: Answer): unknown {
+function observablePart(answer: Answer): unknown {
   if (answer.kind === 'done') return [answer.result.tag, answer.result.rows];
   return answer.kind === 'error' ? [answer.failure.code, answer.failure.constraint] : answer.kind;
 }
 
 /** Returns a fingerprint that is equal for replies that neither a program nor an invariant can distinguish. */
-export function fingerprintOf({ answer, changes, transaction }: Reply): string {
-  return JSON.stringify([observablePartOf(answer), changes, transaction]);
+export function fingerprintReply({ answer, changes, transaction }: Reply): string {
+  return JSON.stringify([observablePart(answer), changes, transaction]);
 }
 
 /** Adds or replaces the session's transaction, or removes it if `statements` is null. */

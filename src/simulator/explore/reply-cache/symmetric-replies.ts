@@ -24,18 +24,18 @@ export class SymmetricReplies {
 
   /** Finds the reply to a symmetric query and translates its session names. */
   find(state: ServerState, query: Query): RecordedReply | null {
-    const { text, sessions } = anonymizeQuery(this.#keyOf(state), query);
+    const { text, sessions } = anonymizeQuery(this.#anonymousKey(state), query);
     const cached = this.#replies.get(text);
     return cached ? renameSessions(cached.recorded, cached.sessions, sessions) : null;
   }
 
   add(state: ServerState, query: Query, recorded: RecordedReply): void {
-    const { text, sessions } = anonymizeQuery(this.#keyOf(state), query);
+    const { text, sessions } = anonymizeQuery(this.#anonymousKey(state), query);
     // Replies refer to sessions by name, so duplicate names could not be translated.
     if (new Set(sessions.map(nameOfKey)).size === sessions.length) this.#replies.set(text, { sessions, recorded });
   }
 
-  #keyOf(state: ServerState): AnonymousKey {
+  #anonymousKey(state: ServerState): AnonymousKey {
     const cached = this.#states.get(state) ?? anonymizeState(state);
     this.#states.set(state, cached);
     return cached;

@@ -2,7 +2,7 @@ import { type FaultKind, isCrash, isDelay } from '../../../common/model/fault.js
 import { isSqlOperation } from '../../../common/model/names.js';
 import { allOperations } from '../../programs/operations.js';
 import { whyImpossible } from '../../scenario/grammar/fault.js';
-import { faultOf, type Move, type StepSite } from '../free-run/move.js';
+import { createFault, type Move, type StepFaultPoint } from '../free-run/move.js';
 
 /** Limits the faults in a schedule. An exploration is exhaustive only within its bound. */
 export interface Bound {
@@ -28,12 +28,14 @@ export function withFaults(
   move: Move,
   used: FaultsUsed,
   { faults, maxFaults, crashes }: Bound,
-  site?: StepSite,
+  site?: StepFaultPoint,
 ): Move[] {
   const operation = site?.operation ?? allOperations.find((name) => name === move.action);
   if (!operation || used.faults >= maxFaults) return [move];
   const possible = faults.filter((kind) => {
-    return !(isCrash(kind) && used.crashes >= crashes) && whyImpossible(operation, faultOf(kind, operation)) === null;
+    return (
+      !(isCrash(kind) && used.crashes >= crashes) && whyImpossible(operation, createFault(kind, operation)) === null
+    );
   });
   if (!site) return [move, ...possible.map((fault) => ({ ...move, fault }))];
   const faulty = Array.from({ length: site.count }, (_, index) => index + 1).flatMap((occurrence) => {

@@ -1,5 +1,5 @@
 import type { FreeRun } from '../free-run/free-run.js';
-import type { Move, MoveAction, StepSite } from '../free-run/move.js';
+import type { Move, MoveAction, StepFaultPoint } from '../free-run/move.js';
 import { hasNothingToFetch } from '../free-run/positions.js';
 import type { LocalState, ParticipantSessions, SharedState } from '../free-run/run-state.js';
 import { type Bound, type FaultsUsed, withFaults } from './bound.js';
@@ -13,11 +13,11 @@ export class EnabledMoves {
   inRun(run: FreeRun, faultsUsed: FaultsUsed): Move[] {
     const { participants, shared } = run;
     const locals = participants.map(({ name }) => ({ state: run.localStateOf(name) }));
-    return this.of(participants, locals, shared, faultsUsed);
+    return this.list(participants, locals, shared, faultsUsed);
   }
 
   /** The enabled moves in a fixed order, including those with a fault that the bound still allows. */
-  of(
+  list(
     participants: readonly ParticipantSessions[],
     locals: readonly { readonly state: LocalState }[],
     shared: SharedState,
@@ -50,7 +50,7 @@ export class EnabledMoves {
     action: MoveAction,
     faultsUsed: FaultsUsed,
     occurrence = 1,
-    site?: StepSite,
+    site?: StepFaultPoint,
   ): readonly Move[] {
     const key = `${actor} ${action} ${occurrence} ${site?.step} ${site?.count} ${faultsUsed.faults} ${faultsUsed.crashes}`;
     const known =

@@ -9,7 +9,7 @@ import type { StateTracker } from '../reply-cache/server-state.js';
 import { type Bound, noFaultsUsed } from './bound.js';
 import type { Chooser } from './chooser.js';
 import { equalsIgnoringServer, StateInterner } from './global-state.js';
-import { finishAndJudge } from './judge.js';
+import { finishAndCheck } from './judge.js';
 import { type SearchEdge, type SearchState, StateSpace } from './state-space.js';
 import { type MoveFailure, TransitionCache } from './transition-cache.js';
 
@@ -34,7 +34,7 @@ export class Explorer {
   ) {
     this.interner = new StateInterner(server);
     this.space = new StateSpace(new TransitionCache(run.participants, server), bound);
-    this.root = this.space.stateOf(this.interner.capture(run), noFaultsUsed);
+    this.root = this.space.internState(this.interner.capture(run), noFaultsUsed);
     this.#unusedRun = run;
   }
 
@@ -61,7 +61,7 @@ export class Explorer {
         depth++;
       }
       if (state.edges?.length === 0 && !state.done) {
-        await this.#judge(run, state);
+        await this.#checkEndState(run, state);
         break;
       }
       path = space.findPathToUnexplored(state, depth);
@@ -79,11 +79,11 @@ export class Explorer {
   }
 
   /** Runs one schedule in which `chooser` picks every move. Returns false once the search is complete. */
-  async playChosen(chooser: Chooser): Promise<boolean> {
+  async runWithChooser(chooser: Chooser): Promise<boolean> {
     const run = await this.#startRun();
     const path = [this.root];
     for (let state: SearchState | null = this.root; state; ) {
-      const edges: SearchEdge[] = this.space.edgesOf(state).filter(({ pruned }) => !pruned);
+      const edges: SearchEdge[] = this.space.expandEdges(state).filter(({ pruned }) => !pruned);
       const names = edges.map(({ move }) => moveText(move));
       const edge = names.length === 0 ? undefined : edges[await chooser.choose('move', names)];
       if (edge && path.length > limits.explore.moves) this.space.markEndless(edge);
@@ -91,7 +91,7 @@ export class Explorer {
         state = await this.#take(run, state, edge);
         if (state) path.push(state);
         continue;
-      } else if (edges.length === 0 && !state.done) await this.#judge(run, state);
+      } else if (edges.length === 0 && !state.done) await this.#checkEndState(run, state);
       break;
     }
     this.space.markDone(path);
@@ -129,9 +129,9 @@ export class Explorer {
     return edge.to;
   }
 
-  async #judge(run: FreeRun, state: SearchState): Promise<void> {
+  async #checkEndState(run: FreeRun, state: SearchState): Promise<void> {
     try {
-      const { violated, unavoidable } = await finishAndJudge(run);
+      const { violated, unavoidable } = await finishAndCheck(run);
       this.space.recordVerdict(state, { violated, unavoidable });
     } catch (error) {
       if (!(error instanceof EngineRefusal)) throw error;

@@ -7,7 +7,7 @@ import { noFaultsUsed } from './bound.js';
 import { EnabledMoves } from './enabled-moves.js';
 
 /** The result at the end of a schedule. */
-export interface Judgement {
+export interface EndCheck {
   /** The violated invariants, excluding those in `unavoidable`. */
   readonly violated: readonly string[];
   /** The invariants violated because of Kafka retention or an expired offset. */
@@ -17,11 +17,11 @@ export interface Judgement {
 }
 
 /** Drains the run and checks its invariants. The run cannot continue afterwards. */
-export async function finishAndJudge(run: FreeRun): Promise<Judgement> {
+export async function finishAndCheck(run: FreeRun): Promise<EndCheck> {
   const all = await drainAndFindViolations(run);
   const unavoidable = all.filter((verdict) => run.losses.explains(verdict, run.world.recorder.monitor.world));
   const avoidable = all.filter((verdict) => !unavoidable.includes(verdict));
-  const verdicts = await withoutWaitsForTime(
+  const verdicts = await recheckAfterMoreTime(
     run,
     avoidable.filter((verdict) => !needsMorePolls(run, verdict)),
   );
@@ -49,7 +49,7 @@ async function drainAndFindViolations(run: FreeRun): Promise<NamedVerdict[]> {
  * timeout starts, so those steps are repeated if work remains. If the work then finishes, only the violations that
  * persist are returned.
  */
-async function withoutWaitsForTime(
+async function recheckAfterMoreTime(
   run: FreeRun,
   violations: readonly NamedVerdict[],
 ): Promise<readonly NamedVerdict[]> {
@@ -60,7 +60,7 @@ async function withoutWaitsForTime(
     await run.advanceAgain(advance);
     // A record deleted by retention does not count as finished work.
     if (run.losses.count > lossesBefore && concernsRecords(undrained)) break;
-    await runToRest(run);
+    await runUntilQuiescent(run);
     const later = (await drainAndFindViolations(run)).map(({ name }) => name);
     if (!later.includes('drained')) return violations.filter(({ name }) => later.includes(name));
   }
@@ -69,7 +69,7 @@ async function withoutWaitsForTime(
 
 const withoutFaults = new EnabledMoves({ faults: [], maxFaults: 0, crashes: 0 });
 
-async function runToRest(run: FreeRun): Promise<void> {
+async function runUntilQuiescent(run: FreeRun): Promise<void> {
   const isWork = (move: Move) => move.actor !== clockName && !isOptional(move);
   try {
     for (let count = 0; count < limits.explore.moves; count++) {

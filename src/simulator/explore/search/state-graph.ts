@@ -26,7 +26,7 @@ export interface State {
 }
 
 /** The number of schedules that violate exactly these invariants. */
-export interface End {
+export interface ScheduleCount {
   readonly violated: readonly string[];
   readonly count: bigint;
 }
@@ -53,8 +53,8 @@ export function postOrder(root: State): State[] {
  * Counts the schedules (paths to an end state) by the invariants they violate. Pass `states` if you have them:
  * {@link postOrder} is the slowest part on 250,000 states, and an interrupted exploration must report quickly.
  */
-export function endsOf(root: State, states = postOrder(root)): End[] {
-  const ends = new Map<State, ReadonlyMap<string, End>>();
+export function countSchedules(root: State, states = postOrder(root)): ScheduleCount[] {
+  const ends = new Map<State, ReadonlyMap<string, ScheduleCount>>();
   for (const state of states) {
     const counts = new Map<string, { readonly violated: readonly string[]; count: bigint }>();
     if (state.violated) counts.set(state.violated.join(' '), { violated: state.violated, count: 1n });
@@ -73,13 +73,13 @@ export function endsOf(root: State, states = postOrder(root)): End[] {
 }
 
 /** Violations that are excluded from the results, and the number of schedules that have any. */
-export interface Unavoidable {
+export interface UnavoidableViolations {
   readonly schedules: bigint;
   readonly violated: readonly string[];
 }
 
 /** Collects the unavoidable violations. `states` must be in post-order. */
-export function unavoidableOf(root: State, states: readonly State[]): Unavoidable {
+export function collectUnavoidable(root: State, states: readonly State[]): UnavoidableViolations {
   const violated = [...new Set(states.flatMap(({ unavoidable }) => unavoidable ?? []))].sort();
   const counts = new Map<State | null, bigint>();
   for (const state of violated.length > 0 ? states : []) {
@@ -136,7 +136,7 @@ export type CallSiteCell = Cell & CallSite;
  * Builds the fault matrix, in order of first appearance. `programs` maps each process to its program. `known` lists
  * invariants that are violated without a fault, even if the graph does not show it yet.
  */
-export function cellsOf(
+export function buildFaultMatrix(
   root: State,
   programs: ReadonlyMap<string, string>,
   known: readonly string[] = [],
@@ -167,10 +167,10 @@ export function cellsOf(
     }
   }
   return {
-    byOperation: [...byOperation.values()].map((results) => cellOf(results, faultFreeViolations)),
+    byOperation: [...byOperation.values()].map((results) => toCell(results, faultFreeViolations)),
     byCallSite: [...byCallSite.values()].map((results) => {
       const { actor, site, occurrence = 1 } = results.move;
-      const { operation, ...cell } = cellOf(results, faultFreeViolations);
+      const { operation, ...cell } = toCell(results, faultFreeViolations);
       if (site) return { ...present(actorSites.get(site.step), 'call site'), ...cell };
       return { program: present(programs.get(actor), 'program'), operation, occurrence, ...cell };
     }),
@@ -184,7 +184,7 @@ interface FaultResults {
   isIncomplete: boolean;
 }
 
-function cellOf({ move, violated, isIncomplete }: FaultResults, faultFreeViolations: ReadonlySet<string>): Cell {
+function toCell({ move, violated, isIncomplete }: FaultResults, faultFreeViolations: ReadonlySet<string>): Cell {
   const causedByFault = [...violated].filter((invariant) => !faultFreeViolations.has(invariant));
   return {
     operation: move.site?.operation ?? (move.action as Operation),

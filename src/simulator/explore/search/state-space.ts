@@ -4,9 +4,9 @@ import type { PendingQuery } from '../reply-cache/server-state.js';
 import { type Bound, countFault, type FaultsUsed } from './bound.js';
 import { EnabledMoves } from './enabled-moves.js';
 import type { GlobalState } from './global-state.js';
-import type { Judgement } from './judge.js';
+import type { EndCheck } from './judge.js';
 import type { Edge, State } from './state-graph.js';
-import type { MoveFailure, PlayedMove, TransitionCache } from './transition-cache.js';
+import type { ExecutedMove, MoveFailure, TransitionCache } from './transition-cache.js';
 
 /** A node of the graph, identified by its global state and the faults used to reach it. */
 export interface SearchState extends State {
@@ -22,7 +22,7 @@ export interface SearchEdge extends Edge {
 }
 
 /** The invariants violated at an end state after the drain, or the reason why PostgreSQL refused to finish the run. */
-export type EndVerdict = Omit<Judgement, 'verdicts'> | EngineRefusal['reason'];
+export type EndVerdict = Omit<EndCheck, 'verdicts'> | EngineRefusal['reason'];
 
 /** The state graph found so far. It runs nothing itself: it grows from cached transitions and reported moves. */
 export class StateSpace {
@@ -49,8 +49,8 @@ export class StateSpace {
     return this.#states.size;
   }
 
-  stateOf(globalState: GlobalState, faultsUsed: FaultsUsed): SearchState {
-    const key = `${keyOf(globalState)} ${faultsUsed.faults} ${faultsUsed.crashes}`;
+  internState(globalState: GlobalState, faultsUsed: FaultsUsed): SearchState {
+    const key = `${globalStateKey(globalState)} ${faultsUsed.faults} ${faultsUsed.crashes}`;
     const known = this.#states.get(key) ?? {
       edges: null,
       violated: null,
@@ -80,7 +80,7 @@ export class StateSpace {
         const uncached = this.#resolveEdges(state);
         if (uncached) return [...path, uncached];
         // An edge back into the current path is a cycle.
-        for (const edge of this.edgesOf(state)) if (edge.to && states.includes(edge.to)) this.markEndless(edge);
+        for (const edge of this.expandEdges(state)) if (edge.to && states.includes(edge.to)) this.markEndless(edge);
       }
       // A state also becomes an end if all its moves turn out to be impossible.
       if (state.edges?.length === 0 && !state.done && !this.#reuseVerdict(state)) return path;
@@ -98,10 +98,10 @@ export class StateSpace {
     return null;
   }
 
-  edgesOf(state: SearchState): SearchEdge[] {
+  expandEdges(state: SearchState): SearchEdge[] {
     const { locals, shared } = state.globalState;
     state.edges ??= this.#enabled
-      .of(this.transitions.participants, locals, shared.state, state.faultsUsed)
+      .list(this.transitions.participants, locals, shared.state, state.faultsUsed)
       .map((move) => ({
         move,
         to: null,
@@ -119,18 +119,18 @@ export class StateSpace {
   markDone(path: readonly SearchState[]): void {
     for (const state of path.toReversed()) {
       state.done ||=
-        this.edgesOf(state).length > 0 && this.edgesOf(state).every(({ to, pruned }) => pruned || to?.done);
+        this.expandEdges(state).length > 0 && this.expandEdges(state).every(({ to, pruned }) => pruned || to?.done);
       if (!state.done) return;
     }
   }
 
-  recordMove(state: SearchState, edge: SearchEdge, played: PlayedMove): void {
-    this.transitions.record(state.globalState, edge.move, played);
-    this.#connect(state, edge, played.to);
+  recordMove(state: SearchState, edge: SearchEdge, executed: ExecutedMove): void {
+    this.transitions.record(state.globalState, edge.move, executed);
+    this.#connect(state, edge, executed.to);
   }
 
   recordVerdict(state: SearchState, found: EndVerdict): void {
-    this.#endVerdicts.set(keyOf(state.globalState), found);
+    this.#endVerdicts.set(globalStateKey(state.globalState), found);
     state.done = true;
     if (typeof found === 'string') this.#countRefusal(found);
     else {
@@ -141,14 +141,14 @@ export class StateSpace {
 
   /** Applies a cached verdict, if there is one. A verdict does not depend on the number of faults used. */
   #reuseVerdict(state: SearchState): boolean {
-    const found = this.#endVerdicts.get(keyOf(state.globalState));
+    const found = this.#endVerdicts.get(globalStateKey(state.globalState));
     if (found !== undefined) this.recordVerdict(state, found);
     return found !== undefined;
   }
 
   /** Resolves the state's edges from the transition cache. Stops at the first edge that must be run and returns it. */
   #resolveEdges(state: SearchState): SearchEdge | undefined {
-    for (const edge of [...this.edgesOf(state)]) {
+    for (const edge of [...this.expandEdges(state)]) {
       if (edge.to || edge.pruned) continue;
       const found = this.transitions.lookUp(state.globalState, edge.move);
       if (found === null) return edge;
@@ -161,11 +161,11 @@ export class StateSpace {
   #connect(state: SearchState, edge: SearchEdge, found: GlobalState | MoveFailure): void {
     if (found === 'impossible') {
       edge.pruned = true;
-      state.edges = this.edgesOf(state).filter((each) => each !== edge);
+      state.edges = this.expandEdges(state).filter((each) => each !== edge);
     } else if (typeof found === 'string') {
       edge.pruned = true;
       this.#countRefusal(found);
-    } else edge.to = this.stateOf(found, countFault(state.faultsUsed, edge.move));
+    } else edge.to = this.internState(found, countFault(state.faultsUsed, edge.move));
   }
 
   #countRefusal(reason: EngineRefusal['reason']): void {
@@ -173,6 +173,6 @@ export class StateSpace {
   }
 }
 
-function keyOf({ serverStateId, shared, locals, invariants }: GlobalState): string {
+function globalStateKey({ serverStateId, shared, locals, invariants }: GlobalState): string {
   return [serverStateId, shared.id, ...locals.map(({ id }) => id), ...invariants.map(({ id }) => id)].join(' ');
 }

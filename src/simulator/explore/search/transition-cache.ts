@@ -12,7 +12,7 @@ import { type LocalTransition, LocalTransitionCache } from './local-transition-c
 export type MoveFailure = EngineRefusal['reason'] | 'impossible';
 
 /** The observed result of running a move. */
-export interface PlayedMove {
+export interface ExecutedMove {
   readonly to: GlobalState | MoveFailure;
   /** Whether the move involved only the mover and its database sessions. */
   readonly isDatabaseOnly: boolean;
@@ -72,12 +72,12 @@ export class TransitionCache {
     return invariants && { serverStateId: joint.serverStateId, shared: joint.shared, locals, invariants };
   }
 
-  record(from: GlobalState, move: Move, played: PlayedMove): void {
+  record(from: GlobalState, move: Move, executed: ExecutedMove): void {
     // Not cacheable: the result depends on more than the global state.
-    if (played.queries === null) return;
+    if (executed.queries === null) return;
     const mover = this.#moverIndex(move);
-    const transition = this.#recordLocal(from, mover, move, played, played.queries);
-    const { to } = played;
+    const transition = this.#recordLocal(from, mover, move, executed, executed.queries);
+    const { to } = executed;
     if (typeof to === 'string') {
       if (this.lookUp(from, move) !== to) this.#joint.set(this.#jointKey(from, mover, move), to);
       return;
@@ -107,10 +107,10 @@ export class TransitionCache {
     from: GlobalState,
     mover: number,
     move: Move,
-    played: PlayedMove,
+    executed: ExecutedMove,
     queries: readonly Query[],
   ): LocalTransition | null {
-    const { to, isDatabaseOnly, wakesIdle, interests } = played;
+    const { to, isDatabaseOnly, wakesIdle, interests } = executed;
     if (!mayBeLocal(from, mover)) return null;
     const succeeded = typeof to === 'object';
     const others = succeeded ? [...from.locals.entries()].filter(([index]) => index !== mover) : [];

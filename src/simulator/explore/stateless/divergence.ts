@@ -1,5 +1,5 @@
 import type { SqlValue } from '../../../common/model/sql.js';
-import { tokensOf } from '../../../servers/postgres/sql/lexer.js';
+import { tokenize } from '../../../servers/postgres/sql/lexer.js';
 import type { FreeRun } from '../free-run/free-run.js';
 import type { Move } from '../free-run/move.js';
 
@@ -38,7 +38,7 @@ function withoutConstants(statement: string): string {
   let text = '';
   let end = 0;
   let isSavepointName = false;
-  for (const token of tokensOf(statement).filter(({ kind }) => kind !== 'comment')) {
+  for (const token of tokenize(statement).filter(({ kind }) => kind !== 'comment')) {
     const varies = isSavepointName || ['string', 'dollar-string', 'number'].includes(token.kind);
     text += (token.start > end ? ' ' : '') + (varies ? '?' : token.text);
     end = token.end;

@@ -6,17 +6,17 @@ import { limits } from '../../../common/base/limits.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
 import type { BaseScenario } from '../../scenario/generate/scenario-yaml.js';
 import type { Counterexample } from '../counterexample/counterexample.js';
-import { groupByHarm } from '../counterexample/harm.js';
+import { groupByImpact } from '../counterexample/harm.js';
 import { type Exploration, type ExploreOptions, summarizeGraph } from '../explore.js';
 import type { Move } from '../free-run/move.js';
-import { type CallSiteCell, endsOf, postOrder } from '../search/state-graph.js';
-import { type OwnPrograms, setupWithPrograms } from './program-setup.js';
+import { type CallSiteCell, countSchedules, postOrder } from '../search/state-graph.js';
+import { type ExternalHandlers, setupWithPrograms } from './program-setup.js';
 import { shorten, violatedByCorrectVariants } from './shorten.js';
 import { programFailed, type SearchOptions, StatelessSearch, type ViolatingSchedule } from './stateless-search.js';
 
 export interface StatelessOptions extends ExploreOptions, Pick<SearchOptions, 'onEnd'> {
   /** The external handlers, keyed by process name in `base`. */
-  readonly programs: OwnPrograms;
+  readonly programs: ExternalHandlers;
 }
 
 export async function exploreStateless(
@@ -34,23 +34,23 @@ export async function exploreStateless(
   for (let more = true; more && tree.size < limits.explore.states && !cannotRun(); ) {
     const progress = { played: search.played, states: tree.size, foundViolation: violations.size > 0 };
     if (await shouldStop({ ...progress, queued: chooser ? null : tree.queued })) break;
-    more = await search.playNext();
+    more = await search.runNext();
   }
   const complete = tree.queued + refused.size + search.endless + divergences.length === 0 && !cannotRun();
   const states = postOrder(tree.root);
   for (const state of states) state.done = complete;
   const candidates = await rankViolations(search, programs);
   const counterexample = await findCounterexample(search, candidates, options);
-  const summary = summarizeGraph(setup, bound, tree.root, states, endsOf(tree.root, states), counterexample);
+  const summary = summarizeGraph(setup, bound, tree.root, states, countSchedules(tree.root, states), counterexample);
   // Prune the branches that reach no end state, so that the tree yields only the cells for which a schedule ran.
   for (const state of states) state.edges = state.edges?.filter(({ to }) => to?.violated || to?.edges?.length) ?? null;
-  const played = summarizeGraph(setup, bound, tree.root, states, summary.ends, counterexample).callSites;
-  const playedCells = new Set(played.map((cell) => JSON.stringify(cell)));
+  const executed = summarizeGraph(setup, bound, tree.root, states, summary.ends, counterexample).callSites;
+  const executedCells = new Set(executed.map((cell) => JSON.stringify(cell)));
   return {
     ...summary,
     ...(programs.size > 0 && { expected: 'holds' }),
     callSites: (cannotRun() ? [] : inProgramOrder(summary.callSites, search)).map((cell) =>
-      cell.verdict === 'unknown' && playedCells.has(JSON.stringify(cell)) ? { ...cell, heldSoFar: true } : cell,
+      cell.verdict === 'unknown' && executedCells.has(JSON.stringify(cell)) ? { ...cell, heldSoFar: true } : cell,
     ),
     complete,
     hitStateLimit: tree.queued > 0 && tree.size >= limits.explore.states,
@@ -95,17 +95,17 @@ interface Candidate extends ViolatingSchedule {
 /** Sorts violations: avoidable ones first, then by clearest impact, then by fewest faults and steps. */
 async function rankViolations(
   { setup, server, violations }: StatelessSearch,
-  programs: OwnPrograms,
+  programs: ExternalHandlers,
 ): Promise<Candidate[]> {
   const candidates: Candidate[] = [];
   for (const each of violations.values()) {
     // With external handlers, the search already dropped the unavoidable violations.
     const shared =
       programs.size > 0 ? [] : await violatedByCorrectVariants(setup, { steps: each.steps, without: {} }, server);
-    const violated = groupByHarm(setup, each.violated).flat();
+    const violated = groupByImpact(setup, each.violated).flat();
     candidates.push({ ...each, violated, avoidable: violated.find((name) => !shared?.includes(name)) });
   }
-  const groups = groupByHarm(
+  const groups = groupByImpact(
     setup,
     candidates.flatMap(({ violated }) => violated),
   );

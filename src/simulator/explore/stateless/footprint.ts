@@ -42,9 +42,9 @@ export async function measureFootprint(run: FreeRun, move: Move, take: () => Pro
   const from = recorder.events.length;
   const before = run.participants.map(({ name }) => [name, run.localStateOf(name)] as const);
   const planned = footprintBefore(run, move);
-  const needs = needsOf(run, move);
+  const needs = awaitedResources(run, move);
   await take();
-  const footprint = union([planned, ...recorder.events.slice(from).map((event) => footprintOf(event, run))]);
+  const footprint = union([planned, ...recorder.events.slice(from).map((event) => eventFootprint(event, run))]);
   if (footprint === 'everything' || world.idCount !== idCount || world.inFlight.size > 0) return 'everything';
   const isUnexplained = ([name, old]: readonly [string, LocalState]) => {
     const { next, changedBy } = run.localStateOf(name);
@@ -55,7 +55,7 @@ export async function measureFootprint(run: FreeRun, move: Move, take: () => Pro
   return before.some(isUnexplained) ? 'everything' : { ...footprint, needs };
 }
 
-function needsOf(run: FreeRun, { actor }: Move): string[] {
+function awaitedResources(run: FreeRun, { actor }: Move): string[] {
   const { fetchPositions } = run.localStateOf(actor);
   const [only, other] = fetchPositions?.filter((position) => !hasNothingToFetch(position, run.shared.logEnds)) ?? [];
   return [`participant ${actor}`, ...(only && !other ? [recordAt(only, run)] : [])];
@@ -98,7 +98,7 @@ function footprintBefore(run: FreeRun, move: Move): Footprint {
   return union([itself, ...records, ...(starts ? [start] : [])]);
 }
 
-function footprintOf(event: TraceEvent, run: FreeRun): Footprint {
+function eventFootprint(event: TraceEvent, run: FreeRun): Footprint {
   const { world } = run;
   // A database is one resource: triggers, foreign keys and functions hide which rows and locks a statement uses.
   const databasesOf = (name: string) =>

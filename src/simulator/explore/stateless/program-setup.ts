@@ -1,30 +1,33 @@
-import type { OwnProgram } from '../../../common/model/own-program.js';
+import type { ExternalHandler } from '../../../common/model/own-program.js';
 import type { BaseScenario } from '../../scenario/generate/scenario-yaml.js';
-import { ownProgramsOf, withOwnPrograms } from '../../scenario/own-programs.js';
+import { listExternalHandlers, withExternalHandlers } from '../../scenario/own-programs.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { prepareSetup, type RunSetup } from '../free-run/setup.js';
 
-export type OwnPrograms = ReadonlyMap<string, OwnProgram>;
+export type ExternalHandlers = ReadonlyMap<string, ExternalHandler>;
 
 /**
  * Like `prepareSetup`, with external handlers. An extra instance of a process, such as `history-2`, runs the same
  * handler as the original.
  */
-export function setupWithPrograms(base: BaseScenario, programs: OwnPrograms): RunSetup {
+export function setupWithPrograms(base: BaseScenario, programs: ExternalHandlers): RunSetup {
   const setup = prepareSetup(base);
   const originalOf = (name: string) =>
     base.scenario.processes.some((each) => each.name === name) ? name : name.replace(/-\d+$/, '');
   const scenario = attachPrograms(setup.scenario, (name) => programs.get(originalOf(name)));
-  const redelivered = [...ownProgramsOf(scenario).keys()];
+  const redelivered = [...listExternalHandlers(scenario).keys()];
   // The scenario does not show whether an external handler's SQL reads the clock.
   const time = { ...setup.time, matters: setup.time.matters || redelivered.length > 0 };
   return { ...setup, scenario, time, redelivered };
 }
 
-export function attachPrograms(scenario: Scenario, findProgram: (process: string) => OwnProgram | undefined): Scenario {
+export function attachPrograms(
+  scenario: Scenario,
+  findProgram: (process: string) => ExternalHandler | undefined,
+): Scenario {
   const programs = scenario.processes.flatMap(({ name }) => {
     const program = findProgram(name);
     return program ? [[name, program] as const] : [];
   });
-  return withOwnPrograms(scenario, new Map(programs));
+  return withExternalHandlers(scenario, new Map(programs));
 }

@@ -17,7 +17,7 @@ export interface Race {
 }
 
 /** Finds the races in a schedule whose later move is at index `from` or above. */
-export function racesOf(schedule: readonly MeasuredMove[], from: number): Race[] {
+export function findRaces(schedule: readonly MeasuredMove[], from: number): Race[] {
   const races: Race[] = [];
   const seen: (MeasuredMove & { readonly index: number; readonly causes: ReadonlySet<number> })[] = [];
   for (const [index, { move, footprint }] of schedule.entries()) {

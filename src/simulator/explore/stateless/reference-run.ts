@@ -5,13 +5,13 @@ import { limits } from '../../../common/base/limits.js';
 import { withoutExecution } from '../../../common/model/fault.js';
 import { isSqlOperation } from '../../../common/model/names.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
-import { ownProgramsOf, withBuiltInHandlers } from '../../scenario/own-programs.js';
+import { listExternalHandlers, withBuiltInHandlers } from '../../scenario/own-programs.js';
 import { type FreeRun, StepNotReady } from '../free-run/free-run.js';
 import { clockName, isOptional, type Move, type MoveAction, moveText } from '../free-run/move.js';
 import { type RunSetup, startRun } from '../free-run/setup.js';
 import { noFaultsUsed } from '../search/bound.js';
 import type { EnabledMoves } from '../search/enabled-moves.js';
-import { finishAndJudge } from '../search/judge.js';
+import { finishAndCheck } from '../search/judge.js';
 
 /**
  * Returns the invariants that `moves` violate if correct built-in variants replace the external handlers. Other
@@ -24,7 +24,7 @@ export async function violatedByReference(
   enabled: EnabledMoves,
   server: DatabaseServer,
 ): Promise<readonly string[]> {
-  const programs = ownProgramsOf(setup.scenario);
+  const programs = listExternalHandlers(setup.scenario);
   const run = await startRun({ ...setup, scenario: withBuiltInHandlers(setup.scenario) }, server);
   const reference = new ReferenceRun(run, enabled);
   try {
@@ -34,7 +34,7 @@ export async function violatedByReference(
       else await (programs.has(move.actor) ? reference.follow(move, next) : reference.takeIfEnabled(move));
     }
     await reference.takeWhile((move) => !isOptional(move));
-    const { violated, unavoidable } = await finishAndJudge(run);
+    const { violated, unavoidable } = await finishAndCheck(run);
     return [...violated, ...unavoidable];
   } catch (error) {
     if (error instanceof StepNotReady) return [];

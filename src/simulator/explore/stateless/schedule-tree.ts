@@ -6,7 +6,7 @@ import { isOptional, type Move, moveText } from '../free-run/move.js';
 import type { Edge, State } from '../search/state-graph.js';
 import type { Observation } from './divergence.js';
 import { areDependent, type Footprint } from './footprint.js';
-import { type MeasuredMove, racesOf } from './races.js';
+import { findRaces, type MeasuredMove } from './races.js';
 
 /** The point after a sequence of moves. Unlike the states of the cached search, nodes are never merged. */
 export interface TreeNode extends State {
@@ -74,7 +74,7 @@ export class ScheduleTree {
     return best;
   }
 
-  edgeOf(from: TreeNode, move: Move): TreeEdge {
+  getOrAddEdge(from: TreeNode, move: Move): TreeEdge {
     const known = from.edges.find((edge) => edge.move === move);
     if (known) return known;
     const edge: TreeEdge = { from, move, to: from, pruned: false, footprint: null };
@@ -92,7 +92,7 @@ export class ScheduleTree {
     const awake = awakeMoves(node);
     const plain = turns.flatMap((name) => awake.filter(({ actor, fault }) => actor === name && fault === null));
     const move = awake.find((each) => guided && isSameMove(each, guided)) ?? plain[0];
-    const edge = move ? this.edgeOf(node, move) : null;
+    const edge = move ? this.getOrAddEdge(node, move) : null;
     // After a fault, the bound may rule out faults in other participants, so a fault-free move must run here too.
     const mover = (plain.find(({ actor }) => actor === move?.actor) ?? plain[0])?.actor;
     // Race detection never finds optional moves or their alternatives, so queue them all.
@@ -104,7 +104,9 @@ export class ScheduleTree {
   /** Records a move that was run for the first time. Call it once the moves of the next node are known. */
   recordMove(edge: TreeEdge, footprint: Footprint, distance: number): void {
     const { from, to, move } = edge;
-    to.asleep = [...from.asleep, ...measured(from.edges)].filter((each) => !areDependent(each.footprint, footprint));
+    to.asleep = [...from.asleep, ...measuredMoves(from.edges)].filter(
+      (each) => !areDependent(each.footprint, footprint),
+    );
     edge.footprint = footprint;
     // Race detection cannot find a move that this move disabled.
     const disabled = from.moves.filter(
@@ -116,7 +118,7 @@ export class ScheduleTree {
   /** Queues the opposite order of each race on the way to `end`. */
   reverseRaces(end: TreeNode, { node: start, distance }: Plan): void {
     const path = pathTo(end);
-    for (const { at, reversal, starts } of racesOf(measured(path), pathTo(start).length - 1)) {
+    for (const { at, reversal, starts } of findRaces(measuredMoves(path), pathTo(start).length - 1)) {
       const node = path[at]?.from ?? this.root;
       const covered = [...node.edges, ...node.asleep];
       if (starts.some((start) => covered.some(({ move }) => isSameMove(move, start)))) continue;
@@ -140,7 +142,7 @@ export class ScheduleTree {
   #enqueue(from: TreeNode, isWanted: (move: Move) => boolean, distance: number, reversal: readonly Move[] = []): void {
     for (const move of awakeMoves(from).filter(isWanted)) {
       if (from.edges.some((edge) => edge.move === move)) continue;
-      const node = this.edgeOf(from, move).to;
+      const node = this.getOrAddEdge(from, move).to;
       this.#queue.set(node, { node, guide: reversal.slice(1), distance: distance + (move.fault ? faultDistance : 1) });
     }
   }
@@ -156,7 +158,7 @@ function newNode(parent: TreeEdge | null): TreeNode {
   return { parent, edges: [], moves: [], observed: null, asleep: [], violated: null, done: false };
 }
 
-function measured(edges: readonly TreeEdge[]): MeasuredMove[] {
+function measuredMoves(edges: readonly TreeEdge[]): MeasuredMove[] {
   return edges.flatMap(({ move, footprint }) => (footprint ? { move, footprint } : []));
 }
 

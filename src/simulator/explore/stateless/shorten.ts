@@ -8,13 +8,13 @@ import type { Run } from '../../engine/run.js';
 import { StepRefused } from '../../engine/step-player.js';
 import type { Schedule, ScheduledStep } from '../../scenario/generate/schedule.js';
 import { loadScenario } from '../../scenario/load.js';
-import { ownProgramsOf, withBuiltInHandlers } from '../../scenario/own-programs.js';
+import { listExternalHandlers, withBuiltInHandlers } from '../../scenario/own-programs.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { type Counterexample, countFaults, scheduleToYaml, toScenario } from '../counterexample/counterexample.js';
 import { describeRun } from '../counterexample/description.js';
-import { isAdvance, lacksTime, playGenerated } from '../counterexample/played.js';
-import { type RunSetup, runsWrongVariant } from '../free-run/setup.js';
-import { attachPrograms, type OwnPrograms } from './program-setup.js';
+import { isAdvance, omitsNeededAdvance, runGenerated } from '../counterexample/played.js';
+import { type RunSetup, runsBuggyVariant } from '../free-run/setup.js';
+import { attachPrograms, type ExternalHandlers } from './program-setup.js';
 import { programFailed } from './stateless-search.js';
 
 /** Shortens `steps` while preserving the violation of `invariant`. Returns null if the violation does not reproduce. */
@@ -26,8 +26,8 @@ export async function shorten(
   signal?: AbortSignal,
 ): Promise<Counterexample | null> {
   const { base, scenario } = setup;
-  const programs = ownProgramsOf(scenario);
-  const first = await play(setup, { steps, without: {} }, programs, server);
+  const programs = listExternalHandlers(scenario);
+  const first = await runSchedule(setup, { steps, without: {} }, programs, server);
   if (!first?.violated.includes(invariant)) return null;
   const shortener = new Shortener(setup, first, invariant, server, signal);
   // Each run of a program that hangs takes a whole timeout.
@@ -41,7 +41,7 @@ export async function shorten(
 
 class Shortener {
   readonly #tried = new Set<string>();
-  readonly #programs: OwnPrograms;
+  readonly #programs: ExternalHandlers;
 
   constructor(
     readonly setup: RunSetup,
@@ -50,7 +50,7 @@ class Shortener {
     readonly server: DatabaseServer,
     readonly signal: AbortSignal | undefined,
   ) {
-    this.#programs = ownProgramsOf(setup.scenario);
+    this.#programs = listExternalHandlers(setup.scenario);
   }
 
   get #steps(): readonly ScheduledStep[] {
@@ -84,14 +84,14 @@ class Shortener {
     // The final drain would handle a redelivered record too, but the example would then seem to need its restart.
     if (steps.findLastIndex((step) => 'yaml' in step) > steps.findLastIndex((step) => 'run' in step)) return false;
     this.#tried.add(key);
-    if (!(await this.#isFair(schedule))) return false;
-    const played = await play(this.setup, schedule, this.#programs, this.server);
-    if (!played?.violated.includes(this.invariant) || !followsSchedule(played.run)) return false;
-    if (played.unavoidable.includes(this.invariant)) return false;
-    const hasControl = this.#programs.size > 0 || runsWrongVariant(this.setup);
-    if (!hasControl && lacksTime(this.setup, this.#steps, steps, played.run)) return false;
-    if (this.#reasonOf(played) !== this.#reasonOf(this.best)) return false;
-    this.best = played;
+    if (!(await this.#passesWithCorrectVariants(schedule))) return false;
+    const executed = await runSchedule(this.setup, schedule, this.#programs, this.server);
+    if (!executed?.violated.includes(this.invariant) || !followsSchedule(executed.run)) return false;
+    if (executed.unavoidable.includes(this.invariant)) return false;
+    const hasControl = this.#programs.size > 0 || runsBuggyVariant(this.setup);
+    if (!hasControl && omitsNeededAdvance(this.setup, this.#steps, steps, executed.run)) return false;
+    if (this.#reasonOf(executed) !== this.#reasonOf(this.best)) return false;
+    this.best = executed;
     return true;
   }
 
@@ -103,7 +103,7 @@ class Shortener {
    * Checks that correct programs pass the schedule, so that removing an actor's step or a process is not itself the
    * cause of the violation.
    */
-  async #isFair({ steps, without }: Schedule): Promise<boolean> {
+  async #passesWithCorrectVariants({ steps, without }: Schedule): Promise<boolean> {
     const { setup } = this;
     const isScripted = (step: ScheduledStep) =>
       !isAdvance(setup, step) && !setup.scenario.processes.some(({ name }) => name === participantOf(step));
@@ -111,7 +111,7 @@ class Shortener {
     if (this.#programs.size === 0) {
       if (without === this.best.schedule.without && script.length === this.#steps.filter(isScripted).length)
         return true;
-      if (!runsWrongVariant(setup)) return false;
+      if (!runsBuggyVariant(setup)) return false;
     } else if ([...this.#programs.keys()].every((name) => without.processes?.includes(name))) return false;
     const control = await violatedByCorrectVariants(setup, { steps, without }, this.server);
     return control !== null && !control.includes(this.invariant);
@@ -127,9 +127,9 @@ export async function violatedByCorrectVariants(
   schedule: Schedule,
   server: DatabaseServer,
 ): Promise<readonly string[] | null> {
-  const programs = ownProgramsOf(setup.scenario);
+  const programs = listExternalHandlers(setup.scenario);
   const base = { ...setup.base, useCorrectVariants: programs.size === 0 };
-  return (await play({ ...setup, base }, schedule, programs, server, withBuiltInHandlers))?.violated ?? null;
+  return (await runSchedule({ ...setup, base }, schedule, programs, server, withBuiltInHandlers))?.violated ?? null;
 }
 
 /** Removes a step. The next step of the same process takes over the removed step's operations. */
@@ -151,10 +151,10 @@ function followsSchedule({ trace }: Run): boolean {
 }
 
 /** Returns null if the schedule is not a valid scenario, or if PostgreSQL rejects a step. */
-async function play(
+async function runSchedule(
   { base, time }: RunSetup,
   schedule: Schedule,
-  programs: OwnPrograms,
+  programs: ExternalHandlers,
   server: DatabaseServer,
   adapt = (scenario: Scenario) => scenario,
 ): Promise<Counterexample | null> {
@@ -163,13 +163,13 @@ async function play(
   if (loaded.kind !== 'scenario') return null;
   const scenario = adapt(attachPrograms(loaded.scenario, (name) => programs.get(name)));
   try {
-    const played = await playGenerated(scenario, server, time);
-    const { run } = played;
+    const executed = await runGenerated(scenario, server, time);
+    const { run } = executed;
     const violated = run.trace.some(({ kind }) => kind === 'program-failed')
       ? [programFailed]
       : run.invariants.filter(({ verdict }) => verdict === 'violated').map(({ name }) => name);
     const faults = schedule.steps.reduce((sum, step) => sum + countFaults(step), 0);
-    return { schedule, violated, faults, text, ...played };
+    return { schedule, violated, faults, text, ...executed };
   } catch (error) {
     if (error instanceof StepRefused) return null;
     throw error;

@@ -1,6 +1,6 @@
 import { limits } from '../../../common/base/limits.js';
 import { type DatabaseServer, EngineRefusal } from '../../../servers/postgres/database.js';
-import { canBuiltInRun, judgeOwnPrograms } from '../../engine/own-program/built-in-reference.js';
+import { canBuiltInRun, checkExternalHandlers } from '../../engine/own-program/built-in-reference.js';
 import { ProgramStopped } from '../../engine/own-program/program-stopped.js';
 import type { NamedVerdict } from '../../invariants/registry.js';
 import type { ScheduledStep } from '../../scenario/generate/schedule.js';
@@ -12,12 +12,12 @@ import { type RunSetup, startRun } from '../free-run/setup.js';
 import { type Bound, countFault, noFaultsUsed } from '../search/bound.js';
 import type { Chooser } from '../search/chooser.js';
 import { EnabledMoves } from '../search/enabled-moves.js';
-import { finishAndJudge } from '../search/judge.js';
+import { finishAndCheck } from '../search/judge.js';
 import { type Divergence, findDivergence, observe, statementsWithOtherValues } from './divergence.js';
 import { measureFootprint } from './footprint.js';
 import { violatedByReference } from './reference-run.js';
 import { type Plan, pathTo, ScheduleTree, type TreeEdge, type TreeNode } from './schedule-tree.js';
-import { turnsOf } from './turns.js';
+import { prioritizeParticipants } from './turns.js';
 
 /** A pseudo-invariant that is reported as violated if an external handler exits, hangs or does not respond. */
 export const programFailed = 'program-failed';
@@ -81,7 +81,7 @@ export class StatelessSearch {
   }
 
   /** Runs one schedule. Returns false if no other remains. */
-  async playNext(): Promise<boolean> {
+  async runNext(): Promise<boolean> {
     const { tree, options } = this;
     const plan = options.chooser ? { node: tree.root, guide: [], distance: 0 } : tree.takePlan();
     if (!plan) return false;
@@ -89,7 +89,7 @@ export class StatelessSearch {
     const attempt: Attempt = { plan, recorder: new ScheduleRecorder(run), moves: [], node: tree.root };
     this.played++;
     try {
-      await this.#play(attempt);
+      await this.#runAttempt(attempt);
     } catch (error) {
       this.#handleFailedMove(attempt, error);
     } finally {
@@ -99,7 +99,7 @@ export class StatelessSearch {
     return tree.queued > 0;
   }
 
-  async #play(attempt: Attempt): Promise<void> {
+  async #runAttempt(attempt: Attempt): Promise<void> {
     const { plan, moves } = attempt;
     const path = pathTo(plan.node);
     this.#arrive(attempt);
@@ -113,26 +113,26 @@ export class StatelessSearch {
     this.options.onEnd?.(run);
     this.sawDifferentRecords ||= hasDifferentRecords(run);
     try {
-      this.#recordEnd(attempt, steps, await this.#judge(attempt));
+      this.#recordEnd(attempt, steps, await this.#checkEndState(attempt));
     } catch (error) {
       if (!(error instanceof ProgramStopped)) throw error;
       this.#recordEnd(attempt, steps, [programFailed]);
     }
   }
 
-  async #judge({ recorder: { run }, moves, node }: Attempt): Promise<readonly string[]> {
+  async #checkEndState({ recorder: { run }, moves, node }: Attempt): Promise<readonly string[]> {
     const { setup, unavoidable } = this;
-    const judgement = await finishAndJudge(run);
-    node.unavoidable = judgement.unavoidable;
-    if (!setup.scenario.processes.some(({ ownProgram }) => ownProgram)) return judgement.violated;
+    const evaluation = await finishAndCheck(run);
+    node.unavoidable = evaluation.unavoidable;
+    if (!setup.scenario.processes.some(({ externalHandler }) => externalHandler)) return evaluation.violated;
     await run.world.close();
-    const compared = await judgeOwnPrograms(run.world);
+    const compared = await checkExternalHandlers(run.world);
     this.notCompared ??= compared[0]?.reason;
     const violated = [
-      ...judgement.violated,
+      ...evaluation.violated,
       ...compared.flatMap(({ name, verdict }) => (verdict === 'violated' ? name : [])),
     ];
-    if (judgement.violated.length === 0 || !canBuiltInRun(compared)) return violated;
+    if (evaluation.violated.length === 0 || !canBuiltInRun(compared)) return violated;
     const reference = await violatedByReference(setup, moves, this.#enabled, this.server);
     const shared = violated.filter((name) => reference.includes(name));
     // Sampling can reach the same end twice.
@@ -145,9 +145,9 @@ export class StatelessSearch {
     const { chooser } = this.options;
     if (chooser) {
       const move = node.moves[await chooser.choose('move', node.moves.map(moveText))];
-      return move ? this.tree.edgeOf(node, move) : null;
+      return move ? this.tree.getOrAddEdge(node, move) : null;
     }
-    return this.tree.extend(node, turnsOf(recorder.run, moves), guided, plan.distance);
+    return this.tree.extend(node, prioritizeParticipants(recorder.run, moves), guided, plan.distance);
   }
 
   /** Runs a move. Returns false if the run diverged from an earlier run of the same moves. */
@@ -200,7 +200,7 @@ export class StatelessSearch {
 
 function hasDifferentRecords({ world }: FreeRun): boolean {
   const topics = [...world.processes.values()].flatMap(({ spec, group }) =>
-    spec.ownProgram && group ? topicsOf(group) : [],
+    spec.externalHandler && group ? topicsOf(group) : [],
   );
   const records = world.recorder.events.flatMap((event) =>
     event.kind === 'record-appended' && topics.includes(event.record.topic) ? event.record : [],

@@ -2,12 +2,12 @@ import type { FreeRun } from '../free-run/free-run.js';
 import { clockName, type Move } from '../free-run/move.js';
 
 /** Orders the participants by who should move next after `moves`. This affects only which schedules run first. */
-export function turnsOf(run: FreeRun, moves: readonly Move[]): string[] {
+export function prioritizeParticipants(run: FreeRun, moves: readonly Move[]): string[] {
   const { clock, processes } = run;
   const failed = clock.advances.length > 0 ? moves.findLast(({ fault }) => fault)?.actor : undefined;
   // Advance the clock last, or right after a fault to model an outage, unless retention would then delete the records
   // needed for recovery.
-  const clockTurn = failed === undefined || clock.time.kafkaForgets ? moves.length : -3;
+  const clockTurn = failed === undefined || clock.time.kafkaDataExpires ? moves.length : -3;
   const turnOf = (name: string) => {
     if (name === clockName) return clockTurn;
     // Processes take turns, because most races need overlapping transactions.

@@ -1,17 +1,17 @@
 import type { TraceEvent } from '../../trace/event.js';
 import type { Evidence } from '../invariant.js';
 import type { EvidenceCode } from '../registry.js';
-import { dateByQueries } from './by-queries.js';
-import { dateByReplay } from './by-replay.js';
-import type { JudgedRun } from './judged-run.js';
-import { lastChanceOf } from './last-chance.js';
-import { type Subjects, subjectsOf } from './subjects.js';
+import { locateByQueries } from './by-queries.js';
+import { locateByReplay } from './by-replay.js';
+import type { CheckedRun } from './judged-run.js';
+import { findSecondWriteFailure } from './last-chance.js';
+import { findSubjects, type Subjects } from './subjects.js';
 
 /**
  * A piece of evidence, with the point at which it became permanent and the data it concerns. Used in reports, but not
  * in stored output.
  */
-export interface Breach extends Subjects {
+export interface LocatedViolation extends Subjects {
   readonly invariant: string;
   readonly evidence: Evidence<EvidenceCode>;
   /**
@@ -23,29 +23,29 @@ export interface Breach extends Subjects {
   readonly at: number;
 }
 
-const known = new WeakMap<JudgedRun['invariants'], readonly Breach[]>();
+const cache = new WeakMap<CheckedRun['invariants'], readonly LocatedViolation[]>();
 
 /** Locates each piece of evidence of each violated invariant in the trace. The result is in trace order. */
-export function breachesOf(run: JudgedRun): readonly Breach[] {
-  const breaches = known.get(run.invariants) ?? findBreaches(run);
-  known.set(run.invariants, breaches);
-  return breaches;
+export function locateViolations(run: CheckedRun): readonly LocatedViolation[] {
+  const violations = cache.get(run.invariants) ?? computeLocations(run);
+  cache.set(run.invariants, violations);
+  return violations;
 }
 
-function findBreaches(run: JudgedRun): Breach[] {
+function computeLocations(run: CheckedRun): LocatedViolation[] {
   const { trace, branch } = run;
   const end = trace.findLastIndex(({ kind }) => kind === 'step-ended');
   const dated = run.invariants.flatMap(({ name, verdict, evidence: all }) => {
     if (verdict !== 'violated') return [];
     const custom = branch.customInvariants.find((each) => each.name === name);
-    const indexes = custom ? dateByQueries(run, custom, all.length) : dateByReplay(run, name, all);
+    const indexes = custom ? locateByQueries(run, custom, all.length) : locateByReplay(run, name, all);
     return all.map((evidence, number) => {
       const index = Math.min(indexes[number] ?? end, end < 0 ? trace.length - 1 : end);
-      return { invariant: name, evidence, number, at: lastChanceOf(evidence, index, trace) };
+      return { invariant: name, evidence, number, at: findSecondWriteFailure(evidence, index, trace) };
     });
   });
   dated.sort((one, other) => one.at - other.at);
-  const subjects = subjectsOf(dated, run);
+  const subjects = findSubjects(dated, run);
   return dated.map(({ invariant, evidence, at }, index) => ({
     invariant,
     evidence,

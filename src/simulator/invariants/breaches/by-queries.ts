@@ -1,9 +1,9 @@
 import type { Row } from '../../../common/model/sql.js';
 import type { TraceEvent } from '../../trace/event.js';
 import type { QueryAnswered } from '../../trace/store-event.js';
-import type { InvariantQuery, JudgedRun } from './judged-run.js';
+import type { CheckedRun, InvariantQuery } from './judged-run.js';
 
-export function lastAnswerOf(name: string, trace: readonly TraceEvent[]): QueryAnswered | undefined {
+export function lastQueryResult(name: string, trace: readonly TraceEvent[]): QueryAnswered | undefined {
   return trace.findLast((event): event is QueryAnswered => event.kind === 'query-answered' && event.invariant === name);
 }
 
@@ -18,8 +18,12 @@ export function namesTable({ sql }: InvariantQuery, table: string): boolean {
  * For each of the first `count` rows of a custom invariant's result, returns the index of the event that caused it. If
  * the query could not run after every step, uses the last change that could have caused it.
  */
-export function dateByQueries({ trace, stepAnswers = [] }: JudgedRun, query: InvariantQuery, count: number): number[] {
-  const rows = lastAnswerOf(query.name, trace)?.rows ?? [];
+export function locateByQueries(
+  { trace, stepAnswers = [] }: CheckedRun,
+  query: InvariantQuery,
+  count: number,
+): number[] {
+  const rows = lastQueryResult(query.name, trace)?.rows ?? [];
   const answers = stepAnswers.filter(({ invariant }) => invariant === query.name);
   const firstValues = rows.map(([first]) => first);
   return rows.slice(0, count).map((row) => {
@@ -27,10 +31,15 @@ export function dateByQueries({ trace, stepAnswers = [] }: JudgedRun, query: Inv
     const isKey = firstValues.indexOf(row[0]) === firstValues.lastIndexOf(row[0]);
     const isSame = (other: Row) => (isKey ? other[0] === row[0] : other.every((value, index) => value === row[index]));
     const isTotal = rows.length === 1 && row.length === 1 && /^-?[\d.]+$/.test(row[0] ?? '');
-    const clean = answers.findLastIndex(({ rows: then }) => (isTotal ? then.length === 0 : !then.some(isSame)));
+    const lastPassing = answers.findLastIndex(({ rows: then }) => (isTotal ? then.length === 0 : !then.some(isSame)));
     // A query that returns rows from the start asserts something about the final state, such as the final stock.
-    if (clean < 0 && answers.length > 0) return trace.length - 1;
-    return lastChange(query, trace, answers[clean]?.step ?? -1, answers[clean + 1]?.step ?? Number.POSITIVE_INFINITY);
+    if (lastPassing < 0 && answers.length > 0) return trace.length - 1;
+    return lastChange(
+      query,
+      trace,
+      answers[lastPassing]?.step ?? -1,
+      answers[lastPassing + 1]?.step ?? Number.POSITIVE_INFINITY,
+    );
   });
 }
 

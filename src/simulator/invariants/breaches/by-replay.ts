@@ -1,7 +1,7 @@
 import type { TraceEvent } from '../../trace/event.js';
 import type { Evidence } from '../invariant.js';
 import { type EvidenceCode, InvariantMonitor } from '../registry.js';
-import type { JudgedRun } from './judged-run.js';
+import type { CheckedRun } from './judged-run.js';
 
 type Piece = Evidence<EvidenceCode>;
 
@@ -22,7 +22,7 @@ interface Interval {
  * For each piece of evidence, returns the index of the event from which the invariant reports it continuously, checking
  * each trace prefix as if it were a complete run. A long trace is sampled, and each pass narrows the intervals.
  */
-export function dateByReplay({ trace, branch }: JudgedRun, name: string, pieces: readonly Piece[]): number[] {
+export function locateByReplay({ trace, branch }: CheckedRun, name: string, pieces: readonly Piece[]): number[] {
   // Remaining work is a violation only after the drain.
   if (name === 'drained') return pieces.map(() => trace.length - 1);
   const builtIn = branch.invariants.filter((each) => each === name);
@@ -31,7 +31,9 @@ export function dateByReplay({ trace, branch }: JudgedRun, name: string, pieces:
   const intervals = pieces.map((piece): Interval => ({ piece, after: -1, upTo: trace.length - 1 }));
   for (let open = intervals; open.length > 0; open = open.filter(({ after, upTo }) => upTo - after > 1))
     narrow(open, new InvariantMonitor(builtIn, [], data), trace);
-  return intervals.map(({ piece, upTo }) => (piece.code === 'copy-differs' ? dateStaleCopy(piece, upTo, trace) : upTo));
+  return intervals.map(({ piece, upTo }) =>
+    piece.code === 'copy-differs' ? locateStaleCopy(piece, upTo, trace) : upTo,
+  );
 }
 
 /**
@@ -39,14 +41,14 @@ export function dateByReplay({ trace, branch }: JudgedRun, name: string, pieces:
  * write to either. A write that overwrites the newest values is incorrect immediately, even while offsets are
  * uncommitted.
  */
-function dateStaleCopy(piece: Piece, judgedAt: number, trace: readonly TraceEvent[]): number {
+function locateStaleCopy(piece: Piece, detectedAt: number, trace: readonly TraceEvent[]): number {
   const writtenAt = causeInStep(piece, trace);
   const write = trace[writtenAt];
   const newest = piece.args.newest?.split(', ').map((pair) => pair.slice(pair.indexOf('=') + 1)) ?? [];
   const replacesNewest =
     write?.kind === 'rows-committed' &&
     write.changes.some(({ before }) => before && newest.every((value) => before.includes(value)));
-  return replacesNewest ? writtenAt : Math.max(writtenAt, judgedAt);
+  return replacesNewest ? writtenAt : Math.max(writtenAt, detectedAt);
 }
 
 function narrow(intervals: readonly Interval[], monitor: InvariantMonitor, trace: readonly TraceEvent[]): void {
@@ -61,16 +63,16 @@ function narrow(intervals: readonly Interval[], monitor: InvariantMonitor, trace
     monitor.observe(event);
     const due = passes.filter(({ from, to, stride }) => index > from && index < to && (index - from) % stride === 0);
     if (due.length === 0) continue;
-    const found = new Set(monitor.verdicts().flatMap(({ evidence }) => evidence.map(identityOf)));
+    const found = new Set(monitor.verdicts().flatMap(({ evidence }) => evidence.map(violationKey)));
     for (const { interval, to } of due) {
-      if (!found.has(identityOf(interval.piece))) Object.assign(interval, { after: index, upTo: to });
+      if (!found.has(violationKey(interval.piece))) Object.assign(interval, { after: index, upTo: to });
       else interval.upTo = Math.min(interval.upTo, index);
     }
   }
 }
 
 /** Returns a key that is stable while a violation persists. Counts, offsets and even the cause of a loss may change. */
-function identityOf({ code, step, args }: Piece): string {
+function violationKey({ code, step, args }: Piece): string {
   if (code.startsWith('lost-') || code === 'never-published')
     return JSON.stringify([args.group, args.event === '-' ? args.record : args.event]);
   if (code === 'rows-of-one-event' || code === 'marker-without-row' || code === 'row-without-marker')

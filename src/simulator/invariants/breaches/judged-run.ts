@@ -16,7 +16,7 @@ export interface StepAnswer extends QueryAnswered {
 }
 
 /** The fields of the engine's `Run` that are needed to locate violations in the trace. */
-export interface JudgedRun {
+export interface CheckedRun {
   readonly branch: {
     readonly invariants: readonly InvariantName[];
     readonly dataInvariants: readonly DataInvariantSpec[];

@@ -26,7 +26,7 @@ const halfDone: readonly EvidenceCode[] = [
  * A client that made the first write at `index` may still make the second. Returns the index of the event at which that
  * work fails, or `index` if it failed earlier or the client simply moves on to other work.
  */
-export function lastChanceOf(
+export function findSecondWriteFailure(
   { code, args }: Evidence<EvidenceCode>,
   index: number,
   trace: readonly TraceEvent[],

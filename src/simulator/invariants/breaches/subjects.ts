@@ -3,13 +3,13 @@ import type { Row } from '../../../common/model/sql.js';
 import type { RecordRef } from '../../trace/event.js';
 import type { TableRows } from '../../trace/table-rows.js';
 import { WorldState } from '../../trace/world-state.js';
-import { type Fields, fieldsOf, valuesText } from '../data/fields.js';
+import { type Fields, parseFields, valuesText } from '../data/fields.js';
 import { type DataInvariantSpec, type TableRef, tableName } from '../data/spec.js';
 import type { Evidence, EvidenceArgs } from '../invariant.js';
 import { rowText } from '../matches-built-in.js';
 import { isSettled } from '../transactions.js';
-import { lastAnswerOf, namesTable } from './by-queries.js';
-import type { InvariantQuery, JudgedRun } from './judged-run.js';
+import { lastQueryResult, namesTable } from './by-queries.js';
+import type { CheckedRun, InvariantQuery } from './judged-run.js';
 
 export interface Subjects {
   /** The committed rows, with their values after the event. */
@@ -21,30 +21,39 @@ export interface Subjects {
 }
 
 /** `number` is the index of the evidence in its verdict. */
-type Dated = { readonly invariant: string; readonly evidence: Evidence; readonly at: number; readonly number: number };
+type LocatedEvidence = {
+  readonly invariant: string;
+  readonly evidence: Evidence;
+  readonly at: number;
+  readonly number: number;
+};
 
 /**
  * Finds the rows, records and calls that each piece of evidence concerns, as of its event. `located` must be in trace
  * order.
  */
-export function subjectsOf(dated: readonly Dated[], run: JudgedRun): Subjects[] {
+export function findSubjects(located: readonly LocatedEvidence[], run: CheckedRun): Subjects[] {
   const world = new WorldState();
   let applied = 0;
-  return dated.map((piece) => {
+  return located.map((piece) => {
     for (const event of run.trace.slice(applied, piece.at + 1)) world.apply(event);
     applied = piece.at + 1;
     const { args, shownArgs = args } = piece.evidence;
     const query = run.branch.customInvariants.find(({ name }) => name === piece.invariant);
     const spec = run.branch.dataInvariants.find(({ name }) => name === piece.invariant);
-    const found = query ? ofQuery(query, piece, run, world) : spec ? ofData(spec, piece.evidence, world) : null;
-    return { rows: [], records: [], calls: [], ...(found ?? ofEvent(shownArgs, world)) };
+    const found = query
+      ? querySubjects(query, piece, run, world)
+      : spec
+        ? dataSubjects(spec, piece.evidence, world)
+        : null;
+    return { rows: [], records: [], calls: [], ...(found ?? eventSubjects(shownArgs, world)) };
   });
 }
 
-function ofEvent(args: EvidenceArgs, world: WorldState): Partial<Subjects> {
+function eventSubjects(args: EvidenceArgs, world: WorldState): Partial<Subjects> {
   const { event = '', table, record, effect, found, where, via } = args;
-  if (effect !== undefined) return { calls: callsOf(effect, [event], world) };
-  const rows = tablesOf(world)
+  if (effect !== undefined) return { calls: findCalls(effect, [event], world) };
+  const rows = listTables(world)
     .filter((ref) => tableName(ref) === table)
     .flatMap((ref) => {
       const { binding, columns } = ref.rows.info;
@@ -58,23 +67,23 @@ function ofEvent(args: EvidenceArgs, world: WorldState): Partial<Subjects> {
   if (topic !== undefined) return { rows, records: [{ topic, partition: Number(partition), offset: Number(offset) }] };
   // An event that arrived out of order.
   const isThere = ({ topic: name }: LogRecord) => (where ?? via) === name || world.groups.has(where ?? '');
-  return { rows, records: world.recordsOf(event).filter(isThere).slice(0, 1).map(placeOf) };
+  return { rows, records: world.recordsOf(event).filter(isThere).slice(0, 1).map(recordLocation) };
 }
 
-function ofData(spec: DataInvariantSpec, { code, args }: Evidence, world: WorldState): Partial<Subjects> {
+function dataSubjects(spec: DataInvariantSpec, { code, args }: Evidence, world: WorldState): Partial<Subjects> {
   const has = (names: readonly string[]) => (fields: Fields) => valuesText(fields, names) === (args.fact ?? args.key);
   const recordsIn = (topic: string, names: readonly string[]) =>
     (world.partitions.get(topic) ?? [])
       .flatMap(({ records }) => records.map(({ record }) => record))
-      .filter(({ value }) => has(names)(fieldsOf(value)))
-      .map(placeOf);
+      .filter(({ value }) => has(names)(parseFields(value)))
+      .map(recordLocation);
   if (spec.kind === 'once-per-fact') {
     const { target, source, fact } = spec;
     if (source && args.topic !== undefined && code !== 'fact-of-aborted')
       return { records: recordsIn(source.topic, source.fields) };
     if ('table' in target) return { rows: rowsWhere(target, world, has(fact)) };
     if ('output' in target) return { records: recordsIn(target.output, fact).filter((each) => isSettled(world, each)) };
-    return { calls: callsOf(target.effect, args.events?.split(', ') ?? [], world) };
+    return { calls: findCalls(target.effect, args.events?.split(', ') ?? [], world) };
   }
   const table = spec.kind === 'copy-matches-source' ? spec.copy : spec.counter;
   const [columns, fields] = [spec.key.map(({ column }) => column), spec.key.map(({ from }) => from)];
@@ -89,9 +98,14 @@ function ofData(spec: DataInvariantSpec, { code, args }: Evidence, world: WorldS
  * Finds the table rows that match the query's result row on same-named columns. Falls back to the rows that the event
  * wrote.
  */
-function ofQuery(query: InvariantQuery, { number, at }: Dated, run: JudgedRun, world: WorldState): Partial<Subjects> {
-  const { columns = [], rows = [] } = lastAnswerOf(query.name, run.trace) ?? {};
-  const tables = tablesOf(world).filter(
+function querySubjects(
+  query: InvariantQuery,
+  { number, at }: LocatedEvidence,
+  run: CheckedRun,
+  world: WorldState,
+): Partial<Subjects> {
+  const { columns = [], rows = [] } = lastQueryResult(query.name, run.trace) ?? {};
+  const tables = listTables(world).filter(
     ({ database, table }) => database === query.database && namesTable(query, table),
   );
   const event = run.trace[at];
@@ -109,10 +123,10 @@ function ofQuery(query: InvariantQuery, { number, at }: Dated, run: JudgedRun, w
   if (found.length > 0) return { rows: found };
   // The query may name an event that has no row yet.
   const values = (rows[number] ?? []).filter((value) => value !== null);
-  return { records: values.flatMap((value) => world.recordsOf(value).slice(0, 1).map(placeOf)) };
+  return { records: values.flatMap((value) => world.recordsOf(value).slice(0, 1).map(recordLocation)) };
 }
 
-function tablesOf(world: WorldState): (TableRef & { readonly rows: TableRows })[] {
+function listTables(world: WorldState): (TableRef & { readonly rows: TableRows })[] {
   return [...world.databases].flatMap(([database, tables]) =>
     [...tables].map(([table, rows]) => ({ database, table, rows })),
   );
@@ -125,10 +139,10 @@ function rowsWhere({ database, table }: TableRef, world: WorldState, test: (row:
     .map(({ values }) => ({ database, table, values }));
 }
 
-function callsOf(name: string, events: readonly string[], { ledger }: WorldState): number[] {
+function findCalls(name: string, events: readonly string[], { ledger }: WorldState): number[] {
   return ledger.flatMap(({ effect, event }, index) => (effect === name && events.includes(event ?? '') ? [index] : []));
 }
 
-function placeOf({ topic, partition, offset }: LogRecord): Subjects['records'][number] {
+function recordLocation({ topic, partition, offset }: LogRecord): Subjects['records'][number] {
   return { topic, partition, offset };
 }

@@ -1,7 +1,16 @@
 import type { WorldState } from '../../trace/world-state.js';
-import { addEvidence, newFindings, notJudged, verdictOf } from '../findings.js';
+import { addEvidence, newFindings, notExercisedVerdict, toVerdict } from '../findings.js';
 import type { DataInvariantTexts, Evidence, Invariant, Verdict } from '../invariant.js';
-import { type Fields, fieldsOf, isOlder, isSameValue, keyOf, type NamedRow, rowsOf, valuesText } from './fields.js';
+import {
+  type Fields,
+  fieldsKey,
+  isOlder,
+  isSameValue,
+  type NamedRow,
+  parseFields,
+  readNamedRows,
+  valuesText,
+} from './fields.js';
 import { type InTransit, replicaLag, unfinishedClient, unpublishedEvent, unreadEvents } from './in-transit.js';
 import { type ColumnPair, type CopySpec, tableName } from './spec.js';
 import { changesTopic, distinctEvents, type TopicHistory, trackTopic } from './topic-events.js';
@@ -74,22 +83,25 @@ export function copyMatchesSource(spec: CopySpec): Invariant<State, Code> {
     },
     interest: (event) =>
       changesTopic(event) || ['drain-began', 'run-ended', 'rows-committed'].includes(event.kind) ? 'event' : 'nothing',
-    verdict: (state, world) => (state.unfinished ? judge(spec, state, world) : verdictOf(newFindings())),
+    verdict: (state, world) => (state.unfinished ? checkCopy(spec, state, world) : toVerdict(newFindings())),
   };
 }
 
-function judge(spec: CopySpec, state: State, world: WorldState): Verdict<Code> {
+function checkCopy(spec: CopySpec, state: State, world: WorldState): Verdict<Code> {
   const { source, version } = spec;
-  const names = namesOf(spec);
+  const names = describeSides(spec);
   const keyNames = spec.key.map(({ from }) => from);
-  const all: Version[] = 'topic' in source ? versionsInTopic(state, keyNames, world) : rowsOf(world, source);
+  const all: Version[] = 'topic' in source ? versionsInTopic(state, keyNames, world) : readNamedRows(world, source);
   const newest = new Map<string, Version>();
   for (const row of version === null ? all : sortByVersion(all, version)) {
-    const key = keyOf(row.fields, keyNames);
+    const key = fieldsKey(row.fields, keyNames);
     if (key === null) continue;
     const older = newest.get(key);
     if (older && version === null && 'table' in source)
-      return notJudged({ code: 'source-repeats-key', args: { ...names, key: valuesText(row.fields, keyNames) } });
+      return notExercisedVerdict({
+        code: 'source-repeats-key',
+        args: { ...names, key: valuesText(row.fields, keyNames) },
+      });
     newest.set(key, older && !older.isDeleted ? merge(older, row, fieldNames(spec, world)) : row);
   }
   const sourceHas = (name: string) => all.length === 0 || all.some(({ fields }) => fields(name) !== undefined);
@@ -97,7 +109,7 @@ function judge(spec: CopySpec, state: State, world: WorldState): Verdict<Code> {
     (name) => !sourceHas(name),
   );
   if (lacking.length > 0)
-    return notJudged({ code: 'source-lacks-values', args: { ...names, names: lacking.join(', ') } });
+    return notExercisedVerdict({ code: 'source-lacks-values', args: { ...names, names: lacking.join(', ') } });
   const candidates = candidateColumns(spec, world);
   const columns = candidates.filter(({ from }) => sourceHas(from));
 
@@ -109,18 +121,19 @@ function judge(spec: CopySpec, state: State, world: WorldState): Verdict<Code> {
   for (const evidence of differences) addEvidence(findings, evidence);
   if (findings.exercised) {
     const inTransit = findInTransit(spec, state, world);
-    return inTransit ? notJudged(inTransit) : verdictOf(findings);
+    return inTransit ? notExercisedVerdict(inTransit) : toVerdict(findings);
   }
   if (newest.size === 0 && (all.length > 0 || !state.sourceHadRows))
-    return notJudged({ code: 'source-lacks-values', args: { ...names, names: keyNames.join(', ') } });
-  if (columns.length === 0 && candidates.length > 0) return notJudged({ code: 'no-shared-columns', args: names });
+    return notExercisedVerdict({ code: 'source-lacks-values', args: { ...names, names: keyNames.join(', ') } });
+  if (columns.length === 0 && candidates.length > 0)
+    return notExercisedVerdict({ code: 'no-shared-columns', args: names });
   const compared = [...spec.key, ...columns].map(({ column }) => column);
   const skipped = candidates.map(({ column }) => column).filter((column) => !compared.includes(column));
-  const holds = verdictOf({ ...findings, exercised: true });
+  const holds = toVerdict({ ...findings, exercised: true });
   return spec.columns || all.length === 0 ? holds : { ...holds, columns: { compared, skipped } };
 }
 
-function namesOf({ copy, source }: CopySpec) {
+function describeSides({ copy, source }: CopySpec) {
   return { copy: tableName(copy), source: 'topic' in source ? source.topic : tableName(source) };
 }
 
@@ -146,11 +159,11 @@ function merge(older: Version, newer: Version, names: readonly string[]): Versio
 function versionsInTopic(history: TopicHistory, keyNames: readonly string[], world: WorldState): Version[] {
   const byRecordKey = new Map<string | null, Fields[]>();
   return distinctEvents(history, world).flatMap(({ record: { topic, partition, offset, key, value } }): Version[] => {
-    const step = world.partition(topic, partition).everAt(offset)?.step ?? 0;
+    const step = world.partition(topic, partition).atIncludingRemoved(offset)?.step ?? 0;
     const earlier = byRecordKey.get(key) ?? [];
     byRecordKey.set(key, earlier);
     if (value !== null) {
-      const fields = fieldsOf(value);
+      const fields = parseFields(value);
       earlier.push(fields);
       return [{ fields, step }];
     }
@@ -178,10 +191,10 @@ function* findDifferences(
 ): Generator<Evidence<Code>> {
   const keyColumns = spec.key.map(({ column }) => column);
   const copied = new Set<string>();
-  for (const { fields, step } of rowsOf(world, spec.copy)) {
-    const key = keyOf(fields, keyColumns);
+  for (const { fields, step } of readNamedRows(world, spec.copy)) {
+    const key = fieldsKey(fields, keyColumns);
     if (key === null) continue;
-    const args = { ...namesOf(spec), key: valuesText(fields, keyColumns) };
+    const args = { ...describeSides(spec), key: valuesText(fields, keyColumns) };
     const original = newest.get(key);
     // A topic gives no information about a row that none of its records mention.
     if (!original && 'topic' in spec.source) continue;
@@ -197,7 +210,7 @@ function* findDifferences(
   const keyNames = spec.key.map(({ from }) => from);
   for (const [key, { fields, step, isDeleted }] of newest) {
     if (isDeleted || copied.has(key)) continue;
-    yield { code: 'copy-lacks-row', step, args: { ...namesOf(spec), key: valuesText(fields, keyNames) } };
+    yield { code: 'copy-lacks-row', step, args: { ...describeSides(spec), key: valuesText(fields, keyNames) } };
   }
 }
 

@@ -1,13 +1,13 @@
 import type { Row } from '../../../common/model/sql.js';
 import type { WorldState } from '../../trace/world-state.js';
-import { addEvidence, newFindings, notJudged, verdictOf } from '../findings.js';
+import { addEvidence, newFindings, notExercisedVerdict, toVerdict } from '../findings.js';
 import type { DataInvariantTexts, Invariant, Verdict } from '../invariant.js';
-import type { JudgedEvent } from '../judged-event.js';
+import type { CheckedEvent } from '../judged-event.js';
 import { formatDecimal, parseDecimal } from './decimal.js';
-import { type Fields, fieldsOf, keyOf, rowsOf, valuesText } from './fields.js';
+import { type Fields, fieldsKey, parseFields, readNamedRows, valuesText } from './fields.js';
 import { type InTransit, replicaLag, unfinishedClient, unpublishedEvent, unreadEvents } from './in-transit.js';
 import { type CounterSpec, tableName } from './spec.js';
-import { changesTopic, distinctEvents, parkedEvents, type TopicHistory, trackTopic } from './topic-events.js';
+import { changesTopic, deadLetteredEvents, distinctEvents, type TopicHistory, trackTopic } from './topic-events.js';
 
 export const counterTexts = {
   explanation: {
@@ -53,7 +53,7 @@ class Tally {
   step = 0;
   readonly events: { readonly amount: bigint; readonly inTransit: InTransit | undefined }[] = [];
   /** The amounts of the events in a dead-letter topic, which are not in `events`. */
-  readonly parked: bigint[] = [];
+  readonly deadLettered: bigint[] = [];
 
   constructor(readonly key: string) {}
 
@@ -67,10 +67,12 @@ class Tally {
    */
   get matches(): boolean {
     const sums = new Set([this.expected]);
-    for (const amount of this.parked) {
+    for (const amount of this.deadLettered) {
       if (sums.size < maxSums) for (const sum of [...sums]) sums.add(sum + amount);
     }
-    return sums.has(this.found) || this.found === this.parked.reduce((sum, amount) => sum + amount, this.expected);
+    return (
+      sums.has(this.found) || this.found === this.deadLettered.reduce((sum, amount) => sum + amount, this.expected)
+    );
   }
 
   /** An event still in transit, if such events can account for the difference. */
@@ -90,11 +92,11 @@ export function counterMatchesEvents(spec: CounterSpec): Invariant<State, Code> 
     initial: () => ({ appended: [], initialRows: null, initialOffsets: {}, isDrained: false, unfinished: [] }),
     step: (state, event, world) => track(spec, state, event, world),
     interest: (event) => (changesTopic(event) || kinds.includes(event.kind) ? 'event' : 'nothing'),
-    verdict: (state, world) => judge(spec, state, world),
+    verdict: (state, world) => checkCounter(spec, state, world),
   };
 }
 
-function track({ topic, counter }: CounterSpec, state: State, event: JudgedEvent, world: WorldState): void {
+function track({ topic, counter }: CounterSpec, state: State, event: CheckedEvent, world: WorldState): void {
   trackTopic(state, topic, event);
   if (event.kind === 'drain-began') state.isDrained = true;
   if (event.kind === 'run-ended') state.unfinished = event.unfinished;
@@ -106,19 +108,19 @@ function track({ topic, counter }: CounterSpec, state: State, event: JudgedEvent
   }
 }
 
-function judge(spec: CounterSpec, state: State, world: WorldState): Verdict<Code> {
+function checkCounter(spec: CounterSpec, state: State, world: WorldState): Verdict<Code> {
   const {
     topic,
     counter: { database, column },
   } = spec;
   const counter = `${tableName(spec.counter)}.${column}`;
-  const values = rowsOf(world, spec.counter).flatMap(({ fields }) => fields(column) ?? []);
+  const values = readNamedRows(world, spec.counter).flatMap(({ fields }) => fields(column) ?? []);
   const text = values.find((value) => parseDecimal(value) === null);
-  if (text !== undefined) return notJudged({ code: 'counter-not-a-number', args: { counter, found: text } });
+  if (text !== undefined) return notExercisedVerdict({ code: 'counter-not-a-number', args: { counter, found: text } });
   const tallies = addUp(spec, state, world);
-  if (tallies.every(({ events, parked }) => events.length + parked.length === 0)) {
+  if (tallies.every(({ events, deadLettered }) => events.length + deadLettered.length === 0)) {
     const names = [...spec.key.map(({ from }) => from), spec.add ?? [], spec.subtract ?? []].flat().join(', ');
-    return notJudged({ code: 'no-event-to-count', args: { topic, names } });
+    return notExercisedVerdict({ code: 'no-event-to-count', args: { topic, names } });
   }
   // A service that keeps the counter and publishes the events is ahead of the topic until its outbox is empty.
   const isConsumer = [...world.processes.values()].some((each) => each.database === database && each.group !== null);
@@ -136,7 +138,7 @@ function judge(spec: CounterSpec, state: State, world: WorldState): Verdict<Code
     const args = { counter, topic, key, ...numbers, count: String(events.length) };
     addEvidence(findings, { code: 'counter-differs', step, args });
   }
-  return waiting && !findings.exercised ? notJudged(waiting) : verdictOf({ ...findings, exercised: true });
+  return waiting && !findings.exercised ? notExercisedVerdict(waiting) : toVerdict({ ...findings, exercised: true });
 }
 
 /** Rows with the same key are summed, so a sharded counter or a ledger works too. A missing row counts as 0. */
@@ -145,7 +147,7 @@ function addUp(spec: CounterSpec, state: State, world: WorldState): Tally[] {
   const tallies = new Map<string | null, Tally>();
   const tallyOf = (fields: Fields, side: 'column' | 'from') => {
     const names = spec.key.map((pair) => pair[side]);
-    const key = keyOf(fields, names);
+    const key = fieldsKey(fields, names);
     const tally = tallies.get(key) ?? new Tally(valuesText(fields, names));
     if (key !== null) tallies.set(key, tally);
     return tally;
@@ -155,26 +157,26 @@ function addUp(spec: CounterSpec, state: State, world: WorldState): Tally[] {
     const fields: Fields = (name) => row[columns.indexOf(name)];
     tallyOf(fields, 'column').start += parseDecimal(fields(column)) ?? 0n;
   }
-  for (const { fields, step } of rowsOf(world, spec.counter)) {
+  for (const { fields, step } of readNamedRows(world, spec.counter)) {
     const tally = tallyOf(fields, 'column');
     tally.found += parseDecimal(fields(column)) ?? 0n;
     tally.step = Math.max(tally.step, step);
   }
   const unread = unreadEvents(world);
-  const parked = parkedEvents(world, database);
+  const deadLettered = deadLetteredEvents(world, database);
   for (const { id, record } of distinctEvents(state, world)) {
     if (record.value === null || record.offset < (state.initialOffsets[record.partition] ?? 0)) continue;
-    const fields = fieldsOf(record.value);
-    const amount = amountOf(spec, fields);
+    const fields = parseFields(record.value);
+    const amount = eventAmount(spec, fields);
     if (amount === null) continue;
-    if (parked.has(id)) tallyOf(fields, 'from').parked.push(amount);
+    if (deadLettered.has(id)) tallyOf(fields, 'from').deadLettered.push(amount);
     else tallyOf(fields, 'from').events.push({ amount, inTransit: unread.get(id) });
   }
   return [...tallies.values()];
 }
 
 /** Returns the amount that an event adds, or null if it has none, such as an event of another type. */
-function amountOf({ add, subtract }: CounterSpec, fields: Fields): bigint | null {
+function eventAmount({ add, subtract }: CounterSpec, fields: Fields): bigint | null {
   if (add === null && subtract === null) return parseDecimal('1');
   const [plus, minus] = [add, subtract].map((name) => (name === null ? null : parseDecimal(fields(name))));
   return plus === null && minus === null ? null : (plus ?? 0n) - (minus ?? 0n);

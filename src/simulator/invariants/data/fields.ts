@@ -14,7 +14,7 @@ export interface NamedRow {
   readonly step: number;
 }
 
-export function rowsOf(world: WorldState, { database, table }: TableRef): NamedRow[] {
+export function readNamedRows(world: WorldState, { database, table }: TableRef): NamedRow[] {
   const rows = world.table(database, table);
   return [...rows.rows()].map(({ values, step }) => ({
     step,
@@ -23,7 +23,7 @@ export function rowsOf(world: WorldState, { database, table }: TableRef): NamedR
 }
 
 /** The fields of a record's JSON value. A name such as `order.id` reads a nested field. */
-export function fieldsOf(value: string | null): Fields {
+export function parseFields(value: string | null): Fields {
   const root = parseExactly(value ?? '');
   return (name) => {
     const found = memberOf(root, name);
@@ -32,7 +32,7 @@ export function fieldsOf(value: string | null): Fields {
 }
 
 /** Identifies a row or an event by the named values; null if one of them is missing or NULL. */
-export function keyOf(fields: Fields, names: readonly string[]): string | null {
+export function fieldsKey(fields: Fields, names: readonly string[]): string | null {
   const values = names.map(fields);
   return values.some((value) => value == null) ? null : JSON.stringify(values);
 }

@@ -1,8 +1,8 @@
 import { recordName } from '../../../common/model/record.js';
 import type { WorldState } from '../../trace/world-state.js';
 import type { Evidence, EvidenceTexts } from '../invariant.js';
-import { logsOf, nextReadOffsetOf } from '../read-offsets.js';
-import { isVoid, openTransactions } from '../transactions.js';
+import { groupLogs, nextReadOffset } from '../read-offsets.js';
+import { isAbortedOrAbandoned, openTransactions } from '../transactions.js';
 
 /** Why a difference is not a violation yet. */
 export const inTransitTexts = {
@@ -34,10 +34,10 @@ export function unreadEvents(world: WorldState): Map<string, InTransit> {
   const unread = new Map<string, InTransit>();
   for (const group of world.groups.values()) {
     if (world.consumersOf(group.name).length === 0) continue;
-    for (const log of logsOf(world, group)) {
-      const next = nextReadOffsetOf(world, group, log);
+    for (const log of groupLogs(world, group)) {
+      const next = nextReadOffset(world, group, log);
       for (const { record, event, step } of log.records) {
-        if (record.offset < next || isVoid(world, record)) continue;
+        if (record.offset < next || isAbortedOrAbandoned(world, record)) continue;
         const args = { group: group.name, record: recordName(record) };
         unread.set(event ?? args.record, { code: 'waits-for-offset', step, args });
       }

@@ -1,8 +1,8 @@
 import { recordName } from '../../../common/model/record.js';
 import type { WorldState } from '../../trace/world-state.js';
-import type { JudgedEvent } from '../judged-event.js';
-import { isVoid } from '../transactions.js';
-import { fieldsOf, keyOf, valuesText } from './fields.js';
+import type { CheckedEvent } from '../judged-event.js';
+import { isAbortedOrAbandoned } from '../transactions.js';
+import { fieldsKey, parseFields, valuesText } from './fields.js';
 import { type InTransit, replicaLag, unfinishedClient, unpublishedEvent, unreadEvents } from './in-transit.js';
 import type { FactSource, FactSpec } from './spec.js';
 import { changesTopic, committedEvents, type TopicEvent, type TopicHistory, trackTopic } from './topic-events.js';
@@ -24,14 +24,14 @@ export interface TopicFact {
   readonly events: TopicEvent[];
 }
 
-export function changesFacts(event: JudgedEvent): boolean {
+export function changesFacts(event: CheckedEvent): boolean {
   return changesTopic(event) || ['offset-committed', 'drain-began', 'run-ended'].includes(event.kind);
 }
 
 export function trackFacts(
   { source, target }: FactSpec,
   state: FactHistory,
-  event: JudgedEvent,
+  event: CheckedEvent,
   world: WorldState,
 ): void {
   if ('output' in target) trackTopic(state.output, target.output, event);
@@ -46,12 +46,12 @@ export function trackFacts(
 }
 
 /** The facts that this run has to handle. */
-export function factsOf({ fields: names }: FactSource, state: FactHistory, world: WorldState): TopicFact[] {
+export function collectFacts({ fields: names }: FactSource, state: FactHistory, world: WorldState): TopicFact[] {
   const { initialOffsets } = state;
   const facts = new Map<string, TopicFact>();
   for (const event of committedEvents(state, world)) {
-    const fields = fieldsOf(event.record.value);
-    const key = keyOf(fields, names);
+    const fields = parseFields(event.record.value);
+    const key = fieldsKey(fields, names);
     if (key === null) continue;
     const fact = facts.get(key) ?? { key, text: valuesText(fields, names), events: [] };
     fact.events.push(event);
@@ -65,7 +65,7 @@ export function factsOf({ fields: names }: FactSource, state: FactHistory, world
 export function abortedFacts({ fields }: FactSource, { appended }: FactHistory, world: WorldState): Set<string | null> {
   const keysOf = (isAborted: boolean) =>
     appended.flatMap(({ record }) =>
-      isVoid(world, record) === isAborted ? [keyOf(fieldsOf(record.value), fields)] : [],
+      isAbortedOrAbandoned(world, record) === isAborted ? [fieldsKey(parseFields(record.value), fields)] : [],
     );
   const aborted = new Set(keysOf(true));
   if (aborted.size > 0) for (const key of keysOf(false)) aborted.delete(key);
@@ -94,7 +94,8 @@ export function createDelayLookup(
   const unread = unreadEvents(world);
   const byFact = new Map<string | null, InTransit>();
   for (const [id, reason] of unread) {
-    for (const { value } of world.recordsOf(id)) byFact.set(keyOf(fieldsOf(value), source?.fields ?? []), reason);
+    for (const { value } of world.recordsOf(id))
+      byFact.set(fieldsKey(parseFields(value), source?.fields ?? []), reason);
   }
   return ({ key, events }) => events.map(({ id }) => unread.get(id)).find(Boolean) ?? byFact.get(key) ?? delay;
 }

@@ -1,20 +1,20 @@
 import type { WorldState } from '../../trace/world-state.js';
-import { addEvidence, type Findings, newFindings, notJudged, verdictOf } from '../findings.js';
+import { addEvidence, type Findings, newFindings, notExercisedVerdict, toVerdict } from '../findings.js';
 import type { DataInvariantTexts, Invariant, Verdict } from '../invariant.js';
 import { timesInRussian } from '../russian-times.js';
-import { fieldsOf, keyOf, type NamedRow, rowsOf, valuesText } from './fields.js';
+import { fieldsKey, type NamedRow, parseFields, readNamedRows, valuesText } from './fields.js';
 import type { InTransit } from './in-transit.js';
 import {
   abortedFacts,
   changesFacts,
+  collectFacts,
   createDelayLookup,
   type FactHistory,
-  factsOf,
   mayBeCalled,
   trackFacts,
 } from './missing-facts.js';
 import { type FactSource, type FactSpec, type TableRef, tableName } from './spec.js';
-import { committedEvents, parkedEvents } from './topic-events.js';
+import { committedEvents, deadLetteredEvents } from './topic-events.js';
 
 export const factTexts = {
   explanation: {
@@ -99,16 +99,16 @@ export function oncePerFact(spec: FactSpec): Invariant<FactHistory, Code> {
     initial: () => ({ appended: [], output: { appended: [] }, initialOffsets: {}, isDrained: false, unfinished: null }),
     step: (state, event, world) => trackFacts(spec, state, event, world),
     interest: (event) => ((spec.source || 'output' in spec.target) && changesFacts(event) ? 'event' : 'nothing'),
-    verdict: (state, world) => judge(spec, state, world),
+    verdict: (state, world) => checkFacts(spec, state, world),
   };
 }
 
-function judge(spec: FactSpec, state: FactHistory, world: WorldState): Verdict<Code> {
+function checkFacts(spec: FactSpec, state: FactHistory, world: WorldState): Verdict<Code> {
   const { fact } = spec;
   const { where, none, several } = describeTarget(spec);
   const byFact = new Map<string, [Occurrence, ...Occurrence[]]>();
-  for (const each of occurrencesOf(spec, state, world)) {
-    const key = keyOf(each.fields, fact);
+  for (const each of findOccurrences(spec, state, world)) {
+    const key = fieldsKey(each.fields, fact);
     if (key === null) continue;
     const earlier = byFact.get(key);
     if (earlier) earlier.push(each);
@@ -116,7 +116,8 @@ function judge(spec: FactSpec, state: FactHistory, world: WorldState): Verdict<C
   }
   // Before the run ends, the next step may still supply a missing row or call.
   const source = state.unfinished === null ? null : spec.source;
-  if (byFact.size === 0 && !source) return notJudged({ code: none, args: { ...where, names: fact.join(', ') } });
+  if (byFact.size === 0 && !source)
+    return notExercisedVerdict({ code: none, args: { ...where, names: fact.join(', ') } });
   const findings = newFindings<Code>();
   findings.exercised = true;
   for (const all of byFact.values()) {
@@ -141,7 +142,7 @@ function judge(spec: FactSpec, state: FactHistory, world: WorldState): Verdict<C
     addEvidence(findings, { code: 'fact-of-aborted', step: first.step, args });
   }
   const undecided = source && addMissing({ ...spec, source }, new Set(byFact.keys()), findings, state, world);
-  const verdict = verdictOf(findings);
+  const verdict = toVerdict(findings);
   return undecided && verdict.verdict !== 'violated' ? undecided : verdict;
 }
 
@@ -155,16 +156,16 @@ function addMissing(
 ): Verdict<Code> | undefined {
   const { target, source } = spec;
   const { topic } = source;
-  const facts = factsOf(source, state, world);
+  const facts = collectFacts(source, state, world);
   if (facts.length === 0 && abortedFacts(source, state, world).size === 0)
-    return notJudged({ code: 'no-event-with-fact', args: { topic, names: source.fields.join(', ') } });
+    return notExercisedVerdict({ code: 'no-event-with-fact', args: { topic, names: source.fields.join(', ') } });
   const { where, missing } = describeTarget(spec);
   const called = new Set(
     world.ledger.flatMap(({ effect, event }) => ('effect' in target && effect === target.effect ? [event] : [])),
   );
   const delayOf = createDelayLookup(spec, state, world);
   let undecided: Verdict<Code> | undefined;
-  const parked = parkedEvents(world, 'table' in target ? target.database : undefined);
+  const parked = deadLetteredEvents(world, 'table' in target ? target.database : undefined);
   for (const fact of facts.filter(({ key }) => !handled.has(key))) {
     if (fact.events.some(({ id }) => parked.has(id))) {
       findings.exercised = true;
@@ -172,35 +173,35 @@ function addMissing(
     }
     const args = { ...where, topic, fact: fact.text, events: [...new Set(fact.events.map(({ id }) => id))].join(', ') };
     const delay = delayOf(fact);
-    if (delay) undecided ??= notJudged(delay);
-    else if (mayBeCalled(fact, called)) undecided ??= notJudged({ code: 'call-of-unknown-fact', args });
+    if (delay) undecided ??= notExercisedVerdict(delay);
+    else if (mayBeCalled(fact, called)) undecided ??= notExercisedVerdict({ code: 'call-of-unknown-fact', args });
     else addEvidence(findings, { code: missing, step: 0, args });
   }
   return undecided;
 }
 
-function occurrencesOf({ target, fact }: FactSpec, { output }: FactHistory, world: WorldState): Occurrence[] {
-  if ('table' in target) return rowsIn(target, world);
-  if ('effect' in target) return callsOf(target.effect, fact, world);
+function findOccurrences({ target, fact }: FactSpec, { output }: FactHistory, world: WorldState): Occurrence[] {
+  if ('table' in target) return rowOccurrences(target, world);
+  if ('effect' in target) return callOccurrences(target.effect, fact, world);
   return committedEvents(output, world).map(({ id, record }) => ({
-    fields: fieldsOf(record.value),
+    fields: parseFields(record.value),
     event: id,
     step: world.stored(record)?.step ?? 0,
   }));
 }
 
-function rowsIn(target: TableRef, world: WorldState): Occurrence[] {
+function rowOccurrences(target: TableRef, world: WorldState): Occurrence[] {
   const eventColumn = world.table(target.database, target.table).info.binding?.eventColumn ?? 'event_id';
-  return rowsOf(world, target).map((row) => ({ ...row, event: row.fields(eventColumn) ?? null }));
+  return readNamedRows(world, target).map((row) => ({ ...row, event: row.fields(eventColumn) ?? null }));
 }
 
-function callsOf(name: string, fact: readonly string[], world: WorldState): Occurrence[] {
+function callOccurrences(name: string, fact: readonly string[], world: WorldState): Occurrence[] {
   return world.ledger.flatMap(({ effect, event, step }) => {
     if (effect !== name || event === null) return [];
-    const records = world.recordsOf(event).map(({ value }) => fieldsOf(value));
-    const [fields, ...others] = records.filter((each) => keyOf(each, fact) !== null);
+    const records = world.recordsOf(event).map(({ value }) => parseFields(value));
+    const [fields, ...others] = records.filter((each) => fieldsKey(each, fact) !== null);
     // If one event id was reused for different facts, the call does not show which fact it was for.
-    const isKnown = fields && others.every((other) => keyOf(other, fact) === keyOf(fields, fact));
+    const isKnown = fields && others.every((other) => fieldsKey(other, fact) === fieldsKey(fields, fact));
     return isKnown ? [{ fields, event, step }] : [];
   });
 }

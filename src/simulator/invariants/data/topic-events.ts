@@ -1,7 +1,7 @@
 import { type LogRecord, recordName } from '../../../common/model/record.js';
-import { parkedRecords } from '../../trace/parked-records.js';
+import { deadLetteredRecords } from '../../trace/parked-records.js';
 import type { WorldState } from '../../trace/world-state.js';
-import type { JudgedEvent } from '../judged-event.js';
+import type { CheckedEvent } from '../judged-event.js';
 import { isSettled } from '../transactions.js';
 
 export interface TopicEvent {
@@ -15,7 +15,7 @@ export interface TopicHistory {
   appended: TopicEvent[];
 }
 
-export function trackTopic(history: TopicHistory, topic: string, event: JudgedEvent): void {
+export function trackTopic(history: TopicHistory, topic: string, event: CheckedEvent): void {
   if (event.kind === 'record-appended' && event.record.topic === topic) {
     history.appended.push({ id: event.event ?? recordName(event.record), record: event.record });
   } else if (event.kind === 'log-truncated' && event.topic === topic) {
@@ -25,7 +25,7 @@ export function trackTopic(history: TopicHistory, topic: string, event: JudgedEv
   }
 }
 
-export function changesTopic({ kind }: JudgedEvent): boolean {
+export function changesTopic({ kind }: CheckedEvent): boolean {
   return kind === 'record-appended' || kind === 'log-truncated';
 }
 
@@ -45,10 +45,12 @@ export function distinctEvents(history: TopicHistory, world: WorldState): TopicE
  * Returns the ids of the events dead-lettered by the groups that write to `database`, or by all groups if it is
  * omitted.
  */
-export function parkedEvents(world: WorldState, database?: string): Set<string> {
+export function deadLetteredEvents(world: WorldState, database?: string): Set<string> {
   const counts = (group: string) =>
     database === undefined || world.consumersOf(group).some((consumer) => consumer.database === database);
   return new Set(
-    parkedRecords(world).flatMap(({ group, event, record }) => (counts(group) ? (event ?? recordName(record)) : [])),
+    deadLetteredRecords(world).flatMap(({ group, event, record }) =>
+      counts(group) ? (event ?? recordName(record)) : [],
+    ),
   );
 }

@@ -6,11 +6,11 @@ import {
   type OnUnknown,
 } from '../history/consumer.js';
 import { onUnknown } from '../history/program.js';
-import { enumKnob } from '../knob.js';
+import { enumOption } from '../knob.js';
 import { asVariant, type Program, type ProgramVariant } from '../program.js';
 import { chargeOnce, type Deduplication } from './charge.js';
 
-const remembers = enumKnob(
+const remembers = enumOption(
   'remembers',
   { en: 'what billing remembers about earlier charges', ru: 'что billing помнит о прошлых списаниях' },
   {
@@ -21,7 +21,7 @@ const remembers = enumKnob(
 
 const offsetDesign: OffsetDesign = { commitOffset: 'after', checkpoint: 'contiguous', unknownResolves: false };
 
-type BillingVariant = Pick<ProgramVariant, 'name' | 'correct' | 'summary' | 'exemptFrom' | 'knobs' | 'sends'>;
+type BillingVariant = Pick<ProgramVariant, 'name' | 'correct' | 'summary' | 'exemptFrom' | 'programOptions' | 'sends'>;
 
 const variants: readonly BillingVariant[] = [
   {
@@ -41,7 +41,7 @@ const variants: readonly BillingVariant[] = [
       en: 'charges on every delivery, even a duplicate',
       ru: 'списывает деньги при каждой доставке, даже повторной',
     },
-    knobs: { remembers: 'nothing' },
+    programOptions: { remembers: 'nothing' },
     sends: { begin: 0, tryInbox: 0, commit: 0, rollback: 0 },
   },
 ];
@@ -53,7 +53,7 @@ export const billing: Program = {
     ru: 'читает события о заказах и списывает деньги',
   },
   ports: ['database', 'consumer', 'effects'],
-  knobs: [onUnknown, remembers],
+  programOptions: [onUnknown, remembers],
   statements: { tryInbox: { kind: 'marker', isFollowUp: true } },
   sends: { begin: 1, tryInbox: 1, commit: 1, rollback: 1, fetch: 1, 'commit-offset': 1, effect: 1 },
   defaultVariant: 'charge-once',
@@ -62,9 +62,9 @@ export const billing: Program = {
       ...variant,
       claims: [],
       newMemory: newConsumerMemory,
-      unit: (ports, memory, knobs) =>
-        consume(ports, memory, offsetDesign, knobs['on-unknown'] as OnUnknown, (record) =>
-          chargeOnce(ports, record, knobs.remembers as Deduplication),
+      unit: (ports, memory, programOptions) =>
+        consume(ports, memory, offsetDesign, programOptions['on-unknown'] as OnUnknown, (record) =>
+          chargeOnce(ports, record, programOptions.remembers as Deduplication),
         ),
     }),
   ),

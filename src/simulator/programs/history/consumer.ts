@@ -72,7 +72,7 @@ export async function consume(
   const result = await handleRecord(record);
   const outcome = result.outcome === 'rejected' && !ports.deadLetters ? 'unknown' : result.outcome;
   ports.conclude(record, outcome, 'error' in result ? result.error : undefined);
-  const isResolved = outcome === 'rejected' ? await tryPark(ports, record) : outcome !== 'unknown';
+  const isResolved = outcome === 'rejected' ? await tryDeadLetter(ports, record) : outcome !== 'unknown';
 
   if (isResolved || design.unknownResolves) markResolved(checkpoint, offset, design.checkpoint);
   if (design.commitOffset === 'after' && checkpoint.next > checkpoint.sent) {
@@ -111,7 +111,7 @@ async function decodeAndHandle(
 }
 
 /** Sends a record to the dead-letter topic. Returns whether the broker acknowledged it. */
-async function tryPark(
+async function tryDeadLetter(
   { deadLetters }: Pick<Ports, 'deadLetters'>,
   { key, value, headers }: ConsumedRecord,
 ): Promise<boolean> {

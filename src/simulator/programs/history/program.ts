@@ -1,9 +1,9 @@
-import { enumKnob } from '../knob.js';
+import { enumOption } from '../knob.js';
 import { asVariant, type Program } from '../program.js';
 import { type ConsumerMemory, consumeHistoryOnce, newConsumerMemory, type OnUnknown } from './consumer.js';
 import { historyVariants } from './variants.js';
 
-export const onUnknown = enumKnob(
+export const onUnknown = enumOption(
   'on-unknown',
   { en: 'what the consumer does after an unknown outcome', ru: 'что делает консьюмер, если результат неизвестен' },
   {
@@ -20,7 +20,7 @@ export const history: Program = {
     ru: 'читает смены статусов тикетов и пишет по строке на событие',
   },
   ports: ['database', 'consumer'],
-  knobs: [onUnknown],
+  programOptions: [onUnknown],
   statements: { tryInbox: { kind: 'marker', isFollowUp: true }, saveHistory: { kind: 'insert', isFollowUp: true } },
   sends: {
     begin: 1,
@@ -36,7 +36,8 @@ export const history: Program = {
     asVariant<ConsumerMemory>({
       ...variant,
       newMemory: newConsumerMemory,
-      unit: (ports, memory, knobs) => consumeHistoryOnce(ports, memory, design, knobs['on-unknown'] as OnUnknown),
+      unit: (ports, memory, programOptions) =>
+        consumeHistoryOnce(ports, memory, design, programOptions['on-unknown'] as OnUnknown),
     }),
   ),
 };

@@ -111,7 +111,7 @@ export const inventory: Program = {
     ru: 'читает события о заказах и резервирует товар',
   },
   ports: ['database', 'consumer'],
-  knobs: [onUnknown],
+  programOptions: [onUnknown],
   statements: {
     tryInbox: { kind: 'marker', isFollowUp: true },
     reserve: { kind: 'update', isFollowUp: true },
@@ -124,8 +124,8 @@ export const inventory: Program = {
       ...variant,
       claims: [],
       newMemory: newConsumerMemory,
-      unit: (ports, memory, knobs) =>
-        consume(ports, memory, offsetDesign, knobs['on-unknown'] as OnUnknown, (record) =>
+      unit: (ports, memory, programOptions) =>
+        consume(ports, memory, offsetDesign, programOptions['on-unknown'] as OnUnknown, (record) =>
           decodeAndHandle(ports, record, handler),
         ),
     }),

@@ -1,6 +1,6 @@
 import { isJsonObject, parseOrNull } from '../../../common/model/json.js';
 import { isWellFormedText } from '../../../common/model/record.js';
-import { rowCountOf } from '../../../common/model/sql.js';
+import { parseRowCount } from '../../../common/model/sql.js';
 import type { SqlClient } from '../ports.js';
 
 export interface OrderPlaced {
@@ -48,7 +48,7 @@ export function sqlInventoryRepository(sql: SqlClient): InventoryRepository {
     claim: async (eventId) => (await sql.query('tryInbox', claimStatement, [eventId])).rows.length === 1,
     reserve: async ({ quantity, productId }) => {
       const { tag } = await sql.query('reserve', reserveStatement, [String(quantity), productId]);
-      if (rowCountOf(tag) === 0) throw new Error(`there is no product "${productId}"`);
+      if (parseRowCount(tag) === 0) throw new Error(`there is no product "${productId}"`);
     },
     commit: () => sql.commit(),
     rollback: () => sql.rollback(),

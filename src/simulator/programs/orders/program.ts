@@ -1,9 +1,9 @@
-import { enumKnob } from '../knob.js';
+import { enumOption } from '../knob.js';
 import { asVariant, type Program, type ProgramVariant } from '../program.js';
 import type { SchemaAddition } from '../schemas.js';
 import { placeOrderOnce, type WriteStrategy } from './place-order.js';
 
-const write = enumKnob(
+const write = enumOption(
   'write',
   { en: 'where the service writes an order and its event', ru: 'куда сервис пишет заказ и событие' },
   {
@@ -23,7 +23,7 @@ const ordersAsSource: SchemaAddition = {
   ],
 };
 
-type OrderVariant = Pick<ProgramVariant, 'name' | 'correct' | 'summary' | 'knobs' | 'addition' | 'sends'>;
+type OrderVariant = Pick<ProgramVariant, 'name' | 'correct' | 'summary' | 'programOptions' | 'addition' | 'sends'>;
 
 const variants: readonly OrderVariant[] = [
   {
@@ -42,7 +42,7 @@ const variants: readonly OrderVariant[] = [
       en: 'commits the order, then sends its event to Kafka (dual write)',
       ru: 'коммитит заказ, затем отправляет событие в Kafka (dual write)',
     },
-    knobs: { write: 'dual-db-first' },
+    programOptions: { write: 'dual-db-first' },
     addition: ordersAsSource,
     sends: { saveOutbox: 0 },
   },
@@ -53,7 +53,7 @@ const variants: readonly OrderVariant[] = [
       en: 'sends the event to Kafka, then commits the order (dual write)',
       ru: 'отправляет событие в Kafka, затем коммитит заказ (dual write)',
     },
-    knobs: { write: 'dual-broker-first' },
+    programOptions: { write: 'dual-broker-first' },
     addition: ordersAsSource,
     sends: { saveOutbox: 0 },
   },
@@ -66,7 +66,7 @@ export const orderService: Program = {
     ru: 'принимает заказы и сообщает о них другим сервисам',
   },
   ports: ['database', 'producer', 'requests'],
-  knobs: [write],
+  programOptions: [write],
   statements: { saveOrder: { kind: 'insert' }, saveOutbox: { kind: 'insert', isFollowUp: true } },
   sends: { begin: 1, saveOrder: 1, saveOutbox: 1, commit: 1, rollback: 1, produce: 1 },
   request: ['order_id', 'customer_id'],
@@ -76,7 +76,7 @@ export const orderService: Program = {
       ...variant,
       claims: [],
       newMemory: () => null,
-      unit: (ports, _memory, knobs) => placeOrderOnce(ports, knobs.write as WriteStrategy),
+      unit: (ports, _memory, programOptions) => placeOrderOnce(ports, programOptions.write as WriteStrategy),
     }),
   ),
 };

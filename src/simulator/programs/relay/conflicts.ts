@@ -1,5 +1,5 @@
-import type { KnobValues } from '../knob.js';
-import type { KnobConflict } from '../program.js';
+import type { OptionValues } from '../knob.js';
+import type { OptionConflict } from '../program.js';
 
 /** Options that have an effect only with certain values of another option. */
 const requirements = [
@@ -13,8 +13,8 @@ const requirements = [
 /** Limited because a relay that runs until idle executes every poll while it waits for a gap. */
 const maxPollsPerGap = 1000;
 
-export function conflict(knobs: KnobValues, given: readonly string[]): KnobConflict | null {
-  if (knobs.strategy === 'cdc' && given.includes('interval')) {
+export function conflict(programOptions: OptionValues, given: readonly string[]): OptionConflict | null {
+  if (programOptions.strategy === 'cdc' && given.includes('interval')) {
     return {
       knob: 'interval',
       other: 'strategy',
@@ -24,7 +24,7 @@ export function conflict(knobs: KnobValues, given: readonly string[]): KnobConfl
       },
     };
   }
-  if (knobs.strategy === 'claim' && knobs.mark === 'before-send') {
+  if (programOptions.strategy === 'claim' && programOptions.mark === 'before-send') {
     return {
       knob: 'mark',
       other: 'strategy',
@@ -34,12 +34,12 @@ export function conflict(knobs: KnobValues, given: readonly string[]): KnobConfl
       },
     };
   }
-  return unmetRequirement(knobs, given) ?? tooManyPolls(knobs, given);
+  return unmetRequirement(programOptions, given) ?? tooManyPolls(programOptions, given);
 }
 
-function unmetRequirement(knobs: KnobValues, given: readonly string[]): KnobConflict | null {
+function unmetRequirement(programOptions: OptionValues, given: readonly string[]): OptionConflict | null {
   const unmet = requirements.find(
-    ({ knob, other, values }) => given.includes(knob) && !values.includes(knobs[other] ?? ''),
+    ({ knob, other, values }) => given.includes(knob) && !values.includes(programOptions[other] ?? ''),
   );
   if (!unmet) return null;
   const { knob, other, values } = unmet;
@@ -51,8 +51,11 @@ function unmetRequirement(knobs: KnobValues, given: readonly string[]): KnobConf
   };
 }
 
-function tooManyPolls(knobs: KnobValues, given: readonly string[]): KnobConflict | null {
-  if (!given.includes('gap-timeout') || Number(knobs['gap-timeout']) <= maxPollsPerGap * Number(knobs.interval))
+function tooManyPolls(programOptions: OptionValues, given: readonly string[]): OptionConflict | null {
+  if (
+    !given.includes('gap-timeout') ||
+    Number(programOptions['gap-timeout']) <= maxPollsPerGap * Number(programOptions.interval)
+  )
     return null;
   return {
     knob: 'gap-timeout',

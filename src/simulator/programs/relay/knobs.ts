@@ -1,5 +1,5 @@
 import type { RecordsPerRow } from '../../../common/model/outbox-records.js';
-import { durationKnob, enumKnob, type Knob, type KnobValues, rowCountKnob } from '../knob.js';
+import { durationOption, enumOption, type OptionValues, type ProgramOption, rowCountOption } from '../knob.js';
 import type { EventIdSource } from './outbox.js';
 import type { MarkAfter, MarkTiming, RelayDesign } from './relay.js';
 import { claim, flag, gapAwareCursor, idCursor, type PollingStrategy, timestampCursor, xmin } from './strategies.js';
@@ -14,7 +14,7 @@ const strategies: Readonly<Record<string, PollingStrategy | null>> = {
   cdc: null,
 };
 
-const strategy = enumKnob(
+const strategy = enumOption(
   'strategy',
   { en: 'how the relay finds unpublished rows', ru: 'как relay ищет неотправленные строки' },
   {
@@ -39,7 +39,7 @@ const strategy = enumKnob(
   },
 );
 
-const mark = enumKnob(
+const mark = enumOption(
   'mark',
   { en: 'when the relay marks a row as published', ru: 'когда relay помечает строку как опубликованную' },
   {
@@ -52,20 +52,20 @@ const mark = enumKnob(
   } satisfies Record<MarkTiming, unknown>,
 );
 
-const eventId = enumKnob('event-id', { en: 'where the event_id comes from', ru: 'откуда берётся event_id' }, {
+const eventId = enumOption('event-id', { en: 'where the event_id comes from', ru: 'откуда берётся event_id' }, {
   row: { en: 'stored in the outbox row', ru: 'хранится в строке outbox' },
   publish: { en: 'generated on every publish', ru: 'генерируется при каждой отправке' },
 } satisfies Record<EventIdSource, unknown>);
 
-const batch = rowCountKnob(
+const batch = rowCountOption(
   'batch',
   { en: 'maximum number of rows per poll', ru: 'размер батча: максимум строк за один опрос' },
   100,
 );
 
-const interval = durationKnob('interval', { en: 'time between polls', ru: 'интервал между опросами' }, 1000);
+const interval = durationOption('interval', { en: 'time between polls', ru: 'интервал между опросами' }, 1000);
 
-const records = enumKnob(
+const records = enumOption(
   'publishes',
   { en: 'the records produced for each row', ru: 'какие записи получаются из одной строки' },
   {
@@ -81,7 +81,7 @@ const records = enumKnob(
   } satisfies Record<RecordsPerRow, unknown>,
 );
 
-const markAfter = enumKnob(
+const markAfter = enumOption(
   'mark-after',
   {
     en: 'which ack marks a row that has several records',
@@ -99,7 +99,7 @@ const markAfter = enumKnob(
   } satisfies Record<MarkAfter, unknown>,
 );
 
-const gapTimeout: Knob = {
+const gapTimeout: ProgramOption = {
   name: 'gap-timeout',
   summary: {
     en: 'how long id-cursor waits for a missing seq before it skips it; by default it does not wait',
@@ -109,7 +109,7 @@ const gapTimeout: Knob = {
   range: { kind: 'duration' },
 };
 
-const startAfterSeq: Knob = {
+const startAfterSeq: ProgramOption = {
   name: 'start-after-seq',
   summary: {
     en: 'the start value of id-cursor; only rows with a higher seq are sent',
@@ -119,7 +119,7 @@ const startAfterSeq: Knob = {
   range: { kind: 'whole', least: 0, most: 999_999_999_999 },
 };
 
-const startAfterTime: Knob = {
+const startAfterTime: ProgramOption = {
   name: 'start-after-time',
   summary: {
     en: 'the start value of timestamp-cursor; only rows created later are sent',
@@ -129,7 +129,7 @@ const startAfterTime: Knob = {
   range: { kind: 'instant' },
 };
 
-export const relayKnobs = [
+export const relayOptions = [
   strategy,
   batch,
   interval,
@@ -142,21 +142,22 @@ export const relayKnobs = [
   startAfterTime,
 ];
 
-export function designOf(knobs: KnobValues): RelayDesign {
-  const timeout = knobs['gap-timeout'];
+export function toRelayDesign(programOptions: OptionValues): RelayDesign {
+  const timeout = programOptions['gap-timeout'];
   return {
-    polling: timeout === undefined ? (strategies[knobs.strategy ?? 'flag'] ?? null) : gapAwareCursor(Number(timeout)),
-    batch: Number(knobs.batch),
-    interval: Number(knobs.interval),
-    mark: knobs.mark as MarkTiming,
-    markAfter: knobs['mark-after'] as MarkAfter,
-    eventId: knobs['event-id'] as EventIdSource,
-    records: knobs.publishes as RecordsPerRow,
+    polling:
+      timeout === undefined ? (strategies[programOptions.strategy ?? 'flag'] ?? null) : gapAwareCursor(Number(timeout)),
+    batch: Number(programOptions.batch),
+    interval: Number(programOptions.interval),
+    mark: programOptions.mark as MarkTiming,
+    markAfter: programOptions['mark-after'] as MarkAfter,
+    eventId: programOptions['event-id'] as EventIdSource,
+    records: programOptions.publishes as RecordsPerRow,
   };
 }
 
 /** The values need no escaping: the grammar accepts only a number and an ISO instant. */
-export function startSql({ 'start-after-seq': seq, 'start-after-time': time }: KnobValues): Record<string, string> {
+export function startSql({ 'start-after-seq': seq, 'start-after-time': time }: OptionValues): Record<string, string> {
   if (seq !== undefined) return { 'start-after-seq': `UPDATE relay_cursor SET last_seq = ${seq};` };
   return time === undefined ? {} : { 'start-after-time': `UPDATE relay_cursor SET last_at = '${time}';` };
 }

@@ -1,14 +1,14 @@
-import { asVariant, type Program, type ProgramVariant, type Sends } from '../program.js';
+import { asVariant, type OperationCounts, type Program, type ProgramVariant } from '../program.js';
 import { conflict } from './conflicts.js';
-import { designOf, relayKnobs, startSql } from './knobs.js';
+import { relayOptions, startSql, toRelayDesign } from './knobs.js';
 import { newRelayMemory, type RelayMemory, relayOnce } from './relay.js';
 import { additions } from './strategies.js';
 
-type RelayVariant = Pick<ProgramVariant, 'name' | 'correct' | 'summary' | 'knobs' | 'addition' | 'sends'>;
+type RelayVariant = Pick<ProgramVariant, 'name' | 'correct' | 'summary' | 'programOptions' | 'addition' | 'sends'>;
 
 /** Only `cdc` uses a replication slot, and only `claim` opens a transaction. */
-const noSlot: Sends = { 'read-changes': 0, confirm: 0 };
-const autocommitPolling: Sends = { ...noSlot, begin: 0, commit: 0, rollback: 0 };
+const noSlot: OperationCounts = { 'read-changes': 0, confirm: 0 };
+const autocommitPolling: OperationCounts = { ...noSlot, begin: 0, commit: 0, rollback: 0 };
 
 const variants: readonly RelayVariant[] = [
   {
@@ -27,7 +27,7 @@ const variants: readonly RelayVariant[] = [
       en: 'marks a row as published before sending it',
       ru: 'помечает строку как опубликованную ещё до отправки',
     },
-    knobs: { mark: 'before-send' },
+    programOptions: { mark: 'before-send' },
     sends: autocommitPolling,
   },
   {
@@ -37,14 +37,14 @@ const variants: readonly RelayVariant[] = [
       en: "marks a row once the record is in the producer's buffer, without waiting for the ack",
       ru: 'помечает строку, как только запись попала в буфер продюсера, и не ждёт ack',
     },
-    knobs: { mark: 'on-enqueue' },
+    programOptions: { mark: 'on-enqueue' },
     sends: autocommitPolling,
   },
   {
     name: 'fresh-id',
     correct: false,
     summary: { en: 'generates a new event_id on every publish', ru: 'генерирует новый event_id при каждой отправке' },
-    knobs: { 'event-id': 'publish' },
+    programOptions: { 'event-id': 'publish' },
     sends: autocommitPolling,
   },
   {
@@ -54,7 +54,7 @@ const variants: readonly RelayVariant[] = [
       en: 'sends rows with a higher number than the last one sent',
       ru: 'берёт строки с номером больше, чем у последней отправленной',
     },
-    knobs: { strategy: 'id-cursor' },
+    programOptions: { strategy: 'id-cursor' },
     addition: additions['id-cursor'],
     sends: autocommitPolling,
   },
@@ -65,7 +65,7 @@ const variants: readonly RelayVariant[] = [
       en: 'sends rows with a later timestamp than the last one sent',
       ru: 'берёт строки, созданные позже последней отправленной',
     },
-    knobs: { strategy: 'timestamp-cursor' },
+    programOptions: { strategy: 'timestamp-cursor' },
     addition: additions['timestamp-cursor'],
     sends: autocommitPolling,
   },
@@ -76,7 +76,7 @@ const variants: readonly RelayVariant[] = [
       en: 'sends rows from transactions older than any open one',
       ru: 'берёт строки из транзакций, которые старше всех открытых',
     },
-    knobs: { strategy: 'xmin' },
+    programOptions: { strategy: 'xmin' },
     addition: additions.xmin,
     sends: autocommitPolling,
   },
@@ -87,7 +87,7 @@ const variants: readonly RelayVariant[] = [
       en: 'locks a batch until it is sent and marked; other relays skip those rows',
       ru: 'блокирует батч, пока не отправит и не пометит его; другие relay эти строки пропускают',
     },
-    knobs: { strategy: 'claim' },
+    programOptions: { strategy: 'claim' },
     sends: { ...noSlot, begin: 1, commit: 1, rollback: 1 },
   },
   {
@@ -97,7 +97,7 @@ const variants: readonly RelayVariant[] = [
       en: 'streams committed rows from a replication slot and confirms its position after the ack',
       ru: 'читает закоммиченные строки из слота репликации и подтверждает позицию после ack',
     },
-    knobs: { strategy: 'cdc' },
+    programOptions: { strategy: 'cdc' },
     addition: additions.cdc,
     sends: { begin: 0, poll: 0, mark: 0, commit: 0, rollback: 0 },
   },
@@ -110,7 +110,7 @@ export const relay: Program = {
     ru: 'паблишер, который отправляет строки outbox в топик',
   },
   ports: ['database', 'producer', 'changes'],
-  knobs: relayKnobs,
+  programOptions: relayOptions,
   statements: { poll: { kind: 'poll' }, mark: { kind: 'other', isFollowUp: true } },
   sends: {
     begin: 1,
@@ -128,7 +128,7 @@ export const relay: Program = {
       ...variant,
       claims: [],
       newMemory: newRelayMemory,
-      unit: (ports, memory, knobs) => relayOnce(ports, memory, designOf(knobs)),
+      unit: (ports, memory, programOptions) => relayOnce(ports, memory, toRelayDesign(programOptions)),
     }),
   ),
   conflict,

@@ -3,7 +3,7 @@ import { type RecordsPerRow, toRecords } from '../../../common/model/outbox-reco
 import type { CommittedTransaction, OutboxRow, Ports, QueuedRecord } from '../ports.js';
 import type { UnitEnd } from '../program.js';
 import { type GapMemory, rowsBeforeGap } from './gaps.js';
-import { type EventIdSource, rowsOf } from './outbox.js';
+import { type EventIdSource, toOutboxRows } from './outbox.js';
 import type { PollingStrategy } from './strategies.js';
 
 /** When the relay marks a row as published. Only `after-ack` is safe. */
@@ -58,7 +58,7 @@ async function poll(
   let waitsForGap = false;
   try {
     if (polling.locksRows) await sql.begin();
-    const found = rowsOf(await sql.query('poll', polling.poll, [String(design.batch)]));
+    const found = toOutboxRows(await sql.query('poll', polling.poll, [String(design.batch)]));
     const rows = gapTimeout === undefined ? found : rowsBeforeGap(found, memory, clock.now(), gapTimeout);
     waitsForGap = rows.length === 0 && found.length > 0;
     const mark = async (row: OutboxRow) => void (await sql.query('mark', polling.mark, polling.markParameters(row)));

@@ -5,7 +5,7 @@ import type { LocalText } from '../../../common/model/text.js';
 import type { Token } from '../../../servers/postgres/sql/lexer.js';
 import { describeStatement } from '../../../servers/postgres/sql/statement.js';
 import { codeTexts } from './code-texts.js';
-import { type Line, linesOf } from './lines.js';
+import { type Line, splitInstructions } from './lines.js';
 
 /** What triggers the code: a record, a request or a timer. */
 export type CodeRole = 'handler' | 'endpoint' | 'poller';
@@ -36,7 +36,7 @@ export class CodeProblem extends Error {
   }
 }
 
-const mostLines = 60;
+const maxLines = 60;
 
 interface OpenBlock {
   readonly line: Line;
@@ -47,7 +47,7 @@ interface OpenBlock {
 
 /** @throws CodeProblem */
 export function parseCode(text: string, role: CodeRole): Code {
-  const lines = linesOf(text);
+  const lines = splitInstructions(text);
   const [main, catches] = [[] as Instruction[], [] as Code['catches'][number][]];
   const open: OpenBlock[] = [];
   let [body, hasBegun] = [main, false];
@@ -58,7 +58,7 @@ export function parseCode(text: string, role: CodeRole): Code {
   for (const [count, line] of lines.entries()) {
     const { number, words } = line;
     const problem = (why: LocalText) => new CodeProblem(number, why);
-    if (count >= mostLines) throw problem(codeTexts.tooLong(mostLines));
+    if (count >= maxLines) throw problem(codeTexts.tooLong(maxLines));
     const error = /^on (duplicate|bad data|any error)$/.exec(words)?.[1] as ErrorKind | undefined;
     const block = open.at(-1);
     if (error) {
@@ -80,7 +80,7 @@ export function parseCode(text: string, role: CodeRole): Code {
       if (!block && catches.length === 0) throw problem(codeTexts.strayEnd);
       body = open.pop()?.outer ?? body;
     } else {
-      const instruction = instructionOf(line, role);
+      const instruction = parseInstruction(line, role);
       hasBegun ||= instruction.kind === 'begin';
       if (!hasBegun && (instruction.kind === 'commit' || instruction.kind === 'rollback'))
         throw problem(codeTexts.noBegin(instruction.kind.toUpperCase()));
@@ -91,7 +91,7 @@ export function parseCode(text: string, role: CodeRole): Code {
   return { main, catches };
 }
 
-function instructionOf({ number: line, words, text, tokens }: Line, role: CodeRole): Instruction {
+function parseInstruction({ number: line, words, text, tokens }: Line, role: CodeRole): Instruction {
   const problem = (why: LocalText) => new CodeProblem(line, why);
   if (/^commit (?:- )?offset$/.test(words)) {
     if (role !== 'handler') throw problem(codeTexts.noOffset);
@@ -112,9 +112,9 @@ function instructionOf({ number: line, words, text, tokens }: Line, role: CodeRo
 }
 
 /** Returns all SQL statements, including those nested in blocks. */
-export function statementsOf({ main, catches }: Code): (Instruction & { readonly kind: 'sql' })[] {
-  const flat = (some: readonly Instruction[]): Instruction[] =>
-    some.flatMap((each) =>
+export function listSqlStatements({ main, catches }: Code): (Instruction & { readonly kind: 'sql' })[] {
+  const flat = (instructions: readonly Instruction[]): Instruction[] =>
+    instructions.flatMap((each) =>
       each.kind === 'if' ? flat([...each.withRow, ...each.without]) : each.kind === 'each' ? flat(each.body) : each,
     );
   return flat([...main, ...catches.flatMap(({ body }) => body)]).filter((each) => each.kind === 'sql');
@@ -122,8 +122,8 @@ export function statementsOf({ main, catches }: Code): (Instruction & { readonly
 
 /** Whether any error-free path through the code ends inside a transaction. */
 export function leavesTransactionOpen({ main, catches }: Code): boolean {
-  const after = (some: readonly Instruction[], wasOpen: boolean): boolean =>
-    some.reduce((isOpen, each) => {
+  const after = (instructions: readonly Instruction[], wasOpen: boolean): boolean =>
+    instructions.reduce((isOpen, each) => {
       if (each.kind === 'if') return after(each.withRow, isOpen) || after(each.without, isOpen);
       if (each.kind === 'each') return isOpen || after(each.body, isOpen);
       return each.kind === 'begin' || (isOpen && each.kind !== 'commit' && each.kind !== 'rollback');

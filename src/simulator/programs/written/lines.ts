@@ -1,6 +1,6 @@
 // Splits code into instructions. An instruction ends at a semicolon, or when the next line starts a new one.
 
-import { type Token, tokensOf } from '../../../servers/postgres/sql/lexer.js';
+import { type Token, tokenize } from '../../../servers/postgres/sql/lexer.js';
 
 export interface Line {
   /** The 1-based line on which the instruction starts. */
@@ -12,18 +12,18 @@ export interface Line {
   readonly words: string;
 }
 
-const ownWords = ['if', 'else', 'end', 'for', 'on', 'send', 'commit', 'begin', 'rollback'];
+const keywords = ['if', 'else', 'end', 'for', 'on', 'send', 'commit', 'begin', 'rollback'];
 const queries = ['select', 'insert', 'update', 'delete', 'merge'];
 const otherVerbs = ['with', 'lock', 'savepoint', 'release', 'start', 'call', 'create', 'alter', 'drop', 'truncate'];
 
-export function linesOf(text: string): Line[] {
-  const all = tokensOf(text).filter(({ kind }) => kind !== 'comment');
+export function splitInstructions(text: string): Line[] {
+  const all = tokenize(text).filter(({ kind }) => kind !== 'comment');
   const groups: Token[][] = [];
   let current: Token[] = [];
   for (const [at, token] of all.entries()) {
     const last = current.at(-1);
     const beginsLine = last !== undefined && text.slice(last.end, token.start).includes('\n');
-    if (token.text === ';' || (beginsLine && beginsAnother(current, token, all[at + 1]))) {
+    if (token.text === ';' || (beginsLine && startsInstruction(current, token, all[at + 1]))) {
       groups.push(current);
       current = [];
     }
@@ -37,14 +37,14 @@ export function linesOf(text: string): Line[] {
     return {
       number: text.slice(0, first.start).split('\n').length,
       text: own,
-      tokens: tokensOf(own).filter(({ kind }) => kind !== 'comment'),
+      tokens: tokenize(own).filter(({ kind }) => kind !== 'comment'),
       words: words.replace(/ (?::|then)$/, ''),
     };
   });
 }
 
 /** Whether `token`, the first token on its line, starts a new instruction. */
-function beginsAnother(before: readonly Token[], token: Token, next: Token | undefined): boolean {
+function startsInstruction(before: readonly Token[], token: Token, next: Token | undefined): boolean {
   let [depth, cases] = [0, 0];
   const outside: string[] = [];
   for (const { kind, value } of before) {
@@ -59,7 +59,7 @@ function beginsAnother(before: readonly Token[], token: Token, next: Token | und
   if (word === 'on') return ['duplicate', 'bad', 'any', 'error'].includes(next?.value ?? '');
   if (word === 'for') return next?.value === 'each';
   if (word === 'else' || word === 'end') return cases <= 0;
-  if (!queries.includes(word)) return [...ownWords, ...otherVerbs].includes(word);
+  if (!queries.includes(word)) return [...keywords, ...otherVerbs].includes(word);
   if (!['with', 'create', ...queries].includes(verb)) return true;
   const main = outside.findLast((each) => queries.includes(each) || each === 'values');
   if (['do', 'then', 'for', 'union', 'all', 'except', 'intersect'].includes(before.at(-1)?.value ?? '')) return false;

@@ -9,7 +9,7 @@ import type { Code, ErrorKind, Instruction } from './code.js';
 /** The values of the `:name` placeholders. */
 export type Fields = Readonly<Record<string, SqlValue>>;
 
-const fits: Readonly<Record<ErrorKind, (code: string) => boolean>> = {
+const errorMatchers: Readonly<Record<ErrorKind, (code: string) => boolean>> = {
   duplicate: (code) => code === '23505',
   'bad data': (code) => /^(?:22|23502|23514)/.test(code),
   'any error': () => true,
@@ -36,12 +36,12 @@ export class Pass {
    */
   async run(code: Code): Promise<SqlError | KafkaError | null> {
     const error = await this.#attempt(code.main);
-    const section = error && sectionFor(error.code, code);
+    const section = error && findErrorSection(error.code, code);
     return section ? this.#attempt(section.body) : error;
   }
 
   async #attempt(body: readonly Instruction[]): Promise<SqlError | KafkaError | null> {
-    const error = await this.#all(body, null, body.at(-1)).then(
+    const error = await this.#runBlock(body, null, body.at(-1)).then(
       () => null,
       (thrown: unknown) =>
         thrown instanceof SqlError || thrown instanceof KafkaError ? thrown : Promise.reject(thrown),
@@ -51,10 +51,10 @@ export class Pass {
     return error;
   }
 
-  async #all(body: readonly Instruction[], row: Fields | null, last?: Instruction): Promise<void> {
+  async #runBlock(body: readonly Instruction[], row: Fields | null, last?: Instruction): Promise<void> {
     for (const each of body) {
-      if (each.kind === 'if') await this.#all(countOf(this.#last) > 0 ? each.withRow : each.without, row);
-      else if (each.kind === 'each') for (const one of rowsOf(this.#last)) await this.#all(each.body, one);
+      if (each.kind === 'if') await this.#runBlock(rowCount(this.#last) > 0 ? each.withRow : each.without, row);
+      else if (each.kind === 'each') for (const one of toNamedRows(this.#last)) await this.#runBlock(each.body, one);
       else if (each.kind === 'sql') await this.#query(each, row);
       else if (each.kind === 'begin') await this.#begin(each.modes);
       else if (each.kind === 'send') await this.#send(row);
@@ -91,8 +91,8 @@ export class Pass {
       from = name.end;
     }
     this.#last = await this.ports.sql.query('sql', sent + text.slice(from), values);
-    this.#columns = { ...this.#columns, ...rowsOf(this.#last)[0] };
-    if (!this.#last.tag.startsWith('SELECT') && countOf(this.#last) > 0) this.work.push([sent, values]);
+    this.#columns = { ...this.#columns, ...toNamedRows(this.#last)[0] };
+    if (!this.#last.tag.startsWith('SELECT') && rowCount(this.#last) > 0) this.work.push([sent, values]);
   }
 
   /**
@@ -114,15 +114,15 @@ export class Pass {
 }
 
 /** Returns the number of rows that the statement returned or changed. */
-function countOf(result: SqlResult | null): number {
+function rowCount(result: SqlResult | null): number {
   return Number(/\d+$/.exec(result?.tag ?? '')?.[0] ?? result?.rows.length ?? 0);
 }
 
-function rowsOf(result: SqlResult | null): Fields[] {
+function toNamedRows(result: SqlResult | null): Fields[] {
   return (result?.rows ?? []).map((row) => Object.fromEntries(row.map((value, at) => [result?.columns[at], value])));
 }
 
 /** Finds the `on` section that handles an error. */
-export function sectionFor(errorCode: string, { catches }: Code): Code['catches'][number] | undefined {
-  return catches.find(({ error }) => fits[error](errorCode));
+export function findErrorSection(errorCode: string, { catches }: Code): Code['catches'][number] | undefined {
+  return catches.find(({ error }) => errorMatchers[error](errorCode));
 }

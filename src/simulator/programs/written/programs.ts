@@ -17,7 +17,7 @@ interface Memory {
  * A poller stops after this many consecutive busy passes, or the run would never end. It stops immediately if it
  * repeats the same work.
  */
-const mostBusyPasses = 20;
+const maxBusyPasses = 20;
 
 /**
  * Handles one record, which is redelivered after an error. A failed offset commit is not retried, because the next
@@ -34,7 +34,7 @@ async function handleRecord(ports: Ports, code: Code): Promise<UnitEnd> {
     if (isLast) ports.conclude(record, 'applied');
     await consumer.commitOffset(topic, partition, offset + 1).catch(() => {});
   };
-  const error = await new Pass(ports, fieldsOf(record), commitOffset).run(code);
+  const error = await new Pass(ports, recordFields(record), commitOffset).run(code);
   if (!hasConcluded) ports.conclude(record, error ? 'unknown' : 'applied', error ?? undefined);
   try {
     if (error) consumer.seek(topic, partition, offset);
@@ -44,7 +44,7 @@ async function handleRecord(ports: Ports, code: Code): Promise<UnitEnd> {
   return 'handled';
 }
 
-function fieldsOf({ value, key, partition, offset }: ConsumedRecord): Fields {
+function recordFields({ value, key, partition, offset }: ConsumedRecord): Fields {
   let members: [string, unknown][] = [];
   try {
     members = Object.entries(Object(JSON.parse(value ?? '')));
@@ -64,11 +64,11 @@ async function handleRequest(ports: Ports, code: Code): Promise<UnitEnd> {
 }
 
 async function poll(ports: Ports, code: Code, memory: Memory): Promise<UnitEnd> {
-  if (memory.busyPasses > mostBusyPasses) return 'stopped';
+  if (memory.busyPasses > maxBusyPasses) return 'stopped';
   const pass = new Pass(ports, {});
   const error = await pass.run(code);
   const work = pass.work.length === 0 || error ? '' : JSON.stringify(pass.work);
-  const passes = work === memory.lastWork ? mostBusyPasses : memory.busyPasses;
+  const passes = work === memory.lastWork ? maxBusyPasses : memory.busyPasses;
   [memory.lastWork, memory.busyPasses] = [work, work === '' ? 0 : passes + 1];
   return work === '' ? 'idle' : 'handled';
 }
@@ -76,20 +76,20 @@ async function poll(ports: Ports, code: Code, memory: Memory): Promise<UnitEnd> 
 /** Caches parsed code, because the explorer runs the same code thousands of times. */
 const parsed = new Map<string, Code>();
 
-function codeOf(text: string, role: CodeRole): Code {
+function parseCached(text: string, role: CodeRole): Code {
   if (parsed.size > 100) parsed.clear();
   if (!parsed.has(text)) parsed.set(text, parseCode(text, role));
   return present(parsed.get(text), 'code');
 }
 
-const codeKnob: Program['knobs'][number] = {
+const codeOption: Program['programOptions'][number] = {
   name: 'code',
   summary: { en: 'the lines that the program runs', ru: 'строки, которые выполняет программа' },
   initial: null,
   range: { kind: 'code' },
 };
 
-function written(
+function defineWrittenProgram(
   role: CodeRole,
   summary: LocalText,
   own: Pick<Program, 'ports' | 'sends' | 'request'>,
@@ -99,29 +99,29 @@ function written(
     ...{ name: `own-${role}`, correct: true, claims: [] },
     summary: { en: `the ${role} does what its code says`, ru: `${role} делает то, что написано в его коде` },
     newMemory: () => ({ lastWork: '', busyPasses: 0 }),
-    unit: (ports, memory, { code = '' }) => unit(ports, codeOf(code, role), memory),
+    unit: (ports, memory, { code = '' }) => unit(ports, parseCached(code, role), memory),
   });
   return {
     ...{ name: role, summary, ...own, statements: {}, defaultVariant: variant.name, variants: [variant] },
-    knobs: [codeKnob],
+    programOptions: [codeOption],
     sends: { begin: null, sql: null, commit: null, rollback: null, ...own.sends },
   };
 }
 
 export const writtenPrograms: readonly Program[] = [
-  written(
+  defineWrittenProgram(
     'handler',
     { en: 'runs its code for each record', ru: 'выполняет свой код для каждой записи' },
     { ports: ['database', 'consumer'], sends: { fetch: 1, 'commit-offset': null } },
     handleRecord,
   ),
-  written(
+  defineWrittenProgram(
     'endpoint',
     { en: 'runs its code for each request', ru: 'выполняет свой код для каждого запроса' },
     { ports: ['database', 'producer', 'requests'], sends: { produce: null }, request: [] },
     handleRequest,
   ),
-  written(
+  defineWrittenProgram(
     'poller',
     { en: 'runs its code in a loop', ru: 'выполняет свой код в цикле' },
     { ports: ['database', 'producer'], sends: { produce: null } },

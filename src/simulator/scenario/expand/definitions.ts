@@ -92,7 +92,7 @@ function shift({ start, end }: Span, offset: number): Span {
 /**
  * Detects the kind of YAML file from its top-level keys, even if it has errors. `definitions` means an include file.
  */
-export function kindOfFile(source: string): 'scenario' | 'definitions' | 'service' | 'course' | 'unknown' {
+export function detectFileKind(source: string): 'scenario' | 'definitions' | 'service' | 'course' | 'unknown' {
   const text = normalizeSource(source);
   // A fast path that avoids parsing each scenario twice.
   if (/^id:/m.test(text) && !/^["']?(?:input|chapters?|lessons)["']? *:/m.test(text)) return 'scenario';

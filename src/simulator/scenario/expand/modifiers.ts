@@ -10,7 +10,7 @@ import {
   truncateNames,
   valueNode,
 } from '../../../common/yaml/reader.js';
-import { tokensOf } from '../../../servers/postgres/sql/lexer.js';
+import { tokenize } from '../../../servers/postgres/sql/lexer.js';
 import { longForm } from '../grammar/fault.js';
 import { childOf, newList, newMap, newScalar, textOf, withPair } from './nodes.js';
 
@@ -82,7 +82,7 @@ function applyParams(
   let isUsed = false;
   for (const step of steps) {
     if (!step.node || (steps.length > 1 && childOf(step.node, 'params'))) continue;
-    const count = tokensOf(step.sql)
+    const count = tokenize(step.sql)
       .filter(({ kind }) => kind === 'parameter')
       .reduce((most, { start, end }) => Math.max(most, Number(step.sql.slice(start + 1, end))), 0);
     if (count === 0) continue;

@@ -42,9 +42,9 @@ export function mergeSetup(root: Node, included: readonly Node[], reader: Reader
     // The grammar reports a section of the wrong type.
     if (!isEmpty && !(isList ? isSeq(own) : isMap(own))) continue;
     const sections = key === 'actors' || key === 'processes' ? ['actors', 'processes'] : [key];
-    const ownNames = new Set(sections.flatMap((each) => entriesOf(root, each)).map(({ name }) => name));
+    const ownNames = new Set(sections.flatMap((each) => listSetupEntries(root, each)).map(({ name }) => name));
     const shared = new Map<string, SetupEntry>();
-    for (const entry of included.flatMap((file) => entriesOf(file, key))) {
+    for (const entry of included.flatMap((file) => listSetupEntries(file, key))) {
       const { name, node } = entry;
       const place = reader.includedLineAt(spanOf(node).start);
       if (!place || ownNames.has(name)) continue;
@@ -55,7 +55,7 @@ export function mergeSetup(root: Node, included: readonly Node[], reader: Reader
       places.set(`${key}: ${name}`, place);
     }
     if (shared.size === 0) continue;
-    const all = [...shared.values(), ...entriesOf(root, key)];
+    const all = [...shared.values(), ...listSetupEntries(root, key)];
     const nodes = all.map(({ node }) => node);
     const entries = all.flatMap(({ pair }) => pair ?? []);
     const merged = isList ? newList(nodes, own ?? root) : newMap(entries, own ?? root);
@@ -64,7 +64,7 @@ export function mergeSetup(root: Node, included: readonly Node[], reader: Reader
   return places.size > 0 ? { root: newMap(pairs, root), places } : undefined;
 }
 
-function entriesOf(file: Node, key: string): SetupEntry[] {
+function listSetupEntries(file: Node, key: string): SetupEntry[] {
   const section = childOf(file, key);
   if (isSeq(section)) return (section.items as Node[]).map((node) => ({ name: invariantNameOf(node), node }));
   return (section ? pairsOf(section) : []).map((pair) => ({ name: textOf(pair.key), node: pair.key, pair }));

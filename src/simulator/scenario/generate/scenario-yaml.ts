@@ -3,15 +3,15 @@ import { present } from '../../../common/base/assert.js';
 import type { LocalText } from '../../../common/model/text.js';
 import { normalizeSource } from '../../../common/yaml/normalize-source.js';
 import { parseYaml } from '../../../common/yaml/syntax.js';
-import { tokensOf } from '../../../servers/postgres/sql/lexer.js';
+import { tokenize } from '../../../servers/postgres/sql/lexer.js';
 import { programOf } from '../../programs/registry.js';
-import { keptKnobs, resolveVariant, switchVariant } from '../../programs/resolve-variant.js';
+import { resolveVariant, retainedOptions, switchVariant } from '../../programs/resolve-variant.js';
 import { invariantNameOf } from '../expand/shared-setup.js';
 import type { Scenario } from '../scenario.js';
 import type { ProcessSpec, SchemaFile } from '../setup.js';
 import { expandedSteps } from './expanded-steps.js';
 import type { Schedule } from './schedule.js';
-import { mapOf, stepNode } from './step-node.js';
+import { asMap, stepNode } from './step-node.js';
 
 /** A scenario's setup, with the changes to make before it is explored or run interactively. */
 export interface BaseScenario {
@@ -61,8 +61,8 @@ const setupKeys = ['databases', 'topics', 'broker', 'events', 'groups', 'process
  */
 export function generateScenarioYaml(base: BaseScenario, script: ScenarioScript): string {
   const { contents } = present(parseYaml(normalizeSource(base.source)).document, 'document');
-  const root = mapOf(base.scenario.sharedSetup?.root.clone() ?? contents);
-  const branch = mapOf(mapOf(root.get('branches')).get(base.branch ?? ''));
+  const root = asMap(base.scenario.sharedSetup?.root.clone() ?? contents);
+  const branch = asMap(asMap(root.get('branches')).get(base.branch ?? ''));
   const document = new Document<Node>({});
   const result = new YAMLMap();
   const put = (key: string, value: unknown) => result.set(document.createNode(key), value);
@@ -70,7 +70,7 @@ export function generateScenarioYaml(base: BaseScenario, script: ScenarioScript)
   put('title', document.createNode(script.title));
   if (script.teaches) put('teaches', document.createNode(script.teaches));
   if (base.guest !== undefined || base.guestGroup !== undefined) {
-    const actors = mapOf(root.get('actors'));
+    const actors = asMap(root.get('actors'));
     actors.set(guestName, document.createNode({ database: base.guest, group: base.guestGroup }));
     root.set('actors', actors);
   }
@@ -81,9 +81,9 @@ export function generateScenarioYaml(base: BaseScenario, script: ScenarioScript)
         ? mergeInvariants(root, branch, script.without[key] ?? [], document, base.asWritten && !expectsDrain)
         : root.get(key, true);
     if (isMap(node)) for (const name of script.without[key] ?? []) node.delete(name);
-    if (key === 'databases') inlineFiles(mapOf(node), base.scenario);
-    if (key === 'groups') overrideGroups(mapOf(node), mapOf(branch.get('groups')));
-    if (key === 'processes') setProcesses(mapOf(node), base, script.without.processes ?? [], document);
+    if (key === 'databases') inlineFiles(asMap(node), base.scenario);
+    if (key === 'groups') overrideGroups(asMap(node), asMap(branch.get('groups')));
+    if (key === 'processes') setProcesses(asMap(node), base, script.without.processes ?? [], document);
     if (isSeq(node) || (isMap(node) && node.items.length > 0)) put(key, node);
   }
   const originalSteps = expandedSteps(base.scenario, base.branch, base.variant) ?? [
@@ -138,7 +138,7 @@ function inlineFiles(databases: YAMLMap, { databases: specs }: Scenario): void {
     if (schema.kind !== 'custom' || schema.from === null) continue;
     const sql = new Scalar(readableSql(schema.sql, schema.files));
     sql.type = 'BLOCK_LITERAL';
-    const database = mapOf(databases.get(name));
+    const database = asMap(databases.get(name));
     database.set('schema', sql);
     // YAML does not allow block scalars in a flow mapping.
     database.flow = false;
@@ -151,7 +151,7 @@ function readableSql(sql: string, files: readonly SchemaFile[]): string {
   if (files[0]?.end === sql.length) return sql;
   const migrations = files.map(({ name, start, end }) => {
     const text = sql.slice(start, end);
-    const last = tokensOf(text).findLast(({ kind }) => kind !== 'comment');
+    const last = tokenize(text).findLast(({ kind }) => kind !== 'comment');
     const closed = !last || last.text === ';' ? text : `${text.slice(0, last.end)};${text.slice(last.end)}`;
     return `-- ${name.replace(/\s/g, ' ')}\n${closed}\nCOMMIT;\n`;
   });
@@ -160,7 +160,7 @@ function readableSql(sql: string, files: readonly SchemaFile[]): string {
 
 function overrideGroups(groups: YAMLMap, changes: YAMLMap): void {
   for (const change of changes.items as Pair<Node, Node>[]) {
-    for (const part of mapOf(change.value).items) mapOf(groups.get(change.key)).set(part.key, part.value);
+    for (const part of asMap(change.value).items) asMap(groups.get(change.key)).set(part.key, part.value);
   }
 }
 
@@ -175,8 +175,8 @@ function setProcesses(
     if (!isMap(node)) continue;
     const program = programOf(spec);
     const current =
-      (variant !== null && switchVariant(program, variant, spec.knobs)) ||
-      resolveVariant(program, spec.variant, spec.knobs);
+      (variant !== null && switchVariant(program, variant, spec.programOptions)) ||
+      resolveVariant(program, spec.variant, spec.programOptions);
     const wanted = useCorrectVariants && !current.variant.correct ? program.defaultVariant : variant;
     writeVariant(node, spec, wanted, document);
     if (!asWritten) removeWaits(node, spec, wanted);
@@ -184,7 +184,9 @@ function setProcesses(
   const items = processes.items as Pair<Node, Node>[];
   processes.items = items.flatMap((pair) => {
     const spec = scenario.processes.find(({ name }) => isScalar(pair.key) && pair.key.value === name);
-    const copies = spec ? nameCopies(spec, scenario.processes, count).filter((name) => !without.includes(name)) : [];
+    const copies = spec
+      ? nameExtraInstances(spec, scenario.processes, count).filter((name) => !without.includes(name))
+      : [];
     return [pair, ...copies.map((name) => document.createPair(name, (pair.value as Node).clone()))];
   }) as typeof processes.items;
 }
@@ -193,7 +195,7 @@ function setProcesses(
  * Names the extra instances needed for `count` processes to share the work of `spec`. Only the first such process is
  * cloned.
  */
-function nameCopies(spec: ProcessSpec, all: readonly ProcessSpec[], count: number): string[] {
+function nameExtraInstances(spec: ProcessSpec, all: readonly ProcessSpec[], count: number): string[] {
   const workKeyOf = ({ program, database, consumer, topic }: ProcessSpec) =>
     [program, database, consumer?.group, topic].join('\0');
   const peers = all.filter((each) => workKeyOf(each) === workKeyOf(spec));
@@ -209,10 +211,10 @@ function nameCopies(spec: ProcessSpec, all: readonly ProcessSpec[], count: numbe
 
 function writeVariant(node: YAMLMap, spec: ProcessSpec, variant: string | null, document: Document<Node>): void {
   const program = programOf(spec);
-  const other = variant === null ? null : switchVariant(program, variant, spec.knobs);
+  const other = variant === null ? null : switchVariant(program, variant, spec.programOptions);
   if (!other) return;
-  const kept = keptKnobs(program, other.variant.name, spec.knobs);
-  for (const knob of Object.keys(spec.knobs)) if (!(knob in kept)) node.delete(knob);
+  const kept = retainedOptions(program, other.variant.name, spec.programOptions);
+  for (const option of Object.keys(spec.programOptions)) if (!(option in kept)) node.delete(option);
   node.set('variant', document.createNode(other.variant.name));
 }
 
@@ -220,10 +222,10 @@ function writeVariant(node: YAMLMap, spec: ProcessSpec, variant: string | null, 
 function removeWaits(node: YAMLMap, spec: ProcessSpec, variant: string | null): void {
   const program = programOf(spec);
   node.delete('subscribe');
-  const other = variant === null ? null : switchVariant(program, variant, spec.knobs);
-  const { knobs } = other ?? resolveVariant(program, spec.variant, spec.knobs);
-  for (const { name, range } of program.knobs) {
-    if (range.kind === 'duration' && name in knobs && !program.conflict?.(knobs, [name]))
+  const other = variant === null ? null : switchVariant(program, variant, spec.programOptions);
+  const { programOptions } = other ?? resolveVariant(program, spec.variant, spec.programOptions);
+  for (const { name, range } of program.programOptions) {
+    if (range.kind === 'duration' && name in programOptions && !program.conflict?.(programOptions, [name]))
       node.set(name, new Scalar('0ms'));
   }
 }

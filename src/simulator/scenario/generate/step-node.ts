@@ -18,7 +18,7 @@ export function stepNode(
 ): Node {
   const label = step.label === undefined ? {} : { label: step.label };
   if ('step' in step) {
-    const node = mapOf(originalSteps[step.step]?.clone());
+    const node = asMap(originalSteps[step.step]?.clone());
     for (const key of asWritten ? stateDependentKeys : orderDependentKeys) node.delete(key);
     if (step.interrupted) node.delete('concludes');
     if (step.silent) for (const key of ['say', 'ask']) node.delete(key);
@@ -95,6 +95,6 @@ function arrivalText(arrival: Arrival): string {
 }
 
 /** The node if it is a mapping; otherwise a new empty one. */
-export function mapOf(node: unknown): YAMLMap {
+export function asMap(node: unknown): YAMLMap {
   return isMap(node) ? node : new YAMLMap();
 }

@@ -1,7 +1,7 @@
 import { isMap, isScalar, type Node } from 'yaml';
 import { entries, oneOrMore, optional } from '../../../common/yaml/collections.js';
 import { described, type JsonSchema, type Rule, text } from '../../../common/yaml/rules.js';
-import { stepWord } from '../steps/registry.js';
+import { stepType } from '../steps/registry.js';
 import { name } from './names.js';
 import { operationWords, step } from './step.js';
 
@@ -15,7 +15,7 @@ export const definedStep: Rule<Node> = {
         ...step.schema,
         properties: {
           ...(step.schema.properties as JsonSchema),
-          ...Object.fromEntries(operationWords.map((word) => [word, stepWord(word).grammar.schema])),
+          ...Object.fromEntries(operationWords.map((word) => [word, stepType(word).grammar.schema])),
           sql: described('One SQL statement, run by the actor that uses this definition.', text).schema,
         },
       },

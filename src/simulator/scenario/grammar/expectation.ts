@@ -42,7 +42,7 @@ const printedValue: typeof sqlValue = {
   ...sqlValue,
   read: (node, reader) => {
     const read = sqlValue.read(node, reader);
-    const right = read?.sql != null && isScalar(node) && node.type === 'PLAIN' ? postgresSpellingOf(read.sql) : null;
+    const right = read?.sql != null && isScalar(node) && node.type === 'PLAIN' ? toPostgresSpelling(read.sql) : null;
     if (read?.sql != null && right !== null)
       reader.report('postgres-spelling', spanOf(node), { found: read.sql, right });
     return read;
@@ -50,7 +50,7 @@ const printedValue: typeof sqlValue = {
 };
 
 /** PostgreSQL's spelling of a YAML boolean or timestamp; null for any other value. */
-function postgresSpellingOf(value: string): string | null {
+function toPostgresSpelling(value: string): string | null {
   if (/^true$/i.test(value)) return 't';
   if (/^false$/i.test(value)) return 'f';
   const [, day, time] = /^(\d{4}-\d\d-\d\d)T(\d\d:\d\d:\d\d(?:\.\d{1,6})?)Z$/.exec(value) ?? [];

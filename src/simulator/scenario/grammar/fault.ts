@@ -7,12 +7,12 @@ import {
   type Arrival,
   DELAY_KINDS,
   type DelayKind,
+  effectOnRequest,
   FAULT_KINDS,
   type Fault,
   isCrash,
   isDelay,
   isLoss,
-  requestUnder,
   takesValue,
 } from '../../../common/model/fault.js';
 import { isKafkaOperation, type Operation, SLOT_OPERATIONS } from '../../../common/model/names.js';
@@ -184,7 +184,7 @@ function readFault(node: Node, operation: Operation, context: FaultContext, read
   // An invalid `kind` was already reported, so do not also report it as missing.
   if (!form || (Object.hasOwn(form, 'kind') && !form.kind)) return undefined;
   const { connection } = form;
-  const losesReply = isLoss(form.kind?.value) && requestUnder(form.kind.value) === 'executed';
+  const losesReply = isLoss(form.kind?.value) && effectOnRequest(form.kind.value) === 'executed';
   if (connection && (connection.value !== 'kept' || operation !== 'commit' || !losesReply || form.noticed)) {
     return reader.wrongValue(connection.span, 'connection-kept');
   }

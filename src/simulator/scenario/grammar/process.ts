@@ -13,7 +13,7 @@ import {
   text,
   trueOrFalse,
 } from '../../../common/yaml/rules.js';
-import type { Knob } from '../../programs/knob.js';
+import type { ProgramOption } from '../../programs/knob.js';
 import type { PortName, Program } from '../../programs/program.js';
 import { programs } from '../../programs/registry.js';
 import { config } from './config.js';
@@ -55,12 +55,12 @@ export interface ReadProcess {
   readonly consumer?: Read<typeof config> | undefined;
   readonly topic?: Located<string> | undefined;
   readonly producer?: Read<typeof config> | undefined;
-  readonly knobs: readonly Entry<Located<string>>[];
+  readonly programOptions: readonly Entry<Located<string>>[];
   readonly span: Span;
 }
 
 /** Reads an option's value as the string that the program gets. Durations become milliseconds. */
-function knobRule({ range, summary }: Knob): Rule<Located<string>> {
+function optionRule({ range, summary }: ProgramOption): Rule<Located<string>> {
   const rule: Rule<Located<string> | Located<number>> =
     range.kind === 'words'
       ? oneOf('knob-value', Object.keys(range.words))
@@ -76,28 +76,28 @@ function knobRule({ range, summary }: Knob): Rule<Located<string>> {
   };
 }
 
-function fieldsOf(candidates: readonly Program[]) {
+function buildProcessFields(candidates: readonly Program[]) {
   const ports = candidates.flatMap((program) => program.ports.map((port) => fieldsByPort[port]));
-  const knobs = candidates.flatMap((program) =>
-    program.knobs.map((knob) => [knob.name, optional(knobRule(knob))] as const),
+  const programOptions = candidates.flatMap((program) =>
+    program.programOptions.map((option) => [option.name, optional(optionRule(option))] as const),
   );
   return {
     program: required(name),
     variant: optional(name),
     ...Object.assign({}, ...ports),
-    ...Object.fromEntries(knobs),
+    ...Object.fromEntries(programOptions),
   } as Readonly<Record<string, Field<unknown, boolean>>>;
 }
 
-export const ruleByProgram = new Map(programs.map((program) => [program.name, mapping(fieldsOf([program]))]));
+export const ruleByProgram = new Map(programs.map((program) => [program.name, mapping(buildProcessFields([program]))]));
 
 /** Allows the keys of all programs and requires only `program`. Editors get this schema. */
 const anyProgramRule = mapping({
-  ...Object.fromEntries(Object.entries(fieldsOf(programs)).map(([key, { rule }]) => [key, optional(rule)])),
+  ...Object.fromEntries(Object.entries(buildProcessFields(programs)).map(([key, { rule }]) => [key, optional(rule)])),
   program: required(name),
 } as Readonly<Record<string, Field<unknown, boolean>>>);
 
-const knobNames = new Set(programs.flatMap(({ knobs }) => knobs.map((knob) => knob.name)));
+const optionNames = new Set(programs.flatMap(({ programOptions }) => programOptions.map((option) => option.name)));
 
 /** Reads a process with the keys of its program, or of all programs if the program is unknown. */
 export const process: Rule<ReadProcess> = {
@@ -107,12 +107,12 @@ export const process: Rule<ReadProcess> = {
     const rule = ruleByProgram.get(programName(node)) ?? anyProgramRule;
     const read = rule.read(node, reader) as (Record<string, unknown> & { readonly span: Span }) | undefined;
     if (!read) return undefined;
-    const knobs = pairsOf(node).flatMap(({ key }): Entry<Located<string>>[] => {
-      const knob = isScalar(key) ? sourceOf(key) : '';
-      const value = knobNames.has(knob) ? (read[knob] as Located<string> | undefined) : undefined;
-      return value ? [{ name: { value: knob, span: value.span }, value }] : [];
+    const programOptions = pairsOf(node).flatMap(({ key }): Entry<Located<string>>[] => {
+      const option = isScalar(key) ? sourceOf(key) : '';
+      const value = optionNames.has(option) ? (read[option] as Located<string> | undefined) : undefined;
+      return value ? [{ name: { value: option, span: value.span }, value }] : [];
     });
-    return { ...read, knobs } as unknown as ReadProcess;
+    return { ...read, programOptions } as unknown as ReadProcess;
   },
 };
 

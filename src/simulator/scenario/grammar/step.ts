@@ -13,7 +13,7 @@ import {
   valueNode,
 } from '../../../common/yaml/reader.js';
 import { described, type JsonSchema, oneOf, type Read, type Rule, text } from '../../../common/yaml/rules.js';
-import { actorWord, stepWord, worldWord } from '../steps/registry.js';
+import { actorStepType, stepType, worldStepType } from '../steps/registry.js';
 import { ask } from './ask.js';
 import { stepExpectation } from './expectation.js';
 import { faultSchema } from './fault.js';
@@ -72,7 +72,7 @@ export interface ReadStep {
 export const operationWords = ACTOR_STEPS.filter((word) => word !== 'sql');
 
 /** Operations that may be written as a bare word: `C1: fetch`. None of these words alone is SQL. */
-export const bareWords = ACTOR_STEPS.filter((word) => actorWord(word).canStandAlone);
+export const bareWords = ACTOR_STEPS.filter((word) => actorStepType(word).canStandAlone);
 
 /** SQL statements of a single word. */
 export const oneWordStatements = [
@@ -129,11 +129,11 @@ function readAction(key: Located<string>, node: Node, reader: Reader): ReadActio
   const span = spanOf(node);
   const word = WORLD_STEPS.find((candidate) => candidate === key.value);
   if (word !== undefined) {
-    const written = worldWord(word).grammar.read(node, reader);
+    const written = worldStepType(word).grammar.read(node, reader);
     return written === undefined ? undefined : { kind: 'world', word, key, written, span };
   }
   const readActorWord = (word: ActorStep, value: Node): ReadAction | undefined => {
-    const written = actorWord(word).grammar.read(value, reader);
+    const written = actorStepType(word).grammar.read(value, reader);
     return written === undefined ? undefined : { kind: 'actor', word, key, written, span };
   };
   if (isScalar(node) && node.value !== null) {
@@ -151,7 +151,7 @@ function readAction(key: Located<string>, node: Node, reader: Reader): ReadActio
 /** For editors: the step types and modifiers. Any other key is taken as the name of an actor. */
 function stepSchema(): JsonSchema {
   const schemas = (words: readonly (WorldStep | ActorStep)[]) =>
-    Object.fromEntries(words.map((word) => [word, stepWord(word).grammar.schema]));
+    Object.fromEntries(words.map((word) => [word, stepType(word).grammar.schema]));
   const modifiers = Object.fromEntries(Object.entries(modifierRules).map(([name, { schema }]) => [name, schema]));
   // These keys are not reserved, so an actor with an operation may have such a name too.
   const useKeys = Object.entries(use.fields).map(([key, { rule }]) => [

@@ -59,7 +59,7 @@ export function linkConsumer(
   const { reader } = symbols;
   const group = symbols.group(name);
   if (!group) return undefined;
-  const largest = symbols.largestOf(topicsOf(group));
+  const largest = symbols.largestTopic(topicsOf(group));
   const seen = new Set<number>();
   for (const partition of partitions ?? []) {
     symbols.checkPartition(partition, largest);

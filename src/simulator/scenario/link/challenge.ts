@@ -4,18 +4,18 @@ import type { LocalText } from '../../../common/model/text.js';
 import { toLocalText } from '../../../common/yaml/collections.js';
 import type { Located, Reader } from '../../../common/yaml/reader.js';
 import { CodeProblem, type CodeRole, parseCode } from '../../programs/written/code.js';
-import type { Challenge, Move, Part } from '../challenge.js';
+import type { Challenge, ChallengeMove, ChallengePart } from '../challenge.js';
 import type { ReadChallenge } from '../grammar/challenge.js';
 import type { Scenario } from '../scenario.js';
 
 const allFaults: readonly FaultKind[] = FAULT_KINDS.filter((kind) => !isDelay(kind));
 /** Kept small because `test` tries every shorter list of moves. */
-const mostMoves = 3;
+const maxMoves = 3;
 
 const why = {
   needsMoves: {
-    en: `a challenge with "break" needs 1 to ${mostMoves} "moves" in its solution, and no "schema" or "code"`,
-    ru: `в решении задачи с "break" нужно от 1 до ${mostMoves} ходов ("moves") и не должно быть "schema" и "code"`,
+    en: `a challenge with "break" needs 1 to ${maxMoves} "moves" in its solution, and no "schema" or "code"`,
+    ru: `в решении задачи с "break" нужно от 1 до ${maxMoves} ходов ("moves") и не должно быть "schema" и "code"`,
   },
   needsCode: {
     en: 'a challenge without "break" needs "schema" or "code" in its solution, and no "moves"',
@@ -49,7 +49,7 @@ export function linkChallenge(read: ReadChallenge, scenario: Scenario, reader: R
     goal: toLocalText(read.goal),
     hints: (read.hints ?? []).map(toLocalText),
     faults: read.faults?.map(({ value }) => value) ?? allFaults,
-    parts: partsOf(read, scenario, reader),
+    parts: linkParts(read, scenario, reader),
   };
   const steps = scenario.branches.flatMap((branch) => branch.steps);
   const isActor = (name: string) => scenario.actors.some((actor) => actor.name === name);
@@ -60,14 +60,14 @@ export function linkChallenge(read: ReadChallenge, scenario: Scenario, reader: R
     if (!hasTexts || solution.moves) wrong(heading(solution.span), why.needsCode);
     return { ...common, kind: 'mend', maxFaults: read['max-faults']?.value ?? 1, copies: read.instances?.value ?? 1 };
   }
-  if (hasTexts || written.length === 0 || written.length > mostMoves) wrong(heading(solution.span), why.needsMoves);
+  if (hasTexts || written.length === 0 || written.length > maxMoves) wrong(heading(solution.span), why.needsMoves);
   const [first] = scenario.branches;
   const names = [
     ...(first?.invariants ?? []),
     ...[...(first?.dataInvariants ?? []), ...(first?.customInvariants ?? [])].map(({ name }) => name),
   ];
   if (!names.includes(read.break.value)) reader.unknownName('invariant', read.break, names);
-  const moves = written.flatMap(({ step, operation, occurrence, fault }): Move[] => {
+  const moves = written.flatMap(({ step, operation, occurrence, fault }): ChallengeMove[] => {
     const at = first?.steps[step.value - 1];
     if (at?.action !== 'run') return wrong(step.span, why.noProcess(step.value)) ?? [];
     const place = { step: step.value, actor: at.actor, operation: operation.value, occurrence: occurrence?.value ?? 1 };
@@ -77,10 +77,14 @@ export function linkChallenge(read: ReadChallenge, scenario: Scenario, reader: R
 }
 
 /** Lists the challenge's parts, placing each database before the first process that uses it. */
-function partsOf({ solution }: ReadChallenge, { databases, processes }: Scenario, reader: Reader): Part[] {
+function linkParts({ solution }: ReadChallenge, { databases, processes }: Scenario, reader: Reader): ChallengePart[] {
   const starts = {
     schema: new Map(databases.flatMap(({ name, schema }) => (schema.kind === 'custom' ? [[name, schema.sql]] : []))),
-    code: new Map(processes.flatMap(({ name, knobs }) => (knobs.code === undefined ? [] : [[name, knobs.code]]))),
+    code: new Map(
+      processes.flatMap(({ name, programOptions }) =>
+        programOptions.code === undefined ? [] : [[name, programOptions.code]],
+      ),
+    ),
   };
   for (const kind of ['schema', 'code'] as const)
     for (const { name, value } of solution[kind] ?? []) {
@@ -91,7 +95,7 @@ function partsOf({ solution }: ReadChallenge, { databases, processes }: Scenario
         });
       else if (kind === 'code' && value && program) checkCode(value, program, reader);
     }
-  const partOf = (kind: Part['kind'], of: string | null): Part[] => {
+  const partOf = (kind: ChallengePart['kind'], of: string | null): ChallengePart[] => {
     const start = starts[kind].get(of ?? '')?.trim();
     const entry = solution[kind]?.find(({ name }) => name.value === of);
     if (of === null || start === undefined) return [];

@@ -14,7 +14,7 @@ const constraintWords = ['not', 'null', 'check', 'unique', 'primary', 'reference
  * Collects a table's column rules from the CREATE TABLE and ALTER TABLE statements in a schema. Omits columns that
  * those statements do not spell out.
  */
-export function columnRulesOf(definition: string, table: string): Map<string, ColumnRules> {
+export function parseColumnRules(definition: string, table: string): Map<string, ColumnRules> {
   const columns = new Map<string, ColumnRules>();
   for (const statement of splitStatements(definition)) {
     const tokens = statement.tokens.filter((token) => !isOperator(token, ';'));
@@ -40,7 +40,7 @@ function define(columns: Map<string, ColumnRules>, [name, ...rest]: readonly Tok
   const at = words.findIndex((token) => isWord(token, 'default'));
   columns.set(name.value, {
     isNotNull: follows('not', 'null') || follows('primary', 'key'),
-    initial: at < 0 ? null : defaultOf(words.slice(at + 1)),
+    initial: at < 0 ? null : parseDefault(words.slice(at + 1)),
   });
 }
 
@@ -56,10 +56,10 @@ function alter(columns: Map<string, ColumnRules>, action: readonly Token[]): voi
   if (!isWord(verb, 'alter')) return;
   const isSet = isWord(change, 'set');
   if (isWord(subject, 'not')) rules.isNotNull = isSet;
-  if (isWord(subject, 'default')) rules.initial = isSet ? defaultOf(tokens.slice(3)) : null;
+  if (isWord(subject, 'default')) rules.initial = isSet ? parseDefault(tokens.slice(3)) : null;
 }
 
-function defaultOf(tokens: readonly Token[]): string | null {
+function parseDefault(tokens: readonly Token[]): string | null {
   const end = tokens.findIndex((token) => isWord(token, ...constraintWords));
   const expression = end < 0 ? tokens : tokens.slice(0, end);
   return expression.map(({ text }) => text).join('') || null;

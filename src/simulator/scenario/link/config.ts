@@ -38,7 +38,7 @@ export function linkConfig(
   for (const { name, value } of given ?? []) {
     const setting = Object.hasOwn(settings.known, name.value) ? settings.known[name.value] : undefined;
     const read = setting ? parseSetting(name.value, setting, value.value) : value.value;
-    const problem = widened(validateSetting(settings, name.value, read), name.value);
+    const problem = reclassifyByPrefix(validateSetting(settings, name.value, read), name.value);
     if (!problem) values[name.value] = read;
     else if (problem.kind === 'unknown-name') reader.unknownName('setting', name, Object.keys(settings.known));
     else if (problem.kind === 'not-simulated') {
@@ -63,7 +63,7 @@ export function linkConfig(
  * Reports share group and KIP-848 settings as not simulated rather than unknown. There are many, so they are matched by
  * prefix.
  */
-function widened(problem: SettingProblem | null, setting: string): SettingProblem | null {
+function reclassifyByPrefix(problem: SettingProblem | null, setting: string): SettingProblem | null {
   if (problem?.kind !== 'unknown-name') return problem;
   if (/^(?:group\.)?share\./.test(setting)) return { kind: 'not-simulated', setting, reason: 'share-groups' };
   return setting.startsWith('group.consumer.')

@@ -26,7 +26,7 @@ export function linkState(read: Omit<ReadState, 'span'>, symbols: SymbolTable): 
     tables: (read.tables ?? []).map(({ name, value }) => {
       const [database = '', table = ''] = name.value.split('.');
       symbols.checkTable(name, database, table);
-      return { line: reader.lineOf(name), database, table, rows: value.map(rowOf) };
+      return { line: reader.lineOf(name), database, table, rows: value.map(toExpectedRow) };
     }),
     offsets: linkPartitionValues(read.offsets ?? [], symbols),
     lag: linkPartitionValues(read.lag ?? [], symbols),
@@ -38,7 +38,7 @@ export function linkState(read: Omit<ReadState, 'span'>, symbols: SymbolTable): 
           line: reader.lineOf(name),
           topic: topic.value,
           partition: Number(name.value),
-          records: records.map((record) => recordOf(record)),
+          records: records.map((record) => toExpectedRecord(record)),
         };
       });
     }),
@@ -71,7 +71,7 @@ export function linkStepExpectation(read: ReadStepExpectation, symbols: SymbolTa
   for (const each of read.resumed?.value ?? []) checkSession('name' in each ? each.name : each, symbols);
   return {
     outcome: toExpected(read.outcome, reader, identity<string>),
-    rows: toExpected(read.rows, reader, (rows) => rows.map(rowOf)),
+    rows: toExpected(read.rows, reader, (rows) => rows.map(toExpectedRow)),
     count: toExpected(read.count, reader, identity),
     tag: toExpected(read.tag, reader, identity),
     error: toExpected(read.error, reader, (codes) => codes.map(({ value }) => value)),
@@ -84,7 +84,7 @@ export function linkStepExpectation(read: ReadStepExpectation, symbols: SymbolTa
         'name' in each ? { session: each.name.value, rows: each.value.value } : { session: each.value, rows: null },
       ),
     ),
-    records: toExpected(read.records, reader, (records) => records.map((record) => recordOf(record))),
+    records: toExpected(read.records, reader, (records) => records.map((record) => toExpectedRecord(record))),
     client: toExpected(read.client, reader, identity<string>),
     server: toExpected(read.server, reader, identity<string>),
     state: linkState(read, symbols),
@@ -123,13 +123,13 @@ function toExpected<T, V>(
   return located ? { line: reader.lineOf(located), value: convert(located.value) } : null;
 }
 
-function rowOf(row: ReadRow): ExpectedRow {
+function toExpectedRow(row: ReadRow): ExpectedRow {
   // An empty mapping and an empty list both become an empty row.
   const named = row.flatMap((cell) => ('name' in cell ? [[cell.name.value, cell.value.sql] as const] : []));
   return named.length > 0 ? Object.fromEntries(named) : row.flatMap((cell) => ('sql' in cell ? [cell.sql] : []));
 }
 
-function recordOf(record: ReadRecord): ExpectedRecord {
+function toExpectedRecord(record: ReadRecord): ExpectedRecord {
   if ('sql' in record) return { event: record.sql };
   const { event, topic, partition, offset, key, value, timestamp, marker, transaction } = record;
   return {
@@ -172,7 +172,7 @@ function linkViolations(read: NonNullable<ReadState['violates']>, symbols: Symbo
     symbols.checkVariant(name);
     byVariant.set(name.value, linkNames(value));
   }
-  const scenarioVariant = [symbols.ownVariants[0], symbols.processes[0]?.variant].find(
+  const scenarioVariant = [symbols.scenarioVariants[0], symbols.processes[0]?.variant].find(
     (name) => name !== undefined && byVariant.has(name),
   );
   return {

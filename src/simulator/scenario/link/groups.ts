@@ -11,7 +11,7 @@ type ReadGroup = NonNullable<ReadScenario['groups']>[number]['value'];
 export function linkGroups(read: ReadScenario, symbols: SymbolTable): GroupSpec[] {
   return (read.groups ?? []).flatMap(({ name, value }) => {
     const { reset, committed, 'dead-letter': deadLetter } = value;
-    const topics = linkTopicsOf(value, symbols);
+    const topics = linkGroupTopics(value, symbols);
     const [topic] = topics;
     if (topic === undefined) return symbols.reader.markBroken(name.value) ?? [];
     if (deadLetter && topics.includes(deadLetter.value))
@@ -29,7 +29,7 @@ export function linkGroups(read: ReadScenario, symbols: SymbolTable): GroupSpec[
 }
 
 /** Resolves a group's topics. Returns an empty list after reporting an error. */
-function linkTopicsOf({ topics }: ReadGroup, symbols: SymbolTable): string[] {
+function linkGroupTopics({ topics }: ReadGroup, symbols: SymbolTable): string[] {
   const seen = new Set<string>();
   const valid = topics.filter((topic) => {
     if (seen.has(topic.value))

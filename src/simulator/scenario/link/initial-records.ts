@@ -8,7 +8,7 @@ import { PartitionLog } from '../../../servers/kafka/broker/partition-log.js';
 import { topicSettings } from '../../../servers/kafka/config/broker-config.js';
 import { configure } from '../../../servers/kafka/config/settings.js';
 import { KafkaRefusal } from '../../../servers/kafka/errors.js';
-import { batchOf } from '../../../servers/kafka/protocol/record-text.js';
+import { createBatch } from '../../../servers/kafka/protocol/record-text.js';
 import type { initialRecords } from '../grammar/record.js';
 import type { ReadScenario } from '../grammar/scenario.js';
 import { constantPayload, type Payload } from '../grammar/values.js';
@@ -68,7 +68,7 @@ function linkInitialRecord(written: ReadRecord, topic: TopicSpec, symbols: Symbo
   // An event of another topic may name a partition that this topic lacks.
   if (record.partition !== null) symbols.checkPartition({ value: record.partition, span }, topic.name);
   if (record.key === null && isCompacted(topic)) return reader.wrongValue(span, 'key-for-compaction');
-  const refusal = refusalOf(record, topic);
+  const refusal = findRejectionCode(record, topic);
   if (refusal === null) return record;
   return reader.wrongValue(span, refusal === 'INVALID_TIMESTAMP' ? 'earlier-timestamp' : 'smaller-record');
 }
@@ -77,11 +77,11 @@ function linkInitialRecord(written: ReadRecord, topic: TopicSpec, symbols: Symbo
  * Returns the error code with which the broker would reject the record, or null. With `count`, checks the last record,
  * which is the largest.
  */
-function refusalOf(record: InitialRecord, { name, config, eventId }: TopicSpec): string | null {
+function findRejectionCode(record: InitialRecord, { name, config, eventId }: TopicSpec): string | null {
   const log = new PartitionLog(name, 0, configure(topicSettings, config), scenarioStart);
   const largest = numberedRecord(record, record.count, record.count, eventId);
   try {
-    log.append(batchOf(largest, record.timestamp ?? scenarioStart), scenarioStart);
+    log.append(createBatch(largest, record.timestamp ?? scenarioStart), scenarioStart);
     return null;
   } catch (error) {
     if (error instanceof KafkaRefusal) return error.code;

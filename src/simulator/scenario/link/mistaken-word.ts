@@ -33,7 +33,7 @@ const transactionCommands: ReadonlyMap<string, ActorStep> = new Map([
 ]);
 
 /** The operation for a name such as `commitSync` or `begin_transaction`. */
-export function operationCalled(name: string): ActorStep | undefined {
+export function findOperationByName(name: string): ActorStep | undefined {
   const word = toStepSpelling(name);
   return operationWords.find((each) => each === word) ?? clientNames.get(word);
 }
@@ -42,7 +42,7 @@ export function operationCalled(name: string): ActorStep | undefined {
  * Reports text that was intended as a step type rather than as SQL. For an actor with a database, reports only a single
  * word that PostgreSQL would reject.
  */
-export function reportMistakenWord({ value, span }: Located<string>, spec: ActorSpec, reader: Reader): boolean {
+export function reportMistypedStep({ value, span }: Located<string>, spec: ActorSpec, reader: Reader): boolean {
   const [, found] = /^([\p{L}_-]+(?: \p{L}+){0,3})(?:\(\))?;?$/u.exec(value.trim()) ?? [];
   const hasDatabase = Object.keys(spec.sessions).length > 0;
   if (found === undefined || found.length > 40 || reader.isBroken(spec.name)) return false;
@@ -51,7 +51,7 @@ export function reportMistakenWord({ value, span }: Located<string>, spec: Actor
   if (hasDatabase && (isSql || found.includes(' '))) return false;
   const spelled = (meant: ActorStep) => (bareOperations.includes(meant) ? meant : `{${meant}: ...}`);
   const why = participantSteps.includes(word) ? 'world-step' : whyNotAStep(word);
-  const meant = operationCalled(found);
+  const meant = findOperationByName(found);
   if (why) reader.report('not-a-step', span, { word, why, actor });
   else if (isSql) {
     const forKafka =

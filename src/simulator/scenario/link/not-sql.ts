@@ -1,7 +1,7 @@
 import type { Span } from '../../../common/model/diagnostic.js';
 import { ACTOR_STEPS } from '../../../common/model/names.js';
 import type { Located, Reader } from '../../../common/yaml/reader.js';
-import { type Token, tokensOf } from '../../../servers/postgres/sql/lexer.js';
+import { type Token, tokenize } from '../../../servers/postgres/sql/lexer.js';
 
 /** The text that the author wrote, and its correct form. */
 interface Correction {
@@ -58,7 +58,7 @@ function findCorrection(text: string): Correction | null {
 /** Reports a ` #` inside an SQL string that YAML took as a comment, cutting the statement short. */
 export function reportCutByComment({ value, span }: Located<string>, reader: Reader): boolean {
   const at = findTrailingComment(reader.text, span);
-  if (at === null || tokensOf(value).every(({ closed }: Token) => closed)) return false;
+  if (at === null || tokenize(value).every(({ closed }: Token) => closed)) return false;
   reader.report('comment-cuts-text', { start: at, end: at + 1 }, {});
   return true;
 }

@@ -1,9 +1,9 @@
 import type { Entry } from '../../../common/yaml/collections.js';
 import type { Reader } from '../../../common/yaml/reader.js';
-import { type KnobValues, knobText } from '../../programs/knob.js';
+import { formatOptionValue, type OptionValues } from '../../programs/knob.js';
 import type { Program } from '../../programs/program.js';
 import { programOf, programs } from '../../programs/registry.js';
-import { type ResolvedVariant, resolveVariant, variantKnobsOf } from '../../programs/resolve-variant.js';
+import { type ResolvedVariant, resolveVariant, variantOptionNames } from '../../programs/resolve-variant.js';
 import type { ReadProcess } from '../grammar/process.js';
 import type { ReadScenario } from '../grammar/scenario.js';
 import type { ProcessSpec } from '../setup.js';
@@ -28,15 +28,17 @@ function checkStartValues(
   { reader }: SymbolTable,
 ): void {
   for (const spec of processes) {
-    const stored = programOf(spec).startSql?.(spec.knobs) ?? {};
-    const written = entries.find(({ name }) => name.value === spec.name)?.value.knobs ?? [];
-    for (const { name, value } of written.filter((knob) => knob.name.value in stored)) {
-      const first = processes.find(({ database, knobs }) => database === spec.database && name.value in knobs);
-      if (!first || first.knobs[name.value] === value.value) continue;
+    const stored = programOf(spec).startSql?.(spec.programOptions) ?? {};
+    const written = entries.find(({ name }) => name.value === spec.name)?.value.programOptions ?? [];
+    for (const { name, value } of written.filter((option) => option.name.value in stored)) {
+      const first = processes.find(
+        ({ database, programOptions }) => database === spec.database && name.value in programOptions,
+      );
+      if (!first || first.programOptions[name.value] === value.value) continue;
       reader.report('knobs-conflict', value.span, {
         program: spec.program,
         knob: `${name.value}: ${value.value}`,
-        other: `${name.value}: ${first.knobs[name.value]}`,
+        other: `${name.value}: ${first.programOptions[name.value]}`,
         why: {
           en: `${first.name} and ${spec.name} share this value in their database; set it once`,
           ru: `у ${first.name} и ${spec.name} это значение общее, оно хранится в базе; задайте его один раз`,
@@ -66,10 +68,12 @@ function linkProcess({ name, value }: Entry<ReadProcess>, symbols: SymbolTable):
   const transactional = value.producer?.find((setting) => setting.name.value === 'transactional.id');
   if (transactional)
     reader.report('process-acts', transactional.name.span, { process: name.value, action: 'transactional.id' });
-  const knobs: KnobValues = Object.fromEntries(value.knobs.map((knob) => [knob.name.value, knob.value.value]));
-  const resolved = resolveVariant(program, value.variant?.value ?? null, knobs);
-  checkKnobs(value, program, resolved, symbols);
-  if (program.knobs.some(({ range }) => range.kind === 'code')) requireCode(value, reader);
+  const programOptions: OptionValues = Object.fromEntries(
+    value.programOptions.map((option) => [option.name.value, option.value.value]),
+  );
+  const resolved = resolveVariant(program, value.variant?.value ?? null, programOptions);
+  checkOptions(value, program, resolved, symbols);
+  if (program.programOptions.some(({ range }) => range.kind === 'code')) requireCode(value, reader);
   if (value.variant && consumer && resolved.variant.sends?.produce)
     requireDeadLetter(value.variant, name.value, consumer.group, symbols);
   return {
@@ -80,12 +84,12 @@ function linkProcess({ name, value }: Entry<ReadProcess>, symbols: SymbolTable):
     consumer: consumer ?? null,
     topic: value.topic?.value ?? null,
     producer: linkConfig('producer', value.producer, reader),
-    knobs,
+    programOptions,
   };
 }
 
-function requireCode({ knobs, program }: ReadProcess, reader: Reader): void {
-  const code = knobs.find(({ name }) => name.value === 'code')?.value;
+function requireCode({ programOptions, program }: ReadProcess, reader: Reader): void {
+  const code = programOptions.find(({ name }) => name.value === 'code')?.value;
   if (code) checkCode(code, program.value, reader);
   else reader.report('missing-key', program.span, { keys: ['code'] });
 }
@@ -104,28 +108,29 @@ function checkVariant(
 }
 
 /** Reports conflicting options, pointing at the one to change. */
-function checkKnobs(
+function checkOptions(
   value: ReadProcess,
   program: Program,
-  { variant, knobs }: ResolvedVariant,
+  { variant, programOptions }: ResolvedVariant,
   { reader }: SymbolTable,
 ): void {
-  const given = value.knobs.map(({ name }) => name.value);
-  const conflict = program.conflict?.(knobs, given);
+  const given = value.programOptions.map(({ name }) => name.value);
+  const conflict = program.conflict?.(programOptions, given);
   const setting = (name: string) => {
-    const knob = program.knobs.find((each) => each.name === name);
-    return `${name}: ${knob ? knobText(knob, knobs[name] ?? '') : ''}`;
+    const option = program.programOptions.find((each) => each.name === name);
+    return `${name}: ${option ? formatOptionValue(option, programOptions[name] ?? '') : ''}`;
   };
   if (conflict) {
-    const at = value.knobs.find(({ name }) => name.value === conflict.knob)?.value ?? value.variant ?? value.program;
-    const [knob, other] = [setting(conflict.knob), setting(conflict.other)];
-    reader.report('knobs-conflict', at.span, { program: program.name, knob, other, why: conflict.why });
+    const at =
+      value.programOptions.find(({ name }) => name.value === conflict.knob)?.value ?? value.variant ?? value.program;
+    const [option, other] = [setting(conflict.knob), setting(conflict.other)];
+    reader.report('knobs-conflict', at.span, { program: program.name, knob: option, other, why: conflict.why });
     return;
   }
   // A named variant fixes some options, and the scenario must not contradict them.
   if (!value.variant || value.variant.value === variant.name) return;
-  const fixedKnobs = variantKnobsOf(program);
-  const stray = value.knobs.find(({ name }) => fixedKnobs.includes(name.value));
+  const fixedOptions = variantOptionNames(program);
+  const stray = value.programOptions.find(({ name }) => fixedOptions.includes(name.value));
   if (!stray) return;
   reader.report('knobs-conflict', stray.value.span, {
     program: program.name,
@@ -141,7 +146,7 @@ export function withAddedTables(database: DatabaseSymbol, processes: readonly Pr
   if (tables === null) return database;
   const users = processes.filter((process) => process.database === name);
   const added = users.flatMap(
-    (spec) => resolveVariant(programOf(spec), spec.variant, spec.knobs).variant.addition?.tables ?? [],
+    (spec) => resolveVariant(programOf(spec), spec.variant, spec.programOptions).variant.addition?.tables ?? [],
   );
   return { ...database, tables: [...tables, ...new Set(added)] };
 }

@@ -1,6 +1,6 @@
 import type { Span } from '../../../common/model/diagnostic.js';
 import { type Located, type Reader, spanFrom } from '../../../common/yaml/reader.js';
-import { tablesOf } from '../../../servers/postgres/sql/defined-tables.js';
+import { findDefinedTables } from '../../../servers/postgres/sql/defined-tables.js';
 import type { Token } from '../../../servers/postgres/sql/lexer.js';
 import { isWord, splitStatements } from '../../../servers/postgres/sql/split.js';
 import type { ReadScenario } from '../grammar/scenario.js';
@@ -72,19 +72,19 @@ function parseColumns(definition: string): Map<string, Column[]> {
   const altered = new Set(
     statements.flatMap(({ tokens }) => (isWord(tokens[0], 'alter') ? tokens.map(({ value }) => value) : [])),
   );
-  for (const { name, start, columns } of tablesOf(definition).tables) {
+  for (const { name, start, columns } of findDefinedTables(definition).tables) {
     const statement = statements.find((each) => each.start <= start && start < each.end);
     if (!columns || !statement || altered.has(name)) continue;
     const parts = splitColumnList(statement.tokens);
     found.set(
       name,
-      columns.map((column) => columnOf(column, parts.find(([first]) => first?.value === column) ?? [])),
+      columns.map((column) => parseColumn(column, parts.find(([first]) => first?.value === column) ?? [])),
     );
   }
   return found;
 }
 
-function columnOf(name: string, part: readonly Token[]): Column {
+function parseColumn(name: string, part: readonly Token[]): Column {
   const type = part[1]?.value ?? '';
   return {
     name,

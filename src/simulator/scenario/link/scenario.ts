@@ -85,7 +85,7 @@ export class Linker {
     for (const { name } of variants.filter((variant) => taken.includes(variant.name.value))) {
       this.reader.report('duplicate-name', name.span, { what: 'variant', name: name.value });
     }
-    this.symbols.ownVariants = [defaultVariantName, ...variants.map(({ name }) => name.value)];
+    this.symbols.scenarioVariants = [defaultVariantName, ...variants.map(({ name }) => name.value)];
     const written = this.#linkBranches(this.read);
     const linked = variants.map(({ name, read }) => [name.value, this.#linkBranches(read)] as const);
     return {

@@ -4,7 +4,7 @@ import type { ReadFile } from '../../../common/yaml/read-file.js';
 import type { Located, Reader } from '../../../common/yaml/reader.js';
 import { withoutDownSections } from '../../../servers/postgres/migrations/down-sections.js';
 import { filesAt, plainPath } from '../../../servers/postgres/migrations/files.js';
-import { tokensOf } from '../../../servers/postgres/sql/lexer.js';
+import { tokenize } from '../../../servers/postgres/sql/lexer.js';
 import { builtInSchemas } from '../../programs/schemas.js';
 import type { SchemaFile, SchemaSource } from '../setup.js';
 
@@ -22,16 +22,16 @@ export function linkSchema(
 ): SchemaSource | undefined {
   if (typeof value !== 'string')
     return joinFiles(
-      value.map((path) => fromScenario(path, reader)),
+      value.map((path) => relativeToScenario(path, reader)),
       readFile,
       reader,
     );
   if (Object.hasOwn(builtInSchemas, value)) return { kind: 'built-in', name: value };
   const inline = { kind: 'custom', sql: value, from: null, files: [] } as const;
   const isWord = /^[\p{L}\w-]+$/u.test(value);
-  const kind = isWord ? 'path' : kindOf(value);
+  const kind = isWord ? 'path' : classifySource(value);
   if (kind === 'sql') return inline;
-  const path = fromScenario({ value, span }, reader).value;
+  const path = relativeToScenario({ value, span }, reader).value;
   const folder = readFile.list?.(path);
   if (folder && (kind === 'path' || 'names' in folder)) return joinFiles([{ value: path, span }], readFile, reader);
   const file = readFile(path);
@@ -47,7 +47,7 @@ export function linkSchema(
  * Makes a path relative to the scenario, as `readFile` expects. A path in an included file is written relative to that
  * file.
  */
-function fromScenario({ value, span }: Located<string>, reader: Reader): Located<string> {
+function relativeToScenario({ value, span }: Located<string>, reader: Reader): Located<string> {
   const file = reader.fileAt(span.start);
   return { value: file ? pathBeside(file.name.value, value) : value, span };
 }
@@ -60,7 +60,7 @@ const statementStart =
  * Classifies a value as a path or SQL. An ambiguous value (`either`), such as `create tables`, is a path only if that
  * file or directory exists.
  */
-function kindOf(value: string): 'path' | 'sql' | 'either' {
+function classifySource(value: string): 'path' | 'sql' | 'either' {
   // No SQL statement starts with `./` or `../`, so such a path may contain anything.
   if (/^\.{1,2}[/\\][^\n]*$/.test(value)) return 'path';
   if (/[\n;]|^\s/.test(value)) return 'sql';
@@ -92,7 +92,7 @@ function joinFiles(paths: readonly Located<string>[], readFile: ReadFile, reader
       sql += text;
       // Stop at an unclosed quote. A quote in a later file would close it, and PostgreSQL would report the error in the
       // wrong file.
-      if (tokensOf(text).at(-1)?.closed === false) return { kind: 'custom', sql, from, files };
+      if (tokenize(text).at(-1)?.closed === false) return { kind: 'custom', sql, from, files };
       sql += afterMigration;
     }
   }

@@ -28,5 +28,5 @@ export function checkSharedDatabases(
 }
 
 function schemaOf(spec: ProcessSpec): unknown {
-  return resolveVariant(programOf(spec), spec.variant, spec.knobs).variant.schema;
+  return resolveVariant(programOf(spec), spec.variant, spec.programOptions).variant.schema;
 }

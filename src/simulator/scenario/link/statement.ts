@@ -3,8 +3,8 @@ import type { SqlOperation } from '../../../common/model/names.js';
 import { isServerOnly } from '../../../common/model/refusal.js';
 import type { Located, Reader } from '../../../common/yaml/reader.js';
 import { parseTemplate, type ValueTemplate } from '../../../common/yaml/template.js';
-import { tablesOf } from '../../../servers/postgres/sql/defined-tables.js';
-import { tokensOf } from '../../../servers/postgres/sql/lexer.js';
+import { findDefinedTables } from '../../../servers/postgres/sql/defined-tables.js';
+import { tokenize } from '../../../servers/postgres/sql/lexer.js';
 import type { Refusal } from '../../../servers/postgres/sql/refusal.js';
 import { describeDefinition, describeStatement } from '../../../servers/postgres/sql/statement.js';
 import { findIdCasts, idColumnsIn } from '../../../servers/postgres/sql/transaction-ids.js';
@@ -30,8 +30,8 @@ export function linkSchemaTables(
   const { refusal, unrepeatable } = describeDefinition(definition.value);
   if (refusal) reportRefusal(definition, refusal, 'definition', reader, locate(refusal.start));
   for (const span of unrepeatable) reportUnrepeatable(definition, span, reader);
-  for (const column of idColumnsIn(tokensOf(definition.value))) reader.idColumns.add(column);
-  const { tables, complete } = tablesOf(definition.value);
+  for (const column of idColumnsIn(tokenize(definition.value))) reader.idColumns.add(column);
+  const { tables, complete } = findDefinedTables(definition.value);
   // The data after a rejected COPY is not SQL, and hides the statements that follow.
   return complete && !refusal ? tables.map(({ name }) => name) : null;
 }
@@ -60,7 +60,7 @@ export function linkStatement(
       reportUnrepeatable(source, span, reader);
     }
   }
-  for (const span of findIdCasts(tokensOf(source.value), reader.idColumns)) {
+  for (const span of findIdCasts(tokenize(source.value), reader.idColumns)) {
     reader.report('plain-transaction-id', reader.spanWithin(source, span), {
       column: source.value.slice(span.start, span.end),
     });
@@ -82,7 +82,7 @@ function checkParameters(
   reader: Reader,
 ): boolean {
   const given = place === 'step' ? length : null;
-  const missing = tokensOf(source.value).filter(
+  const missing = tokenize(source.value).filter(
     ({ kind, text }) => kind === 'parameter' && !(Number(text.slice(1)) >= 1 && Number(text.slice(1)) <= length),
   );
   for (const token of missing) {
@@ -101,7 +101,7 @@ function bindExpressions(
   let text = '';
   let copied = 0;
   let isValid = true;
-  for (const { kind, start, end, text: piece } of tokensOf(source.value)) {
+  for (const { kind, start, end, text: piece } of tokenize(source.value)) {
     if (kind === 'expression') {
       const parsed = parseTemplate(piece);
       if (parsed.kind === 'template') parameters.push(parsed.template);

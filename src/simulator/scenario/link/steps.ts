@@ -19,11 +19,11 @@ import { topicsOf } from '../../trace/world-event.js';
 import { type FaultContext, readFaults } from '../grammar/fault.js';
 import { operationWords, type ReadAction, type ReadStep } from '../grammar/step.js';
 import type { Conclusion, Step } from '../scenario.js';
-import { actorWord, type StepAction, stepWord, worldWord } from '../steps/registry.js';
+import { actorStepType, type StepAction, stepType, worldStepType } from '../steps/registry.js';
 import { type LinkContext, RESTRICTED_MODIFIERS, type RestrictedModifier } from '../steps/word.js';
 import { checkResultKeys, linkStepExpectation } from './expectation.js';
 import { requireDeadLetter } from './groups.js';
-import { operationCalled } from './mistaken-word.js';
+import { findOperationByName } from './mistaken-word.js';
 import { RememberedNames } from './remembered-names.js';
 import { findByName, type SymbolTable } from './symbol-table.js';
 
@@ -105,7 +105,7 @@ export class StepLinker {
     if (!action) return undefined;
     const context = { symbols: this.symbols, reader: this.#reader, span: action.span };
     if (action.kind === 'world') {
-      const fields = worldWord(action.word).link(action.written, context);
+      const fields = worldStepType(action.word).link(action.written, context);
       return fields && this.#toLinkedAction(action.word, fields);
     }
     if ((RESERVED_WORDS as readonly string[]).includes(action.key.value)) {
@@ -125,11 +125,11 @@ export class StepLinker {
     if (!symbols.isParticipant(actor)) return this.#reportUnknownKey(key);
     // A name that is both a process and an actor is already reported. For SQL, treat it as the actor.
     const isProcess = word === 'sql' ? !symbols.actor(actor) : findByName(symbols.processes, actor) !== undefined;
-    if (isProcess && !actorWord(word).acceptsProcess) {
+    if (isProcess && !actorStepType(word).acceptsProcess) {
       return reader.report('process-acts', key.span, { process: actor, action: displayName(word) });
     }
     const remembered = this.#remembered;
-    const fields = actorWord(word).link(written, {
+    const fields = actorStepType(word).link(written, {
       ...context,
       key,
       actor,
@@ -145,7 +145,7 @@ export class StepLinker {
   }
 
   #toLinkedAction(name: WorldStep | ActorStep, fields: object): LinkedAction {
-    const word = stepWord(name);
+    const word = stepType(name);
     return {
       action: { action: name, ...fields } as StepAction,
       name: displayName(name),
@@ -164,7 +164,7 @@ export class StepLinker {
     const [name = ''] = key.value.split('.');
     if (!symbols.isParticipant(name)) return this.#reportUnknownKey(key);
     const operations: readonly string[] = symbols.processes.some((process) => process.name === name)
-      ? operationWords.filter((word) => actorWord(word).acceptsProcess)
+      ? operationWords.filter((word) => actorStepType(word).acceptsProcess)
       : operationWords;
     const [, second] = pairsOf(value);
     if (second && operation && operations.includes(operation.value)) {
@@ -173,7 +173,7 @@ export class StepLinker {
     if (operation) {
       const why = whyNotAStep(operation.value);
       if (why) return this.#reader.report('not-a-step', operation.span, { word: operation.value, why });
-      const meant = operationCalled(operation.value);
+      const meant = findOperationByName(operation.value);
       return this.#reader.report('unknown-name', operation.span, {
         what: 'operation',
         name: operation.value,
@@ -205,7 +205,7 @@ export class StepLinker {
     if (each && actor !== null)
       this.#remembered.check(actor, { name: each.read.value, path: [] }, each.read.span, null);
     if (as && actor !== null) this.#remembered.add(actor, as.read.value);
-    if (expect && linked) checkResultKeys(expect.read, stepWord(linked.action.action).expects, linked.name, reader);
+    if (expect && linked) checkResultKeys(expect.read, stepType(linked.action.action).expects, linked.name, reader);
     return {
       label: label?.read.value ?? null,
       ask: ask ? toLocalText(ask.read.question) : null,
@@ -215,7 +215,7 @@ export class StepLinker {
       each: each?.read.value ?? null,
       concludes: conclusion,
       ...this.#linkItems(writes?.read, reads?.read, actor, each?.read ?? null),
-      faults: linked && fault ? readFaults(fault.read, this.#faultContextOf(linked, index), reader) : [],
+      faults: linked && fault ? readFaults(fault.read, this.#createFaultContext(linked, index), reader) : [],
       firstPartition: linked ? this.#linkFirstPartition(modifiers['first-partition'], linked) : null,
       expect: expect ? linkStepExpectation(expect.read, this.symbols) : null,
     };
@@ -230,7 +230,7 @@ export class StepLinker {
     }
     const participant = findByName(symbols.processes, action.actor) ?? symbols.actor(action.actor);
     const group = findByName(symbols.groups, participant?.consumer?.group ?? '');
-    if (group) symbols.checkPartition(given.read, symbols.largestOf(topicsOf(group)));
+    if (group) symbols.checkPartition(given.read, symbols.largestTopic(topicsOf(group)));
     return given.read.value;
   }
 
@@ -266,7 +266,7 @@ export class StepLinker {
     };
   }
 
-  #faultContextOf({ operations }: LinkedAction, index: number): FaultContext {
+  #createFaultContext({ operations }: LinkedAction, index: number): FaultContext {
     const labels = this.#labels;
     return {
       operations,

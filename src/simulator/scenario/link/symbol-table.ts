@@ -28,7 +28,7 @@ export class SymbolTable {
   events: readonly EventSpec[] = [];
   groups: readonly GroupSpec[] = [];
   /** The scenario-defined variants, the default first. */
-  ownVariants: readonly string[] = [];
+  scenarioVariants: readonly string[] = [];
   processes: readonly ProcessSpec[] = [];
   actors: readonly ActorSpec[] = [];
   invariants: readonly string[] = [];
@@ -121,7 +121,7 @@ export class SymbolTable {
   }
 
   /** The topic that has the most partitions. */
-  largestOf(topics: readonly string[]): string {
+  largestTopic(topics: readonly string[]): string {
     return topics.reduce(
       (most, topic) => (this.partitionCount(topic) > this.partitionCount(most) ? topic : most),
       topics[0] ?? '',
@@ -166,8 +166,8 @@ export class SymbolTable {
       (process) => programs.find((program) => program.name === process.program)?.variants ?? [],
     );
     // The processes may be missing because of an earlier error.
-    if (variants.length + this.ownVariants.length === 0 && this.reader.diagnostics.length > 0) return;
-    this.#find('variant', name, [...this.ownVariants.map((own) => ({ name: own })), ...variants]);
+    if (variants.length + this.scenarioVariants.length === 0 && this.reader.diagnostics.length > 0) return;
+    this.#find('variant', name, [...this.scenarioVariants.map((own) => ({ name: own })), ...variants]);
   }
 
   /** Reports each entry whose name is also in `others`. */

@@ -34,21 +34,22 @@ function eventIdPlaces({ topics = [], groups = [] }: ReadScenario): Map<string, 
   const written = new Map(
     topics.flatMap(({ name, value }) => (value['event-id'] ? [[name.value, value['event-id'].value]] : [])),
   );
-  const parksIn = new Map<string, string[]>();
+  const deadLetterTopics = new Map<string, string[]>();
   for (const { value } of groups) {
     const target = value['dead-letter']?.value;
     if (target === undefined || written.has(target)) continue;
-    for (const { value: topic } of value.topics) parksIn.set(topic, [...(parksIn.get(topic) ?? []), target]);
+    for (const { value: topic } of value.topics)
+      deadLetterTopics.set(topic, [...(deadLetterTopics.get(topic) ?? []), target]);
   }
   const places = new Map<string, EventIdPlaces>();
   for (const [topic, place] of written) {
     places.set(topic, [place]);
     // A retry topic may have a dead-letter topic too. The loop also visits the topics that it adds.
-    const heirs = new Set(parksIn.get(topic));
-    for (const heir of heirs) {
+    const inheritingTopics = new Set(deadLetterTopics.get(topic));
+    for (const heir of inheritingTopics) {
       const inherited = (places.get(heir) ?? []).slice(0, -1);
       places.set(heir, [...new Set([...inherited, place]), defaultEventIdPlace]);
-      for (const next of parksIn.get(heir) ?? []) heirs.add(next);
+      for (const next of deadLetterTopics.get(heir) ?? []) inheritingTopics.add(next);
     }
   }
   return places;

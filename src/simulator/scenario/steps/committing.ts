@@ -84,7 +84,7 @@ function topicToCheck(
   if (!written || written.template.every((part) => typeof part === 'string'))
     return linkTopic(written && { value: written.template.join(''), span: written.span }, consumer, context);
   context.checkReferences(written.template, written.span);
-  return symbols.largestOf(topicsReadBy(consumer, symbols));
+  return symbols.largestTopic(topicsReadBy(consumer, symbols));
 }
 
 /** Turns both forms into one list: `offsets` by partition, or one `offset` with an optional `partition`. */

@@ -1,7 +1,7 @@
 import type { Located } from '../../../common/yaml/reader.js';
 import type { Read } from '../../../common/yaml/rules.js';
 import { templateText, withValues } from '../../../common/yaml/template.js';
-import { eventsOf, ownOperations, type StepEvents } from '../../trace/steps.js';
+import { eventsOf, operationsSentByStep, type StepEvents } from '../../trace/steps.js';
 import type { sentRecord } from '../grammar/record.js';
 import { linkRecord, type RecordTemplate } from '../link/record.js';
 import { recordText } from '../record-text.js';
@@ -39,7 +39,7 @@ export function sendSubject({ record: { event, topic, key }, count }: Send) {
 export function sentEventsText(step: StepEvents): string {
   const { event = '', count, values } = step.began.subject;
   const queued = eventsOf(step.events, 'record-queued').map((record) => record.event);
-  const ids = [...queued, ...ownOperations(step).map(({ subject }) => subject)].filter((id) => id !== null);
+  const ids = [...queued, ...operationsSentByStep(step).map(({ subject }) => subject)].filter((id) => id !== null);
   if (count !== undefined || ids.length === 0) return withValues(event, values) ?? event.replace(/ .*/s, '');
   return ids.length > 3 ? `${ids[0]} … ${ids.at(-1)}` : ids.join(', ');
 }

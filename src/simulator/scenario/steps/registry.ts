@@ -19,7 +19,7 @@ import {
   initTransactions,
   sendOffsets,
 } from './actor/transactions.js';
-import type { ActorWord, StepWord, WorldWord } from './word.js';
+import type { ActorStepType, StepType, WorldStepType } from './word.js';
 import { addPartitions } from './world/add-partitions.js';
 import { advance } from './world/advance.js';
 import { broker } from './world/broker.js';
@@ -39,7 +39,7 @@ import { thaw } from './world/thaw.js';
 // To add a step type, add its name to src/common/model/names.ts, a module with all its texts, and a function in
 // src/simulator/engine/steps.
 
-const worldWords = {
+const worldStepTypes = {
   run,
   crash,
   restart,
@@ -57,7 +57,7 @@ const worldWords = {
   say,
 } satisfies Record<WorldStep, unknown>;
 
-const actorWords = {
+const actorStepTypes = {
   sql,
   produce,
   enqueue,
@@ -83,25 +83,25 @@ type ActionOf<Words extends Record<string, { link(...args: never[]): unknown }>>
   [Word in keyof Words]: Readonly<{ action: Word } & NonNullable<ReturnType<Words[Word]['link']>>>;
 }[keyof Words];
 
-export type ActorAction = ActionOf<typeof actorWords>;
-export type StepAction = ActionOf<typeof worldWords> | ActorAction;
+export type ActorAction = ActionOf<typeof actorStepTypes>;
+export type StepAction = ActionOf<typeof worldStepTypes> | ActorAction;
 
-const allWords = { ...worldWords, ...actorWords };
+const allStepTypes = { ...worldStepTypes, ...actorStepTypes };
 
 // These lookups erase the types, so the compiler cannot stop you from passing one step type's action to another.
 
-export function worldWord(name: WorldStep): WorldWord<unknown, object, StepSubject> {
-  return worldWords[name];
+export function worldStepType(name: WorldStep): WorldStepType<unknown, object, StepSubject> {
+  return worldStepTypes[name];
 }
 
-export function actorWord(name: ActorStep): ActorWord<unknown, object, StepSubject> {
-  return actorWords[name];
+export function actorStepType(name: ActorStep): ActorStepType<unknown, object, StepSubject> {
+  return actorStepTypes[name];
 }
 
-export function stepWord(name: WorldStep | ActorStep): StepWord<unknown, object, StepSubject, never> {
-  return allWords[name];
+export function stepType(name: WorldStep | ActorStep): StepType<unknown, object, StepSubject, never> {
+  return allStepTypes[name];
 }
 
-export function subjectOf(action: StepAction): StepSubject {
-  return stepWord(action.action).subject?.(action) ?? {};
+export function toStepSubject(action: StepAction): StepSubject {
+  return stepType(action.action).subject?.(action) ?? {};
 }

@@ -47,7 +47,7 @@ export const REQUEST_KEYS: readonly ResultKey[] = ['outcome', 'error', 'client',
  *
  * A step goes from `Written` (the YAML value) to `Action` (what the engine gets) to `Subject` (what the trace keeps).
  */
-export interface StepWord<Written, Action, Subject extends StepSubject, Context> {
+export interface StepType<Written, Action, Subject extends StepSubject, Context> {
   /** Reads the value after the step's keyword. Editors get its JSON Schema and description. */
   readonly grammar: Rule<Written>;
   /** Resolves the names in the value. Returns undefined after reporting an error. */
@@ -88,11 +88,16 @@ export interface ActorContext extends LinkContext {
 }
 
 /** A step type whose keyword is the step's key: `crash: history`. */
-export type WorldWord<Written, Action, Subject extends StepSubject> = StepWord<Written, Action, Subject, LinkContext>;
+export type WorldStepType<Written, Action, Subject extends StepSubject> = StepType<
+  Written,
+  Action,
+  Subject,
+  LinkContext
+>;
 
 /** A step type whose keyword follows an actor's name: `C1: {fetch: 2}`. */
-export interface ActorWord<Written, Action, Subject extends StepSubject>
-  extends StepWord<Written, Action, Subject, ActorContext> {
+export interface ActorStepType<Written, Action, Subject extends StepSubject>
+  extends StepType<Written, Action, Subject, ActorContext> {
   /** Allows the short form `C1: fetch`. `link` then gets null. */
   readonly canStandAlone?: true;
   /** Allows a process in place of the actor. */
@@ -100,15 +105,15 @@ export interface ActorWord<Written, Action, Subject extends StepSubject>
 }
 
 /** Returns its argument; the call lets TypeScript infer the three types. */
-export function defineWorldWord<Written, Action extends object, Subject extends StepSubject>(
-  word: WorldWord<Written, Action, Subject>,
+export function defineWorldStep<Written, Action extends object, Subject extends StepSubject>(
+  word: WorldStepType<Written, Action, Subject>,
 ): typeof word {
   return word;
 }
 
-/** Like {@link defineWorldWord}. */
-export function defineActorWord<Written, Action extends { readonly actor: string }, Subject extends StepSubject>(
-  word: ActorWord<Written, Action, Subject>,
+/** Like {@link defineWorldStep}. */
+export function defineActorStep<Written, Action extends { readonly actor: string }, Subject extends StepSubject>(
+  word: ActorStepType<Written, Action, Subject>,
 ): typeof word {
   return word;
 }

@@ -36,13 +36,13 @@ export function warnOfTransactionOrder(steps: readonly StepPair[], { actors }: S
       reader.report('transaction-order', read.action?.span ?? read.span, {
         actor,
         action,
-        why: whyRefused(state, needs),
+        why: whyRejected(state, needs),
       });
     states.set(actor, state !== needs || expectsError || step.faults.length > 0 ? 'unknown' : gives);
   }
 }
 
-function whyRefused(state: State, needs: State): TransactionOrder {
+function whyRejected(state: State, needs: State): TransactionOrder {
   if (state === 'new') return 'not-initialized';
   if (needs === 'new') return 'initialized';
   return state === 'open' ? 'open' : 'not-open';

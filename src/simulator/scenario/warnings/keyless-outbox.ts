@@ -1,6 +1,6 @@
 import type { Reader } from '../../../common/yaml/reader.js';
 import { adaptDefinition } from '../../../servers/postgres/sql/adapted-sql.js';
-import { tablesOf } from '../../../servers/postgres/sql/defined-tables.js';
+import { findDefinedTables } from '../../../servers/postgres/sql/defined-tables.js';
 import { splitStatements } from '../../../servers/postgres/sql/split.js';
 import type { ReadScenario } from '../grammar/scenario.js';
 import type { Scenario } from '../scenario.js';
@@ -12,7 +12,7 @@ export function warnOfKeylessOutbox({ processes, databases }: Scenario, read: Re
   for (const { name } of read.processes ?? []) {
     const spec = processes.find((each) => each.name === name.value);
     // The elements of a fan-out may have their own keys.
-    if (spec?.program !== 'relay' || spec.knobs.publishes === 'fan-out') continue;
+    if (spec?.program !== 'relay' || spec.programOptions.publishes === 'fan-out') continue;
     const database = databases.find((each) => each.name === spec.database);
     if (database?.schema.kind === 'custom' && lacksKey(adaptDefinition(database.schema.sql))) {
       reader.report('keyless-outbox', name.span, { process: spec.name, database: database.name });
@@ -22,7 +22,7 @@ export function warnOfKeylessOutbox({ processes, databases }: Scenario, read: Re
 
 /** Whether the outbox table has no key column. Returns false if that cannot be determined without running the SQL. */
 function lacksKey(sql: string): boolean {
-  const columns = tablesOf(sql).tables.findLast(({ name }) => name === 'outbox')?.columns;
+  const columns = findDefinedTables(sql).tables.findLast(({ name }) => name === 'outbox')?.columns;
   if (!columns || columns.some((column) => keyColumns.includes(column))) return false;
   // A later migration may add the column, also in a DO block.
   return !splitStatements(sql).some(({ start, end }) => {

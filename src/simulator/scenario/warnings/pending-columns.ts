@@ -2,7 +2,7 @@ import type { Reader } from '../../../common/yaml/reader.js';
 import { adaptDefinition } from '../../../servers/postgres/sql/adapted-sql.js';
 import { builtInSchemas } from '../../programs/schemas.js';
 import type { ReadScenario } from '../grammar/scenario.js';
-import { type ColumnRules, columnRulesOf } from '../link/column-rules.js';
+import { type ColumnRules, parseColumnRules } from '../link/column-rules.js';
 import type { Scenario } from '../scenario.js';
 
 /** Warns about a `pending` column that must be NULL for a row to be pending, but is not NULL in a new row. */
@@ -13,19 +13,19 @@ export function warnOfPendingColumns({ databases }: Scenario, read: ReadScenario
       const columns = pending.filter(({ value: values }) => values.every(({ sql }) => sql === null));
       if (!schema || columns.length === 0) continue;
       const sql = schema.kind === 'custom' ? adaptDefinition(schema.sql) : (builtInSchemas[schema.name]?.sql ?? '');
-      const rules = columnRulesOf(sql, table.value);
+      const rules = parseColumnRules(sql, table.value);
       for (const { name: column } of columns) {
         const found = rules.get(column.value);
         if (!found || !(found.isNotNull || found.initial !== null)) continue;
         const why = found.isNotNull ? 'not-null' : 'default';
-        reader.report('never-pending', column.span, { column: column.value, why, value: exampleOf(found) });
+        reader.report('never-pending', column.span, { column: column.value, why, value: exampleValue(found) });
       }
     }
   }
 }
 
 /** The default as YAML, if it is a simple constant. */
-function exampleOf({ initial }: ColumnRules): string {
+function exampleValue({ initial }: ColumnRules): string {
   const [, text, other] = /^(?:'([\w-]+)'(?:::.*)?|(-?\d+|true|false))$/i.exec(initial ?? '') ?? [];
   return text ?? other?.toLowerCase() ?? 'VALUE';
 }

@@ -4,7 +4,7 @@ import type { ReadScenario } from '../grammar/scenario.js';
 import { constantPayload } from '../grammar/values.js';
 import type { TopicSpec } from '../setup.js';
 import type { StepPair } from './step-warnings.js';
-import { idOf, sketchOf } from './written-ids.js';
+import { findEventId, withPlaceholders } from './written-ids.js';
 
 /** A step or an initial record with a constant event id. */
 interface Send {
@@ -58,7 +58,7 @@ export function initialSends(topics: readonly TopicSpec[], read: ReadScenario, r
     const written = read.topics?.find((topic) => topic.name.value === name)?.value.records;
     return records.flatMap((record, index) => {
       const { event, key, value, count } = record;
-      const id = idOf(record, topics);
+      const id = findEventId(record, topics);
       const span = written?.[index]?.span;
       if (id === null || !span) return [];
       const content = JSON.stringify([key, value]);
@@ -67,11 +67,11 @@ export function initialSends(topics: readonly TopicSpec[], read: ReadScenario, r
   });
 }
 
-export function sendsOf(steps: readonly StepPair[], topics: readonly TopicSpec[]): Send[] {
+export function collectSends(steps: readonly StepPair[], topics: readonly TopicSpec[]): Send[] {
   return steps.flatMap(({ read, step }) => {
     if (step.action !== 'produce' && step.action !== 'enqueue') return [];
     const { topic, event, key, value } = step.record;
-    const id = idOf(sketchOf(step.record, null), topics);
+    const id = findEventId(withPlaceholders(step.record, null), topics);
     if (id === null) return [];
     const constantKey = constantPayload(key);
     return {

@@ -10,10 +10,10 @@ import { branchInVariant } from '../variants.js';
 import { warnOfIdleCleaner, warnOfTransactionOrder } from './kafka-warnings.js';
 import { warnOfKeylessOutbox } from './keyless-outbox.js';
 import { warnOfPendingColumns } from './pending-columns.js';
-import { initialSends, sendsOf, warnOfRepeatedIds, warnOfSharedIds } from './repeated-ids.js';
+import { collectSends, initialSends, warnOfRepeatedIds, warnOfSharedIds } from './repeated-ids.js';
 import { addStepWarnings, type StepPair } from './step-warnings.js';
 import { warnOfTopicsWithoutIds } from './topics-without-ids.js';
-import { idOf, sketchOf } from './written-ids.js';
+import { findEventId, withPlaceholders } from './written-ids.js';
 
 /** Warns about things that are legal but probably mistakes. The scenario must have no errors. */
 export function addWarnings(scenario: Scenario, { read, variants }: ExpandedScenario, reader: Reader): void {
@@ -26,7 +26,7 @@ export function addWarnings(scenario: Scenario, { read, variants }: ExpandedScen
   warnOfIdleCleaner(scenario, read, reader);
   const initial = initialSends(scenario.topics, read, reader);
   for (const steps of branches) {
-    const sends = [...initial, ...sendsOf(steps, scenario.topics)];
+    const sends = [...initial, ...collectSends(steps, scenario.topics)];
     warnOfRepeatedIds(sends, reader);
     warnOfSharedIds(sends, reader);
   }
@@ -36,7 +36,7 @@ export function addWarnings(scenario: Scenario, { read, variants }: ExpandedScen
   warnOfKeylessOutbox(scenario, read, reader);
   warnOfTopicsWithoutIds(scenario, all, read, reader);
   warnOfPendingColumns(scenario, read, reader);
-  warnOfTranslations(textsOf(read), reader);
+  warnOfTranslations(collectTexts(read), reader);
   if (all.length === 0) reader.report('no-steps', read.id.span, {});
   else if (!verifiesEveryBranch(scenario)) reader.report('nothing-judged', read.id.span, {});
 }
@@ -61,9 +61,9 @@ function warnOfUnused(all: readonly StepPair[], scenario: Scenario, read: ReadSc
   const constant = all.flatMap(({ step }) =>
     'record' in step && constantPayload(step.record.value) !== undefined ? step.record : [],
   );
-  const producedIds = new Set(constant.flatMap((record) => idOf(sketchOf(record, null), topics) || []));
+  const producedIds = new Set(constant.flatMap((record) => findEventId(withPlaceholders(record, null), topics) || []));
   for (const record of topics.flatMap(({ records }) => records ?? [])) {
-    const id = idOf(record, topics);
+    const id = findEventId(record, topics);
     if (record.event !== null) produced.add(record.event);
     if (id !== null) producedIds.add(id);
   }
@@ -71,7 +71,7 @@ function warnOfUnused(all: readonly StepPair[], scenario: Scenario, read: ReadSc
   const own = <T>(entries: readonly Entry<T>[] = []) => entries.filter(({ name }) => !reader.fileAt(name.span.start));
   for (const { name } of own(read.events)) {
     const event = findByName(events, name.value);
-    const id = event ? idOf(event, topics) : null;
+    const id = event ? findEventId(event, topics) : null;
     if (!produced.has(name.value) && (id === null || !producedIds.has(id)))
       reader.report('never-produced', name.span, { event: name.value });
   }
@@ -111,7 +111,7 @@ interface NamedText {
   readonly text: ReadText;
 }
 
-function textsOf(read: ReadScenario): NamedText[] {
+function collectTexts(read: ReadScenario): NamedText[] {
   const branches = (read.branches ?? []).map(({ value }) => value);
   const texts: NamedText[] = [
     ...(read.title ? [{ what: 'title', text: read.title }] : []),

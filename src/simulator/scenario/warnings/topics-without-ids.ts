@@ -6,7 +6,7 @@ import { constantPayload, isJson } from '../grammar/values.js';
 import { findByName } from '../link/symbol-table.js';
 import type { Scenario } from '../scenario.js';
 import type { StepPair } from './step-warnings.js';
-import { idOf, sketchOf } from './written-ids.js';
+import { findEventId, withPlaceholders } from './written-ids.js';
 
 /** Warns about a topic in which no record has the event id that an invariant needs. */
 export function warnOfTopicsWithoutIds(
@@ -16,7 +16,7 @@ export function warnOfTopicsWithoutIds(
   reader: Reader,
 ): void {
   const { branches } = scenario;
-  const missing = findMissingIds(contentsOf(scenario, steps), {
+  const missing = findMissingIds(predictTopicContents(scenario, steps), {
     groups: branches[0]?.groups ?? [],
     invariants: branches.flatMap(({ invariants }) => invariants),
     dataInvariants: branches.flatMap(({ dataInvariants }) => dataInvariants),
@@ -29,7 +29,7 @@ export function warnOfTopicsWithoutIds(
   }
 }
 
-function contentsOf({ topics, processes }: Scenario, steps: readonly StepPair[]): TopicContents[] {
+function predictTopicContents({ topics, processes }: Scenario, steps: readonly StepPair[]): TopicContents[] {
   const sent = new Map(
     topics.map(({ name, records = [] }): [string, Omit<NewRecord, 'partition'>[]] => [name, [...records]]),
   );
@@ -39,7 +39,7 @@ function contentsOf({ topics, processes }: Scenario, steps: readonly StepPair[])
   for (const { step } of steps) {
     if (step.action !== 'produce' && step.action !== 'enqueue') continue;
     const { topic, value } = step.record;
-    sent.get(topic)?.push(sketchOf(step.record, 'unknown'));
+    sent.get(topic)?.push(withPlaceholders(step.record, 'unknown'));
     const isInValue = findByName(topics, topic)?.eventId?.some((place) => place.startsWith('value')) ?? true;
     if (isInValue && !isJson(value) && constantPayload(value) === undefined) mayHaveIds.add(topic);
   }
@@ -49,7 +49,7 @@ function contentsOf({ topics, processes }: Scenario, steps: readonly StepPair[])
       name,
       eventId,
       records,
-      hasIds: mayHaveIds.has(name) || records.some((each) => idOf(each, topics) !== null),
+      hasIds: mayHaveIds.has(name) || records.some((each) => findEventId(each, topics) !== null),
     };
   });
 }

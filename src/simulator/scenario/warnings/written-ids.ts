@@ -1,6 +1,6 @@
 // Derives records' event ids from the scenario text, without running it.
 
-import { eventIdOf } from '../../../common/model/event-id.js';
+import { extractEventId } from '../../../common/model/event-id.js';
 import type { NewRecord } from '../../../common/model/record.js';
 import { constantPayload, isJson, type Payload } from '../grammar/values.js';
 import type { RecordTemplate } from '../link/record.js';
@@ -9,12 +9,12 @@ import type { TopicSpec } from '../setup.js';
 
 type Content = Omit<NewRecord, 'partition'>;
 
-export function idOf(record: Content, topics: readonly TopicSpec[]): string | null {
-  return eventIdOf(record, findByName(topics, record.topic)?.eventId);
+export function findEventId(record: Content, topics: readonly TopicSpec[]): string | null {
+  return extractEventId(record, findByName(topics, record.topic)?.eventId);
 }
 
 /** The record with `unknown` in place of each text that has an expression. */
-export function sketchOf({ topic, key, value, headers }: RecordTemplate, unknown: string | null): Content {
+export function withPlaceholders({ topic, key, value, headers }: RecordTemplate, unknown: string | null): Content {
   const textOf = (payload: Payload) => {
     if (isJson(payload))
       return payload.json.map((part) => (typeof part === 'string' ? part : JSON.stringify(unknown))).join('');

@@ -4,23 +4,23 @@
 import type { LogRecord } from '../../../common/model/record.js';
 import { splitTable } from '../../database-names.js';
 import { type Entry, recordEntry } from '../entries.js';
-import type { Observed } from './observed.js';
+import type { BaselineAnalysis } from './observed.js';
 
-const keyOf = ({ place, item }: Entry): string => JSON.stringify([place.name, item]);
+const entryKey = ({ place, item }: Entry): string => JSON.stringify([place.name, item]);
 
 /** Tracks which of its own records the service had fetched when it inserted each row. Empty with a single database. */
-export class Arrivals {
+export class ConsumedRecords {
   private readonly byRow = new Map<Entry, ReadonlySet<Entry>>();
 
   constructor(
-    private readonly observed: Observed,
+    private readonly observed: BaselineAnalysis,
     sent: readonly Entry[],
   ) {
-    const { commits, fetchedBefore, runs } = observed.seen;
+    const { commits, fetchedBefore, runs } = observed.observations;
     if (!fetchedBefore) return;
-    const byKey = new Map(sent.map((entry) => [keyOf(entry), entry]));
+    const byKey = new Map(sent.map((entry) => [entryKey(entry), entry]));
     const records = (runs[0]?.at(-1)?.records ?? []).map(
-      (each) => [each, byKey.get(keyOf(recordEntry(each)))] as const,
+      (each) => [each, byKey.get(entryKey(recordEntry(each)))] as const,
     );
     const byCommit = new Map(
       commits.map((commit, at) => {
@@ -36,7 +36,7 @@ export class Arrivals {
   }
 
   get hasSeveralDatabases(): boolean {
-    return this.observed.seen.fetchedBefore !== undefined;
+    return this.observed.observations.fetchedBefore !== undefined;
   }
 
   /** Returns the records fetched before the row was inserted. Accepts the first or last version of a new row. */

@@ -1,7 +1,7 @@
 import type { RowChange } from '../../../common/model/sql.js';
 import type { Table } from '../../state.js';
 import type { Entry } from '../entries.js';
-import type { Observed } from './observed.js';
+import type { BaselineAnalysis } from './observed.js';
 
 type Commit = readonly RowChange[];
 
@@ -13,40 +13,42 @@ function changedColumns({ before, after }: RowChange): number[] {
  * Separates background writes, which the service also makes while idle, from writes caused by the input. One table may
  * have both.
  */
-export class Background {
+export class BackgroundWrites {
   /** The row changes from commits that resemble no background commit. */
   private readonly work: readonly RowChange[];
   private readonly idle: readonly RowChange[];
 
-  constructor(private readonly observed: Observed) {
-    const { commits, idleCommits } = observed.seen;
-    const shapeOf = (commit: Commit) =>
+  constructor(private readonly observed: BaselineAnalysis) {
+    const { commits, idleCommits } = observed.observations;
+    const commitSignature = (commit: Commit) =>
       JSON.stringify([...new Set(commit.map((row) => `${row.table} ${row.kind} ${changedColumns(row)}`))].sort());
-    const shapes = new Set(idleCommits.map(shapeOf));
-    const idleSteps = new Set(idleCommits.flat().flatMap(stepsOf));
+    const idleSignatures = new Set(idleCommits.map(commitSignature));
+    const idleDeltas = new Set(idleCommits.flat().flatMap(columnDeltas));
     const addsInput = (row: RowChange) =>
-      stepsOf(row).some((step) => !idleSteps.has(step) && observed.given.isInput(step));
-    this.work = commits.filter((commit) => !shapes.has(shapeOf(commit)) || commit.some(addsInput)).flat();
+      columnDeltas(row).some((step) => !idleDeltas.has(step) && observed.knownValues.isInput(step));
+    this.work = commits
+      .filter((commit) => !idleSignatures.has(commitSignature(commit)) || commit.some(addsInput))
+      .flat();
     this.idle = idleCommits.flat();
   }
 
   /** Whether the table receives only background writes. */
   hasTable({ name }: Table): boolean {
-    const { seen, entries } = this.observed;
-    if (!seen.background.includes(name) || this.work.some(({ table }) => table === name)) return false;
+    const { observations, entries } = this.observed;
+    if (!observations.background.includes(name) || this.work.some(({ table }) => table === name)) return false;
     return !entries.flat().some((entry) => entry.table?.name === name && this.holdsInput(entry));
   }
 
   hasColumn({ name, columns }: Table, column: string): boolean {
     const at = columns.findIndex((each) => each.name === column);
     const changes = (row: RowChange) => row.table === name && changedColumns(row).includes(at);
-    return this.observed.seen.background.includes(name) && this.idle.some(changes) && !this.work.some(changes);
+    return this.observed.observations.background.includes(name) && this.idle.some(changes) && !this.work.some(changes);
   }
 
   /** Whether the row resembles those inserted in the background, in a table that the input also writes. */
   hasRow(entry: Entry): boolean {
     const { name } = entry.place;
-    if (!this.observed.seen.background.includes(name) || this.holdsInput(entry)) return false;
+    if (!this.observed.observations.background.includes(name) || this.holdsInput(entry)) return false;
     const isLike = ({ table, kind, after }: RowChange) =>
       table === name &&
       kind === 'insert' &&
@@ -62,11 +64,11 @@ export class Background {
    */
   private holdsInput({ leaves }: Entry): boolean {
     return leaves.some(
-      (leaf) => leaf.type === 'text' && /\D/.test(leaf.text ?? '') && this.observed.given.isFromInput(leaf),
+      (leaf) => leaf.type === 'text' && /\D/.test(leaf.text ?? '') && this.observed.knownValues.isFromInput(leaf),
     );
   }
 }
 
-function stepsOf(row: RowChange): string[] {
+function columnDeltas(row: RowChange): string[] {
   return changedColumns(row).map((at) => String(Math.abs(Number(row.after?.[at]) - Number(row.before?.[at]))));
 }

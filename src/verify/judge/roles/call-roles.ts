@@ -1,8 +1,8 @@
 import type { Entry } from '../entries.js';
-import type { Learnt } from './learnt.js';
+import type { RoleEvidence } from './learnt.js';
 import { isIdempotencyKey, isTokenRequest } from './libraries.js';
 import { isKeyName, isLoginPath } from './names.js';
-import type { CopiesRole } from './role.js';
+import type { DuplicatesRole } from './role.js';
 
 /** Replaces path segments that contain a digit, and so may be ids, with a wildcard: `/orders/*`. */
 export function pathPattern(pathWithQuery: string): string {
@@ -11,11 +11,14 @@ export function pathPattern(pathWithQuery: string): string {
 }
 
 /** Returns the stub, method and path pattern of a call, such as `bank POST /orders/*`. */
-export function callKindOf({ place, call }: Entry): string {
+export function callSignature({ place, call }: Entry): string {
   return `${place.name} ${call?.method.toUpperCase()} ${pathPattern(call?.path ?? '')}`;
 }
 
-export function callRoleOf(entry: Entry, learnt: Learnt): readonly [CopiesRole['kind'], CopiesRole['source']] {
+export function inferCallRole(
+  entry: Entry,
+  evidence: RoleEvidence,
+): readonly [DuplicatesRole['kind'], DuplicatesRole['source']] {
   const method = entry.call?.method.toUpperCase() ?? '';
   // RFC 9110 says which methods are safe, and which are idempotent.
   if (['GET', 'HEAD', 'OPTIONS'].includes(method)) return ['read', 'library'];
@@ -23,10 +26,10 @@ export function callRoleOf(entry: Entry, learnt: Learnt): readonly [CopiesRole['
   const names = entry.leaves.flatMap(({ name, text }) => (text ? name : []));
   if (names.some(isIdempotencyKey)) return ['keyed', 'library'];
   if (isTokenRequest(entry)) return ['login', 'library'];
-  const kind = callKindOf(entry);
-  const calls = learnt.messages.sent.filter((each) => each.call && callKindOf(each) === kind);
-  const isEmpty = [entry, ...calls].every((each) => carriesNothing(each, learnt));
-  if (isEmpty && calls.length > 0 && (isOncePerProcess(entry, learnt) || givesToken(calls, learnt)))
+  const kind = callSignature(entry);
+  const calls = evidence.messages.sent.filter((each) => each.call && callSignature(each) === kind);
+  const isEmpty = [entry, ...calls].every((each) => hasNoBusinessData(each, evidence));
+  if (isEmpty && calls.length > 0 && (isOncePerProcess(entry, evidence) || fetchesToken(calls, evidence)))
     return ['login', 'observation'];
   if (isEmpty && isLoginPath(kind.slice(kind.indexOf('/')))) return ['login', 'name'];
   return names.some(isKeyName) ? ['keyed', 'name'] : ['each', 'observation'];
@@ -36,15 +39,16 @@ export function callRoleOf(entry: Entry, learnt: Learnt): readonly [CopiesRole['
  * Whether the call contains no value from the inputs or tables. In the path only ids count, because its words just name
  * the operation.
  */
-function carriesNothing(call: Entry, learnt: Learnt): boolean {
-  const { messages, observed } = learnt;
-  const isOfInput = (text: string) => observed.given.isInput(text) && !observed.given.isAnswer(text);
+function hasNoBusinessData(call: Entry, evidence: RoleEvidence): boolean {
+  const { messages, observed } = evidence;
+  const isFromInput = (text: string) =>
+    observed.knownValues.isInput(text) && !observed.knownValues.isStubResponse(text);
   return call.leaves.every((leaf) => {
     const words = (leaf.text ?? '')
       .split(/[\s/,.;:!"']+/)
       .filter((word) => leaf.field !== 'request' || /\d/.test(word));
-    const isLinked = messages.linksOfLeaf(call, leaf).some((link) => learnt.isStored(link));
-    return !isLinked && ![leaf.text ?? '', ...words].some((text) => text.length > 1 && isOfInput(text));
+    const isLinked = messages.leafLinks(call, leaf).some((link) => evidence.isStored(link));
+    return !isLinked && ![leaf.text ?? '', ...words].some((text) => text.length > 1 && isFromInput(text));
   });
 }
 
@@ -52,11 +56,11 @@ function carriesNothing(call: Entry, learnt: Learnt): boolean {
  * Whether these calls fetch a token: their headers contain no value from a stub response, but the next call's headers
  * do.
  */
-function givesToken(calls: readonly Entry[], { observed, messages }: Learnt): boolean {
+function fetchesToken(calls: readonly Entry[], { observed, messages }: RoleEvidence): boolean {
   const all = messages.sent.filter(({ call }) => call !== null);
   const hasToken = (each: Entry | undefined) =>
     Object.values(each?.call?.headers ?? {}).some((value) =>
-      value.split(/[\s=;]+/).some((word) => /\D/.test(word) && observed.given.isAnswer(word)),
+      value.split(/[\s=;]+/).some((word) => /\D/.test(word) && observed.knownValues.isStubResponse(word)),
     );
   return calls.every((each) => !hasToken(each) && hasToken(all[all.indexOf(each) + 1]));
 }
@@ -65,14 +69,14 @@ function givesToken(calls: readonly Entry[], { observed, messages }: Learnt): bo
  * Whether the call occurs only before any input, or only for the first of several inputs that otherwise make the same
  * call.
  */
-function isOncePerProcess(entry: Entry, { observed }: Learnt): boolean {
-  const [run = []] = observed.seen.runs;
+function isOncePerProcess(entry: Entry, { observed }: RoleEvidence): boolean {
+  const [run = []] = observed.observations.runs;
   const kinds = run.map(({ calls }, at) =>
     calls
       .slice(run[at - 1]?.calls.length ?? 0)
-      .map((call) => callKindOf({ ...entry, place: { kind: 'stub', name: call.stub }, call })),
+      .map((call) => callSignature({ ...entry, place: { kind: 'stub', name: call.stub }, call })),
   );
-  const kind = callKindOf(entry);
+  const kind = callSignature(entry);
   const [first = -1, ...later] = kinds.flatMap((each, at) => (each.includes(kind) ? at : []));
   if (first < 0 || later.length > 0) return false;
   return first === 0 || kinds.slice(first + 1).some((each) => each.some((other) => kinds[first]?.includes(other)));

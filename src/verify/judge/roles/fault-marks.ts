@@ -2,7 +2,7 @@
 // error message.
 
 import { type Entry, fieldKey, type Leaf } from '../entries.js';
-import type { Observed } from './observed.js';
+import type { BaselineAnalysis } from './observed.js';
 
 /** An upper bound on attempt counts. No schedule causes this many failures. */
 const MAX_COUNT = 30;
@@ -12,15 +12,16 @@ const MAX_COUNT = 30;
  * baseline row. A fault mark is a small count, a sentence that is not in the input, or a timestamp in a row that has
  * either.
  */
-export function unmarked(entry: Entry, leaf: Leaf, observed: Observed): Leaf | null {
+export function valueWithoutFault(entry: Entry, leaf: Leaf, observed: BaselineAnalysis): Leaf | null {
   const { text, column, field } = leaf;
   if (!text || !column || column.isKey || column.references || field !== column.name) return null;
   const isCount = /^int/.test(column.type) && Number(text) > 0 && Number(text) < MAX_COUNT;
-  if (!(isCount || isSentence(leaf) || isTime(leaf)) || observed.given.isFromInput(leaf)) return null;
-  const values = observed.valuesOf(entry, leaf);
+  if (!(isCount || isSentence(leaf) || isTime(leaf)) || observed.knownValues.isFromInput(leaf)) return null;
+  const values = observed.fieldValues(entry, leaf);
   const isUnused = (value: Leaf) => (isCount ? value.text === '0' : !value.text);
-  if (observed.steps.has(fieldKey(entry, leaf)) || !values.every(isUnused)) return null;
-  const isMark = !isTime(leaf) || entry.leaves.some((other) => !isTime(other) && unmarked(entry, other, observed));
+  if (observed.deltas.has(fieldKey(entry, leaf)) || !values.every(isUnused)) return null;
+  const isMark =
+    !isTime(leaf) || entry.leaves.some((other) => !isTime(other) && valueWithoutFault(entry, other, observed));
   return isMark ? (values[0] ?? null) : null;
 }
 

@@ -1,16 +1,16 @@
 import { isBinary } from '../binary.js';
 import { type Entry, fieldKey, type Leaf } from '../entries.js';
-import { anyTime, idsOfCell, literal, type Part, renamed, shapeOfCell, varying } from '../facts.js';
+import { anyTime, cellIds, idPart, literal, normalizeCell, type Part, wildcardPart } from '../facts.js';
 import { DAY } from '../given.js';
-import { addTo, groupBy, isSameBag } from '../groups.js';
-import { epochOf, spellingOf, type Token } from '../scan.js';
+import { addTo, groupBy, isSameMultiset } from '../groups.js';
+import { normalizeId, parseEpoch, type Token } from '../scan.js';
 import { matchTimes } from '../times.js';
 import { isIdName } from './names.js';
-import type { Observed } from './observed.js';
+import type { BaselineAnalysis } from './observed.js';
 import { Sequences } from './sequences.js';
-import { allWords, textOfWord, type Word, wordsIn } from './words.js';
+import { allWords, type Word, wordsIn, wordText } from './words.js';
 
-type ReadWord = Word & { readonly parts: readonly Part[] };
+type ParsedWord = Word & { readonly parts: readonly Part[] };
 
 const isEnumWord = (word: string): boolean =>
   /^\P{L}?([\p{Lu}_.-]+|(\p{Lu}?[\p{Ll}_.-]{2,})+|\p{Ll})\P{L}?$/u.test(word) && !/\d/.test(word);
@@ -19,7 +19,7 @@ const isEnumWord = (word: string): boolean =>
 export class GeneratedValues {
   readonly sequences: Sequences;
   /** The kind learned for each slot (a word position in a field) that cannot be classified by format alone. */
-  private readonly learnt = new Map<string, 'id' | 'varies'>();
+  private readonly kindBySlot = new Map<string, 'id' | 'varies'>();
   /**
    * The id lengths seen in each slot. A random hexadecimal id may happen to contain only digits, and is then recognized
    * by its length.
@@ -30,7 +30,7 @@ export class GeneratedValues {
   private readonly startedAt: number;
 
   constructor(
-    private readonly observed: Observed,
+    private readonly observed: BaselineAnalysis,
     private readonly clock: () => number,
   ) {
     this.startedAt = clock();
@@ -41,26 +41,28 @@ export class GeneratedValues {
     this.learnWords(runs);
   }
 
-  partsOf(entry: Entry, leaf: Leaf): Part[] {
-    const { given } = this.observed;
+  splitValue(entry: Entry, leaf: Leaf): Part[] {
+    const { knownValues } = this.observed;
     return wordsIn(entry, leaf).flatMap((word) => {
-      const [kind, text, parts] = [this.learnt.get(word.slot), textOfWord(word), this.partsByForm(word)];
-      if (kind !== undefined && isBinary(text)) return [...parts.filter(({ id }) => id !== null), varying(text)];
-      if (kind === 'varies') return [varying(text)];
+      const [kind, text, parts] = [this.kindBySlot.get(word.slot), wordText(word), this.splitByFormat(word)];
+      if (kind !== undefined && isBinary(text)) return [...parts.filter(({ id }) => id !== null), wildcardPart(text)];
+      if (kind === 'varies') return [wildcardPart(text)];
       const isId = kind === 'id' || (parts[0]?.kind !== 'id' && this.idLengths.has(`${word.slot} ${text.length}`));
-      return isId && !given.has(text) && !given.has(spellingOf(text)) ? [renamed('id', text, spellingOf(text))] : parts;
+      return isId && !knownValues.has(text) && !knownValues.has(normalizeId(text))
+        ? [idPart('id', text, normalizeId(text))]
+        : parts;
     });
   }
 
-  private partsByForm(word: Word): Part[] {
-    const { given } = this.observed;
+  private splitByFormat(word: Word): Part[] {
+    const { knownValues } = this.observed;
     return word.tokens.map((token, at) => {
       const { text } = token;
       if (token.kind === 'time') return this.timePart(word, text, token.instant, token.isDate);
-      if (token.kind === 'id') return given.has(token.id) ? literal(text) : renamed('id', text, token.id);
+      if (token.kind === 'id') return knownValues.has(token.id) ? literal(text) : idPart('id', text, token.id);
       if (token.kind === 'text') return literal(text);
-      const isLong = text.length >= 8 && !given.has(text);
-      return this.sequences.partOf(word, at) ?? (isLong ? this.longNumberPart(word, at) : literal(text));
+      const isLong = text.length >= 8 && !knownValues.has(text);
+      return this.sequences.classifyToken(word, at) ?? (isLong ? this.longNumberPart(word, at) : literal(text));
     });
   }
 
@@ -70,7 +72,7 @@ export class GeneratedValues {
    */
   private longNumberPart(word: Word, at: number): Part {
     const { text = '' } = word.tokens[at] ?? {};
-    const instant = compactInstant(text) ?? epochOf(text);
+    const instant = compactInstant(text) ?? parseEpoch(text);
     if (instant === null || this.fixedTimes.has(fieldKey(word.entry, word.leaf))) return literal(text);
     const distance = Math.abs(instant - this.startedAt);
     const isRecent = distance < 2 * DAY;
@@ -79,7 +81,7 @@ export class GeneratedValues {
     if (isRecent && (prefix !== '' || word.leaf.column?.isKey || isIdName(word.leaf.name))) {
       // Time-based ids may collide if they have second precision, or millisecond precision and no prefix.
       const isUnique = text.length > 13 || (prefix !== '' && text.length === 13);
-      return { ...renamed('id', text, prefix + text), ...(!isUnique && { id: null }) };
+      return { ...idPart('id', text, prefix + text), ...(!isUnique && { id: null }) };
     }
     // A Snowflake id also parses as micro- or nanoseconds. Treat such a number as a time only if it is recent or a
     // whole number of days from now.
@@ -88,10 +90,11 @@ export class GeneratedValues {
   }
 
   private timePart({ entry, leaf }: Word, text: string, instant: number, isDate: boolean): Part {
-    const { given } = this.observed;
-    if (Number.isNaN(instant)) return given.has(text) ? literal(text) : anyTime(text);
+    const { knownValues } = this.observed;
+    if (Number.isNaN(instant)) return knownValues.has(text) ? literal(text) : anyTime(text);
     // Go uses the zero time in place of null.
-    if (given.hasInstant(instant) || instant < DAY || this.fixedTimes.has(fieldKey(entry, leaf))) return literal(text);
+    if (knownValues.hasInstant(instant) || instant < DAY || this.fixedTimes.has(fieldKey(entry, leaf)))
+      return literal(text);
     if (isDate) return this.hasMidnightPassed() ? anyTime(text) : literal(text);
     return { ...anyTime(text), instant };
   }
@@ -107,59 +110,60 @@ export class GeneratedValues {
    * a subscription, and amounts that only look like times.
    */
   private learnFixedTimes(runs: readonly (readonly Word[])[]): void {
-    const { given, steps } = this.observed;
+    const { knownValues, deltas } = this.observed;
     const [first, ...others] = runs.map((words) => {
       const tokens = new Map<string, Token[]>();
       for (const word of words)
         for (const token of word.tokens)
-          if (token.kind === 'time' ? !token.isDate : token.kind === 'digits' && epochOf(token.text) !== null)
+          if (token.kind === 'time' ? !token.isDate : token.kind === 'digits' && parseEpoch(token.text) !== null)
             addTo(tokens, fieldKey(word.entry, word.leaf), token);
       return tokens;
     });
     const textsOf = (tokens: readonly Token[] = []) => tokens.map(({ text }) => text);
     for (const [field, tokens] of first ?? []) {
       const isFar = (instant: number) => Math.abs(instant - this.startedAt) > DAY;
-      const isAddedTo = steps.get(field)?.some((step) => given.isInput(String(Math.abs(step))));
+      const isAddedTo = deltas.get(field)?.some((step) => knownValues.isInput(String(Math.abs(step))));
       // The runs send their input at different seconds, but they may share the minute, and a single second by chance.
       const isSteady = (instant: number) =>
         isFar(instant) || (new Set(textsOf(tokens)).size > 1 && instant % 60_000 !== 0);
       const isFixed = (token: Token) =>
         token.kind === 'time'
-          ? given.hasSecondOf(token.instant) && isFar(token.instant)
-          : isAddedTo || isSteady(compactInstant(token.text) ?? epochOf(token.text) ?? 0);
-      if (tokens.every(isFixed) && others.every((other) => isSameBag(textsOf(other.get(field)), textsOf(tokens))))
+          ? knownValues.isMinuteAligned(token.instant) && isFar(token.instant)
+          : isAddedTo || isSteady(compactInstant(token.text) ?? parseEpoch(token.text) ?? 0);
+      if (tokens.every(isFixed) && others.every((other) => isSameMultiset(textsOf(other.get(field)), textsOf(tokens))))
         this.fixedTimes.add(field);
     }
   }
 
   private learnWords(runs: readonly (readonly Word[])[]): void {
     const timed = runs.map((words, run) => {
-      const period = this.observed.seen.runs[run]?.at(-1)?.period ?? { from: 0, to: 0 };
-      return words.map((word) => ({ ...word, field: word.slot, period, parts: this.partsByForm(word) }));
+      const period = this.observed.observations.runs[run]?.at(-1)?.period ?? { from: 0, to: 0 };
+      return words.map((word) => ({ ...word, field: word.slot, period, parts: this.splitByFormat(word) }));
     });
     const matched = matchTimes(timed.flat());
     const bySlot = timed.map((words) =>
       groupBy(
-        words.map((word): ReadWord => ({ ...word, parts: word.parts.map(matched) })),
+        words.map((word): ParsedWord => ({ ...word, parts: word.parts.map(matched) })),
         ({ slot }) => slot,
       ),
     );
-    const keys = new Set(runs.flat().flatMap((word) => (word.leaf.column?.isKey ? textOfWord(word) : [])));
+    const keys = new Set(runs.flat().flatMap((word) => (word.leaf.column?.isKey ? wordText(word) : [])));
     for (const [slot, first] of bySlot[0] ?? []) {
       const all = bySlot.map((each) => each.get(slot) ?? []);
-      const differ = (of: (word: ReadWord) => string) => all.some((each) => !isSameBag(each.map(of), first.map(of)));
-      if (all.some(({ length }) => length !== first.length) || !differ(textOfWord)) continue;
+      const differ = (of: (word: ParsedWord) => string) =>
+        all.some((each) => !isSameMultiset(each.map(of), first.map(of)));
+      if (all.some(({ length }) => length !== first.length) || !differ(wordText)) continue;
       // A value that is constant within a run and is not a row key identifies the process, so it changes on restart.
-      const isOfProcess =
-        all.every((each) => new Set(each.map(textOfWord)).size === 1) &&
+      const identifiesProcess =
+        all.every((each) => new Set(each.map(wordText)).size === 1) &&
         this.spansInputs(first) &&
-        !all.flat().some((word) => keys.has(textOfWord(word)) || word.parts.some(({ kind }) => kind === 'sequence'));
-      if (differ(shapeOfCell)) {
-        const kind = this.kindOfVarying(all);
-        if (kind !== null) this.learnt.set(slot, isOfProcess ? 'varies' : kind);
+        !all.flat().some((word) => keys.has(wordText(word)) || word.parts.some(({ kind }) => kind === 'sequence'));
+      if (differ(normalizeCell)) {
+        const kind = this.classifyVaryingWord(all);
+        if (kind !== null) this.kindBySlot.set(slot, identifiesProcess ? 'varies' : kind);
         continue;
       }
-      if (isOfProcess && first.some((word) => idsOfCell(word).length > 0)) this.learnt.set(slot, 'varies');
+      if (identifiesProcess && first.some((word) => cellIds(word).length > 0)) this.kindBySlot.set(slot, 'varies');
       for (const { parts } of first)
         if (parts.length === 1 && parts[0]?.kind === 'id') this.idLengths.add(`${slot} ${parts[0].text.length}`);
     }
@@ -178,10 +182,10 @@ export class GeneratedValues {
    * Classifies a word that differs between the baseline runs. Returns null if it must not differ: a status, or a number
    * that the input sets or increments.
    */
-  private kindOfVarying(runs: readonly (readonly ReadWord[])[]): 'id' | 'varies' | null {
-    const { given, steps } = this.observed;
+  private classifyVaryingWord(runs: readonly (readonly ParsedWord[])[]): 'id' | 'varies' | null {
+    const { knownValues, deltas } = this.observed;
     const words = runs.flat();
-    const texts = [...new Set(words.map(textOfWord))].filter((text) => !given.has(text));
+    const texts = [...new Set(words.map(wordText))].filter((text) => !knownValues.has(text));
     const [word] = words;
     if (!word || texts.length === 0 || word.leaf.type === 'word') return null;
     const { name, column } = word.leaf;
@@ -194,10 +198,10 @@ export class GeneratedValues {
     )
       return isId ? 'id' : 'varies';
     if (texts.every((text) => /^-?[\d.]+(e[+-]?\d+)?$/i.test(text))) {
-      const isAddedTo = steps
+      const isAddedTo = deltas
         .get(fieldKey(word.entry, word.leaf))
-        ?.some((step) => step !== 0 && given.isInput(String(Math.abs(step))));
-      const isCopied = runs.some((each) => each.every(({ leaf }) => given.isFromInput(leaf)));
+        ?.some((step) => step !== 0 && knownValues.isInput(String(Math.abs(step))));
+      const isCopied = runs.some((each) => each.every(({ leaf }) => knownValues.isFromInput(leaf)));
       if (isAddedTo || isCopied) return null;
       return isId && isLong ? 'id' : column?.isKey || column?.references ? null : 'varies';
     }

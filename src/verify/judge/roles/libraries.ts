@@ -1,8 +1,8 @@
 // Exact signatures of libraries and standards. They count as evidence, so they must never match anything else.
 
 import type { Table } from '../../state.js';
-import { isOfConnector } from '../change-event.js';
-import { type Entry, type Leaf, wordsOf } from '../entries.js';
+import { isConnectorMetadata } from '../change-event.js';
+import { type Entry, type Leaf, splitName } from '../entries.js';
 import { isKeyName } from './names.js';
 
 /**
@@ -36,7 +36,7 @@ const toolHeaders =
   /^headers\.(?:baggage|x-(?:request|correlation|trace)-id|retry_topic-[\w-]+|kafka_(?:dlt-|original-|exception-)[\w-]+)$/i;
 
 export function isToolField(leaf: Leaf, { leaves }: Entry): boolean {
-  return traceFields.test(leaf.name) || toolHeaders.test(leaf.field) || isOfConnector(leaf, leaves);
+  return traceFields.test(leaf.name) || toolHeaders.test(leaf.field) || isConnectorMetadata(leaf, leaves);
 }
 
 export function isSpringRetry({ leaves }: Entry): boolean {
@@ -45,11 +45,11 @@ export function isSpringRetry({ leaves }: Entry): boolean {
 
 /** The idempotency keys of the IETF draft, YooKassa, PayPal and OASIS, as a header or as a field. */
 export function isIdempotencyKey(name: string): boolean {
-  return /^(?:x?idempoten(?:cy|ce)key|paypalrequestid|repeatabilityrequestid)$/.test(wordsOf(name).join(''));
+  return /^(?:x?idempoten(?:cy|ce)key|paypalrequestid|repeatabilityrequestid)$/.test(splitName(name).join(''));
 }
 
 /** Like `isIdempotencyKey`, but also accepts names that only resemble an idempotency key. */
-export const isKeyOfCall = (name: string): boolean => isIdempotencyKey(name) || isKeyName(name);
+export const mayBeIdempotencyKey = (name: string): boolean => isIdempotencyKey(name) || isKeyName(name);
 
 /** Whether the call is an OAuth 2.0 token request (RFC 6749). */
 export function isTokenRequest({ leaves }: Entry): boolean {

@@ -1,24 +1,24 @@
 import { type Entry, type Leaf, placeKey } from '../entries.js';
-import { idsOfCell } from '../facts.js';
-import { isBlank, type Message } from '../given.js';
+import { cellIds } from '../facts.js';
+import { type InputMessage, isTrivialValue } from '../given.js';
 import { addTo, groupBy } from '../groups.js';
-import { Arrivals } from './arrivals.js';
+import { ConsumedRecords } from './arrivals.js';
 import type { GeneratedValues } from './generated.js';
 import { isBareIdName, isEventIdName } from './names.js';
-import type { Observed } from './observed.js';
+import type { BaselineAnalysis } from './observed.js';
 
 /** The leaves of a record's value, or of a call's body and query. */
-export const contentOf = ({ leaves }: Entry): Leaf[] =>
+export const payloadLeaves = ({ leaves }: Entry): Leaf[] =>
   leaves.filter(({ field }) => /^(value|body|query)\b/.test(field));
 
 /** The maximum number of messages compared with one row, which keeps a large baseline fast. */
 const MAX_CANDIDATES = 50;
 
 /** The messages of the first baseline run, and the values that link them to rows. */
-export class Messages {
+export class MessageIndex {
   /** The records that the service produced and the calls that it made. */
   readonly sent: readonly Entry[];
-  readonly arrivals: Arrivals;
+  readonly consumed: ConsumedRecords;
   /** The input, and the records that the service sends to itself. */
   private readonly received: readonly (readonly Leaf[])[];
   private readonly sentByValue = new Map<string, Entry[]>();
@@ -27,33 +27,33 @@ export class Messages {
   private readonly links = new WeakMap<Leaf, string[]>();
 
   constructor(
-    private readonly observed: Observed,
+    private readonly observed: BaselineAnalysis,
     private readonly generated: GeneratedValues,
   ) {
-    const { given, entries, seen } = observed;
+    const { knownValues, entries, observations } = observed;
     this.sent = (entries[0] ?? []).filter(({ table }) => table === null);
-    this.arrivals = new Arrivals(observed, this.sent);
-    const own = this.sent.filter(({ place }) => place.kind === 'topic' && seen.readTopics.includes(place.name));
-    this.received = [...given.messages.map(({ content }) => content), ...own.map(contentOf)];
-    for (const entry of this.sent) for (const value of this.linksOf(entry)) addTo(this.sentByValue, value, entry);
-    const ids = given.messages.flatMap((message) => (message.isRepeat ? [] : (idOf(message) ?? [])));
+    this.consumed = new ConsumedRecords(observed, this.sent);
+    const own = this.sent.filter(({ place }) => place.kind === 'topic' && observations.readTopics.includes(place.name));
+    this.received = [...knownValues.messages.map(({ content }) => content), ...own.map(payloadLeaves)];
+    for (const entry of this.sent) for (const value of this.entryLinks(entry)) addTo(this.sentByValue, value, entry);
+    const ids = knownValues.messages.flatMap((message) => (message.isRepeat ? [] : (findMessageId(message) ?? [])));
     this.inputIds = new Set([...groupBy(ids, (id) => id)].flatMap(([id, { length }]) => (length === 1 ? id : [])));
   }
 
   /** Returns the generated ids in a leaf, or its text if it comes from the input. */
-  linksOfLeaf(entry: Entry, leaf: Leaf): string[] {
+  leafLinks(entry: Entry, leaf: Leaf): string[] {
     let links = this.links.get(leaf);
     if (links === undefined) {
-      const ids = idsOfCell({ parts: this.generated.partsOf(entry, leaf) });
-      const isGiven = !isBlank(leaf.text) && this.observed.given.isFromInput(leaf);
-      links = ids.length > 0 || !isGiven ? ids : [givenLink(leaf.text ?? '')];
+      const ids = cellIds({ parts: this.generated.splitValue(entry, leaf) });
+      const isGiven = !isTrivialValue(leaf.text) && this.observed.knownValues.isFromInput(leaf);
+      links = ids.length > 0 || !isGiven ? ids : [inputLink(leaf.text ?? '')];
       this.links.set(leaf, links);
     }
     return links;
   }
 
-  linksOf(entry: Entry, leaves: readonly Leaf[] = entry.leaves): Set<string> {
-    return new Set(leaves.flatMap((leaf) => this.linksOfLeaf(entry, leaf)));
+  entryLinks(entry: Entry, leaves: readonly Leaf[] = entry.leaves): Set<string> {
+    return new Set(leaves.flatMap((leaf) => this.leafLinks(entry, leaf)));
   }
 
   /** Whether the value is the id of an input. A small number may be an amount, so its field must also look like an id. */
@@ -69,33 +69,33 @@ export class Messages {
    * message has it.
    */
   isOnlyId({ text }: Leaf): boolean {
-    const owners = this.observed.given.messages.filter(
-      (each) => !each.isRepeat && leavesOf(each).some((leaf) => leaf.text === text),
+    const owners = this.observed.knownValues.messages.filter(
+      (each) => !each.isRepeat && scalarLeaves(each).some((leaf) => leaf.text === text),
     );
     const isKeyOfRecord = owners.some(({ envelope }) =>
       envelope.some((leaf) => leaf.name === 'key' && leaf.text === text),
     );
     return (
       owners.length === 1 &&
-      owners.every((each) => idOf(each) === null) &&
+      owners.every((each) => findMessageId(each) === null) &&
       !isKeyOfRecord &&
-      !this.sentByValue.has(givenLink(text ?? ''))
+      !this.sentByValue.has(inputLink(text ?? ''))
     );
   }
 
   /** Whether no input names this value as an event id. A field called just `id` may be the id of an order. */
   hasBareId(text: string | null): boolean {
-    return !this.observed.given.messages.some((message) =>
-      leavesOf(message).some((leaf) => leaf.text === text && isEventIdName(leaf.name)),
+    return !this.observed.knownValues.messages.some((message) =>
+      scalarLeaves(message).some((leaf) => leaf.text === text && isEventIdName(leaf.name)),
     );
   }
 
   /** Returns the sent messages that share a value with the row and may originate from it, rarest shared value first. */
-  sentWith(row: Entry): Entry[] {
-    const arrived = this.arrivals.before(row);
+  findRelatedMessages(row: Entry): Entry[] {
+    const arrived = this.consumed.before(row);
     const later = (sent: readonly Entry[] = []) =>
       arrived.size > 0 ? sent.filter((each) => !arrived.has(each)) : sent;
-    const groups = [...this.linksOf(row)].map((value) => later(this.sentByValue.get(value)));
+    const groups = [...this.entryLinks(row)].map((value) => later(this.sentByValue.get(value)));
     const rarest = groups
       .sort((one, other) => one.length - other.length)
       .flatMap((group) => group.slice(0, MAX_CANDIDATES));
@@ -103,14 +103,14 @@ export class Messages {
   }
 
   /** Finds the consumed record from which the row got this generated id. Applies only with several databases. */
-  bringerOf(row: Entry, link: string): Entry | undefined {
-    const arrived = this.arrivals.before(row);
-    return isGivenLink(link) ? undefined : this.sentByValue.get(link)?.find((each) => arrived.has(each));
+  findSourceRecord(row: Entry, link: string): Entry | undefined {
+    const arrived = this.consumed.before(row);
+    return isInputLink(link) ? undefined : this.sentByValue.get(link)?.find((each) => arrived.has(each));
   }
 
   /** Whether the id came from a record that names it just `id`, so that it may identify an entity such as an order. */
-  isBroughtAsBareId(row: Entry, link: string): boolean {
-    const leaf = idLeafOfRecord(this.bringerOf(row, link));
+  isReceivedAsBareId(row: Entry, link: string): boolean {
+    const leaf = findRecordIdLeaf(this.findSourceRecord(row, link));
     return leaf !== undefined && !isEventIdName(leaf.name);
   }
 
@@ -119,66 +119,68 @@ export class Messages {
    * record's message id.
    */
   isReceivedId(row: Entry, link: string): boolean {
-    if (this.arrivals.hasSeveralDatabases) {
-      const record = this.bringerOf(row, link);
-      const leaf = idLeafOfRecord(record);
-      return record !== undefined && leaf !== undefined && this.linksOfLeaf(record, leaf).includes(link);
+    if (this.consumed.hasSeveralDatabases) {
+      const record = this.findSourceRecord(row, link);
+      const leaf = findRecordIdLeaf(record);
+      return record !== undefined && leaf !== undefined && this.leafLinks(record, leaf).includes(link);
     }
-    const isRead = ({ place }: Entry) => place.kind === 'topic' && this.observed.seen.readTopics.includes(place.name);
-    return !isGivenLink(link) && (this.sentByValue.get(link)?.some(isRead) ?? false);
+    const isRead = ({ place }: Entry) =>
+      place.kind === 'topic' && this.observed.observations.readTopics.includes(place.name);
+    return !isInputLink(link) && (this.sentByValue.get(link)?.some(isRead) ?? false);
   }
 
   /** Whether the leaves hold a whole received message, or with `orSent` any message. Generated values may differ. */
-  isWhole(leaves: readonly Leaf[], orSent = false): boolean {
-    const { given } = this.observed;
+  containsWholeMessage(leaves: readonly Leaf[], orSent = false): boolean {
+    const { knownValues } = this.observed;
     const [names, texts] = [new Set(leaves.map(({ name }) => name)), new Set(leaves.map(({ text }) => text))];
     const isThere = (leaf: Leaf) =>
       leaf.name === '' || leaf.field === 'value'
         ? texts.has(leaf.text)
-        : names.has(leaf.name) && (!given.isFromInput(leaf) || texts.has(leaf.text));
-    const sent = orSent ? this.sent.slice(0, MAX_CANDIDATES).map(contentOf) : [];
+        : names.has(leaf.name) && (!knownValues.isFromInput(leaf) || texts.has(leaf.text));
+    const sent = orSent ? this.sent.slice(0, MAX_CANDIDATES).map(payloadLeaves) : [];
     return [...this.received, ...sent].some(
       (content) => content.some(({ text }) => text !== null) && content.every(isThere),
     );
   }
 
   /** Whether the input also changes another place, excluding the row's source topics and tables in other databases. */
-  hasWorkBeside(row: Entry): boolean {
-    const { arrivals, observed } = this;
-    const strangers = observed.tables.filter(({ name }) => !arrivals.areInOneDatabase(name, row.place.name));
+  hasWorkElsewhere(row: Entry): boolean {
+    const { consumed, observed } = this;
+    const otherDatabaseTables = observed.tables.filter(({ name }) => !consumed.areInOneDatabase(name, row.place.name));
     // Use the first row: a later one may share a value with a message that the table's own service sent earlier.
     const first = observed.newRows.get(row.place.name)?.[0]?.first ?? row;
-    const links = [...this.linksOf(first)];
-    const sources = [...arrivals.before(first)].filter((each) => links.some((link) => this.linksOf(each).has(link)));
+    const links = [...this.entryLinks(first)];
+    const sources = [...consumed.before(first)].filter((each) => links.some((link) => this.entryLinks(each).has(link)));
     const others = [
       row.place,
       ...sources.map(({ place }) => place),
-      ...strangers.map(({ name }) => ({ kind: 'table', name }) as const),
+      ...otherDatabaseTables.map(({ name }) => ({ kind: 'table', name }) as const),
     ].map(placeKey);
     return [...observed.written].some((place) => !others.includes(place));
   }
 }
 
-const givenLink = (text: string): string => `=${/^-?\d+\.\d+$/.test(text) ? Number(text) : text}`;
-export const isGivenLink = (link: string): boolean => link.startsWith('=');
+const inputLink = (text: string): string => `=${/^-?\d+\.\d+$/.test(text) ? Number(text) : text}`;
+export const isInputLink = (link: string): boolean => link.startsWith('=');
 
-const leavesOf = ({ content, envelope }: Message): Leaf[] =>
+const scalarLeaves = ({ content, envelope }: InputMessage): Leaf[] =>
   [...envelope, ...content].filter(({ text, path }) => text !== null && !path.includes('['));
 
 /** Finds the message id. `isTopLevel` distinguishes the message's fields from those of nested objects. */
-function idLeafOf(leaves: readonly Leaf[], isOwn: (path: string) => boolean): Leaf | undefined {
+function findIdLeaf(leaves: readonly Leaf[], isTopLevel: (path: string) => boolean): Leaf | undefined {
   return (
-    leaves.find(({ name }) => isEventIdName(name)) ?? leaves.find(({ name, path }) => isBareIdName(name) && isOwn(path))
+    leaves.find(({ name }) => isEventIdName(name)) ??
+    leaves.find(({ name, path }) => isBareIdName(name) && isTopLevel(path))
   );
 }
 
-function idOf(message: Message): string | null {
-  return idLeafOf(leavesOf(message), (path) => path.lastIndexOf('.') <= 0)?.text ?? null;
+function findMessageId(message: InputMessage): string | null {
+  return findIdLeaf(scalarLeaves(message), (path) => path.lastIndexOf('.') <= 0)?.text ?? null;
 }
 
-function idLeafOfRecord(record: Entry | undefined): Leaf | undefined {
+function findRecordIdLeaf(record: Entry | undefined): Leaf | undefined {
   if (!record) return undefined;
-  const content = contentOf(record);
+  const content = payloadLeaves(record);
   const envelope = record.leaves.filter((leaf) => !content.includes(leaf));
-  return idLeafOf(leavesOf({ content, envelope, isRepeat: false }), (path) => path.split('.').length <= 2);
+  return findIdLeaf(scalarLeaves({ content, envelope, isRepeat: false }), (path) => path.split('.').length <= 2);
 }

@@ -2,41 +2,41 @@
 // failure into a question. A difference is never ignored because of a name alone, so a missing word does little damage:
 // do not add one for each new service.
 
-import { wordsOf } from '../entries.js';
+import { splitName } from '../entries.js';
 
 /**
  * Returns a predicate that tests a name, converted to snake_case, against the pattern. Results are cached, because
  * every row repeats the names.
  */
-function named(pattern: RegExp): (name: string) => boolean {
-  const answers = new Map<string, boolean>();
+function nameMatcher(pattern: RegExp): (name: string) => boolean {
+  const cache = new Map<string, boolean>();
   return (name) => {
-    let answer = answers.get(name);
+    let answer = cache.get(name);
     if (answer === undefined) {
-      answer = pattern.test(wordsOf(name.slice(0, 300)).join('_'));
-      if (answers.size < 10_000) answers.set(name, answer);
+      answer = pattern.test(splitName(name.slice(0, 300)).join('_'));
+      if (cache.size < 10_000) cache.set(name, answer);
     }
     return answer;
   };
 }
 
 /** Returns a predicate for names in which a word starts with one of the stems. */
-const withStem = (stems: string) => named(new RegExp(`(^|_)(${stems})`));
+const withStem = (stems: string) => nameMatcher(new RegExp(`(^|_)(${stems})`));
 
 /** Matches fields that may be just processing metadata: attempts, errors, leases, traces, offsets and durations. */
-export const isHandlingName = withStem(
+export const isBookkeepingName = withStem(
   'attempt|retr[yi]|error|locked_|lease|worker|instance|host|trace|span_?id|correlation|request_id|offset|' +
     'elapsed|latency|duration|processing_time|popyt|попыт|oshibk|ошибк',
 );
 export const isVersionName = withStem('versi|верси');
-export const isIdName = named(
+export const isIdName = nameMatcher(
   /(^|_)(ids?|uu?id|guid|key|ref|no|number|code|token|nomer|номер|ид)$|^(id|ид|nomer|номер)_/,
 );
-export const isEventIdName = named(
+export const isEventIdName = nameMatcher(
   /^(x_)?((event|message|msg|ce)_?(id|uuid)|idempoten(cy|ce)_key|(id|ид)_(sobyti|событи|soobs|сообщ)\p{L}+)$/u,
 );
 /** Matches a field named just `id`, which may identify either the message or the entity that it describes. */
-export const isBareIdName = named(/^(id|uuid|ид)$/);
+export const isBareIdName = nameMatcher(/^(id|uuid|ид)$/);
 export const isSendTimeName = withStem('sent|send|published|otprav|отправ');
 
 export const isToolTableName = withStem('migration|lock|lease|leader|heartbeat|offset');

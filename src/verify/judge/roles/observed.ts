@@ -3,9 +3,9 @@ import { splitTable } from '../../database-names.js';
 import type { Shift, State, Table } from '../../state.js';
 import type { Place } from '../difference.js';
 import { type Entry, fieldKey, type Leaf, placeKey, type Row, rowEntry } from '../entries.js';
-import type { Given } from '../given.js';
+import type { KnownValues } from '../given.js';
 import { addTo, groupBy } from '../groups.js';
-import { type Seed, subtract } from '../seed.js';
+import { diffRows, type Seed } from '../seed.js';
 
 type Commit = readonly RowChange[];
 
@@ -47,7 +47,7 @@ export interface NewRow {
 }
 
 /** Indexes the baseline observations for role inference. */
-export class Observed {
+export class BaselineAnalysis {
   /** For each run, every version of each row that is not in the seed, and the records and calls. */
   readonly entries: readonly (readonly Entry[])[];
   /** The tables at the end of the first run. */
@@ -56,78 +56,79 @@ export class Observed {
   /** The places that the input changes. */
   readonly written = new Set<string>();
   /** For each field, the amounts by which inputs have changed it in existing rows. NaN if the value is not a number. */
-  readonly steps = new Map<string, number[]>();
+  readonly deltas = new Map<string, number[]>();
   private readonly values = new Map<string, Leaf[]>();
-  private readonly passedValues = new Set<string>();
+  private readonly intermediateValues = new Set<string>();
 
   constructor(
-    readonly seen: Observations,
+    readonly observations: Observations,
     readonly seed: Seed,
-    readonly given: Given,
+    readonly knownValues: KnownValues,
   ) {
-    const [first = []] = seen.runs;
-    this.entries = seen.runs.map((run) => distinctEntries(run, seed));
+    const [first = []] = observations.runs;
+    this.entries = observations.runs.map((run) => distinctEntries(run, seed));
     this.tables = first.at(-1)?.tables ?? [];
     for (const entry of this.entries.flat()) {
       if (entry.table === null) this.written.add(placeKey(entry.place));
       for (const leaf of entry.leaves) addTo(this.values, fieldKey(entry, leaf), leaf);
     }
-    for (const run of seen.runs)
+    for (const run of observations.runs)
       for (const [index, state] of run.entries())
-        for (const table of index > 0 ? state.tables : []) this.learnSteps(run[index - 1], table, index - 1);
+        for (const table of index > 0 ? state.tables : []) this.learnDeltas(run[index - 1], table, index - 1);
     this.followCommits();
     for (const table of this.tables) this.addUnseenRows(table, first[0]);
   }
 
   /** Strips the database prefix, which says nothing about a table's role. */
-  ownName({ kind, name }: Place): string {
-    return kind === 'table' && this.seen.fetchedBefore ? splitTable(name).table : name;
+  unqualifiedName({ kind, name }: Place): string {
+    return kind === 'table' && this.observations.fetchedBefore ? splitTable(name).table : name;
   }
 
   /** The values of this field at the checkpoints of all runs. */
-  valuesOf(entry: Entry, leaf: Leaf): readonly Leaf[] {
+  fieldValues(entry: Entry, leaf: Leaf): readonly Leaf[] {
     return this.values.get(fieldKey(entry, leaf)) ?? [];
   }
 
   /** Whether the field has numbers that differ from row to row, and are too large to be the same in every run by chance. */
   isComputed(entry: Entry, leaf: Leaf): boolean {
-    const counts = groupBy(this.valuesOf(entry, leaf), ({ text }) => Number(text));
+    const counts = groupBy(this.fieldValues(entry, leaf), ({ text }) => Number(text));
     const isSteady = [...counts.values()].every(({ length }) => length % this.entries.length === 0);
     return isSteady && counts.size > 1 && [...counts.keys()].some((number) => Math.abs(number) >= LARGE_NUMBER);
   }
 
   /** Whether a row had this value before an update. For example, an order is `new` before it is `paid`. */
-  hasPassedThrough(entry: Entry, leaf: Leaf): boolean {
-    return this.passedValues.has(`${fieldKey(entry, leaf)} ${leaf.text}`);
+  isIntermediateValue(entry: Entry, leaf: Leaf): boolean {
+    return this.intermediateValues.has(`${fieldKey(entry, leaf)} ${leaf.text}`);
   }
 
   /** Whether any input updates a pre-existing row of the table. */
   isUpdated({ name, columns }: Table): boolean {
-    return columns.some((column) => this.steps.has(`table ${name} ${column.name}`));
+    return columns.some((column) => this.deltas.has(`table ${name} ${column.name}`));
   }
 
-  private learnSteps(before: State | undefined, table: Table, input: number): void {
-    const { added, gone } = subtract(before?.tables.find(({ name }) => name === table.name)?.rows ?? [], table.rows);
-    if (added.length > 0 || gone.size > 0) this.written.add(`table ${table.name}`);
+  private learnDeltas(before: State | undefined, table: Table, input: number): void {
+    const { added, removed } = diffRows(before?.tables.find(({ name }) => name === table.name)?.rows ?? [], table.rows);
+    if (added.length > 0 || removed.size > 0) this.written.add(`table ${table.name}`);
     // Skip a repeated input: an inbox may count its deliveries.
-    if (this.given.messages[input]?.isRepeat) return;
-    const olds = groupBy(
-      [...gone.keys()].map((text): Row => JSON.parse(text)),
-      (row) => keyOf(table, row),
+    if (this.knownValues.messages[input]?.isRepeat) return;
+    const oldRows = groupBy(
+      [...removed.keys()].map((text): Row => JSON.parse(text)),
+      (row) => rowKey(table, row),
     );
     for (const row of added) {
-      const old = olds.get(keyOf(table, row))?.[0] ?? (table.rows.length === 1 ? onlyOf(olds, table) : undefined);
+      const old =
+        oldRows.get(rowKey(table, row))?.[0] ?? (table.rows.length === 1 ? singleRow(oldRows, table) : undefined);
       if (old === undefined) continue;
       const texts = new Map(rowEntry(table, old).leaves.map(({ path, text }) => [path, text]));
       const entry = rowEntry(table, row);
       for (const leaf of entry.leaves.filter(({ path, text }) => texts.get(path) !== text))
-        addTo(this.steps, fieldKey(entry, leaf), Number(leaf.text ?? Number.NaN) - Number(texts.get(leaf.path) ?? 0));
+        addTo(this.deltas, fieldKey(entry, leaf), Number(leaf.text ?? Number.NaN) - Number(texts.get(leaf.path) ?? 0));
     }
   }
 
   private followCommits(): void {
     const current = new Map<string, NewRow>();
-    for (const commit of this.seen.commits) {
+    for (const commit of this.observations.commits) {
       const names = [...new Set(commit.map(({ table }) => table))];
       for (const { table: name, before, after } of commit) {
         const table = this.tables.find((each) => each.name === name);
@@ -141,7 +142,7 @@ export class Observed {
           addTo(this.newRows, name, known);
         } else {
           const old = rowEntry(table, before);
-          for (const leaf of old.leaves) this.passedValues.add(`${fieldKey(old, leaf)} ${leaf.text}`);
+          for (const leaf of old.leaves) this.intermediateValues.add(`${fieldKey(old, leaf)} ${leaf.text}`);
         }
         if (!known) continue;
         Object.assign(known, { last, isMarked: known.commit !== commit, isDeleted: after === null });
@@ -154,8 +155,8 @@ export class Observed {
   private addUnseenRows(table: Table, start: State | undefined): void {
     if (this.newRows.has(table.name)) return;
     const old = start?.tables.find(({ name }) => name === table.name)?.rows ?? [];
-    const { added, gone } = subtract(old, table.rows);
-    for (const row of gone.size > 0 ? [] : added) {
+    const { added, removed } = diffRows(old, table.rows);
+    for (const row of removed.size > 0 ? [] : added) {
       const first = rowEntry(table, row);
       addTo(this.newRows, table.name, { first, last: first, insertedWith: [], isMarked: false, isDeleted: false });
     }
@@ -163,13 +164,13 @@ export class Observed {
 }
 
 /** Returns the primary key, or the first column if the table has none. */
-function keyOf({ columns }: Table, row: Row): string {
+function rowKey({ columns }: Table, row: Row): string {
   return JSON.stringify(columns.some(({ isKey }) => isKey) ? row.filter((_, at) => columns[at]?.isKey) : row[0]);
 }
 
 /** Returns the only old row of a table without a primary key. A single row can be matched without one. */
-function onlyOf(olds: ReadonlyMap<string, Row[]>, { columns }: Table): Row | undefined {
-  return olds.size === 1 && !columns.some(({ isKey }) => isKey) ? [...olds.values()][0]?.[0] : undefined;
+function singleRow(oldRows: ReadonlyMap<string, Row[]>, { columns }: Table): Row | undefined {
+  return oldRows.size === 1 && !columns.some(({ isKey }) => isKey) ? [...oldRows.values()][0]?.[0] : undefined;
 }
 
 /**

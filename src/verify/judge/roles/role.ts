@@ -3,26 +3,27 @@
  * structure suggests that the value may differ. A difference that only a heuristic explains becomes a question, never a
  * pass.
  */
-export type Source = 'schema' | 'observation' | 'library' | 'user' | 'name' | 'likeness';
+export type RoleSource = 'schema' | 'observation' | 'library' | 'user' | 'name' | 'likeness';
 
 export interface Role<Kind extends string = string> {
   readonly kind: Kind;
-  readonly source: Source;
+  readonly source: RoleSource;
   /** The `ignore` or `compare` entry that overrides this role. */
   readonly entry: string;
 }
 
-export const isAdvice = ({ source }: Role): boolean => source === 'name' || source === 'likeness';
+export const isHeuristic = ({ source }: Role): boolean => source === 'name' || source === 'likeness';
 
 /** Decides whether a comparison applies a role. */
-export type Trust = (role: Role) => boolean;
+export type RoleFilter = (role: Role) => boolean;
 
-const LEFT_OUT = ['ignored', 'tooling', 'background', 'bookkeeping', 'transport', 'retries', 'note'] as const;
+const IGNORED_KINDS = ['ignored', 'tooling', 'background', 'bookkeeping', 'transport', 'retries', 'note'] as const;
 
 /** The roles whose values are not compared. */
-export type LeftOut = (typeof LEFT_OUT)[number];
+export type IgnoredKind = (typeof IGNORED_KINDS)[number];
 
-export const isLeftOut = (role: Role): role is Role<LeftOut> => LEFT_OUT.some((kind) => kind === role.kind);
+export const isIgnoredRole = (role: Role): role is Role<IgnoredKind> =>
+  IGNORED_KINDS.some((kind) => kind === role.kind);
 
 /**
  * The role of a table, topic or stub:
@@ -31,7 +32,7 @@ export const isLeftOut = (role: Role): role is Role<LeftOut> => LEFT_OUT.some((k
  * - `queue` has rows that the service polls for and then marks;
  * - `unsent-outbox` looks like an outbox, but some of its rows were never published.
  */
-export type PlaceRole = Role<'work' | 'inbox' | 'outbox' | 'queue' | 'unsent-outbox' | 'dead-letters' | LeftOut>;
+export type PlaceRole = Role<'work' | 'inbox' | 'outbox' | 'queue' | 'unsent-outbox' | 'dead-letters' | IgnoredKind>;
 
 /**
  * The role of a field:
@@ -40,7 +41,7 @@ export type PlaceRole = Role<'work' | 'inbox' | 'outbox' | 'queue' | 'unsent-out
  * - `stamp` is a timestamp, such as the send time, that is checked only for presence;
  * - `number-id` is an integer that is treated as a generated id within its field.
  */
-export type FieldRole = Role<'work' | 'unset' | 'message-id' | 'row-key' | 'stamp' | 'number-id' | LeftOut>;
+export type FieldRole = Role<'work' | 'unset' | 'message-id' | 'row-key' | 'stamp' | 'number-id' | IgnoredKind>;
 
 /**
  * How duplicate entries are counted:
@@ -49,4 +50,4 @@ export type FieldRole = Role<'work' | 'unset' | 'message-id' | 'row-key' | 'stam
  * - `keyed` calls count once per idempotency key;
  * - for `replacing` calls, the last one wins.
  */
-export type CopiesRole = Role<'each' | 'once' | 'read' | 'login' | 'keyed' | 'replacing'>;
+export type DuplicatesRole = Role<'each' | 'once' | 'read' | 'login' | 'keyed' | 'replacing'>;

@@ -6,7 +6,7 @@ const withoutIndexes = (path: string): string => path.replace(/\[(\d+|\*)?\]/g, 
 /** The wildcard in an entry such as `attempts.error=*`. It matches anything except NULL and the empty string. */
 export const anyValue = '*';
 
-export const copiesEntry = (what: string): string => `copies of ${what}`;
+export const duplicatesEntry = (what: string): string => `copies of ${what}`;
 export const valueEntry = ({ name }: Place, { field, text }: Leaf): string => `${name}.${field}=${text}`;
 
 /** The entries of `ignore` that together hide the difference. */
@@ -20,7 +20,7 @@ export function ignoreEntriesFor(difference: Difference): string[] {
  * The user's `ignore` or `compare` list. Entries are never split at dots, because topic and table names may contain
  * them.
  */
-export class UserList {
+export class ComparisonRules {
   private readonly used = new Set<string>();
   private readonly hasValues: boolean;
 
@@ -29,21 +29,21 @@ export class UserList {
   }
 
   hasPlace(place: Place): boolean {
-    return this.match(namesOf(place), (entry, name) => entry === name);
+    return this.match(placeAliases(place), (entry, name) => entry === name);
   }
 
   /** The field of a record or a call may be written without `value`, `headers`, `body` or `query`. */
   hasField(place: Place, field: string): boolean {
     const fields = place.kind === 'table' ? [field] : [field, field.replace(/^(value|headers|body|query)\./, '')];
     return this.match(
-      namesOf(place),
+      placeAliases(place),
       (entry, name) =>
         entry.startsWith(`${name}.`) && fields.some((each) => `${name}.${each}.`.startsWith(`${entry}.`)),
     );
   }
 
   /** Whether a value rule, such as `attempts.status=failed`, matches the row or record. */
-  hasValueOf({ place, leaves }: Entry): boolean {
+  matchesValue({ place, leaves }: Entry): boolean {
     if (!this.hasValues) return false;
     const values = leaves.flatMap((leaf) => (leaf.text ? [leaf, { ...leaf, text: anyValue }] : []));
     return this.match(
@@ -53,21 +53,21 @@ export class UserList {
   }
 
   /** Whether a `copies of` rule matches any of `names`. Each is a place, or a stub with a method and a path. */
-  hasCopiesOf(...names: string[]): boolean {
-    return this.match(names.map(copiesEntry), (entry, own) => entry === own);
+  matchesDuplicates(...names: string[]): boolean {
+    return this.match(names.map(duplicatesEntry), (entry, own) => entry === own);
   }
 
   unused(): string[] {
     return this.entries.filter((entry) => !this.used.has(entry));
   }
 
-  private match(names: readonly string[], fits: (entry: string, name: string) => boolean): boolean {
-    const matching = this.entries.filter((entry) => names.some((name) => fits(withoutIndexes(entry), name)));
+  private match(names: readonly string[], matches: (entry: string, name: string) => boolean): boolean {
+    const matching = this.entries.filter((entry) => names.some((name) => matches(withoutIndexes(entry), name)));
     for (const entry of matching) this.used.add(entry);
     return matching.length > 0;
   }
 }
 
-function namesOf({ kind, name }: Place): string[] {
+function placeAliases({ kind, name }: Place): string[] {
   return kind === 'table' ? [name, `public.${name}`, name.replace('/', '/public.')] : [name];
 }

@@ -14,7 +14,7 @@ export interface Word {
   readonly tokens: readonly Token[];
 }
 
-export const textOfWord = ({ tokens }: Word): string => tokens.map(({ text }) => text).join('');
+export const wordText = ({ tokens }: Word): string => tokens.map(({ text }) => text).join('');
 
 export function wordsIn(entry: Entry, leaf: Leaf): Word[] {
   const words = split(leaf);

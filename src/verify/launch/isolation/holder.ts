@@ -37,7 +37,7 @@ function run(program: string, ...args: string[]): void {
   execFileSync(program, args, { stdio: ['ignore', 'ignore', 'pipe'] });
 }
 
-function raiseLoopback({ programs: { ip, mount }, folder }: Layout): void {
+function bringUpLoopback({ programs: { ip, mount }, folder }: Layout): void {
   if (ip !== null) {
     run(ip, 'link', 'set', 'lo', 'up');
     // With AI_ADDRCONFIG, glibc does not resolve `localhost` to IPv4 if 127.0.0.1 is the only configured address.
@@ -56,7 +56,7 @@ function raiseLoopback({ programs: { ip, mount }, folder }: Layout): void {
   }
 }
 
-function realPathsOf(paths: readonly string[], isWanted: (stats: Stats) => boolean): string[] {
+function resolveRealPaths(paths: readonly string[], isWanted: (stats: Stats) => boolean): string[] {
   const found = paths.flatMap((path) => {
     try {
       return isWanted(statSync(path)) ? [realpathSync(path)] : [];
@@ -69,9 +69,9 @@ function realPathsOf(paths: readonly string[], isWanted: (stats: Stats) => boole
 }
 
 function hide({ programs: { mount }, folder, hiddenFolders, hiddenSockets }: Layout): void {
-  for (const path of realPathsOf(hiddenFolders, (stats) => stats.isDirectory()))
+  for (const path of resolveRealPaths(hiddenFolders, (stats) => stats.isDirectory()))
     run(mount, '-n', '-t', 'tmpfs', 'tmpfs', path);
-  const visible = () => realPathsOf(hiddenSockets, (stats) => stats.isSocket());
+  const visible = () => resolveRealPaths(hiddenSockets, (stats) => stats.isSocket());
   const escaped = (path: string) =>
     path.replace(/[ \t\n\\]/g, (character) => `\\${character.charCodeAt(0).toString(8).padStart(3, '0')}`);
   const lines = visible().map((path) => `/dev/null ${escaped(path)} none bind 0 0\n`);
@@ -98,7 +98,7 @@ async function perform(id: number, task: HolderTask): Promise<void> {
   }
   if ('release' in task) for (const listener of listeners.splice(0)) listener.close();
   else {
-    raiseLoopback(task.prepare);
+    bringUpLoopback(task.prepare);
     hide(task.prepare);
   }
   return reply({ id });

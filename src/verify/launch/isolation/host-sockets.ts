@@ -18,27 +18,27 @@ export function hostSockets(): string[] {
   const bound = read('/proc/net/unix').match(/(?<=^(?:\S+ +){7})\/.*/gm) ?? [];
   const runFolders = ['/run', '/var/run', process.env.XDG_RUNTIME_DIR ?? []].flat();
   // Other sockets in /tmp stay visible, because the service may have left one there and need to replace it.
-  const ofPostgres = ['/tmp', process.env.PGHOST ?? []]
+  const postgresSockets = ['/tmp', process.env.PGHOST ?? []]
     .flat()
     .filter((folder) => folder.startsWith('/'))
     .flatMap((folder) => socketsIn(folder, 0))
     .filter((path) => path.includes('/.s.PGSQL.'));
-  return [...new Set([...bound, ...runFolders.flatMap((folder) => socketsIn(folder, runDepth)), ...ofPostgres])];
+  return [...new Set([...bound, ...runFolders.flatMap((folder) => socketsIn(folder, runDepth)), ...postgresSockets])];
 }
 
 /** Stays on one file system, because disks and the files of containers are mounted below /run too. */
 function socketsIn(folder: string, depth: number, device = deviceOf(folder)): string[] {
-  return entriesOf(folder).flatMap((entry) => {
+  return listEntries(folder).flatMap((entry) => {
     const path = join(folder, entry.name);
     if (entry.isDirectory()) return depth > 0 && deviceOf(path) === device ? socketsIn(path, depth - 1, device) : [];
     // A socket that is bind-mounted into a container is listed as a regular file.
-    return entry.isSocket() || (entry.isFile() && statsOf(path)?.isSocket()) ? [path] : [];
+    return entry.isSocket() || (entry.isFile() && tryStat(path)?.isSocket()) ? [path] : [];
   });
 }
 
-const deviceOf = (folder: string) => statsOf(`${folder}/`)?.dev;
+const deviceOf = (folder: string) => tryStat(`${folder}/`)?.dev;
 
-function statsOf(path: string) {
+function tryStat(path: string) {
   try {
     return lstatSync(path);
   } catch {
@@ -46,7 +46,7 @@ function statsOf(path: string) {
   }
 }
 
-function entriesOf(folder: string): Dirent[] {
+function listEntries(folder: string): Dirent[] {
   try {
     return readdirSync(folder, { withFileTypes: true });
   } catch {

@@ -12,7 +12,7 @@ import type { Routes } from './routes.js';
 const holderScript = fileURLToPath(new URL('./holder.js', import.meta.url));
 const keptErrorChars = 1000;
 
-const refusal = (detail: string) => new CannotIsolate({ reason: 'refused', detail: detail.trim() });
+const isolationError = (detail: string) => new CannotIsolate({ reason: 'refused', detail: detail.trim() });
 
 /** A network namespace with only a loopback device, and a mount namespace that hides the host's Unix sockets. */
 export class Namespace {
@@ -54,10 +54,10 @@ export class Namespace {
     const namespace = new Namespace(programs ?? findPrograms());
     try {
       const hidden = { hiddenFolders: postgresFolders, hiddenSockets: hostSockets() };
-      await namespace.#ask({ prepare: { programs: namespace.#programs, folder, ...hidden } });
+      await namespace.#request({ prepare: { programs: namespace.#programs, folder, ...hidden } });
       for (const [port, target] of routes)
-        namespace.#bridges.push(bridge((await namespace.#ask({ listen: port })) as Server, target));
-      await namespace.#ask({ release: true });
+        namespace.#bridges.push(bridge((await namespace.#request({ listen: port })) as Server, target));
+      await namespace.#request({ release: true });
       return namespace;
     } catch (error) {
       await namespace.close();
@@ -70,7 +70,7 @@ export class Namespace {
    * process id is preserved. The holder is root in the namespace, so a nested user namespace restores the user's ids
    * and prevents the command from undoing the mounts.
    */
-  get entry(): [string, ...string[]] {
+  get commandPrefix(): [string, ...string[]] {
     const { nsenter, unshare } = this.#programs;
     return [
       nsenter,
@@ -84,7 +84,7 @@ export class Namespace {
    * @throws CannotIsolate
    */
   async connect(port: number): Promise<Socket | null> {
-    const socket = (await this.#ask({ connect: port })) as Socket | undefined;
+    const socket = (await this.#request({ connect: port })) as Socket | undefined;
     return socket?.on('error', () => {}) ?? null;
   }
 
@@ -95,14 +95,14 @@ export class Namespace {
     await this.#ended;
   }
 
-  async #ask(task: HolderTask): Promise<unknown> {
-    if (!this.#holder.connected) throw refusal(await this.#ended);
+  async #request(task: HolderTask): Promise<unknown> {
+    if (!this.#holder.connected) throw isolationError(await this.#ended);
     const id = ++this.#tasks;
     return new Promise((resolve, reject) => {
       this.#waiting.set(id, (failure, handle) => {
         this.#waiting.delete(id);
         if (failure === undefined) resolve(handle);
-        else reject(refusal(failure));
+        else reject(isolationError(failure));
       });
       // Ignore write errors. If the holder exited, its error output is more informative.
       this.#holder.send({ id, task }, () => {});
@@ -115,14 +115,14 @@ export class Namespace {
  * @throws CannotIsolate
  */
 export async function tryIsolation(): Promise<void> {
-  const { folder, keeper } = openRunFolder();
+  const { folder, reaper } = openRunFolder();
   try {
     const namespace = await Namespace.open(folder, new Map());
-    const [program, ...args] = namespace.entry;
+    const [program, ...args] = namespace.commandPrefix;
     await promisify(execFile)(program, [...args, '/bin/sh', '-c', ':'])
-      .catch(({ stderr, message }: Error & { stderr?: string }) => Promise.reject(refusal(stderr || message)))
+      .catch(({ stderr, message }: Error & { stderr?: string }) => Promise.reject(isolationError(stderr || message)))
       .finally(() => namespace.close());
   } finally {
-    await keeper.close();
+    await reaper.close();
   }
 }

@@ -9,7 +9,7 @@ export type Routes = ReadonlyMap<number, Address>;
  * Assigns each server a port inside the namespace: the fixed port from the service file, or else the same port as
  * outside.
  */
-export function routesOf(service: Service, outside: Addresses): { routes: Routes; inside: Addresses } {
+export function planRoutes(service: Service, outside: Addresses): { routes: Routes; inside: Addresses } {
   // The broker advertises its external port in its metadata, so clients switch to that port after their first request.
   const routes = new Map([[outside.kafka.port, outside.kafka]]);
   const route = (server: Address, fixed: number | null = null): Address => {

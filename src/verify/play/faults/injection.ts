@@ -1,10 +1,10 @@
 import type { Harness } from '../../harness/harness.js';
-import type { Reference } from '../../reference.js';
+import type { Baseline } from '../../reference.js';
 
 /** The parts of a run that a fault injection needs. */
-export interface Stage {
+export interface InjectionContext {
   readonly harness: Harness;
-  readonly reference: Reference;
+  readonly baseline: Baseline;
   /** How long the service may be idle before it counts as stalled. */
   readonly stall: number;
   /** Whether an input is still being sent, or a request is waiting for its response. */
@@ -19,27 +19,27 @@ export abstract class Injection {
   /** While this is set, the fault is still in progress and the state must not be checked. */
   isBusy = false;
 
-  constructor(readonly stage: Stage) {}
+  constructor(readonly context: InjectionContext) {}
 
   /** Call this each time the fault hits. Returns true the first time. */
-  protected fires(): boolean {
-    const { harness } = this.stage;
+  protected recordHit(): boolean {
+    const { harness } = this.context;
     this.lastHitAt = harness.now;
     if (this.hasFired) return false;
     this.hasFired = true;
-    harness.journal.active();
-    harness.journal.news.begin(harness.first.copy);
-    this.stage.onFired();
+    harness.journal.markActive();
+    harness.journal.faultLog.begin(harness.first.instance);
+    this.context.onFired();
     return true;
   }
 
-  protected goOn(work: Promise<void>): void {
-    const { harness } = this.stage;
+  protected runInBackground(work: Promise<void>): void {
+    const { harness } = this.context;
     this.isBusy = true;
     work.then(
       () => {
         this.isBusy = false;
-        harness.journal.active();
+        harness.journal.markActive();
       },
       (error: unknown) => harness.fail(error),
     );

@@ -1,28 +1,28 @@
 // The actions that a fault performs while it holds back a side effect.
 
-import { changeOf } from '../../change.js';
+import { toSideEffect } from '../../change.js';
 import { isBackground } from '../../plan/sites.js';
-import type { ChangeFault } from '../../schedule.js';
+import type { SideEffectFault } from '../../schedule.js';
 import { timing } from '../../timing.js';
-import { addSecondCopy } from '../second-copy.js';
-import type { Stage } from './injection.js';
+import { addSecondInstance } from '../second-copy.js';
+import type { InjectionContext } from './injection.js';
 
-export async function whileHeld({ kind, site: { change } }: ChangeFault, stage: Stage): Promise<void> {
-  const { harness, reference } = stage;
+export async function whileHeld({ kind, site: { change } }: SideEffectFault, context: InjectionContext): Promise<void> {
+  const { harness, baseline } = context;
   const release = () => {
     harness.journal.add({ kind: 'fault', change, fault: 'released' });
     harness.servers.endHolds('release');
   };
   const releaseSoon = () => harness.pause(timing.signal).then(release);
   if (kind === 'hold') {
-    await awaitAcknowledgement(change.kind === 'commit', stage);
+    await awaitAcknowledgement(change.kind === 'commit', context);
     return harness.restart('killed');
   }
   if (kind === 'sigterm') return void (await Promise.all([harness.restart('terminated'), releaseSoon()]));
-  if (kind === 'leave') return void (await Promise.all([harness.stopSecondCopy(), releaseSoon()]));
-  if (kind === 'takeover') await takeOver(stage);
-  if (kind === 'delay') await awaitOthers(stage);
-  if (kind === 'join') await addSecondCopy(harness, reference, stage.stall, 'has-asked');
+  if (kind === 'leave') return void (await Promise.all([harness.stopSecondInstance(), releaseSoon()]));
+  if (kind === 'takeover') await takeOver(context);
+  if (kind === 'delay') await awaitOtherInput(context);
+  if (kind === 'join') await addSecondInstance(harness, baseline, context.stall, 'has-asked');
   release();
 }
 
@@ -30,13 +30,13 @@ export async function whileHeld({ kind, site: { change } }: ChangeFault, stage: 
  * Waits until the service commits the offset or confirms the slot position and, for a produce or a call, marks its row.
  * The service may do neither, so the wait has a timeout.
  */
-async function awaitAcknowledgement(isCommit: boolean, { harness, reference, stall }: Stage): Promise<void> {
+async function awaitAcknowledgement(isCommit: boolean, { harness, baseline, stall }: InjectionContext): Promise<void> {
   const { journal } = harness;
-  const since = journal.happenings.length;
+  const since = journal.timeline.length;
   const hasMarked = () =>
-    journal.happenings.slice(since).some((each) => {
-      const change = changeOf(each);
-      return change?.kind === 'commit' && !isBackground(change, reference);
+    journal.timeline.slice(since).some((each) => {
+      const change = toSideEffect(each);
+      return change?.kind === 'commit' && !isBackground(change, baseline);
     });
   const mayMark = () => !isCommit && !hasMarked() && journal.idleFor < stall;
   await harness.waitWhile(() => journal.lags().length > 0 || mayMark(), timing.hold);
@@ -46,34 +46,34 @@ async function awaitAcknowledgement(isCommit: boolean, { harness, reference, sta
  * Waits until the other input is handled or blocks on a lock of the held transaction. Then allows time for two relay
  * polls.
  */
-async function awaitOthers({ harness, reference, stall, isFeeding }: Stage): Promise<void> {
+async function awaitOtherInput({ harness, baseline, stall, isFeeding }: InjectionContext): Promise<void> {
   const { journal } = harness;
-  const since = journal.happenings.length;
-  const hasWorked = () => journal.happenings.slice(since).some(({ kind }) => kind === 'commit');
+  const since = journal.timeline.length;
+  const hasWorked = () => journal.timeline.slice(since).some(({ kind }) => kind === 'commit');
   const mayStillWork = async () => {
     if (journal.idleFor < stall) return isFeeding() || !hasWorked();
     // A pending request that is not blocked on a lock is just slow, so keep waiting.
     return isFeeding() && !(await harness.servers.database?.hasBlockedSession());
   };
   await harness.waitWhile(mayStillWork, stall + timing.tail);
-  await harness.waitWhile(() => journal.idleFor < 2 * reference.quietTime, 2 * reference.quietTime + timing.tail);
+  await harness.waitWhile(() => journal.idleFor < 2 * baseline.quietTime, 2 * baseline.quietTime + timing.tail);
 }
 
 /**
  * Freezes the first instance until the second handles the record or blocks on a lock. The first instance then commits
  * late.
  */
-async function takeOver({ harness, reference, stall }: Stage): Promise<void> {
+async function takeOver({ harness, baseline, stall }: InjectionContext): Promise<void> {
   const { journal } = harness;
   harness.freeze();
-  await harness.startSecondCopy(true);
+  await harness.startSecondInstance(true);
   // Startup, such as a migration, may block on a lock that the frozen instance holds.
   const mayStart = () => journal.idleFor < (journal.logins === 0 ? harness.service.startTimeout : 3 * stall);
   await harness.waitWhile(async () => (await harness.notReady()) !== null && mayStart(), harness.service.startTimeout);
-  journal.active();
+  journal.markActive();
   // `Goal.reach` polls the tables meanwhile, which detects progress. The wait has a timeout, because the second
   // instance may stay busy while the first holds its lock.
-  const quiet = 2 * reference.quietTime;
+  const quiet = 2 * baseline.quietTime;
   await harness.waitWhile(() => journal.idleFor < quiet, quiet + stall + timing.tail);
   harness.thaw();
 }

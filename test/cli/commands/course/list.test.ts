@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { LANGUAGES, toOneLine } from '../../../../src/common/model/text.js';
 import { renderCourseIndex } from '../../../../src/output/report/html/course-index.js';
-import { renderCatalogue, renderOverview } from '../../../../src/output/report/listing/lesson-list.js';
-import { entriesOf, lessonsOf } from '../../../../src/simulator/course/course.js';
+import { renderCatalog, renderOverview } from '../../../../src/output/report/listing/lesson-list.js';
+import { courseEntries, courseLessons } from '../../../../src/simulator/course/course.js';
 import { bundledCourse } from '../../../../src/simulator/course/current-course.js';
 import { courseIds } from '../../../support/bundled.js';
 import { cli, inFolder } from '../../../support/cli.js';
@@ -17,7 +17,7 @@ describe.each(LANGUAGES)('in %s', (language) => {
   const options = { language, columns: 80, color: 0, done: [], launcher: 'inbox-sim', toCommand } as const;
 
   test('the overview fits 80 x 24 with the prompt, and names the next lesson, wherever the student is', () => {
-    const ids = entriesOf(course).map(({ id }) => id);
+    const ids = courseEntries(course).map(({ id }) => id);
     for (const [count, next] of ids.entries()) {
       const text = renderOverview(course, { ...options, done: ids.slice(0, count), wins: ids.slice(0, count) }, 23);
       expect(text.split('\n').length).toBeLessThanOrEqual(24);
@@ -33,19 +33,19 @@ describe.each(LANGUAGES)('in %s', (language) => {
   });
 
   test.each([50, 80])('the whole list fits %i columns', (columns) => {
-    const lines = renderCatalogue(course, { ...options, columns, isLong: true }).split('\n');
+    const lines = renderCatalog(course, { ...options, columns, isLong: true }).split('\n');
     expect(lines.filter((line) => line.length > columns)).toEqual([]);
   });
 
   test('only --long says what a lesson teaches', () => {
     const told = (text: string) =>
-      lessonsOf(course).filter(({ teaches }) => text.includes(toOneLine(teaches[language]).slice(0, 60))).length;
+      courseLessons(course).filter(({ teaches }) => text.includes(toOneLine(teaches[language]).slice(0, 60))).length;
     const wide = { ...options, columns: 1000 };
     const contents = [
       renderOverview(course, wide, 1000),
-      renderCatalogue(course, wide),
+      renderCatalog(course, wide),
       renderCourseIndex(course, language, { rules: [], head: '', tail: '' }),
-      renderCatalogue(course, { ...wide, isLong: true }),
+      renderCatalog(course, { ...wide, isLong: true }),
     ];
     expect(contents.map(told)).toEqual([0, 0, 0, courseIds().length]);
   });

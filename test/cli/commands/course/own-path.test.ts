@@ -1,8 +1,8 @@
 import { gunzipSync } from 'node:zlib';
 import { expect, test, vi } from 'vitest';
-import { fileOf } from '../../../../src/app/lab/source.js';
+import { toScenarioFile } from '../../../../src/app/lab/source.js';
 import { recordWin } from '../../../../src/cli/commands/course/lesson-record.js';
-import { labAssets } from '../../../../src/cli/commands/pages/lab-assets.js';
+import { playgroundAssets } from '../../../../src/cli/commands/pages/lab-assets.js';
 import { openProgressFile } from '../../../../src/cli/progress.js';
 import { bundledText } from '../../../support/bundled.js';
 import { cli, inFolder } from '../../../support/cli.js';
@@ -32,8 +32,8 @@ test('the commands and the laboratory find a bundled challenge by its id', async
   const name = 'scenarios/challenges/save-boris.yaml';
   expect((await cli(['show', 'save-boris'])).code).toBe(0);
   expect((await cli(['test', '--list'])).out).toContain('save-boris');
-  expect(fileOf({ lesson: 'save-boris' }).name).toBe(name);
-  const manifest = JSON.parse(String(gunzipSync(await labAssets().files.get('files.json.gz')!())));
+  expect(toScenarioFile({ lesson: 'save-boris' }).name).toBe(name);
+  const manifest = JSON.parse(String(gunzipSync(await playgroundAssets().files.get('files.json.gz')!())));
   expect(Object.keys(manifest.files)).toContain(name);
 });
 

@@ -2,7 +2,7 @@ import { appendFileSync, chmodSync, readdirSync, readFileSync, writeFileSync } f
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
-import { labAssets } from '../../../../src/cli/commands/pages/lab-assets.js';
+import { playgroundAssets } from '../../../../src/cli/commands/pages/lab-assets.js';
 import { writeSite } from '../../../../src/cli/commands/pages/site-folder.js';
 import { courseSite } from '../../../../src/output/report/html/site.js';
 import { bundledCourse } from '../../../../src/simulator/course/current-course.js';
@@ -83,7 +83,7 @@ test('a binary file is overwritten only if a run wrote it, even an interrupted o
   }));
 
 test('the laboratory has the licences of its packages, and a manifest of all its files', async () => {
-  const { files } = labAssets();
+  const { files } = playgroundAssets();
   const licences = String(await files.get('licences.txt')!());
   for (const name of ['preact', 'yaml', 'fflate', '@codemirror/view'])
     expect(licences).toContain(`${name}\n\n${readFileSync(`node_modules/${name}/LICENSE`, 'utf8').trim()}`);

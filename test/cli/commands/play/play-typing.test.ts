@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { examplesOf } from '../../../../src/cli/commands/play/typed-hints.js';
+import { buildExamples } from '../../../../src/cli/commands/play/typed-hints.js';
 import { readStep } from '../../../../src/cli/commands/play/typed-step.js';
 import { cli, inFolder } from '../../../support/cli.js';
 import { scenarioOf, smallWorld } from '../../../support/play.js';
@@ -72,7 +72,7 @@ test.each([
 });
 
 test('every suggested example is a valid step', () => {
-  const { 'recreate-slot': _, rebalance: __, ...examples } = examplesOf(scenario);
+  const { 'recreate-slot': _, rebalance: __, ...examples } = buildExamples(scenario);
   const steps = Object.values(examples).flatMap((line) => (line ? `  - ${JSON.stringify(stepOf(line))}` : []));
   expect(
     scenarioOf(

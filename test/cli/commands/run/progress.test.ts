@@ -16,14 +16,14 @@ afterEach(() => {
 /** What stderr has after a step that sends no event for this long. */
 function writtenDuring(
   milliseconds: number,
-  { isTTY = false, hasOwnProgram = false, term = 'xterm', columns = 80 } = {},
+  { isTTY = false, hasExternalHandler = false, term = 'xterm', columns = 80 } = {},
 ): string[] {
   const written: string[] = [];
   const write = (text: string) => written.push(text);
   Object.defineProperty(process, 'stderr', { value: { isTTY, write, columns }, configurable: true });
   vi.stubEnv('TERM', term);
   vi.useFakeTimers();
-  const progress = followSteps(() => 'step 3', hasOwnProgram);
+  const progress = followSteps(() => 'step 3', hasExternalHandler);
   vi.advanceTimersByTime(milliseconds);
   progress.end();
   vi.advanceTimersByTime(60_000);
@@ -33,7 +33,7 @@ function writtenDuring(
 test('a long step shows a status line on a terminal, and erases it', () => {
   expect(writtenDuring(1900, { isTTY: true })).toEqual([]);
   expect(writtenDuring(2100, { isTTY: true })).toEqual(['\r\u001b[Kstep 3', '\r\u001b[K']);
-  expect(writtenDuring(25_000, { isTTY: true, hasOwnProgram: true })).toEqual([]);
+  expect(writtenDuring(25_000, { isTTY: true, hasExternalHandler: true })).toEqual([]);
 });
 
 test('a status line is never wider than the terminal, and a dumb terminal counts as a log', () => {
@@ -43,7 +43,7 @@ test('a status line is never wider than the terminal, and a dumb terminal counts
 
 test('a long step writes a line to a log every ten seconds', () => {
   expect(writtenDuring(9900)).toEqual([]);
-  expect(writtenDuring(25_000, { hasOwnProgram: true })).toEqual(['step 3\n', 'step 3\n']);
+  expect(writtenDuring(25_000, { hasExternalHandler: true })).toEqual(['step 3\n', 'step 3\n']);
 });
 
 const endless = (judge: string) => `id: endless

@@ -1,6 +1,6 @@
 import pg from 'pg';
 import { expect, test } from 'vitest';
-import { ruleOfKey } from '../../../../src/cli/commands/serve/legend.js';
+import { ruleForKey } from '../../../../src/cli/commands/serve/legend.js';
 import { ruleText } from '../../../../src/output/report/serve/rule-text.js';
 import { sharedServer } from '../../../support/embedded-server.js';
 import { linesOf, served } from './served.js';
@@ -94,7 +94,7 @@ test('a new database of serve is empty, later shows only the tables of the clien
 });
 
 test('the keys from 6 to 0 break a commit', () => {
-  expect([...'67890'].map((key) => ruleText(ruleOfKey(key)!))).toEqual(
+  expect([...'67890'].map((key) => ruleText(ruleForKey(key)!))).toEqual(
     ['lost-request', 'lost-reply', 'error 40001', 'delay', 'late-reply'].map((fault) => `commit: ${fault}`),
   );
 });

@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { onTestFinished } from 'vitest';
-import { batchOf } from '../../../../src/servers/kafka/protocol/record-text.js';
+import { createBatch } from '../../../../src/servers/kafka/protocol/record-text.js';
 import type { Address } from '../../../../src/servers/wire/kafka/cluster.js';
 import { encodeBatches } from '../../../../src/servers/wire/kafka/codec/batches.js';
 import { errorName } from '../../../../src/servers/wire/kafka/codec/error-codes.js';
@@ -59,7 +59,7 @@ export function clientOf(address: Address, clientId = 'app') {
   const resultOf = (part: { readonly errorCode: number } | undefined) => (part ? errorName(part.errorCode) : 'lost');
   return {
     async produce(name: string, value: string) {
-      const records = encodeBatches([batchOf({ key: null, value, headers: [] }, Date.now())]);
+      const records = encodeBatches([createBatch({ key: null, value, headers: [] }, Date.now())]);
       const body = { acks: -1, timeoutMs: 5000, topicData: [{ name, partitionData: [{ index: 0, records }] }] };
       const reply = await (await rawClient(address, clientId)).ask('Produce', body, 9);
       return resultOf(reply?.responses[0]?.partitionResponses[0]);

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { LastFailures } from '../../../../src/cli/commands/verify/last-failures.js';
-import { nothingCompared, type Played } from '../../../../src/verify/result.js';
+import { emptyComparisonSummary, type ScheduleResult } from '../../../../src/verify/result.js';
 import type { Schedule } from '../../../../src/verify/schedule.js';
 import { changes, made, ofFile, sitesOf } from '../../../output/report/verify/made.js';
 import { sketches } from '../../../output/report/verify/sketches.js';
@@ -14,23 +14,26 @@ import { sharedServer } from '../../../support/embedded-server.js';
 
 test('--failed follows a schedule through a renumbering, and through the mend of its change', () =>
   inFolder(async (folder) => {
-    const { played, clean } = made(sketches['no-inbox']);
+    const { result, baselineSummary } = made(sketches['no-inbox']);
     const at = (id: string, kind: 'kill' | 'error', change: keyof typeof changes): Schedule => ({
       ...{ id, kind, feed: { way: 'serial' } },
       faults: [{ kind, site: sitesOf([changes[change]], 0)[0]! }],
     });
     const open = () => new LastFailures(ofFile, { XDG_STATE_HOME: folder });
-    const picked = (plan: Schedule[]) => plan.filter((each) => open().picks(each)).map(({ id }) => id);
-    const ran = (plan: Schedule[], ...ended: Played[]) =>
-      open().remember({ ...nothingCompared, clean, schedules: [], played: ended, stoppedBy: null }, plan);
-    const passing = (schedule: Schedule): Played => ({ ...played, schedule, outcome: { kind: 'same' } });
+    const picked = (plan: Schedule[]) => plan.filter((each) => open().shouldRun(each)).map(({ id }) => id);
+    const ran = (plan: Schedule[], ...ended: ScheduleResult[]) =>
+      open().remember(
+        { ...emptyComparisonSummary, baselineSummary, schedules: [], results: ended, stoppedBy: null },
+        plan,
+      );
+    const passing = (schedule: Schedule): ScheduleResult => ({ ...result, schedule, outcome: { kind: 'same' } });
     const before = [at('1a', 'kill', 'work'), at('1d', 'error', 'work'), at('2a', 'kill', 'offset')];
-    const mended = [at('1a', 'kill', 'offset'), at('2a', 'kill', 'marked'), at('2d', 'error', 'marked')];
+    const fixed = [at('1a', 'kill', 'offset'), at('2a', 'kill', 'marked'), at('2d', 'error', 'marked')];
     expect(open().isEmpty).toBe(true);
-    ran(before, { ...played, schedule: before[0]! });
+    ran(before, { ...result, schedule: before[0]! });
     ran(before, passing(before[1]!));
-    expect([picked(before), picked([at('3a', 'kill', 'work')]), picked(mended)]).toEqual([['1a'], ['3a'], ['2a']]);
-    ran(mended, passing(mended[1]!));
+    expect([picked(before), picked([at('3a', 'kill', 'work')]), picked(fixed)]).toEqual([['1a'], ['3a'], ['2a']]);
+    ran(fixed, passing(fixed[1]!));
     expect(open().isEmpty).toBe(true);
   }));
 

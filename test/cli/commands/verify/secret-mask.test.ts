@@ -39,7 +39,7 @@ test('a secret is masked at any depth, and our own words and untouched objects s
   });
   expect(masked.untouched).toBe(untouched);
   expect(masked.stoppedBy).toBeInstanceOf(CannotVerify);
-  expect([masked.stoppedBy.obstacle, masked.stoppedBy.log, `${masked.bytes}`, masked.map.get('a')]).toEqual([
+  expect([masked.stoppedBy.setupError, masked.stoppedBy.log, `${masked.bytes}`, masked.map.get('a')]).toEqual([
     { kind: 'no-postgres' },
     [`as ${label}`],
     label,
@@ -51,15 +51,15 @@ test('a value in a row is in no report of a finding, nor on its page', () =>
   inFolder(async (folder) => {
     const token = 's3cr3t-t0ken';
     vi.stubEnv('TOKEN', token);
-    const { played, clean } = made(sketches['no-inbox']);
-    const leaking: typeof played = JSON.parse(
-      JSON.stringify({ ...played, happenings: [] }).replaceAll('"tea"', `"${token}"`),
+    const { result, baselineSummary } = made(sketches['no-inbox']);
+    const leaking: typeof result = JSON.parse(
+      JSON.stringify({ ...result, timeline: [] }).replaceAll('"tea"', `"${token}"`),
     );
     const subject = { ...ofFile, service: withToken, replay: ['1a'] };
     const ending = {
-      clean,
+      baselineSummary,
       schedules: [leaking.schedule],
-      played: [leaking],
+      results: [leaking],
       stoppedBy: null,
       setAside: [],
       unusedEntries: [],
@@ -75,7 +75,7 @@ test('a value in a row is in no report of a finding, nor on its page', () =>
       { budget: 1, format: 'html', out: join(folder, 'page'), reporter },
       'en',
     );
-    outputs.print((report) => report.played(leaking, clean));
+    outputs.print((report) => report.result(leaking, baselineSummary));
     await outputs.finish(ending);
     for (const name of ['default', 'junit', 'json', 'page']) {
       const text = readFileSync(join(folder, name), 'utf8');

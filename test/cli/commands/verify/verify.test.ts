@@ -4,20 +4,20 @@ import { PassThrough } from 'node:stream';
 import { fileURLToPath } from 'node:url';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { UsageError } from '../../../../src/app/errors.js';
-import { confirmDangers } from '../../../../src/cli/commands/verify/confirm-dangers.js';
+import { confirmDataRisks } from '../../../../src/cli/commands/verify/confirm-dangers.js';
 import { verifyCommand } from '../../../../src/cli/commands/verify/subject.js';
 import { explainVerifyError } from '../../../../src/cli/commands/verify/verify-errors.js';
 import { VerifyProgress } from '../../../../src/cli/commands/verify/verify-progress.js';
-import { View } from '../../../../src/output/report/verify/view.js';
+import { ReportView } from '../../../../src/output/report/verify/view.js';
 import { ClusterUnavailable } from '../../../../src/servers/wire/kafka/forward/cluster-unavailable.js';
-import { NotStored } from '../../../../src/servers/wire/kafka/own-client.js';
+import { KafkaWriteFailed } from '../../../../src/servers/wire/kafka/own-client.js';
 import { UnknownSchedule } from '../../../../src/verify/result.js';
 import { made, ofFile } from '../../../output/report/verify/made.js';
 import { sketches } from '../../../output/report/verify/sketches.js';
 import { cli, inFolder, program } from '../../../support/cli.js';
 import { sharedServer } from '../../../support/embedded-server.js';
 
-const view = new View(ofFile, 'en');
+const view = new ReportView(ofFile, 'en');
 const records = '{"id":"e1","product":"tea","amount":2}\n';
 
 const own = Object.getOwnPropertyDescriptors(process);
@@ -73,13 +73,15 @@ test('a command to paste has neither the password nor --yes', { tags: 'posix' },
 test('errors of the servers and of --replay are usage errors', () => {
   const errors = [
     new ClusterUnavailable('tls', 'k:1', 'closed'),
-    new NotStored('orders', 'TOPIC_AUTHORIZATION_FAILED'),
+    new KafkaWriteFailed('orders', 'TOPIC_AUTHORIZATION_FAILED'),
     new UnknownSchedule('9z', [
-      made(sketches['no-inbox']).played.schedule,
+      made(sketches['no-inbox']).result.schedule,
       { id: 'twice', kind: 'twice', feed: { way: 'twice' }, faults: [] },
     ]),
   ];
-  expect(errors.map((error) => explainVerifyError(error, new View({ ...ofFile, hasRealKafka: true }, 'en')))).toEqual(
+  expect(
+    errors.map((error) => explainVerifyError(error, new ReportView({ ...ofFile, hasRealKafka: true }, 'en'))),
+  ).toEqual(
     [
       'cannot use the Kafka cluster at k:1: it requires TLS; use a PLAINTEXT listener (closed)',
       'cannot produce the input to the topic orders: TOPIC_AUTHORIZATION_FAILED\nverify only uses topics that it creates, so this topic must not already exist in the cluster.',
@@ -97,8 +99,8 @@ describe('a danger', () => {
   test('is named and refused without a terminal', async () => {
     const stderr = replaceStream('stderr', false);
     replaceStream('stdin', false);
-    await confirmDangers([], view);
-    await expect(confirmDangers(dangers, view)).rejects.toThrow(/nothing was started; .* add --yes/);
+    await confirmDataRisks([], view);
+    await expect(confirmDataRisks(dangers, view)).rejects.toThrow(/nothing was started; .* add --yes/);
     const text: string = stderr.read();
     expect(text.includes('With --isolate')).toBe(process.platform === 'linux');
     expect(text.split('\n').slice(0, 3)).toEqual([
@@ -118,7 +120,7 @@ describe('a danger', () => {
     vi.stubEnv('TERM', 'dumb');
     for (const name of ['stdout', 'stderr'] as const) replaceStream(name, true);
     replaceStream('stdin', true).end(typed);
-    const end = await confirmDangers(dangers, view).catch((error: unknown) => error);
+    const end = await confirmDataRisks(dangers, view).catch((error: unknown) => error);
     expect(end).toEqual(starts ? undefined : new UsageError('nothing was started'));
   });
 });

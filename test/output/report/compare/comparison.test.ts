@@ -3,11 +3,11 @@ import type { Language } from '../../../../src/common/model/text.js';
 import { type Comparison, compare } from '../../../../src/output/report/compare/comparison.js';
 import { comparisonDocument } from '../../../../src/output/report/compare/json.js';
 import { renderComparison } from '../../../../src/output/report/compare/text.js';
-import { foresightOf } from '../../../../src/output/report/narration/violation.js';
+import { buildLookahead } from '../../../../src/output/report/narration/violation.js';
 import { renderStep } from '../../../../src/output/report/story/render.js';
 import type { PgliteServer } from '../../../../src/servers/postgres/pglite/pglite-server.js';
 import { programs } from '../../../../src/simulator/programs/registry.js';
-import { playScenario } from '../../../../src/simulator/suite/play.js';
+import { runAllBranches } from '../../../../src/simulator/suite/play.js';
 import { bundledText } from '../../../support/bundled.js';
 import { isWider } from '../../../support/line-width.js';
 import { scenarioOf, smallWorld } from '../../../support/play.js';
@@ -28,8 +28,8 @@ async function compared(text: string, names: readonly [string, string], lang: La
   };
   const [left, right] = [variant(names[0]), variant(names[1])];
   const runs = {
-    left: await playScenario(scenario, server, { variant: left.name }),
-    right: await playScenario(scenario, server, { variant: right.name }),
+    left: await runAllBranches(scenario, server, { variant: left.name }),
+    right: await runAllBranches(scenario, server, { variant: right.name }),
   };
   return compare(scenario, { left, right }, runs, lang, null);
 }
@@ -161,7 +161,7 @@ describe('a comparison', () => {
         { scenario, runs: [run], options },
         { ...display, tables: 'changed' },
         4,
-        foresightOf(run),
+        buildLookahead(run),
       );
       return `── ${run.variant} `.padEnd(80, '─') + step;
     });

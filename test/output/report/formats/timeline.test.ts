@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Message, Moment } from '../../../../src/output/picture/picture.js';
 import { renderMermaid } from '../../../../src/output/report/formats/mermaid.js';
 import { layOut } from '../../../../src/output/report/timeline/layout.js';
-import { sectionOf } from '../../../../src/output/report/timeline/section.js';
+import { drawSection } from '../../../../src/output/report/timeline/section.js';
 import { becomes, both, commit, event, pictureOf, transaction } from './made-up-picture.js';
 
 const layoutOf = (moments: readonly Moment[]) => layOut(pictureOf(moments), 'en');
@@ -76,7 +76,7 @@ describe('the timeline', () => {
   it('does not give away what comes later', () => {
     const [lucky, unlucky] = [commit('ok', 'done'), commit('crashed', 'nothing', becomes('crashed'))].map((last) => {
       const layout = layoutOf([commit('waiting', 'pending'), last]);
-      return [1, 2].map((reached) => sectionOf(layout, 0, layout.width, reached));
+      return [1, 2].map((reached) => drawSection(layout, 0, layout.width, reached));
     });
     expect(lucky?.[0]).toEqual(unlucky?.[0]);
     expect(lucky?.[1]).not.toEqual(unlucky?.[1]);
@@ -84,7 +84,7 @@ describe('the timeline', () => {
 
   it("hides a step's heading until its question is answered", () => {
     const layout = layoutOf([event(), { ...event(), question: { text: both('What now?') } }, event()]);
-    const heading = (reached: number) => sectionOf(layout, 0, layout.width, reached).find(({ text }) => text)?.text;
+    const heading = (reached: number) => drawSection(layout, 0, layout.width, reached).find(({ text }) => text)?.text;
     expect([1, 2].map(heading)).toEqual(['1', '1 · Work']);
   });
 
@@ -106,7 +106,7 @@ describe('the timeline', () => {
   });
 
   it('needs no more shapes for a section of a long run than of a short one', () => {
-    const section = (length: number) => sectionOf(layoutOf(Array.from({ length }, () => event())), 1000, 2000);
+    const section = (length: number) => drawSection(layoutOf(Array.from({ length }, () => event())), 1000, 2000);
     expect(section(5000)).toEqual(section(50));
   });
 });

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { LANGUAGES } from '../../../../src/common/model/text.js';
-import { pictureOf } from '../../../../src/output/report/picture/picture.js';
-import { questionsOf } from '../../../../src/output/report/predict/question.js';
+import { buildPicture } from '../../../../src/output/report/picture/picture.js';
+import { generateQuestions } from '../../../../src/output/report/predict/question.js';
 import { renderText } from '../../../../src/output/report/story/render.js';
 import type { PgliteServer } from '../../../../src/servers/postgres/pglite/pglite-server.js';
 import { scenarioOf } from '../../../support/play.js';
@@ -35,7 +35,7 @@ describe.each(['transactions', 'groups', 'logs'])('%s', (id) => {
   test('as the sentences of a picture', async () => {
     const report = await reportOf(id);
     const sentences = report.runs
-      .flatMap((run) => (run.sessions ? pictureOf(report, run, run.sessions).moments : []))
+      .flatMap((run) => (run.sessions ? buildPicture(report, run, run.sessions).moments : []))
       .flatMap(({ text, notes = [], message }) =>
         LANGUAGES.map((lang) =>
           [text, ...notes, ...(message ? [message.clientKnows, message.serverHas] : [])]
@@ -48,7 +48,7 @@ describe.each(['transactions', 'groups', 'logs'])('%s', (id) => {
 });
 
 test('a quiz asks what a consumer gets of a transaction, and what a fault does to it', async () => {
-  const questions = questionsOf((await reportOf('transactions')).runs);
+  const questions = generateQuestions((await reportOf('transactions')).runs);
   expect(
     questions.map((all) => all.map(({ step, kind, actor, right }) => `${step} ${kind} ${actor} ${right}`)),
   ).toEqual([

@@ -2,11 +2,11 @@ import { expect, test } from 'vitest';
 import { LANGUAGES, type Language } from '../../../../src/common/model/text.js';
 import { paintFor } from '../../../../src/common/text/paint.js';
 import { PortNarrator } from '../../../../src/output/report/serve/port-narrator.js';
-import { paintedLine } from '../../../../src/output/report/serve/serve-line.js';
+import { renderServeLine } from '../../../../src/output/report/serve/serve-line.js';
 import type { BrokerEvent } from '../../../../src/servers/kafka/broker/broker-event.js';
 import { encodeAssignment } from '../../../../src/servers/kafka/protocol/consumer-protocol.js';
-import { batchOf, bytesOf } from '../../../../src/servers/kafka/protocol/record-text.js';
-import type { LinkFault, RequestMeaning } from '../../../../src/servers/wire/kafka/faults/fault-rule.js';
+import { createBatch, textToBytes } from '../../../../src/servers/kafka/protocol/record-text.js';
+import type { LinkFault, RequestSummary } from '../../../../src/servers/wire/kafka/faults/fault-rule.js';
 import type { BrokerSide, PortEvent, Refusal } from '../../../../src/servers/wire/kafka/port-event.js';
 import { portLimits } from '../../../../src/servers/wire/kafka/port-limits.js';
 
@@ -23,7 +23,7 @@ const refused = (refusal: Refusal, clientId: string | null = 'app'): PortEvent =
 });
 
 function stored(baseOffset: number, contents: readonly (readonly [Content, Content])[], clientId = 'app'): PortEvent {
-  const bytes = (content: Content) => (typeof content === 'string' ? bytesOf(content) : content);
+  const bytes = (content: Content) => (typeof content === 'string' ? textToBytes(content) : content);
   const records = contents.map(([key, value], offsetDelta) => ({
     offsetDelta,
     timestamp: 0,
@@ -31,7 +31,7 @@ function stored(baseOffset: number, contents: readonly (readonly [Content, Conte
     value: bytes(value),
     headers: [],
   }));
-  const batch = { ...batchOf({ key: null, value: null, headers: [] }, 0), baseOffset, records };
+  const batch = { ...createBatch({ key: null, value: null, headers: [] }, 0), baseOffset, records };
   return broker({ kind: 'batch-appended', clientId, ...place, batch });
 }
 
@@ -87,9 +87,9 @@ const requests = {
     partitions: [0, 1, 2, 3, 4].map((partition) => ({ ...place, partition, offset: 7 })),
   },
   join: { operation: 'join', clientId: 'app', group: 'billing', partitions: [] },
-} satisfies Record<string, RequestMeaning>;
+} satisfies Record<string, RequestSummary>;
 
-function fault(request: RequestMeaning, met: LinkFault, side: BrokerSide, clientWaits?: boolean): PortEvent {
+function fault(request: RequestSummary, met: LinkFault, side: BrokerSide, clientWaits?: boolean): PortEvent {
   const common = { rule: { operation: request.operation, fault: met }, request, broker: side };
   return clientWaits === undefined ? { kind: 'fault', ...common } : { kind: 'released', clientWaits, ...common };
 }
@@ -121,7 +121,7 @@ const everyEvent: readonly PortEvent[] = [
     kind: 'batch-appended',
     clientId: 'app',
     ...place,
-    batch: batchOf({ key: 'k', value: 'v', headers: [] }, 0),
+    batch: createBatch({ key: 'k', value: 'v', headers: [] }, 0),
     ...transaction,
   }),
   broker({ kind: 'offset-sent', clientId: 'app', group: 'billing', ...place, offset: 1, ...transaction }),
@@ -191,8 +191,8 @@ function narrate(lang: Language, now = () => noon) {
   const narrator = new PortNarrator({ lang, now, bugText: (error) => `bug:\n${error}` });
   return (...events: readonly PortEvent[]) =>
     events
-      .flatMap((event) => narrator.tell(event)?.() ?? [])
-      .flatMap((line) => paintedLine(line, paintFor(0), (text) => [text]));
+      .flatMap((event) => narrator.describe(event)?.() ?? [])
+      .flatMap((line) => renderServeLine(line, paintFor(0), (text) => [text]));
 }
 
 test.each(LANGUAGES)('every kind of line, in %s', async (lang) => {

@@ -3,40 +3,44 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { loadServiceOrFail } from '../../../../src/app/load-service.js';
 import { LANGUAGES } from '../../../../src/common/model/text.js';
-import { entryOf, evidenceOf } from '../../../../src/output/report/verify/bug-entry.js';
-import { bugsOf } from '../../../../src/output/report/verify/bugs.js';
-import { summaryOf } from '../../../../src/output/report/verify/cases.js';
-import { knownOf, knownText } from '../../../../src/output/report/verify/known.js';
+import { buildBugEntry, collectEvidence } from '../../../../src/output/report/verify/bug-entry.js';
+import { groupIntoBugs } from '../../../../src/output/report/verify/bugs.js';
+import { toSuiteSummary } from '../../../../src/output/report/verify/cases.js';
+import { knownText, toKnownBug } from '../../../../src/output/report/verify/known.js';
 import { TextReport } from '../../../../src/output/report/verify/text-report.js';
-import { type Ending, staleLinesOf, statusOf } from '../../../../src/output/report/verify/verdict.js';
-import { type Subject, View } from '../../../../src/output/report/verify/view.js';
-import { type Finding, nothingCompared, type Played } from '../../../../src/verify/result.js';
+import {
+  findStaleKnownBugs,
+  type VerificationResult,
+  verificationStatus,
+} from '../../../../src/output/report/verify/verdict.js';
+import { type ReportSubject, ReportView } from '../../../../src/output/report/verify/view.js';
+import { emptyComparisonSummary, type Finding, type ScheduleResult } from '../../../../src/verify/result.js';
 import type { KnownBug } from '../../../../src/verify/service-file/service.js';
 import { inFolder } from '../../../support/cli.js';
 import { changes, differs, does, made, ofFile, type Sketch } from './made.js';
 import { sketches } from './sketches.js';
 
-const { clean } = made(sketches['no-inbox']);
-const shown = (id: string, cure: keyof typeof sketches, changed: Partial<Sketch> = {}): Played =>
-  made({ ...sketches[cure], ...changed, id }).played;
-const suspected = (played: Played): Played => ({
-  ...played,
-  outcome: { kind: 'out-of-time', unconfirmed: (played.outcome as { finding: Finding }).finding },
+const { baselineSummary } = made(sketches['no-inbox']);
+const shown = (id: string, fix: keyof typeof sketches, changed: Partial<Sketch> = {}): ScheduleResult =>
+  made({ ...sketches[fix], ...changed, id }).result;
+const suspected = (result: ScheduleResult): ScheduleResult => ({
+  ...result,
+  outcome: { kind: 'out-of-time', unconfirmed: (result.outcome as { finding: Finding }).finding },
 });
-const knowing = (...known: KnownBug[]): Subject => ({ ...ofFile, service: { ...ofFile.service, known } });
-const endingOf = (played: Played[]): Ending => ({
-  ...{ clean, played, schedules: played.map(({ schedule }) => schedule), stoppedBy: null },
-  ...nothingCompared,
+const knowing = (...known: KnownBug[]): ReportSubject => ({ ...ofFile, service: { ...ofFile.service, known } });
+const endingOf = (results: ScheduleResult[]): VerificationResult => ({
+  ...{ baselineSummary, results, schedules: results.map(({ schedule }) => schedule), stoppedBy: null },
+  ...emptyComparisonSummary,
 });
-const groupsOf = (played: Played[], subject = ofFile) =>
-  bugsOf(played, clean, subject).map(
-    (bug) => `${bug.weight}: ${bug.shown.map(({ schedule }) => schedule.id).join(' ')}`,
+const groupsOf = (results: ScheduleResult[], subject = ofFile) =>
+  groupIntoBugs(results, baselineSummary, subject).map(
+    (bug) => `${bug.severity}: ${bug.shown.map(({ schedule }) => schedule.id).join(' ')}`,
   );
 
 const [doubled, lost] = [shown('1a', 'no-inbox'), shown('1d', 'skipped')];
 const withoutCure = { steps: [does.record()] };
 
-test.each<[string, Played[], string[]]>([
+test.each<[string, ScheduleResult[], string[]]>([
   ['one cure', [doubled, shown('3a', 'no-inbox')], ['failed: 1a 3a']],
   ['two kinds of harm', [doubled, lost], ['failed: 1a', 'failed: 1d']],
   ['one error at one place, with two guesses', [lost, shown('outage-1', 'gives-up')], ['failed: 1d outage-1']],
@@ -64,13 +68,15 @@ test.each<[string, Played[], string[]]>([
   ['a suspicion of what is found', [suspected(shown('3a', 'no-inbox')), doubled], ['failed: 3a 1a']],
   ['a suspicion of something else', [suspected(lost), doubled], ['failed: 1a', 'inconclusive: 1d']],
   ['a warning beside a failure', [shown('outage-1', 'parked'), lost], ['failed: 1d', 'warning: outage-1']],
-])('bugs, given %s', (_, played, groups) => {
-  expect(groupsOf(played)).toEqual(groups);
+])('bugs, given %s', (_, results, groups) => {
+  expect(groupsOf(results)).toEqual(groups);
 });
 
 test('a bug is told by a confirmed schedule that needs no second copy', () => {
-  const played = [shown('two-copies-1', 'select-then-insert'), suspected(doubled), shown('twice', 'inbox-ignored')];
-  expect(bugsOf(played, clean, ofFile).map(({ clearest }) => clearest.schedule.id)).toEqual(['twice']);
+  const results = [shown('two-copies-1', 'select-then-insert'), suspected(doubled), shown('twice', 'inbox-ignored')];
+  expect(
+    groupIntoBugs(results, baselineSummary, ofFile).map(({ representative }) => representative.schedule.id),
+  ).toEqual(['twice']);
 });
 
 test('an entry has the balance first, the statement, the answer and the log', () => {
@@ -82,12 +88,16 @@ test('an entry has the balance first, the statement, the answer and the log', ()
       ['owner', 'anna'],
     ] as const,
   };
-  const played = shown('1b', 'false-success', {
+  const result = shown('1b', 'false-success', {
     steps: [does.request, does.fault(changes.order, 'lost-request'), does.response(200)],
     differences: [differs.missing('table', 'outbox'), differs.missing('table', 'orders'), balance],
     more: { news: ['WARN the connection is broken'] },
   });
-  const { name, facts } = entryOf(bugsOf([played], clean, ofFile)[0]!, clean, new View(ofFile, 'en'));
+  const { name, facts } = buildBugEntry(
+    groupIntoBugs([result], baselineSummary, ofFile)[0]!,
+    baselineSummary,
+    new ReportView(ofFile, 'en'),
+  );
   expect([name, ...facts.slice(0, 5).map(({ key, lines }) => `${key}: ${lines.join(' / ')}`)]).toEqual([
     'Lost in wallets',
     'difference: table wallets: owner=anna: balance is 0 instead of 70 / also in orders, outbox',
@@ -100,24 +110,26 @@ test('an entry has the balance first, the statement, the answer and the log', ()
 
 test('the statement of an UPDATE is not an INSERT that names updated_at', () => {
   const writes = ['INSERT INTO stock (product, updated_at) VALUES ($1, $2)', 'UPDATE stock SET reserved = $1'];
-  const inputs = clean.inputs.map((input) => ({ ...input, writes }));
-  const [sql] = evidenceOf(doubled, { ...clean, inputs }, new View(ofFile, 'en'));
+  const inputs = baselineSummary.inputs.map((input) => ({ ...input, writes }));
+  const [sql] = collectEvidence(doubled, { ...baselineSummary, inputs }, new ReportView(ofFile, 'en'));
   expect(sql?.lines).toEqual([writes[1]]);
 });
 
 test.each(LANGUAGES)('two bugs with all their facts fit on a screen of 120 x 40 in %s', (lang) => {
   const more = { news: ['x'.repeat(90), 'y'.repeat(90)] };
-  const played = [shown('1a', 'repeated-request', { more }), shown('1d', 'false-success', { more })];
-  const text = new TextReport(new View(ofFile, lang, { columns: 120, color: 0 })).end(endingOf(played));
+  const results = [shown('1a', 'repeated-request', { more }), shown('1d', 'false-success', { more })];
+  const text = new TextReport(new ReportView(ofFile, lang, { columns: 120, color: 0 })).end(endingOf(results));
   expect(text.split('\n').length).toBeLessThan(40);
 });
 
 test('while it runs, the report tells each bug once as suspected and once as found', () => {
-  const report = new TextReport(new View(ofFile, 'en'));
+  const report = new TextReport(new ReportView(ofFile, 'en'));
   const other = shown('3a', 'no-inbox');
   const pieces = [
-    ...[doubled, other, lost].map((each) => report.suspected(suspected(each), clean)),
-    ...[other, doubled, { ...lost, outcome: { kind: 'same' } } as const].map((each) => report.played(each, clean)),
+    ...[doubled, other, lost].map((each) => report.suspected(suspected(each), baselineSummary)),
+    ...[other, doubled, { ...lost, outcome: { kind: 'same' } } as const].map((each) =>
+      report.result(each, baselineSummary),
+    ),
   ];
   expect(pieces.map((text) => /^[○✗✓][^:\n]*/m.exec(text)?.[0])).toEqual([
     ...['○ Suspected (1a)', undefined, '○ Suspected (1d)'],
@@ -126,25 +138,25 @@ test('while it runs, the report tells each bug once as suspected and once as fou
 });
 
 describe('a known bug', () => {
-  const line = knownOf([lost, shown('outage-1', 'gives-up')])!;
+  const line = toKnownBug([lost, shown('outage-1', 'gives-up')])!;
 
   test('does not fail, not even with --strict, and is a skip for the reporters', () => {
     const subject = { ...knowing(line), isStrict: true };
-    const { results, skipped } = summaryOf(endingOf([lost]), new View(subject, 'en'));
-    expect([statusOf(endingOf([lost]), subject), results, skipped?.map(({ code }) => code)]).toEqual([
+    const { results, skipped } = toSuiteSummary(endingOf([lost]), new ReportView(subject, 'en'));
+    expect([verificationStatus(endingOf([lost]), subject), results, skipped?.map(({ code }) => code)]).toEqual([
       'passed',
       [],
       ['known'],
     ]);
   });
 
-  test.each<[string, Played]>([
+  test.each<[string, ScheduleResult]>([
     ['another harm', doubled],
     ['the same harm after a kill', shown('2a', 'offset-first')],
     ['a further table', shown('5d', 'skipped', { differences: [differs.missing('table', 'refunds')] })],
   ])('does not hide %s', (_, other) => {
     expect(groupsOf([lost, other], knowing(line))).toEqual([`failed: ${other.schedule.id}`, 'known: 1d']);
-    expect(statusOf(endingOf([lost, other]), knowing(line))).toBe('failed');
+    expect(verificationStatus(endingOf([lost, other]), knowing(line))).toBe('failed');
   });
 
   test('is only one bug, even if its line would fit two', () => {
@@ -154,7 +166,7 @@ describe('a known bug', () => {
 
   test('that has not shown is told, but only by a run of all schedules', () => {
     const parts = [{}, { part: 'quick' }, { replay: ['1a'] }, { shard: { index: 1, count: 2 } }] as const;
-    expect(parts.map((part) => staleLinesOf(endingOf([doubled]), { ...knowing(line), ...part }))).toEqual([
+    expect(parts.map((part) => findStaleKnownBugs(endingOf([doubled]), { ...knowing(line), ...part }))).toEqual([
       [line],
       [],
       [],
@@ -167,8 +179,8 @@ describe('a known bug', () => {
       const odd = shown('1a', 'no-inbox', {
         differences: ['a, b', 'null', 'счёт: {1}'].map((name) => differs.extra('table', name)),
       });
-      const lines = [odd, ...Object.values(sketches).map((each) => made(each).played)].flatMap(
-        (each) => knownOf([each]) ?? [],
+      const lines = [odd, ...Object.values(sketches).map((each) => made(each).result)].flatMap(
+        (each) => toKnownBug([each]) ?? [],
       );
       const target = join(folder, 'service.yaml');
       const rest = 'processes: { a: ./a }\ninput: [{ send: { topic: t, value: x } }]';

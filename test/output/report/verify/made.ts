@@ -1,13 +1,19 @@
 // Results of `verify` that are made by hand.
 
 import type { RowChange } from '../../../../src/common/model/sql.js';
-import type { Invocation, Subject } from '../../../../src/output/report/verify/view.js';
-import { batchOf } from '../../../../src/servers/kafka/protocol/record-text.js';
-import { ownClientId } from '../../../../src/servers/wire/kafka/own-client.js';
-import { commitOf } from '../../../../src/verify/change.js';
+import type { Invocation, ReportSubject } from '../../../../src/output/report/verify/view.js';
+import { createBatch } from '../../../../src/servers/kafka/protocol/record-text.js';
+import { internalClientId } from '../../../../src/servers/wire/kafka/own-client.js';
+import { toCommitEffect } from '../../../../src/verify/change.js';
 import type { Difference, Item } from '../../../../src/verify/judge/difference.js';
-import type { CleanRun, Fate, Finding, Happening, Played } from '../../../../src/verify/result.js';
-import type { Fault, Feed, LastingChange, Schedule, Site } from '../../../../src/verify/schedule.js';
+import type {
+  BaselineSummary,
+  Finding,
+  PoisonHandling,
+  ScheduleResult,
+  TimelineEvent,
+} from '../../../../src/verify/result.js';
+import type { Fault, FaultPoint, Feed, Schedule, SideEffect } from '../../../../src/verify/schedule.js';
 import type { Input, Service } from '../../../../src/verify/service-file/service.js';
 import type { State } from '../../../../src/verify/state.js';
 
@@ -39,14 +45,14 @@ export const service: Service = {
   compare: [],
   ordered: [],
   elsewhere: { relay: false, offsets: false },
-  hasCopies: true,
+  allowsMultipleInstances: true,
   poison: null,
   known: [],
   isolate: false,
   sources: [],
   postgres: { port: null, connects: 'at-start' },
   kafka: { port: null },
-  patience: 70_000,
+  recoveryTimeout: 70_000,
   startTimeout: 60_000,
   parallel: true,
 };
@@ -61,9 +67,9 @@ function commandOf({ target, setup, send }: Invocation, replay?: string): string
   ].join(' ');
 }
 
-export const ofFile: Subject = {
+export const ofFile: ReportSubject = {
   service,
-  given: { target: 'service.yaml', send: [], setup: [] },
+  invocation: { target: 'service.yaml', send: [], setup: [] },
   replay: null,
   part: null,
   isVerbose: false,
@@ -75,10 +81,10 @@ export const ofFile: Subject = {
   lessonCommand: (lesson) => `inbox-sim run ${lesson}`,
 };
 
-export const ofCommand: Subject = {
+export const ofCommand: ReportSubject = {
   ...ofFile,
   service: { ...service, file: null, setup: [] },
-  given: { target: './a', send: ['orders=e.jsonl'], setup: [] },
+  invocation: { target: './a', send: ['orders=e.jsonl'], setup: [] },
 };
 
 const column = (name: string, isKey = false) => ({ name, type: 'text', isKey, sequence: null, references: null });
@@ -103,24 +109,24 @@ export const rows = {
 } satisfies Record<string, RowChange[]>;
 
 export const changes = {
-  work: commitOf(rows.work),
-  marker: commitOf(rows.marker),
-  marked: commitOf(rows.marked),
-  claim: commitOf(rows.claim),
-  order: commitOf(rows.order),
-  withOutbox: commitOf(rows.withOutbox),
-  mark: commitOf(rows.mark),
+  work: toCommitEffect(rows.work),
+  marker: toCommitEffect(rows.marker),
+  marked: toCommitEffect(rows.marked),
+  claim: toCommitEffect(rows.claim),
+  order: toCommitEffect(rows.order),
+  withOutbox: toCommitEffect(rows.withOutbox),
+  mark: toCommitEffect(rows.mark),
   offset: { kind: 'offset-commit', group: 'stock', topic: 'orders' },
   produce: { kind: 'produce', topic: 'order-events' },
   commitTransaction: { kind: 'commit-transaction' },
   call: { kind: 'call', stub: 'payments', method: 'POST' },
-} satisfies Record<string, LastingChange>;
+} satisfies Record<string, SideEffect>;
 
 type Untimed<Each> = Each extends unknown ? Omit<Each, 'at'> : never;
-export type Step = Untimed<Happening>;
+export type Step = Untimed<TimelineEvent>;
 
 function appended(topic: string, clientId: string, baseOffset: number): Step {
-  const batch = { ...batchOf({ key: 'anna', value: `{"id":"e${baseOffset + 1}"}`, headers: [] }, 0), baseOffset };
+  const batch = { ...createBatch({ key: 'anna', value: `{"id":"e${baseOffset + 1}"}`, headers: [] }, 0), baseOffset };
   return { kind: 'broker', event: { kind: 'batch-appended', topic, partition: 0, clientId, batch, at: 0 } };
 }
 
@@ -128,7 +134,7 @@ export const does = {
   fetch: (offset = 0): Step => ({ kind: 'fetched', topic: 'orders', partition: 0, offset }),
   record: (index = 0, isRepeat = false): Step[] => [
     { kind: 'input', index, isRepeat },
-    appended('orders', ownClientId, index + Number(isRepeat)),
+    appended('orders', internalClientId, index + Number(isRepeat)),
     does.fetch(index + Number(isRepeat)),
   ],
   request: { kind: 'input', index: 2, isRepeat: false } as Step,
@@ -156,13 +162,13 @@ export const does = {
   } as Step,
   produce: (offset = 0) => appended('order-events', 'shop', offset),
   call: { kind: 'call', call: { stub: 'payments', method: 'POST', path: '/charges', headers: {}, body: '{}' } } as Step,
-  fault: (change: LastingChange, fault: 'lost-request' | 'lost-reply' | 'held' | 'released'): Step => ({
+  fault: (change: SideEffect, fault: 'lost-request' | 'lost-reply' | 'held' | 'released'): Step => ({
     kind: 'fault',
     change,
     fault,
   }),
-  error: (change: LastingChange, code = '40001'): Step => ({ kind: 'fault', change, fault: 'error', code }),
-  service: (...whats: Extract<Happening, { kind: 'service' }>['what'][]): Step[] =>
+  error: (change: SideEffect, code = '40001'): Step => ({ kind: 'fault', change, fault: 'error', code }),
+  service: (...whats: Extract<TimelineEvent, { kind: 'service' }>['what'][]): Step[] =>
     whats.map((what) => ({ kind: 'service', what })),
   exit: { kind: 'exited', process: 'api', status: 'exit 1' } as Step,
 };
@@ -185,7 +191,7 @@ export const differs = {
   }),
 };
 
-export function sitesOf(usual: readonly LastingChange[], input: number): Site[] {
+export function sitesOf(usual: readonly SideEffect[], input: number): FaultPoint[] {
   return usual.map((change, at) => ({ change, input, occurrence: 1, next: usual[at + 1] ?? null }));
 }
 
@@ -193,7 +199,7 @@ export interface Sketch {
   readonly id: string;
   readonly kind: Schedule['kind'];
   /** The changes of the input without faults, and the one that meets the fault. */
-  readonly usual: readonly LastingChange[];
+  readonly usual: readonly SideEffect[];
   readonly at?: number;
   readonly steps: readonly (Step | readonly Step[])[];
   readonly diagnosis: Finding['diagnosis'];
@@ -201,20 +207,20 @@ export interface Sketch {
   readonly more?: Partial<Finding>;
   readonly outcome?: 'needs-restart';
   /** For a record that cannot be handled, in place of a finding. */
-  readonly fate?: Fate;
+  readonly fate?: PoisonHandling;
   /** Unless given, they follow from the kind. */
   readonly feed?: Feed;
-  readonly hints?: CleanRun['hints'];
+  readonly hints?: BaselineSummary['hints'];
   readonly hasHelpers?: true;
-  readonly faults?: (site: Site) => Fault[];
+  readonly faults?: (site: FaultPoint) => Fault[];
 }
 
 export function made(sketch: Sketch) {
   const { id, kind, usual, at = 0, steps, diagnosis, differences, more, outcome, fate } = sketch;
-  const happenings = steps.flat().map((step, index): Happening => ({ ...step, at: 10 * index }));
-  const input = happenings.find((each) => each.kind === 'input')?.index ?? 0;
+  const timeline = steps.flat().map((step, index): TimelineEvent => ({ ...step, at: 10 * index }));
+  const input = timeline.find((each) => each.kind === 'input')?.index ?? 0;
   const sites = sitesOf(usual, input);
-  const site = sites[at] as Site;
+  const site = sites[at] as FaultPoint;
   const single = kind === 'twice' ? [] : [{ kind: kind === 'two-copies' ? 'takeover' : kind, site } as Fault];
   const schedule: Schedule = {
     ...{ id, kind, faults: sketch.faults?.(site) ?? single },
@@ -231,15 +237,15 @@ export function made(sketch: Sketch) {
     news: [],
     ...more,
   };
-  const played: Played = {
+  const result: ScheduleResult = {
     schedule,
     outcome: fate ? { kind: 'poison', fate, isMeant: false } : { kind: outcome ?? 'finding', finding },
     questions: [],
     start,
-    happenings,
+    timeline,
     milliseconds: 1500,
   };
-  const clean: CleanRun = {
+  const baselineSummary: BaselineSummary = {
     sites,
     groups: [{ group: 'stock', topics: ['orders'] }],
     numbered: sites,
@@ -253,5 +259,5 @@ export function made(sketch: Sketch) {
     ...(sketch.hasHelpers && { hasHelpers: true }),
     warnings: [],
   };
-  return { played, finding, clean };
+  return { result, finding, baselineSummary };
 }

@@ -3,32 +3,43 @@ import { LANGUAGES, type Language } from '../../../../src/common/model/text.js';
 import { unpackJson } from '../../../../src/output/json-trace/packed-json.js';
 import { escapeHtml } from '../../../../src/output/report/html/markup.js';
 import type { VerificationData } from '../../../../src/output/report/html/verification-data.js';
-import { renderEnding } from '../../../../src/output/report/verify/page/document.js';
-import { mapRowsOf } from '../../../../src/output/report/verify/page/map-rows.js';
-import { mostStorySize } from '../../../../src/output/report/verify/page/stories.js';
+import { renderVerificationHtml } from '../../../../src/output/report/verify/page/document.js';
+import { buildMapRows } from '../../../../src/output/report/verify/page/map-rows.js';
+import { maxTimelinesSize } from '../../../../src/output/report/verify/page/stories.js';
 import { renderSchedulePage } from '../../../../src/output/report/verify/page.js';
 import { scheduleText } from '../../../../src/output/report/verify/phrases.js';
-import type { Ending } from '../../../../src/output/report/verify/verdict.js';
-import { View } from '../../../../src/output/report/verify/view.js';
-import { CannotVerify, type CleanRun, nothingCompared, type Played } from '../../../../src/verify/result.js';
+import type { VerificationResult } from '../../../../src/output/report/verify/verdict.js';
+import { ReportView } from '../../../../src/output/report/verify/view.js';
+import {
+  type BaselineSummary,
+  CannotVerify,
+  emptyComparisonSummary,
+  type ScheduleResult,
+} from '../../../../src/verify/result.js';
 import { does, made, ofFile } from './made.js';
 import { sketches } from './sketches.js';
 import { hostileRun, hostileText, wholeRun } from './whole-run.js';
 
 /** What a reader without JavaScript gets. */
-function reportOf(ending: Ending, subject = ofFile, lang: Language = 'en'): string {
-  return /<div id="report">(.*?)<template>/s.exec(renderEnding(ending, subject, lang))?.[1] ?? '';
+function reportOf(ending: VerificationResult, subject = ofFile, lang: Language = 'en'): string {
+  return /<div id="report">(.*?)<template>/s.exec(renderVerificationHtml(ending, subject, lang))?.[1] ?? '';
 }
 
 function storiesIn(page: string): string[] {
   const data = unpackJson(JSON.parse(/id="data">(.*?)<\/script>/s.exec(page)?.[1] ?? '')) as VerificationData;
-  return data.stories.map(({ id }) => id);
+  return data.timelines.map(({ id }) => id);
 }
 
 const all = (text: string, pattern: RegExp) => [...text.matchAll(pattern)].map(([, found = '']) => found);
 
-function endingOf(played: readonly Played[], clean: CleanRun | null): Ending {
-  return { ...nothingCompared, clean, played, schedules: played.map(({ schedule }) => schedule), stoppedBy: null };
+function endingOf(results: readonly ScheduleResult[], baselineSummary: BaselineSummary | null): VerificationResult {
+  return {
+    ...emptyComparisonSummary,
+    baselineSummary,
+    results,
+    schedules: results.map(({ schedule }) => schedule),
+    stoppedBy: null,
+  };
 }
 
 describe.each(LANGUAGES)('the page of a verification in %s', (lang) => {
@@ -42,21 +53,25 @@ describe.each(LANGUAGES)('the page of a verification in %s', (lang) => {
 
   test('has each schedule on the map once, with its sentence', () => {
     expect(all(report, /data-schedule="([^"]+)"/g).sort()).toEqual(wholeRun.schedules.map(({ id }) => id).sort());
-    for (const { schedule, happenings } of wholeRun.played)
-      expect(report).toContain(escapeHtml(scheduleText(schedule, new View(ofFile, lang), happenings)));
+    for (const { schedule, timeline } of wholeRun.results)
+      expect(report).toContain(escapeHtml(scheduleText(schedule, new ReportView(ofFile, lang), timeline)));
   });
 
   test('has a story for the bug of every sketch', () => {
     for (const sketch of Object.values(sketches)) {
-      const { played, clean } = made(sketch);
-      const page = renderEnding(endingOf([played], clean), ofFile, lang);
+      const { result, baselineSummary } = made(sketch);
+      const page = renderVerificationHtml(endingOf([result], baselineSummary), ofFile, lang);
       expect(page).toContain('id="bug-1"');
       expect(storiesIn(page)).toEqual([sketch.id]);
     }
   });
 
   test('keeps the texts of the service as text', () => {
-    const page = renderEnding(hostileRun(), { ...ofFile, given: { ...ofFile.given, target: hostileText } }, lang);
+    const page = renderVerificationHtml(
+      hostileRun(),
+      { ...ofFile, invocation: { ...ofFile.invocation, target: hostileText } },
+      lang,
+    );
     expect(page).toContain(escapeHtml(hostileText));
     expect(page).not.toContain('<img');
     expect(all(page, /<\/(script|template)>/g)).toEqual(['template', 'script', 'script']);
@@ -65,7 +80,7 @@ describe.each(LANGUAGES)('the page of a verification in %s', (lang) => {
 });
 
 test('a schedule stands in the row of its change, of its input, or of all inputs', () => {
-  const rows = [...mapRowsOf(wholeRun.clean, wholeRun.schedules).values()].flat();
+  const rows = [...buildMapRows(wholeRun.baselineSummary, wholeRun.schedules).values()].flat();
   const rowOf = (id: string) => rows.find(({ schedules }) => schedules.some((each) => each.id === id));
   expect(rowOf('4b')).toMatchObject({ input: 2, number: 4 });
   expect(rowOf('1a+1a')).toMatchObject({ input: 0, number: 1 });
@@ -76,20 +91,24 @@ test('a schedule stands in the row of its change, of its input, or of all inputs
 
 test('every schedule that has not passed has a story', () => {
   const ids = '1a 1a+1a 1c 2b 4b 4d 5c hold-4 outage-3 twice'.split(' ');
-  expect(storiesIn(renderEnding(wholeRun, ofFile, 'en')).sort()).toEqual(ids);
+  expect(storiesIn(renderVerificationHtml(wholeRun, ofFile, 'en')).sort()).toEqual(ids);
 });
 
 test('stories beyond the limit are left out, and the page says so', { tags: 'slow' }, () => {
   const steps = Array.from({ length: 280 }, (_, offset) => does.produce(offset));
-  const { played, clean } = made({ ...sketches['no-inbox'], steps: [does.record(), steps] });
-  const many = Array.from({ length: 60 }, (_, at) => ({ ...played, schedule: { ...played.schedule, id: `${at}a` } }));
-  const page = renderEnding(endingOf(many, clean), ofFile, 'en');
-  expect(page.length).toBeLessThan(mostStorySize);
+  const { result, baselineSummary } = made({ ...sketches['no-inbox'], steps: [does.record(), steps] });
+  const many = Array.from({ length: 60 }, (_, at) => ({ ...result, schedule: { ...result.schedule, id: `${at}a` } }));
+  const page = renderVerificationHtml(endingOf(many, baselineSummary), ofFile, 'en');
+  expect(page.length).toBeLessThan(maxTimelinesSize);
   expect(page).toContain(`timelines are omitted for ${60 - storiesIn(page).length} schedules`);
 });
 
 test('a part of a run says what it lacks', () => {
-  const interrupted: Ending = { ...wholeRun, played: wholeRun.played.slice(3, 4), stoppedBy: 'interrupt' };
+  const interrupted: VerificationResult = {
+    ...wholeRun,
+    results: wholeRun.results.slice(3, 4),
+    stoppedBy: 'interrupt',
+  };
   const report = reportOf(interrupted, { ...ofFile, part: 'quick' });
   expect(report).toMatch(/Incomplete.*Interrupted: \d+ schedules did not finish.*This was a quick run/s);
   expect(all(report, /data-schedule="([^"]+)"/g)).toHaveLength(wholeRun.schedules.length);
@@ -104,15 +123,17 @@ test('a run that an obstacle has stopped says why', () => {
 });
 
 test('the replay of one schedule gets the player alone', () => {
-  const { played, clean } = made(sketches['no-inbox']);
+  const { result, baselineSummary } = made(sketches['no-inbox']);
   const subject = { ...ofFile, replay: ['1a'] };
-  expect(renderEnding(endingOf([played], clean), subject, 'en')).toBe(renderSchedulePage(played, clean, subject, 'en'));
+  expect(renderVerificationHtml(endingOf([result], baselineSummary), subject, 'en')).toBe(
+    renderSchedulePage(result, baselineSummary, subject, 'en'),
+  );
   expect(reportOf(wholeRun, { ...ofFile, replay: ['kill'] })).toContain('Only these schedules were run: kill.');
 });
 
 test('the legend explains the mark of a schedule that is only suspected of a bug', () => {
-  const { played, finding, clean } = made(sketches['no-inbox']);
-  const schedule = { ...played.schedule, id: '3a' };
-  const suspected: Played = { ...played, schedule, outcome: { kind: 'out-of-time', unconfirmed: finding } };
-  expect(reportOf(endingOf([played, suspected], clean))).toContain('○1</span> Suspected</li>');
+  const { result, finding, baselineSummary } = made(sketches['no-inbox']);
+  const schedule = { ...result.schedule, id: '3a' };
+  const suspected: ScheduleResult = { ...result, schedule, outcome: { kind: 'out-of-time', unconfirmed: finding } };
+  expect(reportOf(endingOf([result, suspected], baselineSummary))).toContain('○1</span> Suspected</li>');
 });

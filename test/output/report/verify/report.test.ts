@@ -8,27 +8,27 @@ import { githubReporter } from '../../../../src/output/report/reporters/github.j
 import { jsonReporter } from '../../../../src/output/report/reporters/json.js';
 import { junitReporter } from '../../../../src/output/report/reporters/junit.js';
 import { tapReporter } from '../../../../src/output/report/reporters/tap.js';
-import { additionLines, ignoreAddition } from '../../../../src/output/report/verify/addition.js';
+import { suggestIgnore, suggestionLines } from '../../../../src/output/report/verify/addition.js';
 import { bugParagraphs } from '../../../../src/output/report/verify/bug-lines.js';
-import { bugsOf } from '../../../../src/output/report/verify/bugs.js';
-import { summaryOf } from '../../../../src/output/report/verify/cases.js';
-import { cureOf, cureOfFate } from '../../../../src/output/report/verify/cure.js';
-import { lessonByCure } from '../../../../src/output/report/verify/cure-lessons.js';
+import { groupIntoBugs } from '../../../../src/output/report/verify/bugs.js';
+import { toSuiteSummary } from '../../../../src/output/report/verify/cases.js';
+import { suggestFix, suggestPoisonFix } from '../../../../src/output/report/verify/cure.js';
+import { lessonByFix } from '../../../../src/output/report/verify/cure-lessons.js';
 import { itemText } from '../../../../src/output/report/verify/differences.js';
 import { schedulePicture } from '../../../../src/output/report/verify/page.js';
 import { TextReport } from '../../../../src/output/report/verify/text-report.js';
-import { type Ending, statusOf } from '../../../../src/output/report/verify/verdict.js';
-import { type Subject, View } from '../../../../src/output/report/verify/view.js';
+import { type VerificationResult, verificationStatus } from '../../../../src/output/report/verify/verdict.js';
+import { type ReportSubject, ReportView } from '../../../../src/output/report/verify/view.js';
 import { questionDetails } from '../../../../src/output/report/verify/warnings.js';
 import { wordings } from '../../../../src/output/wording/wordings.js';
-import type { Item, SetAside } from '../../../../src/verify/judge/difference.js';
+import type { IgnoredItem, Item } from '../../../../src/verify/judge/difference.js';
 import {
+  type BaselineSummary,
   CannotVerify,
-  type CleanRun,
-  nothingCompared,
-  type Obstacle,
+  emptyComparisonSummary,
   type Outcome,
-  type Played,
+  type ScheduleResult,
+  type SetupError,
 } from '../../../../src/verify/result.js';
 import { root } from '../../../project/docs/pages.js';
 import { inFolder } from '../../../support/cli.js';
@@ -36,9 +36,9 @@ import { isWider } from '../../../support/line-width.js';
 import { changes, differs, does, made, ofCommand, ofFile, rows, sitesOf } from './made.js';
 import { sketches } from './sketches.js';
 
-const verbose: Subject = { ...ofFile, isVerbose: true };
-const { played: doubled, finding } = made(sketches['no-inbox']);
-const withOutcome = (id: string, outcome: Outcome): Played => ({
+const verbose: ReportSubject = { ...ofFile, isVerbose: true };
+const { result: doubled, finding } = made(sketches['no-inbox']);
+const withOutcome = (id: string, outcome: Outcome): ScheduleResult => ({
   ...doubled,
   schedule: { ...doubled.schedule, id },
   outcome,
@@ -46,22 +46,22 @@ const withOutcome = (id: string, outcome: Outcome): Played => ({
 const same = withOutcome('2a', { kind: 'same' });
 const notFired = withOutcome('4a', { kind: 'not-fired' });
 const late = withOutcome('7a', { kind: 'out-of-time' });
-const parked = made(sketches.parked).played;
+const parked = made(sketches.parked).result;
 
 const question = { entry: 'stock.attempts', isByName: true, differences: [differs.field('attempts', '2', '1')] };
-const asking = (id: string): Played => ({ ...withOutcome(id, { kind: 'same' }), questions: [question] });
+const asking = (id: string): ScheduleResult => ({ ...withOutcome(id, { kind: 'same' }), questions: [question] });
 
 const sites = [
   ...[0, 1].flatMap((input) => sitesOf([changes.work, changes.offset], input)),
   ...sitesOf([changes.withOutbox, changes.produce], 2),
 ];
-const clean: CleanRun = {
-  ...made(sketches.parked).clean,
+const baselineSummary: BaselineSummary = {
+  ...made(sketches.parked).baselineSummary,
   sites,
   numbered: sites.filter(({ input }) => input !== 1),
   groups: [],
 };
-const warnings: CleanRun['warnings'] = [
+const warnings: BaselineSummary['warnings'] = [
   { kind: 'unsent-outbox', table: 'outbox' },
   { kind: 'sent-again', topic: 'order-events', copies: 31 },
   ...[false, true].map(
@@ -69,7 +69,7 @@ const warnings: CleanRun['warnings'] = [
   ),
   { kind: 'slot-lag', source: 'events' },
 ];
-const hints: CleanRun['hints'] = [
+const hints: BaselineSummary['hints'] = [
   { kind: 'input-changed-nothing', input: 2, status: 404 },
   { kind: 'topic-without-input', topic: 'refunds' },
   { kind: 'no-second-record', topic: 'orders' },
@@ -77,18 +77,18 @@ const hints: CleanRun['hints'] = [
   { kind: 'topic-created', topic: 'order-events' },
   { kind: 'commit-without-fault', table: 'jobs' },
 ];
-const aside = (why: SetAside['why'], name: string, field: string | null): SetAside => ({
+const aside = (why: IgnoredItem['why'], name: string, field: string | null): IgnoredItem => ({
   place: { kind: 'table', name },
   field,
   why,
 });
 
-function endingOf(played: Played[], more: Partial<Ending> = {}): Ending {
+function endingOf(results: ScheduleResult[], more: Partial<VerificationResult> = {}): VerificationResult {
   return {
-    clean,
-    schedules: played.map(({ schedule }) => schedule),
-    played,
-    ...nothingCompared,
+    baselineSummary,
+    schedules: results.map(({ schedule }) => schedule),
+    results,
+    ...emptyComparisonSummary,
     stoppedBy: null,
     ...more,
   };
@@ -108,7 +108,7 @@ const everyOutcome = endingOf(
     withOutcome('backlog-4', { kind: 'no-occasion' }),
     withOutcome('race-1', { kind: 'finding', finding: { ...finding, diagnosis: { name: 'interleaved' } } }),
     {
-      ...made(sketches['poison-blocks']).played,
+      ...made(sketches['poison-blocks']).result,
       outcome: { kind: 'poison', fate: { name: 'parks', place: { kind: 'topic', name: 'orders.DLT' } }, isMeant: true },
     },
     late,
@@ -130,7 +130,7 @@ const everyOutcome = endingOf(
 );
 
 const noStock = ['error: relation "stock" does not exist'];
-const obstacles: readonly (readonly [Obstacle, string[]?])[] = [
+const obstacles: readonly (readonly [SetupError, string[]?])[] = [
   [{ kind: 'setup-failed', step: '/shop/seed.sql:3', detail: 'syntax error at or near "FORM"\nA hint.' }],
   [{ kind: 'setup-failed', step: './bin/migrate', detail: 'exit 1' }, ['DB_DSN is not set']],
   [{ kind: 'port-taken', port: 8080 }],
@@ -173,32 +173,32 @@ const obstacles: readonly (readonly [Obstacle, string[]?])[] = [
   [{ kind: 'slot-not-read', source: 'events' }],
   [{ kind: 'too-many-rows', table: 'cities', limit: 50_000 }],
 ];
-const stoppedBy = (obstacle: Obstacle, log?: string[]) =>
-  endingOf([], { clean: null, stoppedBy: new CannotVerify(obstacle, log) });
+const stoppedBy = (setupError: SetupError, log?: string[]) =>
+  endingOf([], { baselineSummary: null, stoppedBy: new CannotVerify(setupError, log) });
 
 const endings = {
   'every outcome': [everyOutcome, 'failed'],
   'a pass with warnings': [endingOf([same, notFired, parked]), 'passed'],
   'a pass with a warning of the clean run': [
-    endingOf([same], { clean: { ...clean, warnings: warnings.slice(0, 1) } }),
+    endingOf([same], { baselineSummary: { ...baselineSummary, warnings: warnings.slice(0, 1) } }),
     'passed',
   ],
   'the clean run is stuck': [stoppedBy({ kind: 'unhandled', input: 1, group: 'stock', topic: 'orders' }), 'failed'],
   'the budget ends': [endingOf([same, late]), 'inconclusive'],
-  'the budget ends in the clean run': [endingOf([], { clean: null }), 'inconclusive'],
+  'the budget ends in the clean run': [endingOf([], { baselineSummary: null }), 'inconclusive'],
   'no fault fires': [endingOf([notFired]), 'invalid'],
   'an empty shard': [endingOf([]), 'invalid'],
-  'Ctrl-C': [{ ...endingOf([same, late]), played: [same], stoppedBy: 'interrupt' }, 'inconclusive'],
+  'Ctrl-C': [{ ...endingOf([same, late]), results: [same], stoppedBy: 'interrupt' }, 'inconclusive'],
   'a late obstacle': [
-    { ...endingOf([same, late]), played: [same], stoppedBy: new CannotVerify({ kind: 'port-taken', port: 80 }) },
+    { ...endingOf([same, late]), results: [same], stoppedBy: new CannotVerify({ kind: 'port-taken', port: 80 }) },
     'invalid',
   ],
-} satisfies Record<string, [Ending, string]>;
+} satisfies Record<string, [VerificationResult, string]>;
 
-function whole(ending: Ending, subject: Subject, lang: Language): string {
-  const report = new TextReport(new View(subject, lang));
-  const { clean: run, schedules, played } = ending;
-  const middle = run ? [report.cleanRun(run, schedules), ...played.map((each) => report.played(each, run))] : [];
+function whole(ending: VerificationResult, subject: ReportSubject, lang: Language): string {
+  const report = new TextReport(new ReportView(subject, lang));
+  const { baselineSummary: run, schedules, results } = ending;
+  const middle = run ? [report.baseline(run, schedules), ...results.map((each) => report.result(each, run))] : [];
   return [report.begin(), ...middle, report.end(ending)].join('');
 }
 
@@ -210,10 +210,10 @@ async function expectTranscript(name: string, sections: readonly (readonly [stri
   await expect(text).toMatchFileSnapshot(`transcripts/${name}.txt`);
 }
 
-test.each(Object.entries(sketches))('the cure %s is chosen, and its lesson exists', (cure, sketch) => {
-  const { played, finding: found, clean: run } = made(sketch);
-  const chosen = (sketch.fate ? cureOfFate(played) : cureOf(played, found, run, ofFile))!;
-  expect([chosen, existsSync(join(root, `scenarios/${lessonByCure[chosen]}.yaml`))]).toEqual([cure, true]);
+test.each(Object.entries(sketches))('the cure %s is chosen, and its lesson exists', (fix, sketch) => {
+  const { result, finding: found, baselineSummary: run } = made(sketch);
+  const chosen = (sketch.fate ? suggestPoisonFix(result) : suggestFix(result, found, run, ofFile))!;
+  expect([chosen, existsSync(join(root, `scenarios/${lessonByFix[chosen]}.yaml`))]).toEqual([fix, true]);
 });
 
 test.each([
@@ -221,13 +221,13 @@ test.each([
   ['no-inbox', 'stock', { name: 'doubled' }],
   ['dual-write', 'orders', { name: 'half-done', event: 'phantom' }],
   ['skipped', 'stock', { name: 'half-done', event: 'phantom' }],
-] as const)('a service that reads its own event gets the cure %s if %s differs', (cure, table, diagnosis) => {
+] as const)('a service that reads its own event gets the cure %s if %s differs', (fix, table, diagnosis) => {
   const usual = [changes.order, changes.produce, changes.work];
   const differences = [differs[diagnosis.name === 'doubled' ? 'extra' : 'missing']('table', table)];
   const {
-    played,
+    result,
     finding: found,
-    clean: run,
+    baselineSummary: run,
   } = made({
     ...sketches['dual-write'],
     kind: 'error',
@@ -236,24 +236,30 @@ test.each([
     differences,
     steps: [does.request, does.error(changes.work), does.offset()],
   });
-  expect(cureOf(played, found, { ...run, groups: [{ group: 'stock', topics: ['order-events'] }] }, ofFile)).toBe(cure);
+  expect(suggestFix(result, found, { ...run, groups: [{ group: 'stock', topics: ['order-events'] }] }, ofFile)).toBe(
+    fix,
+  );
 });
 
 test('a record that is not read again after an exit is put down to the first offset, and not to a helper', () => {
   const steps = [does.record(), does.error(changes.work), does.exit, does.record(1), does.offset()];
-  const { played, finding: found, clean: run } = made({ ...sketches['marker-outside'], kind: 'error', steps });
-  expect(cureOf(played, found, run, ofFile)).toBe('starts-at-latest');
+  const {
+    result,
+    finding: found,
+    baselineSummary: run,
+  } = made({ ...sketches['marker-outside'], kind: 'error', steps });
+  expect(suggestFix(result, found, run, ofFile)).toBe('starts-at-latest');
 });
 
 test('no relay is blamed for a row that is deleted in the transaction that inserts it', () => {
   const writes = [...changes.withOutbox.writes, { table: 'outbox', kind: 'delete' }] as const;
   const usual = [{ kind: 'commit', writes }, changes.produce] as const;
-  const { played, finding: found, clean: run } = made({ ...sketches['marks-first'], usual, at: 0 });
-  expect(cureOf(played, found, run, ofFile)).toBeNull();
+  const { result, finding: found, baselineSummary: run } = made({ ...sketches['marks-first'], usual, at: 0 });
+  expect(suggestFix(result, found, run, ofFile)).toBeNull();
 });
 
 test.each(Object.entries(endings))('the status if %s', (_, [ending, status]) => {
-  expect(statusOf(ending, ofFile)).toBe(status);
+  expect(verificationStatus(ending, ofFile)).toBe(status);
 });
 
 test('with --strict, each kind of warning fails, in the exit code and in the reporters', () => {
@@ -262,13 +268,17 @@ test('with --strict, each kind of warning fails, in the exit code and in the rep
     endingOf([same]),
     endingOf([same, asking('3b')]),
     endingOf([same, parked]),
-    endingOf([same], { clean: { ...clean, warnings } }),
+    endingOf([same], { baselineSummary: { ...baselineSummary, warnings } }),
     endingOf([same], { refused: everyOutcome.refused }),
   ];
-  const failures = (ending: Ending) =>
-    summaryOf(ending, new View(strict, 'en')).results.flatMap(({ findings }) => findings.map(({ code }) => code));
+  const failures = (ending: VerificationResult) =>
+    toSuiteSummary(ending, new ReportView(strict, 'en')).results.flatMap(({ findings }) =>
+      findings.map(({ code }) => code),
+    );
   expect(
-    all.map((ending) => [statusOf(ending, ofFile), statusOf(ending, strict), ...failures(ending)].join(' ')),
+    all.map((ending) =>
+      [verificationStatus(ending, ofFile), verificationStatus(ending, strict), ...failures(ending)].join(' '),
+    ),
   ).toEqual([
     'passed passed',
     'passed failed question',
@@ -280,16 +290,19 @@ test('with --strict, each kind of warning fails, in the exit code and in the rep
 
 test('reordered events fail only on a topic that is called ordered', () => {
   const statusIf = (isForbidden: boolean) =>
-    statusOf(endingOf([made({ ...sketches.overtakes, diagnosis: { name: 'reordered', isForbidden } }).played]), ofFile);
+    verificationStatus(
+      endingOf([made({ ...sketches.overtakes, diagnosis: { name: 'reordered', isForbidden } }).result]),
+      ofFile,
+    );
   expect([statusIf(false), statusIf(true)]).toEqual(['passed', 'failed']);
 });
 
 test('two findings that differ alike are joined only if they have the same cause', () => {
-  const report = new TextReport(new View(verbose, 'en'));
-  const told = (['skipped', 'starts-at-latest', 'skipped'] as const).map((cure, at) =>
-    report.played(made({ ...sketches[cure], id: `${at}x` }).played, clean),
+  const report = new TextReport(new ReportView(verbose, 'en'));
+  const reported = (['skipped', 'starts-at-latest', 'skipped'] as const).map((fix, at) =>
+    report.result(made({ ...sketches[fix], id: `${at}x` }).result, baselineSummary),
   );
-  expect(told.map((text) => /\(.*?\)/.exec(text)?.[0])).toEqual(['(0x)', '(1x)', '(2x, like 0x)']);
+  expect(reported.map((text) => /\(.*?\)/.exec(text)?.[0])).toEqual(['(0x)', '(1x)', '(2x, like 0x)']);
 });
 
 test.each<[string, Partial<(typeof sketches)['parked']>, string | null]>([
@@ -337,9 +350,9 @@ test.each<[string, Partial<(typeof sketches)['parked']>, string | null]>([
     },
     'skipped',
   ],
-])('no cure contradicts the timeline: %s', (_, changed, cure) => {
-  const { played, finding: found, clean: run } = made({ ...sketches['offset-first'], ...changed });
-  expect(cureOf(played, found, run, ofFile)).toBe(cure);
+])('no cure contradicts the timeline: %s', (_, changed, fix) => {
+  const { result, finding: found, baselineSummary: run } = made({ ...sketches['offset-first'], ...changed });
+  expect(suggestFix(result, found, run, ofFile)).toBe(fix);
 });
 
 test('a Protobuf value is shown by its fields, and other bytes as they are', () => {
@@ -353,13 +366,13 @@ test('a Protobuf value is shown by its fields, and other bytes as they are', () 
 });
 
 test('a command that has failed half-way is settled by its key "atomic"', () => {
-  const lines = questionDetails({ ...question, command: 2 }, new View(ofFile, 'en')).map((line) => line.trim());
+  const lines = questionDetails({ ...question, command: 2 }, new ReportView(ofFile, 'en')).map((line) => line.trim());
   expect(lines.slice(-4)).toEqual(['If it is harmless:', 'atomic: false', 'If it is a bug:', 'atomic: true']);
 });
 
 test('a service with a stub is not told to get one', () => {
   const stubs = [{ name: 'bank', port: null, routes: [] }];
-  const report = new TextReport(new View({ ...ofFile, service: { ...ofFile.service, stubs } }, 'en'));
+  const report = new TextReport(new ReportView({ ...ofFile, service: { ...ofFile.service, stubs } }, 'en'));
   expect(
     report
       .end(stoppedBy({ kind: 'request-failed', input: 2, status: 500, body: '' }))
@@ -368,11 +381,11 @@ test('a service with a stub is not told to get one', () => {
 });
 
 describe.each(LANGUAGES)('in %s', (lang) => {
-  const report = (subject = ofFile) => new TextReport(new View(subject, lang));
-  const told = (sketch: (typeof sketches)['parked']) => {
-    const { played, clean: run } = made(sketch);
-    const view = new View(ofFile, lang);
-    return `${bugParagraphs(bugsOf([played], run, ofFile), run, view)
+  const report = (subject = ofFile) => new TextReport(new ReportView(subject, lang));
+  const reported = (sketch: (typeof sketches)['parked']) => {
+    const { result, baselineSummary: run } = made(sketch);
+    const view = new ReportView(ofFile, lang);
+    return `${bugParagraphs(groupIntoBugs([result], run, ofFile), run, view)
       .flat()
       .join('\n')}\n`;
   };
@@ -380,26 +393,29 @@ describe.each(LANGUAGES)('in %s', (lang) => {
   test('every cure', () =>
     expectTranscript(
       `cures.${lang}`,
-      Object.entries(sketches).map(([cure, sketch]) => [cure, told(sketch)]),
+      Object.entries(sketches).map(([fix, sketch]) => [fix, reported(sketch)]),
     ));
 
   test('every ending and hint', () =>
     expectTranscript(`endings.${lang}`, [
       ['a whole report', whole(everyOutcome, ofFile, lang)],
-      ['a verbose one', whole({ ...everyOutcome, clean: { ...clean, hints, warnings } }, verbose, lang)],
+      [
+        'a verbose one',
+        whole({ ...everyOutcome, baselineSummary: { ...baselineSummary, hints, warnings } }, verbose, lang),
+      ],
       [
         'a list',
         report().list(
-          clean,
+          baselineSummary,
           Object.values(sketches)
             .filter((_, at) => at % 6 === 0)
-            .map((each) => made(each).played.schedule),
+            .map((each) => made(each).result.schedule),
         ),
       ],
       ['a quick pass on running copies', whole(endingOf([same], { reuses: 1 }), { ...ofFile, part: 'quick' }, lang)],
       [
         'the hints of a command, in a shard',
-        report({ ...ofCommand, shard: { index: 1, count: 4 } }).cleanRun({ ...clean, hints }, []),
+        report({ ...ofCommand, shard: { index: 1, count: 4 } }).baseline({ ...baselineSummary, hints }, []),
       ],
       ...Object.entries(endings)
         .slice(1)
@@ -409,17 +425,17 @@ describe.each(LANGUAGES)('in %s', (lang) => {
   test('every obstacle', () =>
     expectTranscript(
       `obstacles.${lang}`,
-      obstacles.flatMap(([obstacle, log]) => {
+      obstacles.flatMap(([setupError, log]) => {
         const kinds = ['exits', 'no-postgres', 'topic-not-read', 'nothing-changed', 'clean-runs-differ'];
-        const texts = [ofFile, ...(kinds.includes(obstacle.kind) ? [ofCommand] : [])].map((subject) =>
-          report(subject).end(stoppedBy(obstacle, log)),
+        const texts = [ofFile, ...(kinds.includes(setupError.kind) ? [ofCommand] : [])].map((subject) =>
+          report(subject).end(stoppedBy(setupError, log)),
         );
-        return [...new Set(texts)].map((text) => [obstacle.kind, text] as const);
+        return [...new Set(texts)].map((text) => [setupError.kind, text] as const);
       }),
     ));
 
   test('a replay', () => {
-    const cures = [
+    const fixes = [
       'no-inbox',
       'select-then-insert',
       'repeated-request',
@@ -427,9 +443,10 @@ describe.each(LANGUAGES)('in %s', (lang) => {
       'no-ack',
       'fails-on-repeat',
     ] as const;
-    const replay = (played: Played) => whole(endingOf([played]), { ...ofFile, replay: [played.schedule.id] }, lang);
+    const replay = (result: ScheduleResult) =>
+      whole(endingOf([result]), { ...ofFile, replay: [result.schedule.id] }, lang);
     return expectTranscript(`replays.${lang}`, [
-      ...cures.map((cure) => [cure, replay(made(sketches[cure]).played)] as const),
+      ...fixes.map((fix) => [fix, replay(made(sketches[fix]).result)] as const),
       ['same', replay(same)],
     ]);
   });
@@ -437,7 +454,7 @@ describe.each(LANGUAGES)('in %s', (lang) => {
 
 test('the reporters of test count a warning as skipped', async () => {
   const sections = (['every outcome', 'no fault fires', 'Ctrl-C', 'a late obstacle'] as const).flatMap((name) => {
-    const summary = summaryOf(endings[name][0], new View(ofFile, 'en'));
+    const summary = toSuiteSummary(endings[name][0], new ReportView(ofFile, 'en'));
     const planned = summary.results.length + summary.notRun.length + (summary.skipped?.length ?? 0);
     return [junitReporter, tapReporter, githubReporter, jsonReporter].map((create) => {
       const reporter = create(wordings.en);
@@ -457,10 +474,10 @@ test('the service file that is offered in place of a command describes the same 
     writeFileSync(records, '{"id":1}\n');
     writeFileSync(seed, 'SELECT 1;');
     const given = { target: `./stock --name "a, b" # 'c'`, send: [`orders=${records}`], setup: [seed] };
-    const view = new View({ ...ofCommand, given }, 'en');
+    const view = new ReportView({ ...ofCommand, invocation: given }, 'en');
     writeFileSync(
       file,
-      additionLines(ignoreAddition(['stock.note'], view), view)
+      suggestionLines(suggestIgnore(['stock.note'], view), view)
         .slice(1)
         .join('\n'),
     );
@@ -477,17 +494,17 @@ test('the service file that is offered in place of a command describes the same 
   }));
 
 describe('the picture', () => {
-  const pictureOf = (cure: keyof typeof sketches) =>
-    schedulePicture(made(sketches[cure]).played, made(sketches[cure]).clean, ofFile);
+  const pictureOf = (fix: keyof typeof sketches) =>
+    schedulePicture(made(sketches[fix]).result, made(sketches[fix]).baselineSummary, ofFile);
 
   test.each(Object.keys(sketches) as (keyof typeof sketches)[])(
     'of %s uses only its cast, and leaves nothing in flight',
-    (cure) => {
-      const picture = pictureOf(cure);
+    (fix) => {
+      const picture = pictureOf(fix);
       const used = picture.moments.flatMap(({ actor, message }) => [actor, message?.to ?? actor]);
       expect(used.filter((id) => !picture.cast.some((member) => member.id === id))).toEqual([]);
       expect([...sceneAt(picture, picture.moments.length).inFlight.keys()]).toEqual([]);
-      expect(picture.end.next[0]?.lesson).toBe(lessonByCure[cure]);
+      expect(picture.end.next[0]?.lesson).toBe(lessonByFix[fix]);
     },
   );
 

@@ -1,4 +1,4 @@
-import type { Cure } from '../../../../src/output/report/verify/cure-lessons.js';
+import type { SuggestedFix } from '../../../../src/output/report/verify/cure-lessons.js';
 import { cdcSketches } from './cdc-sketches.js';
 import { changes, differs, does, rows, type Sketch } from './made.js';
 import { overlapSketches } from './overlap-sketches.js';
@@ -17,7 +17,7 @@ const lostEvent = {
 const placed = [does.request, does.commit(rows.withOutbox), does.response(201)];
 
 /** For each cure, a finding that must get it. */
-export const sketches: Readonly<Record<Cure, Sketch>> = {
+export const sketches: Readonly<Record<SuggestedFix, Sketch>> = {
   'no-inbox': {
     ...consumer,
     ...doubled,

@@ -1,13 +1,18 @@
 // A whole verification, made from the sketches: every kind of schedule, two bugs and some warnings.
 
-import type { Ending } from '../../../../src/output/report/verify/verdict.js';
-import { type CleanRun, nothingCompared, type Outcome, type Played } from '../../../../src/verify/result.js';
+import type { VerificationResult } from '../../../../src/output/report/verify/verdict.js';
 import {
-  type ChangeFault,
+  type BaselineSummary,
+  emptyComparisonSummary,
+  type Outcome,
+  type ScheduleResult,
+} from '../../../../src/verify/result.js';
+import {
   type Fault,
+  type FaultPoint,
   type Feed,
   type Schedule,
-  type Site,
+  type SideEffectFault,
   serial,
 } from '../../../../src/verify/schedule.js';
 import { changes, differs, made, sitesOf } from './made.js';
@@ -22,8 +27,8 @@ const backlog: Feed = { way: 'backlog', inputs: [0, 1], copies: 1, interleaves: 
 const doubled = made(sketches['no-inbox']);
 const lost = made(sketches['no-ack']);
 
-const clean: CleanRun = {
-  ...doubled.clean,
+const baselineSummary: BaselineSummary = {
+  ...doubled.baselineSummary,
   sites: [...numbered, ...later],
   numbered,
   hints: [{ kind: 'no-second-record', topic: 'order-events' }],
@@ -32,7 +37,7 @@ const clean: CleanRun = {
 
 const ofKind = (kind: Schedule['kind'], faults: readonly Fault[], feed = serial): Schedule[] =>
   faults.map((fault, at) => ({ id: `${kind}-${at + 1}`, kind, feed, faults: [fault] }));
-const at = (kind: ChangeFault['kind'], sites: readonly Site[]) => sites.map((site) => ({ kind, site }));
+const at = (kind: SideEffectFault['kind'], sites: readonly FaultPoint[]) => sites.map((site) => ({ kind, site }));
 const work = numbered.filter(({ change }) => change.kind !== 'offset-commit');
 
 const schedules: Schedule[] = [
@@ -80,12 +85,12 @@ const outcomes: Readonly<Record<string, Outcome>> = {
   'backlog-6': { kind: 'no-occasion' },
 };
 
-function play(schedule: Schedule): Played {
+function play(schedule: Schedule): ScheduleResult {
   const { id } = schedule;
-  if (['1a', '1c', '2b', 'twice', '1a+1a'].includes(id)) return { ...doubled.played, schedule };
-  if (['4b', '4d', 'outage-3'].includes(id)) return { ...lost.played, schedule };
+  if (['1a', '1c', '2b', 'twice', '1a+1a'].includes(id)) return { ...doubled.result, schedule };
+  if (['4b', '4d', 'outage-3'].includes(id)) return { ...lost.result, schedule };
   return {
-    ...doubled.played,
+    ...doubled.result,
     schedule,
     outcome: outcomes[id] ?? { kind: 'same' },
     questions: id === '5c' ? [question] : [],
@@ -93,25 +98,25 @@ function play(schedule: Schedule): Played {
 }
 
 export const wholeRun = {
-  ...nothingCompared,
-  clean,
+  ...emptyComparisonSummary,
+  baselineSummary,
   schedules,
-  played: schedules.map(play),
+  results: schedules.map(play),
   stoppedBy: null,
   setAside: [
     { place: { kind: 'table', name: 'orders' }, field: 'id', why: 'id' },
     { place: { kind: 'table', name: 'orders' }, field: 'created_at', why: 'time' },
     { place: { kind: 'table', name: 'outbox' }, field: null, why: 'bookkeeping' },
   ],
-} satisfies Ending;
+} satisfies VerificationResult;
 
 export const hostileText = '</script></template><img src=x onerror=alert(1)>"\'';
 
 /** With markup in its table names, SQL, log lines and response bodies. */
-export function hostileRun(): Ending {
-  const played = wholeRun.played.map((each) => ({
+export function hostileRun(): VerificationResult {
+  const results = wholeRun.results.map((each) => ({
     ...each,
-    happenings: each.happenings.map((one) => (one.kind === 'response' ? { ...one, body: hostileText } : one)),
+    timeline: each.timeline.map((one) => (one.kind === 'response' ? { ...one, body: hostileText } : one)),
     outcome:
       each.outcome.kind === 'finding'
         ? { ...each.outcome, finding: { ...each.outcome.finding, news: [hostileText] } }
@@ -123,5 +128,5 @@ export function hostileRun(): Ending {
     if (Array.isArray(value)) return value.map(rename);
     return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, rename(item)]));
   };
-  return rename({ ...wholeRun, played }) as Ending;
+  return rename({ ...wholeRun, results }) as VerificationResult;
 }

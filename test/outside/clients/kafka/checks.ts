@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { expect } from 'vitest';
 import { byPartition, type Client, commit, type Delivery, partitionOf, type Refused, record } from './client.js';
 import type { Library } from './libraries.js';
-import { patience } from './running.js';
+import { pollOptions } from './running.js';
 import { partitions, type Stage } from './stage.js';
 
 export interface Subject extends Library {
@@ -22,11 +22,11 @@ const oddRecords = [
 ];
 
 async function expectReceived(client: Client, deliveries: readonly Delivery[]): Promise<void> {
-  await expect.poll(() => client.received, patience).toEqual(byPartition(deliveries));
+  await expect.poll(() => client.received, pollOptions).toEqual(byPartition(deliveries));
 }
 
 async function expectCommitted(stage: Stage, offsets: readonly number[]): Promise<void> {
-  await expect.poll(() => stage.committed(), patience).toEqual(offsets);
+  await expect.poll(() => stage.committed(), pollOptions).toEqual(offsets);
 }
 
 /** `second` is expired at once if `serve` runs. `first` is left to its session if `waitsForSession`. */
@@ -82,7 +82,7 @@ export async function shareAndResume(stage: Stage, subject: Subject, waitsForSes
 
   await first.kill();
   if (!waitsForSession) await stage.order('expire first', /expiring: /);
-  await expect.poll(() => stage.described(), patience).toEqual({ state: 'Empty', members: {} });
+  await expect.poll(() => stage.described(), pollOptions).toEqual({ state: 'Empty', members: {} });
   await stage.join(third);
   const last = await stage.produce(
     third,
@@ -122,11 +122,11 @@ export async function administer(stage: Stage, { command }: Subject): Promise<vo
   const topic = `${stage.topic}-new`;
   const topics = async () => (await client.call('topics')).filter((each) => each.startsWith(stage.topic));
   await client.call('create-topic', topic, 2);
-  await expect.poll(topics, patience).toEqual([`${topic}:2`, `${stage.topic}:3`]);
+  await expect.poll(topics, pollOptions).toEqual([`${topic}:2`, `${stage.topic}:3`]);
   await client.call('add-partitions', topic, 4);
-  await expect.poll(topics, patience).toEqual([`${topic}:4`, `${stage.topic}:3`]);
+  await expect.poll(topics, pollOptions).toEqual([`${topic}:4`, `${stage.topic}:3`]);
   await client.call('delete-topic', topic);
-  await expect.poll(topics, patience).toEqual([`${stage.topic}:3`]);
+  await expect.poll(topics, pollOptions).toEqual([`${stage.topic}:3`]);
   expect(await client.ask('delete-topic', topic)).toMatch(/^failed .*(unknown.?topic|not host|not exist)/i);
 
   await stage.produce(

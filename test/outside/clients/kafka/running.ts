@@ -4,7 +4,7 @@ import { createInterface } from 'node:readline';
 import { expect, onTestFailed, onTestFinished } from 'vitest';
 
 /** How often and how long a test looks for a state. A JVM on a busy machine needs most of this time. */
-export const patience = { interval: 20, timeout: 50_000 };
+export const pollOptions = { interval: 20, timeout: 50_000 };
 
 /** A process that is driven by lines. It is killed at the end of the test, and a failed test prints what it said. */
 export class Running {
@@ -31,7 +31,7 @@ export class Running {
   /** Waits for the first line that matches, from the line `from` on. */
   async line(pattern: RegExp, from = 0): Promise<string> {
     const find = () => this.lines.slice(from).find((line) => pattern.test(line));
-    await expect.poll(() => find() ?? this.#child.exitCode, { ...patience, message: `${pattern}` }).not.toBeNull();
+    await expect.poll(() => find() ?? this.#child.exitCode, { ...pollOptions, message: `${pattern}` }).not.toBeNull();
     if (find() === undefined) await this.#closed;
     expect(find(), `a line with ${pattern} before the exit`).toBeDefined();
     return find()!;

@@ -5,7 +5,7 @@ import { decodeBatches } from '../../../../src/servers/wire/kafka/codec/batches.
 import { KafkaUser } from '../../../servers/wire/kafka/forward/kafka-user.js';
 import { bin } from '../../../support/cli.js';
 import { Client, type Delivery, type Feature, partitionOf } from './client.js';
-import { patience, Running } from './running.js';
+import { pollOptions, Running } from './running.js';
 
 /** What the clients talk to: `serve`, a real Kafka, or a real Kafka through `serve --kafka`. */
 export type Broker =
@@ -49,7 +49,7 @@ export class Stage {
     const suffix = randomUUID().slice(0, 6);
     const stage = new Stage(brokers, serve, admin, `orders-${suffix}`, `billing-${suffix}`);
     await admin.createTopics({ topics: [{ topic: stage.topic, numPartitions: 3 }], waitForLeaders: false });
-    await expect.poll(() => stage.ends(), patience).toEqual([0, 0, 0]);
+    await expect.poll(() => stage.ends(), pollOptions).toEqual([0, 0, 0]);
     return stage;
   }
 
@@ -121,7 +121,7 @@ export class Stage {
       return { state: group.state, members: Object.keys(members).sort(), busy: busy.sort(), assigned };
     };
     const ids = clients.map(({ id }) => id).sort();
-    await expect.poll(look, patience).toEqual({ state: 'Stable', members: ids, busy: ids, assigned: partitions });
+    await expect.poll(look, pollOptions).toEqual({ state: 'Stable', members: ids, busy: ids, assigned: partitions });
     return members;
   }
 }

@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process';
 import { expect, onTestFinished } from 'vitest';
 import { ended } from '../../../support/cli.js';
 import { commit, kafkajsCommand, record } from './client.js';
-import { patience } from './running.js';
+import { pollOptions } from './running.js';
 import type { Stage } from './stage.js';
 
 type Check = (stage: Stage, command: readonly string[]) => Promise<void>;
@@ -75,7 +75,7 @@ const consumerGroups: Check = async (stage, command) => {
     ...[1, 2, 2].map((number) => record(number, null, 'uncommitted')),
   ]);
   await stage.join(member);
-  await expect.poll(() => stage.committed(), patience).toEqual([1, 1, 1]);
+  await expect.poll(() => stage.committed(), pollOptions).toEqual([1, 1, 1]);
 
   expect(await run('--list')).toContain(group);
   expect(await rows('--describe')).toEqual([

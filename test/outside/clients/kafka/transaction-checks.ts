@@ -2,14 +2,14 @@
 import { expect } from 'vitest';
 import type { Subject } from './checks.js';
 import { byPartition, type Client, commit, type Delivery, record } from './client.js';
-import { patience } from './running.js';
+import { pollOptions } from './running.js';
 import { partitions, type Stage } from './stage.js';
 
 const at = (offset: number, text: string): Delivery => ({ offset, record: text });
 
 async function expectState(stage: Stage, ends: readonly number[], ...readers: [Client, readonly Delivery[]][]) {
   const look = async () => [await stage.ends(), ...readers.map(([client]) => client.received)];
-  await expect.poll(look, patience).toEqual([ends, ...readers.map(([, deliveries]) => byPartition(deliveries))]);
+  await expect.poll(look, pollOptions).toEqual([ends, ...readers.map(([, deliveries]) => byPartition(deliveries))]);
 }
 
 /** A member that reads only what is committed, and one that reads all, each in a group of its own. */
@@ -74,7 +74,7 @@ export async function copyExactlyOnce(stage: Stage, { command }: Subject): Promi
   await copier.call('copy', `${stage.topic}-id`, source, stage.topic, stage.group);
   const committed = [at(0, first), at(4, twice), at(6, last)];
   await expectState(stage, [8, 0, 0], [careful, committed], [hasty, committed.toSpliced(1, 0, at(2, twice))]);
-  await expect.poll(() => stage.committed(source), patience).toEqual([3]);
+  await expect.poll(() => stage.committed(source), pollOptions).toEqual([3]);
   await stage.serve?.line(/knows nothing; the broker added the offset/);
   await stage.serve?.line(/knows nothing; the broker committed the transaction/);
 }
@@ -91,10 +91,10 @@ export async function rebalanceCooperatively(stage: Stage, { command }: Subject)
     partitions.map((number) => record(number, 'k', 'v', commit)),
   );
   await expectState(stage, [1, 1, 1], [first, sent.toSpliced(moved!, 1)], [second, [sent[moved!]!]]);
-  await expect.poll(() => stage.committed(), patience).toEqual([1, 1, 1]);
+  await expect.poll(() => stage.committed(), pollOptions).toEqual([1, 1, 1]);
   await second.end();
   await expect
-    .poll(() => [more, moves(first), moves(second)], patience)
+    .poll(() => [more, moves(first), moves(second)], pollOptions)
     .toEqual([
       [],
       ['assigned 0,1,2', `revoked ${moved}`, `assigned ${moved}`],
@@ -119,10 +119,10 @@ export async function readCompacted(stage: Stage, { command, compressions }: Sub
   await client.call('produce', topic, 'none', record(0, 'active', 'segment'));
   kept.push(at(2 * kept.length, record(0, 'active', 'segment')));
   await expect
-    .poll(() => stage.offsetsIn(topic), { ...patience, interval: 1000 })
+    .poll(() => stage.offsetsIn(topic), { ...pollOptions, interval: 1000 })
     .toEqual(kept.map(({ offset }) => offset));
   await client.call('consume', topic, stage.group);
-  await expect.poll(() => client.received, patience).toEqual(kept);
+  await expect.poll(() => client.received, pollOptions).toEqual(kept);
 }
 
 /** Only the simulated cluster has nodes that `serve` can stop. */
@@ -138,6 +138,6 @@ export async function surviveElections(stage: Stage, { command }: Subject): Prom
     const records = partitions.map((number) => record(number, 'after', order));
     await client.call('produce', topic, 'none', ...records);
     sent.push(...records.map((each) => at(offset, each)));
-    await expect.poll(() => client.received, patience).toEqual(byPartition(sent));
+    await expect.poll(() => client.received, pollOptions).toEqual(byPartition(sent));
   }
 }

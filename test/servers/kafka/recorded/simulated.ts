@@ -5,7 +5,7 @@ import { exceptionOf } from '../../../../src/servers/kafka/errors.js';
 import type { DatabaseServer } from '../../../../src/servers/postgres/database.js';
 import type { Run } from '../../../../src/simulator/engine/run.js';
 import { loadScenario } from '../../../../src/simulator/scenario/load.js';
-import { playScenario } from '../../../../src/simulator/suite/play.js';
+import { runAllBranches } from '../../../../src/simulator/suite/play.js';
 import type { OperationDone, RecordRef, TraceEvent } from '../../../../src/simulator/trace/event.js';
 import { formerPartitionsOf, type GroupMember, memberPartitions } from '../../../../src/simulator/trace/group-event.js';
 import { inSyncBrokers } from '../../../../src/simulator/trace/log-event.js';
@@ -22,7 +22,7 @@ export async function simulate(text: string): Promise<string> {
   const loaded = loadScenario(text);
   if (loaded.kind === 'diagnostics') return loaded.diagnostics.map(({ code }) => `${code}\n`).join('');
   const { scenario } = loaded;
-  const runs = await playScenario(scenario, noDatabases);
+  const runs = await runAllBranches(scenario, noDatabases);
   const [run] = runs;
   if (!run) throw new Error('a scenario has at least one branch');
   const { final } = traceDocument({ scenario, runs, options: { target: '', variant: null, lang: 'en' } });

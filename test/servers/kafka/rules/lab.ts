@@ -12,7 +12,7 @@ import { Fetcher } from '../../../../src/servers/kafka/consumer/fetcher.js';
 import { KafkaRefusal } from '../../../../src/servers/kafka/errors.js';
 import { Network } from '../../../../src/servers/kafka/network.js';
 import { noMember } from '../../../../src/servers/kafka/protocol/heartbeat.js';
-import { batchOf, logRecordOf } from '../../../../src/servers/kafka/protocol/record-text.js';
+import { createBatch, toLogRecord } from '../../../../src/servers/kafka/protocol/record-text.js';
 
 /** One test case of a rule in docs/kafka-rules.md. */
 export interface Rule {
@@ -71,14 +71,14 @@ export class Lab extends Network {
 
 /** Appends a batch of one record without a request, and returns the record as it is stored. */
 export function write(log: PartitionLog, record: NewRecord, timestamp: number, now = timestamp): LogRecord {
-  log.append(batchOf(record, timestamp), now);
+  log.append(createBatch(record, timestamp), now);
   return recordsOf(log).at(-1)!;
 }
 
 export function recordsOf(log: PartitionLog): LogRecord[] {
   return log
     .batches()
-    .flatMap((batch) => batch.records.map((each) => logRecordOf(log.topic, log.partition, batch, each)));
+    .flatMap((batch) => batch.records.map((each) => toLogRecord(log.topic, log.partition, batch, each)));
 }
 
 export function newRecord(fields: Partial<NewRecord> = {}): NewRecord {

@@ -1,5 +1,5 @@
 import { limits } from '../../../../src/common/base/limits.js';
-import { eventIdOf } from '../../../../src/common/model/event-id.js';
+import { extractEventId } from '../../../../src/common/model/event-id.js';
 import type { NewRecord } from '../../../../src/common/model/record.js';
 import { Producer } from '../../../../src/servers/kafka/producer/producer.js';
 import { bounds, type Lab, labWith, newRecord, type Rule, recordsOf, refusal, topic } from './lab.js';
@@ -16,7 +16,7 @@ const row = newRecord({ key: 'ticket-42', value: '{"event_id":"event-ticket-900"
 
 /** The offsets and events of the partition in which `ticket-42` ends up. */
 function stored(lab: Lab): unknown {
-  return recordsOf(lab.partition(topic, 1)).map((record) => [record.offset, eventIdOf(record)]);
+  return recordsOf(lab.partition(topic, 1)).map((record) => [record.offset, extractEventId(record)]);
 }
 
 export const producerRules: readonly Rule[] = [

@@ -1,7 +1,7 @@
 import type { TopicOverrides } from '../../../../src/servers/kafka/config/broker-config.js';
 import { batchBytes } from '../../../../src/servers/kafka/protocol/batch-size.js';
 import { specialTimestamps } from '../../../../src/servers/kafka/protocol/list-offsets.js';
-import { batchOf } from '../../../../src/servers/kafka/protocol/record-text.js';
+import { createBatch } from '../../../../src/servers/kafka/protocol/record-text.js';
 import { answer, append, bounds, Lab, labWith, newRecord, type Rule, reader, ready, topic, write } from './lab.js';
 
 const minute = 60_000;
@@ -41,7 +41,7 @@ export const retentionRules: readonly Rule[] = [
     seen: () => {
       const config = { 'segment.bytes': 250, 'retention.ms': 10 * minute } as const;
       const lab = logged([0, 1, 2, 3, 12 * minute], config, hundred);
-      return [batchBytes(batchOf(newRecord(hundred), 0)), bases(lab), moves(lab, 15 * minute), bases(lab)];
+      return [batchBytes(createBatch(newRecord(hundred), 0)), bases(lab), moves(lab, 15 * minute), bases(lab)];
     },
     expected: [
       100,

@@ -57,7 +57,7 @@ export const transactionalProducerRules: readonly Rule[] = [
         one.transactions.begin();
       }
       const consumer = committedReader(lab);
-      const before = [consumer.peek(0, 100), consumer.obstacle(0)];
+      const before = [consumer.peek(0, 100), consumer.emptyFetchReason(0)];
       call(other, commit);
       return [before, consumer.peek(0, 100).map(({ value }) => value), committedValues(lab)];
     },
@@ -135,7 +135,7 @@ export const transactionalProducerRules: readonly Rule[] = [
       const consumer = reader(lab);
       consumer.pollAndWait(0);
       lab.tick(1000);
-      const waiting = [consumer.position(0), consumer.obstacle(0), consumer.fingerprint !== null];
+      const waiting = [consumer.position(0), consumer.emptyFetchReason(0), consumer.fingerprint !== null];
       call(producer, commit);
       lab.tick(1000);
       return [waiting, consumer.position(0), consumer.fingerprint];

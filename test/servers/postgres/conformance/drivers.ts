@@ -1,10 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import type { Answer } from '../../../../src/servers/postgres/database.js';
-import { shapeOf } from '../../../../src/servers/postgres/driver/driver-reply.js';
+import { toStatementShape } from '../../../../src/servers/postgres/driver/driver-reply.js';
 import { brief, expectAnswers, twoDrivers } from './driver-support.js';
 import type { ServerOf } from './suite.js';
 
-const shape = ({ answer }: { answer: Answer }) => (answer.kind === 'done' ? shapeOf(answer.result) : brief({ answer }));
+const shape = ({ answer }: { answer: Answer }) =>
+  answer.kind === 'done' ? toStatementShape(answer.result) : brief({ answer });
 const bytes = (hex: string) => Uint8Array.from(Buffer.from(hex, 'hex'));
 const insert = 'INSERT INTO inbox VALUES ($1, $2) RETURNING at';
 const insertShape = { parameterTypes: [25, 1184], columns: [{ name: 'at', type: 1184 }] };

@@ -19,7 +19,7 @@ const row = mostly('o1', 'o2', 'o5');
 const number = fc.constantFrom(1, 2, 3);
 const savepoint = fc.constantFrom('a', 'b');
 const strength = fc.constantFrom('UPDATE', 'NO KEY UPDATE', 'SHARE', 'KEY SHARE');
-const patience = fc.constantFrom('', '', '', ' NOWAIT', ' SKIP LOCKED');
+const waitPolicy = fc.constantFrom('', '', '', ' NOWAIT', ' SKIP LOCKED');
 
 /** A text with random parts. */
 function form(weight: number, write: (...parts: never[]) => string, ...parts: fc.Arbitrary<unknown>[]) {
@@ -131,7 +131,7 @@ const rows = [
       `SELECT reserved FROM inventory WHERE product_id = '${id}' FOR ${how}${wait}`,
     product,
     strength,
-    patience,
+    waitPolicy,
   ),
   form(
     3,
@@ -140,14 +140,14 @@ const rows = [
     fc.constantFrom('reserved, product_id', 'reserved DESC, product_id', 'product_id DESC'),
     number,
     strength,
-    patience,
+    waitPolicy,
   ),
   form(
     1,
     (id: string, how: string, wait: string) => `SELECT event_id FROM inbox WHERE event_id = '${id}' FOR ${how}${wait}`,
     event,
     strength,
-    patience,
+    waitPolicy,
   ),
   form(
     1,
@@ -181,7 +181,7 @@ const relays = [
     (count: number, wait: string) =>
       `SELECT seq, event_id FROM outbox WHERE published_at IS NULL ORDER BY seq LIMIT ${count} FOR UPDATE${wait}`,
     number,
-    patience,
+    waitPolicy,
   ),
   form(
     2,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ReplyNormaliser } from '../../../../src/servers/postgres/server/reply-normaliser.js';
+import { ReplyNormalizer } from '../../../../src/servers/postgres/server/reply-normaliser.js';
 import { RunNames } from '../../../../src/servers/postgres/server/run-names.js';
 
 const long = 'a'.repeat(51);
@@ -19,14 +19,14 @@ test('names are shown without the run id, as on the embedded PostgreSQL', () => 
   const names = new RunNames('0123abcd');
   const [shop, cut] = [names.schemaOf('shop'), names.schemaOf(long)];
   const role = names.roles(1).session;
-  expect(names.normalise(`"${shop}".t, ${cut}.t, ${names.shared}.now, ${role}, inbox_sim_ffffffff_shop`)).toBe(
+  expect(names.normalize(`"${shop}".t, ${cut}.t, ${names.shared}.now, ${role}, inbox_sim_ffffffff_shop`)).toBe(
     `"shop".t, ${long}.t, inbox_sim.now, inbox_sim_session_1, inbox_sim_ffffffff_shop`,
   );
-  expect(names.normalise('shop inbox_sim')).toBe('shop inbox_sim');
+  expect(names.normalize('shop inbox_sim')).toBe('shop inbox_sim');
 });
 
 test('the rows of a reply show normalised names and ids, and keep the raw values if they differ', () => {
-  const shown = new ReplyNormaliser(new RunNames('0123abcd'));
+  const shown = new ReplyNormalizer(new RunNames('0123abcd'));
   const [text, oid] = [25, 26];
   const rows = [['inbox_sim_0123abcd_d.t', '16411', null]];
   expect(shown.result({ tag: 'SELECT 1', columns: ['a', 'b', 'c'], types: [text, oid, text], rows })).toEqual({

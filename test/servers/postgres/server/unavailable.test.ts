@@ -6,7 +6,7 @@ import { readAddress, withoutSecrets } from '../../../../src/servers/postgres/se
 import { openPostgres } from '../../../../src/servers/postgres/server/open-postgres.js';
 import type { PostgresServer } from '../../../../src/servers/postgres/server/postgres-server.js';
 import { readFacts } from '../../../../src/servers/postgres/server/server-facts.js';
-import { reasonOf, ServerUnavailable } from '../../../../src/servers/postgres/server/unavailable.js';
+import { classifyConnectionError, ServerUnavailable } from '../../../../src/servers/postgres/server/unavailable.js';
 import { type EmbeddedServer, sharedServer, startServer, startStandby } from '../../../support/embedded-server.js';
 
 let embedded: EmbeddedServer;
@@ -184,7 +184,7 @@ describe('a server is unavailable', () => {
     [new AggregateError([{ code: 'ECONNREFUSED' }, { code: 'ENETUNREACH' }]), 'refused'],
     [new Error('something else'), 'other'],
   ])('for the reason in the error: %o', (error, reason) => {
-    expect(reasonOf(error)).toBe(reason);
+    expect(classifyConnectionError(error)).toBe(reason);
   });
 
   test('if it has no free connection, at the start or during a run', async () => {

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { rowCountOf, textOffset } from '../../../../src/common/model/sql.js';
-import { tablesOf } from '../../../../src/servers/postgres/sql/defined-tables.js';
-import { tokensOf } from '../../../../src/servers/postgres/sql/lexer.js';
+import { parseRowCount, textOffset } from '../../../../src/common/model/sql.js';
+import { findDefinedTables } from '../../../../src/servers/postgres/sql/defined-tables.js';
+import { tokenize } from '../../../../src/servers/postgres/sql/lexer.js';
 import { splitStatements } from '../../../../src/servers/postgres/sql/split.js';
 import { describeDefinition, describeStatement, statementAt } from '../../../../src/servers/postgres/sql/statement.js';
 
-describe('tokensOf', () => {
+describe('tokenize', () => {
   it.each([
     ['SELECT "Größe" FROM Таблица', 'word:SELECT identifier:"Größe" word:FROM word:Таблица'],
     ['a$1 $1 $12::int', 'word:a$1 parameter:$1 parameter:$12 operator::: word:int'],
@@ -29,16 +29,16 @@ describe('tokensOf', () => {
     ['/* never', 'comment:/* never'],
     ['$x$ never', 'dollar-string:$x$ never'],
   ])('reads %s', (text, tokens) => {
-    const found = tokensOf(text);
+    const found = tokenize(text);
     expect(found.map(({ kind, text: written }) => `${kind}:${written}`).join(' ')).toEqual(tokens);
     for (const token of found) expect(text.slice(token.start, token.end)).toEqual(token.text);
   });
 
   it('gives the value of each token, and whether it is closed', () => {
-    expect(tokensOf(`SELECT "A""b" 'it''s' $q$x$q$ \${n.m}`).map(({ value }) => value)).toEqual([
+    expect(tokenize(`SELECT "A""b" 'it''s' $q$x$q$ \${n.m}`).map(({ value }) => value)).toEqual([
       ...['select', 'A"b', "it's", 'x', 'n.m'],
     ]);
-    expect(["'a", '"a', '/* /* */', '$$a', "'a'"].map((text) => tokensOf(text)[0]?.closed)).toEqual([
+    expect(["'a", '"a', '/* /* */', '$$a', "'a'"].map((text) => tokenize(text)[0]?.closed)).toEqual([
       ...[false, false, false, false, true],
     ]);
   });
@@ -46,7 +46,7 @@ describe('tokensOf', () => {
   it('reads a long text to its end', () => {
     const text = `INSERT INTO t VALUES ${"('x', 1, $$y$$), ".repeat(50_000)}(1)`;
     // Four words, eight tokens in each of the rows, and the three of the last one.
-    expect(tokensOf(text).length).toBe(4 + 8 * 50_000 + 3);
+    expect(tokenize(text).length).toBe(4 + 8 * 50_000 + 3);
   });
 });
 
@@ -226,7 +226,7 @@ describe('describeDefinition', () => {
   });
 });
 
-describe('tablesOf', () => {
+describe('findDefinedTables', () => {
   it('lists the tables in order, with their columns if the SQL names them', () => {
     const text = `CREATE TABLE inbox(event_id text PRIMARY KEY, "At" timestamptz DEFAULT now(), n numeric(10, 2),
         CONSTRAINT c CHECK (n > 0), UNIQUE (event_id, n));
@@ -234,7 +234,7 @@ describe('tablesOf', () => {
       CREATE TABLE q AS SELECT 1; CREATE VIEW v AS SELECT 1; -- CREATE TABLE no(a int)
       CREATE TABLE part PARTITION OF q FOR VALUES IN (1); CREATE TABLE gone(a int); DROP TABLE IF EXISTS gone, nothing;
       CREATE TABLE heir(b int) INHERITS (inbox); CREATE INDEX ON inbox(n); INSERT INTO inbox VALUES ('create table x')`;
-    const { tables, complete } = tablesOf(text);
+    const { tables, complete } = findDefinedTables(text);
     expect(tables.map(({ name, columns }) => [name, columns])).toEqual([
       ['inbox', ['event_id', 'At', 'n']],
       ['Own T', ['a']],
@@ -261,7 +261,7 @@ describe('tablesOf', () => {
     ['CALL makes_tables()', [], false],
     ['', [], true],
   ])('follows %s', (text, tables, complete) => {
-    const found = tablesOf(text);
+    const found = findDefinedTables(text);
     expect(found.tables.map(({ name, columns }) => [name, columns])).toEqual(tables);
     expect(found.complete).toEqual(complete);
   });
@@ -282,7 +282,7 @@ describe('positions and counts', () => {
       ['TRUNCATE TABLE', null],
     ] as const),
   ])('the tag %s counts %s', (tag, count) => {
-    expect(rowCountOf(tag)).toEqual(count);
+    expect(parseRowCount(tag)).toEqual(count);
   });
 
   it('a position counts characters, not UTF-16 units', () => {

@@ -4,7 +4,7 @@ import { seededRandom } from '../../../../src/common/base/random.js';
 import { errorName, errorNumber } from '../../../../src/servers/wire/kafka/codec/error-codes.js';
 import { decodeReply, encodeRequest } from '../../../../src/servers/wire/kafka/codec/frames.js';
 import { apis } from '../../../../src/servers/wire/kafka/codec/messages.js';
-import { firstErrorOf } from '../../../../src/servers/wire/kafka/faults/broker-side.js';
+import { findFirstError } from '../../../../src/servers/wire/kafka/faults/broker-side.js';
 import { openKafkaPort } from '../../../../src/servers/wire/kafka/port.js';
 import { rawClient, scriptedPort } from './scripted-cluster.js';
 
@@ -127,7 +127,7 @@ describe('the port refuses', () => {
   ] as const)('%s with an error that clients do not retry', async (api, body, reason, error) => {
     const { client, events, received } = await scriptedPort();
     const reply = await (await client()).ask(api, body);
-    expect([firstErrorOf(reply), events, received]).toEqual([error, [refused({ reason }, 'app')], []]);
+    expect([findFirstError(reply), events, received]).toEqual([error, [refused({ reason }, 'app')], []]);
   });
 
   test('a connection over the limit, until another has ended', async () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { messageOf } from '../../../../src/servers/wire/postgres-framing/messages.js';
+import { encodeMessage } from '../../../../src/servers/wire/postgres-framing/messages.js';
 import type { CommitRule } from '../../../../src/servers/wire/postgres-proxy/commit-rule.js';
 import { sharedServer } from '../../../support/embedded-server.js';
 import { withSlowRows } from '../../../support/slow.js';
@@ -15,7 +15,7 @@ const bench = useProxy(
 const insert = 'INSERT INTO payments VALUES (1) RETURNING id';
 const arm = (fault: CommitRule['fault'], more: Partial<CommitRule> = {}) =>
   bench.proxy.faults.arm({ operation: 'commit', fault, ...more });
-const held = () => until(() => expect(bench.proxy.faults.holding()).toBe(1));
+const held = () => until(() => expect(bench.proxy.faults.heldCount()).toBe(1));
 const noSessions = () => until(() => expect(bench.proxy.sessions()).toBe(0));
 
 interface Form {
@@ -54,7 +54,7 @@ const forms: Record<string, Form> = {
   },
   COPY: {
     before: { sent: [query('COPY payments FROM STDIN')], upTo: 'G' },
-    sent: [text('d', '1\n'), messageOf('c')],
+    sent: [text('d', '1\n'), encodeMessage('c')],
     reply: ['C COPY 1'],
     beforeError: [],
   },

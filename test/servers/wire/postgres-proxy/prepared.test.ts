@@ -79,7 +79,7 @@ describe.each([
     ['late-reply', ['1|a']],
   ] as const)('waits for the release of a %s', async (kind, rows) => {
     const client = await commit({ kind, milliseconds: null });
-    await until(() => expect(bench.proxy.faults.holding()).toBe(1));
+    await until(() => expect(bench.proxy.faults.heldCount()).toBe(1));
     expect([client.lines, await bench.rows('payments')]).toEqual([[], rows]);
     bench.proxy.faults.release();
     expect(await client.take()).toEqual(['C COMMIT PREPARED', 'Z I']);

@@ -3,9 +3,13 @@ import { connect, type Socket } from 'node:net';
 import pg from 'pg';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, vi } from 'vitest';
 import type { RowChange } from '../../../../src/common/model/sql.js';
-import { typeOf } from '../../../../src/servers/postgres/framing.js';
-import { messageOf } from '../../../../src/servers/wire/postgres-framing/messages.js';
-import { fieldsOf, readerOf, startupMessage } from '../../../../src/servers/wire/postgres-proxy/messages.js';
+import { messageType } from '../../../../src/servers/postgres/framing.js';
+import { encodeMessage } from '../../../../src/servers/wire/postgres-framing/messages.js';
+import {
+  createReader,
+  parseErrorFields,
+  startupMessage,
+} from '../../../../src/servers/wire/postgres-proxy/messages.js';
 import { openPostgresProxy, type PostgresProxy } from '../../../../src/servers/wire/postgres-proxy/proxy.js';
 import type { ProxyEvent } from '../../../../src/servers/wire/postgres-proxy/proxy-event.js';
 import type { StatementWatcher } from '../../../../src/servers/wire/postgres-proxy/statements.js';
@@ -15,10 +19,10 @@ import { sharedServer } from '../../../support/embedded-server.js';
 
 export const until = (check: () => unknown) => vi.waitFor(check, { timeout: 20_000, interval: 5 });
 
-export const text = (type: string, body: string) => messageOf(type, Buffer.from(body, 'latin1'));
+export const text = (type: string, body: string) => encodeMessage(type, Buffer.from(body, 'latin1'));
 export const query = (sql: string) => text('Q', `${sql}\0`);
-export const sync = messageOf('S');
-export const flush = messageOf('H');
+export const sync = encodeMessage('S');
+export const flush = encodeMessage('H');
 
 /** Parse, Bind and Execute. */
 export const execute = (sql: string) =>
@@ -52,13 +56,13 @@ export class RawClient {
   }
 
   async #read(): Promise<void> {
-    const reader = readerOf(this.socket, Infinity);
+    const reader = createReader(this.socket, Infinity);
     for (let batch = await reader.messages(); batch; batch = await reader.messages()) {
       for (const message of batch) {
-        const type = typeOf(message);
+        const type = messageType(message);
         if (type === 'K') this.key = message.subarray(5);
-        if (type === 'E') this.errors.push([...'SVCMDH'].map((field) => fieldsOf(message)[field]));
-        if (type === 'E' || type === 'N') this.lines.push(`${type} ${fieldsOf(message).C}`);
+        if (type === 'E') this.errors.push([...'SVCMDH'].map((field) => parseErrorFields(message)[field]));
+        if (type === 'E' || type === 'N') this.lines.push(`${type} ${parseErrorFields(message).C}`);
         else if (type === 'C' || type === 'Z') this.lines.push(`${type} ${message.subarray(5)}`.replace('\0', ''));
         else if (!this.unlisted.includes(type)) this.lines.push(type);
       }

@@ -2,7 +2,7 @@
 
 import pg from 'pg';
 import { describe, expect, it } from 'vitest';
-import { messageOf } from '../../../../src/servers/wire/postgres-framing/messages.js';
+import { encodeMessage } from '../../../../src/servers/wire/postgres-framing/messages.js';
 import { withSlowRows } from '../../../support/slow.js';
 import { execute, flush, query, type RawClient, sync, text, until, useProxy } from './proxied.js';
 
@@ -69,7 +69,7 @@ withSlowRows(describe, { except: ['a Query'] }).each([
 });
 
 it.each([
-  ['COPY', [query('COPY payments FROM STDIN'), text('d', '1\n'), messageOf('c')], ['G', 'E 53100']],
+  ['COPY', [query('COPY payments FROM STDIN'), text('d', '1\n'), encodeMessage('c')], ['G', 'E 53100']],
   ['a statement that sends a notice', [execute('INSERT INTO loud VALUES (1)'), sync], ['N 00000', 'E 53100']],
   ['DELETE, which needs no space,', [execute('DELETE FROM notes'), sync], ['E 57014']],
 ])('%s gets the error of an outage instead of its tag', async (_name, sent, lines) => {

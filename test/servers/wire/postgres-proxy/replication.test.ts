@@ -117,7 +117,7 @@ describe('a stream', () => {
   it('lags while nobody reads it', async () => {
     await create('pgoutput');
     const relay = await stream(pgoutput('events'));
-    bench.proxy.goAway()();
+    bench.proxy.startOutage()();
     expect(await relay.ended).toBe('57P01');
     sql = await bench.client();
     for (const table of ['orders', 'outbox']) await ask(`INSERT INTO ${table} VALUES (1)`);
@@ -186,7 +186,7 @@ describe.each(Object.entries(readers))('%s', (_name, read) => {
 
   it.each(['delay', 'late-reply'] as const)('is held by a %s', async (kind) => {
     await confirmWith({ kind, milliseconds: null });
-    await until(() => expect(bench.proxy.confirmFaults.holding()).toBe(1));
+    await until(() => expect(bench.proxy.confirmFaults.heldCount()).toBe(1));
     await expectLag(kind === 'delay' ? 1 : 0);
     bench.proxy.confirmFaults.release();
     await expectLag(0);

@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { describe, expect, it } from 'vitest';
-import { messageOf } from '../../../../src/servers/wire/postgres-framing/messages.js';
+import { encodeMessage } from '../../../../src/servers/wire/postgres-framing/messages.js';
 import { startupMessage } from '../../../../src/servers/wire/postgres-proxy/messages.js';
 import { sharedServer } from '../../../support/embedded-server.js';
 import { execute, query, RawClient, sync, text, until, useProxy } from './proxied.js';
@@ -8,7 +8,7 @@ import { execute, query, RawClient, sync, text, until, useProxy } from './proxie
 const bench = useProxy('CREATE TABLE items (id int PRIMARY KEY)', 'DELETE FROM items');
 
 const code = (number: number, ...rest: Buffer[]) =>
-  messageOf('', Buffer.from(number.toString(16).padStart(8, '0'), 'hex'), ...rest);
+  encodeMessage('', Buffer.from(number.toString(16).padStart(8, '0'), 'hex'), ...rest);
 const connect = () => new RawClient(bench.proxy.address.port);
 
 async function waitsForLock(count: number): Promise<void> {
@@ -121,7 +121,7 @@ describe('a session', () => {
 
   it('finishes the last statement of a client that has said goodbye', async () => {
     const client = await bench.raw();
-    client.socket.end(Buffer.concat([query('INSERT INTO items VALUES (1)'), messageOf('X')]));
+    client.socket.end(Buffer.concat([query('INSERT INTO items VALUES (1)'), encodeMessage('X')]));
     await until(() => expect(bench.proxy.sessions()).toBe(0));
     expect(bench.commits()).toEqual([['insert items 1']]);
   });
@@ -151,7 +151,7 @@ describe('a session', () => {
 it('a closed proxy has no port and no session, whatever it held', async () => {
   bench.proxy.faults.arm({ operation: 'commit', fault: { kind: 'delay', milliseconds: null } });
   const clients = [connect(), await bench.raw(), (await bench.raw()).send(query('INSERT INTO items VALUES (1)'))];
-  await until(() => expect(bench.proxy.faults.holding()).toBe(1));
+  await until(() => expect(bench.proxy.faults.heldCount()).toBe(1));
   await Promise.all([bench.proxy.close(), ...clients.map(({ closed }) => closed)]);
   expect([bench.proxy.sessions(), await bench.rows('items')]).toEqual([0, []]);
   expect(await once(connect().socket, 'error')).toMatchObject([{ code: 'ECONNREFUSED' }]);

@@ -106,7 +106,7 @@ it('the watcher sees what each statement is, where it stands, and its values', a
 
 it('a server that goes away ends idle sessions, and refuses logins until it is back', async () => {
   const idle = await bench.raw();
-  const comeBack = bench.proxy.goAway();
+  const comeBack = bench.proxy.startOutage();
   await idle.closed;
   await expect(bench.client()).rejects.toMatchObject({ severity: 'FATAL', code: '57P03' });
   comeBack();

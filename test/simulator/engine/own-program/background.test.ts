@@ -6,7 +6,7 @@ import { refusalSentence } from '../../../../src/output/report/errors/failures.j
 import { programFailureText } from '../../../../src/output/wording/program-failure.js';
 import { wordings } from '../../../../src/output/wording/wordings.js';
 import { type Run, runBranch } from '../../../../src/simulator/engine/run.js';
-import { withOwnPrograms } from '../../../../src/simulator/scenario/own-programs.js';
+import { withExternalHandlers } from '../../../../src/simulator/scenario/own-programs.js';
 import { eventsOf } from '../../../../src/simulator/trace/steps.js';
 import {
   type FakeContext,
@@ -26,7 +26,7 @@ const send = 'publisher: {produce: e1}';
 
 function playOwn(steps: readonly string[], handler: FakeHandler): Promise<Run> {
   const text = smallWorld([send, ...steps].map((step) => `  - {${step}}\n`).join(''), setup);
-  const scenario = withOwnPrograms(scenarioOf(text), new Map([['p', fakeProgram(handler)]]));
+  const scenario = withExternalHandlers(scenarioOf(text), new Map([['p', fakeProgram(handler)]]));
   return runBranch(scenario, present(scenario.branches[0], 'branch'), server);
 }
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { operationNameOf } from '../../../../src/simulator/engine/own-program/operation-name.js';
+import { inferOperationName } from '../../../../src/simulator/engine/own-program/operation-name.js';
 import { history } from '../../../../src/simulator/programs/history/program.js';
 import { builtInSchemas } from '../../../../src/simulator/programs/schemas.js';
 
@@ -32,5 +32,5 @@ test.each([
   ['SELECT pg_advisory_unlock_all()', null],
   ["SELECT oid FROM pg_catalog.pg_class WHERE relname = 'inbox'", null],
 ])('%s is %s', (statement, name) => {
-  expect(operationNameOf(statement, tables, history.statements)).toBe(name);
+  expect(inferOperationName(statement, tables, history.statements)).toBe(name);
 });

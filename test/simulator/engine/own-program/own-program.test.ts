@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vit
 import { present } from '../../../../src/common/base/assert.js';
 import type { PgliteServer } from '../../../../src/servers/postgres/pglite/pglite-server.js';
 import { type Run, type RunOptions, runBranch } from '../../../../src/simulator/engine/run.js';
-import { whyNotReplaceable, withOwnPrograms } from '../../../../src/simulator/scenario/own-programs.js';
+import { whyNotReplaceable, withExternalHandlers } from '../../../../src/simulator/scenario/own-programs.js';
 import { eventsOf } from '../../../../src/simulator/trace/steps.js';
 import {
   type FakeHandler,
@@ -31,7 +31,7 @@ const lockMarker = ['A: BEGIN', `A: "INSERT INTO inbox VALUES ('e1')"`];
 /** Also checks that no program outlives the run. */
 async function playOwn(text: string, handler?: FakeHandler, options?: RunOptions) {
   const program = fakeProgram(handler);
-  const scenario = withOwnPrograms(scenarioOf(text), new Map([['p', program]]));
+  const scenario = withExternalHandlers(scenarioOf(text), new Map([['p', program]]));
   const run = await runBranch(scenario, present(scenario.branches[0], 'branch'), server, options).finally(() =>
     expect(program.kills).toBe(program.starts),
   );
@@ -280,7 +280,7 @@ test.each([
 test('a program that the drain restarts just after its lock wait does not continue', async () => {
   const lesson = readFileSync(new URL('../../../../scenarios/concurrent-duplicate.yaml', import.meta.url), 'utf8');
   const programs = new Map(['history-1', 'history-2'].map((name) => [name, fakeProgram()]));
-  const scenario = withOwnPrograms(scenarioOf(lesson), programs);
+  const scenario = withExternalHandlers(scenarioOf(lesson), programs);
   const branch = present(scenario.branches[0], 'branch');
   const steps = branch.steps.slice(
     0,

@@ -18,14 +18,14 @@ function waiting(count: number): string {
 }
 
 /** A relay `r` on an outbox, configured by `knobs`. `rest` adds other participants. */
-function world(knobs: string, steps: string, { rows = 2, rest = '' } = {}): string {
+function world(programOptions: string, steps: string, { rows = 2, rest = '' } = {}): string {
   return `id: small
 title: small
 teaches: small
 databases: {tickets: {schema: tickets, rows: {outbox: [${waiting(rows)}]}}}
 topics: {t: {partitions: 1}}
 processes:
-  r: {program: relay, database: tickets, topic: t${knobs}}
+  r: {program: relay, database: tickets, topic: t${programOptions}}
 ${rest}
 steps:
 ${steps}`;

@@ -3,7 +3,7 @@ import { FAULT_KINDS } from '../../../../src/common/model/fault.js';
 import { TRANSACTION_OPERATIONS } from '../../../../src/common/model/names.js';
 import type { Run } from '../../../../src/simulator/engine/run.js';
 import { possibleFaults } from '../../../../src/simulator/stepping/by-hand.js';
-import { stopsOf } from '../../../../src/simulator/stepping/stops.js';
+import { findStops } from '../../../../src/simulator/stepping/stops.js';
 import { eventsOf } from '../../../../src/simulator/trace/steps.js';
 import { operationLine, operationLines, play } from '../../../support/play.js';
 import { openServer } from '../../../support/server.js';
@@ -166,7 +166,7 @@ test('the end of an empty transaction sends nothing, and is no place for a fault
     'T: commit-transaction',
   ]);
   expect(operationLines(trace)).toEqual(['init-transactions ok/done', 'commit-transaction ok/nothing']);
-  expect(stopsOf(trace).map(({ next }) => next?.operation)).toEqual([
+  expect(findStops(trace).map(({ next }) => next?.operation)).toEqual([
     'init-transactions',
     undefined,
     undefined,

@@ -91,7 +91,7 @@ function views(running: World): [unknown, unknown] {
         log.lastStableOffset,
       ],
       committed: world.committed('g', topic, partition),
-      paused: members.map((name) => world.pausedOf(name, topic)),
+      paused: members.map((name) => world.pausedPartitions(name, topic)),
       positions: joined.map(
         (name) => world.partitionsOf(name, topic).includes(partition) && world.position(name, topic, partition),
       ),

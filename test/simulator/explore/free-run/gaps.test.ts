@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { KafkaLosses } from '../../../../src/simulator/explore/free-run/kafka-losses.js';
-import { hasNothingToFetch, logEndsOf } from '../../../../src/simulator/explore/free-run/positions.js';
+import { collectLogEnds, hasNothingToFetch } from '../../../../src/simulator/explore/free-run/positions.js';
 import { WorldState } from '../../../../src/simulator/trace/world-state.js';
 import { TraceBuilder, topic } from '../../../support/trace-builder.js';
 
@@ -12,7 +12,7 @@ test('a consumer anywhere in the last gap has nothing to fetch', () => {
   for (const event of logWithGaps().events) world.apply(event);
   const place = { log: `${topic}-1`, topic, partition: 1, group: 'g', readsCommitted: false };
   const atEnd = [null, 4, 9, 10, 11, 12, 13].filter((offset) =>
-    hasNothingToFetch({ ...place, offset }, logEndsOf(world)),
+    hasNothingToFetch({ ...place, offset }, collectLogEnds(world)),
   );
   expect(atEnd).toEqual([10, 11, 12]);
 });

@@ -6,7 +6,7 @@ import { CachingServer } from '../../../../src/simulator/explore/reply-cache/cac
 import type { StateTracker } from '../../../../src/simulator/explore/reply-cache/server-state.js';
 import type { Bound } from '../../../../src/simulator/explore/search/bound.js';
 import { Explorer } from '../../../../src/simulator/explore/search/explorer.js';
-import { endsOf, postOrder, unavoidableOf } from '../../../../src/simulator/explore/search/state-graph.js';
+import { collectUnavoidable, countSchedules, postOrder } from '../../../../src/simulator/explore/search/state-graph.js';
 import { consumer, outbox, steps } from '../../../support/actor-services.js';
 import {
   copiedOnce,
@@ -58,8 +58,15 @@ async function explored(source: string, bound: Bound, on: DatabaseServer & State
   const explorer = await Explorer.open(prepareSetup(world), on, bound);
   while (await explorer.explore());
   const { size: states, refused, endless } = explorer.space;
-  const unavoidable = unavoidableOf(explorer.root, postOrder(explorer.root));
-  return { ends: endsOf(explorer.root), unavoidable, played: explorer.played.schedules, states, refused, endless };
+  const unavoidable = collectUnavoidable(explorer.root, postOrder(explorer.root));
+  return {
+    ends: countSchedules(explorer.root),
+    unavoidable,
+    played: explorer.played.schedules,
+    states,
+    refused,
+    endless,
+  };
 }
 
 /** The number of ways to interleave sequences of these lengths. */

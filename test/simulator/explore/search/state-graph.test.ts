@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { FaultKind } from '../../../../src/common/model/fault.js';
 import { shortestPaths } from '../../../../src/simulator/explore/counterexample/shortest-paths.js';
 import type { Move } from '../../../../src/simulator/explore/free-run/move.js';
-import { cellsOf, endsOf, type State } from '../../../../src/simulator/explore/search/state-graph.js';
+import { buildFaultMatrix, countSchedules, type State } from '../../../../src/simulator/explore/search/state-graph.js';
 
 type Next = readonly [actor: string, to: State, fault?: FaultKind];
 
@@ -23,7 +23,7 @@ describe('a graph of states', () => {
     const broken = end('no-lost-event');
     const middle = state(['a', last], ['b', broken]);
     const root = state(['a', middle], ['b', middle], ['c', last]);
-    expect(endsOf(root)).toEqual([
+    expect(countSchedules(root)).toEqual([
       { violated: [], count: 3n },
       { violated: ['no-lost-event'], count: 2n },
     ]);
@@ -32,7 +32,7 @@ describe('a graph of states', () => {
   it('counts more paths than a number can hold', () => {
     let root = end();
     for (let depth = 0; depth < 3000; depth++) root = state(['a', root], ['b', root]);
-    expect(endsOf(root)).toEqual([{ violated: [], count: 2n ** 3000n }]);
+    expect(countSchedules(root)).toEqual([{ violated: [], count: 2n ** 3000n }]);
   });
 
   it('blames a fault only for violations that do not happen without it', () => {
@@ -45,7 +45,7 @@ describe('a graph of states', () => {
       ['a', fine, 'lost-reply'],
       ['a', late, 'error'],
     );
-    expect(cellsOf(root, new Map([['a', 'history']])).byOperation).toEqual([
+    expect(buildFaultMatrix(root, new Map([['a', 'history']])).byOperation).toEqual([
       { operation: 'commit', fault: 'crash-after', verdict: 'violated', violated: ['no-lost-event'] },
       { operation: 'commit', fault: 'lost-reply', verdict: 'held', violated: [] },
       { operation: 'commit', fault: 'error', verdict: 'masked', violated: ['key-order'] },
@@ -54,7 +54,7 @@ describe('a graph of states', () => {
 
   it('distinguishes the same operation in two programs, but not in two processes of one program', () => {
     const root = state(['a', end(), 'error'], ['b', end('no-lost-event'), 'error'], ['c', end(), 'error']);
-    const { byOperation, byCallSite } = cellsOf(
+    const { byOperation, byCallSite } = buildFaultMatrix(
       root,
       new Map(Object.entries({ a: 'history', b: 'relay', c: 'relay' })),
     );

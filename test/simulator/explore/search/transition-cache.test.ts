@@ -7,7 +7,7 @@ import { prepareSetup, startRun } from '../../../../src/simulator/explore/free-r
 import { CachingServer } from '../../../../src/simulator/explore/reply-cache/caching-server.js';
 import { Explorer } from '../../../../src/simulator/explore/search/explorer.js';
 import type { GlobalState } from '../../../../src/simulator/explore/search/global-state.js';
-import { finishAndJudge } from '../../../../src/simulator/explore/search/judge.js';
+import { finishAndCheck } from '../../../../src/simulator/explore/search/judge.js';
 import type { SearchState } from '../../../../src/simulator/explore/search/state-space.js';
 import { bundledText } from '../../../support/bundled.js';
 import { scenarioOf } from '../../../support/play.js';
@@ -67,7 +67,7 @@ describe('a cached move has the same result as an executed one', () => {
         expect(now, moves.map(moveText).join('; ')).toEqual(numbersOf(state.globalState));
       }
       if (state.edges?.length !== 0 || !state.violated) continue;
-      expect((await finishAndJudge(run)).violated, moves.map(moveText).join('; ')).toEqual(state.violated);
+      expect((await finishAndCheck(run)).violated, moves.map(moveText).join('; ')).toEqual(state.violated);
     }
   });
 });

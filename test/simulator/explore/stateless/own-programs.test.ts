@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { FaultKind } from '../../../../src/common/model/fault.js';
 import { renderExplorationMarkdown } from '../../../../src/output/report/explore/markdown.js';
-import { verdictOf } from '../../../../src/output/report/explore/summary.js';
+import { evaluateExploration } from '../../../../src/output/report/explore/summary.js';
 import { renderExploration } from '../../../../src/output/report/explore/text.js';
 import type { DatabaseServer } from '../../../../src/servers/postgres/database.js';
 import type { FreeRun } from '../../../../src/simulator/explore/free-run/free-run.js';
@@ -68,10 +68,10 @@ test('the reduction shows a program every sequence of replies that playing all o
       bound: boundOf(),
       chooser: { choose },
       onEnd: collect(allEnds),
-    }).playNext();
+    }).runNext();
   }
   const reduced = new StatelessSearch(setup, server, { bound: boundOf(), onEnd: collect(reducedEnds) });
-  while (await reduced.playNext());
+  while (await reduced.runNext());
   expect(reducedEnds).toEqual(allEnds);
   expect(reduced.played).toBeLessThan(prefixes.length / 2);
 });
@@ -94,7 +94,7 @@ test('the first schedule of two processes finds SELECT, then INSERT', { tags: 's
   const keyless = source.replace('schema: history', `schema: "${tables}", roles: ${roles}`);
   const changes = { source: keyless, scenario: scenarioOf(keyless), processes: 2 };
   const found = await explored(handler, { shouldStop: ({ played }) => played >= 1 }, changes);
-  expect([verdictOf(found), found.counterexample?.faults]).toEqual(['not-as-expected', 0]);
+  expect([evaluateExploration(found), found.counterexample?.faults]).toEqual(['not-as-expected', 0]);
   expect(found.text).toContain('SELECT, then INSERT');
 });
 
@@ -105,7 +105,7 @@ test('changing values do not stop the search, and each operation meets the fault
     return inboxHandler(record, context);
   });
   // One without faults, seven with one, and five in which the failed record comes again without a restart.
-  expect([found.complete, found.played, verdictOf(found)]).toEqual([true, 13, 'as-expected']);
+  expect([found.complete, found.played, evaluateExploration(found)]).toEqual([true, 13, 'as-expected']);
   expect(found.callSites.map(({ operation, verdict }) => [operation, verdict])).toEqual(
     ['fetch', 'sql', 'begin', 'tryInbox', 'saveHistory', 'commit', 'commit-offset'].map((name) => [name, 'held']),
   );
@@ -139,7 +139,7 @@ withSlowRows(test, { except: ['one statement without BEGIN'] }).each(Object.entr
   'a program with %s passes where inbox breaks too',
   async (_, handler) => {
     const found = await explored(handler, {}, withCleaner());
-    expect([verdictOf(found), found.complete, found.counterexample]).toEqual(['as-expected', true, null]);
+    expect([evaluateExploration(found), found.complete, found.counterexample]).toEqual(['as-expected', true, null]);
     expect(found.callSites.filter(({ verdict }) => verdict !== 'held')).toEqual([]);
     expect(found.text).toMatch(/Your handler passes.*Ignored: one-row-per-event/);
   },
@@ -154,7 +154,10 @@ test('a program fails if inbox violates the same invariant only under other sche
     return 'applied';
   };
   const found = await explored(ignoresMarker, {}, withCleaner());
-  expect([verdictOf(found), found.counterexample?.violated]).toEqual(['not-as-expected', ['one-row-per-event']]);
+  expect([evaluateExploration(found), found.counterexample?.violated]).toEqual([
+    'not-as-expected',
+    ['one-row-per-event'],
+  ]);
   expect(found.counterexample?.text).not.toContain('DELETE');
   expect(found.text).toContain('Your handler fails.');
 });
@@ -165,7 +168,7 @@ test('says where two runs diverged', async () => {
     if (++calls === 3) await context.query("SELECT 'e0' FROM inbox");
     return inboxHandler(record, context);
   });
-  expect([found.complete, verdictOf(found)]).toEqual([false, 'inconclusive']);
+  expect([found.complete, evaluateExploration(found)]).toEqual([false, 'inconclusive']);
   expect(found.text).toContain(
     'operations of p: fetch. One continued with "BEGIN", the other with "SELECT ? FROM inbox".',
   );
@@ -182,7 +185,7 @@ test('samples random schedules', async () => {
     chooser: createSeededChooser(1),
     shouldStop: ({ played }) => played >= 3,
   });
-  expect([found.played, found.complete, found.stateless?.queued, verdictOf(found)]).toEqual([
+  expect([found.played, found.complete, found.stateless?.queued, evaluateExploration(found)]).toEqual([
     3,
     false,
     null,
@@ -195,7 +198,7 @@ test('stops at once if the program cannot run, and shows its log', async () => {
     log.push('no such module');
     return { kind: 'exited', code: 1, signal: null };
   });
-  expect([found.played, found.ends, verdictOf(found)]).toEqual([
+  expect([found.played, found.ends, evaluateExploration(found)]).toEqual([
     1,
     [{ violated: ['program-failed'], count: 1n }],
     'not-as-expected',
@@ -226,7 +229,7 @@ test('a failed record comes again without a restart', async () => {
 
 test('one event is too few for that mistake, and the result says so', async () => {
   const { text, ...exploration } = await explored(highestOffset(), { bound: boundOf('error') });
-  expect(verdictOf(exploration)).toBe('as-expected');
+  expect(evaluateExploration(exploration)).toBe('as-expected');
   expect(text.split('\n')[1]).toMatch(
     /^No violations in the schedules that were tried. Your handler never received two/,
   );

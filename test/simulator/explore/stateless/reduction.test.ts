@@ -5,7 +5,12 @@ import { prepareSetup } from '../../../../src/simulator/explore/free-run/setup.j
 import { CachingServer } from '../../../../src/simulator/explore/reply-cache/caching-server.js';
 import { Explorer } from '../../../../src/simulator/explore/search/explorer.js';
 import type { GlobalState } from '../../../../src/simulator/explore/search/global-state.js';
-import { cellsOf, endsOf, postOrder, type State } from '../../../../src/simulator/explore/search/state-graph.js';
+import {
+  buildFaultMatrix,
+  countSchedules,
+  postOrder,
+  type State,
+} from '../../../../src/simulator/explore/search/state-graph.js';
 import type { SearchState } from '../../../../src/simulator/explore/search/state-space.js';
 import { StatelessSearch } from '../../../../src/simulator/explore/stateless/stateless-search.js';
 import { historyWorld } from '../../../support/explore.js';
@@ -46,20 +51,20 @@ withSlowRows(test, { except: ['split-inbox-first'] }).each(cases)(
       bound,
       onEnd: (run) => reached.add(keyOf(all.interner.capture(run))),
     });
-    while (await reduced.playNext());
+    while (await reduced.runNext());
 
     const ends = (postOrder(all.root) as SearchState[]).filter(({ violated }) => violated);
     expect(reached).toEqual(new Set(ends.map(({ globalState }) => keyOf(globalState))));
     const programs = new Map(setup.scenario.processes.map(({ name, program }) => [name, program]));
     const resultsOf = (root: State) => ({
-      ends: endsOf(root)
+      ends: countSchedules(root)
         .map(({ violated }) => violated.join())
         .sort(),
-      cells: cellsOf(root, programs)
+      cells: buildFaultMatrix(root, programs)
         .byCallSite.map((cell) => [cell.operation, cell.occurrence, cell.fault, cell.violated.toSorted()].join())
         .sort(),
     });
     expect(resultsOf(reduced.tree.root)).toEqual(resultsOf(all.root));
-    expect(reduced.played).toBeLessThanOrEqual(endsOf(all.root).reduce((sum, { count }) => sum + count, 0n));
+    expect(reduced.played).toBeLessThanOrEqual(countSchedules(all.root).reduce((sum, { count }) => sum + count, 0n));
   },
 );

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { CodeProblem, type CodeRole, parseCode } from '../../../../src/simulator/programs/written/code.js';
-import { linesOf } from '../../../../src/simulator/programs/written/lines.js';
+import { splitInstructions } from '../../../../src/simulator/programs/written/lines.js';
 
 test.each([
   ['BEGIN\nSELECT 1\ncommit\nCommit Offset', 4],
@@ -16,7 +16,7 @@ test.each([
   ['SELECT 1\nUNION ALL\nSELECT 2', 1],
   ['INSERT INTO a VALUES (1\nCOMMIT', 2],
 ])('%j has %i instructions', (text, count) => {
-  expect(linesOf(text)).toHaveLength(count);
+  expect(splitInstructions(text)).toHaveLength(count);
 });
 
 test.each<[string, CodeRole, string]>([

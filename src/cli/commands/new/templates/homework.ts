@@ -8,7 +8,7 @@ import { examples } from '../examples.js';
 import { russianComments, taskLines } from './homework-texts.js';
 import type { ExampleName } from './template.js';
 
-interface Blank {
+interface HandlerStub {
   /** A string whose first occurrence is in the handler's declaration. */
   readonly signature: string;
   readonly comment: string;
@@ -16,7 +16,7 @@ interface Blank {
   body(reason: string): string;
 }
 
-const blanks: Readonly<Record<ExampleName, Blank>> = {
+const handlerStubs: Readonly<Record<ExampleName, HandlerStub>> = {
   go: { signature: 'func ProcessHistoryOnce(', comment: '//', body: () => '\treturn OutcomeUnknown, errNotWritten' },
   typescript: {
     signature: 'function processHistoryOnce(',
@@ -34,7 +34,7 @@ const blanks: Readonly<Record<ExampleName, Blank>> = {
 /** A file of the example `name` as the student gets it. */
 export function homeworkFile(name: ExampleName, file: string, source: string, language: Language): string {
   const { handler } = examples[name];
-  const { comment, body } = blanks[name];
+  const { comment, body } = handlerStubs[name];
   const reason = notWritten + posix.basename(handler);
   let text = source.replaceAll('\r\n', '\n');
   if (file === handler) {
@@ -54,7 +54,7 @@ export function homeworkFile(name: ExampleName, file: string, source: string, la
  */
 export function splitAtHandler(name: ExampleName, source: string) {
   const lines = source.split('\n');
-  const at = lines.findIndex((line) => line.includes(blanks[name].signature));
+  const at = lines.findIndex((line) => line.includes(handlerStubs[name].signature));
   const signature = lines[at];
   if (signature === undefined) throw new Bug(`the example ${name} has no handler`);
   const next = lines.findIndex(

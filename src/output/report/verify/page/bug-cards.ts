@@ -1,55 +1,57 @@
 // Renders the bugs in the HTML report.
 
-import type { CleanRun, Played } from '../../../../verify/result.js';
+import type { BaselineSummary, ScheduleResult } from '../../../../verify/result.js';
 import { type Content, html, type Markup } from '../../html/template.js';
-import { type BugFact, entryOf } from '../bug-entry.js';
-import { type FoundBug, weightAmong } from '../bugs.js';
+import { type BugFact, buildBugEntry } from '../bug-entry.js';
+import { effectiveSeverity, type FoundBug } from '../bugs.js';
 import { outcomeSentence } from '../outcome.js';
 import type { PageView } from './page-view.js';
-import { dataMarkup, signMarkup, storyLink } from './parts.js';
+import { dataMarkup, signMarkup, timelineLink } from './parts.js';
 
 /** Failures are listed first, so their numbers match those in the text report. */
-export const numberOf = (bug: FoundBug, { results }: PageView): number => results.bugs.indexOf(bug) + 1;
+export const bugNumber = (bug: FoundBug, { results }: PageView): number => results.bugs.indexOf(bug) + 1;
 
-export function bugHeading(bug: FoundBug, clean: CleanRun, view: PageView): string {
-  const { name } = entryOf(bug, clean, view);
+export function bugHeading(bug: FoundBug, baselineSummary: BaselineSummary, view: PageView): string {
+  const { name } = buildBugEntry(bug, baselineSummary, view);
   const words = view.words.bug;
-  const failures = view.results.bugs.filter(({ weight }) => weight === 'failed').length;
+  const failures = view.results.bugs.filter(({ severity }) => severity === 'failed').length;
   return {
-    failed: words.numbered(numberOf(bug, view), failures, name),
+    failed: words.numbered(bugNumber(bug, view), failures, name),
     inconclusive: words.suspected(name),
     known: words.known(name),
-    warning: `${view.page.map.weights.warning}: ${name}`,
-  }[bug.weight];
+    warning: `${view.page.map.severities.warning}: ${name}`,
+  }[bug.severity];
 }
 
-export function bugCards(clean: CleanRun, view: PageView): Content[] {
-  const { bugs, stories } = view.results;
+export function bugCards(baselineSummary: BaselineSummary, view: PageView): Content[] {
+  const { bugs, timelines } = view.results;
   if (bugs.length === 0) return [];
-  const hasOffer = bugs.some((bug) => entryOf(bug, clean, view).facts.some(({ key }) => key === 'accept'));
+  const hasOffer = bugs.some((bug) =>
+    buildBugEntry(bug, baselineSummary, view).facts.some(({ key }) => key === 'accept'),
+  );
   const notes = [
     ...(hasOffer ? [view.words.bug.howToAccept(view.service.file)] : []),
-    ...(stories.leftOut > 0 ? [view.page.storiesLeftOut(stories.leftOut)] : []),
+    ...(timelines.omitted > 0 ? [view.page.timelinesOmitted(timelines.omitted)] : []),
   ];
   return [
     html`<noscript><p class="report-aside">${view.page.needsScript}</p></noscript>`,
-    bugs.map((bug) => bugCard(bug, clean, view)),
+    bugs.map((bug) => bugCard(bug, baselineSummary, view)),
     notes.map((note) => html`<p class="report-aside">${note}</p>`),
   ];
 }
 
-function bugCard(bug: FoundBug, clean: CleanRun, view: PageView): Markup {
-  const { sentence, facts } = entryOf(bug, clean, view);
-  const number = numberOf(bug, view);
+function bugCard(bug: FoundBug, baselineSummary: BaselineSummary, view: PageView): Markup {
+  const { sentence, facts } = buildBugEntry(bug, baselineSummary, view);
+  const number = bugNumber(bug, view);
   const rows = facts.map(
     (fact) => html`<dt>${view.words.bug.labels[fact.key]}</dt>
       <dd>${fact.key === 'shownBy' ? schedulesMarkup(bug.shown, view) : factMarkup(fact)}</dd>`,
   );
-  return html`<article class="report-bug" id="bug-${number}" data-weight="${bug.weight}" tabindex="-1">
+  return html`<article class="report-bug" id="bug-${number}" data-weight="${bug.severity}" tabindex="-1">
     <header>
-      <h3>${signMarkup(bug.weight, view, number)} ${bugHeading(bug, clean, view)}</h3>
+      <h3>${signMarkup(bug.severity, view, number)} ${bugHeading(bug, baselineSummary, view)}</h3>
       <p>${sentence}</p>
-      ${storyLink(bug.clearest.schedule.id, view, 'button')}
+      ${timelineLink(bug.representative.schedule.id, view, 'button')}
     </header>
     <dl>${rows}</dl>
   </article>`;
@@ -60,13 +62,13 @@ function factMarkup({ form, lines }: BugFact): Content {
   return lines.map((line) => (form === 'code' ? html`<p><code>${line}</code></p>` : html`<p>${line}</p>`));
 }
 
-function schedulesMarkup(shown: readonly Played[], view: PageView): Markup {
+function schedulesMarkup(shown: readonly ScheduleResult[], view: PageView): Markup {
   const items = shown.map((each) => {
     const { id } = each.schedule;
-    const sign = signMarkup(weightAmong(view.results.bugs, each), view);
-    return html`<li data-shown="${id}">${sign} <span>${outcomeSentence(each, view)}. ${storyLink(id, view, 'link')}</span></li>`;
+    const sign = signMarkup(effectiveSeverity(view.results.bugs, each), view);
+    return html`<li data-shown="${id}">${sign} <span>${outcomeSentence(each, view)}. ${timelineLink(id, view, 'link')}</span></li>`;
   });
-  const ids = view.few(
+  const ids = view.truncateList(
     shown.map(({ schedule }) => schedule.id),
     8,
   );

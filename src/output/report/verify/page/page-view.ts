@@ -2,16 +2,16 @@ import type { Language } from '../../../../common/model/text.js';
 import { verifyPage as en, type VerifyPageWording } from '../../../wording/en/verify-page.js';
 import { verifyPage as ru } from '../../../wording/ru/verify-page.js';
 import type { FoundBug } from '../bugs.js';
-import type { Ending } from '../verdict.js';
-import { cut, type Subject, View } from '../view.js';
-import type { Stories } from './stories.js';
+import type { VerificationResult } from '../verdict.js';
+import { cut, type ReportSubject, ReportView } from '../view.js';
+import type { EmbeddedTimelines } from './stories.js';
 
 export const pageWordings: Readonly<Record<Language, VerifyPageWording>> = { en, ru };
 
 interface Results {
-  readonly ending: Ending;
+  readonly ending: VerificationResult;
   readonly bugs: readonly FoundBug[];
-  readonly stories: Stories;
+  readonly timelines: EmbeddedTimelines;
 }
 
 /** The browser wraps the lines. */
@@ -19,11 +19,11 @@ const unwrapped = { columns: 100_000, color: 0 } as const;
 const longestTarget = 200;
 
 /** One verification in one language. */
-export class PageView extends View {
+export class PageView extends ReportView {
   readonly page: VerifyPageWording;
 
   constructor(
-    subject: Subject,
+    subject: ReportSubject,
     lang: Language,
     readonly results: Results,
   ) {
@@ -32,6 +32,6 @@ export class PageView extends View {
   }
 
   get title(): string {
-    return this.page.title(cut(this.subject.given.target, longestTarget));
+    return this.page.title(cut(this.subject.invocation.target, longestTarget));
   }
 }

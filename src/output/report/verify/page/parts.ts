@@ -1,18 +1,18 @@
 // Markup that several sections share.
 
 import { type Content, html, type Markup } from '../../html/template.js';
-import { styleOf, type Weight } from '../outcome.js';
+import { type Severity, severityStyle } from '../outcome.js';
 import type { PageView } from './page-view.js';
 
 /** Renders the icon for an outcome, optionally with a bug number. The caller must add a text label. */
-export function signMarkup(weight: Weight, view: PageView, number?: number): Markup {
-  const { sign } = styleOf(weight, view);
-  return html`<span class="report-sign" data-weight="${weight}" aria-hidden="true">${sign}${number}</span>`;
+export function signMarkup(severity: Severity, view: PageView, number?: number): Markup {
+  const { sign } = severityStyle(severity, view);
+  return html`<span class="report-sign" data-weight="${severity}" aria-hidden="true">${sign}${number}</span>`;
 }
 
 /** Renders a link to a schedule's timeline, or nothing if that timeline is not embedded in the file. */
-export function storyLink(id: string, view: PageView, form: 'button' | 'link'): Content {
-  if (!view.results.stories.pictures.has(id)) return null;
+export function timelineLink(id: string, view: PageView, form: 'button' | 'link'): Content {
+  if (!view.results.timelines.pictures.has(id)) return null;
   const { stepThrough, story, storyOf } = view.page;
   const target = html`href="#run=${encodeURIComponent(id)}" data-story="${id}"`;
   return form === 'button'

@@ -1,48 +1,48 @@
 // The sections that say what the verdict covers. They use the texts of the terminal report.
 
 import { type Content, html, type Markup } from '../../html/template.js';
-import { setAsideLines, triedLines } from '../closing.js';
-import { obstacleDetails } from '../obstacle.js';
+import { coverageLines, ignoredItemLines } from '../closing.js';
+import { setupErrorDetails } from '../obstacle.js';
 import { hintText } from '../opening.js';
 import { hasFired } from '../verdict.js';
-import { cleanWarning, lateWarnings, questionLines } from '../warnings.js';
+import { formatBaselineWarning, lateWarnings, questionLines } from '../warnings.js';
 import type { PageView } from './page-view.js';
 import { linesMarkup, signMarkup } from './parts.js';
 
-export function obstacleMarkup(view: PageView): Content[] {
+export function setupErrorMarkup(view: PageView): Content[] {
   const { stoppedBy } = view.results.ending;
-  const lines = stoppedBy === null || stoppedBy === 'interrupt' ? [] : obstacleDetails(stoppedBy, view);
+  const lines = stoppedBy === null || stoppedBy === 'interrupt' ? [] : setupErrorDetails(stoppedBy, view);
   return lines.length > 0 ? [html`<div class="report-remark">${linesMarkup(lines)}</div>`] : [];
 }
 
 export function questionsMarkup(view: PageView): Content[] {
-  return questionLines(view.results.ending.played, view).map(([heading = '', ...details]) =>
+  return questionLines(view.results.ending.results, view).map(([heading = '', ...details]) =>
     warningMarkup(heading.replace(/^! /, ''), details, view),
   );
 }
 
 export function warningsMarkup(view: PageView): Content[] {
   const { ending } = view.results;
-  const { clean } = ending;
+  const { baselineSummary } = ending;
   const warnings = [
-    ...(clean?.warnings ?? []).map((each) => cleanWarning(each, view)),
+    ...(baselineSummary?.warnings ?? []).map((each) => formatBaselineWarning(each, view)),
     // Without a baseline, no entry had a chance to match.
-    ...lateWarnings(clean ? ending : { ...ending, unusedEntries: [] }, view),
+    ...lateWarnings(baselineSummary ? ending : { ...ending, unusedEntries: [] }, view),
   ];
   return [
     ...warnings.map(({ sentence, details }) => warningMarkup(sentence, details, view)),
-    ...(clean?.hints ?? []).map((hint) => html`<p><b>${view.words.note}</b> ${hintText(hint, view)}</p>`),
+    ...(baselineSummary?.hints ?? []).map((hint) => html`<p><b>${view.words.note}</b> ${hintText(hint, view)}</p>`),
   ];
 }
 
-export function triedMarkup(view: PageView): Content[] {
+export function coverageMarkup(view: PageView): Content[] {
   const { ending } = view.results;
-  return ending.played.some(hasFired) ? linesMarkup(triedLines(ending, view)) : [];
+  return ending.results.some(hasFired) ? linesMarkup(coverageLines(ending, view)) : [];
 }
 
 /** The text report indents the entries under each heading. */
 export function comparedMarkup(view: PageView): Content[] {
-  return setAsideLines(view.results.ending.setAside, view).map((line) =>
+  return ignoredItemLines(view.results.ending.setAside, view).map((line) =>
     line.startsWith(' ') ? html`<p class="report-entry">${line.trim()}</p>` : html`<h3>${line}</h3>`,
   );
 }

@@ -2,25 +2,25 @@
 
 import { LANGUAGES } from '../../../../common/model/text.js';
 import { html, type Markup } from '../../html/template.js';
-import { totalOf } from '../closing.js';
-import { obstacleSentence } from '../obstacle.js';
-import { styleOf } from '../outcome.js';
-import { shortfallOf, statusOf } from '../verdict.js';
+import { overallVerdict } from '../closing.js';
+import { setupErrorSentence } from '../obstacle.js';
+import { severityStyle } from '../outcome.js';
+import { explainIncompleteRun, verificationStatus } from '../verdict.js';
 import { bugCards } from './bug-cards.js';
 import { mapMarkup } from './map.js';
 import { type PageView, pageWordings } from './page-view.js';
-import { comparedMarkup, obstacleMarkup, questionsMarkup, triedMarkup, warningsMarkup } from './remarks.js';
+import { comparedMarkup, coverageMarkup, questionsMarkup, setupErrorMarkup, warningsMarkup } from './remarks.js';
 
 export function reportMarkup(view: PageView): Markup {
   const { page, lang, title } = view;
-  const { clean } = view.results.ending;
+  const { baselineSummary } = view.results.ending;
   const contents = {
-    obstacle: obstacleMarkup(view),
-    bugs: clean ? bugCards(clean, view) : [],
-    map: clean ? mapMarkup(clean, view) : [],
+    setupError: setupErrorMarkup(view),
+    bugs: baselineSummary ? bugCards(baselineSummary, view) : [],
+    map: baselineSummary ? mapMarkup(baselineSummary, view) : [],
     questions: questionsMarkup(view),
     warnings: warningsMarkup(view),
-    tried: triedMarkup(view),
+    tried: coverageMarkup(view),
     compared: comparedMarkup(view),
   };
   const names = (Object.keys(contents) as (keyof typeof contents)[]).filter((name) => contents[name].length > 0);
@@ -41,18 +41,18 @@ function verdictMarkup(view: PageView): Markup {
   const { words, page, subject } = view;
   const { ending, bugs } = view.results;
   const { stoppedBy, schedules } = ending;
-  const { weight, text } = totalOf(ending, bugs, view);
+  const { severity, text } = overallVerdict(ending, bugs, view);
   const isStopped = stoppedBy !== null && stoppedBy !== 'interrupt';
-  const hasKnown = weight === 'warning' && bugs.some(({ known }) => known);
-  const name = statusOf(ending, subject) === 'invalid' ? 'invalid' : hasKnown ? 'known' : weight;
+  const hasKnown = severity === 'warning' && bugs.some(({ known }) => known);
+  const name = verificationStatus(ending, subject) === 'invalid' ? 'invalid' : hasKnown ? 'known' : severity;
   const limits = [
-    isStopped ? obstacleSentence(stoppedBy, view) : shortfallOf(ending, view),
+    isStopped ? setupErrorSentence(stoppedBy, view) : explainIncompleteRun(ending, view),
     subject.part && words.parts[subject.part],
     subject.shard && words.shard(subject.shard.index, subject.shard.count),
     subject.replay && page.replayed(subject.replay.join(', ')),
   ];
-  return html`<div class="report-verdict" data-weight="${weight}">
-    <h2><span aria-hidden="true">${styleOf(weight, view).sign}</span> ${page.verdicts[name]}</h2>
+  return html`<div class="report-verdict" data-weight="${severity}">
+    <h2><span aria-hidden="true">${severityStyle(severity, view).sign}</span> ${page.verdicts[name]}</h2>
     ${schedules.length > 0 && html`<p>${text}</p>`}
     ${limits.map((limit) => limit && html`<p><b>${limit}</b></p>`)}
   </div>`;

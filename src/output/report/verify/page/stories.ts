@@ -3,38 +3,42 @@
 import { packJson } from '../../../json-trace/packed-json.js';
 import type { Picture } from '../../../picture/picture.js';
 import type { FoundBug } from '../bugs.js';
-import { weightOf } from '../outcome.js';
+import { scheduleSeverity } from '../outcome.js';
 import { schedulePicture } from '../page.js';
-import type { Ending } from '../verdict.js';
-import type { Subject } from '../view.js';
+import type { VerificationResult } from '../verdict.js';
+import type { ReportSubject } from '../view.js';
 
 /**
  * The size limit for embedded timelines, in characters of packed JSON. Each bug's representative timeline is always
  * included.
  */
-export const mostStorySize = 2_000_000;
+export const maxTimelinesSize = 2_000_000;
 
-export interface Stories {
+export interface EmbeddedTimelines {
   /** The pictures, by schedule id. */
   readonly pictures: ReadonlyMap<string, Picture>;
   /** How many timelines did not fit into the file. */
-  readonly leftOut: number;
+  readonly omitted: number;
 }
 
-export function storiesOf({ clean, played }: Ending, bugs: readonly FoundBug[], subject: Subject): Stories {
+export function selectTimelines(
+  { baselineSummary, results }: VerificationResult,
+  bugs: readonly FoundBug[],
+  subject: ReportSubject,
+): EmbeddedTimelines {
   const pictures = new Map<string, Picture>();
-  if (!clean) return { pictures, leftOut: 0 };
-  const clearest = bugs.map((bug) => bug.clearest);
-  const unpassed = played.filter((each) => weightOf(each) !== 'passed');
-  const wanted = [...new Set([...clearest, ...bugs.flatMap(({ shown }) => shown), ...unpassed])].filter(
-    ({ start, happenings }) => start !== null && happenings.length > 0,
+  if (!baselineSummary) return { pictures, omitted: 0 };
+  const representatives = bugs.map((bug) => bug.representative);
+  const unpassed = results.filter((each) => scheduleSeverity(each) !== 'passed');
+  const wanted = [...new Set([...representatives, ...bugs.flatMap(({ shown }) => shown), ...unpassed])].filter(
+    ({ start, timeline }) => start !== null && timeline.length > 0,
   );
   let size = 0;
   for (const each of wanted) {
-    const picture = schedulePicture(each, clean, subject);
+    const picture = schedulePicture(each, baselineSummary, subject);
     size += JSON.stringify(packJson(picture)).length;
-    if (size > mostStorySize && !clearest.includes(each)) break;
+    if (size > maxTimelinesSize && !representatives.includes(each)) break;
     pictures.set(each.schedule.id, picture);
   }
-  return { pictures, leftOut: wanted.length - pictures.size };
+  return { pictures, omitted: wanted.length - pictures.size };
 }

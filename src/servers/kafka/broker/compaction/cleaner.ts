@@ -20,10 +20,10 @@ export function cleanerCheck({ topics, config, emit }: BrokerState, startedAt: I
   return new PeriodicCheck(
     startedAt,
     config['log.cleaner.backoff.ms'],
-    () => earliest(logs().flatMap((log) => roundsOf(log).map(({ dueAt }) => dueAt))),
+    () => earliest(logs().flatMap((log) => planRounds(log).map(({ dueAt }) => dueAt))),
     (now) => {
       for (const log of logs()) {
-        const round = roundsOf(log).findLast(({ allowedFrom }) => allowedFrom <= now);
+        const round = planRounds(log).findLast(({ allowedFrom }) => allowedFrom <= now);
         if (!round || round.dueAt === null || round.dueAt > now) continue;
         const removed = compact(log, round.end, now);
         if (removed.length > 0)
@@ -34,7 +34,7 @@ export function cleanerCheck({ topics, config, emit }: BrokerState, startedAt: I
 }
 
 /** Lists the candidate rounds. They exclude the active segment and everything beyond the last stable offset. */
-function roundsOf(log: PartitionLog): Round[] {
+function planRounds(log: PartitionLog): Round[] {
   if (log.isOffline) return [];
   const { 'min.compaction.lag.ms': minLag, 'max.compaction.lag.ms': maxLag } = log.config;
   const segments = log.segments();

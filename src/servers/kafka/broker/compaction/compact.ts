@@ -18,7 +18,7 @@ interface Removal {
 }
 
 /** `spent` is a marker whose transaction had no batches left when the round started. */
-type Fate = 'plain' | 'aborted' | 'spent';
+type BatchStatus = 'plain' | 'aborted' | 'spent';
 
 /** Maps each byte to a distinct character, so that binary keys can be compared as strings. */
 const keyDecoder = new TextDecoder('latin1');
@@ -26,24 +26,24 @@ const keyDecoder = new TextDecoder('latin1');
 /** Compacts the segments below `end`, and returns the removed entries. */
 export function compact(log: PartitionLog, end: number, now: Instant): Removal[] {
   const entries = log.between(log.start, end);
-  const fates = fatesOf(log, entries, end);
+  const statuses = classifyBatches(log, entries, end);
   const latest = new Map<string, number>();
   for (const [index, { batch }] of entries.entries()) {
-    if (fates[index] === 'aborted' || lastOffsetOf(batch) < log.cleanedUntil) continue;
+    if (statuses[index] === 'aborted' || lastOffsetOf(batch) < log.cleanedUntil) continue;
     for (const { key, offsetDelta } of batch.records)
       if (key) latest.set(keyDecoder.decode(key), batch.baseOffset + offsetDelta);
   }
   const removed: Removal[] = [];
   const horizon = now + log.config['delete.retention.ms'];
   const kept = entries.flatMap(({ batch, transaction }, index): StoredBatch[] => {
-    const round = { latest, removed, now, horizon, fate: fates[index] ?? 'plain' };
+    const round = { latest, removed, now, horizon, status: statuses[index] ?? 'plain' };
     const rest = batch.marker ? cleanMarker(batch, round) : cleanRecords(batch, round);
     // An empty batch is kept if it holds a producer's last sequence number, or marks the end of the cleaned range for
     // consumers.
     if (!rest && !log.producers.isLast(batch) && lastOffsetOf(batch) + 1 !== end) return [];
-    return [{ batch: rest ?? emptied(batch), transaction }];
+    return [{ batch: rest ?? toEmptyBatch(batch), transaction }];
   });
-  log.transactions.forget(new Set(entries.flatMap(({ offset }, index) => (fates[index] === 'spent' ? offset : []))));
+  log.transactions.forget(new Set(entries.flatMap(({ offset }, index) => (statuses[index] === 'spent' ? offset : []))));
   log.replaceBelow(end, kept);
   return removed.filter(({ offset }) => offset >= log.start);
 }
@@ -52,7 +52,7 @@ export function compact(log: PartitionLog, end: number, now: Instant): Removal[]
  * Classifies batches by tracking transactions through the log, like a `read_committed` consumer
  * (`CleanedTransactionMetadata`).
  */
-function fatesOf(log: PartitionLog, entries: readonly StoredBatch[], end: number): Fate[] {
+function classifyBatches(log: PartitionLog, entries: readonly StoredBatch[], end: number): BatchStatus[] {
   const ahead = log.transactions.abortedIn(log.start, end).sort((one, other) => other.firstOffset - one.firstOffset);
   const aborting = new Set<number>();
   const withBatches = new Set<number>();
@@ -79,11 +79,11 @@ interface Round {
   readonly now: Instant;
   /** The delete horizon for batches that do not have one yet. */
   readonly horizon: Instant;
-  readonly fate: Fate;
+  readonly status: BatchStatus;
 }
 
-function cleanMarker(batch: RecordBatch, { fate, removed, now, horizon }: Round): RecordBatch | null {
-  if (fate !== 'spent') return batch;
+function cleanMarker(batch: RecordBatch, { status, removed, now, horizon }: Round): RecordBatch | null {
+  if (status !== 'spent') return batch;
   if (batch.deleteHorizon === undefined) return { ...batch, deleteHorizon: horizon };
   if (now < batch.deleteHorizon) return batch;
   removed.push({ offset: batch.baseOffset, cause: 'marker' });
@@ -91,35 +91,35 @@ function cleanMarker(batch: RecordBatch, { fate, removed, now, horizon }: Round)
 }
 
 /** Null if no record is left. */
-function cleanRecords(batch: RecordBatch, { latest, fate, removed, now, horizon }: Round): RecordBatch | null {
-  const causeOf = ({ key, value }: BatchRecord, offset: number): CompactionCause | null => {
-    if (fate === 'aborted') return 'aborted';
+function cleanRecords(batch: RecordBatch, { latest, status, removed, now, horizon }: Round): RecordBatch | null {
+  const findRemovalCause = ({ key, value }: BatchRecord, offset: number): CompactionCause | null => {
+    if (status === 'aborted') return 'aborted';
     if (key && offset < (latest.get(keyDecoder.decode(key)) ?? offset)) return 'superseded';
     return value === null && now >= (batch.deleteHorizon ?? Number.POSITIVE_INFINITY) ? 'tombstone' : null;
   };
   const all = batch.records;
   const records = all.filter((record) => {
     const offset = batch.baseOffset + record.offsetDelta;
-    const cause = causeOf(record, offset);
+    const cause = findRemovalCause(record, offset);
     if (cause) removed.push({ offset, cause });
     return cause === null;
   });
   if (records.length === 0) return null;
   const deleteHorizon = batch.deleteHorizon ?? (records.some(({ value }) => value === null) ? horizon : undefined);
   if (records.length === all.length && deleteHorizon === batch.deleteHorizon) return batch;
-  const rest = { ...headerOf(batch), deleteHorizon, records };
+  const rest = { ...copyHeader(batch), deleteHorizon, records };
   return batch.encoded ? { ...rest, encoded: batch.encoded.rewrite(rest) } : rest;
 }
 
-function emptied(batch: RecordBatch): RecordBatch {
+function toEmptyBatch(batch: RecordBatch): RecordBatch {
   return {
-    ...headerOf(batch),
+    ...copyHeader(batch),
     records: [],
     emptied: { timestamp: maxTimestampOf(batch), wasMarker: isControl(batch) },
   };
 }
 
-function headerOf(batch: RecordBatch): Omit<RecordBatch, 'records'> {
+function copyHeader(batch: RecordBatch): Omit<RecordBatch, 'records'> {
   const { baseOffset, lastOffsetDelta, timestampType, producerId, producerEpoch, baseSequence } = batch;
   const { isTransactional = false, leaderEpoch = 0 } = batch;
   return {

@@ -95,11 +95,11 @@ export class ReplicaSet {
   }
 
   /** Applies the node states. A stopped node leaves the in-sync set immediately (rules N1, N3). */
-  followNodes(now: Instant): Election | null {
+  applyNodeStates(now: Instant): Election | null {
     for (const replica of this.all) replica.state = this.nodeStates.get(replica.node) ?? 'running';
     this.#shrink((replica) => !isUp(replica));
     const isLed = this.#leader !== null && isUp(this.#leader);
-    const election = isLed ? null : this.#lead(this.#candidate(), now);
+    const election = isLed ? null : this.#electLeader(this.#candidate(), now);
     this.#replicate(now);
     return election;
   }
@@ -140,20 +140,20 @@ export class ReplicaSet {
   }
 
   /** Makes `next` the leader and adopts its log. If `next` is undefined, the partition goes offline. */
-  #lead(next: Replica | undefined, now: Instant): Election | null {
+  #electLeader(next: Replica | undefined, now: Instant): Election | null {
     const { log } = this;
     if (!next && !this.#leader) return null;
     const from = log.end;
     for (const replica of this.all) Object.assign(replica, { end: replica.end ?? from, caughtUpAt: now });
     log.holdHighWatermark(log.highWatermark);
     this.#leader = next ?? null;
-    const election = next ? this.#takeLogOf(next, now) : null;
+    const election = next ? this.#adoptLog(next, now) : null;
     log.epochs.begin(log.end);
     this.#epochStart = log.end;
     return election;
   }
 
-  #takeLogOf(next: Replica, now: Instant): Election {
+  #adoptLog(next: Replica, now: Instant): Election {
     const { log } = this;
     const kind = next.isInSync || next.isEligible ? 'clean' : 'unclean';
     const truncated = { from: log.end, to: next.end ?? log.end };

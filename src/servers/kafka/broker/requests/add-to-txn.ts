@@ -3,7 +3,7 @@
 
 import type { Reply, Request } from '../../protocol/api.js';
 import type { BrokerState } from '../broker-state.js';
-import { fencedAs } from '../transactions/transactional.js';
+import { downgradeFencedError } from '../transactions/transactional.js';
 
 /** If any partition is unknown, none is added. */
 export function addPartitionsToTxn(
@@ -15,7 +15,7 @@ export function addPartitionsToTxn(
   const error =
     logs.length < asked.length
       ? 'OPERATION_NOT_ATTEMPTED'
-      : fencedAs(transactions.add(body, { logs: [...new Set(logs)] }, now), 2, apiVersion);
+      : downgradeFencedError(transactions.add(body, { logs: [...new Set(logs)] }, now), 2, apiVersion);
   return {
     topics: body.topics.map(({ name, partitions }) => ({
       name,
@@ -31,5 +31,5 @@ export function addOffsetsToTxn(
   { transactions }: BrokerState,
   { body, apiVersion, now }: Request<'AddOffsetsToTxn'>,
 ): Reply<'AddOffsetsToTxn'> {
-  return { errorCode: fencedAs(transactions.add(body, { group: body.groupId }, now), 2, apiVersion) };
+  return { errorCode: downgradeFencedError(transactions.add(body, { group: body.groupId }, now), 2, apiVersion) };
 }

@@ -26,7 +26,7 @@ export function createPartitions(
     if (created + added > partitionsPerRequest) return failure('POLICY_VIOLATION', tooManyPartitions);
     created += added;
     if (!body.validateOnly) {
-      if (!memory.take(memoryOfTopic(name, topic.setup, added, topic.replicas), 'logs'))
+      if (!memory.reserve(memoryOfTopic(name, topic.setup, added, topic.replicas), 'logs'))
         return failure('POLICY_VIOLATION', memoryMessage);
       topics.grow(topic, count, now);
       emit({ kind: 'partitions-added', topic: name, from: length, to: count }, now);

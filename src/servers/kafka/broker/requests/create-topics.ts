@@ -1,5 +1,5 @@
 import { limits } from '../../../../common/base/limits.js';
-import { describeSetup, misleadingSetting, requestedSetup } from '../../config/topic-setup.js';
+import { describeSetup, findUnsimulatedSetting, requestedSetup } from '../../config/topic-setup.js';
 import { type ErrorCode, KafkaRefusal } from '../../errors.js';
 import type { Reply, Request } from '../../protocol/api.js';
 import type { CreatedTopic, NewTopic } from '../../protocol/create-topics.js';
@@ -15,7 +15,7 @@ export const tooManyPartitions = `one request can create at most ${partitionsPer
 /** Creates topics (rules T1, T2, `ReplicationControlManager.createTopics`). */
 export function createTopics(state: BrokerState, request: Request<'CreateTopics'>): Reply<'CreateTopics'> {
   const { topics } = request.body;
-  const total = topics.reduce((sum, topic) => sum + Math.max(0, partitionCountOf(state, topic)), 0);
+  const total = topics.reduce((sum, topic) => sum + Math.max(0, resolvePartitionCount(state, topic)), 0);
   const results = distinct(topics, ({ name }) => name).map(({ entry, isRepeated }) => {
     if (total > partitionsPerRequest) return failure(entry, 'POLICY_VIOLATION', tooManyPartitions);
     if (isRepeated) return failure(entry, 'INVALID_REQUEST', 'the request names the topic twice');
@@ -34,17 +34,17 @@ function create(state: BrokerState, { body, clientId, now }: Request<'CreateTopi
   checkName(state, name);
   const setup = requestedSetup(topic.configs);
   checkPartitions(topic);
-  const notSimulated = misleadingSetting(setup);
+  const notSimulated = findUnsimulatedSetting(setup);
   if (notSimulated !== null) {
     const message = `the simulated broker does not support ${notSimulated}=${setup.given.get(notSimulated)}`;
     return { ...failure(topic, 'INVALID_CONFIG', message), notSimulated };
   }
-  const numPartitions = partitionCountOf(state, topic);
-  const replicationFactor = replicaCountOf(topic);
+  const numPartitions = resolvePartitionCount(state, topic);
+  const replicationFactor = resolveReplicaCount(topic);
   const replicas = replicationFactor > 1 ? replicationFactor : null;
   const result = { ...failure(topic, null, null), numPartitions, replicationFactor, configs: describeSetup(setup) };
   if (body.validateOnly) return result;
-  if (!state.memory.take(memoryOfTopic(name, setup, numPartitions, replicas), 'logs'))
+  if (!state.memory.reserve(memoryOfTopic(name, setup, numPartitions, replicas), 'logs'))
     throw new KafkaRefusal('POLICY_VIOLATION', memoryMessage);
   const { id } = state.topics.create(name, numPartitions, setup, now, replicas);
   state.emit({ kind: 'topic-created', clientId, topic: name, partitions: numPartitions }, now);
@@ -76,12 +76,12 @@ function checkPartitions({ numPartitions, replicationFactor, assignments }: NewT
     throw new KafkaRefusal('INVALID_PARTITIONS', 'a topic needs at least one partition');
 }
 
-function partitionCountOf({ config }: BrokerState, { numPartitions, assignments }: NewTopic): number {
+function resolvePartitionCount({ config }: BrokerState, { numPartitions, assignments }: NewTopic): number {
   return assignments.length || (numPartitions === -1 ? config['num.partitions'] : numPartitions);
 }
 
 /** Returns the requested replica count, capped at the limit. */
-function replicaCountOf({ replicationFactor, assignments }: NewTopic): number {
+function resolveReplicaCount({ replicationFactor, assignments }: NewTopic): number {
   return Math.min(Math.max(assignments[0]?.brokerIds?.length ?? replicationFactor, 1), limits.replicas);
 }
 

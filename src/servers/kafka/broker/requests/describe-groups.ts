@@ -5,7 +5,7 @@ import { type Group, noBytes } from '../group.js';
 import { metadataOf } from '../group-protocols.js';
 
 /** From this version on, an unknown group is an error and not only `Dead` (KIP-1043). */
-const failsForUnknownGroup = 6;
+const unknownGroupErrorVersion = 6;
 
 /** Describes groups and their members (rule G12, `GroupMetadataManager.describeGroups`). */
 export function describeGroups(
@@ -16,7 +16,7 @@ export function describeGroups(
     const group = coordinator.group(groupId);
     if (group) return describe(group);
     const dead = { groupId, groupState: 'Dead', protocolType: '', protocolData: '', members: [] };
-    if (apiVersion < failsForUnknownGroup) return { errorCode: null, errorMessage: null, ...dead };
+    if (apiVersion < unknownGroupErrorVersion) return { errorCode: null, errorMessage: null, ...dead };
     return { errorCode: 'GROUP_ID_NOT_FOUND', errorMessage: `Group ${groupId.slice(0, 1000)} not found.`, ...dead };
   });
   return { groups };

@@ -2,16 +2,16 @@ import type { BrokerErrorName } from '../../errors.js';
 import type { Reply, Request } from '../../protocol/api.js';
 import { type EndTxnRequest, usesTransactionV2 } from '../../protocol/transactions.js';
 import type { BrokerState } from '../broker-state.js';
-import { fencedAs, lastUsableEpoch, type Transactional } from '../transactions/transactional.js';
+import { downgradeFencedError, lastUsableEpoch, type TransactionMetadata } from '../transactions/transactional.js';
 
 /** `repeat` means a retry of a request whose reply was lost. */
-type Verdict = 'end' | 'repeat' | BrokerErrorName;
+type EndTxnDecision = 'end' | 'repeat' | BrokerErrorName;
 
 /** Commits or aborts (rules X2, X3, `TransactionCoordinator.endTransaction`). The reply does not wait for markers. */
 export function endTxn({ transactions }: BrokerState, request: Request<'EndTxn'>): Reply<'EndTxn'> {
   const { body, apiVersion, now } = request;
   const reply = (error: BrokerErrorName | null) => ({
-    errorCode: fencedAs(error, 2, apiVersion),
+    errorCode: downgradeFencedError(error, 2, apiVersion),
     producerId: -1,
     producerEpoch: -1,
   });
@@ -19,7 +19,7 @@ export function endTxn({ transactions }: BrokerState, request: Request<'EndTxn'>
   const producer = transactions.get(body.transactionalId);
   if (!producer) return reply('INVALID_PRODUCER_ID_MAPPING');
   const isV2 = usesTransactionV2(request);
-  const verdict = isV2 ? judgeV2(producer, body) : judgeOlder(producer, body);
+  const verdict = isV2 ? validateV2(producer, body) : validateV1(producer, body);
   if (verdict === 'end') transactions.end(producer, body.committed ? 'commit' : 'abort', 'producer', isV2, now);
   else if (verdict !== 'repeat') return reply(verdict);
   if (!isV2) return reply(null);
@@ -27,25 +27,31 @@ export function endTxn({ transactions }: BrokerState, request: Request<'EndTxn'>
   return { errorCode: null, producerId: producer.producerId, producerEpoch: producer.epoch };
 }
 
-function judgeOlder(producer: Transactional, { producerId, producerEpoch, committed }: EndTxnRequest): Verdict {
+function validateV1(
+  producer: TransactionMetadata,
+  { producerId, producerEpoch, committed }: EndTxnRequest,
+): EndTxnDecision {
   if (producerId !== producer.producerId) return 'INVALID_PRODUCER_ID_MAPPING';
   if (producerEpoch !== producer.epoch) return 'PRODUCER_FENCED';
-  return producer.state === 'Ongoing' ? 'end' : judgeRepeat(producer, committed);
+  return producer.state === 'Ongoing' ? 'end' : validateRetry(producer, committed);
 }
 
 /** Ending a transaction bumps the epoch, so a retry carries the previous epoch. */
-function judgeV2(producer: Transactional, { producerId, producerEpoch, committed }: EndTxnRequest): Verdict {
+function validateV2(
+  producer: TransactionMetadata,
+  { producerId, producerEpoch, committed }: EndTxnRequest,
+): EndTxnDecision {
   const { state, epoch } = producer;
   const hadLastEpoch = producerId === producer.previousProducerId && producerEpoch === lastUsableEpoch && epoch === 0;
   if (producerId !== producer.producerId && !hadLastEpoch) return 'INVALID_PRODUCER_ID_MAPPING';
   const hasEnded = state !== 'Ongoing' && state !== 'Empty';
-  if (hasEnded && (hadLastEpoch || producerEpoch === epoch - 1)) return judgeRepeat(producer, committed);
+  if (hasEnded && (hadLastEpoch || producerEpoch === epoch - 1)) return validateRetry(producer, committed);
   if (producerEpoch !== epoch || producer.isEnding) return 'PRODUCER_FENCED';
   // An abort is always allowed, because the producer may not know whether its first write arrived.
   return state === 'Ongoing' || !committed ? 'end' : 'INVALID_TXN_STATE';
 }
 
-function judgeRepeat({ state }: Transactional, committed: boolean): Verdict {
+function validateRetry({ state }: TransactionMetadata, committed: boolean): EndTxnDecision {
   if (state === (committed ? 'CompleteCommit' : 'CompleteAbort')) return 'repeat';
   return state === (committed ? 'PrepareCommit' : 'PrepareAbort') ? 'CONCURRENT_TRANSACTIONS' : 'INVALID_TXN_STATE';
 }

@@ -35,8 +35,8 @@ export function fetch(state: BrokerState, { body, now }: Request<'Fetch'>, respo
 function isReady(sources: readonly Source[], minBytes: number, isCommittedOnly: boolean): boolean {
   let bytes = 0;
   for (const { asked, log } of sources) {
-    if (!log || errorOf(asked, log)) return true;
-    bytes += log.readableBytes(asked.fetchOffset, asked.partitionMaxBytes, limitOf(log, isCommittedOnly));
+    if (!log || validateFetch(asked, log)) return true;
+    bytes += log.readableBytes(asked.fetchOffset, asked.partitionMaxBytes, readLimit(log, isCommittedOnly));
     if (bytes >= minBytes) return true;
   }
   return sources.length === 0;
@@ -50,12 +50,12 @@ function read(
   let total = 0;
   const readPartition = ({ asked, log }: Source): FetchedPartition => {
     const { partition: partitionIndex, fetchOffset, partitionMaxBytes } = asked;
-    const errorCode = log ? errorOf(asked, log) : 'UNKNOWN_TOPIC_OR_PARTITION';
+    const errorCode = log ? validateFetch(asked, log) : 'UNKNOWN_TOPIC_OR_PARTITION';
     if (!log || errorCode)
       return { partitionIndex, errorCode, highWatermark: -1, lastStableOffset: -1, logStartOffset: -1, records: [] };
     // The first batch is returned regardless of its size; otherwise a large batch would block its consumer.
     const room = Math.min(maxBytes - total, partitionMaxBytes);
-    const { batches, bytes } = log.read(fetchOffset, room, total === 0, limitOf(log, isCommittedOnly));
+    const { batches, bytes } = log.read(fetchOffset, room, total === 0, readLimit(log, isCommittedOnly));
     total += bytes;
     const { start: logStartOffset, highWatermark, lastStableOffset } = log;
     const fetched = { partitionIndex, errorCode, highWatermark, lastStableOffset, logStartOffset, records: batches };
@@ -69,11 +69,11 @@ function read(
   return { responses: topics.map(({ topic, sources }) => ({ topic, partitions: sources.map(readPartition) })) };
 }
 
-function limitOf(log: PartitionLog, isCommittedOnly: boolean): number {
+function readLimit(log: PartitionLog, isCommittedOnly: boolean): number {
   return isCommittedOnly ? log.lastStableOffset : log.highWatermark;
 }
 
-function errorOf({ fetchOffset, currentLeaderEpoch }: FetchPartition, log: PartitionLog): BrokerErrorName | null {
+function validateFetch({ fetchOffset, currentLeaderEpoch }: FetchPartition, log: PartitionLog): BrokerErrorName | null {
   if (log.isClosed) return 'UNKNOWN_TOPIC_OR_PARTITION';
   if (log.isOffline) return 'NOT_LEADER_OR_FOLLOWER';
   const isOutOfRange = fetchOffset < log.start || fetchOffset > log.end;

@@ -1,7 +1,7 @@
 import type { BrokerErrorName } from '../../errors.js';
 import type { Reply, Request } from '../../protocol/api.js';
 import type { BrokerState } from '../broker-state.js';
-import { fencedAs, lastUsableEpoch, type Transactional } from '../transactions/transactional.js';
+import { downgradeFencedError, lastUsableEpoch, type TransactionMetadata } from '../transactions/transactional.js';
 
 /**
  * Each session of an idempotent producer gets a new id (rule P7), even if it requests an epoch bump for its old id. A
@@ -12,7 +12,7 @@ export function initProducerId(state: BrokerState, request: Request<'InitProduce
   const { body, clientId, apiVersion, now } = request;
   const { transactionalId, transactionTimeoutMs = 0, producerId = -1, producerEpoch = -1 } = body;
   const failure = (error: BrokerErrorName) => ({
-    errorCode: fencedAs(error, 4, apiVersion),
+    errorCode: downgradeFencedError(error, 4, apiVersion),
     producerId: -1,
     producerEpoch: -1,
   });
@@ -42,7 +42,7 @@ export function initProducerId(state: BrokerState, request: Request<'InitProduce
 }
 
 function isOwnId(
-  { epoch, producerId, previousProducerId }: Transactional,
+  { epoch, producerId, previousProducerId }: TransactionMetadata,
   givenId: number,
   givenEpoch: number,
 ): boolean {

@@ -2,28 +2,28 @@ import type { BrokerErrorName } from '../../errors.js';
 import type { Request, Respond } from '../../protocol/api.js';
 import type { BrokerState } from '../broker-state.js';
 import { type Member, noBytes } from '../group.js';
-import { fitsGroup } from '../group-protocols.js';
+import { supportsProtocols } from '../group-protocols.js';
 import { memoryOfMember, memoryOfText, overhead } from '../memory.js';
 import { joinErrorReply } from '../rebalancer.js';
 
 /** From this version on, a new dynamic member first gets its id and then joins with it (KIP-394). */
-const requiresMemberId = 4;
+const memberIdRequiredVersion = 4;
 /** From this version on, the reply can tell a leader to keep the assignment (KIP-814). */
-const hasSkipAssignment = 9;
+const skipAssignmentVersion = 9;
 
 /** Replies when the join phase ends (`GroupMetadataManager.classicGroupJoin`). */
 export function joinGroup(state: BrokerState, request: Request<'JoinGroup'>, respond: Respond<'JoinGroup'>): void {
   const { coordinator, replies } = state;
   const { rebalancer } = coordinator;
   const { body, clientId, now, apiVersion = Number.POSITIVE_INFINITY } = request;
-  const error = joinError(state, request) ?? (takeMemory(state, request) ? null : 'GROUP_MAX_SIZE_REACHED');
+  const error = joinError(state, request) ?? (reserveMemory(state, request) ? null : 'GROUP_MAX_SIZE_REACHED');
   if (error) {
     replies.queue(() => respond(joinErrorReply(error, body.memberId), now));
     return;
   }
   const group = coordinator.ensureGroup(body.groupId, now);
   const memberId = body.memberId || coordinator.newMemberId(body.groupInstanceId ?? clientId);
-  if (body.memberId === '' && body.groupInstanceId === null && apiVersion >= requiresMemberId) {
+  if (body.memberId === '' && body.groupInstanceId === null && apiVersion >= memberIdRequiredVersion) {
     group.pendingMembers.set(memberId, now + body.sessionTimeoutMs);
     respond(joinErrorReply('MEMBER_ID_REQUIRED', memberId), now);
     return;
@@ -36,7 +36,7 @@ export function joinGroup(state: BrokerState, request: Request<'JoinGroup'>, res
   else if (!replaced) rebalancer.addMember(group, member, now);
   else {
     // Hide the leadership from an older client, or it would compute an assignment that the group ignores.
-    if (apiVersion < hasSkipAssignment) {
+    if (apiVersion < skipAssignmentVersion) {
       member.awaitingJoin = (reply, at) =>
         respond(
           reply.skipAssignment ? { ...reply, leader: replaced.memberId, skipAssignment: false, members: [] } : reply,
@@ -54,19 +54,19 @@ function joinError({ config, coordinator }: BrokerState, { body }: Request<'Join
   if (timeout < config['group.min.session.timeout.ms'] || timeout > config['group.max.session.timeout.ms'])
     return 'INVALID_SESSION_TIMEOUT';
   if (!group && memberId !== '') return 'UNKNOWN_MEMBER_ID';
-  if (!fitsGroup(group, body)) return 'INCONSISTENT_GROUP_PROTOCOL';
+  if (!supportsProtocols(group, body)) return 'INCONSISTENT_GROUP_PROTOCOL';
   const isNew = memberId === '' || (body.groupInstanceId === null && group?.pendingMembers.has(memberId));
   return isNew ? null : (group?.validateMember(body) ?? null);
 }
 
 /** Reserves memory for a member. A rejoining member needs only the increase in the size of its protocols. */
-function takeMemory({ coordinator, memory }: BrokerState, { body, clientId }: Request<'JoinGroup'>): boolean {
+function reserveMemory({ coordinator, memory }: BrokerState, { body, clientId }: Request<'JoinGroup'>): boolean {
   const { groupId, memberId, groupInstanceId, protocolType, protocols } = body;
   const group = coordinator.group(groupId);
   const known = group?.members.get(memberId);
-  if (known) return memory.take(memoryOfMember([], protocols) - memoryOfMember([], known.protocols), 'groups');
+  if (known) return memory.reserve(memoryOfMember([], protocols) - memoryOfMember([], known.protocols), 'groups');
   const member = memoryOfMember([groupInstanceId ?? clientId, clientId, groupInstanceId, protocolType], protocols);
-  return memory.take(member + (group ? 0 : overhead.group + memoryOfText(groupId)), 'groups');
+  return memory.reserve(member + (group ? 0 : overhead.group + memoryOfText(groupId)), 'groups');
 }
 
 function newMember(

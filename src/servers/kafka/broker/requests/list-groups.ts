@@ -3,7 +3,7 @@ import type { BrokerState } from '../broker-state.js';
 
 /** Lists the groups that have members or offsets, or had them until recently (rule G12). */
 export function listGroups({ coordinator }: BrokerState, { body }: Request<'ListGroups'>): Reply<'ListGroups'> {
-  const [hasState, hasType] = [filterOf(body.statesFilter), filterOf(body.typesFilter)];
+  const [hasState, hasType] = [createFilter(body.statesFilter), createFilter(body.typesFilter)];
   const groups = coordinator.groups().map(({ id, protocolType, state }) => ({
     groupId: id,
     protocolType: protocolType ?? '',
@@ -13,7 +13,7 @@ export function listGroups({ coordinator }: BrokerState, { body }: Request<'List
   return { groups: groups.filter(({ groupState, groupType }) => hasState(groupState) && hasType(groupType)) };
 }
 
-function filterOf(values: readonly string[]): (value: string) => boolean {
+function createFilter(values: readonly string[]): (value: string) => boolean {
   const wanted = new Set(values.map((value) => value.trim().toLowerCase()));
   return (value) => wanted.size === 0 || wanted.has(value.toLowerCase());
 }

@@ -31,12 +31,12 @@ function describe({ name, id, logs }: Topic): TopicMetadata {
   const partitions = logs.map(({ partition, epochs, replicas }) => ({
     partitionIndex: partition,
     leaderEpoch: epochs.current,
-    ...(replicas && nodesOf(replicas.view())),
+    ...(replicas && toReplicaNodes(replicas.view())),
   }));
   return { errorCode: null, name, topicId: id, partitions };
 }
 
-function nodesOf({ leader, replicas }: ReplicationView): ReplicaNodes {
+function toReplicaNodes({ leader, replicas }: ReplicationView): ReplicaNodes {
   return {
     errorCode: leader === null ? 'LEADER_NOT_AVAILABLE' : null,
     leaderId: leader ?? -1,

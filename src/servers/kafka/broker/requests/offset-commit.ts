@@ -26,11 +26,11 @@ export function offsetCommit(state: BrokerState, request: Request<'OffsetCommit'
     const old = offsets.get(group, topic, partition);
     const growth = memoryOfOffset(topic, metadata) - (old ? memoryOfOffset(topic, old.metadata) : 0);
     const ofGroup = coordinator.group(group) ? 0 : overhead.group + memoryOfText(group);
-    if (!state.memory.take(growth + ofGroup, 'groups')) return 'INVALID_COMMIT_OFFSET_SIZE';
+    if (!state.memory.reserve(growth + ofGroup, 'groups')) return 'INVALID_COMMIT_OFFSET_SIZE';
     const sender = coordinator.ensureGroup(group, now).members.get(memberId);
     if (sender) sender.lastSeen = Math.max(sender.lastSeen, now);
     const previous = old?.offset ?? null;
-    offsets.pending.overtake(group, { topic, partition });
+    offsets.pending.supersede(group, { topic, partition });
     offsets.set(group, { topic, partition, offset, leaderEpoch, metadata, committedAt: now });
     emit({ kind: 'offset-committed', clientId, group, topic, partition, previous, offset }, now);
     return null;

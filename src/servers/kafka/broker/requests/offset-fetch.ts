@@ -7,7 +7,7 @@ import { distinct } from './distinct.js';
 export function offsetFetch({ offsets }: BrokerState, { body }: Request<'OffsetFetch'>): Reply<'OffsetFetch'> {
   const groups = distinct(body.groups, ({ groupId }) => groupId).map(({ entry: { groupId, topics } }) => ({
     groupId,
-    topics: (topics ?? partitionsOf(offsets.of(groupId))).map(({ name, partitionIndexes }) => ({
+    topics: (topics ?? groupByTopic(offsets.of(groupId))).map(({ name, partitionIndexes }) => ({
       name,
       partitions: [...new Set(partitionIndexes)].map((partitionIndex) => {
         const isUnstable =
@@ -28,7 +28,7 @@ export function offsetFetch({ offsets }: BrokerState, { body }: Request<'OffsetF
   return { groups };
 }
 
-function partitionsOf(offsets: readonly CommittedOffset[]): { name: string; partitionIndexes: readonly number[] }[] {
+function groupByTopic(offsets: readonly CommittedOffset[]): { name: string; partitionIndexes: readonly number[] }[] {
   const topics = new Map<string, number[]>();
   for (const { topic, partition } of offsets) {
     if (!topics.has(topic)) topics.set(topic, []);

@@ -14,7 +14,11 @@ export function offsetForLeaderEpoch(
       const log = state.topics.partition(topic, partition);
       const ofLog = log?.isOffline ? 'NOT_LEADER_OR_FOLLOWER' : (log?.epochs.errorFor(currentLeaderEpoch) ?? null);
       const errorCode: ErrorCode = log ? ofLog : 'UNKNOWN_TOPIC_OR_PARTITION';
-      return { partition, errorCode, ...(log && !errorCode ? log.epochs.endOf(leaderEpoch, log) : unknownEpoch) };
+      return {
+        partition,
+        errorCode,
+        ...(log && !errorCode ? log.epochs.endOffsetFor(leaderEpoch, log) : unknownEpoch),
+      };
     }),
   }));
   return { topics };

@@ -62,7 +62,7 @@ function append(
   if (size > setup.maxBatchBytes)
     return failure('MESSAGE_TOO_LARGE', `a batch of ${size} bytes exceeds max.message.bytes=${setup.maxBatchBytes}`);
   if (!isWellNumbered(batch)) return failure('INVALID_RECORD', 'the records of a batch are numbered from 0', log.start);
-  const refusal = outages.refusalOf(topic, index, batch);
+  const refusal = outages.findInjectedError(topic, index, batch);
   if (refusal) return failure(refusal, injectedMessage);
   const { errorCode: notAdmitted, transaction } = admit(state, request, log, batch);
   if (notAdmitted) return failure(notAdmitted);
@@ -73,7 +73,8 @@ function append(
     checkFirstSequence(state, request, log, batch);
     const bytes = overhead.batch + overhead.segment + overhead.producer + memoryOfText(clientId) + batchBytes(batch);
     // A retry needs no memory, and its producer must be told that the batch is stored.
-    if (!log.producers.isRetry(batch) && !memory.take(bytes, 'logs')) return failure('POLICY_VIOLATION', memoryMessage);
+    if (!log.producers.isRetry(batch) && !memory.reserve(bytes, 'logs'))
+      return failure('POLICY_VIOLATION', memoryMessage);
     const { baseOffset, lastOffset, timestamp, stored } = log.append(batch, now, clientId, transaction);
     if (stored) emit({ kind: 'batch-appended', clientId, topic, partition: index, batch: stored, ...transaction }, now);
     else emit({ kind: 'batch-repeated', clientId, topic, partition: index, baseOffset }, now);

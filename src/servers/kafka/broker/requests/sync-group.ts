@@ -14,7 +14,7 @@ export function syncGroup(
   const { rebalancer } = state.coordinator;
   const group = state.coordinator.group(body.groupId);
   const member = group?.members.get(body.memberId);
-  const error = syncError(group, body) ?? (takeMemory(state, body) ? null : 'UNKNOWN_SERVER_ERROR');
+  const error = syncError(group, body) ?? (reserveMemory(state, body) ? null : 'UNKNOWN_SERVER_ERROR');
   if (!group || !member || error) {
     state.replies.queue(() => respond(syncErrorReply(error ?? 'UNKNOWN_MEMBER_ID'), now));
     return;
@@ -35,9 +35,9 @@ export function syncGroup(
 }
 
 /** Kafka answers UNKNOWN_SERVER_ERROR too when it cannot store the assignments. */
-function takeMemory({ memory }: BrokerState, { assignments }: SyncGroupRequest): boolean {
+function reserveMemory({ memory }: BrokerState, { assignments }: SyncGroupRequest): boolean {
   const bytes = assignments.reduce((sum, { assignment }) => sum + assignment.length, 0);
-  return memory.take(bytes, 'groups');
+  return memory.reserve(bytes, 'groups');
 }
 
 function syncError(group: Group | undefined, request: SyncGroupRequest): ErrorCode {

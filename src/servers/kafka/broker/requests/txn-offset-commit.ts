@@ -6,7 +6,7 @@ import type { MemberIdentity } from '../../protocol/heartbeat.js';
 import type { BrokerState } from '../broker-state.js';
 import type { Group } from '../group.js';
 import { memoryOfPendingOffset, memoryOfText, overhead } from '../memory.js';
-import { askCoordinator } from '../transactions/admission.js';
+import { verifyWithCoordinator } from '../transactions/admission.js';
 import type { PendingOffset } from '../transactions/pending-offsets.js';
 
 /** Adds offsets to a transaction. They take effect only when it commits (rule X6). */
@@ -18,7 +18,7 @@ export function txnOffsetCommit(state: BrokerState, request: Request<'TxnOffsetC
     partitions.some(({ partitionIndex }) => topics.partition(name, partitionIndex)),
   );
   const senderError = hasPartition
-    ? (askCoordinator(state, request, body, { group }) ?? groupError(coordinator.group(group), body))
+    ? (verifyWithCoordinator(state, request, body, { group }) ?? groupError(coordinator.group(group), body))
     : null;
   return {
     topics: mapPartitions(body.topics, (topic, each) => {
@@ -42,7 +42,7 @@ function add(
   if (!producer) return 'INVALID_PRODUCER_ID_MAPPING';
   if (metadata.length > limits.offsetMetadataChars) return 'OFFSET_METADATA_TOO_LARGE';
   const ofGroup = coordinator.group(group) ? 0 : overhead.group + memoryOfText(group);
-  if (!memory.take(memoryOfPendingOffset(group, topic, metadata) + ofGroup, 'groups'))
+  if (!memory.reserve(memoryOfPendingOffset(group, topic, metadata) + ofGroup, 'groups'))
     return 'INVALID_COMMIT_OFFSET_SIZE';
   coordinator.ensureGroup(group, now);
   offsets.pending.add(body.transactionalId, pending);

@@ -11,10 +11,10 @@ import type { PartitionLog } from '../partition-log.js';
 import type { Targets } from './transaction-coordinator.js';
 
 /** The first API versions that support TRANSACTION_ABORTABLE. */
-const knowsAbortable = { Produce: 11, TxnOffsetCommit: 4 };
+const abortableErrorVersions = { Produce: 11, TxnOffsetCommit: 4 };
 
 /** Adds the targets to the transaction in version 2, and otherwise checks that the producer has done so. */
-export function askCoordinator(
+export function verifyWithCoordinator(
   { transactions }: BrokerState,
   request: Request<'Produce'> | Request<'TxnOffsetCommit'>,
   sender: TransactionalProducer,
@@ -25,7 +25,7 @@ export function askCoordinator(
     ? transactions.add(sender, targets, now)
     : transactions.verify(sender, targets);
   if (error === 'PRODUCER_FENCED') return 'INVALID_PRODUCER_EPOCH';
-  return error === 'TRANSACTION_ABORTABLE' && apiVersion < knowsAbortable[api] ? 'INVALID_TXN_STATE' : error;
+  return error === 'TRANSACTION_ABORTABLE' && apiVersion < abortableErrorVersions[api] ? 'INVALID_TXN_STATE' : error;
 }
 
 /** Checks whether a batch may be added to its transaction. Non-transactional batches are always allowed. */
@@ -46,11 +46,11 @@ export function admit(
   const producer = state.transactions.get(transactionalId);
   if (!isOngoing && producer?.producerId === producerId && producer.epoch === producerEpoch) {
     const earlier = producer.firstTries.get(log);
-    if (!earlier && !state.memory.take(overhead.setting, 'groups')) return { errorCode: 'POLICY_VIOLATION' };
+    if (!earlier && !state.memory.reserve(overhead.setting, 'groups')) return { errorCode: 'POLICY_VIOLATION' };
     const sequence = earlier?.epoch === producerEpoch ? Math.min(earlier.sequence, baseSequence) : baseSequence;
     producer.firstTries.set(log, { epoch: producerEpoch, sequence });
   }
-  const error = isOngoing ? null : askCoordinator(state, request, sender, { logs: [log] });
+  const error = isOngoing ? null : verifyWithCoordinator(state, request, sender, { logs: [log] });
   // Older clients do not retry this error on Produce, so map it to one that they do retry.
   if (error === 'CONCURRENT_TRANSACTIONS' && !usesTransactionV2(request)) return { errorCode: 'NOT_ENOUGH_REPLICAS' };
   return { errorCode: error, transaction: producer?.name };

@@ -4,7 +4,7 @@ export interface PendingOffset extends CommittedOffset {
   readonly group: string;
 }
 
-type Place = Pick<CommittedOffset, 'topic' | 'partition'>;
+type PartitionRef = Pick<CommittedOffset, 'topic' | 'partition'>;
 
 /**
  * The offsets in open transactions (rule X6). If a partition has two commits, the one sent later wins, regardless of
@@ -15,7 +15,7 @@ export class PendingOffsets {
   /** For each group and partition: the transactional ids in the order of sending, and whether each can still win. */
   readonly #byGroup = new Map<string, Map<string, Map<string, boolean>>>();
 
-  has(group: string, place: Place): boolean {
+  has(group: string, place: PartitionRef): boolean {
     return this.#byGroup.get(group)?.has(keyOf(group, place)) ?? false;
   }
 
@@ -29,8 +29,8 @@ export class PendingOffsets {
 
   add(transactionalId: string, pending: PendingOffset): void {
     const key = keyOf(pending.group, pending);
-    inner(this.#byTransaction, transactionalId).set(key, pending);
-    const senders = inner(inner(this.#byGroup, pending.group), key);
+    getOrCreateInner(this.#byTransaction, transactionalId).set(key, pending);
+    const senders = getOrCreateInner(getOrCreateInner(this.#byGroup, pending.group), key);
     senders.delete(transactionalId);
     senders.set(transactionalId, true);
   }
@@ -39,7 +39,7 @@ export class PendingOffsets {
    * Marks a partition's pending offsets as superseded by a later commit. With `until`, marks only those sent before
    * that transaction's offset.
    */
-  overtake(group: string, place: Place, until?: string): void {
+  supersede(group: string, place: PartitionRef, until?: string): void {
     const senders = this.#sendersOf(group, place);
     for (const sender of senders?.keys() ?? []) {
       if (sender === until) break;
@@ -51,7 +51,7 @@ export class PendingOffsets {
   end(transactionalId: string, isCommitted: boolean): PendingOffset[] {
     const all = this.of(transactionalId);
     const winners = isCommitted ? all.filter((each) => this.#canWin(transactionalId, each)) : [];
-    for (const pending of winners) this.overtake(pending.group, pending, transactionalId);
+    for (const pending of winners) this.supersede(pending.group, pending, transactionalId);
     for (const pending of all) this.#delete(transactionalId, pending);
     return winners;
   }
@@ -70,7 +70,7 @@ export class PendingOffsets {
     return Object.fromEntries(entries);
   }
 
-  #sendersOf(group: string, place: Place): Map<string, boolean> | undefined {
+  #sendersOf(group: string, place: PartitionRef): Map<string, boolean> | undefined {
     return this.#byGroup.get(group)?.get(keyOf(group, place));
   }
 
@@ -81,24 +81,24 @@ export class PendingOffsets {
   #delete(transactionalId: string, pending: PendingOffset): void {
     const key = keyOf(pending.group, pending);
     remove(this.#byTransaction, transactionalId, key);
-    const partitions = inner(this.#byGroup, pending.group);
+    const partitions = getOrCreateInner(this.#byGroup, pending.group);
     remove(partitions, key, transactionalId);
     if (partitions.size === 0) this.#byGroup.delete(pending.group);
   }
 }
 
-function keyOf(group: string, { topic, partition }: Place): string {
+function keyOf(group: string, { topic, partition }: PartitionRef): string {
   return JSON.stringify([group, topic, partition]);
 }
 
-function inner<Value>(outer: Map<string, Map<string, Value>>, key: string): Map<string, Value> {
+function getOrCreateInner<Value>(outer: Map<string, Map<string, Value>>, key: string): Map<string, Value> {
   const map = outer.get(key) ?? new Map<string, Value>();
   outer.set(key, map);
   return map;
 }
 
 function remove<Value>(outer: Map<string, Map<string, Value>>, key: string, innerKey: string): void {
-  const map = inner(outer, key);
+  const map = getOrCreateInner(outer, key);
   map.delete(innerKey);
   if (map.size === 0) outer.delete(key);
 }

@@ -3,13 +3,13 @@
 import { earliest, type Instant } from '../../../../common/base/time.js';
 import type { BrokerState } from '../broker-state.js';
 import { PeriodicCheck } from '../periodic-check.js';
-import type { Transactional } from './transactional.js';
+import type { TransactionMetadata } from './transactional.js';
 
 export function transactionChecks({ config, transactions }: BrokerState, startedAt: Instant): PeriodicCheck[] {
   const check = (
     interval: number,
-    dueAt: (producer: Transactional) => Instant | null,
-    act: (producer: Transactional, now: Instant) => void,
+    dueAt: (producer: TransactionMetadata) => Instant | null,
+    act: (producer: TransactionMetadata, now: Instant) => void,
   ) =>
     new PeriodicCheck(
       startedAt,

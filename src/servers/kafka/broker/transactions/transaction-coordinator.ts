@@ -3,10 +3,10 @@ import type { BrokerErrorName } from '../../errors.js';
 import type { RecordBatch } from '../../protocol/record-batch.js';
 import type { TransactionalProducer, TransactionOutcome } from '../../protocol/transactions.js';
 import type { Emit, TransactionEndCause } from '../broker-event.js';
-import { type Memory, memoryOfText, overhead } from '../memory.js';
+import { type MemoryBudget, memoryOfText, overhead } from '../memory.js';
 import type { OffsetStore } from '../offset-store.js';
 import type { PartitionLog } from '../partition-log.js';
-import { lastUsableEpoch, Transactional, type WrittenMarker } from './transactional.js';
+import { lastUsableEpoch, TransactionMetadata, type WrittenMarker } from './transactional.js';
 
 /** The partitions and group that a transaction writes to. */
 export interface Targets {
@@ -16,13 +16,13 @@ export interface Targets {
 
 /** Manages transactional ids and their transactions (`TransactionCoordinator`). It also allocates all producer ids. */
 export class TransactionCoordinator {
-  readonly #producers = new Map<string, Transactional>();
+  readonly #producers = new Map<string, TransactionMetadata>();
   #lastProducerId = 0;
   #lastTransaction = 0;
 
   constructor(
     readonly offsets: OffsetStore,
-    readonly memory: Memory,
+    readonly memory: MemoryBudget,
     readonly emit: Emit,
   ) {}
 
@@ -30,24 +30,24 @@ export class TransactionCoordinator {
     return ++this.#lastProducerId;
   }
 
-  all(): Transactional[] {
+  all(): TransactionMetadata[] {
     return [...this.#producers.values()];
   }
 
-  get(transactionalId: string): Transactional | undefined {
+  get(transactionalId: string): TransactionMetadata | undefined {
     return this.#producers.get(transactionalId);
   }
 
   /** Returns undefined if the memory limit is reached. */
-  create(transactionalId: string, clientId: string, now: Instant): Transactional | undefined {
-    if (!this.memory.take(overhead.transactionalId + memoryOfText(transactionalId, clientId), 'groups'))
+  create(transactionalId: string, clientId: string, now: Instant): TransactionMetadata | undefined {
+    if (!this.memory.reserve(overhead.transactionalId + memoryOfText(transactionalId, clientId), 'groups'))
       return undefined;
-    const producer = new Transactional(transactionalId, clientId, this.newProducerId(), now);
+    const producer = new TransactionMetadata(transactionalId, clientId, this.newProducerId(), now);
     this.#producers.set(transactionalId, producer);
     return producer;
   }
 
-  expire({ transactionalId }: Transactional, now: Instant): void {
+  expire({ transactionalId }: TransactionMetadata, now: Instant): void {
     this.#producers.delete(transactionalId);
     this.emit({ kind: 'transactional-id-expired', transactionalId }, now);
   }
@@ -58,7 +58,7 @@ export class TransactionCoordinator {
     if (typeof producer === 'string') return producer;
     const added = logs.filter((log) => !producer.logs.has(log));
     const ofGroup = group === undefined || producer.groups.has(group) ? 0 : overhead.setting + memoryOfText(group);
-    if (!this.memory.take(added.length * overhead.marker + ofGroup, 'groups')) return 'POLICY_VIOLATION';
+    if (!this.memory.reserve(added.length * overhead.marker + ofGroup, 'groups')) return 'POLICY_VIOLATION';
     for (const log of added) producer.logs.set(log, null);
     if (group !== undefined) producer.groups.add(group);
     producer.updatedAt = now;
@@ -66,7 +66,7 @@ export class TransactionCoordinator {
     producer.state = 'Ongoing';
     producer.startedAt = now;
     producer.transaction = ++this.#lastTransaction;
-    this.emit({ kind: 'transaction-began', ...namesOf(producer) }, now);
+    this.emit({ kind: 'transaction-began', ...toEventFields(producer) }, now);
     return null;
   }
 
@@ -80,14 +80,14 @@ export class TransactionCoordinator {
 
   /** Commits or aborts the transaction (rule X2). If none is open, only the epoch and the state change. */
   end(
-    producer: Transactional,
+    producer: TransactionMetadata,
     outcome: TransactionOutcome,
     cause: TransactionEndCause,
     raisesEpoch: boolean,
     now: Instant,
   ): void {
     if (producer.state === 'Ongoing')
-      this.emit({ kind: 'transaction-ended', ...namesOf(producer), outcome, cause }, now);
+      this.emit({ kind: 'transaction-ended', ...toEventFields(producer), outcome, cause }, now);
     if (raisesEpoch) {
       if (producer.epoch >= lastUsableEpoch) producer.nextProducerId = this.newProducerId();
       producer.lastEpoch = producer.epoch++;
@@ -110,7 +110,11 @@ export class TransactionCoordinator {
     for (const producer of this.#producers.values()) if (producer.isEnding) this.#writeMarkers(producer, now);
   }
 
-  #current({ transactionalId, producerId, producerEpoch }: TransactionalProducer): Transactional | BrokerErrorName {
+  #current({
+    transactionalId,
+    producerId,
+    producerEpoch,
+  }: TransactionalProducer): TransactionMetadata | BrokerErrorName {
     if (transactionalId === '') return 'INVALID_REQUEST';
     const producer = this.#producers.get(transactionalId);
     if (producer?.producerId !== producerId) return 'INVALID_PRODUCER_ID_MAPPING';
@@ -119,7 +123,7 @@ export class TransactionCoordinator {
   }
 
   /** A marker is written like a record with acks=all, and again if the leader changes before it is replicated. */
-  #writeMarkers(producer: Transactional, now: Instant): void {
+  #writeMarkers(producer: TransactionMetadata, now: Instant): void {
     for (const [log, earlier] of producer.logs) {
       const marker = earlier?.leaderEpoch === log.epochs.current ? earlier : this.#writeMarker(producer, log, now);
       if (log.isClosed || (marker && marker.offset < log.highWatermark)) producer.logs.delete(log);
@@ -132,7 +136,7 @@ export class TransactionCoordinator {
   }
 
   /** Returns null if the partition is not accepting writes. */
-  #writeMarker(producer: Transactional, log: PartitionLog, now: Instant): WrittenMarker | null {
+  #writeMarker(producer: TransactionMetadata, log: PartitionLog, now: Instant): WrittenMarker | null {
     if (log.isClosed || log.isOffline || log.replicas?.isUnderMinimum) return null;
     const { producerId, epoch: producerEpoch, clientId, name } = producer;
     const outcome = producer.state === 'PrepareCommit' ? 'commit' : 'abort';
@@ -148,6 +152,6 @@ export class TransactionCoordinator {
   }
 }
 
-function namesOf({ name, clientId, producerId, epoch }: Transactional) {
+function toEventFields({ name, clientId, producerId, epoch }: TransactionMetadata) {
   return { ...name, clientId, producerId, producerEpoch: epoch };
 }

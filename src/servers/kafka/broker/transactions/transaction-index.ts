@@ -1,11 +1,11 @@
 import type { AbortedTransaction } from '../../protocol/fetch.js';
 import { isControl, type RecordBatch } from '../../protocol/record-batch.js';
 
-interface Ended extends AbortedTransaction {
+interface EndedTransaction extends AbortedTransaction {
   readonly markerOffset: number;
 }
 
-interface Aborted extends Ended {
+interface AbortedEntry extends EndedTransaction {
   /** No transaction that ends later starts below this offset. */
   readonly stableAfter: number;
 }
@@ -17,8 +17,8 @@ export class TransactionIndex {
   /** The first offset of each open transaction by producer id, oldest first. */
   readonly #open = new Map<number, number>();
   /** Ended transactions whose markers may not be replicated yet. Like `#aborted`, sorted by marker offset. */
-  #ended: Ended[] = [];
-  #aborted: Aborted[] = [];
+  #ended: EndedTransaction[] = [];
+  #aborted: AbortedEntry[] = [];
 
   isOpen(producerId: number): boolean {
     return this.#open.has(producerId);
@@ -48,7 +48,7 @@ export class TransactionIndex {
   abortedIn(from: number, to: number): AbortedTransaction[] {
     const found: AbortedTransaction[] = [];
     for (let index = this.#countBelow(from); index < this.#aborted.length; index++) {
-      const { producerId, firstOffset, stableAfter } = this.#aborted[index] as Aborted;
+      const { producerId, firstOffset, stableAfter } = this.#aborted[index] as AbortedEntry;
       if (firstOffset < to) found.push({ producerId, firstOffset });
       if (stableAfter >= to) break;
     }
@@ -89,7 +89,7 @@ export class TransactionIndex {
     let [low, high] = [0, this.#aborted.length];
     while (low < high) {
       const middle = (low + high) >>> 1;
-      if ((this.#aborted[middle] as Aborted).markerOffset < offset) low = middle + 1;
+      if ((this.#aborted[middle] as AbortedEntry).markerOffset < offset) low = middle + 1;
       else high = middle;
     }
     return low;

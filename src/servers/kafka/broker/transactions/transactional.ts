@@ -21,7 +21,7 @@ export interface WrittenMarker {
 export const lastUsableEpoch = 2 ** 15 - 2;
 
 /** The coordinator's state for one transactional id, named after Kafka's class. */
-export class Transactional {
+export class TransactionMetadata {
   state: TransactionState = 'Empty';
   /** -1 until InitProducerId has succeeded. */
   epoch = -1;
@@ -70,6 +70,10 @@ export class Transactional {
 }
 
 /** Maps PRODUCER_FENCED to the older INVALID_PRODUCER_EPOCH for API versions before `since`. */
-export function fencedAs(error: BrokerErrorName | null, since: number, apiVersion = since): BrokerErrorName | null {
+export function downgradeFencedError(
+  error: BrokerErrorName | null,
+  since: number,
+  apiVersion = since,
+): BrokerErrorName | null {
   return error === 'PRODUCER_FENCED' && apiVersion < since ? 'INVALID_PRODUCER_EPOCH' : error;
 }

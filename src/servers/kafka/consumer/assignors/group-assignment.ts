@@ -4,7 +4,7 @@ import { present } from '../../../../common/base/assert.js';
 import { numbersIn } from '../../client/topic-partition.js';
 import { decodeSubscription, encodeAssignment, encodeSubscription } from '../../protocol/consumer-protocol.js';
 import type { JoinedMember, JoinGroupReply } from '../../protocol/join-group.js';
-import { bytesOf, textOf } from '../../protocol/record-text.js';
+import { bytesToText, textToBytes } from '../../protocol/record-text.js';
 import type { SyncGroupRequest } from '../../protocol/sync-group.js';
 import type { Assignor, Claim, Subscriber } from './assignor.js';
 import type { AssignorName } from './names.js';
@@ -25,14 +25,19 @@ export const noClaim: Claim = { partitions: [], generation: -1 };
  * Only simulated members read the user data, so it is text: `version`, and the claim as JSON if there is one. A new
  * version changes the metadata and nothing else.
  */
-export function metadataOf(topics: readonly string[], generation: number, claim: Claim, version: number): Uint8Array {
+export function encodeMemberMetadata(
+  topics: readonly string[],
+  generation: number,
+  claim: Claim,
+  version: number,
+): Uint8Array {
   const userData = claim.partitions.length > 0 ? `${version}\n${JSON.stringify(claim)}` : String(version);
-  return encodeSubscription(topics, bytesOf(userData), generation);
+  return encodeSubscription(topics, textToBytes(userData), generation);
 }
 
-function subscriberOf({ memberId, groupInstanceId, metadata }: JoinedMember): Subscriber {
+function decodeSubscriber({ memberId, groupInstanceId, metadata }: JoinedMember): Subscriber {
   const { topics, userData, generationId } = present(decodeSubscription(metadata), 'subscription');
-  const [, claim] = textOf(userData).split('\n');
+  const [, claim] = bytesToText(userData).split('\n');
   return { memberId, groupInstanceId, topics, generation: generationId, claim: claim ? JSON.parse(claim) : noClaim };
 }
 
@@ -42,7 +47,7 @@ export function assignGroup(
   partitionsOf: (topic: string) => number,
 ): SyncGroupRequest['assignments'] {
   if (members.length === 0) return [];
-  const subscribers = members.map(subscriberOf);
+  const subscribers = members.map(decodeSubscriber);
   const counts = new Map(subscribers.flatMap(({ topics }) => topics.map((topic) => [topic, partitionsOf(topic)])));
   const assignment = present(assignors[protocolName ?? ''], 'assignor')(subscribers, counts);
   return subscribers.map(({ memberId, topics }) => {

@@ -11,7 +11,7 @@ const byClass = {
 export type AssignorName = (typeof byClass)[keyof typeof byClass];
 
 /** The values allowed in `partition.assignment.strategy`. */
-export const ASSIGNOR_WORDS: readonly string[] = [...Object.values(byClass), ...Object.keys(byClass)];
+export const ASSIGNOR_NAMES: readonly string[] = [...Object.values(byClass), ...Object.keys(byClass)];
 
 /** Reads a valid `partition.assignment.strategy`. */
 export function parseAssignors(strategy: string): AssignorName[] {

@@ -26,7 +26,7 @@ type Owners = ReadonlyMap<string, string | null>;
  */
 function balance(unordered: readonly Subscriber[], counts: ReadonlyMap<string, number>) {
   const members = inHashOrder(unordered);
-  const owners = ownersOf(members);
+  const owners = resolveOwners(members);
   const partitions = allPartitions(counts);
   const share = Math.floor(partitions.length / members.length);
   let extras = partitions.length % members.length;
@@ -55,7 +55,7 @@ function balance(unordered: readonly Subscriber[], counts: ReadonlyMap<string, n
  * If two members claim a partition, the newer claim wins. Java compares the later member's claim with the earlier
  * member's own generation.
  */
-function ownersOf(members: readonly Subscriber[]): Owners {
+function resolveOwners(members: readonly Subscriber[]): Owners {
   const claimants = new Map<string, Subscriber>();
   const disputed = new Set<string>();
   for (const member of members) {

@@ -8,7 +8,7 @@ import {
   isControl,
   maxTimestampOf,
   type RecordBatch,
-  writtenRecordsOf,
+  toWireRecords,
 } from '../../../kafka/protocol/record-batch.js';
 import { ByteReader } from './byte-reader.js';
 import { ByteWriter } from './byte-writer.js';
@@ -26,7 +26,7 @@ export const maxBatchItems = 1_000_000;
 /**
  * Byte offsets of the header fields. The batch length is measured from `leaderEpoch`, and the CRC from `attributes`.
  */
-export const starts = { leaderEpoch: 12, magic: 16, crc: 17, attributes: 21, maxTimestamp: 35 };
+export const headerOffsets = { leaderEpoch: 12, magic: 16, crc: 17, attributes: 21, maxTimestamp: 35 };
 export const flags = {
   compression: 0x07,
   logAppendTime: 0x08,
@@ -55,12 +55,12 @@ export interface PackedBatch extends Omit<RecordBatch, 'records'> {
 export function packedBatches(bytes: Uint8Array): PackedBatch[] {
   const batches: PackedBatch[] = [];
   const reader = new ByteReader(bytes);
-  while (reader.left >= batchHeaderBytes && bytes[reader.at + starts.magic] === 2) {
+  while (reader.left >= batchHeaderBytes && bytes[reader.at + headerOffsets.magic] === 2) {
     const start = reader.at;
     const baseOffset = reader.int64();
-    const end = start + starts.leaderEpoch + reader.int32();
+    const end = start + headerOffsets.leaderEpoch + reader.int32();
     if (end < start + batchHeaderBytes || end > bytes.length) break;
-    reader.at = start + starts.crc;
+    reader.at = start + headerOffsets.crc;
     const crc = reader.int32();
     const attributes = reader.int16();
     batches.push({
@@ -90,7 +90,7 @@ export function packedBatches(bytes: Uint8Array): PackedBatch[] {
 export async function decodeBatches(bytes: Uint8Array, maxUnpackedBytes: number): Promise<RecordBatch[]> {
   const packed = packedBatches(bytes);
   const rest = bytes.subarray(packed.reduce((sum, batch) => sum + batch.bytes.length, 0));
-  const magic = rest[starts.magic];
+  const magic = rest[headerOffsets.magic];
   if (magic === 0 || magic === 1) throw new BrokenBatch('INVALID_RECORD', `the message format is v${magic}, not v2`);
   if (rest.length > 0) throw new BrokenBatch('CORRUPT_MESSAGE', 'the records do not end with a whole batch');
   const budget = { bytes: maxUnpackedBytes, items: maxBatchItems };
@@ -104,7 +104,7 @@ export async function decodeBatches(bytes: Uint8Array, maxUnpackedBytes: number)
     );
     budget.bytes -= body.length;
     const { baseOffset, lastOffsetDelta, timestampType, producerId, producerEpoch, baseSequence } = batch;
-    const records = recordsOf(batch, body, budget);
+    const records = decodeBatchRecords(batch, body, budget);
     batches.push({
       baseOffset,
       lastOffsetDelta,
@@ -120,12 +120,12 @@ export async function decodeBatches(bytes: Uint8Array, maxUnpackedBytes: number)
 }
 
 function check({ bytes, crc, attributes }: PackedBatch): void {
-  if (crc32c(bytes.subarray(starts.attributes)) !== crc)
+  if (crc32c(bytes.subarray(headerOffsets.attributes)) !== crc)
     throw new BrokenBatch('CORRUPT_MESSAGE', 'the CRC of a batch is wrong');
   if (attributes & flags.control) throw new BrokenBatch('INVALID_RECORD', 'a client may not write control records');
 }
 
-function recordsOf(batch: PackedBatch, bytes: Uint8Array, budget: ItemBudget): BatchRecord[] {
+function decodeBatchRecords(batch: PackedBatch, bytes: Uint8Array, budget: ItemBudget): BatchRecord[] {
   const { count, baseTimestamp, maxTimestamp, timestampType } = batch;
   const timestampOf = (delta: number) => (timestampType === 'LogAppendTime' ? maxTimestamp : baseTimestamp + delta);
   try {
@@ -139,16 +139,16 @@ export function encodeBatches(batches: readonly RecordBatch[], leaderEpoch = 0, 
   const writer = new ByteWriter();
   for (const batch of batches) {
     const baseTimestamp = baseTimestampOf(batch);
-    const written = writtenRecordsOf(batch);
+    const written = toWireRecords(batch);
     const plain = encodeRecords(written, baseTimestamp);
     const records = isGzipped ? gzipSync(plain) : plain;
     const start = writer.length;
     writer.int64(batch.baseOffset);
-    writer.int32(batchHeaderBytes - starts.leaderEpoch + records.length);
+    writer.int32(batchHeaderBytes - headerOffsets.leaderEpoch + records.length);
     writer.int32(leaderEpoch);
     writer.int8(2);
     writer.int32(0);
-    writer.int16(attributesOf(batch) | (isGzipped ? gzip : 0));
+    writer.int16(encodeAttributes(batch) | (isGzipped ? gzip : 0));
     writer.int32(batch.lastOffsetDelta);
     writer.int64(baseTimestamp);
     writer.int64(maxTimestampOf(batch));
@@ -157,12 +157,12 @@ export function encodeBatches(batches: readonly RecordBatch[], leaderEpoch = 0, 
     writer.int32(batch.baseSequence);
     writer.int32(written.length);
     writer.bytes(records);
-    writer.setInt32(start + starts.crc, crc32c(writer.written(start + starts.attributes)));
+    writer.setInt32(start + headerOffsets.crc, crc32c(writer.written(start + headerOffsets.attributes)));
   }
   return writer.written();
 }
 
-function attributesOf(batch: RecordBatch): number {
+function encodeAttributes(batch: RecordBatch): number {
   return (
     (batch.timestampType === 'LogAppendTime' ? flags.logAppendTime : 0) |
     (batch.isTransactional ? flags.transactional : 0) |

@@ -7,10 +7,14 @@ interface Failure {
   readonly errorMessage: string | null;
 }
 
-type Failer<A extends ApiName> = (body: RequestBody<A>, failure: Failure, version: number) => Draft<ReplyBody<A>>;
+type ErrorReplyBuilder<A extends ApiName> = (
+  body: RequestBody<A>,
+  failure: Failure,
+  version: number,
+) => Draft<ReplyBody<A>>;
 
 const noNode = { nodeId: -1, host: '', port: -1 };
-const whole = (_body: unknown, failure: Failure) => failure;
+const topLevelError = (_body: unknown, failure: Failure) => failure;
 const eachOffset = ({ topics }: RequestBody<'OffsetCommit' | 'TxnOffsetCommit'>, { errorCode }: Failure) => ({
   topics: topics.map(({ name, topicId, partitions }) => ({
     name,
@@ -20,7 +24,7 @@ const eachOffset = ({ topics }: RequestBody<'OffsetCommit' | 'TxnOffsetCommit'>,
 });
 
 // Extra fields are harmless: the codec drops `errorMessage` if the reply has no such field.
-const failers: { readonly [A in ApiName]: Failer<A> } = {
+const errorReplyBuilders: { readonly [A in ApiName]: ErrorReplyBuilder<A> } = {
   Produce: ({ topicData }, failure) => ({
     responses: topicData.map(({ name, topicId, partitionData }) => ({
       name,
@@ -67,13 +71,13 @@ const failers: { readonly [A in ApiName]: Failer<A> } = {
     coordinators: coordinatorKeys.map((key) => ({ key, ...failure, ...noNode })),
   }),
   JoinGroup: (_body, { errorCode }) => ({ errorCode, protocolName: null }),
-  Heartbeat: whole,
-  LeaveGroup: whole,
-  SyncGroup: whole,
+  Heartbeat: topLevelError,
+  LeaveGroup: topLevelError,
+  SyncGroup: topLevelError,
   DescribeGroups: ({ groups }, failure) => ({ groups: groups.map((groupId) => ({ groupId, ...failure })) }),
-  ListGroups: whole,
-  SaslHandshake: whole,
-  ApiVersions: whole,
+  ListGroups: topLevelError,
+  SaslHandshake: topLevelError,
+  ApiVersions: topLevelError,
   CreateTopics: ({ topics }, failure) => ({ topics: topics.map(({ name }) => ({ name, ...failure })) }),
   DeleteTopics: ({ topics, topicNames }, failure) => ({
     responses: [...topics, ...topicNames.map((name) => ({ name }))].map((topic) => ({ ...topic, ...failure })),
@@ -96,17 +100,17 @@ const failers: { readonly [A in ApiName]: Failer<A> } = {
   }),
   CreatePartitions: ({ topics }, failure) => ({ results: topics.map(({ name }) => ({ name, ...failure })) }),
   DeleteGroups: ({ groupsNames }, failure) => ({ results: groupsNames.map((groupId) => ({ groupId, ...failure })) }),
-  DescribeCluster: whole,
-  ConsumerGroupHeartbeat: whole,
-  ShareGroupHeartbeat: whole,
+  DescribeCluster: topLevelError,
+  ConsumerGroupHeartbeat: topLevelError,
+  ShareGroupHeartbeat: topLevelError,
   AddPartitionsToTxn: ({ v3AndBelowTopics }, { errorCode }) => ({
     resultsByTopicV3AndBelow: v3AndBelowTopics.map(({ name, partitions }) => ({
       name,
       resultsByPartition: partitions.map((partitionIndex) => ({ partitionIndex, partitionErrorCode: errorCode })),
     })),
   }),
-  AddOffsetsToTxn: whole,
-  EndTxn: whole,
+  AddOffsetsToTxn: topLevelError,
+  EndTxn: topLevelError,
   TxnOffsetCommit: eachOffset,
 };
 
@@ -116,6 +120,6 @@ export function errorReply<A extends ApiName>(
   name: ErrorName,
   message: string | null = null,
 ): Draft<ReplyBody<A>> {
-  const fail: Failer<A> = failers[request.api];
+  const fail: ErrorReplyBuilder<A> = errorReplyBuilders[request.api];
   return fail(request.body, { errorCode: errorNumber(name), errorMessage: message }, request.version);
 }

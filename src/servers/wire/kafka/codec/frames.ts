@@ -5,7 +5,7 @@ import { BrokenMessage, UnsupportedRequest } from './codec-errors.js';
 import { errorNumber } from './error-codes.js';
 import { keyNames } from './generated/keys.js';
 import { tables } from './generated/tables.js';
-import { type Layout, layoutOf, type Struct } from './layout.js';
+import { buildLayout, type Layout, type Struct } from './layout.js';
 import { type ApiName, apiNames, type Draft, type ReplyBody, type RequestBody } from './messages.js';
 import { StructReader } from './struct-reader.js';
 import { StructWriter } from './struct-writer.js';
@@ -37,7 +37,7 @@ function layoutFor(api: ApiName, side: 'request' | 'reply', version: number): La
   let layout = layouts.get(key);
   if (layout === undefined) {
     const table = tables[api];
-    layout = layoutOf(table[side], version, version >= (table.firstFlexibleVersion ?? Infinity));
+    layout = buildLayout(table[side], version, version >= (table.firstFlexibleVersion ?? Infinity));
     layouts.set(key, layout);
   }
   return layout;
@@ -60,7 +60,7 @@ export function decodeRequest(frame: Uint8Array): WireRequest {
 
 export function encodeRequest<A extends ApiName>(request: DraftRequest<A>): Uint8Array {
   const layout = layoutFor(request.api, 'request', request.version);
-  return framed((writer) => {
+  return writeFrame((writer) => {
     writer.int16(tables[request.api].key);
     writer.int16(request.version);
     writer.int32(request.correlationId);
@@ -75,7 +75,7 @@ export function encodeReply<A extends ApiName>(
   draft: Draft<ReplyBody<NoInfer<A>>>,
 ): Uint8Array {
   const layout = replyLayout(request, (draft as Struct).errorCode);
-  return framed((writer) => {
+  return writeFrame((writer) => {
     writer.int32(request.correlationId);
     if (layout.isFlexible && request.api !== 'ApiVersions') writer.unsignedVarint(0);
     writer.struct(layout, draft as Struct);
@@ -102,7 +102,7 @@ function replyLayout({ api, version }: RequestHead, errorCode: unknown): Layout 
   return layoutFor(api, 'reply', isRefusal ? 0 : version);
 }
 
-function framed(write: (writer: StructWriter) => void): Uint8Array {
+function writeFrame(write: (writer: StructWriter) => void): Uint8Array {
   const writer = new StructWriter();
   writer.int32(0);
   write(writer);

@@ -7,13 +7,13 @@ import {
   maxTimestampOf,
   type RecordBatch,
 } from '../../../kafka/protocol/record-batch.js';
-import { decodeBatches, encodeBatches, flags, packedBatches, starts } from './batches.js';
+import { decodeBatches, encodeBatches, flags, headerOffsets, packedBatches } from './batches.js';
 import { unpackAgain } from './compression/unpack.js';
 import { crc32c } from './crc32c.js';
 import { decodeRecords } from './records.js';
 
 /** The raw bytes of a batch that `decodeBatches` accepted. */
-class KeptBatch implements EncodedBatch {
+class RawBatch implements EncodedBatch {
   constructor(readonly bytes: Uint8Array) {}
 
   readRecords(): readonly BatchRecord[] {
@@ -29,7 +29,7 @@ class KeptBatch implements EncodedBatch {
    */
   rewrite(batch: RecordBatch): EncodedBatch {
     const isCompressed = packedBatches(this.bytes).some(({ attributes }) => attributes & flags.compression);
-    return new KeptBatch(new Uint8Array(encodeBatches([batch], 0, isCompressed)));
+    return new RawBatch(new Uint8Array(encodeBatches([batch], 0, isCompressed)));
   }
 }
 
@@ -37,14 +37,14 @@ class KeptBatch implements EncodedBatch {
  * Like `decodeBatches`, but also sets `encoded` on each batch. The bytes are copied, because a view would keep the
  * whole request in memory.
  */
-export async function decodeToKeep(bytes: Uint8Array, maxUnpackedBytes: number): Promise<RecordBatch[]> {
+export async function decodeForStorage(bytes: Uint8Array, maxUnpackedBytes: number): Promise<RecordBatch[]> {
   const batches = await decodeBatches(bytes, maxUnpackedBytes);
-  const copies = packedBatches(bytes).map((packed) => new KeptBatch(new Uint8Array(packed.bytes)));
-  return batches.map((batch, index) => ({ ...batch, encoded: copies[index] as KeptBatch }));
+  const copies = packedBatches(bytes).map((packed) => new RawBatch(new Uint8Array(packed.bytes)));
+  return batches.map((batch, index) => ({ ...batch, encoded: copies[index] as RawBatch }));
 }
 
 /** Encodes batches for a fetch reply. A batch with `encoded` is copied rather than re-encoded. */
-export function encodeKept(batches: readonly RecordBatch[]): Uint8Array {
+export function encodeStoredBatches(batches: readonly RecordBatch[]): Uint8Array {
   const parts = batches.map((batch) => batch.encoded?.bytes ?? encodeBatches([batch]));
   const all = Buffer.concat(parts);
   let start = 0;
@@ -59,12 +59,12 @@ export function encodeKept(batches: readonly RecordBatch[]): Uint8Array {
 /** Writes the broker-assigned header fields (`LogValidator`). The CRC does not cover the offset or the epoch. */
 function stamp(bytes: Buffer, batch: RecordBatch): void {
   bytes.writeBigInt64BE(BigInt(batch.baseOffset));
-  bytes.writeInt32BE(batch.leaderEpoch ?? 0, starts.leaderEpoch);
-  const sent = bytes.readInt16BE(starts.attributes);
+  bytes.writeInt32BE(batch.leaderEpoch ?? 0, headerOffsets.leaderEpoch);
+  const sent = bytes.readInt16BE(headerOffsets.attributes);
   const attributes = batch.timestampType === 'LogAppendTime' ? sent | flags.logAppendTime : sent & ~flags.logAppendTime;
   const maxTimestamp = BigInt.asIntN(64, BigInt(maxTimestampOf(batch)));
-  if (attributes === sent && maxTimestamp === bytes.readBigInt64BE(starts.maxTimestamp)) return;
-  bytes.writeInt16BE(attributes, starts.attributes);
-  bytes.writeBigInt64BE(maxTimestamp, starts.maxTimestamp);
-  bytes.writeInt32BE(crc32c(bytes.subarray(starts.attributes)), starts.crc);
+  if (attributes === sent && maxTimestamp === bytes.readBigInt64BE(headerOffsets.maxTimestamp)) return;
+  bytes.writeInt16BE(attributes, headerOffsets.attributes);
+  bytes.writeBigInt64BE(maxTimestamp, headerOffsets.maxTimestamp);
+  bytes.writeInt32BE(crc32c(bytes.subarray(headerOffsets.attributes)), headerOffsets.crc);
 }

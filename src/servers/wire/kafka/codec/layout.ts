@@ -4,7 +4,7 @@ import { type Field, hasVersion, type ItemType, type ScalarType } from './table.
 export type Struct = Readonly<Record<string, unknown>>;
 
 /** A field definition for one API version. */
-export interface Slot {
+export interface FieldLayout {
   readonly name: string;
   readonly type: ItemType;
   readonly isArray: boolean;
@@ -20,9 +20,9 @@ export interface Slot {
 /** A struct definition for one API version. */
 export interface Layout {
   readonly isFlexible: boolean;
-  readonly plain: readonly Slot[];
+  readonly plain: readonly FieldLayout[];
   /** The tagged fields, sorted by tag. */
-  readonly tagged: readonly Slot[];
+  readonly tagged: readonly FieldLayout[];
   /** Default values for the fields of all versions. */
   readonly defaults: Struct;
 }
@@ -41,8 +41,8 @@ const emptyScalars: Readonly<Record<ScalarType, unknown>> = {
   records: noBytes,
 };
 
-export function layoutOf(fields: readonly Field[], version: number, isFlexible: boolean): Layout {
-  const all = fields.map((field) => ({ slot: slotOf(field, version, isFlexible), versions: field[2] }));
+export function buildLayout(fields: readonly Field[], version: number, isFlexible: boolean): Layout {
+  const all = fields.map((field) => ({ slot: buildFieldLayout(field, version, isFlexible), versions: field[2] }));
   const slots = all.filter(({ versions }) => hasVersion(versions, version)).map(({ slot }) => slot);
   return {
     isFlexible,
@@ -52,10 +52,10 @@ export function layoutOf(fields: readonly Field[], version: number, isFlexible: 
   };
 }
 
-function slotOf([name, fullType, , more = {}]: Field, version: number, isFlexible: boolean): Slot {
+function buildFieldLayout([name, fullType, , more = {}]: Field, version: number, isFlexible: boolean): FieldLayout {
   const type = fullType.replace('[]', '') as ItemType;
   const isArray = type !== fullType;
-  const layout = layoutOf(more.fields ?? [], version, isFlexible);
+  const layout = buildLayout(more.fields ?? [], version, isFlexible);
   const emptyItem = type === 'struct' ? layout.defaults : emptyScalars[type];
   const empty = isArray ? noItems : emptyItem;
   const ofType = type === 'records' ? null : empty;

@@ -1,6 +1,6 @@
 import { ByteReader } from './byte-reader.js';
 import { BrokenMessage } from './codec-errors.js';
-import { type Layout, maxStringBytes, type Slot, type Struct } from './layout.js';
+import { type FieldLayout, type Layout, maxStringBytes, type Struct } from './layout.js';
 
 export class StructReader extends ByteReader {
   #items = 0;
@@ -21,7 +21,7 @@ export class StructReader extends ByteReader {
   }
 
   /** Reads tagged fields, skipping unknown tags. */
-  taggedFields(known: readonly Slot[] = [], struct: Record<string, unknown> = {}): void {
+  taggedFields(known: readonly FieldLayout[] = [], struct: Record<string, unknown> = {}): void {
     for (let left = this.unsignedVarint(); left > 0; left--) {
       const tag = this.unsignedVarint();
       const size = this.unsignedVarint();
@@ -32,7 +32,7 @@ export class StructReader extends ByteReader {
     }
   }
 
-  #field(slot: Slot, isFlexible: boolean): unknown {
+  #field(slot: FieldLayout, isFlexible: boolean): unknown {
     if (!slot.isArray) return this.#item(slot, slot.isNullable, isFlexible);
     const count = isFlexible ? this.unsignedVarint() - 1 : this.int32();
     if (count < 0) return nullIn(slot, slot.isNullable);
@@ -44,7 +44,7 @@ export class StructReader extends ByteReader {
     return items;
   }
 
-  #item(slot: Slot, isNullable: boolean, isFlexible: boolean): unknown {
+  #item(slot: FieldLayout, isNullable: boolean, isFlexible: boolean): unknown {
     switch (slot.type) {
       case 'bool':
         return this.int8() !== 0;
@@ -76,7 +76,7 @@ export class StructReader extends ByteReader {
   }
 }
 
-function nullIn({ name }: Slot, isNullable: boolean): null {
+function nullIn({ name }: FieldLayout, isNullable: boolean): null {
   if (!isNullable) throw new BrokenMessage(`${name} is null`);
   return null;
 }

@@ -1,6 +1,6 @@
 import { ByteWriter } from './byte-writer.js';
 import { BrokenMessage } from './codec-errors.js';
-import { type Layout, maxStringBytes, type Slot, type Struct } from './layout.js';
+import { type FieldLayout, type Layout, maxStringBytes, type Struct } from './layout.js';
 
 export class StructWriter extends ByteWriter {
   struct({ isFlexible, plain, tagged }: Layout, draft: Struct): void {
@@ -25,7 +25,7 @@ export class StructWriter extends ByteWriter {
     if (text !== null) this.text(text, size);
   }
 
-  #field(slot: Slot, given: unknown, isFlexible: boolean): void {
+  #field(slot: FieldLayout, given: unknown, isFlexible: boolean): void {
     const value = (given === undefined ? slot.default : given) ?? (slot.isNullable ? null : slot.empty);
     if (slot.isArray) {
       const items = value as readonly unknown[] | null;
@@ -37,7 +37,7 @@ export class StructWriter extends ByteWriter {
     this.#item(slot, value, isFlexible);
   }
 
-  #item({ name, type, layout }: Slot, value: unknown, isFlexible: boolean): void {
+  #item({ name, type, layout }: FieldLayout, value: unknown, isFlexible: boolean): void {
     switch (type) {
       case 'bool':
         this.int8(value ? 1 : 0);
@@ -71,7 +71,7 @@ export class StructWriter extends ByteWriter {
   }
 }
 
-function isDefault(slot: Slot, value: unknown): boolean {
+function isDefault(slot: FieldLayout, value: unknown): boolean {
   if (value === undefined || value === slot.default) return true;
   if (value === null || slot.default === null) return false;
   if (slot.isArray) return (value as readonly unknown[]).length === 0;

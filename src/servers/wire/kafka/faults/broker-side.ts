@@ -2,18 +2,18 @@ import type { AnyReply } from '../cluster.js';
 import { errorName } from '../codec/error-codes.js';
 import type { BrokerSide } from '../port-event.js';
 
-export function brokerSideOf(reply: AnyReply): BrokerSide {
-  const error = firstErrorOf(reply);
+export function classifyBrokerReply(reply: AnyReply): BrokerSide {
+  const error = findFirstError(reply);
   return error === null ? { did: 'applied' } : { did: 'refused', error };
 }
 
 /** The name of the first error in a reply, at any depth. */
-export function firstErrorOf(part: unknown): string | null {
+export function findFirstError(part: unknown): string | null {
   if (typeof part !== 'object' || part === null || part instanceof Uint8Array) return null;
   if ('errorCode' in part && typeof part.errorCode === 'number' && part.errorCode !== 0)
     return errorName(part.errorCode);
   for (const field of Object.values(part)) {
-    const error = firstErrorOf(field);
+    const error = findFirstError(field);
     if (error !== null) return error;
   }
   return null;

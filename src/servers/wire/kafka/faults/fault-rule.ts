@@ -6,7 +6,7 @@ export type PortOperation = KafkaOperation | TransactionOperation;
 export type LinkFault = WireFault<ErrorName>;
 
 /** Injects a fault into the first request that matches all the specified conditions. */
-export interface FaultRule extends WireRule<RequestMeaning> {
+export interface FaultRule extends WireRule<RequestSummary> {
   readonly operation: PortOperation;
   readonly fault: LinkFault;
   readonly clientId?: string;
@@ -20,7 +20,7 @@ export interface FaultRule extends WireRule<RequestMeaning> {
 }
 
 /** A version-independent description of a request. */
-export interface RequestMeaning {
+export interface RequestSummary {
   readonly operation: PortOperation;
   readonly clientId: string;
   readonly group: string | null;
@@ -32,9 +32,9 @@ export interface RequestMeaning {
   }[];
 }
 
-export type KafkaFaults = ArmedFaults<FaultRule, RequestMeaning>;
+export type KafkaFaults = ArmedFaults<FaultRule, RequestSummary>;
 
-export function meetsRule(rule: FaultRule, request: RequestMeaning): boolean {
+export function matchesRule(rule: FaultRule, request: RequestSummary): boolean {
   const meets = <Value>(wanted: Value | undefined, found: Value) => wanted === undefined || wanted === found;
   if (rule.operation !== request.operation) return false;
   if (!meets(rule.clientId, request.clientId) || !meets<string | null>(rule.group, request.group)) return false;

@@ -1,18 +1,18 @@
 import { flags, packedBatches } from '../codec/batches.js';
 import type { WireRequest } from '../codec/frames.js';
 import type { Draft, ReplyBody } from '../codec/messages.js';
-import type { RequestMeaning } from './fault-rule.js';
+import type { RequestSummary } from './fault-rule.js';
 
 export type TopicNames = (topicId: string) => string | null;
 
 /** From this version on, a member's first JoinGroup only asks for its id (KIP-394). */
-const asksForMemberId = 4;
+const memberIdRequiredVersion = 4;
 
 /**
  * Returns null if faults do not apply to the request. Also returns null for a fetch, which is summarized from its
  * reply.
  */
-export function meaningOf(request: WireRequest, topicName: TopicNames): RequestMeaning | null {
+export function summarizeRequest(request: WireRequest, topicName: TopicNames): RequestSummary | null {
   const { clientId } = request;
   switch (request.api) {
     case 'Produce': {
@@ -40,7 +40,7 @@ export function meaningOf(request: WireRequest, topicName: TopicNames): RequestM
     }
     case 'JoinGroup': {
       const { groupId: group, memberId, groupInstanceId } = request.body;
-      if (request.version >= asksForMemberId && memberId === '' && groupInstanceId === null) return null;
+      if (request.version >= memberIdRequiredVersion && memberId === '' && groupInstanceId === null) return null;
       return { operation: 'join', clientId, group, partitions: [] };
     }
     case 'LeaveGroup':
@@ -58,11 +58,11 @@ export function meaningOf(request: WireRequest, topicName: TopicNames): RequestM
 }
 
 /** Returns null if the reply contains no records. */
-export function meaningOfFetch(
+export function summarizeFetch(
   { clientId }: WireRequest,
   { responses = [] }: Draft<ReplyBody<'Fetch'>>,
   topicName: TopicNames,
-): RequestMeaning | null {
+): RequestSummary | null {
   const partitions = responses.flatMap(({ topic, topicId = '', partitions: fetched = [] }) =>
     fetched.flatMap(({ partitionIndex: partition = 0, records }) => {
       const offset = records ? lastOffsetIn(records) : null;

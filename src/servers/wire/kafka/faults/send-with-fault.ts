@@ -4,9 +4,9 @@ import { errorReply } from '../codec/error-reply.js';
 import type { WireRequest } from '../codec/frames.js';
 import type { Draft, ReplyBody } from '../codec/messages.js';
 import type { BrokerSide, PortEvent } from '../port-event.js';
-import { brokerSideOf } from './broker-side.js';
-import type { FaultRule, KafkaFaults, RequestMeaning } from './fault-rule.js';
-import { meaningOf, meaningOfFetch, type TopicNames } from './meaning.js';
+import { classifyBrokerReply } from './broker-side.js';
+import type { FaultRule, KafkaFaults, RequestSummary } from './fault-rule.js';
+import { summarizeFetch, summarizeRequest, type TopicNames } from './meaning.js';
 
 /** The link between one client and the cluster. */
 export interface Link {
@@ -26,18 +26,18 @@ const nothing: BrokerSide = { did: 'nothing' };
 export async function sendWithFault(request: WireRequest, link: Link): Promise<AnyReply> {
   const { faults, topicName } = link;
   if (request.api !== 'Fetch') {
-    const hit = faults.take(() => meaningOf(request, topicName));
+    const hit = faults.take(() => summarizeRequest(request, topicName));
     return hit ? inject(request, hit, () => link.send(request), link) : link.send(request);
   }
   // A fetch may arrive before its records exist. It has no side effects, so rules can be matched against its reply.
   const reply = await link.send(request);
-  const hit = faults.take(() => meaningOfFetch(request, reply as Draft<ReplyBody<'Fetch'>>, topicName));
+  const hit = faults.take(() => summarizeFetch(request, reply as Draft<ReplyBody<'Fetch'>>, topicName));
   return hit ? inject(request, hit, async () => reply, link) : reply;
 }
 
 async function inject(
   request: WireRequest,
-  hit: { readonly rule: FaultRule; readonly request: RequestMeaning },
+  hit: { readonly rule: FaultRule; readonly request: RequestSummary },
   send: () => Promise<AnyReply>,
   { faults, report, clientWaits }: Link,
 ): Promise<AnyReply> {
@@ -49,7 +49,7 @@ async function inject(
       fired(nothing);
       throw new ConnectionLost();
     case 'lost-reply':
-      fired(brokerSideOf(await send()));
+      fired(classifyBrokerReply(await send()));
       throw new ConnectionLost();
     case 'error':
       fired(nothing);
@@ -60,15 +60,15 @@ async function inject(
       fired(nothing);
       if (!(await held)) throw new ConnectionLost();
       const reply = await send();
-      released(brokerSideOf(reply));
+      released(classifyBrokerReply(reply));
       return reply;
     }
     case 'late-reply': {
       const reply = await send();
       const held = faults.hold(fault.milliseconds);
-      fired(brokerSideOf(reply));
+      fired(classifyBrokerReply(reply));
       if (!(await held)) throw new ConnectionLost();
-      released(brokerSideOf(reply));
+      released(classifyBrokerReply(reply));
       return reply;
     }
   }

@@ -1,16 +1,16 @@
 import { type ErrorName, errorName, errorNumber } from '../codec/error-codes.js';
 import type { WireRequest } from '../codec/frames.js';
 import { noUuid } from '../codec/messages.js';
-import { ownVersions } from './brokers.js';
-import { atPort, type Exchange, type Handlers, reported } from './exchange.js';
+import { internalVersions } from './brokers.js';
+import { type Exchange, type Handlers, reportForeignAccess, withProxyAddress } from './exchange.js';
 import { byName, type TopicName } from './own-topics.js';
-import { sendAllowed, type Verdict } from './verdict.js';
+import { type AccessDecision, sendAllowed } from './verdict.js';
 
 const topicResource = 2;
 const groupResource = 32;
 const metadataWithIds = 10;
 
-const isAbsent = ({ error }: Verdict) => error === 'UNKNOWN_TOPIC_OR_PARTITION';
+const isAbsent = ({ error }: AccessDecision) => error === 'UNKNOWN_TOPIC_OR_PARTITION';
 
 export const adminRequests: Handlers<
   'Metadata' | 'DescribeCluster' | 'CreateTopics' | 'CreatePartitions' | 'DeleteTopics' | 'DescribeConfigs'
@@ -19,13 +19,13 @@ export const adminRequests: Handlers<
     const { version, body } = request;
     const wantsAll = body.topics === null || (version === 0 && body.topics.length === 0);
     const asked = wantsAll ? exchange.topics.live : (body.topics ?? []);
-    const verdicts = reported(exchange, await createOnFirstUse(request, exchange, asked));
+    const verdicts = reportForeignAccess(exchange, await createOnFirstUse(request, exchange, asked));
     const allowed = asked.flatMap((topic, index) =>
       verdicts[index]?.error ? [] : (exchange.topics.find(topic) ?? []),
     );
     const reply = await exchange.send(
       { topics: allowed.map(({ name }) => ({ name })), allowAutoTopicCreation: false },
-      version < metadataWithIds ? ownVersions.Metadata.min : version,
+      version < metadataWithIds ? internalVersions.Metadata.min : version,
     );
     // Someone else may have created a topic with the same name since the last check.
     const own = reply.topics.map((topic) =>
@@ -39,20 +39,23 @@ export const adminRequests: Handlers<
     });
     return {
       ...reply,
-      brokers: await Promise.all(reply.brokers.map((node) => atPort(exchange, node))),
+      brokers: await Promise.all(reply.brokers.map((node) => withProxyAddress(exchange, node))),
       topics: wantsAll ? own.filter((topic) => 'topicId' in topic && topic.topicId !== noUuid) : [...own, ...refused],
     };
   },
 
   async DescribeCluster(_request, exchange) {
     const reply = await exchange.send();
-    const nodes = reply.brokers.map((broker) => atPort(exchange, { ...broker, nodeId: broker.brokerId }));
+    const nodes = reply.brokers.map((broker) => withProxyAddress(exchange, { ...broker, nodeId: broker.brokerId }));
     return { ...reply, brokers: await Promise.all(nodes) };
   },
 
   async CreateTopics(request, exchange) {
     const { clientId, body } = request;
-    const verdicts = reported(exchange, await exchange.topics.judge(body.topics.map(({ name }) => byName(name))));
+    const verdicts = reportForeignAccess(
+      exchange,
+      await exchange.topics.authorize(body.topics.map(({ name }) => byName(name))),
+    );
     const allowed = verdicts.map((verdict) => (isAbsent(verdict) ? { error: null } : verdict));
     return sendAllowed(request, ['topics', 'topics'], allowed, async (topics) => ({
       topics: await exchange.topics.create(topics, body.validateOnly, clientId),
@@ -62,15 +65,15 @@ export const adminRequests: Handlers<
   async CreatePartitions(request, exchange) {
     const { topics, validateOnly } = request.body;
     const names = topics.map(({ name }) => byName(name));
-    const verdicts = reported(exchange, await exchange.topics.judge(names, 0));
+    const verdicts = reportForeignAccess(exchange, await exchange.topics.authorize(names, 0));
     return sendAllowed(request, ['topics', 'results'], verdicts, async (allowed) => ({
-      results: await exchange.topics.grow(allowed, validateOnly, (topics) => exchange.send({ topics })),
+      results: await exchange.topics.addPartitions(allowed, validateOnly, (topics) => exchange.send({ topics })),
     }));
   },
 
   async DeleteTopics(request, exchange) {
     const topics = [...request.body.topics, ...request.body.topicNames.map(byName)];
-    const verdicts = reported(exchange, await exchange.topics.judge(topics, 0));
+    const verdicts = reportForeignAccess(exchange, await exchange.topics.authorize(topics, 0));
     const inOneList = { ...request, body: { ...request.body, topics, topicNames: [] } };
     return sendAllowed<'DeleteTopics', 'topics'>(inOneList, ['topics', 'responses'], verdicts, async (allowed) => {
       const responses = await exchange.topics.delete(() => allowed);
@@ -82,14 +85,14 @@ export const adminRequests: Handlers<
 
   /** Requests for broker configs are rejected, because those contain the cluster's real addresses. */
   async DescribeConfigs(request, exchange) {
-    const verdicts: Verdict[] = [];
+    const verdicts: AccessDecision[] = [];
     for (const { resourceType, resourceName } of request.body.resources) {
-      if (resourceType === topicResource) verdicts.push(...(await exchange.topics.judge([byName(resourceName)])));
+      if (resourceType === topicResource) verdicts.push(...(await exchange.topics.authorize([byName(resourceName)])));
       else if (resourceType === groupResource)
-        verdicts.push(await exchange.groups.judge(resourceName, 'GROUP_ID_NOT_FOUND'));
+        verdicts.push(await exchange.groups.authorize(resourceName, 'GROUP_ID_NOT_FOUND'));
       else verdicts.push({ error: 'CLUSTER_AUTHORIZATION_FAILED' });
     }
-    return sendAllowed(request, ['resources', 'results'], reported(exchange, verdicts), (resources) =>
+    return sendAllowed(request, ['resources', 'results'], reportForeignAccess(exchange, verdicts), (resources) =>
       exchange.send({ resources }),
     );
   },
@@ -100,10 +103,10 @@ async function createOnFirstUse(
   { clientId, body }: WireRequest<'Metadata'>,
   { topics }: Exchange<'Metadata'>,
   asked: readonly TopicName[],
-): Promise<readonly Verdict[]> {
-  const verdicts = await topics.judge(asked);
+): Promise<readonly AccessDecision[]> {
+  const verdicts = await topics.authorize(asked);
   const absent = new Set(
-    asked.flatMap(({ name }, index) => (name && isAbsent(verdicts[index] as Verdict) ? name : [])),
+    asked.flatMap(({ name }, index) => (name && isAbsent(verdicts[index] as AccessDecision) ? name : [])),
   );
   if (!body.allowAutoTopicCreation || absent.size === 0) return verdicts;
   const defaults = { numPartitions: -1, replicationFactor: -1, assignments: [], configs: [] };
@@ -113,12 +116,12 @@ async function createOnFirstUse(
     clientId,
   );
   const errors = new Map(created.map(({ name, errorCode = 0 }) => [name ?? null, errorName(errorCode)]));
-  return (await topics.judge(asked)).map((verdict, index) =>
+  return (await topics.authorize(asked)).map((verdict, index) =>
     isAbsent(verdict) ? { error: errorForMetadata(errors.get(asked[index]?.name ?? null) ?? null) } : verdict,
   );
 }
 
 /** Maps a topic creation result to a Metadata error. LEADER_NOT_AVAILABLE makes the client retry. */
-function errorForMetadata(ofCreation: ErrorName | null): ErrorName {
-  return ofCreation === null || ofCreation === 'TOPIC_ALREADY_EXISTS' ? 'LEADER_NOT_AVAILABLE' : ofCreation;
+function errorForMetadata(creationError: ErrorName | null): ErrorName {
+  return creationError === null || creationError === 'TOPIC_ALREADY_EXISTS' ? 'LEADER_NOT_AVAILABLE' : creationError;
 }

@@ -33,7 +33,7 @@ export class BrokerSocket {
   readonly #socket: Socket;
   readonly #waiters: Waiter[] = [];
   readonly #splitter = new FrameSplitter(
-    (size, sizeField) => this.#problemOf(size, sizeField),
+    (size, sizeField) => this.#checkFrameSize(size, sizeField),
     (frame) => this.#waiters.shift()?.resolve(frame),
   );
   #correlationId = 0;
@@ -56,7 +56,7 @@ export class BrokerSocket {
         this.#end(isConnected ? 'closed' : 'unreachable', error.message || String(error.code)),
       )
       .on('close', () => this.#end('closed', 'the broker closed the connection'))
-      .on('data', (chunk) => this.#take(chunk));
+      .on('data', (chunk) => this.#onData(chunk));
   }
 
   /**
@@ -86,12 +86,12 @@ export class BrokerSocket {
     this.#end('dropped', 'the port closed the connection');
   }
 
-  #take(chunk: Buffer): void {
+  #onData(chunk: Buffer): void {
     const problem = this.#splitter.push(chunk);
     if (problem) this.#end('not-kafka', problem);
   }
 
-  #problemOf(size: number, sizeField: Buffer): string | null {
+  #checkFrameSize(size: number, sizeField: Buffer): string | null {
     const isReply = size >= 0 && sizeField.length + size <= forwardLimits.replyBytes && this.#waiters.length > 0;
     return isReply ? null : `the answer starts with the bytes ${sizeField.toString('hex')}`;
   }

@@ -4,7 +4,7 @@ import { addressText, BrokerSocket, SocketFailure } from './broker-socket.js';
 import { forwardLimits } from './forward-limits.js';
 
 /** The API versions supported by the requests that the port itself sends. */
-export const ownVersions = {
+export const internalVersions = {
   ApiVersions: { min: 0, max: 3 },
   InitProducerId: { min: 0, max: 4 },
   SaslHandshake: { min: 1, max: 1 },
@@ -19,18 +19,18 @@ export const ownVersions = {
   DeleteGroups: { min: 0, max: 2 },
 } as const;
 
-export type OwnApi = keyof typeof ownVersions;
+export type InternalApi = keyof typeof internalVersions;
 
 /** The brokers of a real cluster: their addresses, and all connections to them. */
 export class Brokers {
   versions: Cluster['versions'] = new Map();
   onUnreachable: (failure: SocketFailure) => void = () => {};
   readonly #addresses = new Map<number, Address>();
-  readonly #own = new Map<string, BrokerSocket>();
+  readonly #internalSockets = new Map<string, BrokerSocket>();
   readonly #clients = new Set<BrokerSocket>();
   #anyBroker: Address;
   #controllerId = -1;
-  #takes: 'all' | 'own requests' | 'nothing' = 'all';
+  #accepts: 'all' | 'own requests' | 'nothing' = 'all';
 
   constructor(bootstrap: Address) {
     this.#anyBroker = bootstrap;
@@ -61,7 +61,7 @@ export class Brokers {
 
   /** Opens a connection for one client's requests. */
   connect(nodeId: number | null, onEnd: () => void): BrokerSocket {
-    const socket = this.#open(this.addressOf(nodeId), this.#takes === 'all', () => {
+    const socket = this.#open(this.addressOf(nodeId), this.#accepts === 'all', () => {
       this.#clients.delete(socket);
       onEnd();
     });
@@ -70,21 +70,23 @@ export class Brokers {
   }
 
   /** Sends a request on behalf of the port itself. */
-  async ask<A extends OwnApi>(address: Address, api: A, body: Draft<RequestBody<A>>): Promise<ReplyBody<A>> {
+  async request<A extends InternalApi>(address: Address, api: A, body: Draft<RequestBody<A>>): Promise<ReplyBody<A>> {
     const key = addressText(address);
-    const socket = this.#own.get(key) ?? this.#open(address, this.#takes !== 'nothing', () => this.#own.delete(key));
-    this.#own.set(key, socket);
-    const version = Math.min(ownVersions[api].max, this.versions.get(api)?.max ?? ownVersions[api].min);
+    const socket =
+      this.#internalSockets.get(key) ??
+      this.#open(address, this.#accepts !== 'nothing', () => this.#internalSockets.delete(key));
+    this.#internalSockets.set(key, socket);
+    const version = Math.min(internalVersions[api].max, this.versions.get(api)?.max ?? internalVersions[api].min);
     return socket.send<A>({ api, version, clientId: 'inbox-sim', body }, forwardLimits.answerMilliseconds);
   }
 
   /** Tries each broker in turn, so the request must be read-only. */
-  async askAny<A extends OwnApi>(api: A, body: Draft<RequestBody<A>>): Promise<ReplyBody<A>> {
+  async requestFromAny<A extends InternalApi>(api: A, body: Draft<RequestBody<A>>): Promise<ReplyBody<A>> {
     const first = this.#anyBroker;
     let failure: unknown;
     for (const address of [first, ...this.addresses.filter((each) => addressText(each) !== addressText(first))]) {
       try {
-        const reply = await this.ask(address, api, body);
+        const reply = await this.request(address, api, body);
         this.#anyBroker = address;
         return reply;
       } catch (error) {
@@ -97,21 +99,21 @@ export class Brokers {
 
   /** Fetches topic metadata without auto-creating topics. Pass null for all topics. */
   async metadata(topics: Draft<RequestBody<'Metadata'>['topics']>): Promise<ReplyBody<'Metadata'>> {
-    const reply = await this.askAny('Metadata', { topics, allowAutoTopicCreation: false });
+    const reply = await this.requestFromAny('Metadata', { topics, allowAutoTopicCreation: false });
     for (const broker of reply.brokers) this.remember(broker);
     this.#controllerId = reply.controllerId;
     return reply;
   }
 
   closeClients(): void {
-    this.#takes = 'own requests';
+    this.#accepts = 'own requests';
     for (const socket of this.#clients) socket.close();
   }
 
   close(): void {
     this.closeClients();
-    this.#takes = 'nothing';
-    for (const socket of this.#own.values()) socket.close();
+    this.#accepts = 'nothing';
+    for (const socket of this.#internalSockets.values()) socket.close();
   }
 
   #open(address: Address, isAllowed: boolean, onEnd: () => void): BrokerSocket {

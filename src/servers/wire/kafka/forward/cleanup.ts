@@ -11,15 +11,15 @@ const attempts = 5;
 export async function cleanUp(forwarding: Forwarding): Promise<Cleanup> {
   const { brokers, topics, groups, transactions } = forwarding;
   const removed = { topics: [] as string[], groups: [] as string[] };
-  let doubtful = topics.doubtful;
+  let doubtful = topics.unconfirmed;
   brokers.closeClients();
   // At the deadline, closing the connections fails all pending requests.
   const deadline = setTimeout(() => brokers.close(), forwardLimits.cleanupMilliseconds);
   const removeTopics = async () => {
     const responses = await topics.delete(() => topics.live);
     removed.topics.push(...responses.flatMap(({ name, errorCode }) => (name && errorCode === 0 ? name : [])));
-    const verdicts = await topics.judge(topics.doubtful.map(byName), 0);
-    doubtful = topics.doubtful.filter((_, index) => verdicts[index]?.error !== 'UNKNOWN_TOPIC_OR_PARTITION');
+    const verdicts = await topics.authorize(topics.unconfirmed.map(byName), 0);
+    doubtful = topics.unconfirmed.filter((_, index) => verdicts[index]?.error !== 'UNKNOWN_TOPIC_OR_PARTITION');
     return topics.live.length === 0;
   };
   const removeGroups = async () => {
@@ -31,8 +31,8 @@ export async function cleanUp(forwarding: Forwarding): Promise<Cleanup> {
   };
   try {
     // An open transaction with offsets would block compaction of `__consumer_offsets`.
-    await repeat(() => transactions.abortAll());
-    await Promise.all([repeat(removeTopics), repeat(removeGroups)]);
+    await retry(() => transactions.abortAll());
+    await Promise.all([retry(removeTopics), retry(removeGroups)]);
   } finally {
     clearTimeout(deadline);
     brokers.close();
@@ -51,7 +51,7 @@ export async function cleanUp(forwarding: Forwarding): Promise<Cleanup> {
  * Retries `step` a few times until it returns true. A coordinator may be moving, or a member's last request may be in
  * flight.
  */
-async function repeat(step: () => Promise<boolean>): Promise<void> {
+async function retry(step: () => Promise<boolean>): Promise<void> {
   for (let attempt = 0; attempt < attempts; attempt++) {
     if (attempt > 0) await sleep(50 * attempt);
     try {
@@ -69,9 +69,9 @@ async function removeGroup({ brokers, groups }: Forwarding, groupId: string, rem
   // use.
   const ids = new Set([...finding.members.map(({ memberId }) => memberId), ...groups.memberIdsOf(groupId)]);
   const members = [...ids].map((memberId) => ({ memberId }));
-  if (members.length > 0) await brokers.ask(finding.coordinator, 'LeaveGroup', { groupId, members });
+  if (members.length > 0) await brokers.request(finding.coordinator, 'LeaveGroup', { groupId, members });
   if (!brokers.versions.has('DeleteGroups')) return;
-  const { results } = await brokers.ask(finding.coordinator, 'DeleteGroups', { groupsNames: [groupId] });
+  const { results } = await brokers.request(finding.coordinator, 'DeleteGroups', { groupsNames: [groupId] });
   const error = errorName(results[0]?.errorCode ?? -1);
   if (error === null) removed.push(groupId);
   if (error === null || error === 'GROUP_ID_NOT_FOUND') groups.forget(groupId);

@@ -5,20 +5,20 @@ import type { Refusal } from '../port-event.js';
 import type { Brokers } from './brokers.js';
 import type { GroupEvents } from './group-events.js';
 import type { LogEvents } from './log-events.js';
-import type { OwnGroups } from './own-groups.js';
-import type { OwnTopics } from './own-topics.js';
-import type { OwnTransactions } from './own-transactions.js';
-import type { Tell, Verdict } from './verdict.js';
+import type { OwnedGroups } from './own-groups.js';
+import type { OwnedTopics } from './own-topics.js';
+import type { OwnedTransactions } from './own-transactions.js';
+import type { AccessDecision, EmitChange } from './verdict.js';
 
 /** The state shared by all connections to one real cluster. */
 export interface Forwarding {
   readonly brokers: Brokers;
-  readonly topics: OwnTopics;
-  readonly groups: OwnGroups;
-  readonly transactions: OwnTransactions;
+  readonly topics: OwnedTopics;
+  readonly groups: OwnedGroups;
+  readonly transactions: OwnedTransactions;
   readonly logEvents: LogEvents;
   readonly groupEvents: GroupEvents;
-  readonly tell: Tell;
+  readonly tell: EmitChange;
 }
 
 /** The context for forwarding one client request. */
@@ -37,13 +37,16 @@ export type Handler<A extends ApiName> = (
 export type Handlers<Names extends ApiName> = { readonly [A in Names]: Handler<A> };
 
 /** Reports each attempt to access a topic or group that the run does not own, and returns its input. */
-export function reported({ refuse }: Pick<Exchange<ApiName>, 'refuse'>, verdicts: readonly Verdict[]) {
+export function reportForeignAccess(
+  { refuse }: Pick<Exchange<ApiName>, 'refuse'>,
+  verdicts: readonly AccessDecision[],
+) {
   for (const { foreign } of verdicts) if (foreign) refuse({ reason: 'foreign', ...foreign });
   return verdicts;
 }
 
 /** Replaces a broker's address with the address of its local proxy listener. */
-export async function atPort<Node extends Address & { readonly nodeId: number }>(
+export async function withProxyAddress<Node extends Address & { readonly nodeId: number }>(
   { brokers, host }: Pick<Exchange<ApiName>, 'brokers' | 'host'>,
   node: Node,
 ): Promise<Node> {

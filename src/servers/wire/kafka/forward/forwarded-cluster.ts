@@ -8,11 +8,11 @@ import type { Forwarding } from './exchange.js';
 import { ForwardedConnection } from './forwarded-connection.js';
 import { GroupEvents } from './group-events.js';
 import { LogEvents } from './log-events.js';
-import { OwnGroups } from './own-groups.js';
-import { OwnTopics } from './own-topics.js';
-import { OwnTransactions } from './own-transactions.js';
-import { survey } from './survey.js';
-import type { Tell } from './verdict.js';
+import { OwnedGroups } from './own-groups.js';
+import { OwnedTopics } from './own-topics.js';
+import { OwnedTransactions } from './own-transactions.js';
+import { discoverCluster } from './survey.js';
+import type { EmitChange } from './verdict.js';
 
 /**
  * Proxies a real Kafka cluster. Clients can access only the topics and groups that they created through the proxy, and
@@ -20,25 +20,25 @@ import type { Tell } from './verdict.js';
  */
 export async function forwardedCluster(bootstrap: Address): Promise<Cluster> {
   const brokers = new Brokers(bootstrap);
-  const before = await survey(brokers).catch((error: unknown) => {
+  const before = await discoverCluster(brokers).catch((error: unknown) => {
     brokers.close();
     throw error;
   });
   let host: PortHost | null = null;
   let cleanup: ReturnType<typeof cleanUp> | null = null;
-  const tell: Tell = (change) => host?.report({ kind: 'broker', event: { ...change, at: Date.now() } });
-  const topics = new OwnTopics(brokers, tell, before.topics);
-  const groups = new OwnGroups(brokers, topics, before.groups);
-  const groupEvents = new GroupEvents(tell);
-  const transactions = new OwnTransactions(brokers, tell);
+  const notify: EmitChange = (change) => host?.report({ kind: 'broker', event: { ...change, at: Date.now() } });
+  const topics = new OwnedTopics(brokers, notify, before.topics);
+  const groups = new OwnedGroups(brokers, topics, before.groups);
+  const groupEvents = new GroupEvents(notify);
+  const transactions = new OwnedTransactions(brokers, notify);
   const forwarding: Forwarding = {
     brokers,
     topics,
     groups,
     transactions,
     groupEvents,
-    logEvents: new LogEvents(tell),
-    tell,
+    logEvents: new LogEvents(notify),
+    tell: notify,
   };
   brokers.onUnreachable = ({ address, message }) =>
     host?.report({ kind: 'cluster-unreachable', address: addressText(address), detail: message });
@@ -66,9 +66,9 @@ export async function forwardedCluster(bootstrap: Address): Promise<Cluster> {
 async function expire({ brokers, groups, groupEvents }: Forwarding, { group, memberId }: GroupMember): Promise<void> {
   if (!groups.memberIdsOf(group).includes(memberId)) return;
   try {
-    const coordinator = await brokers.askAny('FindCoordinator', { key: group });
+    const coordinator = await brokers.requestFromAny('FindCoordinator', { key: group });
     if (coordinator.errorCode !== 0) return;
-    const reply = await brokers.ask(coordinator, 'LeaveGroup', { groupId: group, members: [{ memberId }] });
+    const reply = await brokers.request(coordinator, 'LeaveGroup', { groupId: group, members: [{ memberId }] });
     const error = errorName(reply.errorCode || (reply.members[0]?.errorCode ?? 0));
     if (error === null || error === 'UNKNOWN_MEMBER_ID') groupEvents.removed(group, memberId, 'session-timeout');
   } catch (error) {

@@ -36,7 +36,7 @@ export class ForwardedConnection implements ClusterConnection {
     readonly forwarding: Forwarding,
     readonly host: PortHost,
     readonly nodeId: number | null,
-    readonly hangUp: () => void,
+    readonly disconnect: () => void,
   ) {}
 
   async send(request: WireRequest): Promise<Draft<ReplyBody<ApiName>>> {
@@ -60,14 +60,14 @@ export class ForwardedConnection implements ClusterConnection {
       send: async (changes, version = request.version) => {
         this.#socket ??= this.forwarding.brokers.connect(this.nodeId, () => this.#ended());
         const changed = { ...body, ...changes } as NonNullable<typeof changes>;
-        return this.#socket.send<A>({ api, version, clientId, body: changed }, patienceFor(request as WireRequest));
+        return this.#socket.send<A>({ api, version, clientId, body: changed }, replyTimeoutFor(request as WireRequest));
       },
     });
   }
 
   #ended(): void {
     const isIdle = this.#current === null && !this.#isClosed;
-    if (isIdle) this.hangUp();
+    if (isIdle) this.disconnect();
   }
 
   /** Gives an in-flight request time to finish, because its reply shows what the cluster did. */
@@ -82,7 +82,7 @@ export class ForwardedConnection implements ClusterConnection {
  * Returns the timeout for a request. SyncGroup can block for a whole rebalance, but does not carry the rebalance
  * timeout.
  */
-function patienceFor({ api, body }: WireRequest): number {
+function replyTimeoutFor({ api, body }: WireRequest): number {
   const margin = forwardLimits.clientAnswerMilliseconds;
   if (api === 'Fetch') return margin + Math.max(0, body.maxWaitMs);
   if (api === 'JoinGroup' || api === 'SyncGroup') return margin + 3_600_000;

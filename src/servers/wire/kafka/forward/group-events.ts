@@ -3,7 +3,7 @@ import type { GroupMember } from '../cluster.js';
 import { errorName } from '../codec/error-codes.js';
 import type { WireRequest } from '../codec/frames.js';
 import type { ReplyBody, RequestBody } from '../codec/messages.js';
-import type { Tell } from './verdict.js';
+import type { EmitChange } from './verdict.js';
 
 type Member = GroupView['members'][number];
 
@@ -21,7 +21,7 @@ export class GroupEvents {
   readonly #groups = new Map<string, Group>();
   readonly #offsets = new Map<string, Map<string, number>>();
 
-  constructor(readonly tell: Tell) {}
+  constructor(readonly emit: EmitChange) {}
 
   members(): GroupMember[] {
     return [...this.#groups.values()].flatMap(({ group, members }) =>
@@ -44,7 +44,7 @@ export class GroupEvents {
       const replaced = [...members.values()].find((member) => instanceId !== null && member.instanceId === instanceId);
       if (replaced) this.#drop(groupId, replaced.memberId, 'fenced');
       members.set(memberId, { memberId, clientId, instanceId, assignment: replaced?.assignment ?? noBytes });
-      this.tell({ kind: 'member-joined', group: groupId, memberId, clientId, instanceId });
+      this.emit({ kind: 'member-joined', group: groupId, memberId, clientId, instanceId });
     }
     const isCurrent = known !== undefined && known.state !== 'Empty' && generation === known.generation;
     const state = isCurrent ? known.state : 'CompletingRebalance';
@@ -106,7 +106,7 @@ export class GroupEvents {
     const key = `${topic.topicId} ${partition}`;
     const previous = offsets.get(key) ?? null;
     this.#offsets.set(group, offsets.set(key, offset));
-    this.tell({
+    this.emit({
       kind: 'offset-committed',
       clientId,
       group,
@@ -131,11 +131,11 @@ export class GroupEvents {
     if (!member) return;
     members?.delete(memberId);
     const { clientId, instanceId } = member;
-    this.tell({ kind: 'member-removed', group, cause, memberId, clientId, instanceId });
+    this.emit({ kind: 'member-removed', group, cause, memberId, clientId, instanceId });
   }
 
   #change(group: Group, state: GroupState): void {
     this.#groups.set(group.group, { ...group, state });
-    this.tell({ kind: 'group-changed', ...group, state, members: [...group.members.values()] });
+    this.emit({ kind: 'group-changed', ...group, state, members: [...group.members.values()] });
   }
 }

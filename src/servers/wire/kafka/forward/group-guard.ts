@@ -2,33 +2,38 @@
 
 import type { ErrorName } from '../codec/error-codes.js';
 import type { ApiName, ReplyBody, RequestBody } from '../codec/messages.js';
-import { type Exchange, reported } from './exchange.js';
-import type { OwnGroups } from './own-groups.js';
-import type { Verdict } from './verdict.js';
+import { type Exchange, reportForeignAccess } from './exchange.js';
+import type { OwnedGroups } from './own-groups.js';
+import type { AccessDecision } from './verdict.js';
 
-export type Judging = Pick<Exchange<ApiName>, 'groups' | 'topics' | 'refuse'>;
-type Options = Parameters<OwnGroups['judge']>[2];
+export type AuthorizationContext = Pick<Exchange<ApiName>, 'groups' | 'topics' | 'refuse'>;
+type Options = Parameters<OwnedGroups['authorize']>[2];
 type Commit = RequestBody<'OffsetCommit' | 'TxnOffsetCommit'>;
 
 /** Checks the groups sequentially, so that a long list does not flood the cluster. */
-export async function judgeGroups(
-  exchange: Judging,
+export async function authorizeGroups(
+  exchange: AuthorizationContext,
   names: readonly string[],
   ifAbsent: ErrorName | null,
   options?: Options,
 ) {
-  const verdicts: Verdict[] = [];
-  for (const name of names) verdicts.push(await exchange.groups.judge(name, ifAbsent, options));
-  return reported(exchange, verdicts);
+  const verdicts: AccessDecision[] = [];
+  for (const name of names) verdicts.push(await exchange.groups.authorize(name, ifAbsent, options));
+  return reportForeignAccess(exchange, verdicts);
 }
 
-export async function errorFor(exchange: Judging, group: string, ifAbsent: ErrorName | null, memberId = '') {
-  const [verdict] = await judgeGroups(exchange, [group], ifAbsent, { memberId });
+export async function errorFor(
+  exchange: AuthorizationContext,
+  group: string,
+  ifAbsent: ErrorName | null,
+  memberId = '',
+) {
+  const [verdict] = await authorizeGroups(exchange, [group], ifAbsent, { memberId });
   return verdict?.error ?? null;
 }
 
 /** The coordinator ignores the member id of a commit that has no generation. */
-export function commitError(exchange: Judging, { groupId, memberId, generationIdOrMemberEpoch }: Commit) {
+export function commitError(exchange: AuthorizationContext, { groupId, memberId, generationIdOrMemberEpoch }: Commit) {
   return errorFor(exchange, groupId, null, generationIdOrMemberEpoch < 0 ? '' : memberId);
 }
 

@@ -1,8 +1,8 @@
 import { errorNumber } from '../codec/error-codes.js';
 import { errorReply } from '../codec/error-reply.js';
 import { coordinatorTypes, noUuid, type RequestBody } from '../codec/messages.js';
-import { atPort, type Handlers, reported } from './exchange.js';
-import { acceptedOffsets, commitError, errorFor, type Judging, judgeGroups } from './group-guard.js';
+import { type Handlers, reportForeignAccess, withProxyAddress } from './exchange.js';
+import { type AuthorizationContext, acceptedOffsets, authorizeGroups, commitError, errorFor } from './group-guard.js';
 import { findTransactionCoordinator } from './transaction-requests.js';
 import { sendAllowed } from './verdict.js';
 
@@ -24,12 +24,15 @@ export const groupRequests: Handlers<
     if (keyType !== coordinatorTypes.group) return errorReply<'FindCoordinator'>(request, 'INVALID_REQUEST');
     if (request.version < 4) {
       const error = await errorFor(exchange, key, null);
-      return error ? errorReply<'FindCoordinator'>(request, error) : atPort(exchange, await exchange.send());
+      return error ? errorReply<'FindCoordinator'>(request, error) : withProxyAddress(exchange, await exchange.send());
     }
-    const verdicts = await judgeGroups(exchange, coordinatorKeys, null);
+    const verdicts = await authorizeGroups(exchange, coordinatorKeys, null);
     return sendAllowed(request, ['coordinatorKeys', 'coordinators'], verdicts, async (coordinatorKeys) => {
       const reply = await exchange.send({ coordinatorKeys });
-      return { ...reply, coordinators: await Promise.all(reply.coordinators.map((node) => atPort(exchange, node))) };
+      return {
+        ...reply,
+        coordinators: await Promise.all(reply.coordinators.map((node) => withProxyAddress(exchange, node))),
+      };
     });
   },
 
@@ -68,7 +71,7 @@ export const groupRequests: Handlers<
 
   async OffsetCommit(request, exchange) {
     const { groupId, topics } = request.body;
-    const verdicts = reported(exchange, await exchange.topics.judge(topics));
+    const verdicts = reportForeignAccess(exchange, await exchange.topics.authorize(topics));
     const error = await commitError(exchange, request.body);
     if (error) return errorReply<'OffsetCommit'>(request, error);
     return sendAllowed(request, ['topics', 'topics'], verdicts, async (topics) => {
@@ -89,7 +92,7 @@ export const groupRequests: Handlers<
       return { ...reply, topics: [...reply.topics, ...refused] };
     }
     const names = groups.map((group) => group.groupId);
-    return sendAllowed(request, ['groups', 'groups'], await judgeGroups(exchange, names, null), async (groups) => {
+    return sendAllowed(request, ['groups', 'groups'], await authorizeGroups(exchange, names, null), async (groups) => {
       const parts = await Promise.all(
         groups.map(async (group) => ({ group, ...(await splitTopics(exchange, group.topics)) })),
       );
@@ -109,12 +112,12 @@ export const groupRequests: Handlers<
   },
 
   async DescribeGroups(request, exchange) {
-    const verdicts = await judgeGroups(exchange, request.body.groups, null);
+    const verdicts = await authorizeGroups(exchange, request.body.groups, null);
     return sendAllowed(request, ['groups', 'groups'], verdicts, (groups) => exchange.send({ groups }));
   },
 
   async DeleteGroups(request, exchange) {
-    const verdicts = await judgeGroups(exchange, request.body.groupsNames, 'GROUP_ID_NOT_FOUND', { trust: 0 });
+    const verdicts = await authorizeGroups(exchange, request.body.groupsNames, 'GROUP_ID_NOT_FOUND', { trust: 0 });
     return sendAllowed(request, ['groupsNames', 'results'], verdicts, async (groupsNames) => {
       const reply = await exchange.send({ groupsNames });
       for (const { groupId } of reply.results.filter(({ errorCode }) => errorCode === 0)) {
@@ -131,11 +134,11 @@ export const groupRequests: Handlers<
  * accepts them.
  */
 async function splitTopics<Topic extends NonNullable<RequestBody<'OffsetFetch'>['topics']>[number]>(
-  exchange: Judging,
+  exchange: AuthorizationContext,
   topics: readonly Topic[] | null,
 ) {
   const named = (topics ?? []).map((topic) => ({ topicId: noUuid, ...topic }));
-  const verdicts = reported(exchange, await exchange.topics.judge(named));
+  const verdicts = reportForeignAccess(exchange, await exchange.topics.authorize(named));
   const errors = verdicts.map(({ error }) => (error === 'UNKNOWN_TOPIC_OR_PARTITION' ? null : error));
   const refused = named.flatMap(({ name, topicId, partitionIndexes }, index) => {
     const errorCode = errorNumber(errors[index] ?? null);

@@ -1,14 +1,14 @@
 import type { TransactionName } from '../../../kafka/broker/broker-event.js';
 import type { RecordBatch } from '../../../kafka/protocol/record-batch.js';
 import type { ReplyBody } from '../codec/messages.js';
-import type { Tell } from './verdict.js';
+import type { EmitChange } from './verdict.js';
 
 interface Topic {
   readonly name: string;
   readonly topicId: string;
 }
 
-type Stored = ReplyBody<'Produce'>['responses'][number]['partitionResponses'][number];
+type PartitionResponse = ReplyBody<'Produce'>['responses'][number]['partitionResponses'][number];
 
 /**
  * The total number of batches remembered for duplicate detection. A broker remembers five per producer and partition.
@@ -21,19 +21,19 @@ export class LogEvents {
   #batches = [new Set<string>(), new Set<string>()] as const;
   readonly #logStarts = new Map<string, number>();
 
-  constructor(readonly tell: Tell) {}
+  constructor(readonly emit: EmitChange) {}
 
   /** Handles a Produce reply. A broker sends the same reply for a duplicate batch as for the original. */
   produced(
     clientId: string,
     topic: Topic,
-    { index, baseOffset, logAppendTimeMs }: Stored,
+    { index, baseOffset, logAppendTimeMs }: PartitionResponse,
     sent: RecordBatch,
     transactionOf: () => TransactionName | undefined,
   ): void {
     const place = { clientId, topic: topic.name, partition: index };
     if (sent.producerId >= 0 && this.#isRepeated(`${topic.topicId} ${index} ${sent.producerId} ${baseOffset}`)) {
-      this.tell({ kind: 'batch-repeated', ...place, baseOffset });
+      this.emit({ kind: 'batch-repeated', ...place, baseOffset });
       return;
     }
     const stamped: Partial<RecordBatch> =
@@ -43,7 +43,7 @@ export class LogEvents {
             timestampType: 'LogAppendTime',
             records: sent.records.map((record) => ({ ...record, timestamp: logAppendTimeMs })),
           };
-    this.tell({ kind: 'batch-appended', ...place, batch: { ...sent, baseOffset, ...stamped }, ...transactionOf() });
+    this.emit({ kind: 'batch-appended', ...place, batch: { ...sent, baseOffset, ...stamped }, ...transactionOf() });
   }
 
   #isRepeated(key: string): boolean {
@@ -59,6 +59,6 @@ export class LogEvents {
     const from = this.#logStarts.get(key) ?? 0;
     if (to <= from) return;
     this.#logStarts.set(key, to);
-    this.tell({ kind: 'log-start-moved', topic: name, partition, from, to, cause: 'delete-records' });
+    this.emit({ kind: 'log-start-moved', topic: name, partition, from, to, cause: 'delete-records' });
   }
 }

@@ -3,10 +3,10 @@ import { type ErrorName, errorName } from '../codec/error-codes.js';
 import type { ReplyBody } from '../codec/messages.js';
 import type { Brokers } from './brokers.js';
 import { forwardLimits } from './forward-limits.js';
-import type { OwnTopics } from './own-topics.js';
-import type { Verdict } from './verdict.js';
+import type { OwnedTopics } from './own-topics.js';
+import type { AccessDecision } from './verdict.js';
 
-interface OwnGroup {
+interface OwnedGroup {
   /** False until the cluster confirms that this run's request created the group. */
   isProven: boolean;
   /** The number of in-flight requests that would create the group if it did not exist. */
@@ -15,12 +15,12 @@ interface OwnGroup {
   /** Every member id issued to one of our clients. */
   readonly memberIds: Set<string>;
   /** Unanswered joins that had no member id. Each may have added a member whose id we do not know. */
-  readonly blindJoins: Set<{ readonly clientId: string }>;
+  readonly unansweredJoins: Set<{ readonly clientId: string }>;
 }
 
 type Members = ReplyBody<'DescribeGroups'>['groups'][number]['members'];
 
-export type Finding =
+export type GroupInspection =
   | { readonly is: 'own'; readonly coordinator: Address; readonly members: Members }
   | { readonly is: 'absent' | 'foreign' }
   | { readonly is: 'unknown'; readonly error: ErrorName };
@@ -30,54 +30,54 @@ export type Finding =
  * the group did not exist just before one of our clients joined or committed, and it has no members or offsets from
  * anyone else.
  */
-export class OwnGroups {
+export class OwnedGroups {
   /** Groups that the run wrote to but can no longer prove that it owns. */
   readonly lost = new Set<string>();
-  readonly #own = new Map<string, OwnGroup>();
+  readonly #owned = new Map<string, OwnedGroup>();
   readonly #foreign: Set<string>;
-  readonly #inspections = new Map<string, Promise<Finding>>();
+  readonly #inspections = new Map<string, Promise<GroupInspection>>();
 
   constructor(
     readonly brokers: Brokers,
-    readonly topics: OwnTopics,
+    readonly topics: OwnedTopics,
     before: readonly string[],
   ) {
     this.#foreign = new Set(before);
   }
 
   get names(): readonly string[] {
-    return [...this.#own.keys()];
+    return [...this.#owned.keys()];
   }
 
   has(group: string): boolean {
-    return this.#own.has(group);
+    return this.#owned.has(group);
   }
 
   memberIdsOf(group: string): readonly string[] {
-    return [...(this.#own.get(group)?.memberIds ?? [])];
+    return [...(this.#owned.get(group)?.memberIds ?? [])];
   }
 
   forget(group: string): void {
-    this.#own.delete(group);
+    this.#owned.delete(group);
   }
 
   /**
    * Checks whether a request may access a group. `ifAbsent` is the error for a nonexistent group. A `memberId` issued
    * to this run skips the lookup, because a foreign group would reject that id.
    */
-  async judge(
+  async authorize(
     group: string,
     ifAbsent: ErrorName | null,
     { memberId = '', trust = forwardLimits.trustMilliseconds }: { memberId?: string; trust?: number } = {},
-  ): Promise<Verdict> {
-    const own = this.#own.get(group);
+  ): Promise<AccessDecision> {
+    const own = this.#owned.get(group);
     if (own && (own.memberIds.has(memberId) || performance.now() - own.seenAt < trust)) return { error: null };
     const finding = await this.inspect(group);
     if (finding.is === 'unknown') return { error: finding.error };
     if (finding.is === 'foreign')
       return { error: 'GROUP_AUTHORIZATION_FAILED', foreign: { what: 'group', name: group } };
     if (finding.is === 'own') return { error: null };
-    return { error: ifAbsent ?? (this.#own.size < forwardLimits.groups ? null : 'POLICY_VIOLATION') };
+    return { error: ifAbsent ?? (this.#owned.size < forwardLimits.groups ? null : 'POLICY_VIOLATION') };
   }
 
   /** Sends a JoinGroup that `authorize` allowed. */
@@ -88,13 +88,13 @@ export class OwnGroups {
   ): Promise<ReplyBody<'JoinGroup'>> {
     return this.#write(group, async (own) => {
       const join = { clientId };
-      if (memberId === '') own.blindJoins.add(join);
+      if (memberId === '') own.unansweredJoins.add(join);
       const reply = await send();
       if (reply.errorCode === 0 || errorName(reply.errorCode) === 'MEMBER_ID_REQUIRED') {
         own.memberIds.add(reply.memberId);
         own.isProven = true;
       }
-      own.blindJoins.delete(join);
+      own.unansweredJoins.delete(join);
       return reply;
     });
   }
@@ -108,9 +108,9 @@ export class OwnGroups {
     });
   }
 
-  async #write<Reply>(group: string, send: (own: OwnGroup) => Promise<Reply>): Promise<Reply> {
-    const own = this.#own.get(group) ?? newGroup();
-    this.#own.set(group, own);
+  async #write<Reply>(group: string, send: (own: OwnedGroup) => Promise<Reply>): Promise<Reply> {
+    const own = this.#owned.get(group) ?? newGroup();
+    this.#owned.set(group, own);
     own.writes++;
     try {
       return await send(own);
@@ -119,64 +119,64 @@ export class OwnGroups {
       if (--own.writes === 0 && !own.isProven) {
         const finding = await this.inspect(group).catch(() => null);
         const isUndecided = finding === null || finding.is === 'unknown';
-        if (isUndecided && own.writes === 0 && !own.isProven) this.#own.delete(group);
+        if (isUndecided && own.writes === 0 && !own.isProven) this.#owned.delete(group);
       }
     }
   }
 
   /** Queries the group's coordinator. Concurrent callers share the result, so none of them writes before it arrives. */
-  inspect(group: string): Promise<Finding> {
+  inspect(group: string): Promise<GroupInspection> {
     if (this.#foreign.has(group)) return Promise.resolve({ is: 'foreign' });
     const running = this.#inspections.get(group);
     if (running) return running;
     const inspection = this.#find(group)
-      .then((finding) => this.#note(group, finding))
+      .then((finding) => this.#recordInspection(group, finding))
       .finally(() => this.#inspections.delete(group));
     this.#inspections.set(group, inspection);
     return inspection;
   }
 
-  #note(group: string, finding: Finding): Finding {
-    const own = this.#own.get(group);
+  #recordInspection(group: string, finding: GroupInspection): GroupInspection {
+    const own = this.#owned.get(group);
     if (own && finding.is === 'own') own.seenAt = performance.now();
     if (own && finding.is === 'own' && own.writes === 0) own.isProven = true;
     if (own && finding.is === 'foreign') this.lost.add(group);
     if (finding.is === 'foreign') this.#foreign.add(group);
-    if (finding.is === 'foreign' || finding.is === 'absent') this.#own.delete(group);
+    if (finding.is === 'foreign' || finding.is === 'absent') this.#owned.delete(group);
     return finding;
   }
 
-  async #find(group: string): Promise<Finding> {
-    const own = this.#own.get(group);
+  async #find(group: string): Promise<GroupInspection> {
+    const own = this.#owned.get(group);
     const isBeingCreated = own !== undefined && own.writes > 0;
-    const coordinator = await this.brokers.askAny('FindCoordinator', { key: group });
+    const coordinator = await this.brokers.requestFromAny('FindCoordinator', { key: group });
     if (coordinator.errorCode !== 0) return unknown(coordinator.errorCode);
-    const [described] = (await this.brokers.ask(coordinator, 'DescribeGroups', { groups: [group] })).groups;
+    const [described] = (await this.brokers.request(coordinator, 'DescribeGroups', { groups: [group] })).groups;
     if (described?.errorCode !== 0) return unknown(described?.errorCode ?? -1);
     const { groupState, members } = described;
     if (groupState === 'Dead') {
       if (isBeingCreated) return { is: 'own', coordinator, members };
       // DescribeGroups gives the same response for a group that does not use the classic protocol.
-      const { errorCode, groups } = await this.brokers.ask(coordinator, 'ListGroups', {});
+      const { errorCode, groups } = await this.brokers.request(coordinator, 'ListGroups', {});
       if (errorCode !== 0) return unknown(errorCode);
       return { is: groups.some(({ groupId }) => groupId === group) ? 'foreign' : 'absent' };
     }
     if (!own || !members.every((member) => isOwnMember(own, member))) return { is: 'foreign' };
-    const offsets = await this.brokers.ask(coordinator, 'OffsetFetch', { groupId: group, topics: null });
+    const offsets = await this.brokers.request(coordinator, 'OffsetFetch', { groupId: group, topics: null });
     if (offsets.errorCode !== 0) return unknown(offsets.errorCode);
     const isOwn = offsets.topics.every(({ name }) => this.topics.hasCreated(name));
     return isOwn ? { is: 'own', coordinator, members } : { is: 'foreign' };
   }
 }
 
-function newGroup(): OwnGroup {
-  return { isProven: false, writes: 0, seenAt: performance.now(), memberIds: new Set(), blindJoins: new Set() };
+function newGroup(): OwnedGroup {
+  return { isProven: false, writes: 0, seenAt: performance.now(), memberIds: new Set(), unansweredJoins: new Set() };
 }
 
-function isOwnMember({ memberIds, blindJoins }: OwnGroup, { memberId, clientId }: Members[number]): boolean {
-  return memberIds.has(memberId) || [...blindJoins].some((join) => join.clientId === clientId);
+function isOwnMember({ memberIds, unansweredJoins }: OwnedGroup, { memberId, clientId }: Members[number]): boolean {
+  return memberIds.has(memberId) || [...unansweredJoins].some((join) => join.clientId === clientId);
 }
 
-function unknown(errorCode: number): Finding {
+function unknown(errorCode: number): GroupInspection {
   return { is: 'unknown', error: errorName(errorCode) ?? 'UNKNOWN_SERVER_ERROR' };
 }

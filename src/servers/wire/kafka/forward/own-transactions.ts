@@ -6,7 +6,7 @@ import { type ErrorName, errorName } from '../codec/error-codes.js';
 import { coordinatorTypes } from '../codec/messages.js';
 import type { Brokers } from './brokers.js';
 import { forwardLimits } from './forward-limits.js';
-import type { Tell } from './verdict.js';
+import type { EmitChange } from './verdict.js';
 
 interface Identity {
   readonly producerId: number;
@@ -28,21 +28,21 @@ interface Producer {
  * Tracks the run's transactional ids. Reusing someone else's id would fence their producer, and ids cannot be deleted,
  * so each id is sent to the cluster with a prefix unique to this run.
  */
-export class OwnTransactions {
+export class OwnedTransactions {
   readonly #prefix = `inbox-sim-${randomBytes(8).toString('hex')}-`;
   readonly #producers = new Map<string, Producer>();
   #count = 0;
 
   constructor(
     readonly brokers: Brokers,
-    readonly tell: Tell,
+    readonly emit: EmitChange,
   ) {}
 
-  inCluster(transactionalId: string): string {
+  addPrefix(transactionalId: string): string {
     return this.#prefix + transactionalId;
   }
 
-  fromCluster(name: string): string {
+  stripPrefix(name: string): string {
     return name.slice(this.#prefix.length);
   }
 
@@ -89,11 +89,11 @@ export class OwnTransactions {
     const previousClientId = isNewSession && producer.identity ? producer.clientId : null;
     const { producerId, producerEpoch } = reply;
     producer.clientId = clientId;
-    this.renumbered(transactionalId, { producerId, producerEpoch });
-    this.tell({ kind: 'producer-initialized', transactionalId, clientId, previousClientId, producerId, producerEpoch });
+    this.updateIdentity(transactionalId, { producerId, producerEpoch });
+    this.emit({ kind: 'producer-initialized', transactionalId, clientId, previousClientId, producerId, producerEpoch });
   }
 
-  renumbered(transactionalId: string, identity: Identity): void {
+  updateIdentity(transactionalId: string, identity: Identity): void {
     const producer = this.#producers.get(transactionalId);
     if (!producer) return;
     producer.identity = identity;
@@ -109,12 +109,12 @@ export class OwnTransactions {
    * Records an accepted transactional write and returns its transaction. `onCommit` replaces any callback with the same
    * key.
    */
-  wrote(transactionalId: string, onCommit?: readonly [key: string, act: (name: TransactionName) => void]) {
+  recordWrite(transactionalId: string, onCommit?: readonly [key: string, act: (name: TransactionName) => void]) {
     const producer = this.#producers.get(transactionalId);
     if (!producer?.identity) return undefined;
     if (!producer.open) {
       producer.open = { name: { transactionalId, transaction: ++this.#count }, onCommit: new Map() };
-      this.tell({
+      this.emit({
         kind: 'transaction-began',
         ...producer.open.name,
         clientId: producer.clientId,
@@ -132,7 +132,7 @@ export class OwnTransactions {
     const { open, clientId, identity } = producer;
     producer.open = null;
     producer.mayBeOpen = false;
-    this.tell({ kind: 'transaction-ended', ...open.name, clientId, ...identity, outcome, cause });
+    this.emit({ kind: 'transaction-ended', ...open.name, clientId, ...identity, outcome, cause });
     if (outcome === 'commit') for (const act of open.onCommit.values()) act();
   }
 
@@ -153,11 +153,14 @@ export class OwnTransactions {
    * request.
    */
   async abort(transactionalId: string): Promise<boolean> {
-    const key = this.inCluster(transactionalId);
+    const key = this.addPrefix(transactionalId);
     try {
-      const coordinator = await this.brokers.askAny('FindCoordinator', { key, keyType: coordinatorTypes.transaction });
+      const coordinator = await this.brokers.requestFromAny('FindCoordinator', {
+        key,
+        keyType: coordinatorTypes.transaction,
+      });
       if (coordinator.errorCode !== 0) return false;
-      const reply = await this.brokers.ask(coordinator, 'InitProducerId', {
+      const reply = await this.brokers.request(coordinator, 'InitProducerId', {
         transactionalId: key,
         transactionTimeoutMs: 1,
       });

@@ -6,21 +6,21 @@ import { errorName, errorNumber } from '../codec/error-codes.js';
 import { errorReply } from '../codec/error-reply.js';
 import type { WireRequest } from '../codec/frames.js';
 import type { Draft, ReplyBody, RequestBody } from '../codec/messages.js';
-import { atPort, type Exchange, type Handlers, reported } from './exchange.js';
+import { type Exchange, type Handlers, reportForeignAccess, withProxyAddress } from './exchange.js';
 import { byName } from './own-topics.js';
 import { sendAllowed } from './verdict.js';
 
 type ProducedTopics = RequestBody<'Produce'>['topicData'];
 
 /** The replica id of a consumer. Any other id would be treated as a follower, and could advance the high watermark. */
-const consumer = -1;
+const consumerReplicaId = -1;
 const produceById = 13;
 
 export const recordRequests: Handlers<'Produce' | 'Fetch' | 'ListOffsets' | 'OffsetForLeaderEpoch' | 'DeleteRecords'> =
   {
     async Produce(request, exchange) {
       const { topicData } = request.body;
-      const verdicts = reported(exchange, await exchange.topics.judge(topicData));
+      const verdicts = reportForeignAccess(exchange, await exchange.topics.authorize(topicData));
       return sendAllowed(request, ['topicData', 'responses'], verdicts, (allowed) =>
         produce(request, exchange, allowed).catch((error: unknown) => {
           if (!(error instanceof BrokenBatch)) throw error;
@@ -37,39 +37,39 @@ export const recordRequests: Handlers<'Produce' | 'Fetch' | 'ListOffsets' | 'Off
       const { body } = request;
       if (body.sessionEpoch > 0) return { errorCode: errorNumber('FETCH_SESSION_ID_NOT_FOUND') };
       const names = body.topics.map(({ topic, topicId }) => ({ name: topic, topicId }));
-      const verdicts = reported(exchange, await exchange.topics.judge(names));
+      const verdicts = reportForeignAccess(exchange, await exchange.topics.authorize(names));
       return sendAllowed(request, ['topics', 'responses'], verdicts, async (topics) => {
         const reply = await exchange.send({
           topics,
-          replicaId: consumer,
+          replicaId: consumerReplicaId,
           replicaState: {},
           clusterId: null,
           sessionId: 0,
           sessionEpoch: -1,
           forgottenTopicsData: [],
         });
-        const nodeEndpoints = await Promise.all(reply.nodeEndpoints.map((node) => atPort(exchange, node)));
+        const nodeEndpoints = await Promise.all(reply.nodeEndpoints.map((node) => withProxyAddress(exchange, node)));
         return { ...reply, sessionId: 0, nodeEndpoints };
       });
     },
 
     async ListOffsets(request, exchange) {
-      const verdicts = await exchange.topics.judge(request.body.topics.map(({ name }) => byName(name)));
-      return sendAllowed(request, ['topics', 'topics'], reported(exchange, verdicts), (topics) =>
-        exchange.send({ topics, replicaId: consumer }),
+      const verdicts = await exchange.topics.authorize(request.body.topics.map(({ name }) => byName(name)));
+      return sendAllowed(request, ['topics', 'topics'], reportForeignAccess(exchange, verdicts), (topics) =>
+        exchange.send({ topics, replicaId: consumerReplicaId }),
       );
     },
 
     async OffsetForLeaderEpoch(request, exchange) {
-      const verdicts = await exchange.topics.judge(request.body.topics.map(({ topic }) => byName(topic)));
-      return sendAllowed(request, ['topics', 'topics'], reported(exchange, verdicts), (topics) =>
-        exchange.send({ topics, replicaId: consumer }),
+      const verdicts = await exchange.topics.authorize(request.body.topics.map(({ topic }) => byName(topic)));
+      return sendAllowed(request, ['topics', 'topics'], reportForeignAccess(exchange, verdicts), (topics) =>
+        exchange.send({ topics, replicaId: consumerReplicaId }),
       );
     },
 
     async DeleteRecords(request, exchange) {
       const names = request.body.topics.map(({ name }) => byName(name));
-      const verdicts = reported(exchange, await exchange.topics.judge(names, 0));
+      const verdicts = reportForeignAccess(exchange, await exchange.topics.authorize(names, 0));
       return sendAllowed(request, ['topics', 'topics'], verdicts, async (topics) => {
         const reply = await exchange.send({ topics });
         for (const { name, partitions } of reply.topics) {
@@ -98,12 +98,12 @@ async function produce(
     const { name, topicId } = exchange.topics.find(topic) ?? topic;
     return { name, topicId, partitionData: topic.partitionData };
   });
-  const batches = await batchesOf(topicData, exchange.host.limits.unpackedBytes);
+  const batches = await decodeProducedBatches(topicData, exchange.host.limits.unpackedBytes);
   const id = body.transactionalId ?? '';
   const inTransaction = [...batches.values()].filter(({ isTransactional }) => isTransactional);
   const error = inTransaction.map(({ producerId }) => transactions.admit(id, producerId)).find((each) => each !== null);
   if (error) return errorReply<'Produce'>({ ...request, body: { ...body, topicData: allowed } }, error);
-  const transactionalId = inTransaction.length > 0 ? transactions.inCluster(id) : null;
+  const transactionalId = inTransaction.length > 0 ? transactions.addPrefix(id) : null;
   const isById = transactionalId === null && exchange.brokers.has('Produce', produceById);
   const sentVersion = isById ? Math.max(version, produceById) : version;
   const reply = await exchange.send({ topicData, transactionalId, acks: body.acks || 1 }, sentVersion);
@@ -113,7 +113,7 @@ async function produce(
     for (const stored of response.partitionResponses) {
       const batch = batches.get(`${topicId} ${stored.index}`);
       if (!batch || stored.errorCode !== 0) continue;
-      const transactionOf = () => (batch.isTransactional ? transactions.wrote(id) : undefined);
+      const transactionOf = () => (batch.isTransactional ? transactions.recordWrite(id) : undefined);
       exchange.logEvents.produced(clientId, { name, topicId }, stored, batch, transactionOf);
     }
     const partitionResponses = response.partitionResponses.map((stored) =>
@@ -123,12 +123,15 @@ async function produce(
     );
     return { name, topicId, partitionResponses };
   });
-  const nodeEndpoints = await Promise.all(reply.nodeEndpoints.map((node) => atPort(exchange, node)));
+  const nodeEndpoints = await Promise.all(reply.nodeEndpoints.map((node) => withProxyAddress(exchange, node)));
   return { ...reply, responses, nodeEndpoints };
 }
 
 /** Decodes the batches, keyed by topic id and partition. A broker accepts exactly one batch per partition. */
-async function batchesOf(topics: ProducedTopics, maxUnpackedBytes: number): Promise<Map<string, RecordBatch>> {
+async function decodeProducedBatches(
+  topics: ProducedTopics,
+  maxUnpackedBytes: number,
+): Promise<Map<string, RecordBatch>> {
   const batches = new Map<string, RecordBatch>();
   let room = maxUnpackedBytes;
   for (const { topicId, partitionData } of topics) {

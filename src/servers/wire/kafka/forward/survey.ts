@@ -4,11 +4,11 @@ import { errorName } from '../codec/error-codes.js';
 import { type ApiName, apiNames, apis, type ReplyBody } from '../codec/messages.js';
 import { transactionFeature } from '../versions.js';
 import { addressText, SocketFailure } from './broker-socket.js';
-import { type Brokers, type OwnApi, ownVersions } from './brokers.js';
+import { type Brokers, type InternalApi, internalVersions } from './brokers.js';
 import { ClusterUnavailable } from './cluster-unavailable.js';
 
 /** The topics and groups that existed before the run. */
-export interface Survey {
+export interface ClusterInventory {
   readonly topics: ReplyBody<'Metadata'>['topics'];
   readonly groups: readonly string[];
   readonly transactionVersion: number;
@@ -26,14 +26,14 @@ const neverForwarded: readonly ApiName[] = ['SaslHandshake', 'ConsumerGroupHeart
 const optional: readonly ApiName[] = ['SaslHandshake', 'DeleteGroups', 'InitProducerId'];
 
 /** Discovers the brokers and their API versions, and lists topics and groups. Throws `ClusterUnavailable`. */
-export async function survey(brokers: Brokers): Promise<Survey> {
+export async function discoverCluster(brokers: Brokers): Promise<ClusterInventory> {
   try {
-    await agreeOnVersions(brokers, brokers.addressOf(null));
+    await negotiateVersions(brokers, brokers.addressOf(null));
     const { topics, errorCode } = await brokers.metadata(null);
     if (errorCode !== 0 || brokers.addresses.length === 0)
       throw cannotList(brokers.addressOf(null), `Metadata: ${errorName(errorCode) ?? 'no brokers'}`);
-    const groups = await Promise.all(brokers.addresses.map((address) => groupsOf(brokers, address)));
-    const { finalizedFeatures } = await brokers.askAny('ApiVersions', ownSoftware);
+    const groups = await Promise.all(brokers.addresses.map((address) => listGroups(brokers, address)));
+    const { finalizedFeatures } = await brokers.requestFromAny('ApiVersions', ownSoftware);
     const level = finalizedFeatures.find(({ name }) => name === transactionFeature)?.maxVersionLevel ?? 0;
     return { topics, groups: groups.flat(), transactionVersion: Math.min(level, newestTransactionVersion) };
   } catch (error) {
@@ -42,9 +42,9 @@ export async function survey(brokers: Brokers): Promise<Survey> {
   }
 }
 
-async function groupsOf(brokers: Brokers, address: Address): Promise<string[]> {
-  await agreeOnVersions(brokers, address);
-  const { errorCode, groups } = await brokers.ask(address, 'ListGroups', {});
+async function listGroups(brokers: Brokers, address: Address): Promise<string[]> {
+  await negotiateVersions(brokers, address);
+  const { errorCode, groups } = await brokers.request(address, 'ListGroups', {});
   if (errorCode !== 0) throw cannotList(address, `ListGroups: ${errorName(errorCode)}`);
   return groups.map(({ groupId }) => groupId);
 }
@@ -54,8 +54,8 @@ function cannotList(address: Address, detail: string): ClusterUnavailable {
 }
 
 /** Narrows the API versions to those that this broker also supports. */
-async function agreeOnVersions(brokers: Brokers, address: Address): Promise<void> {
-  const { apiKeys } = await brokers.ask(address, 'ApiVersions', ownSoftware);
+async function negotiateVersions(brokers: Brokers, address: Address): Promise<void> {
+  const { apiKeys } = await brokers.request(address, 'ApiVersions', ownSoftware);
   const known = brokers.versions.size > 0 ? brokers.versions : codecVersions();
   const common = new Map(
     [...known].flatMap(([api, ours]) => {
@@ -65,8 +65,8 @@ async function agreeOnVersions(brokers: Brokers, address: Address): Promise<void
       return range.min <= range.max ? [[api, range] as const] : [];
     }),
   );
-  for (const api of Object.keys(ownVersions) as OwnApi[]) {
-    const [range, needed] = [common.get(api), ownVersions[api]];
+  for (const api of Object.keys(internalVersions) as InternalApi[]) {
+    const [range, needed] = [common.get(api), internalVersions[api]];
     if (optional.includes(api) || (range && range.max >= needed.min && range.min <= needed.max)) continue;
     throw new ClusterUnavailable('too-old', addressText(address), `no ${api} v${needed.min}`);
   }
@@ -84,7 +84,7 @@ function codecVersions(): Cluster['versions'] {
  */
 async function diagnose(brokers: Brokers, { kind, address }: SocketFailure): Promise<ClusterUnavailable['reason']> {
   if (kind === 'unreachable') return kind;
-  const handshake = await brokers.ask(address, 'SaslHandshake', { mechanism: '' }).catch(() => null);
+  const handshake = await brokers.request(address, 'SaslHandshake', { mechanism: '' }).catch(() => null);
   if (handshake === null) return (await speaksTls(address)) ? 'tls' : 'not-kafka';
   return errorName(handshake.errorCode) === 'UNSUPPORTED_SASL_MECHANISM' ? 'sasl' : 'cannot-list';
 }

@@ -2,7 +2,7 @@ import { type ErrorName, errorName } from '../codec/error-codes.js';
 import { errorReply } from '../codec/error-reply.js';
 import type { WireRequest } from '../codec/frames.js';
 import type { Draft, ReplyBody } from '../codec/messages.js';
-import { atPort, type Exchange, type Handlers, reported } from './exchange.js';
+import { type Exchange, type Handlers, reportForeignAccess, withProxyAddress } from './exchange.js';
 import { acceptedOffsets, commitError, errorFor } from './group-guard.js';
 import { byName } from './own-topics.js';
 import { sendAllowed } from './verdict.js';
@@ -18,7 +18,7 @@ export const transactionRequests: Handlers<
     if (transactionalId === null) return send();
     const error = transactions.register(transactionalId, request.clientId);
     if (error) return errorReply<'InitProducerId'>(request, error);
-    const reply = await send({ transactionalId: transactions.inCluster(transactionalId) });
+    const reply = await send({ transactionalId: transactions.addPrefix(transactionalId) });
     transactions.initialized(transactionalId, request.clientId, producerId === -1, reply);
     return reply;
   },
@@ -27,7 +27,7 @@ export const transactionRequests: Handlers<
   async AddPartitionsToTxn(request, exchange) {
     const { transactions, topics, send } = exchange;
     const { v3AndBelowTransactionalId: id, v3AndBelowProducerId: producerId, v3AndBelowTopics: asked } = request.body;
-    const verdicts = reported(exchange, await topics.judge(asked.map(({ name }) => byName(name))));
+    const verdicts = reportForeignAccess(exchange, await topics.authorize(asked.map(({ name }) => byName(name))));
     if (verdicts.some(({ error }) => error !== null)) {
       const results = asked.flatMap((topic, index) => {
         const part = { ...request, body: { ...request.body, v3AndBelowTopics: [topic] } };
@@ -38,29 +38,29 @@ export const transactionRequests: Handlers<
     }
     const error = transactions.admit(id, producerId);
     if (error) return errorReply<'AddPartitionsToTxn'>(request, error);
-    return send({ v3AndBelowTransactionalId: transactions.inCluster(id) });
+    return send({ v3AndBelowTransactionalId: transactions.addPrefix(id) });
   },
 
   async AddOffsetsToTxn(request, exchange) {
     const { transactionalId, producerId, groupId } = request.body;
     const error = (await errorFor(exchange, groupId, null)) ?? exchange.transactions.admit(transactionalId, producerId);
     if (error) return errorReply<'AddOffsetsToTxn'>(request, error);
-    return exchange.send({ transactionalId: exchange.transactions.inCluster(transactionalId) });
+    return exchange.send({ transactionalId: exchange.transactions.addPrefix(transactionalId) });
   },
 
   async TxnOffsetCommit(request, exchange) {
     const { transactions, groups, groupEvents, tell } = exchange;
     const { clientId, body } = request;
     const { transactionalId: id, groupId: group } = body;
-    const verdicts = reported(exchange, await exchange.topics.judge(body.topics));
+    const verdicts = reportForeignAccess(exchange, await exchange.topics.authorize(body.topics));
     const error = (await commitError(exchange, body)) ?? transactions.admit(id, body.producerId);
     if (error) return errorReply<'TxnOffsetCommit'>(request, error);
     return sendAllowed(request, ['topics', 'topics'], verdicts, async (topics) => {
       const reply = await groups.commit(group, () =>
-        exchange.send({ topics, transactionalId: transactions.inCluster(id) }),
+        exchange.send({ topics, transactionalId: transactions.addPrefix(id) }),
       );
       for (const { topic, partition, offset } of acceptedOffsets(exchange, body, reply)) {
-        const name = transactions.wrote(id, [
+        const name = transactions.recordWrite(id, [
           JSON.stringify([group, topic.topicId, partition]),
           (transaction) => groupEvents.committed(clientId, group, topic, partition, offset, transaction),
         ]);
@@ -75,12 +75,12 @@ export const transactionRequests: Handlers<
     const { transactionalId: id } = body;
     const refusal = transactions.admit(id, body.producerId);
     if (refusal) return errorReply<'EndTxn'>(request, refusal);
-    const reply = await send({ transactionalId: transactions.inCluster(id) });
+    const reply = await send({ transactionalId: transactions.addPrefix(id) });
     const { errorCode, producerId, producerEpoch } = reply;
     if (!transactions.isCurrent(id, body)) return reply;
     if (errorCode === 0) transactions.ended(id, body.committed ? 'commit' : 'abort', 'producer');
     else if (timeoutErrors.includes(errorName(errorCode))) transactions.ended(id, 'abort', 'timeout');
-    if (errorCode === 0 && producerId >= 0) transactions.renumbered(id, { producerId, producerEpoch });
+    if (errorCode === 0 && producerId >= 0) transactions.updateIdentity(id, { producerId, producerEpoch });
     return reply;
   },
 };
@@ -94,10 +94,10 @@ export async function findTransactionCoordinator(
   const isBatched = request.version >= 4;
   if (!(isBatched ? coordinatorKeys : [key]).every((id) => transactions.isValid(id)))
     return errorReply<'FindCoordinator'>(request, 'INVALID_REQUEST');
-  if (!isBatched) return atPort(exchange, await exchange.send({ key: transactions.inCluster(key) }));
-  const reply = await exchange.send({ coordinatorKeys: coordinatorKeys.map((id) => transactions.inCluster(id)) });
+  if (!isBatched) return withProxyAddress(exchange, await exchange.send({ key: transactions.addPrefix(key) }));
+  const reply = await exchange.send({ coordinatorKeys: coordinatorKeys.map((id) => transactions.addPrefix(id)) });
   const nodes = reply.coordinators.map((node) =>
-    atPort(exchange, { ...node, key: transactions.fromCluster(node.key) }),
+    withProxyAddress(exchange, { ...node, key: transactions.stripPrefix(node.key) }),
   );
   return { ...reply, coordinators: await Promise.all(nodes) };
 }

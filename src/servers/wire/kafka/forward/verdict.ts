@@ -5,10 +5,10 @@ import type { WireRequest } from '../codec/frames.js';
 import type { ApiName, Draft, ReplyBody, RequestBody } from '../codec/messages.js';
 
 /** Reports a change in the cluster. */
-export type Tell = (change: Parameters<Emit>[0]) => void;
+export type EmitChange = (change: Parameters<Emit>[0]) => void;
 
 /** Whether the part of a request for one topic or group may be forwarded. It is allowed if `error` is null. */
-export interface Verdict {
+export interface AccessDecision {
   readonly error: ErrorName | null;
   readonly foreign?: { readonly what: 'topic' | 'group'; readonly name: string };
 }
@@ -22,14 +22,14 @@ type Lists = Readonly<Record<PropertyKey, readonly unknown[] | undefined>>;
 export async function sendAllowed<A extends ApiName, List extends keyof RequestBody<A>>(
   request: { readonly api: A; readonly body: RequestBody<A> },
   [list, replyList]: readonly [List, keyof ReplyBody<A>],
-  verdicts: readonly Verdict[],
+  decisions: readonly AccessDecision[],
   send: (allowed: RequestBody<A>[List]) => Promise<Draft<ReplyBody<A>>>,
 ): Promise<Draft<ReplyBody<A>>> {
-  if (verdicts.every(({ error }) => error === null)) return send(request.body[list]);
+  if (decisions.every(({ error }) => error === null)) return send(request.body[list]);
   const items = request.body[list] as readonly unknown[];
-  const allowed = items.filter((_, index) => verdicts[index]?.error === null);
+  const allowed = items.filter((_, index) => decisions[index]?.error === null);
   const reply = (allowed.length > 0 ? await send(allowed as RequestBody<A>[List]) : {}) as Lists;
-  const refused = verdicts.flatMap(({ error }, index) => {
+  const refused = decisions.flatMap(({ error }, index) => {
     if (error === null) return [];
     const part = { ...request, body: { ...request.body, [list]: [items[index]] } } as unknown as WireRequest;
     return (errorReply(part, error) as Lists)[replyList] ?? [];

@@ -19,20 +19,20 @@ export interface Exchange {
 /** Converts a request of any version to the simulated broker's format, and converts the reply back. */
 export type Converter<A extends ApiName> = (body: RequestBody<A>, exchange: Exchange) => Promise<Draft<ReplyBody<A>>>;
 
-export function numbered<Part extends { readonly errorCode: ErrorCode }>(
+export function withErrorNumber<Part extends { readonly errorCode: ErrorCode }>(
   part: Part,
 ): Omit<Part, 'errorCode'> & { readonly errorCode: number } {
   return { ...part, errorCode: errorNumber(part.errorCode) };
 }
 
-export function numberedByTopic<Fields extends { readonly errorCode: ErrorCode }>(topics: ByTopic<Fields>) {
-  return topics.map(({ name, partitions }) => ({ name, partitions: partitions.map(numbered) }));
+export function withErrorNumbersByTopic<Fields extends { readonly errorCode: ErrorCode }>(topics: ByTopic<Fields>) {
+  return topics.map(({ name, partitions }) => ({ name, partitions: partitions.map(withErrorNumber) }));
 }
 
 /**
  * Newer versions identify a topic by id. An unknown id resolves to the empty string, which is never a valid topic name.
  */
-export function nameOf({ topics }: Exchange, name: string, topicId: string): string {
+export function resolveTopicName({ topics }: Exchange, name: string, topicId: string): string {
   return topicId === noUuid ? name : (topics.topicName(topicId) ?? '');
 }
 
@@ -44,6 +44,6 @@ export function errorFor({ topics }: Exchange, topicId: string, error: ErrorCode
 }
 
 /** Copies bytes that the broker will store. A view would keep the whole request in memory. */
-export function copyOf(bytes: Uint8Array): Uint8Array {
+export function copyBytes(bytes: Uint8Array): Uint8Array {
   return new Uint8Array(bytes);
 }

@@ -1,29 +1,29 @@
 // Converters for group membership and group inspection requests.
 
 import { errorNumber } from '../codec/error-codes.js';
-import { type Converter, copyOf, numbered } from './exchange.js';
+import { type Converter, copyBytes, withErrorNumber } from './exchange.js';
 import { authorizedOperations } from './nodes.js';
 
 /** Before this version, LeaveGroup has a single member, whose error is returned at the top level. */
-const leavesInBatches = 3;
+const batchedLeaveVersion = 3;
 
 export const joinGroup: Converter<'JoinGroup'> = async (body, { ask }) => {
-  const protocols = body.protocols.map(({ name, metadata }) => ({ name, metadata: copyOf(metadata) }));
-  return numbered(await ask('JoinGroup', { ...body, protocols }));
+  const protocols = body.protocols.map(({ name, metadata }) => ({ name, metadata: copyBytes(metadata) }));
+  return withErrorNumber(await ask('JoinGroup', { ...body, protocols }));
 };
 
 export const syncGroup: Converter<'SyncGroup'> = async (body, { ask }) => {
   const assignments = body.assignments.map(({ memberId, assignment }) => ({
     memberId,
-    assignment: copyOf(assignment),
+    assignment: copyBytes(assignment),
   }));
-  return numbered(await ask('SyncGroup', { ...body, assignments }));
+  return withErrorNumber(await ask('SyncGroup', { ...body, assignments }));
 };
 
 export const leaveGroup: Converter<'LeaveGroup'> = async ({ groupId, memberId, members }, { ask, version }) => {
-  if (version >= leavesInBatches) {
+  if (version >= batchedLeaveVersion) {
     const reply = await ask('LeaveGroup', { groupId, members });
-    return { ...numbered(reply), members: reply.members.map(numbered) };
+    return { ...withErrorNumber(reply), members: reply.members.map(withErrorNumber) };
   }
   const reply = await ask('LeaveGroup', { groupId, members: [{ memberId, groupInstanceId: null }] });
   return { errorCode: errorNumber(reply.errorCode ?? reply.members[0]?.errorCode ?? null) };
@@ -31,7 +31,7 @@ export const leaveGroup: Converter<'LeaveGroup'> = async ({ groupId, memberId, m
 
 export const describeGroups: Converter<'DescribeGroups'> = async (body, { ask, host }) => ({
   groups: (await ask('DescribeGroups', body)).groups.map((group) => ({
-    ...numbered(group),
+    ...withErrorNumber(group),
     members: group.members.map((member) => ({ ...member, clientHost: `/${host.address.host}` })),
     authorizedOperations: authorizedOperations('group', body.includeAuthorizedOperations && !group.errorCode),
   })),

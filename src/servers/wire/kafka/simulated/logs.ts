@@ -3,8 +3,8 @@
 import { present } from '../../../../common/base/assert.js';
 import { isolationLevels } from '../../../kafka/protocol/fetch.js';
 import { errorNumber } from '../codec/error-codes.js';
-import { encodeKept } from '../codec/kept-batches.js';
-import { type Converter, errorFor, nameOf, numbered, numberedByTopic } from './exchange.js';
+import { encodeStoredBatches } from '../codec/kept-batches.js';
+import { type Converter, errorFor, resolveTopicName, withErrorNumber, withErrorNumbersByTopic } from './exchange.js';
 
 /** The session id 0 in the reply declines a fetch session, so each request names all its partitions (KIP-227). */
 export const fetch: Converter<'Fetch'> = async (body, exchange) => {
@@ -16,7 +16,7 @@ export const fetch: Converter<'Fetch'> = async (body, exchange) => {
     maxBytes,
     isolationLevel,
     topics: body.topics.map(({ topic, topicId, partitions }) => ({
-      topic: nameOf(exchange, topic, topicId),
+      topic: resolveTopicName(exchange, topic, topicId),
       partitions,
     })),
   });
@@ -31,21 +31,21 @@ export const fetch: Converter<'Fetch'> = async (body, exchange) => {
           isolationLevel === isolationLevels.read_committed || each.errorCode === 'UNKNOWN_TOPIC_OR_PARTITION'
             ? (each.abortedTransactions ?? [])
             : null,
-        records: encodeKept(each.records),
+        records: encodeStoredBatches(each.records),
       })),
     })),
   };
 };
 
 export const listOffsets: Converter<'ListOffsets'> = async (body, { ask }) => ({
-  topics: numberedByTopic((await ask('ListOffsets', body)).topics),
+  topics: withErrorNumbersByTopic((await ask('ListOffsets', body)).topics),
 });
 
 export const offsetForLeaderEpoch: Converter<'OffsetForLeaderEpoch'> = async (body, { ask }) => {
   const { topics } = await ask('OffsetForLeaderEpoch', body);
-  return { topics: topics.map(({ topic, partitions }) => ({ topic, partitions: partitions.map(numbered) })) };
+  return { topics: topics.map(({ topic, partitions }) => ({ topic, partitions: partitions.map(withErrorNumber) })) };
 };
 
 export const deleteRecords: Converter<'DeleteRecords'> = async (body, { ask }) => ({
-  topics: numberedByTopic((await ask('DeleteRecords', body)).topics),
+  topics: withErrorNumbersByTopic((await ask('DeleteRecords', body)).topics),
 });

@@ -4,19 +4,19 @@
 import { nodeId } from '../../../kafka/protocol/describe-configs.js';
 import { errorNumber } from '../codec/error-codes.js';
 import { coordinatorTypes, noUuid } from '../codec/messages.js';
-import { type Converter, type Exchange, numbered } from './exchange.js';
+import { type Converter, type Exchange, withErrorNumber } from './exchange.js';
 
 const clusterId = 'inbox-sim-kafka-brokeQ';
 const endpointTypes = { broker: 1, controller: 2 };
 
 /** Bit masks of the operations allowed without ACLs, which is all operations for each resource type (`AclEntry`). */
 const operations = {
-  topic: bitsOf(3, 4, 5, 6, 7, 8, 10, 11),
-  group: bitsOf(3, 6, 8, 10, 11),
-  cluster: bitsOf(5, 7, 8, 9, 10, 11, 12),
+  topic: toBitMask(3, 4, 5, 6, 7, 8, 10, 11),
+  group: toBitMask(3, 6, 8, 10, 11),
+  cluster: toBitMask(5, 7, 8, 9, 10, 11, 12),
 };
 
-function bitsOf(...positions: number[]): number {
+function toBitMask(...positions: number[]): number {
   return positions.reduce((bits, position) => bits | (1 << position), 0);
 }
 
@@ -33,19 +33,19 @@ export const metadata: Converter<'Metadata'> = async (body, exchange) => {
     allowAutoTopicCreation: body.allowAutoTopicCreation,
   });
   const known = topics.map((topic) => ({
-    ...numbered(topic),
+    ...withErrorNumber(topic),
     topicId: topic.topicId ?? noUuid,
     partitions: topic.partitions.map((each) => ({
       leaderId: nodeId,
       replicaNodes: [nodeId],
       isrNodes: [nodeId],
-      ...numbered({ errorCode: null, ...each }),
+      ...withErrorNumber({ errorCode: null, ...each }),
     })),
     topicAuthorizedOperations: authorizedOperations('topic', body.includeTopicAuthorizedOperations),
   }));
   const unknown = unknownIds.map((topicId) => ({ errorCode: errorNumber('UNKNOWN_TOPIC_ID'), name: null, topicId }));
   return {
-    brokers: await nodesOf(exchange),
+    brokers: await listNodes(exchange),
     clusterId,
     controllerId: nodeId,
     topics: [...unknown, ...known],
@@ -56,7 +56,7 @@ export const metadata: Converter<'Metadata'> = async (body, exchange) => {
 /**
  * Lists the nodes. Each needs its own address: kafkajs treats nodes with the same address as one, and drops records.
  */
-function nodesOf({ topics, host }: Exchange) {
+function listNodes({ topics, host }: Exchange) {
   const ids = Array.from({ length: topics.nodeCount }, (_, index) => nodeId + index);
   return Promise.all(
     ids.map(async (id) => ({ nodeId: id, ...(id === nodeId ? host.address : await host.listenerFor(id)) })),
@@ -92,7 +92,7 @@ export const describeCluster: Converter<'DescribeCluster'> = async (body, exchan
   return {
     clusterId,
     controllerId: nodeId,
-    brokers: (await nodesOf(exchange)).map(({ nodeId: brokerId, ...address }) => ({ brokerId, ...address })),
+    brokers: (await listNodes(exchange)).map(({ nodeId: brokerId, ...address }) => ({ brokerId, ...address })),
     clusterAuthorizedOperations: authorizedOperations('cluster', body.includeClusterAuthorizedOperations),
   };
 };

@@ -3,26 +3,36 @@
 import { present } from '../../../../common/base/assert.js';
 import { errorNumber } from '../codec/error-codes.js';
 import { noUuid, type RequestBody } from '../codec/messages.js';
-import { type Converter, type Exchange, errorFor, nameOf, numbered, numberedByTopic } from './exchange.js';
+import {
+  type Converter,
+  type Exchange,
+  errorFor,
+  resolveTopicName,
+  withErrorNumber,
+  withErrorNumbersByTopic,
+} from './exchange.js';
 
 /**
  * Before this version, clients do not expect GROUP_ID_NOT_FOUND in a commit reply, and get ILLEGAL_GENERATION instead.
  */
-const knowsMissingGroup = 9;
+const groupNotFoundVersion = 9;
 /** Before this version, a request asks about one group. */
-const fetchesInBatches = 8;
+const batchedFetchVersion = 8;
 
 export const offsetCommit: Converter<'OffsetCommit'> = async (body, exchange) => {
   const { topics } = await exchange.ask('OffsetCommit', {
     ...body,
-    topics: body.topics.map(({ name, topicId, partitions }) => ({ name: nameOf(exchange, name, topicId), partitions })),
+    topics: body.topics.map(({ name, topicId, partitions }) => ({
+      name: resolveTopicName(exchange, name, topicId),
+      partitions,
+    })),
   });
   return {
     topics: body.topics.map(({ name, topicId }, position) => ({
       name,
       topicId,
       partitions: present(topics[position], 'topic of a reply').partitions.map(({ partitionIndex, errorCode }) => {
-        const isTooNew = errorCode === 'GROUP_ID_NOT_FOUND' && exchange.version < knowsMissingGroup;
+        const isTooNew = errorCode === 'GROUP_ID_NOT_FOUND' && exchange.version < groupNotFoundVersion;
         return { partitionIndex, errorCode: errorFor(exchange, topicId, isTooNew ? 'ILLEGAL_GENERATION' : errorCode) };
       }),
     })),
@@ -31,31 +41,31 @@ export const offsetCommit: Converter<'OffsetCommit'> = async (body, exchange) =>
 
 export const offsetFetch: Converter<'OffsetFetch'> = async (body, exchange) => {
   const { requireStable } = body;
-  if (exchange.version < fetchesInBatches) {
+  if (exchange.version < batchedFetchVersion) {
     const { groups } = await exchange.ask('OffsetFetch', {
       requireStable,
       groups: [{ groupId: body.groupId, topics: body.topics }],
     });
     const group = present(groups[0], 'group of a reply');
-    return { ...numbered(group), topics: numberedByTopic(group.topics) };
+    return { ...withErrorNumber(group), topics: withErrorNumbersByTopic(group.topics) };
   }
-  const asked = body.groups.map(({ groupId, topics }) => ({ groupId, ...byKnownNames(topics, exchange) }));
+  const asked = body.groups.map(({ groupId, topics }) => ({ groupId, ...splitUnknownTopics(topics, exchange) }));
   const unknownOf = new Map(asked.map(({ groupId, unknown }) => [groupId, unknown]));
   const { groups } = await exchange.ask('OffsetFetch', { requireStable, groups: asked });
   return {
     groups: groups.map((group) => {
-      const known = numberedByTopic(group.topics).map((topic) => ({
+      const known = withErrorNumbersByTopic(group.topics).map((topic) => ({
         ...topic,
         topicId: exchange.topics.topicId(topic.name) ?? noUuid,
       }));
-      return { ...numbered(group), topics: [...known, ...(unknownOf.get(group.groupId) ?? [])] };
+      return { ...withErrorNumber(group), topics: [...known, ...(unknownOf.get(group.groupId) ?? [])] };
     }),
   };
 };
 
 /** Splits the requested topics into those to pass to the broker, and error replies for unknown topic ids. */
-function byKnownNames(asked: RequestBody<'OffsetFetch'>['groups'][number]['topics'], exchange: Exchange) {
-  const named = asked?.map((topic) => ({ ...topic, name: nameOf(exchange, topic.name, topic.topicId) }));
+function splitUnknownTopics(asked: RequestBody<'OffsetFetch'>['groups'][number]['topics'], exchange: Exchange) {
+  const named = asked?.map((topic) => ({ ...topic, name: resolveTopicName(exchange, topic.name, topic.topicId) }));
   const isUnknown = ({ name, topicId }: { name: string; topicId: string }) => name === '' && topicId !== noUuid;
   const failure = { committedOffset: -1, metadata: '', errorCode: errorNumber('UNKNOWN_TOPIC_ID') };
   return {

@@ -3,8 +3,8 @@ import type { RecordBatch } from '../../../kafka/protocol/record-batch.js';
 import { maxBatchItems } from '../codec/batches.js';
 import { BrokenBatch } from '../codec/codec-errors.js';
 import { errorNumber } from '../codec/error-codes.js';
-import { decodeToKeep } from '../codec/kept-batches.js';
-import { type Converter, type Exchange, errorFor, nameOf } from './exchange.js';
+import { decodeForStorage } from '../codec/kept-batches.js';
+import { type Converter, type Exchange, errorFor, resolveTopicName } from './exchange.js';
 
 /** The remaining budget for decompressing and parsing one request's records. */
 interface Budget {
@@ -35,7 +35,7 @@ export const produce: Converter<'Produce'> = async ({ transactionalId, acks, tim
     acks,
     timeoutMs,
     topicData: topics.map(({ name, topicId, sound }) => ({
-      name: nameOf(exchange, name, topicId),
+      name: resolveTopicName(exchange, name, topicId),
       partitionData: sound,
     })),
   });
@@ -54,7 +54,7 @@ export const produce: Converter<'Produce'> = async ({ transactionalId, acks, tim
 async function decode(bytes: Uint8Array, budget: Budget): Promise<RecordBatch[]> {
   const tooMany = () => new BrokenBatch('MESSAGE_TOO_LARGE', 'the request has too many records');
   if (budget.items < 0) throw tooMany();
-  const batches = await decodeToKeep(bytes, Math.max(0, budget.bytes)).catch((error: unknown) => {
+  const batches = await decodeForStorage(bytes, Math.max(0, budget.bytes)).catch((error: unknown) => {
     if (error instanceof BrokenBatch && error.errorName === 'MESSAGE_TOO_LARGE') budget.items = -1;
     throw error;
   });

@@ -2,10 +2,10 @@ import type { Instant } from '../../../../common/base/time.js';
 import type { Broker } from '../../../kafka/broker/broker.js';
 
 /** Caps the sleep, because Node fires very long timers immediately, and the system clock may be changed. */
-const longestSleep = 60_000;
+const maxSleepMilliseconds = 60_000;
 
 /** The pause after a tick is `factor` times the tick's duration, clamped to these bounds in milliseconds. */
-const rest = { factor: 10, least: 2, most: 100 };
+const tickPause = { factor: 10, least: 2, most: 100 };
 
 /**
  * Drives the broker's timers from the system clock with a single Node timer. A tick scans every partition and group, so
@@ -14,7 +14,7 @@ const rest = { factor: 10, least: 2, most: 100 };
 export class RealTime {
   #timer: NodeJS.Timeout | undefined;
   /** Measured on the monotonic `performance` clock. */
-  #restsUntil = 0;
+  #pausedUntil = 0;
   #wakesAt = Number.POSITIVE_INFINITY;
 
   constructor(
@@ -29,11 +29,11 @@ export class RealTime {
 
   /** Runs `work` against the broker, passing the current time. */
   run(work: (now: Instant) => void): void {
-    if (performance.now() >= this.#restsUntil) this.#tick();
+    if (performance.now() >= this.#pausedUntil) this.#tick();
     try {
       work(Date.now());
     } finally {
-      this.#wakeBy(this.#restsUntil);
+      this.#wakeBy(this.#pausedUntil);
       this.afterWork();
     }
   }
@@ -46,7 +46,7 @@ export class RealTime {
   #wake(): void {
     this.#wakesAt = Number.POSITIVE_INFINITY;
     const next = this.#tick();
-    if (next !== null) this.#wakeBy(Math.max(performance.now() + next - Date.now(), this.#restsUntil));
+    if (next !== null) this.#wakeBy(Math.max(performance.now() + next - Date.now(), this.#pausedUntil));
     this.afterWork();
   }
 
@@ -55,7 +55,7 @@ export class RealTime {
     this.broker.tick(Date.now());
     const next = this.broker.nextInstant();
     const ended = performance.now();
-    this.#restsUntil = ended + Math.min(Math.max((ended - began) * rest.factor, rest.least), rest.most);
+    this.#pausedUntil = ended + Math.min(Math.max((ended - began) * tickPause.factor, tickPause.least), tickPause.most);
     return next;
   }
 
@@ -63,7 +63,7 @@ export class RealTime {
     if (this.#wakesAt <= time) return;
     clearTimeout(this.#timer);
     this.#wakesAt = time;
-    const delay = Math.min(Math.max(0, Math.ceil(time - performance.now())), longestSleep);
+    const delay = Math.min(Math.max(0, Math.ceil(time - performance.now())), maxSleepMilliseconds);
     this.#timer = setTimeout(() => this.#wake(), delay);
   }
 }

@@ -14,7 +14,7 @@ import {
 import type { WireRequest } from '../codec/frames.js';
 import { type ApiName, apiNames, apis } from '../codec/messages.js';
 import type { Refusal } from '../port-event.js';
-import { type Converter, type Exchange, numbered } from './exchange.js';
+import { type Converter, type Exchange, withErrorNumber } from './exchange.js';
 import { describeGroups, joinGroup, leaveGroup, syncGroup } from './groups.js';
 import { deleteRecords, fetch, listOffsets, offsetForLeaderEpoch } from './logs.js';
 import { describeCluster, findCoordinator, metadata } from './nodes.js';
@@ -25,7 +25,7 @@ import { createPartitions, createTopics, deleteTopics, describeConfigs } from '.
 import { addPartitionsToTxn, txnOffsetCommit } from './transactions.js';
 
 const converters: { readonly [A in ApiName]?: Converter<A> } = {
-  AddOffsetsToTxn: async (body, { ask }) => numbered(await ask('AddOffsetsToTxn', body)),
+  AddOffsetsToTxn: async (body, { ask }) => withErrorNumber(await ask('AddOffsetsToTxn', body)),
   AddPartitionsToTxn: addPartitionsToTxn,
   CreatePartitions: createPartitions,
   CreateTopics: createTopics,
@@ -34,11 +34,11 @@ const converters: { readonly [A in ApiName]?: Converter<A> } = {
   DescribeCluster: describeCluster,
   DescribeConfigs: describeConfigs,
   DescribeGroups: describeGroups,
-  EndTxn: async (body, { ask }) => numbered(await ask('EndTxn', body)),
+  EndTxn: async (body, { ask }) => withErrorNumber(await ask('EndTxn', body)),
   Fetch: fetch,
   FindCoordinator: findCoordinator,
-  Heartbeat: async (body, { ask }) => numbered(await ask('Heartbeat', body)),
-  InitProducerId: async (body, { ask }) => numbered(await ask('InitProducerId', body)),
+  Heartbeat: async (body, { ask }) => withErrorNumber(await ask('Heartbeat', body)),
+  InitProducerId: async (body, { ask }) => withErrorNumber(await ask('InitProducerId', body)),
   JoinGroup: joinGroup,
   LeaveGroup: leaveGroup,
   ListGroups: (body, { ask }) => ask('ListGroups', body),

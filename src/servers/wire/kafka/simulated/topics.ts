@@ -2,7 +2,7 @@
 
 import { configSources } from '../../../kafka/protocol/describe-configs.js';
 import { noUuid } from '../codec/messages.js';
-import { type Converter, numbered } from './exchange.js';
+import { type Converter, withErrorNumber } from './exchange.js';
 
 export const createTopics: Converter<'CreateTopics'> = async (body, { ask, refused }) => {
   const { topics } = await ask('CreateTopics', body);
@@ -10,7 +10,7 @@ export const createTopics: Converter<'CreateTopics'> = async (body, { ask, refus
     if (notSimulated !== null) refused({ reason: 'topic-setting', topic: name, setting: notSimulated });
   return {
     topics: topics.map((topic) => ({
-      ...numbered(topic),
+      ...withErrorNumber(topic),
       topicId: topic.topicId ?? noUuid,
     })),
   };
@@ -23,17 +23,17 @@ export const deleteTopics: Converter<'DeleteTopics'> = async ({ topics, topicNam
       ...topics.map(({ name, topicId }) => ({ name, topicId: topicId === noUuid ? null : topicId })),
     ],
   });
-  return { responses: responses.map((each) => ({ ...numbered(each), topicId: each.topicId ?? noUuid })) };
+  return { responses: responses.map((each) => ({ ...withErrorNumber(each), topicId: each.topicId ?? noUuid })) };
 };
 
 export const createPartitions: Converter<'CreatePartitions'> = async (body, { ask }) => ({
-  results: (await ask('CreatePartitions', body)).results.map(numbered),
+  results: (await ask('CreatePartitions', body)).results.map(withErrorNumber),
 });
 
 /** Synonyms list the possible sources of a config value. Here, an explicitly set value has exactly one. */
 export const describeConfigs: Converter<'DescribeConfigs'> = async (body, { ask }) => ({
   results: (await ask('DescribeConfigs', body)).results.map((result) => ({
-    ...numbered(result),
+    ...withErrorNumber(result),
     configs: result.configs.map((config) => {
       const { name, value, configSource: source } = config;
       const synonyms = body.includeSynonyms && source !== configSources.default ? [{ name, value, source }] : [];

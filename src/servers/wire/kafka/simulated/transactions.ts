@@ -2,10 +2,10 @@
 
 import { present } from '../../../../common/base/assert.js';
 import { errorNumber } from '../codec/error-codes.js';
-import { type Converter, errorFor, nameOf } from './exchange.js';
+import { type Converter, errorFor, resolveTopicName } from './exchange.js';
 
 /** Before this version, clients do not expect GROUP_ID_NOT_FOUND in this reply, and get ILLEGAL_GENERATION instead. */
-const knowsMissingGroup = 6;
+const groupNotFoundVersion = 6;
 
 export const addPartitionsToTxn: Converter<'AddPartitionsToTxn'> = async (body, { ask }) => {
   const { topics } = await ask('AddPartitionsToTxn', {
@@ -29,14 +29,17 @@ export const txnOffsetCommit: Converter<'TxnOffsetCommit'> = async (body, exchan
   const { topics } = await exchange.ask('TxnOffsetCommit', {
     ...body,
     generationId: body.generationIdOrMemberEpoch,
-    topics: body.topics.map(({ name, topicId, partitions }) => ({ name: nameOf(exchange, name, topicId), partitions })),
+    topics: body.topics.map(({ name, topicId, partitions }) => ({
+      name: resolveTopicName(exchange, name, topicId),
+      partitions,
+    })),
   });
   return {
     topics: body.topics.map(({ name, topicId }, position) => ({
       name,
       topicId,
       partitions: present(topics[position], 'topic of a reply').partitions.map(({ partitionIndex, errorCode }) => {
-        const isTooNew = errorCode === 'GROUP_ID_NOT_FOUND' && exchange.version < knowsMissingGroup;
+        const isTooNew = errorCode === 'GROUP_ID_NOT_FOUND' && exchange.version < groupNotFoundVersion;
         return { partitionIndex, errorCode: errorFor(exchange, topicId, isTooNew ? 'ILLEGAL_GENERATION' : errorCode) };
       }),
     })),

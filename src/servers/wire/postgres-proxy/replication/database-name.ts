@@ -2,19 +2,19 @@
 // equals `current_catalog`, so the snapshot would be empty. Debezium is therefore shown the name that it asked for.
 // Other clients read the name from the server, and must keep seeing the real one.
 
-import { tokensOf } from '../../../postgres/sql/lexer.js';
+import { tokenize } from '../../../postgres/sql/lexer.js';
 import { literal } from '../../../postgres/sql/quote.js';
 import { isOperator, isWord } from '../../../postgres/sql/split.js';
-import { askedDatabaseSetting } from './slot-sql.js';
+import { requestedDatabaseSetting } from './slot-sql.js';
 
 /** Returns the database name to show to this session, or null to show the real name. */
-export function shownDatabaseOf(parameters: ReadonlyMap<string, string>): string | null {
+export function chooseShownDatabase(parameters: ReadonlyMap<string, string>): string | null {
   const isDebezium = parameters.get('application_name')?.startsWith('Debezium ');
-  return (isDebezium && parameters.get(askedDatabaseSetting)) || null;
+  return (isDebezium && parameters.get(requestedDatabaseSetting)) || null;
 }
 
 export function withDatabaseName(text: string, name: string): string {
-  const tokens = [...tokensOf(text)];
+  const tokens = [...tokenize(text)];
   let [replaced, at] = ['', 0];
   for (const [index, token] of tokens.entries()) {
     const isCall = isWord(token, 'current_database') && isOperator(tokens[index + 1], '(');

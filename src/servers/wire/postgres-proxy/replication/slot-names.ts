@@ -1,17 +1,17 @@
 // Slot names are server-wide, and every schedule uses the same name, so each database gets its own slot name prefix.
 
 import { createHash } from 'node:crypto';
-import { headerBytes, typeOf } from '../../../postgres/framing.js';
-import { type Token, tokensOf } from '../../../postgres/sql/lexer.js';
+import { headerBytes, messageType } from '../../../postgres/framing.js';
+import { type Token, tokenize } from '../../../postgres/sql/lexer.js';
 import { isWord } from '../../../postgres/sql/split.js';
-import { messageOf } from '../../postgres-framing/messages.js';
-import { Refused } from '../proxy-event.js';
+import { encodeMessage } from '../../postgres-framing/messages.js';
+import { ConnectionRejected } from '../proxy-event.js';
 
 export const prefixLength = 7;
 
 /** PostgreSQL allows 63 characters. */
-export const longestSlotName = 63 - prefixLength;
-export const tooLongName = `inbox-sim: the name of a replication slot may have at most ${longestSlotName} characters`;
+export const maxSlotNameLength = 63 - prefixLength;
+export const tooLongName = `inbox-sim: the name of a replication slot may have at most ${maxSlotNameLength} characters`;
 
 export const slotPrefixSql = `left(md5(current_database()), ${prefixLength})`;
 
@@ -35,38 +35,39 @@ const slotCommands = ['create', 'drop', 'read', 'alter'].map((verb) => `${verb}_
  * Returns null for ordinary SQL, where the slot functions add the prefix themselves.
  * @throws ConnectionRejected
  */
-export function slotCommandOf(text: string, prefix: string): SlotCommand | null {
-  const tokens = [...tokensOf(text)].filter(({ kind }) => kind !== 'comment');
+export function parseSlotCommand(text: string, prefix: string): SlotCommand | null {
+  const tokens = [...tokenize(text)].filter(({ kind }) => kind !== 'comment');
   const starts = isWord(tokens[0], 'start_replication') && isWord(tokens[1], 'slot');
   const name = starts ? tokens[2] : isWord(tokens[0], ...slotCommands) ? tokens[1] : undefined;
   if (!name?.closed || (name.kind !== 'word' && name.kind !== 'identifier')) return null;
-  if (name.value.length > longestSlotName) throw new Refused({ reason: 'slot-name' }, '42622', tooLongName);
+  if (name.value.length > maxSlotNameLength)
+    throw new ConnectionRejected({ reason: 'slot-name' }, '42622', tooLongName);
   return {
     text: `${text.slice(0, name.start)}"${prefix}${name.value.replaceAll('"', '""')}"${text.slice(name.end)}`,
     slot: name.value,
-    options: starts ? optionsOf(tokens) : null,
+    options: starts ? parseOptions(tokens) : null,
   };
 }
 
-function optionsOf(tokens: readonly Token[]): string[] {
+function parseOptions(tokens: readonly Token[]): string[] {
   return tokens.flatMap((token, at) => (token.kind === 'string' ? [tokens[at - 1]?.value ?? '', token.value] : []));
 }
 
 /** Removes the prefix from an error, or from the result row that starts with a new slot's name. */
 export function withoutPrefix(message: Buffer, prefix: string): Buffer {
-  if (typeOf(message) === 'E') {
+  if (messageType(message) === 'E') {
     const text = message.toString('latin1', headerBytes);
-    return messageOf('E', Buffer.from(text.replaceAll(`"${prefix}`, '"'), 'latin1'));
+    return encodeMessage('E', Buffer.from(text.replaceAll(`"${prefix}`, '"'), 'latin1'));
   }
   const valueAt = headerBytes + 6;
   if (message.toString('latin1', valueAt, valueAt + prefixLength) !== prefix) return message;
   const head = Buffer.from(message.subarray(headerBytes, valueAt));
   head.writeInt32BE(head.readInt32BE(2) - prefixLength, 2);
-  return messageOf('D', head, message.subarray(valueAt + prefixLength));
+  return encodeMessage('D', head, message.subarray(valueAt + prefixLength));
 }
 
 /** Whether the SQL itself calls the function that creates a logical slot. */
 export function createsSlot(text: string): boolean {
   const name = 'pg_create_logical_replication_slot';
-  return text.toLowerCase().includes(name) && [...tokensOf(text)].some((token) => isWord(token, name));
+  return text.toLowerCase().includes(name) && [...tokenize(text)].some((token) => isWord(token, name));
 }

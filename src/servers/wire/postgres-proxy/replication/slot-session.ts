@@ -1,8 +1,8 @@
 // The stream of a replication connection: https://www.postgresql.org/docs/18/protocol-replication.html
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import { headerBytes, typeOf } from '../../../postgres/framing.js';
-import { messageOf } from '../../postgres-framing/messages.js';
+import { headerBytes, messageType } from '../../../postgres/framing.js';
+import { encodeMessage } from '../../postgres-framing/messages.js';
 import type { CommitSession } from '../commits.js';
 import type { Gatekeeper } from '../gatekeeper.js';
 import type { ProxyEvent } from '../proxy-event.js';
@@ -10,8 +10,8 @@ import { serverErrors } from '../real-errors.js';
 import type { StatementWatcher } from '../statements.js';
 import type { Upstream } from '../upstream.js';
 import type { ConfirmRule } from './confirm-rule.js';
-import { positionOf, type Slot } from './slot.js';
-import { type SlotCommand, slotCommandOf, slotPrefix, withoutPrefix } from './slot-names.js';
+import { parseLsn, type Slot } from './slot.js';
+import { parseSlotCommand, type SlotCommand, slotPrefix, withoutPrefix } from './slot-names.js';
 import type { SlotNotice } from './slot-sql.js';
 import type { Slots } from './slots.js';
 
@@ -23,7 +23,7 @@ export interface SlotHost {
   report(event: ProxyEvent): void;
 }
 
-interface Ends extends Pick<CommitSession, 'cut' | 'endWith'> {
+interface SessionControl extends Pick<CommitSession, 'cut' | 'endWith'> {
   hasEnded(): boolean;
 }
 
@@ -45,7 +45,7 @@ export class SlotSession {
 
   constructor(
     private readonly host: SlotHost,
-    private readonly session: Ends,
+    private readonly session: SessionControl,
     private readonly isReplication: boolean,
   ) {
     this.#prefix = slotPrefix(host.upstream.database);
@@ -56,9 +56,9 @@ export class SlotSession {
    * @throws ConnectionRejected
    */
   request(message: Buffer): Buffer {
-    if (!this.isReplication || typeOf(message) !== 'Q') return message;
-    this.#command = slotCommandOf(message.toString('latin1', headerBytes, message.length - 1), this.#prefix);
-    return this.#command ? messageOf('Q', Buffer.from(`${this.#command.text}\0`, 'latin1')) : message;
+    if (!this.isReplication || messageType(message) !== 'Q') return message;
+    this.#command = parseSlotCommand(message.toString('latin1', headerBytes, message.length - 1), this.#prefix);
+    return this.#command ? encodeMessage('Q', Buffer.from(`${this.#command.text}\0`, 'latin1')) : message;
   }
 
   /** Whether the request is a status update that confirms a transaction. It must then go through {@link confirm}. */
@@ -71,13 +71,13 @@ export class SlotSession {
   async confirm(message: Buffer, send: () => Promise<void>): Promise<boolean> {
     const { slots } = this.host;
     const [slot, position] = [this.#streamed, message.readBigUInt64BE(at.flushed)];
-    const rule = slot ? await this.#before(slot) : null;
+    const rule = slot ? await this.#beforeConfirm(slot) : null;
     if (rule === 'ended') return false;
     await send();
     for (const end = performance.now() + confirmMilliseconds; slot; await sleep(2)) {
       const isLast = this.session.hasEnded() || performance.now() > end;
       const confirmed = await slots.confirmedPosition(slot);
-      if (confirmed !== null && slot.advances(confirmed)) return this.#after(slot, confirmed, rule);
+      if (confirmed !== null && slot.advances(confirmed)) return this.#afterConfirm(slot, confirmed, rule);
       if (isLast || confirmed === null || confirmed >= position) break;
     }
     return true;
@@ -94,12 +94,12 @@ export class SlotSession {
 
   /** Rewrites a reply for the client. */
   async reply(message: Buffer): Promise<Buffer> {
-    const type = typeOf(message);
+    const type = messageType(message);
     if (type === 'W' && this.#command?.options) {
       this.#streamed = await this.host.slots.open(this.#command.slot, this.#command.options);
       this.#countStream(1);
     }
-    if (type === 'd' && this.#streamed) await this.#streams(this.#streamed, message);
+    if (type === 'd' && this.#streamed) await this.#onStreamMessage(this.#streamed, message);
     if (type === 'Z') this.endCommand();
     if (type === 'E') this.#endCall();
     const mayName = type === 'E' ? this.host.upstream.ownsServer : type === 'D' && this.readsRows;
@@ -117,55 +117,55 @@ export class SlotSession {
     const notice: SlotNotice = JSON.parse(Buffer.from(hex, 'hex').toString());
     const slot = slots.get(notice[1]);
     if (notice[0] === 'confirms') {
-      const advanced = slot?.advances(positionOf(notice[2])) ? slot : null;
-      const rule = advanced && (await this.#before(advanced));
+      const advanced = slot?.advances(parseLsn(notice[2])) ? slot : null;
+      const rule = advanced && (await this.#beforeConfirm(advanced));
       if (rule === 'ended') return;
       this.#call = { ticket: notice[3], slot: advanced, rule };
       await gatekeeper.decide(notice[3], 'pass');
     } else if (notice[0] === 'confirmed') {
-      const [call, position] = [this.#endCall(), positionOf(notice[2] ?? '0/0')];
-      if (call?.slot) await this.#after(call.slot, position, call.rule);
-      else if (slot) this.#moves(slot, () => slot.confirmed(position));
+      const [call, position] = [this.#endCall(), parseLsn(notice[2] ?? '0/0')];
+      if (call?.slot) await this.#afterConfirm(call.slot, position, call.rule);
+      else if (slot) this.#updateSlot(slot, () => slot.confirmed(position));
     } else if (notice[0] === 'read' && notice[2] !== null) {
       if (!slot) return void (await slots.open(notice[1], notice[3]));
-      slot.confirmed(positionOf(notice[2]));
-      slots.tell('read', slot);
+      slot.confirmed(parseLsn(notice[2]));
+      slots.emit('read', slot);
     } else if (slot && notice[0] === 'change') {
-      if (slot.sends(positionOf(notice[2]), Buffer.from(notice[3], 'hex'))) slots.tell('sent', slot);
-    } else if (slot && notice[0] === 'passed') this.#moves(slot, () => slot.passed(positionOf(notice[2])));
+      if (slot.trackMessage(parseLsn(notice[2]), Buffer.from(notice[3], 'hex'))) slots.emit('sent', slot);
+    } else if (slot && notice[0] === 'passed') this.#updateSlot(slot, () => slot.markDecoded(parseLsn(notice[2])));
   }
 
-  async #streams(slot: Slot, message: Buffer): Promise<void> {
+  async #onStreamMessage(slot: Slot, message: Buffer): Promise<void> {
     const kind = kindOf(message);
     if (kind !== 'k' && kind !== 'w') return;
     const position = message.readBigUInt64BE(at.position);
-    if (kind === 'k') return this.#moves(slot, () => slot.passed(position));
+    if (kind === 'k') return this.#updateSlot(slot, () => slot.markDecoded(position));
     await this.host.watcher?.change?.();
-    if (slot.sends(position, message.subarray(at.change))) this.host.slots.tell('sent', slot);
-    else this.host.slots.tell('lag', slot);
+    if (slot.trackMessage(position, message.subarray(at.change))) this.host.slots.emit('sent', slot);
+    else this.host.slots.emit('lag', slot);
   }
 
   #countStream(step: 1 | -1): void {
     if (!this.#streamed) return;
     this.#streamed.streams += step;
-    this.host.slots.tell('lag', this.#streamed);
+    this.host.slots.emit('lag', this.#streamed);
   }
 
-  #moves(slot: Slot, move: () => void): void {
+  #updateSlot(slot: Slot, move: () => void): void {
     const { unconfirmed } = slot.state;
     move();
-    if (slot.state.unconfirmed !== unconfirmed) this.host.slots.tell('lag', slot);
+    if (slot.state.unconfirmed !== unconfirmed) this.host.slots.emit('lag', slot);
   }
 
   #endCall() {
     const call = this.#call;
     this.#call = null;
-    if (call) this.host.gatekeeper.forget(call.ticket, 'pass').catch(() => {});
+    if (call) this.host.gatekeeper.releaseDecision(call.ticket, 'pass').catch(() => {});
     return call;
   }
 
   /** Injects any request fault. Returns the matching rule, or `ended` if the fault closed the session. */
-  async #before(slot: Slot): Promise<ConfirmRule | null | 'ended'> {
+  async #beforeConfirm(slot: Slot): Promise<ConfirmRule | null | 'ended'> {
     const { faults } = this.host.slots;
     const rule = faults.take(() => slot.state)?.rule ?? null;
     if (!rule || rule.fault.kind === 'lost-reply' || rule.fault.kind === 'late-reply') return rule;
@@ -186,10 +186,10 @@ export class SlotSession {
    * Call this once the server has stored the position. Injects any reply fault, and returns whether the session is
    * still open.
    */
-  async #after(slot: Slot, position: bigint, rule: ConfirmRule | null): Promise<boolean> {
+  async #afterConfirm(slot: Slot, position: bigint, rule: ConfirmRule | null): Promise<boolean> {
     const { slots, report } = this.host;
     slot.confirmed(position);
-    slots.tell('confirmed', slot);
+    slots.emit('confirmed', slot);
     if (rule?.fault.kind !== 'lost-reply' && rule?.fault.kind !== 'late-reply') return true;
     const goesOn = rule.fault.kind === 'late-reply' && slots.faults.hold(rule.fault.milliseconds);
     report({ kind: 'confirm-fault', rule });
@@ -200,5 +200,5 @@ export class SlotSession {
 }
 
 function kindOf(message: Buffer): string | null {
-  return typeOf(message) === 'd' ? message.toString('latin1', at.kind, at.kind + 1) : null;
+  return messageType(message) === 'd' ? message.toString('latin1', at.kind, at.kind + 1) : null;
 }

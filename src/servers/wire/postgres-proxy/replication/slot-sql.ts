@@ -3,10 +3,10 @@
 // the proxy of what the client reads, and wait for its permission before confirming a position.
 
 import { awaitTicket, gateCodes, keySetting } from '../gate-sql.js';
-import { longestSlotName, prefixLength, slotPrefixSql, tooLongName } from './slot-names.js';
+import { maxSlotNameLength, prefixLength, slotPrefixSql, tooLongName } from './slot-names.js';
 
 /** The startup parameter that carries the database name requested by the client. */
-export const askedDatabaseSetting = 'inbox_sim.database';
+export const requestedDatabaseSetting = 'inbox_sim.database';
 
 /** Enough bytes of a decoded change to determine whether it begins or ends a transaction. */
 const headBytes = 32;
@@ -20,8 +20,8 @@ export type SlotNotice =
   | readonly ['confirmed', slot: string, position: string | null];
 
 const plpgsql = 'LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp';
-const isOfProxy = `coalesce(current_setting('${keySetting}', true), '') <> ''`;
-const tell = (...parts: string[]) => `PERFORM inbox_sim_tell(json_build_array(${parts.join(', ')}))`;
+const isProxySession = `coalesce(current_setting('${keySetting}', true), '') <> ''`;
+const notify = (...parts: string[]) => `PERFORM inbox_sim_tell(json_build_array(${parts.join(', ')}))`;
 
 /**
  * Returns the LSN up to which decoding will not block. The WAL writer flushes whole pages, so the flushed WAL may end
@@ -36,11 +36,11 @@ const readable = `CREATE FUNCTION pg_catalog.inbox_sim_readable() RETURNS pg_lsn
 
 /** Ticket numbers are far above the transaction ids of a new server, to avoid collisions. */
 const helpers = `CREATE FUNCTION pg_catalog.inbox_sim_slot(slot name) RETURNS name STRICT ${plpgsql} AS $$ BEGIN
-    IF length(slot) > ${longestSlotName} THEN RAISE name_too_long USING MESSAGE = '${tooLongName}'; END IF;
+    IF length(slot) > ${maxSlotNameLength} THEN RAISE name_too_long USING MESSAGE = '${tooLongName}'; END IF;
     RETURN ${slotPrefixSql} || slot;
   END $$;
   CREATE FUNCTION pg_catalog.inbox_sim_tell(notice json) RETURNS void ${plpgsql} AS $$ BEGIN
-    IF ${isOfProxy} THEN
+    IF ${isProxySession} THEN
       RAISE INFO USING ERRCODE = '${gateCodes.slot}', MESSAGE = encode(convert_to(notice::text, 'UTF8'), 'hex');
     END IF;
   END $$;
@@ -53,25 +53,25 @@ const helpers = `CREATE FUNCTION pg_catalog.inbox_sim_slot(slot name) RETURNS na
     ticket oid := 1000000000 + hashtext(gen_random_uuid()::text)::bigint % 400000000;
   BEGIN
     IF key IS NULL THEN RETURN; END IF;
-    ${tell("'confirms'", 'slot', 'upto', '(ticket::bigint - 1)::text')};
+    ${notify("'confirms'", 'slot', 'upto', '(ticket::bigint - 1)::text')};
     ${awaitTicket};
   END $$`;
 
-const tellConfirmed = (slot: string) => tell("'confirmed'", slot, `inbox_sim_position(${slot})`);
+const notifyConfirmed = (slot: string) => notify("'confirmed'", slot, `inbox_sim_position(${slot})`);
 
 /** A `get` confirms the changes that it reads, so the wrapper peeks at them first. */
 function changesBody(verb: 'peek' | 'get', form: 'changes' | 'binary_changes'): string {
   const call = (which: string) =>
     `SELECT * FROM inbox_sim_pg_logical_slot_${which}_${form}(inbox_sim_slot(slot_name), upto, upto_nchanges, VARIADIC options)`;
   const bytes = form === 'changes' ? `convert_to(left(data, ${headBytes}), 'UTF8')` : `substr(data, 1, ${headBytes})`;
-  const takes = `PERFORM inbox_sim_confirms(slot_name, lsn); RETURN QUERY ${call('get')}; ${tellConfirmed('slot_name')};`;
+  const takes = `PERFORM inbox_sim_confirms(slot_name, lsn); RETURN QUERY ${call('get')}; ${notifyConfirmed('slot_name')};`;
   return `DECLARE upto pg_lsn := least(upto_lsn, inbox_sim_readable()); BEGIN
-    ${tell("'read'", 'slot_name', 'inbox_sim_position(slot_name)', 'options')};
+    ${notify("'read'", 'slot_name', 'inbox_sim_position(slot_name)', 'options')};
     FOR lsn, xid, data IN ${call('peek')} LOOP
-      ${tell("'change'", 'slot_name', 'lsn', `encode(${bytes}, 'hex')`)};
+      ${notify("'change'", 'slot_name', 'lsn', `encode(${bytes}, 'hex')`)};
       ${verb === 'peek' ? 'RETURN NEXT;' : ''}
     END LOOP;
-    IF upto_nchanges IS NULL OR lsn IS NULL THEN ${tell("'passed'", 'slot_name', 'upto')}; END IF;
+    IF upto_nchanges IS NULL OR lsn IS NULL THEN ${notify("'passed'", 'slot_name', 'upto')}; END IF;
     ${verb === 'get' ? takes : ''}
   END`;
 }
@@ -109,7 +109,7 @@ function replaceFunction(name: string, language: string, body: string): string {
  * name.
  */
 const shownDatabase = `CASE WHEN current_query() ~* 'current_(database|catalog)' THEN database
-  ELSE coalesce(current_setting('${askedDatabaseSetting}', true)::name, database) END AS database`;
+  ELSE coalesce(current_setting('${requestedDatabaseSetting}', true)::name, database) END AS database`;
 
 /** The row in `pg_init_privs` keeps the grant out of a dump. */
 function replaceView(name: string): string {

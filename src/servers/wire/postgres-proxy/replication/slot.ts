@@ -21,10 +21,10 @@ export interface SlotState {
 }
 
 /** The published change kinds for each table. Null if the slot receives everything. */
-export type Published = ReadonlyMap<string, readonly RowChange['kind'][]> | null;
+export type PublishedChanges = ReadonlyMap<string, readonly RowChange['kind'][]> | null;
 
 /** Parses an LSN such as `16/B374D848`. */
-export function positionOf(text: string): bigint {
+export function parseLsn(text: string): bigint {
   const [high, low] = text.split('/');
   return (BigInt(`0x${high}`) << 32n) + BigInt(`0x${low}`);
 }
@@ -36,7 +36,7 @@ export class Slot {
   #unsent: bigint[] = [];
   readonly #sent = new Set<bigint>();
   /** The server has decoded the WAL up to here. */
-  #passed = 0n;
+  #decodedUpTo = 0n;
   #confirmed = 0n;
   /** The number of changes in the transaction being sent; null between transactions. */
   #changes: number | null = null;
@@ -45,7 +45,7 @@ export class Slot {
     readonly id: string,
     readonly name: string,
     public source: string,
-    public published: Published,
+    public published: PublishedChanges,
   ) {}
 
   get state(): SlotState {
@@ -56,16 +56,16 @@ export class Slot {
 
   /** `before` is a position between the rows of the transaction and its commit record. */
   committed(rows: readonly RowChange[], before: bigint): void {
-    const isOwn = rows.some(({ table, kind }) => !this.published || this.published.get(table)?.includes(kind));
-    if (isOwn && before >= this.#passed) this.#unsent.push(before + 1n);
+    const isPublished = rows.some(({ table, kind }) => !this.published || this.published.get(table)?.includes(kind));
+    if (isPublished && before >= this.#decodedUpTo) this.#unsent.push(before + 1n);
   }
 
   /**
    * Advances the decoded position. A transaction that the server skipped, for example because of a row filter, is no
    * longer tracked.
    */
-  passed(position: bigint): void {
-    if (position > this.#passed) this.#passed = position;
+  markDecoded(position: bigint): void {
+    if (position > this.#decodedUpTo) this.#decodedUpTo = position;
     this.#unsent = this.#unsent.filter((each) => each > position);
   }
 
@@ -73,7 +73,7 @@ export class Slot {
    * Call this with the first bytes of each output plugin message. Returns whether the message ends a transaction that
    * has changes.
    */
-  sends(position: bigint, head: Buffer): boolean {
+  trackMessage(position: bigint, head: Buffer): boolean {
     const text = head.toString('latin1', 0, 32);
     // These pgoutput messages have a type letter and a fixed size. test_decoding uses keywords.
     if (/^BEGIN\b/.test(text) || (text[0] === 'B' && head.length === 21)) {
@@ -89,7 +89,7 @@ export class Slot {
     const needed = isBinaryCommit ? head.readBigUInt64BE(2) + 1n : position;
     const counts = this.#changes !== 0 && needed > this.#confirmed;
     this.#changes = null;
-    this.passed(position);
+    this.markDecoded(position);
     if (counts) this.#sent.add(needed);
     return counts;
   }
@@ -101,7 +101,7 @@ export class Slot {
 
   confirmed(position: bigint): void {
     this.#confirmed = position;
-    this.passed(position);
+    this.markDecoded(position);
     for (const each of this.#sent) if (each <= position) this.#sent.delete(each);
   }
 }

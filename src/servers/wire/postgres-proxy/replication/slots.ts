@@ -1,12 +1,12 @@
 import type { RowChange } from '../../../../common/model/sql.js';
-import { tokensOf } from '../../../postgres/sql/lexer.js';
+import { tokenize } from '../../../postgres/sql/lexer.js';
 import { literal } from '../../../postgres/sql/quote.js';
 import { tableNameSql } from '../gate-sql.js';
 import type { Gatekeeper } from '../gatekeeper.js';
 import type { ProxyEvent, SlotEvent } from '../proxy-event.js';
 import { reportedName, type Upstream } from '../upstream.js';
 import type { ConfirmFaults } from './confirm-rule.js';
-import { type Published, positionOf, Slot } from './slot.js';
+import { type PublishedChanges, parseLsn, Slot } from './slot.js';
 import { slotPrefix } from './slot-names.js';
 
 const kinds = ['insert', 'update', 'delete', 'truncate'] as const;
@@ -44,46 +44,46 @@ export class Slots {
    * exist.
    */
   async open(name: string, options: readonly string[]): Promise<Slot | undefined> {
-    const publications = publicationsOf(options);
+    const publications = parsePublications(options);
     const published = await this.#publishedBy(publications);
-    const rows = await this.#ask('SELECT slot_name, plugin, confirmed_flush_lsn FROM pg_replication_slots');
+    const rows = await this.#query('SELECT slot_name, plugin, confirmed_flush_lsn FROM pg_replication_slots');
     const [, plugin, position] = rows.find(([each]) => each === name) ?? [];
     // A temporary slot is dropped when its session ends.
     for (const gone of [...this.#slots.values()].filter((slot) => !rows.some(([each]) => each === slot.name))) {
       this.#slots.delete(gone.name);
-      this.tell('gone', gone);
+      this.emit('gone', gone);
     }
     if (!plugin || !position) return undefined;
     const source = reportedName(this.upstream, publications.join(', ') || plugin);
     const slot = this.#slots.get(name) ?? new Slot(slotPrefix(this.upstream.database) + name, name, source, published);
     [slot.source, slot.published] = [source, published];
     this.#slots.set(name, slot);
-    slot.confirmed(positionOf(position));
-    this.tell('read', slot);
+    slot.confirmed(parseLsn(position));
+    this.emit('read', slot);
     return slot;
   }
 
   committed(rows: readonly RowChange[], before: string): void {
     for (const slot of this.#slots.values()) {
-      slot.committed(rows, positionOf(before));
-      this.tell('lag', slot);
+      slot.committed(rows, parseLsn(before));
+      this.emit('lag', slot);
     }
   }
 
   /** Queries the confirmed position on the server. Returns null if the slot no longer exists. */
   async confirmedPosition({ name }: Slot): Promise<bigint | null> {
-    const position = (await this.#ask(`SELECT inbox_sim_position(${literal(name)})`))[0]?.[0];
-    return position ? positionOf(position) : null;
+    const position = (await this.#query(`SELECT inbox_sim_position(${literal(name)})`))[0]?.[0];
+    return position ? parseLsn(position) : null;
   }
 
-  tell(what: SlotEvent['what'], slot: Slot): void {
+  emit(what: SlotEvent['what'], slot: Slot): void {
     if (what === 'gone' || this.#slots.get(slot.name) === slot) this.report({ kind: 'slot', what, slot: slot.state });
   }
 
-  async #publishedBy(publications: readonly string[]): Promise<Published> {
+  async #publishedBy(publications: readonly string[]): Promise<PublishedChanges> {
     if (publications.length === 0) return null;
     const tables = new Map<string, RowChange['kind'][]>();
-    for (const [name, isOfAll, ...flags] of await this.#ask(publishedSql(publications))) {
+    for (const [name, isOfAll, ...flags] of await this.#query(publishedSql(publications))) {
       if (isOfAll === 't') return null;
       const table = name && reportedName(this.upstream, name);
       if (table) tables.set(table, [...(tables.get(table) ?? []), ...kinds.filter((_, at) => flags[at] === 't')]);
@@ -91,15 +91,15 @@ export class Slots {
     return tables;
   }
 
-  async #ask(sql: string) {
+  async #query(sql: string) {
     return (await (await this.gatekeeper.connect()).runInternal(sql)).rows;
   }
 }
 
-function publicationsOf(options: readonly string[]): string[] {
+function parsePublications(options: readonly string[]): string[] {
   const list = options.find((_, at) => at % 2 === 1 && options[at - 1] === 'publication_names') ?? '';
   // Unlike SQL, the list needs no quotes around a name with a hyphen.
   return (list.match(/"(?:[^"]|"")+"|[^\s,"]+/g) ?? []).map((name) =>
-    name.startsWith('"') ? ([...tokensOf(name)][0]?.value ?? name) : name.toLowerCase(),
+    name.startsWith('"') ? ([...tokenize(name)][0]?.value ?? name) : name.toLowerCase(),
   );
 }

@@ -1,8 +1,8 @@
 import { described, text } from '../../../../common/yaml/rules.js';
 import { linkQueued, sentEventsText } from '../producing.js';
-import { defineActorWord, REQUEST_KEYS } from '../word.js';
+import { defineActorStep, REQUEST_KEYS } from '../word.js';
 
-export const ack = defineActorWord({
+export const ack = defineActorStep({
   grammar: described("Sends the queued record with this name and gets the broker's reply.", text),
   link: linkQueued,
   modifiers: ['fault', 'as', 'each', 'concludes'],

@@ -1,10 +1,10 @@
 import { mapping, optional, shorthand } from '../../../../common/yaml/collections.js';
 import { described, trueOrFalse } from '../../../../common/yaml/rules.js';
-import { ownOperations } from '../../../trace/steps.js';
+import { operationsSentByStep } from '../../../trace/steps.js';
 import { linkOffsets, offsetFields, offsetsScript, offsetsSubject, offsetsText } from '../committing.js';
-import { defineActorWord, REQUEST_KEYS } from '../word.js';
+import { defineActorStep, REQUEST_KEYS } from '../word.js';
 
-export const commitOffset = defineActorWord({
+export const commitOffset = defineActorStep({
   grammar: described(
     'Commits the next offset that the group will read.',
     shorthand('offset', mapping({ ...offsetFields, async: optional(trueOrFalse) })),
@@ -19,7 +19,9 @@ export const commitOffset = defineActorWord({
   script: (commit) => `${commit.actor}: commit-offset ${offsetsScript(commit)}${commit.async ? ', async' : ''}`,
   subject: (commit) => offsetsSubject(commit),
   heading(_, step) {
-    const committed = ownOperations(step).flatMap(({ result }) => (result?.kind === 'offset' ? [result.offset] : []));
+    const committed = operationsSentByStep(step).flatMap(({ result }) =>
+      result?.kind === 'offset' ? [result.offset] : [],
+    );
     const offsets = offsetsText(committed, step);
     if (offsets === null) return { en: 'commits an offset', ru: 'коммитит offset' };
     return { en: `commits offset ${offsets}`, ru: `коммитит offset ${offsets}` };

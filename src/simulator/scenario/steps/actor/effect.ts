@@ -2,12 +2,12 @@ import { mapping, optional, required, shorthand } from '../../../../common/yaml/
 import { described, text } from '../../../../common/yaml/rules.js';
 import { type Template, templateText } from '../../../../common/yaml/template.js';
 import { value } from '../../grammar/values.js';
-import { defineActorWord, REQUEST_KEYS } from '../word.js';
+import { defineActorStep, REQUEST_KEYS } from '../word.js';
 
 /** Refers to the event of the last fetched record. The empty name cannot clash with a name in a scenario. */
 const lastFetched: Template = [{ name: '', path: [] }];
 
-export const effect = defineActorWord({
+export const effect = defineActorStep({
   grammar: described(
     'Calls an external system. No rollback undoes the call.',
     shorthand('name', mapping({ name: required(text), event: optional(value) })),

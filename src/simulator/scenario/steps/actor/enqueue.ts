@@ -1,9 +1,9 @@
 import { described } from '../../../../common/yaml/rules.js';
 import { sentRecord } from '../../grammar/record.js';
 import { linkSend, sendSubject, sendText, sentEventsText } from '../producing.js';
-import { defineActorWord, REQUEST_KEYS } from '../word.js';
+import { defineActorStep, REQUEST_KEYS } from '../word.js';
 
-export const enqueue = defineActorWord({
+export const enqueue = defineActorStep({
   grammar: described('Puts a record in the producer\'s buffer without sending it. Name it with "as".', sentRecord),
   link: linkSend,
   modifiers: ['as', 'each', 'concludes'],

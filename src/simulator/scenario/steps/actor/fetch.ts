@@ -2,9 +2,9 @@ import { limits } from '../../../../common/base/limits.js';
 import { mapping, optional, shorthand } from '../../../../common/yaml/collections.js';
 import { described, integer, orNothing } from '../../../../common/yaml/rules.js';
 import { linkSelection, selectionFields, selectionSubject, selectionText } from '../consuming.js';
-import { defineActorWord, REQUEST_KEYS } from '../word.js';
+import { defineActorStep, REQUEST_KEYS } from '../word.js';
 
-export const fetch = defineActorWord({
+export const fetch = defineActorStep({
   grammar: described(
     'Reads records from the current position.',
     orNothing(shorthand('max', mapping({ max: optional(integer(1, limits.recordsPerFetch)), ...selectionFields }))),

@@ -1,8 +1,8 @@
 import { described, nothing } from '../../../../common/yaml/rules.js';
 import { findSubscriber } from '../consuming.js';
-import { defineActorWord, REQUEST_KEYS } from '../word.js';
+import { defineActorStep, REQUEST_KEYS } from '../word.js';
 
-export const join = defineActorWord({
+export const join = defineActorStep({
   grammar: described('Subscribes: the consumer asks to become a member of its group.', nothing),
   canStandAlone: true,
   link: (_, context) => findSubscriber(context) && { actor: context.actor },

@@ -2,12 +2,12 @@ import { mapping, optional, required, shorthand } from '../../../../common/yaml/
 import { described, text } from '../../../../common/yaml/rules.js';
 import { injectableErrors } from '../../../../servers/kafka/errors.js';
 import { linkQueued, sentEventsText } from '../producing.js';
-import { defineActorWord, REQUEST_KEYS } from '../word.js';
+import { defineActorStep, REQUEST_KEYS } from '../word.js';
 
 const defaultError = 'REQUEST_TIMED_OUT';
 const errors: readonly string[] = [...injectableErrors.produce, defaultError];
 
-export const nack = defineActorWord({
+export const nack = defineActorStep({
   grammar: described(
     'The producer gives up sending the queued record with this name.',
     shorthand('record', mapping({ record: required(text), error: optional(text) })),

@@ -2,10 +2,10 @@ import type { LocalText } from '../../../../common/model/text.js';
 import { mapping, shorthand } from '../../../../common/yaml/collections.js';
 import { described, orNothing } from '../../../../common/yaml/rules.js';
 import { linkSelection, selectionFields, selectionSubject, selectionText } from '../consuming.js';
-import { defineActorWord, REQUEST_KEYS } from '../word.js';
+import { defineActorStep, REQUEST_KEYS } from '../word.js';
 
-function pausingWord(word: 'pause' | 'resume', description: string, verb: LocalText) {
-  return defineActorWord({
+function definePauseStep(word: 'pause' | 'resume', description: string, verb: LocalText) {
+  return defineActorStep({
     grammar: described(description, orNothing(shorthand('partition', mapping(selectionFields)))),
     canStandAlone: true,
     acceptsProcess: true,
@@ -21,13 +21,13 @@ function pausingWord(word: 'pause' | 'resume', description: string, verb: LocalT
   });
 }
 
-export const pause = pausingWord(
+export const pause = definePauseStep(
   'pause',
   'Stops fetching from some or all assigned partitions. The consumer keeps them and stays in its group.',
   { en: 'pauses', ru: 'приостанавливает чтение' },
 );
 
-export const resume = pausingWord('resume', 'Fetches from paused partitions again.', {
+export const resume = definePauseStep('resume', 'Fetches from paused partitions again.', {
   en: 'resumes',
   ru: 'возобновляет чтение',
 });

@@ -1,9 +1,9 @@
 import { described } from '../../../../common/yaml/rules.js';
 import { sentRecord } from '../../grammar/record.js';
 import { linkSend, sendSubject, sendText, sentEventsText } from '../producing.js';
-import { defineActorWord, REQUEST_KEYS } from '../word.js';
+import { defineActorStep, REQUEST_KEYS } from '../word.js';
 
-export const produce = defineActorWord({
+export const produce = defineActorStep({
   grammar: described("Sends a record and waits for the broker's reply.", sentRecord),
   link: linkSend,
   modifiers: ['fault', 'as', 'each', 'concludes', 'writes'],

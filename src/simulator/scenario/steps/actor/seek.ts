@@ -5,9 +5,9 @@ import { eventsOf } from '../../../trace/steps.js';
 import { template } from '../../grammar/values.js';
 import { canBeNumber } from '../../link/record.js';
 import { checkAssigned, findConsumer, linkTopic, onlyPartitionOf, selectionFields } from '../consuming.js';
-import { defineActorWord, REQUEST_KEYS } from '../word.js';
+import { defineActorStep, REQUEST_KEYS } from '../word.js';
 
-export const seek = defineActorWord({
+export const seek = defineActorStep({
   grammar: described(
     'Moves the consumer to an offset without committing it.',
     mapping({ ...selectionFields, offset: required(template) }),

@@ -5,12 +5,12 @@ import { parseSessionName, sessionName } from '../../../../common/model/session-
 import { type Located, type Reader, sourceOf, spanOf } from '../../../../common/yaml/reader.js';
 import { type Rule, text } from '../../../../common/yaml/rules.js';
 import { walPositionFunctions } from '../../../../servers/postgres/sql/unrepeatable.js';
-import { reportMistakenWord } from '../../link/mistaken-word.js';
+import { reportMistypedStep } from '../../link/mistaken-word.js';
 import { reportCutByComment, reportOperationAsSql } from '../../link/not-sql.js';
 import { adaptStatement, linkStatement } from '../../link/statement.js';
 import { findByName } from '../../link/symbol-table.js';
 import { summarizeSql } from '../../sql-summary.js';
-import { defineActorWord, REQUEST_KEYS, RESTRICTED_MODIFIERS } from '../word.js';
+import { defineActorStep, REQUEST_KEYS, RESTRICTED_MODIFIERS } from '../word.js';
 
 /** Accepts any scalar, even an empty one, because `link` gives better errors for text that is not SQL. */
 const anyScalar: Rule<Located<string>> = {
@@ -19,7 +19,7 @@ const anyScalar: Rule<Located<string>> = {
 };
 
 /** `actor: SELECT ...`, or `actor.session: SELECT ...`. The word `sql` itself is never written. */
-export const sql = defineActorWord({
+export const sql = defineActorStep({
   grammar: anyScalar,
   link(source, context) {
     const { symbols, reader, key } = context;
@@ -29,7 +29,7 @@ export const sql = defineActorWord({
     const { sessions } = spec;
     const names = Object.keys(sessions).map((each) => sessionName(actor, each));
     // A scenario may deliberately demonstrate a PostgreSQL syntax error.
-    if ((names.length === 0 || !context.expectsError) && reportMistakenWord(source, spec, reader)) return undefined;
+    if ((names.length === 0 || !context.expectsError) && reportMistypedStep(source, spec, reader)) return undefined;
     if (names.length === 0) return reader.actorLacks(key.span, { actor, lack: 'database', action: 'SQL' });
     if (!Object.hasOwn(sessions, session)) return reader.unknownName('session', key, names);
     const database = findByName(symbols.databases, sessions[session] ?? '');

@@ -2,9 +2,9 @@ import type { TransactionOperation } from '../../../../common/model/names.js';
 import type { LocalText } from '../../../../common/model/text.js';
 import { mapping, shorthand } from '../../../../common/yaml/collections.js';
 import { described, nothing } from '../../../../common/yaml/rules.js';
-import { ownOperations } from '../../../trace/steps.js';
+import { operationsSentByStep } from '../../../trace/steps.js';
 import { linkOffsets, offsetFields, offsetsScript, offsetsSubject, offsetsText } from '../committing.js';
-import { type ActorContext, defineActorWord, REQUEST_KEYS } from '../word.js';
+import { type ActorContext, defineActorStep, REQUEST_KEYS } from '../word.js';
 
 /** Reports an actor whose producer has no `transactional.id`. */
 function findTransactional({ symbols, reader, key, actor, word }: ActorContext): { actor: string } | undefined {
@@ -12,8 +12,8 @@ function findTransactional({ symbols, reader, key, actor, word }: ActorContext):
   return reader.actorLacks(key.span, { actor, lack: 'transactional-id', action: word });
 }
 
-function bareWord(word: TransactionOperation | 'begin-transaction', description: string, heading: LocalText) {
-  return defineActorWord({
+function defineBareStep(word: TransactionOperation | 'begin-transaction', description: string, heading: LocalText) {
+  return defineActorStep({
     grammar: described(description, nothing),
     canStandAlone: true,
     link: (_, context) => findTransactional(context),
@@ -25,31 +25,31 @@ function bareWord(word: TransactionOperation | 'begin-transaction', description:
   });
 }
 
-export const initTransactions = bareWord(
+export const initTransactions = defineBareStep(
   'init-transactions',
   'Takes over the transactional.id: aborts its open transaction and fences its earlier producers. Needed after every start.',
   { en: 'registers its transactional.id', ru: 'регистрирует свой transactional.id' },
 );
 
-export const beginTransaction = bareWord(
+export const beginTransaction = defineBareStep(
   'begin-transaction',
   'Begins a Kafka transaction in the producer. It sends nothing, so the only possible fault is a crash.',
   { en: 'begins a Kafka transaction', ru: 'открывает транзакцию Kafka' },
 );
 
-export const commitTransaction = bareWord(
+export const commitTransaction = defineBareStep(
   'commit-transaction',
   'Commits the Kafka transaction: its records become visible to read_committed consumers, and its offsets are stored.',
   { en: 'commits the Kafka transaction', ru: 'коммитит транзакцию Kafka' },
 );
 
-export const abortTransaction = bareWord(
+export const abortTransaction = defineBareStep(
   'abort-transaction',
   'Aborts the Kafka transaction: its records stay in the log, but read_committed consumers skip them.',
   { en: 'aborts the Kafka transaction', ru: 'отменяет транзакцию Kafka' },
 );
 
-export const sendOffsets = defineActorWord({
+export const sendOffsets = defineActorStep({
   grammar: described(
     "Adds offsets of the actor's group to its open Kafka transaction. They take effect only if the transaction commits.",
     shorthand('offset', mapping(offsetFields)),
@@ -61,7 +61,7 @@ export const sendOffsets = defineActorWord({
   script: (send) => `${send.actor}: send-offsets ${offsetsScript(send)}`,
   subject: offsetsSubject,
   heading(_, step) {
-    const sent = ownOperations(step).flatMap(({ result }) => (result?.kind === 'offsets' ? result.offsets : []));
+    const sent = operationsSentByStep(step).flatMap(({ result }) => (result?.kind === 'offsets' ? result.offsets : []));
     const offsets = offsetsText(
       sent.map(({ offset }) => offset),
       step,

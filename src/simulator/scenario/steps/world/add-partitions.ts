@@ -1,9 +1,9 @@
 import { limits } from '../../../../common/base/limits.js';
 import { mapping, required } from '../../../../common/yaml/collections.js';
 import { described, integer, text } from '../../../../common/yaml/rules.js';
-import { defineWorldWord } from '../word.js';
+import { defineWorldStep } from '../word.js';
 
-export const addPartitions = defineWorldWord({
+export const addPartitions = defineWorldStep({
   grammar: described(
     'Increases the number of partitions in a topic. Existing records stay in their partitions.',
     mapping({ topic: required(text), partitions: required(integer(1, limits.partitions)) }),

@@ -1,10 +1,10 @@
 import { formatDuration } from '../../../../common/base/time.js';
 import { described, duration } from '../../../../common/yaml/rules.js';
-import { defineWorldWord } from '../word.js';
+import { defineWorldStep } from '../word.js';
 
 const russianUnits: Readonly<Record<string, string>> = { ms: 'мс', s: 'с', min: 'мин', h: 'ч', d: 'сут' };
 
-export const advance = defineWorldWord({
+export const advance = defineWorldStep({
   grammar: described('Advances the simulated clock.', duration),
   link: ({ value }) => ({ milliseconds: value }),
   expects: ['resumed'],

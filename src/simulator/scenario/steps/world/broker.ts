@@ -1,12 +1,12 @@
 import { present } from '../../../../common/base/assert.js';
-import { eventIdOf } from '../../../../common/model/event-id.js';
+import { extractEventId } from '../../../../common/model/event-id.js';
 import type { LocalText } from '../../../../common/model/text.js';
 import { mapping, optional, required, scalarOr } from '../../../../common/yaml/collections.js';
 import { described, oneOf, type Read, text } from '../../../../common/yaml/rules.js';
 import { type InjectedErrorOf, injectableErrors } from '../../../../servers/kafka/errors.js';
 import { brokerId } from '../../grammar/names.js';
 import { findByName, type SymbolTable } from '../../link/symbol-table.js';
-import { defineWorldWord, type LinkContext } from '../word.js';
+import { defineWorldStep, type LinkContext } from '../word.js';
 
 /** The records of one event, by its id, or all records for one topic. The other field is null. */
 interface Target {
@@ -52,7 +52,7 @@ const changeRule = scalarOr(
   }),
 );
 
-export const broker = defineWorldWord({
+export const broker = defineWorldStep({
   grammar: described('Stops or starts the broker, makes it reject records, or changes replication.', changeRule),
   link(written, context) {
     const change = linkChange(written, context);
@@ -160,6 +160,6 @@ function linkTarget({ event, topic, span }: Read<typeof targetRule>, symbols: Sy
   if (topic && !event) return symbols.topic(topic) && { event: null, topic: topic.value };
   if (topic || !event) return symbols.reader.wrongValue(span, 'event-or-topic');
   const defined = findByName(symbols.events, event.value);
-  const id = defined && eventIdOf(defined, findByName(symbols.topics, defined.topic)?.eventId);
+  const id = defined && extractEventId(defined, findByName(symbols.topics, defined.topic)?.eventId);
   return { event: id ?? event.value, topic: null };
 }

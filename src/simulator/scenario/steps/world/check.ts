@@ -1,9 +1,9 @@
 import { described } from '../../../../common/yaml/rules.js';
 import { stateExpectation } from '../../grammar/expectation.js';
 import { linkState } from '../../link/expectation.js';
-import { defineWorldWord } from '../word.js';
+import { defineWorldStep } from '../word.js';
 
-export const check = defineWorldWord({
+export const check = defineWorldStep({
   grammar: described('Checks the state of tables, topics and groups at this point.', stateExpectation),
   link: (written, { symbols }) => ({ state: linkState(written, symbols) }),
   expects: ['resumed'],

@@ -1,7 +1,7 @@
 import { described, text } from '../../../../common/yaml/rules.js';
-import { defineWorldWord, REQUEST_KEYS } from '../word.js';
+import { defineWorldStep, REQUEST_KEYS } from '../word.js';
 
-export const crash = defineWorldWord({
+export const crash = defineWorldStep({
   grammar: described('Kills a process or an actor: it loses its memory and its connections.', text),
   link: (name, { symbols }) => symbols.participant(name) && { actor: name.value },
   expects: REQUEST_KEYS,

@@ -2,9 +2,9 @@ import { partitionText } from '../../../../common/model/place-text.js';
 import { mapping, required } from '../../../../common/yaml/collections.js';
 import { described, text } from '../../../../common/yaml/rules.js';
 import { offsetOrEnd, partition } from '../../grammar/names.js';
-import { defineWorldWord } from '../word.js';
+import { defineWorldStep } from '../word.js';
 
-export const deleteRecords = defineWorldWord({
+export const deleteRecords = defineWorldStep({
   grammar: described(
     'Deletes the records of a partition before an offset.',
     mapping({ topic: required(text), partition: required(partition), before: required(offsetOrEnd) }),

@@ -1,7 +1,7 @@
 import { described, text } from '../../../../common/yaml/rules.js';
-import { defineWorldWord, REQUEST_KEYS } from '../word.js';
+import { defineWorldStep, REQUEST_KEYS } from '../word.js';
 
-export const freeze = defineWorldWord({
+export const freeze = defineWorldStep({
   grammar: described('Pauses a process or an actor, heartbeats included, like a long GC pause.', text),
   link: (name, { symbols }) => symbols.participant(name) && { actor: name.value },
   expects: REQUEST_KEYS,

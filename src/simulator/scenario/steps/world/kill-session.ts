@@ -1,8 +1,8 @@
 import { parseSessionName, sessionName } from '../../../../common/model/session-name.js';
 import { described, text } from '../../../../common/yaml/rules.js';
-import { defineWorldWord, REQUEST_KEYS } from '../word.js';
+import { defineWorldStep, REQUEST_KEYS } from '../word.js';
 
-export const killSession = defineWorldWord({
+export const killSession = defineWorldStep({
   grammar: described('The server ends a database session. The client does not know yet.', text),
   link(name, { symbols, reader }) {
     if (!symbols.isSession(name.value)) return reader.unknownName('session', name, symbols.sessionNames());

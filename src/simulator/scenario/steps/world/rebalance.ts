@@ -1,8 +1,8 @@
 import { list, mapping, optional, required, shorthand } from '../../../../common/yaml/collections.js';
 import { described, text } from '../../../../common/yaml/rules.js';
-import { defineWorldWord } from '../word.js';
+import { defineWorldStep } from '../word.js';
 
-export const rebalance = defineWorldWord({
+export const rebalance = defineWorldStep({
   grammar: described(
     'Makes the members of a group rejoin. Those in "without" miss the rebalance.',
     shorthand('group', mapping({ group: required(text), without: optional(list(text)) })),

@@ -1,8 +1,8 @@
 import { described, text } from '../../../../common/yaml/rules.js';
 import { programOf } from '../../../programs/registry.js';
-import { defineWorldWord } from '../word.js';
+import { defineWorldStep } from '../word.js';
 
-export const recreateSlot = defineWorldWord({
+export const recreateSlot = defineWorldStep({
   grammar: described('Replaces the replication slot of a process with one that starts at the current position.', text),
   link(name, { symbols, reader }) {
     const withSlot = symbols.processes.filter((process) => programOf(process).ports.includes('changes'));

@@ -1,9 +1,9 @@
 import { limits } from '../../../../common/base/limits.js';
 import { mapping, optional, required, shorthand } from '../../../../common/yaml/collections.js';
 import { described, integer, text } from '../../../../common/yaml/rules.js';
-import { defineWorldWord } from '../word.js';
+import { defineWorldStep } from '../word.js';
 
-export const replay = defineWorldWord({
+export const replay = defineWorldStep({
   grammar: described(
     'Lets a replica replay the commits of its primary: all, or the given number.',
     shorthand('replica', mapping({ replica: required(text), commits: optional(integer(1, limits.steps)) })),

@@ -1,7 +1,7 @@
 import { described, text } from '../../../../common/yaml/rules.js';
-import { defineWorldWord, REQUEST_KEYS } from '../word.js';
+import { defineWorldStep, REQUEST_KEYS } from '../word.js';
 
-export const restart = defineWorldWord({
+export const restart = defineWorldStep({
   grammar: described('Starts a process or an actor again. Stops it first if it is running.', text),
   link: (name, { symbols }) => symbols.participant(name) && { actor: name.value },
   expects: REQUEST_KEYS,

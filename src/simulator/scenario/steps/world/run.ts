@@ -4,16 +4,16 @@ import type { Operation } from '../../../../common/model/names.js';
 import { type Entry, entries, mapping, optional, required, shorthand } from '../../../../common/yaml/collections.js';
 import type { Located, Reader } from '../../../../common/yaml/reader.js';
 import { described, integer, type Read, text } from '../../../../common/yaml/rules.js';
-import { describeOperation, operationsOf } from '../../../programs/operations.js';
+import { describeOperation, programOperations } from '../../../programs/operations.js';
 import type { Request } from '../../../programs/ports.js';
 import type { Program } from '../../../programs/program.js';
 import { programOf } from '../../../programs/registry.js';
 import type { OperationDone } from '../../../trace/event.js';
 import { fetchedRecords } from '../../../trace/fetched-records.js';
-import { eventsOf, ownOperations, type StepEvents } from '../../../trace/steps.js';
+import { eventsOf, operationsSentByStep, type StepEvents } from '../../../trace/steps.js';
 import { findByName, type SymbolTable } from '../../link/symbol-table.js';
 import type { ProcessSpec } from '../../setup.js';
-import { defineWorldWord, type LinkContext, RESULT_KEYS } from '../word.js';
+import { defineWorldStep, type LinkContext, RESULT_KEYS } from '../word.js';
 
 /** Where a `run` step stops: when the process has nothing left to do, or before it sends an operation. */
 export type Until = 'idle' | { readonly operation: Operation; readonly occurrence: number };
@@ -23,7 +23,7 @@ const untilRule = shorthand(
   mapping({ operation: required(text), occurrence: optional(integer(1, limits.faultOccurrence)) }),
 );
 
-export const run = defineWorldWord({
+export const run = defineWorldStep({
   grammar: described(
     'Lets a process handle one unit of work, or run to the point given in "until".',
     shorthand(
@@ -35,14 +35,17 @@ export const run = defineWorldWord({
     const process = findProcess(name, context);
     if (!process) return undefined;
     const program = programOf(process);
-    const until = writtenUntil ? linkUntil(writtenUntil, targetsOf(process, context.symbols), context.reader) : null;
+    const until = writtenUntil
+      ? linkUntil(writtenUntil, targetableOperations(process, context.symbols), context.reader)
+      : null;
     const linkedRequest = request ? linkRequest(request, name, program, context.reader) : null;
     if (until === undefined || linkedRequest === undefined) return undefined;
     return { actor: process.name, until, request: linkedRequest };
   },
   modifiers: ['fault'],
   expects: RESULT_KEYS,
-  operations: ({ actor }, symbols) => targetsOf(present(findByName(symbols.processes, actor), 'process'), symbols),
+  operations: ({ actor }, symbols) =>
+    targetableOperations(present(findByName(symbols.processes, actor), 'process'), symbols),
   script: ({ actor, until, request }) =>
     `run ${actor}${until ? ` until ${untilText(until)}` : ''}${request ? ` request ${requestText(request)}` : ''}`,
   subject: ({ until, request }) => ({
@@ -59,7 +62,7 @@ export const run = defineWorldWord({
     if (request !== undefined) return withPause(`handles a request (${request})`, `принимает запрос (${request})`);
     const fetch = headingFetch(step);
     if (!fetch) {
-      const [first] = ownOperations(step);
+      const [first] = operationsSentByStep(step);
       const continues = first && describeOperation(first.name).isFollowUp;
       return continues ? withPause('continues', 'продолжает') : withPause('runs', 'работает');
     }
@@ -76,15 +79,15 @@ export const run = defineWorldWord({
 export function headingFetch(step: StepEvents): OperationDone | undefined {
   const { action, subject } = step.began;
   if (action !== 'run' || subject.until === 'idle') return undefined;
-  return ownOperations(step).find(({ name, client, error }) => name === 'fetch' && client === 'ok' && !error);
+  return operationsSentByStep(step).find(({ name, client, error }) => name === 'fetch' && client === 'ok' && !error);
 }
 
 /**
  * The operations that a fault or a pause can name. An external handler may replace any consumer, send any SQL and
  * reject records. A consumer produces only to the dead-letter topic of its group.
  */
-function targetsOf(process: ProcessSpec, { groups }: SymbolTable): readonly Operation[] {
-  const sent = operationsOf(programOf(process));
+function targetableOperations(process: ProcessSpec, { groups }: SymbolTable): readonly Operation[] {
+  const sent = programOperations(programOf(process));
   if (!process.consumer) return sent;
   const parks = findByName(groups, process.consumer.group)?.deadLetter !== undefined;
   return [...new Set([...sent, 'sql', 'produce'])].filter((operation) => operation !== 'produce' || parks);

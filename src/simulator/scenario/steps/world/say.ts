@@ -1,9 +1,9 @@
 import { localText } from '../../../../common/yaml/collections.js';
 import { described } from '../../../../common/yaml/rules.js';
-import { defineWorldWord } from '../word.js';
+import { defineWorldStep } from '../word.js';
 
 /** A step with the modifier `say` and no action. The modifier carries the text. */
-export const say = defineWorldWord({
+export const say = defineWorldStep({
   grammar: described('Prints a comment.', localText),
   link: () => ({}),
   expects: ['resumed'],

@@ -1,7 +1,7 @@
 import { described, text } from '../../../../common/yaml/rules.js';
-import { defineWorldWord, RESULT_KEYS } from '../word.js';
+import { defineWorldStep, RESULT_KEYS } from '../word.js';
 
-export const thaw = defineWorldWord({
+export const thaw = defineWorldStep({
   grammar: described('Resumes a frozen process or actor. It does not know that time has passed.', text),
   link: (name, { symbols }) => symbols.participant(name) && { actor: name.value },
   // Replies that arrived during the freeze are delivered in this step.

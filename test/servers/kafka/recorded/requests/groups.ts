@@ -1,9 +1,9 @@
-import { bytesOf } from '../../../../../src/servers/kafka/protocol/record-text.js';
+import { textToBytes } from '../../../../../src/servers/kafka/protocol/record-text.js';
 import { rawClient } from '../../../wire/kafka/scripted-cluster.js';
 import { type Interview, strangeId } from './interview.js';
 
 function joinOf(groupId: string, fields: object = {}) {
-  const protocols = [{ name: 'turns', metadata: bytesOf('offer') }];
+  const protocols = [{ name: 'turns', metadata: textToBytes('offer') }];
   return { groupId, sessionTimeoutMs: 60_000, rebalanceTimeoutMs: 60_000, protocolType: 'work', protocols, ...fields };
 }
 
@@ -30,7 +30,7 @@ async function members(broker: Interview): Promise<void> {
   await broker.ask('a static member', 'JoinGroup', joinOf('static', { groupInstanceId: 'one' }));
   await broker.askInAll('the leader', 'SyncGroup', async (version) => {
     const member = await joined(broker, `sync-${version}`);
-    const assignments = [{ memberId: member.memberId, assignment: bytesOf('share') }];
+    const assignments = [{ memberId: member.memberId, assignment: textToBytes('share') }];
     return { ...member, protocolType: 'work', protocolName: 'turns', assignments };
   });
   const member = await joined(broker, 'beating');
@@ -57,7 +57,7 @@ async function observers(broker: Interview): Promise<void> {
   await broker.ask('no group id', 'DescribeGroups', { groups: [''] });
   const member = await joined(broker, 'seen', { groupInstanceId: 'one' }, 5);
   await describe('before SyncGroup');
-  await broker.send('SyncGroup', { ...member, assignments: [{ ...member, assignment: bytesOf('share') }] }, 3);
+  await broker.send('SyncGroup', { ...member, assignments: [{ ...member, assignment: textToBytes('share') }] }, 3);
   await broker.askInAll('stable', 'DescribeGroups', { groups: ['seen'], includeAuthorizedOperations: true });
   const list = async (what: string, body: object, version?: number) => {
     const { errorCode, groups: all } = await broker.send('ListGroups', body, version);

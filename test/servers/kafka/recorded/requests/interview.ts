@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { present } from '../../../../../src/common/base/assert.js';
-import { textOf } from '../../../../../src/servers/kafka/protocol/record-text.js';
+import { bytesToText } from '../../../../../src/servers/kafka/protocol/record-text.js';
 import type { Address } from '../../../../../src/servers/wire/kafka/cluster.js';
 import { decodeBatches, packedBatches } from '../../../../../src/servers/wire/kafka/codec/batches.js';
 import { errorName } from '../../../../../src/servers/wire/kafka/codec/error-codes.js';
@@ -98,7 +98,7 @@ export class Interview {
 
   async #textOf(value: unknown, field = ''): Promise<string> {
     if (field === 'records' && value instanceof Uint8Array) return this.#textOf(await batchesIn(value));
-    if (value instanceof Uint8Array) return JSON.stringify(textOf(value));
+    if (value instanceof Uint8Array) return JSON.stringify(bytesToText(value));
     if (Array.isArray(value)) {
       const items = await Promise.all(value.map((item) => this.#textOf(item)));
       // Kafka answers in the order of its hash tables.

@@ -1,5 +1,5 @@
 import { vi } from 'vitest';
-import { bytesOf } from '../../../../../src/servers/kafka/protocol/record-text.js';
+import { textToBytes } from '../../../../../src/servers/kafka/protocol/record-text.js';
 import { rawClient } from '../../../wire/kafka/scripted-cluster.js';
 import { type Interview, strangeId } from './interview.js';
 import { create, ended, initialized, keyed, type Producer, produceOf, readLog, type Topic, writeOf } from './writer.js';
@@ -241,7 +241,7 @@ async function groupFencing(broker: Interview): Promise<void> {
   const topic = await create(broker, 'shared');
   const producer = await initialized(broker, 'member');
   const groupId = 'members';
-  const protocols = [{ name: 'turns', metadata: bytesOf('offer') }];
+  const protocols = [{ name: 'turns', metadata: textToBytes('offer') }];
   const join = { groupId, groupInstanceId: 'one', sessionTimeoutMs: 60_000, rebalanceTimeoutMs: 60_000 };
   const { memberId, generationId } = await broker.send('JoinGroup', { ...join, protocolType: 'work', protocols });
   const member = { memberId, generationIdOrMemberEpoch: generationId };

@@ -2,7 +2,7 @@
 
 import { present } from '../../../../../src/common/base/assert.js';
 import type { RecordBatch } from '../../../../../src/servers/kafka/protocol/record-batch.js';
-import { batchOf, hexOf, textOf } from '../../../../../src/servers/kafka/protocol/record-text.js';
+import { bytesToHex, bytesToText, createBatch } from '../../../../../src/servers/kafka/protocol/record-text.js';
 import {
   encodeBatches,
   flags,
@@ -50,10 +50,10 @@ export async function initialized(
 export function keyed(records: string, timestamp = Date.now()): RecordBatch {
   const all = records.split(' ').flatMap((text, offsetDelta) => {
     const [key = '', value = null] = text.split('=');
-    return batchOf({ key, value, headers: [] }, timestamp).records.map((record) => ({ ...record, offsetDelta }));
+    return createBatch({ key, value, headers: [] }, timestamp).records.map((record) => ({ ...record, offsetDelta }));
   });
   return {
-    ...batchOf({ key: null, value: null, headers: [] }, timestamp),
+    ...createBatch({ key: null, value: null, headers: [] }, timestamp),
     lastOffsetDelta: all.length - 1,
     records: all,
   };
@@ -106,7 +106,8 @@ export async function readLog(broker: Interview, { topicId }: Topic, isolationLe
 
 async function batchText({ baseOffset, lastOffsetDelta, attributes, producerEpoch, count, bytes }: PackedBatch) {
   const body = await unpack(attributes & flags.compression, bytes.subarray(61), 2 ** 20);
-  const shown = (field: Uint8Array | null) => field && (attributes & flags.control ? hexOf(field) : textOf(field));
+  const shown = (field: Uint8Array | null) =>
+    field && (attributes & flags.control ? bytesToHex(field) : bytesToText(field));
   const records = decodeRecords(body, count, () => 0, { items: 1000 }).map(
     ({ offsetDelta, key, value }) => ` ${baseOffset + offsetDelta}:${shown(key)}=${shown(value)}`,
   );

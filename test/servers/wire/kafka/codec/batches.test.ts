@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { seededRandom } from '../../../../../src/common/base/random.js';
 import { batchBytes } from '../../../../../src/servers/kafka/protocol/batch-size.js';
 import { noProducer, type RecordBatch } from '../../../../../src/servers/kafka/protocol/record-batch.js';
-import { bytesOf } from '../../../../../src/servers/kafka/protocol/record-text.js';
+import { textToBytes } from '../../../../../src/servers/kafka/protocol/record-text.js';
 import {
   decodeBatches,
   encodeBatches,
@@ -30,7 +30,7 @@ const time = 1_700_000_000_000;
 const hex = (text: string) => Buffer.from(text.replaceAll(' ', ''), 'hex');
 
 const headers = [
-  { key: 'тип', value: bytesOf('paid') },
+  { key: 'тип', value: textToBytes('paid') },
   { key: 'empty', value: null },
 ];
 const small: RecordBatch = {
@@ -41,9 +41,9 @@ const small: RecordBatch = {
   producerEpoch: 2,
   baseSequence: 7,
   records: [
-    { offsetDelta: 0, timestamp: time, key: bytesOf('order-1'), value: bytesOf('{"total":900}'), headers },
+    { offsetDelta: 0, timestamp: time, key: textToBytes('order-1'), value: textToBytes('{"total":900}'), headers },
     { offsetDelta: 1, timestamp: time - 5_000_000_000, key: null, value: Uint8Array.of(0, 255, 128), headers: [] },
-    { offsetDelta: 2, timestamp: time + 1, key: bytesOf(''), value: null, headers: [] },
+    { offsetDelta: 2, timestamp: time + 1, key: textToBytes(''), value: null, headers: [] },
   ],
 };
 const large: RecordBatch = {
@@ -51,7 +51,7 @@ const large: RecordBatch = {
   ...noProducer,
   baseOffset: 0,
   records: [0, 1, 2].map((offsetDelta) => {
-    const value = bytesOf(`record ${offsetDelta} `.repeat(5000));
+    const value = textToBytes(`record ${offsetDelta} `.repeat(5000));
     return { offsetDelta, timestamp: time, key: null, value, headers: [] };
   }),
 };

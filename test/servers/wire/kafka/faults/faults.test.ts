@@ -1,8 +1,8 @@
 import { describe, expect, test, vi } from 'vitest';
-import { batchOf } from '../../../../../src/servers/kafka/protocol/record-text.js';
+import { createBatch } from '../../../../../src/servers/kafka/protocol/record-text.js';
 import { encodeBatches } from '../../../../../src/servers/wire/kafka/codec/batches.js';
 import { errorNumber } from '../../../../../src/servers/wire/kafka/codec/error-codes.js';
-import { firstErrorOf } from '../../../../../src/servers/wire/kafka/faults/broker-side.js';
+import { findFirstError } from '../../../../../src/servers/wire/kafka/faults/broker-side.js';
 import type { FaultRule, LinkFault } from '../../../../../src/servers/wire/kafka/faults/fault-rule.js';
 import { ordersId, scriptedPort } from '../scripted-cluster.js';
 
@@ -35,13 +35,13 @@ describe('a fault tells both sides', () => {
     const rule: FaultRule = { operation: 'produce', fault };
     const { app, received, events, port, client } = await armed(rule);
     const reply = await app.ask('Produce', produce('orders'), 9);
-    expect([reply ? firstErrorOf(reply) : 'closed', received.length, events, port.faults.armed()]).toEqual([
+    expect([reply ? findFirstError(reply) : 'closed', received.length, events, port.faults.armed()]).toEqual([
       clientGets,
       requests,
       [{ kind: 'fault', rule, request: toOrders, broker: { did } }],
       [],
     ]);
-    expect(firstErrorOf(await (await client()).ask('Produce', produce('orders'), 9))).toBeNull();
+    expect(findFirstError(await (await client()).ask('Produce', produce('orders'), 9))).toBeNull();
   });
 
   test('a lost reply does not claim that the broker has stored what it refused', async () => {
@@ -60,10 +60,10 @@ describe('a fault tells both sides', () => {
     const rule: FaultRule = { operation: 'produce', fault: { kind, milliseconds: null } };
     const { app, received, events, port } = await armed(rule);
     const reply = app.ask('Produce', produce('orders'), 9);
-    await vi.waitFor(() => expect([port.faults.holding(), received.length]).toEqual([1, requests]));
+    await vi.waitFor(() => expect([port.faults.heldCount(), received.length]).toEqual([1, requests]));
     port.faults.release();
     expect(await reply).not.toBeNull();
-    expect([port.faults.holding(), received.length, events]).toEqual([
+    expect([port.faults.heldCount(), received.length, events]).toEqual([
       0,
       1,
       [
@@ -91,7 +91,7 @@ describe('a fault tells both sides', () => {
     expect(await app.ask('Produce', produce('orders'), 9)).not.toBeNull();
     port.faults.arm({ operation: 'produce', fault: { kind: 'delay', milliseconds: 2 ** 40 } });
     const reply = app.ask('Produce', produce('orders'), 9);
-    await vi.waitFor(() => expect(port.faults.holding()).toBe(1));
+    await vi.waitFor(() => expect(port.faults.heldCount()).toBe(1));
     await port.close();
     expect([await reply, received.length]).toEqual([null, 1]);
   });
@@ -108,7 +108,7 @@ describe('a rule picks', () => {
     });
     const errors = [];
     for (const body of [commit(1), commit(5, 'other'), commit(2), commit(3)])
-      errors.push(firstErrorOf(await app.ask('OffsetCommit', body, version)));
+      errors.push(findFirstError(await app.ask('OffsetCommit', body, version)));
     expect(errors).toEqual([null, null, 'UNKNOWN_SERVER_ERROR', null]);
   });
 
@@ -117,7 +117,7 @@ describe('a rule picks', () => {
     const { app, port } = await armed({ ...rule, clientId: 'other' });
     port.faults.arm(rule);
     const byId = { acks: 1, topicData: [{ topicId: ordersId, partitionData: [{ index: 1 }] }] };
-    const failed = async (reply: Promise<unknown>) => firstErrorOf(await reply) !== null;
+    const failed = async (reply: Promise<unknown>) => findFirstError(await reply) !== null;
     expect(await failed(app.ask('Produce', produce('audit', 1), 9))).toBe(false);
     expect(await failed(app.ask('Produce', produce('orders', 0), 9))).toBe(false);
     expect(await failed(app.ask('Produce', byId, 13))).toBe(true);
@@ -132,7 +132,7 @@ describe('a rule picks', () => {
   });
 
   test('a fetch by the records of its reply, even if it was waiting before the rule came', async () => {
-    const batch = (baseOffset: number) => ({ ...batchOf({ key: null, value: 'v', headers: [] }, 0), baseOffset });
+    const batch = (baseOffset: number) => ({ ...createBatch({ key: null, value: 'v', headers: [] }, 0), baseOffset });
     const cutShort = encodeBatches([batch(4), batch(5), batch(6)]).subarray(0, -1);
     const replies: ((records: Uint8Array) => void)[] = [];
     const { client, port, events } = await scriptedPort(

@@ -1,7 +1,7 @@
 // What must hold before any cluster. `npm test` runs it on the simulated broker, `npm run real-kafka` on two real ones.
 
 import { expect, it, vi } from 'vitest';
-import { textOf } from '../../../../../src/servers/kafka/protocol/record-text.js';
+import { bytesToText } from '../../../../../src/servers/kafka/protocol/record-text.js';
 import type { Address } from '../../../../../src/servers/wire/kafka/cluster.js';
 import { decodeBatches } from '../../../../../src/servers/wire/kafka/codec/batches.js';
 import {
@@ -92,7 +92,7 @@ function linesOf(events: readonly PortEvent[]): string[] {
     const { at: _at, ...event } = each.event;
     if (event.kind === 'batch-appended') {
       const { topic, partition, batch } = event;
-      return `appended ${topic} ${partition} ${batch.baseOffset} ${textOf(batch.records[0]!.value!)}`;
+      return `appended ${topic} ${partition} ${batch.baseOffset} ${bytesToText(batch.records[0]!.value!)}`;
     }
     if (event.kind === 'group-changed') {
       const members = event.members.map(({ clientId, assignment }) => ` ${clientId}[${assignment}]`);
@@ -230,7 +230,7 @@ export function forwardingSuite(testCluster: () => Promise<TestCluster>): void {
     const partitions = [{ fetchOffset: 1, partitionMaxBytes: 1000 }];
     const fetched = await user.askAt(leaders[0]!, 'Fetch', { sessionEpoch: 0, topics: [{ topicId, partitions }] });
     const [batch] = await decodeBatches(fetched.responses[0]!.partitions[0]!.records!, 1000);
-    expect([fetched.sessionId, textOf(batch!.records[0]!.value!)]).toEqual([0, 'second']);
+    expect([fetched.sessionId, bytesToText(batch!.records[0]!.value!)]).toEqual([0, 'second']);
     const requests = requestsOnTopic('orders', topicId, '');
     await user.askAt(leaders[0]!, 'DeleteRecords', requests.DeleteRecords!);
     await user.ask('CreatePartitions', requests.CreatePartitions!);

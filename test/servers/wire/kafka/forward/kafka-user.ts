@@ -1,6 +1,6 @@
 import { expect, onTestFinished, vi } from 'vitest';
 import { type BatchIdentity, noProducer } from '../../../../../src/servers/kafka/protocol/record-batch.js';
-import { batchOf } from '../../../../../src/servers/kafka/protocol/record-text.js';
+import { createBatch } from '../../../../../src/servers/kafka/protocol/record-text.js';
 import type { TransactionalProducer } from '../../../../../src/servers/kafka/protocol/transactions.js';
 import type { Address } from '../../../../../src/servers/wire/kafka/cluster.js';
 import { encodeBatches } from '../../../../../src/servers/wire/kafka/codec/batches.js';
@@ -24,7 +24,7 @@ export async function forwardingPort(address: Address) {
 }
 
 export function recordsOf(value: string, producer: BatchIdentity = noProducer): Uint8Array {
-  return encodeBatches([batchOf({ key: null, value, headers: [] }, Date.now(), producer)]);
+  return encodeBatches([createBatch({ key: null, value, headers: [] }, Date.now(), producer)]);
 }
 
 /** The names of all errors in a reply, each once. */
@@ -105,7 +105,7 @@ export class KafkaUser {
     baseSequence: number,
   ) {
     const { topicId, leaders } = await this.topic(name);
-    const batch = batchOf({ key: null, value, headers: [] }, Date.now(), { ...identity, baseSequence });
+    const batch = createBatch({ key: null, value, headers: [] }, Date.now(), { ...identity, baseSequence });
     const partitionData = [{ index: 0, records: encodeBatches([{ ...batch, isTransactional: true }]) }];
     const body = { transactionalId, acks: -1, timeoutMs: 5000, topicData: [{ topicId, partitionData }] };
     return settled(() => this.askAt(leaders[0]!, 'Produce', body));

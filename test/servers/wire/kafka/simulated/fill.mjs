@@ -2,7 +2,7 @@
 // share of the limit. Needs --expose-gc.
 import { setImmediate } from 'node:timers/promises';
 import { Broker } from '../../../../../out/servers/kafka/broker/broker.js';
-import { batchOf } from '../../../../../out/servers/kafka/protocol/record-text.js';
+import { createBatch } from '../../../../../out/servers/kafka/protocol/record-text.js';
 import { encodeBatches } from '../../../../../out/servers/wire/kafka/codec/batches.js';
 import { decodeRequest, encodeRequest } from '../../../../../out/servers/wire/kafka/codec/frames.js';
 import { portLimits } from '../../../../../out/servers/wire/kafka/port-limits.js';
@@ -11,7 +11,7 @@ import { simulatedCluster } from '../../../../../out/servers/wire/kafka/simulate
 const storedBytes = 8 * 2 ** 20;
 
 function produce(value, producerId = -1, baseSequence = -1, topic = 't') {
-  const batch = batchOf({ key: null, value, headers: [] }, Date.now() + ++sent, {
+  const batch = createBatch({ key: null, value, headers: [] }, Date.now() + ++sent, {
     producerId,
     producerEpoch: 0,
     baseSequence,

@@ -10,11 +10,12 @@ const flags = { version: 0xc0, blockChecksum: 0x10, contentSize: 0x08, dictionar
 
 export function unpack(packed: Uint8Array, limit: number): Uint8Array {
   let size = 0;
-  for (const { bytes, isStored } of blocksOf(packed)) size = isStored ? size + bytes.length : endOf(bytes, size);
+  for (const { bytes, isStored } of readBlocks(packed))
+    size = isStored ? size + bytes.length : measureBlock(bytes, size);
   checkSize(size, limit);
   const unpacked = new Uint8Array(size);
   let at = 0;
-  for (const { bytes, isStored } of blocksOf(packed)) {
+  for (const { bytes, isStored } of readBlocks(packed)) {
     if (isStored) unpacked.set(bytes, at);
     at = isStored ? at + bytes.length : decompressBlock(bytes, unpacked, 0, bytes.length, at);
   }
@@ -22,7 +23,7 @@ export function unpack(packed: Uint8Array, limit: number): Uint8Array {
 }
 
 /** Yields the blocks of a frame. Checksums are skipped, because the batch CRC covers the same bytes. */
-function* blocksOf(frame: Uint8Array): Generator<{ readonly bytes: Uint8Array; readonly isStored: boolean }> {
+function* readBlocks(frame: Uint8Array): Generator<{ readonly bytes: Uint8Array; readonly isStored: boolean }> {
   const reader = new ByteReader(frame);
   if (reader.littleEndian(4) !== magic) throw new BrokenMessage('not a frame');
   const descriptor = reader.uint8();
@@ -35,22 +36,22 @@ function* blocksOf(frame: Uint8Array): Generator<{ readonly bytes: Uint8Array; r
 }
 
 /** Returns the end offset of a block's decompressed output, given its `start` offset. */
-function endOf(block: Uint8Array, start: number): number {
+function measureBlock(block: Uint8Array, start: number): number {
   const reader = new ByteReader(block);
   let end = start;
   for (;;) {
     const token = reader.uint8();
-    const literals = lengthOf(token >> 4, reader);
+    const literals = readLength(token >> 4, reader);
     reader.skip(literals);
     end += literals;
     if (reader.left === 0) return end;
     const distance = reader.littleEndian(2);
     if (distance === 0 || distance > end) throw new BrokenMessage('a match starts outside the output');
-    end += 4 + lengthOf(token & 0x0f, reader);
+    end += 4 + readLength(token & 0x0f, reader);
   }
 }
 
-function lengthOf(nibble: number, reader: ByteReader): number {
+function readLength(nibble: number, reader: ByteReader): number {
   let length = nibble;
   for (let goesOn = nibble === 0x0f; goesOn; ) {
     const byte = reader.uint8();

@@ -12,23 +12,23 @@ const xerialMagic = Buffer.from('\x82SNAPPY\0', 'latin1');
 
 export function unpack(packed: Uint8Array, limit: number): Uint8Array {
   let size = 0;
-  for (const block of blocksOf(packed)) size += sizeOf(block);
+  for (const block of readBlocks(packed)) size += readUncompressedSize(block);
   checkSize(size, limit);
   const unpacked = new Uint8Array(size);
   let at = 0;
-  for (const block of blocksOf(packed)) {
-    const part = uncompress(block, sizeOf(block));
+  for (const block of readBlocks(packed)) {
+    const part = uncompress(block, readUncompressedSize(block));
     unpacked.set(part, at);
     at += part.length;
   }
   return unpacked;
 }
 
-function sizeOf(block: Uint8Array): number {
+function readUncompressedSize(block: Uint8Array): number {
   return new ByteReader(block).unsignedVarint();
 }
 
-function* blocksOf(packed: Uint8Array): Generator<Uint8Array> {
+function* readBlocks(packed: Uint8Array): Generator<Uint8Array> {
   if (!xerialMagic.equals(packed.subarray(0, xerialMagic.length))) return yield packed;
   const reader = new ByteReader(packed);
   reader.skip(xerialMagic.length + 8);
