@@ -16,11 +16,11 @@ export const builtInOperations: Readonly<Record<BuiltInOperation, OperationDescr
     done: { en: 'opened a transaction', ru: 'открыл транзакцию' },
   },
   commit: {
-    done: { en: 'committed', ru: 'закоммитил' },
+    done: { en: 'has committed', ru: 'закоммитил' },
     isFollowUp: true,
   },
   rollback: {
-    done: { en: 'rolled back', ru: 'откатил транзакцию' },
+    done: { en: 'has rolled back', ru: 'откатил транзакцию' },
     isFollowUp: true,
   },
   sql: {

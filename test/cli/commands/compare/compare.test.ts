@@ -114,7 +114,7 @@ describe('compare', () => {
       'Usage: inbox-sim compare [options] <scenario> <variant> [other]',
       `Exit codes:
   0    the variants were compared, even if they violate invariants
-  2    wrong usage or an invalid scenario
+  2    usage error or invalid scenario
   3    the scenario could not run
   70   a bug in inbox-sim
   130  interrupted

@@ -25,10 +25,10 @@ test('serve --postgres has the tables of a scenario, tells commits and their fau
   await command('commit to payments: lost-reply');
   answers.push(await ask('INSERT INTO notes VALUES (1), (2)'));
   answers.push(await ask("INSERT INTO payments VALUES (1, e'\\x1b[2J'); DELETE FROM notes WHERE id = 1"));
-  await shown(/committed\n/);
+  await shown(/has committed\n/);
   await command('commit: error 40001');
   answers.push(await ask('DELETE FROM notes'));
-  await shown(/rolled back\n/);
+  await shown(/has rolled back\n/);
   await command('commit: delay');
   const late = ask('DELETE FROM notes');
   await shown(/still holds the locks\n/);
@@ -49,17 +49,17 @@ test('serve --postgres has the tables of a scenario, tells commits and their fau
       "✓ COMMIT: insert notes (2 rows)",
       "✓ COMMIT: insert payments (1, \\u{1b}[2J); delete notes (1)",
       "✗ commit (payments, notes): the reply is lost in the network",
-      "▶ the client knows nothing; PostgreSQL committed",
+      "▶ the client knows nothing; PostgreSQL has committed",
       "» armed: commit: error 40001",
       "✗ commit (notes): the reply is an error",
-      "▶ the client gets 40001; PostgreSQL rolled back",
+      "▶ the client gets 40001; PostgreSQL has rolled back",
       "» armed: commit: delay",
       "… commit (notes): the request is delayed in the network until you release it",
       "▶ the client has no reply yet; PostgreSQL has not committed yet and still holds the locks",
       "» released: 1 message",
       "✓ COMMIT: delete notes (2)",
       "… commit (notes): the request is released",
-      "▶ the client finally gets the reply; PostgreSQL committed",
+      "▶ the client finally gets the reply; PostgreSQL has committed",
       "» armed: commit to other: lost-request",
       "This fault never fired: commit to other: lost-request",
     ]
