@@ -4,7 +4,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
-import { bundledPath } from './app/catalogue.js';
+import { bundledPath } from './app/catalog.js';
 import { copyDeclarations, removeOrphanedModules } from './build/compiler-output.js';
 import { writeNodeBundle } from './build/node-bundle.js';
 import { writePageBundles } from './build/page-bundles.js';
@@ -13,7 +13,7 @@ import { collectLessonTexts } from './output/explain/lesson-search.js';
 import { traceSchema } from './output/json-trace/document-schema.js';
 import { renderDiagnostics } from './output/report/errors/diagnostics.js';
 import { archiveMetadataPath, archivePath, createArchive } from './servers/postgres/pglite/archive.js';
-import { toCatalogEntry } from './simulator/course/catalogue-entry.js';
+import { toCatalogEntry } from './simulator/course/catalog-entry.js';
 import type { CatalogEntry, Course } from './simulator/course/course.js';
 import { loadCourse } from './simulator/course/load.js';
 import { courseSchema } from './simulator/course/schema.js';

@@ -3,7 +3,7 @@ import { startPglite } from './app/engine.js';
 import { NothingPlayed, UsageError } from './app/errors.js';
 import { checkLimits, limitRanges, toEngineLimits } from './app/limits.js';
 import { loadFile } from './app/load.js';
-import { renderNotes, runLoadedScenario } from './app/play.js';
+import { renderNotes, runLoadedScenario } from './app/run-branches.js';
 import { readScenario } from './app/scenario-files.js';
 import { failureMessage, toScenarioResult } from './app/scenario-result.js';
 import { checkVariant } from './app/variants.js';

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { renderSnapshot } from '../src/output/stored/snapshot/snapshot.js';
 import type { PgliteServer } from '../src/servers/postgres/pglite/pglite-server.js';
 import { createCase, findVariantCase } from '../src/simulator/suite/cases.js';
-import { runAllBranches } from '../src/simulator/suite/play.js';
+import { runAllBranches } from '../src/simulator/suite/run-all-branches.js';
 import { bundledText } from './support/bundled.js';
 import { cli, inFolder, script } from './support/cli.js';
 import { scenarioOf } from './support/play.js';

@@ -5,12 +5,12 @@ import { currentCourse, customCourse } from '../simulator/course/current-course.
 import { overallVerdict } from '../simulator/engine/run.js';
 import { listVariantNames } from '../simulator/suite/cases.js';
 import { filesToAttach } from './attached-files.js';
-import { catalog } from './catalogue.js';
-import { courseMessages } from './course-words.js';
+import { catalog } from './catalog.js';
+import { courseMessages } from './course-messages.js';
 import type { PostgresEngine } from './engine.js';
-import { toPageChallenge } from './lab/challenge-page.js';
 import { type LoadedScenario, loadFile } from './load.js';
-import { declaredVariants, runVariants } from './play-variants.js';
+import { toPageChallenge } from './playground/challenge-page.js';
+import { declaredVariants, runVariants } from './run-variants.js';
 import { readScenario } from './scenario-files.js';
 
 /** Returns the site for the current course. Its lessons share one PostgreSQL instance, so they run one at a time. */

@@ -5,9 +5,9 @@ import type { DatabaseServer } from '../servers/postgres/database.js';
 import { PgliteServer } from '../servers/postgres/pglite/pglite-server.js';
 import { ServerUnavailable } from '../servers/postgres/server/unavailable.js';
 import type { EngineLimits } from '../servers/postgres/watchdog.js';
+import { cliMessages, serverErrorText } from './cli-messages.js';
 import { UsageError } from './errors.js';
 import { type LimitOptions, toEngineLimits } from './limits.js';
-import { cliMessages, serverErrorText } from './words.js';
 
 export interface EngineOptions extends LimitOptions {
   /** The URL of a PostgreSQL server to use instead of PGlite. */

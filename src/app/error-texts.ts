@@ -13,11 +13,11 @@ import { wordings } from '../output/wording/wordings.js';
 import { LimitExceeded } from '../servers/postgres/database.js';
 import { ServerUnavailable } from '../servers/postgres/server/unavailable.js';
 import { ScenarioFailed, SetupStopped } from '../simulator/engine/scenario-failed.js';
-import { StepRefused } from '../simulator/engine/step-player.js';
-import type { ManualRunFailure } from '../simulator/stepping/by-hand.js';
-import { BranchesRefused } from '../simulator/suite/play.js';
+import { StepRefused } from '../simulator/engine/step-runner.js';
+import type { ManualRunFailure } from '../simulator/stepping/manual-run.js';
+import { BranchesRefused } from '../simulator/suite/run-all-branches.js';
+import { serverErrorText } from './cli-messages.js';
 import { NothingPlayed, UsageError } from './errors.js';
-import { serverErrorText } from './words.js';
 
 /** Converts an error of a run to a {@link UsageError} or {@link NothingPlayed}. Returns any other error unchanged. */
 export function explainError(error: unknown, file: string, lang: Language, included?: FileLine): unknown {

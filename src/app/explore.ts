@@ -6,10 +6,10 @@ import { ScenarioFailed } from '../simulator/engine/scenario-failed.js';
 import { selectedBranch } from '../simulator/explore/free-run/setup.js';
 import type { Bound } from '../simulator/explore/search/bound.js';
 import type { BaseScenario } from '../simulator/scenario/generate/scenario-yaml.js';
+import { cliMessages } from './cli-messages.js';
 import { UsageError } from './errors.js';
 import type { LoadedScenario } from './load.js';
 import { checkVariant } from './variants.js';
-import { cliMessages } from './words.js';
 
 export interface ExploreTarget {
   readonly variant?: string;

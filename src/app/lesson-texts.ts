@@ -2,9 +2,9 @@ import { platform } from '#platform';
 import { collectLessonTexts, type SearchedLesson } from '../output/explain/lesson-search.js';
 import { courseLessons } from '../simulator/course/course.js';
 import { currentCourse, customCourse } from '../simulator/course/current-course.js';
+import { currentLanguage } from './cli-messages.js';
 import { loadFile } from './load.js';
 import { readScenario } from './scenario-files.js';
-import { currentLanguage } from './words.js';
 
 const { files } = platform;
 

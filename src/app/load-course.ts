@@ -4,18 +4,18 @@ import { visible } from '../common/text/visible.js';
 import { normalizeSource } from '../common/yaml/normalize-source.js';
 import type { DiagnosticLayout } from '../output/report/errors/diagnostics.js';
 import { renderValidation } from '../output/report/errors/validation.js';
-import { toCatalogEntry } from '../simulator/course/catalogue-entry.js';
+import { toCatalogEntry } from '../simulator/course/catalog-entry.js';
 import type { CatalogEntry } from '../simulator/course/course.js';
 import type { CustomCourse } from '../simulator/course/current-course.js';
 import type { LessonProblem } from '../simulator/course/link.js';
 import { type LoadedCourse, loadCourse } from '../simulator/course/load.js';
 import { detectFileKind } from '../simulator/scenario/expand/definitions.js';
-import { catalog } from './catalogue.js';
-import { courseMessages } from './course-words.js';
+import { catalog } from './catalog.js';
+import { currentLanguage } from './cli-messages.js';
+import { courseMessages } from './course-messages.js';
 import { UsageError } from './errors.js';
 import { parseFile } from './load.js';
 import { filesBeside, readScenario, type ScenarioFile } from './scenario-files.js';
-import { currentLanguage } from './words.js';
 
 const { files } = platform;
 

@@ -7,15 +7,15 @@ import { type DiagnosticLayout, diagnosticWordings, renderDiagnostics } from '..
 import { en } from '../output/wording/en/service-file.js';
 import { ru } from '../output/wording/ru/service-file.js';
 import { detectFileKind } from '../simulator/scenario/expand/definitions.js';
+import { serviceFromCommand } from '../verify/service-file/from-command.js';
 import { type LoadedService, loadService } from '../verify/service-file/load.js';
-import { serviceFromCommand } from '../verify/service-file/of-command.js';
 import type { Service } from '../verify/service-file/service.js';
 import type { LoaderHost } from '../verify/service-file/service-files.js';
 import { parseWait } from '../verify/service-file/values.js';
-import { catalog } from './catalogue.js';
+import { catalog } from './catalog.js';
+import { currentLanguage } from './cli-messages.js';
 import { UsageError } from './errors.js';
 import { createFileReader, readScenario, type ScenarioFile } from './scenario-files.js';
-import { currentLanguage } from './words.js';
 
 const { files } = platform;
 

@@ -6,10 +6,10 @@ import { detectFileKind } from '../simulator/scenario/expand/definitions.js';
 import { loadScenario } from '../simulator/scenario/load.js';
 import type { Scenario } from '../simulator/scenario/scenario.js';
 import { readAttached } from './attached-files.js';
-import { courseMessages } from './course-words.js';
+import { cliMessages } from './cli-messages.js';
+import { courseMessages } from './course-messages.js';
 import { UsageError } from './errors.js';
 import { filesBeside, type ScenarioFile } from './scenario-files.js';
-import { cliMessages } from './words.js';
 
 /** A valid scenario, with the file and the language that messages about it need. */
 export interface LoadedScenario {

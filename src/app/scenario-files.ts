@@ -7,10 +7,10 @@ import { normalizeSource } from '../common/yaml/normalize-source.js';
 import { customCourse } from '../simulator/course/current-course.js';
 import { trials } from '../simulator/grade/lessons.js';
 import type { ReadFile } from '../simulator/scenario/link/databases.js';
-import { bundledPath, catalog } from './catalogue.js';
-import { courseMessages } from './course-words.js';
+import { bundledPath, catalog } from './catalog.js';
+import { cliMessages, fileErrorText } from './cli-messages.js';
+import { courseMessages } from './course-messages.js';
 import { UsageError } from './errors.js';
-import { cliMessages, fileErrorText } from './words.js';
 
 const { files } = platform;
 

@@ -2,8 +2,8 @@ import { platform } from '#platform';
 import { visible } from '../common/text/visible.js';
 import type { TraceDocument } from '../output/json-trace/document.js';
 import { readTraceDocument, type TraceReadResult, traceSizeProblem } from '../output/json-trace/read-document.js';
+import { cliMessages, currentLanguage, fileErrorText } from './cli-messages.js';
 import { UsageError } from './errors.js';
-import { cliMessages, currentLanguage, fileErrorText } from './words.js';
 
 /** @throws UsageError if the file is not a JSON trace. */
 export function readTraceFile(path: string): TraceDocument {

@@ -6,8 +6,8 @@ import { programOf, programs } from '../simulator/programs/registry.js';
 import type { Scenario } from '../simulator/scenario/scenario.js';
 import { scenarioVariants, type VariantInfo } from '../simulator/scenario/variants.js';
 import { listVariantNames } from '../simulator/suite/cases.js';
+import { cliMessages } from './cli-messages.js';
 import { UsageError } from './errors.js';
-import { cliMessages } from './words.js';
 
 /** @throws UsageError if a variant is given and neither the scenario nor one of its programs has it. */
 export function checkVariant(scenario: Scenario, variant: string | undefined): void {

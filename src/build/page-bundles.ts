@@ -21,16 +21,16 @@ const common = {
 const browserPlatform: Plugin = {
   name: 'browser-platform',
   setup: ({ onResolve }) =>
-    onResolve({ filter: /^#platform$/ }, () => ({ path: join(root, 'src/page/lab/worker/platform.ts') })),
+    onResolve({ filter: /^#platform$/ }, () => ({ path: join(root, 'src/page/playground/worker/platform.ts') })),
 };
 
 export async function writePageBundles(): Promise<void> {
   const [page, workers] = await Promise.all([
     // Each `import()` of the page becomes a file that loads on demand.
-    bundlePlayground({ lab: 'src/page/lab/main.tsx' }, { format: 'esm', splitting: true }),
+    bundlePlayground({ lab: 'src/page/playground/main.tsx' }, { format: 'esm', splitting: true }),
     // PGlite stays out of the bundles: a site gets its files from the installed package.
     bundlePlayground(
-      { simulator: 'src/page/lab/worker/simulator.ts', postgres: 'src/page/lab/worker/postgres.ts' },
+      { simulator: 'src/page/playground/worker/simulator.ts', postgres: 'src/page/playground/worker/postgres.ts' },
       {
         format: 'iife',
         // The workers never load the first two: cli-table3 works without colors, and `pg` is for --postgres.

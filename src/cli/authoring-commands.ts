@@ -1,5 +1,5 @@
 import { Argument, type Command, Option } from 'commander';
-import { cliMessages } from '../app/words.js';
+import { cliMessages } from '../app/cli-messages.js';
 import type { NewFlags } from './commands/new/new.js';
 import { TEMPLATES } from './commands/new/templates/template.js';
 import type { ValidateFlags } from './commands/validate.js';

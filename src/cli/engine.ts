@@ -1,6 +1,6 @@
+import { cliMessages } from '../app/cli-messages.js';
 import { type EngineOptions, openEngine, type PostgresEngine } from '../app/engine.js';
 import { UsageError } from '../app/errors.js';
-import { cliMessages } from '../app/words.js';
 import { present } from '../common/base/assert.js';
 import { onInterrupt } from './interrupt.js';
 import { localServer } from './shared-options.js';

@@ -1,6 +1,6 @@
 import { InvalidArgumentError } from 'commander';
+import { cliMessages } from '../app/cli-messages.js';
 import { limitRanges } from '../app/limits.js';
-import { cliMessages } from '../app/words.js';
 import { formatDuration, parseDuration } from '../common/base/time.js';
 
 /** Parses a wall-clock duration into milliseconds. @throws InvalidArgumentError */

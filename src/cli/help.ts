@@ -1,6 +1,6 @@
 import { type Command, Help } from 'commander';
+import { cliMessages } from '../app/cli-messages.js';
 import { UsageError } from '../app/errors.js';
-import { cliMessages } from '../app/words.js';
 import { LANGUAGES, type Language } from '../common/model/text.js';
 import type { HelpWording } from '../output/wording/en/help.js';
 import type { Translation } from '../output/wording/en/usage.js';

@@ -12,8 +12,8 @@ import {
   writeSync,
 } from 'node:fs';
 import { basename, dirname, isAbsolute, join, resolve, sep } from 'node:path';
+import { cliMessages, fileErrorText } from '../app/cli-messages.js';
 import { UsageError } from '../app/errors.js';
-import { cliMessages, fileErrorText } from '../app/words.js';
 import { removeFile } from '../common/platform/node/remove.js';
 import { escapeCiCommands, visible } from '../common/text/visible.js';
 

@@ -1,6 +1,6 @@
 import { CommanderError } from 'commander';
+import { setLanguage } from '../app/cli-messages.js';
 import { NothingPlayed, UsageError } from '../app/errors.js';
-import { setLanguage } from '../app/words.js';
 import { LANGUAGES } from '../common/model/text.js';
 import { setCustomCourse } from '../simulator/course/current-course.js';
 import { exitCodes } from './exit-codes.js';

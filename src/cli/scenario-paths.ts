@@ -1,11 +1,11 @@
 import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { globSync, isDynamicPattern } from 'tinyglobby';
-import { catalog } from '../app/catalogue.js';
-import { courseMessages } from '../app/course-words.js';
+import { catalog } from '../app/catalog.js';
+import { cliMessages, fileErrorText } from '../app/cli-messages.js';
+import { courseMessages } from '../app/course-messages.js';
 import { UsageError } from '../app/errors.js';
 import { readScenario, type ScenarioFile } from '../app/scenario-files.js';
-import { cliMessages, fileErrorText } from '../app/words.js';
 import { visible } from '../common/text/visible.js';
 import { nearest } from '../common/yaml/nearest.js';
 import { courseEntries } from '../simulator/course/course.js';

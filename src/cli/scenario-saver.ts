@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { cliMessages } from '../app/cli-messages.js';
 import { UsageError } from '../app/errors.js';
-import { cliMessages } from '../app/words.js';
 import type { Language } from '../common/model/text.js';
 import { visible } from '../common/text/visible.js';
 import { wordings } from '../output/wording/wordings.js';

@@ -1,8 +1,8 @@
 import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
 import { platform } from '#platform';
+import { cliMessages } from '../app/cli-messages.js';
 import { UsageError } from '../app/errors.js';
-import { cliMessages } from '../app/words.js';
 import { visible } from '../common/text/visible.js';
 
 /** The JSON Schema of the scenario language. The build generates it from the grammar. */

@@ -1,5 +1,5 @@
 import { type Command, Option } from 'commander';
-import { cliMessages } from '../app/words.js';
+import { cliMessages } from '../app/cli-messages.js';
 import { LANGUAGES } from '../common/model/text.js';
 import { parseMaxRows, parseMemoryLimit, parseTimeout } from './flag-parsers.js';
 

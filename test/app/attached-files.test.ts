@@ -2,8 +2,8 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { filesToAttach } from '../../src/app/attached-files.js';
-import { loadSource } from '../../src/app/lab/source.js';
 import { loadFile } from '../../src/app/load.js';
+import { loadSource } from '../../src/app/playground/source.js';
 import { readScenario } from '../../src/app/scenario-files.js';
 import { inFolder } from '../support/cli.js';
 

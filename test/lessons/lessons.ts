@@ -4,7 +4,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { LANGUAGES } from '../../src/common/model/text.js';
 import { traceSchema } from '../../src/output/json-trace/document-schema.js';
 import { traceDocument } from '../../src/output/report/json-trace.js';
-import { renderText } from '../../src/output/report/story/render.js';
+import { renderText } from '../../src/output/report/run-report/render.js';
 import { renderSnapshot } from '../../src/output/stored/snapshot/snapshot.js';
 import type { Run } from '../../src/simulator/engine/run.js';
 import { overallVerdict } from '../../src/simulator/engine/run.js';

@@ -1,8 +1,8 @@
 import { afterAll, describe, expect, test } from 'vitest';
 import { present } from '../../src/common/base/assert.js';
-import { findFirstAppearances } from '../../src/output/picture/entrances.js';
+import { findFirstAppearances } from '../../src/output/picture/first-appearances.js';
 import { buildPicture } from '../../src/output/report/picture/picture.js';
-import { renderText } from '../../src/output/report/story/render.js';
+import { renderText } from '../../src/output/report/run-report/render.js';
 import { buildScreens } from '../../src/page/player/screens.js';
 import { bundledScenario } from '../support/bundled.js';
 import { played } from '../support/played.js';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { challengeStatus, rememberSolution, rememberWin } from '../../src/page/course/lesson-page.js';
 import { StoredProgress } from '../../src/page/course/stored-progress.js';
-import { endOfLine, lineAt, withLineMoved } from '../../src/page/lab/challenge/lines.js';
-import { StoredWork } from '../../src/page/lab/challenge/stored-work.js';
+import { endOfLine, lineAt, withLineMoved } from '../../src/page/playground/challenge/lines.js';
+import { StoredWork } from '../../src/page/playground/challenge/stored-work.js';
 
 const lessons = [{ id: 'b', title: { en: 'B', ru: 'B' }, address: 'b.html', challenge: 'mend' as const }];
 const course = { id: 'spring', index: 'index.html', lessons, lesson: 'b', questions: [], next: [] };

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import type { PlaygroundRunResult } from '../../src/app/lab/play.js';
-import type { Edit, RunSpec } from '../../src/app/lab/run-spec.js';
-import { type Draft, Drafts } from '../../src/page/lab/state/drafts.js';
-import { textOf } from '../../src/page/lab/state/run-set.js';
-import { PlaygroundStore } from '../../src/page/lab/state/store.js';
-import type { Tab } from '../../src/page/lab/state/tab.js';
+import type { PlaygroundRunResult } from '../../src/app/playground/play.js';
+import type { Edit, RunSpec } from '../../src/app/playground/run-spec.js';
 import type { Address } from '../../src/page/player/use-address.js';
+import { type Draft, Drafts } from '../../src/page/playground/state/drafts.js';
+import { textOf } from '../../src/page/playground/state/run-set.js';
+import { PlaygroundStore } from '../../src/page/playground/state/store.js';
+import type { Tab } from '../../src/page/playground/state/tab.js';
 
 const lesson: RunSpec = { source: { lesson: 'demo' }, variant: null, branch: 'one', edits: [] };
 const edits: Edit[] = [{ kind: 'wait', at: 'end' }];

@@ -3,7 +3,7 @@ import type { Message, Picture, PictureChange, PictureRowChange } from '../../sr
 import { getOrAddTable, sceneAt } from '../../src/output/picture/scene.js';
 import { classifyLegs as timelineLegsOf } from '../../src/output/report/timeline/legs.js';
 import { messageLegs } from '../../src/page/diagram/legs.js';
-import { cellIndex, measureReservedSpace, windowStart } from '../../src/page/diagram/room.js';
+import { cellIndex, measureReservedSpace, windowStart } from '../../src/page/diagram/reserved-space.js';
 import { computeRoute, firstHalf, parallel } from '../../src/page/diagram/route.js';
 import { describeColumns, fitColumns } from '../../src/page/diagram/table-columns.js';
 import { buildTableLines, selectVisibleLines } from '../../src/page/diagram/table-lines.js';

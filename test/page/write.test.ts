@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { samePlace } from '../../src/page/lab/write/place.js';
-import { changedPart, indentAfter } from '../../src/page/lab/write/text-edits.js';
+import { samePlace } from '../../src/page/playground/write/place.js';
+import { changedPart, indentAfter } from '../../src/page/playground/write/text-edits.js';
 
 const run = (steps: number[], lines: number[]) => ({ moments: steps.map((step) => ({ step })), lines });
 

@@ -102,7 +102,7 @@ describe('the rank rule', () => {
 
 it('the rule about products finds an import of the other one, also from a lower rank', () => {
   const files = {
-    'verify/a.ts': "import type { T } from '../simulator/trace/t.js';\nimport { b } from './judge/b.js';",
+    'verify/a.ts': "import type { T } from '../simulator/trace/t.js';\nimport { b } from './compare/b.js';",
     'output/report/a.ts': "import { a } from '../../verify/a.js';",
   };
   expect(found(productRule, files)).toEqual([
@@ -126,11 +126,11 @@ describe("the rule about Kafka's clients", () => {
 
 it('the rule about names finds an import from outside the roles', () => {
   const files = {
-    'verify/judge/roles/a.ts': "import { n } from './names.js';",
-    'verify/judge/b.ts': "import { n } from './roles/names.js';",
+    'verify/compare/roles/a.ts': "import { n } from './names.js';",
+    'verify/compare/b.ts': "import { n } from './roles/names.js';",
   };
   expect(found(namesRule, files)).toEqual([
-    'src/verify/judge/b.ts:1: only src/verify/judge/roles reads names; ask Roles instead',
+    'src/verify/compare/b.ts:1: only src/verify/compare/roles reads names; ask Roles instead',
   ]);
 });
 

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { parseCourseFile } from '../../src/app/load-course.js';
 import { StoredProgress } from '../../src/page/course/stored-progress.js';
-import { Drafts } from '../../src/page/lab/state/drafts.js';
+import { Drafts } from '../../src/page/playground/state/drafts.js';
 import { parseResultsFile, renderResultsFile } from '../../src/simulator/course/results-file.js';
 import { cli } from '../support/cli.js';
 import { toForwardSlashes } from '../support/paths.js';

@@ -1,8 +1,8 @@
-import type { PlaygroundContext } from '../../src/app/lab/context.js';
-import { play } from '../../src/app/lab/play.js';
-import type { RunSpec } from '../../src/app/lab/run-spec.js';
-import { PlaygroundStore } from '../../src/page/lab/state/store.js';
-import type { Tab } from '../../src/page/lab/state/tab.js';
+import type { PlaygroundContext } from '../../src/app/playground/context.js';
+import { play } from '../../src/app/playground/play.js';
+import type { RunSpec } from '../../src/app/playground/run-spec.js';
+import { PlaygroundStore } from '../../src/page/playground/state/store.js';
+import type { Tab } from '../../src/page/playground/state/tab.js';
 import type { DatabaseServer } from '../../src/servers/postgres/database.js';
 
 /** Opens the page of a bundled lesson at a URL fragment, without a browser. */

@@ -1,4 +1,3 @@
-import type { Outcome } from '../../src/common/model/names.js';
 import type {
   DeliveredRecord,
   ExternalHandler,
@@ -6,7 +5,8 @@ import type {
   HostSession,
   ProgramFailure,
   SqlHost,
-} from '../../src/common/model/own-program.js';
+} from '../../src/common/model/external-handler.js';
+import type { Outcome } from '../../src/common/model/names.js';
 import { closesSession, type SqlValue } from '../../src/common/model/sql.js';
 
 /** Rejects with the SQLSTATE as its message, or with `lost`. */

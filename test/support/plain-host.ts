@@ -1,4 +1,4 @@
-import type { HostReply, HostSession, SqlHost } from '../../src/common/model/own-program.js';
+import type { HostReply, HostSession, SqlHost } from '../../src/common/model/external-handler.js';
 import type { SqlResult } from '../../src/common/model/sql.js';
 import {
   type Database,

@@ -9,7 +9,7 @@ import { fileURLToPath } from 'node:url';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { loadServiceOrFail } from '../../src/app/load-service.js';
 import { type Databases, openDatabases } from '../../src/verify/database/databases.js';
-import { CannotVerify, type RejectedRequest, type VerifyOptions } from '../../src/verify/result.js';
+import { CannotVerify, type RejectedRequest, type VerifyOptions } from '../../src/verify/model/result.js';
 import { inFolder } from '../support/cli.js';
 import { startServer } from '../support/embedded-server.js';
 import { verdictsOf, verified } from './shop.js';

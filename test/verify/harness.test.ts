@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { realClock } from '../../src/verify/clock.js';
+import type { StateChecker } from '../../src/verify/compare/state-checker.js';
 import { Harness } from '../../src/verify/harness/harness.js';
 import type { KafkaView } from '../../src/verify/harness/kafka-view.js';
 import { mayLackRelay } from '../../src/verify/harness/start-service.js';
-import type { StateChecker } from '../../src/verify/judge/judge.js';
 import { openLauncher } from '../../src/verify/launch/launcher.js';
+import { realClock } from '../../src/verify/model/clock.js';
 import { shop } from './shop.js';
 
 const timeout = 30_000;

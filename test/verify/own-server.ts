@@ -1,6 +1,6 @@
 import { beforeAll } from 'vitest';
 import { type Databases, openDatabases } from '../../src/verify/database/databases.js';
-import type { VerifyOptions } from '../../src/verify/result.js';
+import type { VerifyOptions } from '../../src/verify/model/result.js';
 import type { Service } from '../../src/verify/service-file/service.js';
 import { startServer } from '../support/embedded-server.js';
 import { verdictsOf, verified } from './shop.js';

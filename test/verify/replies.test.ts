@@ -4,8 +4,8 @@ import { type AddressInfo, connect } from 'node:net';
 import { expect, test } from 'vitest';
 import { sendRequest } from '../../src/verify/harness/http-input.js';
 import type { Reply } from '../../src/verify/harness/reply.js';
-import type { ServiceInstance } from '../../src/verify/launch/service-copy.js';
-import { type Goal, succeeded } from '../../src/verify/play/goal.js';
+import type { ServiceInstance } from '../../src/verify/launch/service-instance.js';
+import { type Goal, succeeded } from '../../src/verify/run/goal.js';
 import type { HttpInput } from '../../src/verify/service-file/service.js';
 import { request } from './shop.js';
 

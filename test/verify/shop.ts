@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import type { Databases } from '../../src/verify/database/databases.js';
-import type { Verification, VerifyOptions } from '../../src/verify/result.js';
+import type { Verification, VerifyOptions } from '../../src/verify/model/result.js';
 import type { Input, Route, Service } from '../../src/verify/service-file/service.js';
 import { verify } from '../../src/verify/verify.js';
 

@@ -7,15 +7,21 @@ import { withKeys } from '../../common/yaml/rewrite.js';
 import { type DatabaseServer, EngineRefusal, LimitExceeded } from '../../servers/postgres/database.js';
 import { type Run, runBranch } from '../../simulator/engine/run.js';
 import { ScenarioFailed, SetupStopped } from '../../simulator/engine/scenario-failed.js';
-import { StepRefused } from '../../simulator/engine/step-player.js';
+import { StepRefused } from '../../simulator/engine/step-runner.js';
 import { explore, type Progress } from '../../simulator/explore/explore.js';
 import type { Challenge } from '../../simulator/scenario/challenge.js';
 import type { BranchSpec, Scenario } from '../../simulator/scenario/scenario.js';
 import { eventsOf } from '../../simulator/trace/steps.js';
 import { resolveBound } from '../explore.js';
 import type { LoadedScenario } from '../load.js';
-import { applyPartTexts, type EditedChallenge, type PartTexts } from './mended.js';
-import { explainStuckRun, findCodeError, openTransactionRemark, StudentCodeError, setupCodeError } from './mistakes.js';
+import {
+  explainStuckRun,
+  findCodeError,
+  openTransactionRemark,
+  StudentCodeError,
+  setupCodeError,
+} from './code-errors.js';
+import { applyPartTexts, type EditedChallenge, type PartTexts } from './edited-challenge.js';
 import { challengeTexts } from './texts.js';
 
 /** The result of an attack. It is plain data, so that a worker can send it to the page. */

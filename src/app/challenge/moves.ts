@@ -5,9 +5,9 @@ import type { FaultKind } from '../../common/model/fault.js';
 import type { DatabaseServer } from '../../servers/postgres/database.js';
 import { type Run, runBranch } from '../../simulator/engine/run.js';
 import type { Challenge, ChallengeMove } from '../../simulator/scenario/challenge.js';
-import { possibleFaults } from '../../simulator/stepping/by-hand.js';
 import type { FaultEdit, Point } from '../../simulator/stepping/edit.js';
 import { type EditedRun, uneditedRun, withEdit } from '../../simulator/stepping/edited-run.js';
+import { possibleFaults } from '../../simulator/stepping/manual-run.js';
 import type { OperationDone } from '../../simulator/trace/event.js';
 import type { LoadedScenario } from '../load.js';
 

@@ -7,7 +7,7 @@ import type { Challenge } from '../../simulator/scenario/challenge.js';
 import { withEdit } from '../../simulator/stepping/edited-run.js';
 import type { LoadedScenario } from '../load.js';
 import { type AttackResult, attack } from './attack.js';
-import type { PartTexts } from './mended.js';
+import type { PartTexts } from './edited-challenge.js';
 import { type BreakChallenge, moveToEdit, runWithoutMoves, scoreMoves, violatesGoal, winningMoves } from './moves.js';
 import { challengeTexts } from './texts.js';
 

@@ -1,4 +1,4 @@
-import { catalog } from '../../app/catalogue.js';
+import { catalog } from '../../app/catalog.js';
 import { UsageError } from '../../app/errors.js';
 import { bundledLessonTexts } from '../../app/lesson-texts.js';
 import type { Language } from '../../common/model/text.js';

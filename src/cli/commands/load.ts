@@ -2,8 +2,8 @@ import { type LoadedScenario, loadFile } from '../../app/load.js';
 import type { ScenarioFile } from '../../app/scenario-files.js';
 import type { Diagnostic } from '../../common/model/diagnostic.js';
 import type { Language } from '../../common/model/text.js';
+import type { ProgramFlags } from '../external-handler/program-options.js';
 import { withoutSignalHandlers } from '../interrupt.js';
-import type { ProgramFlags } from '../own-program/program-options.js';
 import { writeStderr } from '../stderr.js';
 import { detectDiagnosticLayout } from '../terminal/terminal.js';
 

@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
+import { cliMessages, setLanguage } from '../../app/cli-messages.js';
 import { courseLessonTexts } from '../../app/lesson-texts.js';
-import { cliMessages, setLanguage } from '../../app/words.js';
 import type { Language } from '../../common/model/text.js';
 import { quoteArgument } from '../../common/text/shell.js';
 import { searchLessons } from '../../output/explain/lesson-search.js';
@@ -22,7 +22,7 @@ import { resolveLanguage } from '../terminal/terminal.js';
 import { rememberLanguage } from './course/chosen-language.js';
 import { listOptions } from './course/list.js';
 import { chapterChoices, lessonChoice, localizedLine, pathChoices } from './course/menu-choices.js';
-import { askName } from './course/own-results.js';
+import { askName } from './course/personal-results.js';
 
 export interface MenuFlags {
   readonly lang?: string;

@@ -1,7 +1,7 @@
 import { type BigIntStats, existsSync, mkdirSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { cliMessages } from '../../app/cli-messages.js';
 import { UsageError } from '../../app/errors.js';
-import { cliMessages } from '../../app/words.js';
 import { visible } from '../../common/text/visible.js';
 import { fileOutput, type Output, resolveDestination, withWriteError } from '../output.js';
 import { detectProtection, type Protection } from './protection.js';

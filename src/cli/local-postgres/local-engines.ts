@@ -1,6 +1,6 @@
+import { serverErrorText } from '../../app/cli-messages.js';
 import { type EngineOptions, openEngine, type PostgresEngine } from '../../app/engine.js';
 import { UsageError } from '../../app/errors.js';
-import { serverErrorText } from '../../app/words.js';
 import { readAddress } from '../../servers/postgres/server/address.js';
 import { ServerConnection } from '../../servers/postgres/server/connection.js';
 import { commonSettings } from '../../servers/postgres/server/settings.js';

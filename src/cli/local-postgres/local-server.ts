@@ -2,12 +2,12 @@ import { randomBytes } from 'node:crypto';
 import { chmodSync, chownSync, mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
+import { cliMessages, fileErrorText } from '../../app/cli-messages.js';
 import { UsageError } from '../../app/errors.js';
-import { cliMessages, fileErrorText } from '../../app/words.js';
 import { removeRecursively } from '../../common/platform/node/remove.js';
-import { ProcessReaper } from '../../common/processes/keeper.js';
+import { ProcessReaper } from '../../common/processes/process-reaper.js';
 import { visible } from '../../common/text/visible.js';
-import { markKnown } from '../../servers/postgres/server/connect-time.js';
+import { markKnown } from '../../servers/postgres/server/connect-timeout.js';
 import type { Installation } from './installation.js';
 import { canEnter, type ServerUser } from './server-user.js';
 

@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { closeSync, openSync, readFileSync, unlinkSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
-import type { ReaperJob } from '../../common/processes/keeper.js';
+import type { ReaperJob } from '../../common/processes/process-reaper.js';
 import { copyPackage } from './embedded-package.js';
 import type { ServerPlan } from './local-server.js';
 

@@ -1,7 +1,7 @@
 import { readFileSync, realpathSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { cliMessages } from '../../app/cli-messages.js';
 import { UsageError } from '../../app/errors.js';
-import { cliMessages } from '../../app/words.js';
 
 /** The user that a server runs as when root starts it. PostgreSQL refuses to run as root. */
 export interface ServerUser {

@@ -1,4 +1,4 @@
-import { cliMessages } from '../../app/words.js';
+import { cliMessages } from '../../app/cli-messages.js';
 import { StatusLine } from '../terminal/status-line.js';
 import { findInstallation } from './installation.js';
 import { type LocalServer, type StartOptions, startLocalServer } from './local-server.js';

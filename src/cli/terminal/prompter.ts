@@ -1,7 +1,7 @@
 import { createInterface, emitKeypressEvents, type Key } from 'node:readline';
 import { PassThrough } from 'node:stream';
 import { input, select } from '@inquirer/prompts';
-import { cliMessages } from '../../app/words.js';
+import { cliMessages } from '../../app/cli-messages.js';
 import { paintFor } from '../../common/text/paint.js';
 import { visible } from '../../common/text/visible.js';
 import { exitCodes } from '../exit-codes.js';

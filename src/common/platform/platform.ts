@@ -3,7 +3,7 @@ import type { Host } from '../base/host.js';
 /**
  * Everything that code outside `src/cli` needs from the JavaScript runtime. That code imports `platform` from
  * `#platform`, which `imports` in package.json maps to the Node implementation. The bundles for a browser map it to
- * `src/page/lab/worker/platform.ts`.
+ * `src/page/playground/worker/platform.ts`.
  */
 export interface Platform {
   readonly host: Host;

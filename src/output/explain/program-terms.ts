@@ -1,5 +1,5 @@
 import type { Language } from '../../common/model/text.js';
-import type { ProgramOption } from '../../simulator/programs/knob.js';
+import type { ProgramOption } from '../../simulator/programs/option.js';
 import { programs } from '../../simulator/programs/registry.js';
 import { wordings } from '../wording/wordings.js';
 import { plainTerm, type Term } from './term.js';

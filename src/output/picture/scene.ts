@@ -1,7 +1,7 @@
 // The state of a picture's world at one moment. Every `at` counts moments from 1; 0 is the start.
 
 import type { Row } from '../../common/model/sql.js';
-import { databaseId } from './cast.js';
+import { databaseId } from './nodes.js';
 import type {
   Message,
   Moment,

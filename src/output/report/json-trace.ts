@@ -3,7 +3,7 @@ import { overallVerdict } from '../../simulator/engine/run.js';
 import type { BranchDocument, TraceDocument } from '../json-trace/document.js';
 import { branchDocument } from '../stored/trace-document.js';
 import { wordings } from '../wording/wordings.js';
-import { externalHandlerProcesses, programSummaries } from './findings/own-program.js';
+import { externalHandlerProcesses, programSummaries } from './findings/external-handler.js';
 import { buildPicture } from './picture/picture.js';
 import type { Report } from './report.js';
 

@@ -1,4 +1,4 @@
-import { activeNodes, findReplication } from '../../output/picture/cast.js';
+import { activeNodes, findReplication } from '../../output/picture/nodes.js';
 import type { Picture, PictureNode } from '../../output/picture/picture.js';
 
 /**

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import { findReplication } from '../../output/picture/cast.js';
+import { findReplication } from '../../output/picture/nodes.js';
 import type { ViolationSubject } from '../../output/picture/picture.js';
 import { Arrows, ReplicationArrow } from './arrows.js';
 import { Badge } from './card.js';

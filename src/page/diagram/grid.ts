@@ -1,5 +1,5 @@
 import type { PictureNode } from '../../output/picture/picture.js';
-import { emptyTableSpace, type ReservedSpace, topicsIn, topicWidth } from './room.js';
+import { emptyTableSpace, type ReservedSpace, topicsIn, topicWidth } from './reserved-space.js';
 import { describeColumns, firstColumnWidth, informativeWidth } from './table-columns.js';
 
 /** Card widths in pixels. At `enough`, a card shows every column that distinguishes its rows. */

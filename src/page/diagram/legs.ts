@@ -1,5 +1,5 @@
 import { effectOnRequest } from '../../common/model/fault.js';
-import { isLocalCall } from '../../output/picture/cast.js';
+import { isLocalCall } from '../../output/picture/nodes.js';
 import type { Message } from '../../output/picture/picture.js';
 import type { Labels } from './labels.js';
 

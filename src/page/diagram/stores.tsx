@@ -3,7 +3,7 @@
 import type { PictureNode } from '../../output/picture/picture.js';
 import type { Scene } from '../../output/picture/scene.js';
 import { Term } from '../popup/terms.js';
-import { emptyTableSpace, topicsIn } from './room.js';
+import { emptyTableSpace, topicsIn } from './reserved-space.js';
 import { Table } from './table.js';
 import { buildTableLines, buildTableNotes, type Line, measureHeight } from './table-lines.js';
 import { Topic } from './topic.js';

@@ -1,5 +1,5 @@
 import type { Row } from '../../common/model/sql.js';
-import { databaseId } from '../../output/picture/cast.js';
+import { databaseId } from '../../output/picture/nodes.js';
 import type { PictureViolation } from '../../output/picture/picture.js';
 import { isSameRow, type Scene, type SceneTable } from '../../output/picture/scene.js';
 

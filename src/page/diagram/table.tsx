@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'preact/hooks';
 import type { Labels } from './labels.js';
 import { ShowAll, scrollable, ViolationNote } from './parts.js';
-import type { TableSpace } from './room.js';
+import type { TableSpace } from './reserved-space.js';
 import { type Column, describeColumns, firstColumnWidth, fitColumns } from './table-columns.js';
 import { type Line, selectVisibleLines, type TableNote } from './table-lines.js';
 import { useWidth } from './use-width.js';

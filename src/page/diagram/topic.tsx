@@ -5,7 +5,7 @@ import { Cell, violationsIn } from './cell.js';
 import { ShowAll, scrollable, ViolationNote } from './parts.js';
 import { createValueSummarizer } from './record-value.js';
 import { Replicas } from './replicas.js';
-import { cellIndex, type LogSpace, logWidth, topicWidth, windowStart } from './room.js';
+import { cellIndex, type LogSpace, logWidth, topicWidth, windowStart } from './reserved-space.js';
 import { useWidth } from './use-width.js';
 import type { View } from './view.js';
 import './topic.css';

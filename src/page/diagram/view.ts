@@ -4,7 +4,7 @@ import type { Moment, Picture, PictureNode } from '../../output/picture/picture.
 import { type Scene, sceneAt } from '../../output/picture/scene.js';
 import { arrangeColumns } from './columns.js';
 import { type Labels, labels } from './labels.js';
-import { measureReservedSpace, type ReservedSpace } from './room.js';
+import { measureReservedSpace, type ReservedSpace } from './reserved-space.js';
 
 /** The data shared by all diagram components. */
 export interface View {

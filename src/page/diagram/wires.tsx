@@ -1,5 +1,5 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { findReplication } from '../../output/picture/cast.js';
+import { findReplication } from '../../output/picture/nodes.js';
 import type { Moment } from '../../output/picture/picture.js';
 import { Arrows, ReplicationArrow } from './arrows.js';
 import { areNeighbors } from './columns.js';

@@ -7,7 +7,7 @@ import { FaultPlan } from './operations/fault-plan.js';
 import { Actor } from './participants/actor.js';
 import { NoValue } from './participants/memory.js';
 import { Recorder } from './recorder.js';
-import { describeParticipants } from './world/cast.js';
+import { describeParticipants } from './world/participant-info.js';
 import { Servers } from './world/servers.js';
 
 /** The broker's contents before the first real client connects. */

@@ -1,9 +1,9 @@
 import type { InvariantVerdict } from '../../common/model/names.js';
 import { type DatabaseServer, EngineBroken, LimitExceeded } from '../../servers/postgres/database.js';
 import { ServerUnavailable } from '../../servers/postgres/server/unavailable.js';
-import type { StepAnswer } from '../invariants/breaches/judged-run.js';
 import { matchesBuiltIn } from '../invariants/matches-built-in.js';
 import { isViolationFinal, type NamedVerdict } from '../invariants/registry.js';
+import type { StepAnswer } from '../invariants/violations/checked-run.js';
 import { expectedViolationsFor } from '../scenario/expectation.js';
 import type { BranchSpec, Scenario } from '../scenario/scenario.js';
 import { branchInVariant, writtenVariant } from '../scenario/variants.js';
@@ -11,12 +11,12 @@ import type { TraceEvent } from '../trace/event.js';
 import type { SessionHistory } from '../trace/session-history.js';
 import type { WorldState } from '../trace/world-state.js';
 import { ExpectationChecker } from './expectations/expectation-checker.js';
-import { checkExternalHandlers } from './own-program/built-in-reference.js';
-import { ProgramStopped } from './own-program/program-stopped.js';
+import { checkExternalHandlers } from './external-handler/built-in-reference.js';
+import { ProgramStopped } from './external-handler/program-stopped.js';
 import { type ErrorNote, Recorder, type Statement } from './recorder.js';
 import { SessionLog } from './session-log.js';
 import { queryAfterEachStep } from './step-answers.js';
-import { StepRunner } from './step-player.js';
+import { StepRunner } from './step-runner.js';
 import { resolveSchema } from './world/databases.js';
 import { World } from './world/world.js';
 

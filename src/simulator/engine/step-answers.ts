@@ -1,11 +1,11 @@
 import { LimitExceeded } from '../../servers/postgres/database.js';
-import type { StepAnswer } from '../invariants/breaches/judged-run.js';
+import type { StepAnswer } from '../invariants/violations/checked-run.js';
 import type { CustomInvariantSpec } from '../scenario/setup.js';
 import { queryInvariant } from './expectations/custom-invariants.js';
 import { ExpectationChecker } from './expectations/expectation-checker.js';
 import { Recorder } from './recorder.js';
 import { ScenarioFailed } from './scenario-failed.js';
-import { StepRunner } from './step-player.js';
+import { StepRunner } from './step-runner.js';
 import { World, type WorldOptions } from './world/world.js';
 
 /**

@@ -1,17 +1,17 @@
 import { present } from '../../common/base/assert.js';
+import { type ExternalHandler, externalHandlerVariantName } from '../../common/model/external-handler.js';
 import type { Fault } from '../../common/model/fault.js';
 import type { Operation } from '../../common/model/names.js';
-import { type ExternalHandler, externalHandlerVariantName } from '../../common/model/own-program.js';
 import type { DatabaseServer } from '../../servers/postgres/database.js';
-import { canBuiltInRun } from '../engine/own-program/built-in-reference.js';
+import { canBuiltInRun } from '../engine/external-handler/built-in-reference.js';
 import { type CheckedInvariant, type Run, runBranch } from '../engine/run.js';
-import { StepRefused } from '../engine/step-player.js';
+import { StepRefused } from '../engine/step-runner.js';
 import { matchesBuiltIn } from '../invariants/matches-built-in.js';
-import { replacedProgram, withBuiltInHandlers, withExternalHandlers } from '../scenario/own-programs.js';
+import { replacedProgram, withBuiltInHandlers, withExternalHandlers } from '../scenario/external-handlers.js';
 import type { Scenario } from '../scenario/scenario.js';
 import { eventsOf } from '../trace/steps.js';
-import { type BugPatternKind, findBugPatterns } from './mistakes.js';
-import { findRunDivergence, type RunDivergence } from './parting.js';
+import { type BugPatternKind, findBugPatterns } from './bug-patterns.js';
+import { findRunDivergence, type RunDivergence } from './run-divergence.js';
 import {
   applyVariation,
   extraVariations,

@@ -1,10 +1,10 @@
 // The schedules that `check` runs in addition to a lesson's branches.
 
+import { externalHandlerVariantName } from '../../common/model/external-handler.js';
 import { effectOnRequest, type Fault, isCrash } from '../../common/model/fault.js';
 import { isSqlOperation, type Operation } from '../../common/model/names.js';
-import { externalHandlerVariantName } from '../../common/model/own-program.js';
 import { recordName } from '../../common/model/record.js';
-import { canBuiltInRun } from '../engine/own-program/built-in-reference.js';
+import { canBuiltInRun } from '../engine/external-handler/built-in-reference.js';
 import type { Run } from '../engine/run.js';
 import type { OperationOccurrence, Schedule, ScheduledFault } from '../scenario/generate/schedule.js';
 import type { BranchSpec, Step } from '../scenario/scenario.js';

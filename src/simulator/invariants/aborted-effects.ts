@@ -4,8 +4,8 @@ import { type PartitionOffset, recordName } from '../../common/model/record.js';
 import { fetchedRecords } from '../trace/fetched-records.js';
 import { topicsOf } from '../trace/world-event.js';
 import type { WorldState } from '../trace/world-state.js';
+import type { CheckedEvent } from './checked-event.js';
 import { type Evidence, newDictionary } from './invariant.js';
-import type { CheckedEvent } from './judged-event.js';
 import { isAbortedOrAbandoned, isSettled } from './transactions.js';
 
 interface DirtyRead {

@@ -4,8 +4,8 @@ import type { RecordRef } from '../trace/event.js';
 import { fetchedRecords } from '../trace/fetched-records.js';
 import type { StoredRecord } from '../trace/partition-state.js';
 import type { WorldState } from '../trace/world-state.js';
+import type { CheckedEvent } from './checked-event.js';
 import { type EvidenceArgs, newDictionary } from './invariant.js';
-import type { CheckedEvent } from './judged-event.js';
 import { recordKey } from './record-key.js';
 
 // Finds the record that blocks a group. It is not always at the committed offset, because a later record can fail the

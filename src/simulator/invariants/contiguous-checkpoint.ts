@@ -2,8 +2,8 @@ import { isApplied } from '../../common/model/names.js';
 import { partitionKey, recordName } from '../../common/model/record.js';
 import { isAborted, type PartitionState } from '../trace/partition-state.js';
 import { addEvidence, type Findings, newFindings, toVerdict } from './findings.js';
+import { type Copies, changesCopies, isSentToRetry, trackCopies } from './forwarded-records.js';
 import { type BuiltInInvariant, type InvariantTexts, newDictionary } from './invariant.js';
-import { type Copies, changesCopies, isSentToRetry, trackCopies } from './passed-on.js';
 
 const texts = {
   explanation: {

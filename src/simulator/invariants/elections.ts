@@ -6,9 +6,9 @@ import type { OperationDone, RecordRef } from '../trace/event.js';
 import type { RecordAppended } from '../trace/store-event.js';
 import { topicsOf } from '../trace/world-event.js';
 import type { WorldState } from '../trace/world-state.js';
+import type { CheckedEvent } from './checked-event.js';
 import { addEvidence, type Findings } from './findings.js';
 import { newDictionary } from './invariant.js';
-import type { CheckedEvent } from './judged-event.js';
 import { isAbortedOrAbandoned } from './transactions.js';
 
 interface SentRecord extends PartitionOffset {

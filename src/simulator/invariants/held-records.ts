@@ -1,6 +1,6 @@
 import { partitionKey } from '../../common/model/record.js';
 import type { RecordAppended } from '../trace/store-event.js';
-import type { CheckedEvent } from './judged-event.js';
+import type { CheckedEvent } from './checked-event.js';
 
 /**
  * For each partition, the records from the first record of an open transaction onward. `open` is the transactional id,

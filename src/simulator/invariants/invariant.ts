@@ -2,7 +2,7 @@ import type { InvariantVerdict } from '../../common/model/names.js';
 import type { LocalText } from '../../common/model/text.js';
 import type { Observation } from '../trace/event.js';
 import type { WorldState } from '../trace/world-state.js';
-import type { CheckedEvent } from './judged-event.js';
+import type { CheckedEvent } from './checked-event.js';
 
 export type EvidenceArgs = Readonly<Record<string, string>>;
 

@@ -4,8 +4,8 @@
 import type { ItemRead, ItemWrite } from '../../common/model/item.js';
 import type { SqlValue } from '../../common/model/sql.js';
 import type { WorldState } from '../trace/world-state.js';
+import type { CheckedEvent } from './checked-event.js';
 import { type Interest, newDictionary } from './invariant.js';
-import type { CheckedEvent } from './judged-event.js';
 
 /** An item's versions count from 1, in the order in which the server applied the writes. 0 is the initial state. */
 export interface ItemVersions {

@@ -1,9 +1,9 @@
 import { sourceEventOf } from '../../common/model/sql.js';
 import type { WorldState } from '../trace/world-state.js';
+import type { CheckedEvent } from './checked-event.js';
 import { addEvidence, type Findings, newFindings, toVerdict } from './findings.js';
 import { type HeldRecords, releaseRecords } from './held-records.js';
 import { type BuiltInInvariant, type InvariantTexts, newDictionary } from './invariant.js';
-import type { CheckedEvent } from './judged-event.js';
 import { newRetryOrder, type RetryOrder, trackRetryOrder } from './retry-order.js';
 
 const texts = {

@@ -4,6 +4,13 @@ import { restartPosition } from '../trace/restart-position.js';
 import { topicsOf } from '../trace/world-event.js';
 import type { WorldState } from '../trace/world-state.js';
 import {
+  concludesWithoutId,
+  findDeadLettered,
+  type OutcomesWithoutId,
+  trackOutcomeWithoutId,
+  unreadableRecords,
+} from './dead-lettering.js';
+import {
   checkElections,
   type Elections,
   isAcknowledged,
@@ -14,13 +21,6 @@ import {
 import { addEvidence, type Findings, newFindings, toVerdict } from './findings.js';
 import { type BuiltInInvariant, type Evidence, newDictionary } from './invariant.js';
 import { texts } from './no-lost-event-texts.js';
-import {
-  concludesWithoutId,
-  findDeadLettered,
-  type OutcomesWithoutId,
-  trackOutcomeWithoutId,
-  unreadableRecords,
-} from './parking.js';
 import {
   compactionStep,
   deletionStep,

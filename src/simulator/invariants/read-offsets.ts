@@ -6,8 +6,8 @@ import { fetchedRecords } from '../trace/fetched-records.js';
 import { restartPosition } from '../trace/restart-position.js';
 import { topicsOf } from '../trace/world-event.js';
 import type { WorldState } from '../trace/world-state.js';
+import type { CheckedEvent } from './checked-event.js';
 import { newDictionary } from './invariant.js';
-import type { CheckedEvent } from './judged-event.js';
 import { recordKey } from './record-key.js';
 
 type PartitionRef = Omit<PartitionOffset, 'offset'>;

@@ -1,10 +1,9 @@
+import { externalHandlerVariantName } from '../../common/model/external-handler.js';
 import { isApplied, isSqlOperation } from '../../common/model/names.js';
-import { externalHandlerVariantName } from '../../common/model/own-program.js';
 import { recordName } from '../../common/model/record.js';
 import type { WorldState } from '../trace/world-state.js';
+import type { CheckedEvent } from './checked-event.js';
 import { addEvidence, type Findings, newFindings, toVerdict } from './findings.js';
-import { type BuiltInInvariant, type InvariantTexts, newDictionary } from './invariant.js';
-import type { CheckedEvent } from './judged-event.js';
 import {
   allowsOutcome,
   findNewRowEvents,
@@ -12,7 +11,8 @@ import {
   type NewRowEvents,
   newHandlerProgress,
   trackStatement,
-} from './own-contract.js';
+} from './handler-contract.js';
+import { type BuiltInInvariant, type InvariantTexts, newDictionary } from './invariant.js';
 
 const texts = {
   explanation: {

@@ -1,7 +1,7 @@
 import type { WorldState } from '../trace/world-state.js';
+import type { CheckedEvent } from './checked-event.js';
 import { addEvidence, type Findings, newFindings } from './findings.js';
 import { newDictionary } from './invariant.js';
-import type { CheckedEvent } from './judged-event.js';
 
 // The part of key-order that tracks an event through a retry or dead-letter topic. A different group reads that topic,
 // so the order is visible only at a shared destination: a table, an external system or the consumers' database.

@@ -7,9 +7,9 @@ import type { NewRecord } from '../../common/model/record.js';
 import { sourceEventOf } from '../../common/model/sql.js';
 import type { RowsCommitted } from '../trace/store-event.js';
 import type { WorldState } from '../trace/world-state.js';
+import type { CheckedEvent } from './checked-event.js';
 import { type TopicHistory, trackTopic } from './data/topic-events.js';
 import { newDictionary } from './invariant.js';
-import type { CheckedEvent } from './judged-event.js';
 import { isAbortedOrAbandoned } from './transactions.js';
 
 /** A record that must be published for an outbox row. */

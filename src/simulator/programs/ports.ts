@@ -2,9 +2,9 @@
 
 import type { Instant } from '../../common/base/time.js';
 import type { EventIdPlaces } from '../../common/model/event-id.js';
+import type { ProgramAnswer } from '../../common/model/external-handler.js';
 import type { Outcome, StatementName } from '../../common/model/names.js';
 import type { OutboxRow } from '../../common/model/outbox-records.js';
-import type { ProgramAnswer } from '../../common/model/own-program.js';
 import type { Headers, NewRecord } from '../../common/model/record.js';
 import type { SqlResult, SqlValue } from '../../common/model/sql.js';
 

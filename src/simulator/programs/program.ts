@@ -1,7 +1,7 @@
 import type { InvariantName, Operation, StatementName } from '../../common/model/names.js';
 import type { OperationDescription, StatementKind } from '../../common/model/operations.js';
 import type { LocalText } from '../../common/model/text.js';
-import type { OptionValues, ProgramOption } from './knob.js';
+import type { OptionValues, ProgramOption } from './option.js';
 import type { Ports } from './ports.js';
 import type { SchemaAddition, SchemaDefinition } from './schemas.js';
 

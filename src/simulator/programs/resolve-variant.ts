@@ -1,6 +1,6 @@
 import { present } from '../../common/base/assert.js';
 import type { LocalText } from '../../common/model/text.js';
-import type { OptionValues } from './knob.js';
+import type { OptionValues } from './option.js';
 import type { Program, ProgramVariant } from './program.js';
 
 /** A variant with a value for every option of its program. */

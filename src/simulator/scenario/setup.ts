@@ -1,11 +1,11 @@
 import type { Instant } from '../../common/base/time.js';
 import type { EventIdPlaces } from '../../common/model/event-id.js';
+import type { ExternalHandler } from '../../common/model/external-handler.js';
 import type { ResetPolicy } from '../../common/model/names.js';
-import type { ExternalHandler } from '../../common/model/own-program.js';
 import type { Headers, NewRecord } from '../../common/model/record.js';
 import type { RoleBinding, Row } from '../../common/model/sql.js';
 import type { LocalText } from '../../common/model/text.js';
-import type { OptionValues } from '../programs/knob.js';
+import type { OptionValues } from '../programs/option.js';
 
 /** Settings under their Kafka names. Durations are in the setting's unit, usually milliseconds. */
 export type ConfigValues = Readonly<Record<string, string | number | boolean>>;

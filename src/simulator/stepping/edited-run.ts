@@ -10,6 +10,7 @@ import { selectedBranch } from '../explore/free-run/setup.js';
 import type { BaseScenario } from '../scenario/generate/scenario-yaml.js';
 import type { BranchSpec } from '../scenario/scenario.js';
 import type { OperationDone } from '../trace/event.js';
+import { type Edit, type FaultEdit, pointKey, type StepEdit } from './edit.js';
 import {
   insertBefore,
   type ManualRunFailure,
@@ -20,8 +21,7 @@ import {
   toEditable,
   withFault,
   withoutNarration,
-} from './by-hand.js';
-import { type Edit, type FaultEdit, pointKey, type StepEdit } from './edit.js';
+} from './manual-run.js';
 import { type EditedStep, findEditPoints, type RunPoint, type ScheduledRun } from './points.js';
 
 export interface AppliedEdit {

@@ -6,14 +6,14 @@ import { type DatabaseServer, EngineRefusal } from '../../servers/postgres/datab
 import { FaultPlan } from '../engine/operations/fault-plan.js';
 import { Actor } from '../engine/participants/actor.js';
 import { runBranch } from '../engine/run.js';
-import { StepRefused } from '../engine/step-player.js';
+import { StepRefused } from '../engine/step-runner.js';
 import type { World } from '../engine/world/world.js';
 import { guestName } from '../scenario/generate/scenario-yaml.js';
 import type { BranchSpec } from '../scenario/scenario.js';
 import type { OperationDone, TraceEvent } from '../trace/event.js';
 import { eventsOf, groupBySteps } from '../trace/steps.js';
-import { guestStep, loadManualRun, type ManualRunFailure } from './by-hand.js';
 import type { EditedRun } from './edited-run.js';
+import { guestStep, loadManualRun, type ManualRunFailure } from './manual-run.js';
 
 export interface Answer {
   readonly operation: OperationDone;

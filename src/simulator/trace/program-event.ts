@@ -1,5 +1,5 @@
 /** Trace events about external handlers. */
-import type { ProgramFailure } from '../../common/model/own-program.js';
+import type { ProgramFailure } from '../../common/model/external-handler.js';
 
 export type ProgramProblem =
   | ProgramFailure

@@ -1,11 +1,11 @@
 import type { Upstream } from '../../servers/wire/postgres-proxy/upstream.js';
-import { multiDatabaseNames, qualifyTable, splitStatement } from '../database-names.js';
-import { CannotVerify } from '../result.js';
+import { multiDatabaseNames, qualifyTable, splitStatement } from '../model/database-names.js';
+import { CannotVerify } from '../model/result.js';
+import type { Shift, Table } from '../model/state.js';
 import type { Service, SetupStep } from '../service-file/service.js';
-import type { Shift, Table } from '../state.js';
 import type { Database } from './database.js';
 import type { Databases } from './databases.js';
-import type { RowSnapshot } from './kept-rows.js';
+import type { RowSnapshot } from './row-snapshot.js';
 import { shiftSequences } from './shift-sequences.js';
 
 /** One database of a group. `name` is its name in the service file, or null if the service has only one database. */

@@ -7,7 +7,7 @@ import { literal } from '../../servers/postgres/sql/quote.js';
 import { Rewrites } from '../../servers/wire/postgres-proxy/rewrites.js';
 import type { RunRole } from '../../servers/wire/postgres-proxy/upstream.js';
 import { Database } from './database.js';
-import { InternalSession } from './own-session.js';
+import { InternalSession } from './internal-session.js';
 import { rollBackPrepared } from './roll-back-prepared.js';
 import { createRunRole, dropAbandonedRoles, dropRunRole } from './run-role.js';
 

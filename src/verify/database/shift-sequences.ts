@@ -1,7 +1,7 @@
 import type { ServerAddress } from '../../servers/postgres/server/address.js';
 import { tableNameSql } from '../../servers/wire/postgres-proxy/gate-sql.js';
-import type { Shift } from '../state.js';
-import { InternalSession } from './own-session.js';
+import type { Shift } from '../model/state.js';
+import { InternalSession } from './internal-session.js';
 
 /** Each sequence advances by a different multiple of this. It is a prime, so that the last digits change too. */
 const STEP = 1009;

@@ -1,7 +1,7 @@
 import type { ServerAddress } from '../../servers/postgres/server/address.js';
 import type { ServerConnection } from '../../servers/postgres/server/connection.js';
 import { gateSchema, gateSql } from '../../servers/wire/postgres-proxy/gate-sql.js';
-import { hasUserTable, hideGate } from './unseen-gate.js';
+import { hasUserTable, hideGate } from './hide-gate.js';
 import { isUserTable, throwUnlessTransient } from './user-tables.js';
 
 const reportRow = `${gateSchema}.report_row()`;

@@ -3,7 +3,7 @@
 // kills do not affect them.
 
 import type { Address, AnyReply, Cluster, PortHost } from '../../servers/wire/kafka/cluster.js';
-import { internalClientId } from '../../servers/wire/kafka/own-client.js';
+import { internalClientId } from '../../servers/wire/kafka/internal-client.js';
 import { type KafkaPort, openKafkaPort } from '../../servers/wire/kafka/port.js';
 import type { PortEvent } from '../../servers/wire/kafka/port-event.js';
 

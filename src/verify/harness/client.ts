@@ -1,7 +1,7 @@
 import { present } from '../../common/base/assert.js';
 import { createBatch } from '../../servers/kafka/protocol/record-text.js';
-import { choosePartition } from '../inputs.js';
-import type { ServiceInstance } from '../launch/service-copy.js';
+import type { ServiceInstance } from '../launch/service-instance.js';
+import { choosePartition } from '../model/inputs.js';
 import { contentToBytes } from '../service-file/bytes.js';
 import { extractSavedValue, fillSavedValues, type SavedValue } from '../service-file/saved.js';
 import type { Input, SavedPart, SendInput } from '../service-file/service.js';

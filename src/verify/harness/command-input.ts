@@ -1,8 +1,8 @@
 import { readOutput } from '../launch/output-file.js';
-import type { ServiceInstance } from '../launch/service-copy.js';
+import type { ServiceInstance } from '../launch/service-instance.js';
+import { timing } from '../model/timing.js';
 import type { SavedValues } from '../service-file/saved.js';
 import type { RunInput, Service } from '../service-file/service.js';
-import { timing } from '../timing.js';
 import { type FullReply, replyBytes, shownCharacters } from './reply.js';
 
 /** Runs an input command once, in the environment of this service instance. */

@@ -1,10 +1,10 @@
 import { present } from '../../common/base/assert.js';
-import { requestTargets } from '../inputs.js';
-import type { StateChecker } from '../judge/judge.js';
-import { CannotVerify } from '../result.js';
+import type { StateChecker } from '../compare/state-checker.js';
+import { requestTargets } from '../model/inputs.js';
+import { CannotVerify } from '../model/result.js';
+import type { State } from '../model/state.js';
+import { crashLoopExits, timing } from '../model/timing.js';
 import type { Service } from '../service-file/service.js';
-import type { State } from '../state.js';
-import { crashLoopExits, timing } from '../timing.js';
 import { Client } from './client.js';
 import { shareHelpers, startHelpers } from './helpers.js';
 import { acceptsConnections } from './http-input.js';

@@ -6,8 +6,8 @@ import { type AddressInfo, createServer } from 'node:net';
 import type { Addresses } from '../launch/addresses.js';
 import { bridge } from '../launch/isolation/bridge.js';
 import { readOutput } from '../launch/output-file.js';
-import type { ServiceInstance } from '../launch/service-copy.js';
-import { CannotVerify } from '../result.js';
+import type { ServiceInstance } from '../launch/service-instance.js';
+import { CannotVerify } from '../model/result.js';
 import { acceptsConnections } from './http-input.js';
 import type { Servers } from './servers.js';
 

@@ -1,8 +1,8 @@
 import { request } from 'node:http';
-import type { ServiceInstance } from '../launch/service-copy.js';
+import type { ServiceInstance } from '../launch/service-instance.js';
+import { timing } from '../model/timing.js';
 import { contentToBytes } from '../service-file/bytes.js';
 import type { HttpInput } from '../service-file/service.js';
-import { timing } from '../timing.js';
 import { type FullReply, type Reply, replyBytes, reportsError, shownCharacters } from './reply.js';
 
 export async function acceptsConnections(instance: ServiceInstance, process: string): Promise<boolean> {

@@ -1,15 +1,15 @@
 import type { RowChange } from '../../common/model/sql.js';
 import type { SlotEvent } from '../../servers/wire/postgres-proxy/proxy-event.js';
 import type { Statement } from '../../servers/wire/postgres-proxy/statements.js';
-import type { Clock } from '../clock.js';
-import { localName, splitStatement } from '../database-names.js';
-import type { TimelineEvent } from '../result.js';
-import type { SideEffect } from '../schedule.js';
-import type { Call, State } from '../state.js';
-import { normalizeStatement, referencedTables } from '../statement.js';
-import { timing } from '../timing.js';
+import type { Clock } from '../model/clock.js';
+import { localName, splitStatement } from '../model/database-names.js';
+import type { TimelineEvent } from '../model/result.js';
+import type { SideEffect } from '../model/schedule.js';
+import type { Call, State } from '../model/state.js';
+import { normalizeStatement, referencedTables } from '../model/statement.js';
+import { timing } from '../model/timing.js';
+import { FaultLog } from './fault-log.js';
 import { KafkaView, type Lag } from './kafka-view.js';
-import { FaultLog } from './log-news.js';
 import { SlotView } from './slot-view.js';
 import type { Exit } from './supervisor.js';
 

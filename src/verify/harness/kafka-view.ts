@@ -3,7 +3,7 @@ import type { BrokerEvent } from '../../servers/kafka/broker/broker-event.js';
 import { consumerProtocolType, decodeAssignment } from '../../servers/kafka/protocol/consumer-protocol.js';
 import { lastOffsetOf } from '../../servers/kafka/protocol/record-batch.js';
 import { toLogRecord } from '../../servers/kafka/protocol/record-text.js';
-import { internalClientId } from '../../servers/wire/kafka/own-client.js';
+import { internalClientId } from '../../servers/wire/kafka/internal-client.js';
 
 /** A consumer group and a topic that it reads. */
 export interface GroupSubscription {

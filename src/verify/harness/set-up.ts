@@ -1,5 +1,5 @@
 import { repeatedSetup } from '../database/database-group.js';
-import { multiDatabaseNames } from '../database-names.js';
+import { multiDatabaseNames } from '../model/database-names.js';
 import type { Service } from '../service-file/service.js';
 import type { Journal } from './journal.js';
 import type { Servers } from './servers.js';

@@ -1,5 +1,5 @@
-import { CannotVerify, type SetupError } from '../result.js';
-import { crashLoopExits } from '../timing.js';
+import { CannotVerify, type SetupError } from '../model/result.js';
+import { crashLoopExits } from '../model/timing.js';
 import type { Harness } from './harness.js';
 import type { KafkaView } from './kafka-view.js';
 

@@ -1,5 +1,5 @@
+import type { Call } from '../model/state.js';
 import type { Route } from '../service-file/service.js';
-import type { Call } from '../state.js';
 
 /** Finds the first route that matches a call. The query string is ignored, and HEAD matches GET routes. */
 export function routeFor(routes: readonly Route[], { method, path }: Pick<Call, 'method' | 'path'>): Route | undefined {

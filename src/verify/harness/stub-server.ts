@@ -4,11 +4,11 @@ import type { AddressInfo } from 'node:net';
 import { bytesToText } from '../../servers/kafka/protocol/record-text.js';
 import type { ArmedFaults, WireFault, WireRule } from '../../servers/wire/armed-faults.js';
 import type { Address } from '../../servers/wire/kafka/cluster.js';
-import { pathPattern } from '../judge/roles/call-roles.js';
+import { pathPattern } from '../compare/roles/call-roles.js';
+import type { Call } from '../model/state.js';
 import { contentToBytes } from '../service-file/bytes.js';
 import type { Stub } from '../service-file/service.js';
 import { fillTemplate, type Lookup } from '../service-file/template.js';
-import type { Call } from '../state.js';
 import { routeFor } from './stub-routes.js';
 
 /** Longer request bodies are truncated to this size before comparison. */

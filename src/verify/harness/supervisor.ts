@@ -1,8 +1,8 @@
 import type { Addresses } from '../launch/addresses.js';
 import type { Launcher } from '../launch/launcher.js';
-import type { ServiceInstance } from '../launch/service-copy.js';
+import type { ServiceInstance } from '../launch/service-instance.js';
+import { timing } from '../model/timing.js';
 import type { Service } from '../service-file/service.js';
-import { timing } from '../timing.js';
 
 const initialBackoff = 100;
 

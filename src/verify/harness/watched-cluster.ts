@@ -4,10 +4,10 @@ import type { WireRequest } from '../../servers/wire/kafka/codec/frames.js';
 import type { Draft, ReplyBody } from '../../servers/wire/kafka/codec/messages.js';
 import { findFirstError } from '../../servers/wire/kafka/faults/broker-side.js';
 import type { RequestSummary } from '../../servers/wire/kafka/faults/fault-rule.js';
-import { summarizeFetch, summarizeRequest } from '../../servers/wire/kafka/faults/meaning.js';
-import { internalClientId } from '../../servers/wire/kafka/own-client.js';
-import type { SideEffect } from '../schedule.js';
-import { timing } from '../timing.js';
+import { summarizeFetch, summarizeRequest } from '../../servers/wire/kafka/faults/request-summary.js';
+import { internalClientId } from '../../servers/wire/kafka/internal-client.js';
+import type { SideEffect } from '../model/schedule.js';
+import { timing } from '../model/timing.js';
 import type { KafkaView } from './kafka-view.js';
 
 const readUncommitted = 0;

@@ -4,7 +4,7 @@ import type { Service } from '../service-file/service.js';
 import type { Addresses } from './addresses.js';
 import { nonEphemeralRange, PortPool, type PortRange } from './ports.js';
 import { openRunFolder } from './run-folder.js';
-import { type InstanceListener, ServiceInstance } from './service-copy.js';
+import { type InstanceListener, ServiceInstance } from './service-instance.js';
 
 /** Creates service instances. No process or file is left behind after {@link close}, or if this process dies. */
 export interface Launcher {

@@ -2,8 +2,8 @@ import { randomBytes } from 'node:crypto';
 import { mkdirSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { resolve } from 'node:path';
-import { ProcessReaper } from '../../common/processes/keeper.js';
-import { CannotVerify } from '../result.js';
+import { ProcessReaper } from '../../common/processes/process-reaper.js';
+import { CannotVerify } from '../model/result.js';
 
 /**
  * Creates a temporary folder and the process reaper that deletes it.

@@ -1,6 +1,6 @@
 import { type ChildProcessByStdio, spawn } from 'node:child_process';
 import type { Writable } from 'node:stream';
-import type { ProcessReaper } from '../../common/processes/keeper.js';
+import type { ProcessReaper } from '../../common/processes/process-reaper.js';
 import { identifyTree, markVariable, ProcessTree } from '../../common/processes/process-tree.js';
 
 export interface ShellCommand {

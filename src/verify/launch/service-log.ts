@@ -3,7 +3,7 @@ import { constants, openSync, readSync } from 'node:fs';
 import { Socket } from 'node:net';
 import { StringDecoder } from 'node:string_decoder';
 import { promisify, stripVTControlCharacters } from 'node:util';
-import { CannotVerify } from '../result.js';
+import { CannotVerify } from '../model/result.js';
 
 const keptLines = 500;
 const lineChars = 1000;

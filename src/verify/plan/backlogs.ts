@@ -1,11 +1,11 @@
-import { sideEffectKey } from '../change.js';
-import { databaseCount } from '../database-names.js';
-import { isRequest, sharePartition, validOrders } from '../inputs.js';
-import type { FaultPoint, OverlapFeed, SideEffectFault } from '../schedule.js';
+import { databaseCount } from '../model/database-names.js';
+import { isRequest, sharePartition, validOrders } from '../model/inputs.js';
+import type { FaultPoint, OverlapFeed, SideEffectFault } from '../model/schedule.js';
+import { sideEffectKey } from '../model/side-effect.js';
 import type { Service } from '../service-file/service.js';
+import { distinctFaultPoints, isBusinessEffect, sortFaultPoints } from './fault-points.js';
 import { interleaves } from './footprint.js';
 import type { PlanningContext, ScheduleDraft } from './planning.js';
-import { distinctFaultPoints, isBusinessEffect, sortFaultPoints } from './sites.js';
 
 /** The limits are small, because a difference is compared with every order of the backlog's inputs. */
 const backlogLimits = { backlogs: 2, inputs: 20, orders: 24, changes: 4 };

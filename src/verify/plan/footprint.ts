@@ -1,10 +1,10 @@
 // Computes what each input reads and writes in the baseline, excluding the inbox, the outbox and the relay's position.
 
 import { present } from '../../common/base/assert.js';
-import { inputValues } from '../inputs.js';
-import type { Baseline } from '../reference.js';
-import type { SideEffect } from '../schedule.js';
-import { qualifiedText, referencedTables } from '../statement.js';
+import type { Baseline } from '../baseline/baseline.js';
+import { inputValues } from '../model/inputs.js';
+import type { SideEffect } from '../model/schedule.js';
+import { qualifiedText, referencedTables } from '../model/statement.js';
 
 /** The reads and writes of one transaction that changes business tables. */
 export interface TransactionFootprint {

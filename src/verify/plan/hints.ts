@@ -1,13 +1,13 @@
 // The hints that tell the user what a verdict does not cover.
 
 import type { LogRecord } from '../../common/model/record.js';
-import { changedTables } from '../clean-run.js';
-import { isBinary } from '../judge/binary.js';
-import type { IgnoredItem } from '../judge/difference.js';
-import { recordEntry } from '../judge/entries.js';
-import type { Baseline } from '../reference.js';
-import { CannotVerify, type Hint } from '../result.js';
-import type { FaultPoint } from '../schedule.js';
+import type { Baseline } from '../baseline/baseline.js';
+import { changedTables } from '../baseline/baseline-run.js';
+import { isBinary } from '../compare/binary.js';
+import type { IgnoredItem } from '../compare/difference.js';
+import { recordEntry } from '../compare/entries.js';
+import { CannotVerify, type Hint } from '../model/result.js';
+import type { FaultPoint } from '../model/schedule.js';
 import type { Service } from '../service-file/service.js';
 
 /**

@@ -1,17 +1,17 @@
-import { findBaselineWarnings } from '../clean-verdict.js';
-import { databaseCount } from '../database-names.js';
-import { mayRepeat } from '../inputs.js';
-import type { Baseline } from '../reference.js';
-import type { BaselineSummary } from '../result.js';
-import { type FaultPoint, type Schedule, type SideEffectFault, serial } from '../schedule.js';
+import type { Baseline } from '../baseline/baseline.js';
+import { findBaselineWarnings } from '../baseline/baseline-checks.js';
+import { databaseCount } from '../model/database-names.js';
+import { mayRepeat } from '../model/inputs.js';
+import type { BaselineSummary } from '../model/result.js';
+import { type FaultPoint, type Schedule, type SideEffectFault, serial } from '../model/schedule.js';
 import { instancesSharePort } from '../service-file/fixed-ports.js';
 import type { Service } from '../service-file/service.js';
 import { planBacklogs } from './backlogs.js';
+import { distinctFaultPoints, findFaultPoints, isBusinessEffect, type ObservedFaultPoint } from './fault-points.js';
 import { inputHints, opaqueTopicHints, unfaultedCommitHints } from './hints.js';
 import type { PlanningContext, ScheduleDraft } from './planning.js';
-import { planPoisonRecords } from './poisons.js';
+import { planPoisonRecords } from './poison-records.js';
 import { planRaces, unracedOutboxes } from './races.js';
-import { distinctFaultPoints, findFaultPoints, isBusinessEffect, type ObservedFaultPoint } from './sites.js';
 import { planStatementFaults } from './statements.js';
 
 const singleFaults = { a: 'kill', b: 'lost-request', c: 'lost-reply', d: 'error' } as const;

@@ -1,7 +1,7 @@
-import type { Baseline } from '../reference.js';
-import type { Schedule } from '../schedule.js';
+import type { Baseline } from '../baseline/baseline.js';
+import type { Schedule } from '../model/schedule.js';
 import type { Service } from '../service-file/service.js';
-import type { FaultPoints } from './sites.js';
+import type { FaultPoints } from './fault-points.js';
 
 /** The data shared by all planning functions. */
 export interface PlanningContext {

@@ -1,8 +1,8 @@
 // Selects pairs of inputs to race, based on what they read and write in the baseline.
 
-import { sideEffectKey } from '../change.js';
-import { inputKindKey, isRequest, mustKeepOrder } from '../inputs.js';
-import type { FaultPoint } from '../schedule.js';
+import { inputKindKey, isRequest, mustKeepOrder } from '../model/inputs.js';
+import type { FaultPoint } from '../model/schedule.js';
+import { sideEffectKey } from '../model/side-effect.js';
 import { interleaves, type TransactionFootprint, transactionFootprints } from './footprint.js';
 import type { PlanningContext, ScheduleDraft } from './planning.js';
 

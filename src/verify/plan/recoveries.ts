@@ -1,10 +1,10 @@
 // Plans recovery schedules, which inject a second fault at a side effect that occurs only after a first fault.
 
-import { sideEffectKey, toSideEffect } from '../change.js';
-import type { Baseline } from '../reference.js';
-import type { BaselineSummary, ScheduleResult } from '../result.js';
-import { faultedInput, firstFaultPoint, type Schedule, type SideEffect } from '../schedule.js';
-import { isBackground, isBusinessEffect } from './sites.js';
+import type { Baseline } from '../baseline/baseline.js';
+import type { BaselineSummary, ScheduleResult } from '../model/result.js';
+import { faultedInput, firstFaultPoint, type Schedule, type SideEffect } from '../model/schedule.js';
+import { sideEffectKey, toSideEffect } from '../model/side-effect.js';
+import { isBackground, isBusinessEffect } from './fault-points.js';
 
 const secondFaults = { a: 'kill', d: 'error' } as const;
 const maxSideEffects = 3;

@@ -1,8 +1,8 @@
 import { compareStrings } from '../../common/base/compare.js';
-import { databaseCount } from '../database-names.js';
 import type { JournalStatement } from '../harness/journal.js';
-import { type StatementFault, serial } from '../schedule.js';
-import { qualifiedText, referencedTables } from '../statement.js';
+import { databaseCount } from '../model/database-names.js';
+import { type StatementFault, serial } from '../model/schedule.js';
+import { qualifiedText, referencedTables } from '../model/statement.js';
 import type { PlanningContext, ScheduleDraft } from './planning.js';
 
 /** The maximum number of statement faults per database. */

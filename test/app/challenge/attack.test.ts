@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { attack } from '../../../src/app/challenge/attack.js';
-import type { PartTexts } from '../../../src/app/challenge/mended.js';
+import type { PartTexts } from '../../../src/app/challenge/edited-challenge.js';
 import { loadFile } from '../../../src/app/load.js';
 import { readScenario } from '../../../src/app/scenario-files.js';
 import { runBranch } from '../../../src/simulator/engine/run.js';

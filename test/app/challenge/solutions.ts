@@ -1,6 +1,6 @@
 // For each bundled "mend it": solutions that must win, and plausible ones that must lose.
 
-import type { PartTexts } from '../../../src/app/challenge/mended.js';
+import type { PartTexts } from '../../../src/app/challenge/edited-challenge.js';
 
 const payments = 'CREATE TABLE payments (event_id text, customer text, amount integer);';
 const keyedPayments = payments.replace('event_id text', 'event_id text PRIMARY KEY');

@@ -1,7 +1,7 @@
 import { chmodSync, mkdirSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
-import { setLanguage } from '../../../src/app/words.js';
+import { setLanguage } from '../../../src/app/cli-messages.js';
 import { findInstallation } from '../../../src/cli/local-postgres/installation.js';
 import { canEnter, unprivilegedUserIn } from '../../../src/cli/local-postgres/server-user.js';
 import { inFolder } from '../../support/cli.js';

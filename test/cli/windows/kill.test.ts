@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { ProcessGroup } from '../../../src/cli/own-program/process-group.js';
+import { ProcessGroup } from '../../../src/cli/external-handler/process-group.js';
 import { ProcessTree } from '../../../src/common/processes/process-tree.js';
 import { usePlatform } from './use-platform.js';
 

@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { globSync } from 'tinyglobby';
 import { expect, test, vi } from 'vitest';
 import { fileOutput } from '../../../src/cli/output.js';
-import { removeFolder } from '../../../src/common/processes/keeper.js';
+import { removeFolder } from '../../../src/common/processes/process-reaper.js';
 import { inFolder } from '../../support/cli.js';
 import { writeFiles } from '../../support/write-files.js';
 import { usePlatform } from './use-platform.js';

@@ -4,7 +4,7 @@ import { runFindings } from '../../../src/output/stored/problems/run-findings.js
 import { wordings } from '../../../src/output/wording/wordings.js';
 import type { DatabaseServer } from '../../../src/servers/postgres/database.js';
 import { overallVerdict } from '../../../src/simulator/engine/run.js';
-import { runAllBranches } from '../../../src/simulator/suite/play.js';
+import { runAllBranches } from '../../../src/simulator/suite/run-all-branches.js';
 import { openSharedServer } from '../../support/embedded-server.js';
 import { casesIn } from '../../support/suite.js';
 

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { limits } from '../../../src/common/base/limits.js';
 import { statementFrame } from '../../../src/common/text/statement-frame.js';
 import { renderJson, traceDocument } from '../../../src/output/report/json-trace.js';
-import { renderText } from '../../../src/output/report/story/render.js';
+import { renderText } from '../../../src/output/report/run-report/render.js';
 import { differenceLines } from '../../../src/output/stored/problems/difference.js';
 import { wordings } from '../../../src/output/wording/wordings.js';
 import type { PgliteServer } from '../../../src/servers/postgres/pglite/pglite-server.js';

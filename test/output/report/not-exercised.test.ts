@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { LANGUAGES } from '../../../src/common/model/text.js';
-import { renderText } from '../../../src/output/report/story/render.js';
+import { renderText } from '../../../src/output/report/run-report/render.js';
 import type { PgliteServer } from '../../../src/servers/postgres/pglite/pglite-server.js';
 import { play, scenarioOf } from '../../support/play.js';
 import { openServer } from '../../support/server.js';

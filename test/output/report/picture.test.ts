@@ -1,11 +1,11 @@
 import { afterAll, expect, test } from 'vitest';
 import { present } from '../../../src/common/base/assert.js';
 import { readTraceDocument } from '../../../src/output/json-trace/read-document.js';
-import { activeNodes } from '../../../src/output/picture/cast.js';
+import { activeNodes } from '../../../src/output/picture/nodes.js';
 import type { Picture } from '../../../src/output/picture/picture.js';
 import { sceneAt } from '../../../src/output/picture/scene.js';
 import { traceDocument } from '../../../src/output/report/json-trace.js';
-import { runAllBranches } from '../../../src/simulator/suite/play.js';
+import { runAllBranches } from '../../../src/simulator/suite/run-all-branches.js';
 import { bundledText } from '../../support/bundled.js';
 import { expectPicturesToFit } from '../../support/picture.js';
 import { play, scenarioOf, smallWorld } from '../../support/play.js';

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { generateQuestions, type Question } from '../../../src/output/report/predict/question.js';
 import { QUESTION_KINDS } from '../../../src/output/wording/question-kinds.js';
 import type { DatabaseServer } from '../../../src/servers/postgres/database.js';
-import { runAllBranches } from '../../../src/simulator/suite/play.js';
+import { runAllBranches } from '../../../src/simulator/suite/run-all-branches.js';
 import { bundledScenarios } from '../../support/bundled.js';
 import { scenarioOf, smallWorld } from '../../support/play.js';
 import { played } from '../../support/played.js';

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { LANGUAGES } from '../../../src/common/model/text.js';
 import { traceDocument } from '../../../src/output/report/json-trace.js';
 import { renderScript } from '../../../src/output/report/listing/script.js';
-import { renderText } from '../../../src/output/report/story/render.js';
+import { renderText } from '../../../src/output/report/run-report/render.js';
 import type { PgliteServer } from '../../../src/servers/postgres/pglite/pglite-server.js';
 import type { Run } from '../../../src/simulator/engine/run.js';
 import { bundledScenarios } from '../../support/bundled.js';

@@ -2,7 +2,7 @@ import { afterAll, expect, test } from 'vitest';
 import { limits } from '../../../src/common/base/limits.js';
 import { runFindings } from '../../../src/output/stored/problems/run-findings.js';
 import { wordings } from '../../../src/output/wording/wordings.js';
-import { runAllBranches } from '../../../src/simulator/suite/play.js';
+import { runAllBranches } from '../../../src/simulator/suite/run-all-branches.js';
 import { scenarioOf, smallWorld } from '../../support/play.js';
 import { openServer } from '../../support/server.js';
 

@@ -1,14 +1,14 @@
 import { readFileSync } from 'node:fs';
 import { Ajv } from 'ajv';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { ExternalHandler } from '../../../src/common/model/own-program.js';
+import type { ExternalHandler } from '../../../src/common/model/external-handler.js';
 import { LANGUAGES } from '../../../src/common/model/text.js';
 import { traceSchema } from '../../../src/output/json-trace/document-schema.js';
 import { traceDocument } from '../../../src/output/report/json-trace.js';
-import { renderText } from '../../../src/output/report/story/render.js';
+import { renderText } from '../../../src/output/report/run-report/render.js';
 import type { PgliteServer } from '../../../src/servers/postgres/pglite/pglite-server.js';
-import { withExternalHandlers } from '../../../src/simulator/scenario/own-programs.js';
-import { runAllBranches } from '../../../src/simulator/suite/play.js';
+import { withExternalHandlers } from '../../../src/simulator/scenario/external-handlers.js';
+import { runAllBranches } from '../../../src/simulator/suite/run-all-branches.js';
 import { bundledText } from '../../support/bundled.js';
 import { compactJson } from '../../support/compact-json.js';
 import { fakeProgram } from '../../support/fake-program.js';

@@ -8,11 +8,11 @@ import { fileURLToPath } from 'node:url';
 import { buildSync } from 'esbuild';
 import type { Frame, Page } from 'playwright-core';
 import { expect, onTestFinished } from 'vitest';
-import type { ArgsOf } from '../../../src/app/lab/methods.js';
+import type { ArgsOf } from '../../../src/app/playground/methods.js';
 import type { Language } from '../../../src/common/model/text.js';
-import type { PlaygroundClient, PlaygroundStatus } from '../../../src/page/lab/client/client.js';
-import { engineLabels } from '../../../src/page/lab/client/labels.js';
-import type { EndReason } from '../../../src/page/lab/worker/messages.js';
+import type { PlaygroundClient, PlaygroundStatus } from '../../../src/page/playground/client/client.js';
+import { engineLabels } from '../../../src/page/playground/client/labels.js';
+import type { EndReason } from '../../../src/page/playground/worker/messages.js';
 import { cli } from '../../support/cli.js';
 import { courseFiles, tempFolder } from './files.js';
 
@@ -30,7 +30,7 @@ document.body.replaceChildren();
 render(h('main', null, h('h1', null, 'Engine'), lines), document.body);`;
 
 export const engineScript = buildSync({
-  stdin: { contents, resolveDir: fileURLToPath(new URL('../../../src/page/lab/client', import.meta.url)) },
+  stdin: { contents, resolveDir: fileURLToPath(new URL('../../../src/page/playground/client', import.meta.url)) },
   bundle: true,
   write: false,
   loader: { '.css': 'empty' },

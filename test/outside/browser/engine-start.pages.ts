@@ -152,7 +152,7 @@ describe('in a usual browser', () => {
   });
 
   it('inflates a text only up to its limit', async () => {
-    const entry = fileURLToPath(new URL('../../../src/page/lab/worker/deflate.ts', import.meta.url));
+    const entry = fileURLToPath(new URL('../../../src/page/playground/worker/deflate.ts', import.meta.url));
     const code = buildSync({ entryPoints: [entry], bundle: true, write: false, globalName: 'zip' }).outputFiles[0]!
       .text;
     const page = await open((await serveEngine()).address);

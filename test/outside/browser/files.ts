@@ -11,7 +11,7 @@ import { extname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, onTestFinished } from 'vitest';
 import { currentCourseSite } from '../../../src/app/course-site.js';
-import { playgroundAssets } from '../../../src/cli/commands/pages/lab-assets.js';
+import { playgroundAssets } from '../../../src/cli/commands/pages/playground-assets.js';
 import { serveSite } from '../../../src/cli/commands/pages/site-server.js';
 import { startEngine } from '../../../src/cli/engine.js';
 import type { TraceDocument } from '../../../src/output/json-trace/document.js';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { catalog } from '../../../src/app/catalogue.js';
-import { loadSource } from '../../../src/app/lab/source.js';
+import { catalog } from '../../../src/app/catalog.js';
+import { loadSource } from '../../../src/app/playground/source.js';
 import { listVariantNames } from '../../../src/simulator/suite/cases.js';
 import { cli } from '../../support/cli.js';
 import { useBrowser } from './browser.js';

@@ -1,7 +1,7 @@
 import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
-import { searchLabels } from '../../../src/page/lab/search/labels.js';
-import { packRun, unpackRun } from '../../../src/page/lab/state/link.js';
+import { searchLabels } from '../../../src/page/playground/search/labels.js';
+import { packRun, unpackRun } from '../../../src/page/playground/state/link.js';
 import { cli } from '../../support/cli.js';
 import { historyWorld } from '../../support/explore.js';
 import { axeFindings, phone, sidewaysScroll, useBrowser } from './browser.js';

@@ -1,5 +1,5 @@
 import type { Page } from 'playwright-core';
-import { playgroundAssets } from '../../../src/cli/commands/pages/lab-assets.js';
+import { playgroundAssets } from '../../../src/cli/commands/pages/playground-assets.js';
 import { writeSite } from '../../../src/cli/commands/pages/site-folder.js';
 import type { Language } from '../../../src/common/model/text.js';
 import { courseSite } from '../../../src/output/report/html/site.js';

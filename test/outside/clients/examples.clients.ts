@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import type { ExampleName } from '../../../src/cli/commands/new/templates/template.js';
-import { mistakes } from '../../../src/output/wording/en/mistakes.js';
+import { mistakes } from '../../../src/output/wording/en/bug-patterns.js';
 import { gradedLessons, trials } from '../../../src/simulator/grade/lessons.js';
 import { codeBlocks, readText } from '../../project/docs/pages.js';
 import { sharedServer } from '../../support/embedded-server.js';

@@ -16,7 +16,7 @@ import { explainWordings } from '../../../src/output/explain/terms.js';
 import { brokerSettings, topicSettings } from '../../../src/servers/kafka/config/broker-config.js';
 import { consumerSettings, producerSettings } from '../../../src/servers/kafka/config/client-config.js';
 import type { Settings } from '../../../src/servers/kafka/config/settings.js';
-import { formatOptionValue } from '../../../src/simulator/programs/knob.js';
+import { formatOptionValue } from '../../../src/simulator/programs/option.js';
 import { programs } from '../../../src/simulator/programs/registry.js';
 import { serviceFile } from '../../../src/verify/service-file/grammar.js';
 import { anchorOf, headingsOf, manual, readText } from './pages.js';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { outageAttempts, timing } from '../../../src/verify/timing.js';
+import { outageAttempts, timing } from '../../../src/verify/model/timing.js';
 import { readText } from './pages.js';
 
 function stated(path: string, phrases: readonly string[]): number[] {

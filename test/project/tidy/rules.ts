@@ -153,11 +153,11 @@ export const kafkaClientRule: Rule = (sources) =>
 /** A name may advise a role. What compares, names or explains a difference reads the roles. */
 export const namesRule: Rule = (sources) =>
   sources
-    .filter(({ path }) => !path.startsWith('verify/judge/roles/'))
+    .filter(({ path }) => !path.startsWith('verify/compare/roles/'))
     .flatMap((source) =>
       importsOf(source)
-        .filter(({ file }) => file === 'verify/judge/roles/names.ts')
-        .map(({ line }) => `${place(source, line)}: only src/verify/judge/roles reads names; ask Roles instead`),
+        .filter(({ file }) => file === 'verify/compare/roles/names.ts')
+        .map(({ line }) => `${place(source, line)}: only src/verify/compare/roles reads names; ask Roles instead`),
     );
 
 /** The folders that may import each package. No folder may import a package that is missing here. */

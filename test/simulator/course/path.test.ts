@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { diagnosticSentence } from '../../../src/output/report/errors/diagnostics.js';
 import { renderCourseIndex } from '../../../src/output/report/html/course-index.js';
 import { renderCatalog, renderOverview } from '../../../src/output/report/listing/lesson-list.js';
-import { nextInChapters, nextOnPath } from '../../../src/output/report/story/course-suggestions.js';
+import { nextInChapters, nextOnPath } from '../../../src/output/report/run-report/course-suggestions.js';
 import {
   type CatalogEntry,
   type Course,

@@ -5,7 +5,7 @@ import { traceDocument } from '../../../src/output/report/json-trace.js';
 import { renderSnapshot } from '../../../src/output/stored/snapshot/snapshot.js';
 import type { DatabaseServer } from '../../../src/servers/postgres/database.js';
 import type { Scenario } from '../../../src/simulator/scenario/scenario.js';
-import { runAllBranches } from '../../../src/simulator/suite/play.js';
+import { runAllBranches } from '../../../src/simulator/suite/run-all-branches.js';
 import { compactJson } from '../../support/compact-json.js';
 import { openSharedServer } from '../../support/embedded-server.js';
 import { scenarioOf } from '../../support/play.js';

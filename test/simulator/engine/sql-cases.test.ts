@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { DatabaseServer } from '../../../src/servers/postgres/database.js';
 import type { Run } from '../../../src/simulator/engine/run.js';
-import { runAllBranches } from '../../../src/simulator/suite/play.js';
+import { runAllBranches } from '../../../src/simulator/suite/run-all-branches.js';
 import { openSharedServer } from '../../support/embedded-server.js';
 import { scenarioOf } from '../../support/play.js';
 import { openServer } from '../../support/server.js';

@@ -5,7 +5,7 @@ import { toLessonResult } from '../../../src/output/report/grade/lesson-result.j
 import { createFault } from '../../../src/simulator/explore/free-run/move.js';
 import { type GradeOptions, gradeLesson } from '../../../src/simulator/grade/grade.js';
 import { gradedLessons, trials } from '../../../src/simulator/grade/lessons.js';
-import { runAllBranches } from '../../../src/simulator/suite/play.js';
+import { runAllBranches } from '../../../src/simulator/suite/run-all-branches.js';
 import { bundledScenarios, courseIds } from '../../support/bundled.js';
 import { type FakeHandler, fakeProgram } from '../../support/fake-program.js';
 import { scenarioOf } from '../../support/play.js';

@@ -1,4 +1,4 @@
-import type { DeliveredRecord } from '../../../src/common/model/own-program.js';
+import type { DeliveredRecord } from '../../../src/common/model/external-handler.js';
 import type { SqlValue } from '../../../src/common/model/sql.js';
 import {
   type FakeContext,

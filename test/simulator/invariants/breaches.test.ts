@@ -1,6 +1,6 @@
 import { afterAll, expect, test } from 'vitest';
 import { recordName } from '../../../src/common/model/record.js';
-import { locateViolations } from '../../../src/simulator/invariants/breaches/breaches.js';
+import { locateViolations } from '../../../src/simulator/invariants/violations/locate-violations.js';
 import { play } from '../../support/play.js';
 import { openServer } from '../../support/server.js';
 

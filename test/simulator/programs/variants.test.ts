@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { LANGUAGES } from '../../../src/common/model/text.js';
+import * as wrong from '../../../src/simulator/programs/history/buggy-handlers.js';
 import { checkThenInsertRepository } from '../../../src/simulator/programs/history/check-then-insert.js';
 import { historyVariants } from '../../../src/simulator/programs/history/variants.js';
-import * as wrong from '../../../src/simulator/programs/history/wrong-handlers.js';
 import { programs } from '../../../src/simulator/programs/registry.js';
 import { builtInSchemas, unprotectedHistory } from '../../../src/simulator/programs/schemas.js';
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import * as wrong from '../../../src/simulator/programs/history/wrong-handlers.js';
+import * as wrong from '../../../src/simulator/programs/history/buggy-handlers.js';
 import { type CallName, event900, FakeRepository, type FakeScript } from '../../support/fake-repository.js';
 
 const handles = { ...wrong };

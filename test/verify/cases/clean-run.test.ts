@@ -6,7 +6,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import type { ComparisonSummary } from '../../../src/verify/result.js';
+import type { ComparisonSummary } from '../../../src/verify/model/result.js';
 import type { Service } from '../../../src/verify/service-file/service.js';
 import { timeout, useOwnServer } from '../own-server.js';
 import { caseOf } from '../shop.js';

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { routeFor } from '../../../src/verify/harness/stub-routes.js';
-import { choosePartition, inputValues, mustKeepOrder, validOrders } from '../../../src/verify/inputs.js';
+import { choosePartition, inputValues, mustKeepOrder, validOrders } from '../../../src/verify/model/inputs.js';
 import type { SendInput } from '../../../src/verify/service-file/service.js';
 import { loadAmong, serviceAround } from './support.js';
 

@@ -3,7 +3,7 @@ import { LANGUAGES } from '../../../src/common/model/text.js';
 import { diagnosticBlocks } from '../../../src/output/report/errors/diagnostics.js';
 import { repeatedSetup } from '../../../src/verify/database/database-group.js';
 import { addressValues, valueFor } from '../../../src/verify/launch/addresses.js';
-import { referencedTables } from '../../../src/verify/statement.js';
+import { referencedTables } from '../../../src/verify/model/statement.js';
 import { addresses } from '../launch/support.js';
 import { loadAmong, serviceAround } from './support.js';
 

@@ -3,7 +3,7 @@ import { loadFile } from '../../../app/load.js';
 import { present } from '../../../common/base/assert.js';
 import { describeImpact, finalTableLines } from '../../../output/report/challenge/ending.js';
 import { partLines } from '../../../output/report/challenge/parts.js';
-import { shortTimelineLines } from '../../../output/report/challenge/short-story.js';
+import { shortTimelineLines } from '../../../output/report/challenge/short-timeline.js';
 import { runBranch } from '../../../simulator/engine/run.js';
 import type { Challenge } from '../../../simulator/scenario/challenge.js';
 import type { Draft } from './draft.js';

@@ -9,7 +9,7 @@ import {
 import { describeMissedGoal, finalTableLines } from '../../../output/report/challenge/ending.js';
 import { isSameUnit, labelWithRecord, operationLabel } from '../../../output/report/challenge/operations.js';
 import { goalLines, partLines } from '../../../output/report/challenge/parts.js';
-import { shortTimelineLines } from '../../../output/report/challenge/short-story.js';
+import { shortTimelineLines } from '../../../output/report/challenge/short-timeline.js';
 import { type EditedRun, withEdit } from '../../../simulator/stepping/edited-run.js';
 import type { OperationDone } from '../../../simulator/trace/event.js';
 import { eventsOf } from '../../../simulator/trace/steps.js';

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import type { PartTexts } from '../../../app/challenge/mended.js';
+import type { PartTexts } from '../../../app/challenge/edited-challenge.js';
 import { removeFile } from '../../../common/platform/node/remove.js';
 import { isObject } from '../../../simulator/course/progress.js';
 import type { ChallengePart } from '../../../simulator/scenario/challenge.js';

@@ -1,6 +1,6 @@
+import { normalizeTypography } from '../../../app/challenge/edited-challenge.js';
 import { availableFields } from '../../../app/challenge/fields.js';
-import { normalizeTypography } from '../../../app/challenge/mended.js';
-import { meaningLines, reminderLines } from '../../../output/report/challenge/code-words.js';
+import { meaningLines, reminderLines } from '../../../output/report/challenge/keywords.js';
 import { partLines, roleOf, splitLines } from '../../../output/report/challenge/parts.js';
 import type { ChallengePart } from '../../../simulator/scenario/challenge.js';
 import { unlessDismissed } from '../../terminal/prompt-cancelled.js';

@@ -1,10 +1,10 @@
 import type { Command } from 'commander';
-import { courseMessages } from '../../../app/course-words.js';
+import { cliMessages } from '../../../app/cli-messages.js';
+import { courseMessages } from '../../../app/course-messages.js';
 import type { LimitOptions } from '../../../app/limits.js';
-import { cliMessages } from '../../../app/words.js';
 import { SUITE_REPORTERS } from '../../../output/report/reporters/reporter.js';
+import { programTimeoutOption } from '../../external-handler/program-options.js';
 import { exitCodesHelp } from '../../help.js';
-import { programTimeoutOption } from '../../own-program/program-options.js';
 import { addEngineOptions, forceOption, languageOption } from '../../shared-options.js';
 import { parseReporter, parseWorkers, type TestFlags } from '../test/test-flags.js';
 

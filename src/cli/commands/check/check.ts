@@ -1,16 +1,16 @@
 import { existsSync, statSync } from 'node:fs';
-import { catalog } from '../../../app/catalogue.js';
+import { catalog } from '../../../app/catalog.js';
+import { cliMessages } from '../../../app/cli-messages.js';
 import { UsageError } from '../../../app/errors.js';
-import { cliMessages } from '../../../app/words.js';
 import { adaptExample, quoteArgument, quoteHandlerCommand } from '../../../common/text/shell.js';
 import { visible } from '../../../common/text/visible.js';
 import { nearest } from '../../../common/yaml/nearest.js';
 import { customCourse, resolveLesson } from '../../../simulator/course/current-course.js';
 import { gradedLessons, trials } from '../../../simulator/grade/lessons.js';
-import { suggestCommand } from '../../advised-command.js';
 import { startEngines } from '../../engine.js';
 import { expandWindowsWildcards } from '../../files/wildcards.js';
 import { expandTargets, isYaml } from '../../scenario-paths.js';
+import { suggestCommand } from '../../suggest-command.js';
 import { resolveLanguage } from '../../terminal/terminal.js';
 import type { CheckFlags } from './check-flags.js';
 

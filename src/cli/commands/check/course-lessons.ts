@@ -1,12 +1,12 @@
-import { courseMessages } from '../../../app/course-words.js';
+import { currentLanguage } from '../../../app/cli-messages.js';
+import { courseMessages } from '../../../app/course-messages.js';
 import { UsageError } from '../../../app/errors.js';
 import { loadFile } from '../../../app/load.js';
 import { readScenario } from '../../../app/scenario-files.js';
-import { currentLanguage } from '../../../app/words.js';
 import { courseLessons } from '../../../simulator/course/course.js';
 import type { CustomCourse } from '../../../simulator/course/current-course.js';
 import { gradedLessons } from '../../../simulator/grade/lessons.js';
-import { replacedProgram } from '../../../simulator/scenario/own-programs.js';
+import { replacedProgram } from '../../../simulator/scenario/external-handlers.js';
 import { writeStderr } from '../../stderr.js';
 
 /**

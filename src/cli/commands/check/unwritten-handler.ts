@@ -1,4 +1,4 @@
-import { cliMessages } from '../../../app/words.js';
+import { cliMessages } from '../../../app/cli-messages.js';
 import { visible } from '../../../common/text/visible.js';
 import type { Finding } from '../../../output/report/reporters/result.js';
 import type { LessonGrade } from '../../../simulator/grade/grade.js';

@@ -1,5 +1,5 @@
 import type { LimitOptions } from '../../../app/limits.js';
-import type { ProgramFlags } from '../../own-program/program-options.js';
+import type { ProgramFlags } from '../../external-handler/program-options.js';
 
 export interface CompareFlags extends LimitOptions, ProgramFlags {
   readonly format: 'text' | 'json';

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { type Command, Option } from 'commander';
-import { courseMessages } from '../../../app/course-words.js';
-import { cliMessages } from '../../../app/words.js';
+import { cliMessages } from '../../../app/cli-messages.js';
+import { courseMessages } from '../../../app/course-messages.js';
 import type { Separator } from '../../../output/report/results/csv.js';
 import { setCustomCourse } from '../../../simulator/course/current-course.js';
 import type { ForceFlag } from '../../files/named-output.js';

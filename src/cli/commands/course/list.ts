@@ -1,6 +1,6 @@
-import { courseMessages } from '../../../app/course-words.js';
+import { currentLanguage } from '../../../app/cli-messages.js';
+import { courseMessages } from '../../../app/course-messages.js';
 import { UsageError } from '../../../app/errors.js';
-import { currentLanguage } from '../../../app/words.js';
 import { visible } from '../../../common/text/visible.js';
 import {
   renderCatalog,
@@ -15,11 +15,11 @@ import { renderPath } from '../../../output/report/listing/path-list.js';
 import type { Chapter, Course } from '../../../simulator/course/course.js';
 import { currentCourse } from '../../../simulator/course/current-course.js';
 import type { CourseProgress } from '../../../simulator/course/progress.js';
-import { suggestCommand } from '../../advised-command.js';
 import { exitCodes } from '../../exit-codes.js';
 import { launcher } from '../../launcher.js';
 import { standardOutput } from '../../output.js';
 import { openProgressFile, progressIn } from '../../progress.js';
+import { suggestCommand } from '../../suggest-command.js';
 import { detectDisplay } from '../../terminal/terminal.js';
 import type { CourseFlags, ListFlags } from './course-flags.js';
 

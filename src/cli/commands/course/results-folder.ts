@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { courseMessages } from '../../../app/course-words.js';
+import { cliMessages, fileErrorText } from '../../../app/cli-messages.js';
+import { courseMessages } from '../../../app/course-messages.js';
 import { UsageError } from '../../../app/errors.js';
-import { cliMessages, fileErrorText } from '../../../app/words.js';
 import { decodeText } from '../../../common/base/encoding.js';
 import { visible } from '../../../common/text/visible.js';
 import type { Submission } from '../../../simulator/course/class-results.js';

@@ -1,14 +1,14 @@
 import { extname } from 'node:path';
-import { courseMessages } from '../../../app/course-words.js';
+import { currentLanguage } from '../../../app/cli-messages.js';
+import { courseMessages } from '../../../app/course-messages.js';
 import { UsageError } from '../../../app/errors.js';
 import { loadFile } from '../../../app/load.js';
 import { readScenario } from '../../../app/scenario-files.js';
-import { currentLanguage } from '../../../app/words.js';
 import { quoteArgument } from '../../../common/text/shell.js';
 import { visible } from '../../../common/text/visible.js';
 import { renderResultsCsv } from '../../../output/report/results/csv.js';
 import { renderClassTable, renderResultsJson } from '../../../output/report/results/tables.js';
-import { collectAuthoredQuestions } from '../../../simulator/course/catalogue-entry.js';
+import { collectAuthoredQuestions } from '../../../simulator/course/catalog-entry.js';
 import {
   classResults,
   findReorderedNames,
@@ -26,7 +26,7 @@ import { courseInputPaths } from '../../scenario-inputs.js';
 import { writeStderr } from '../../stderr.js';
 import { detectDisplay } from '../../terminal/terminal.js';
 import type { ResultsFlags } from './course-flags.js';
-import { personalResults } from './own-results.js';
+import { personalResults } from './personal-results.js';
 import { readResultsFolder } from './results-folder.js';
 
 /** Builds a class results table from `paths`. Without paths, shows or saves the user's own results. */

@@ -1,10 +1,10 @@
 import { InvalidArgumentError } from 'commander';
+import { cliMessages } from '../../../app/cli-messages.js';
 import type { LimitOptions } from '../../../app/limits.js';
-import { cliMessages } from '../../../app/words.js';
 import { parseDuration } from '../../../common/base/time.js';
 import { FAULT_KINDS, type FaultKind } from '../../../common/model/fault.js';
+import type { ProgramFlags } from '../../external-handler/program-options.js';
 import { parseInteger } from '../../flag-parsers.js';
-import type { ProgramFlags } from '../../own-program/program-options.js';
 
 export interface ExploreFlags extends Omit<LimitOptions, 'scenarioTimeout'>, ProgramFlags {
   readonly postgres?: string;

@@ -2,8 +2,8 @@
 
 import { dirname, join } from 'node:path';
 import { platform } from '#platform';
-import { commandInFolder, pathArgument } from '../../advised-command.js';
 import { findOnPath, withCmdShim } from '../../launcher.js';
+import { commandInFolder, pathArgument } from '../../suggest-command.js';
 import type { ExampleName } from './templates/template.js';
 
 interface Example {

@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { platform } from '#platform';
-import { courseMessages } from '../../../app/course-words.js';
+import { cliMessages, currentLanguage } from '../../../app/cli-messages.js';
+import { courseMessages } from '../../../app/course-messages.js';
 import { UsageError } from '../../../app/errors.js';
-import { cliMessages, currentLanguage } from '../../../app/words.js';
 import { visible } from '../../../common/text/visible.js';
-import { suggestCommand } from '../../advised-command.js';
 import { copyName, schemaFile } from '../../schema-location.js';
+import { suggestCommand } from '../../suggest-command.js';
 import { version } from '../../version.js';
 import { type ExampleFlags, relativeToShell } from './new-example.js';
 import { createFiles, isTaken } from './new-files.js';

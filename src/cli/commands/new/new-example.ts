@@ -1,11 +1,11 @@
 import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative } from 'node:path';
 import { platform } from '#platform';
+import { cliMessages, currentLanguage } from '../../../app/cli-messages.js';
 import { UsageError } from '../../../app/errors.js';
-import { cliMessages, currentLanguage } from '../../../app/words.js';
 import { quoteHandlerCommand } from '../../../common/text/shell.js';
 import { visible } from '../../../common/text/visible.js';
-import { suggestCommand } from '../../advised-command.js';
+import { suggestCommand } from '../../suggest-command.js';
 import { examples, goModuleFiles } from './examples.js';
 import { createFiles, isTaken } from './new-files.js';
 import { homeworkFile } from './templates/homework.js';

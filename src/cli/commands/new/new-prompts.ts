@@ -1,5 +1,5 @@
-import { courseMessages } from '../../../app/course-words.js';
-import { cliMessages } from '../../../app/words.js';
+import { cliMessages } from '../../../app/cli-messages.js';
+import { courseMessages } from '../../../app/course-messages.js';
 import { PromptCancelled } from '../../terminal/prompt-cancelled.js';
 import { createPrompter } from '../../terminal/prompter.js';
 import { TEMPLATES, type TemplateName } from './templates/template.js';

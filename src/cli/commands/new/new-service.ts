@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { cliMessages, currentLanguage } from '../../../app/cli-messages.js';
 import { UsageError } from '../../../app/errors.js';
-import { cliMessages, currentLanguage } from '../../../app/words.js';
 import { visible } from '../../../common/text/visible.js';
 import { verifyWordings } from '../../../output/report/verify/view.js';
-import { pathArgument, suggestCommand } from '../../advised-command.js';
+import { pathArgument, suggestCommand } from '../../suggest-command.js';
 import { serviceFiles } from './examples.js';
 import { type ExampleFlags, examplesFolder, relativeToShell } from './new-example.js';
 import { createFiles, isTaken } from './new-files.js';

@@ -1,7 +1,7 @@
 import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { cliMessages } from '../../../app/cli-messages.js';
 import { UsageError } from '../../../app/errors.js';
-import { cliMessages } from '../../../app/words.js';
 import { visible } from '../../../common/text/visible.js';
 import { exitCodes } from '../../exit-codes.js';
 import { isReadOnly } from '../../files/protection.js';

@@ -1,11 +1,11 @@
 import { once } from 'node:events';
+import { cliMessages, currentLanguage } from '../../../app/cli-messages.js';
 import { currentCourseSite, toPlaygroundScenario } from '../../../app/course-site.js';
 import { UsageError } from '../../../app/errors.js';
-import { renderNotes } from '../../../app/play.js';
-import { declaredVariants, runVariants } from '../../../app/play-variants.js';
+import { renderNotes } from '../../../app/run-branches.js';
+import { declaredVariants, runVariants } from '../../../app/run-variants.js';
 import { readTraceFile } from '../../../app/trace-file.js';
 import { checkVariant } from '../../../app/variants.js';
-import { cliMessages, currentLanguage } from '../../../app/words.js';
 import { lessonUrl } from '../../../output/report/html/course-markup.js';
 import { playerSite, type Site, scenarioSite } from '../../../output/report/html/site.js';
 import { courseEntries } from '../../../simulator/course/course.js';
@@ -16,8 +16,8 @@ import { writeStderr } from '../../stderr.js';
 import { loadAndWarn } from '../load.js';
 import { withCommand } from '../scenario-command.js';
 import { openBrowser } from './browser.js';
-import { playgroundAssets } from './lab-assets.js';
 import type { OpenFlags } from './page-flags.js';
+import { playgroundAssets } from './playground-assets.js';
 import { serveSite } from './site-server.js';
 
 /** Serves the course, a scenario or a stored trace until a signal ends the process. */

@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
+import { cliMessages } from '../../../app/cli-messages.js';
 import type { EngineOptions } from '../../../app/engine.js';
-import { cliMessages } from '../../../app/words.js';
 import { parseInteger } from '../../flag-parsers.js';
 import { addEngineOptions, languageOption } from '../../shared-options.js';
 

@@ -1,7 +1,7 @@
 import { lstatSync, mkdirSync, readdirSync, readFileSync, rmdirSync, unlinkSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { cliMessages } from '../../../app/cli-messages.js';
 import { UsageError } from '../../../app/errors.js';
-import { cliMessages } from '../../../app/words.js';
 import { visible } from '../../../common/text/visible.js';
 import { packageAddress } from '../../../output/report/html/install-section.js';
 import type { Content, Site } from '../../../output/report/html/site.js';

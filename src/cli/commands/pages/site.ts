@@ -1,6 +1,6 @@
 import { join } from 'node:path';
+import { cliMessages, currentLanguage } from '../../../app/cli-messages.js';
 import { currentCourseSite } from '../../../app/course-site.js';
-import { cliMessages, currentLanguage } from '../../../app/words.js';
 import { visible } from '../../../common/text/visible.js';
 import { indexAddress } from '../../../output/report/html/site.js';
 import { courseLessons } from '../../../simulator/course/course.js';
@@ -11,7 +11,7 @@ import type { ForceFlag } from '../../files/named-output.js';
 import { standardOutput } from '../../output.js';
 import { writeStderr } from '../../stderr.js';
 import { packedPackage } from '../new/packed-package.js';
-import { playgroundAssets } from './lab-assets.js';
+import { playgroundAssets } from './playground-assets.js';
 import { writeSite } from './site-folder.js';
 
 /** Runs the whole course and writes its pages. Returns the exit code. */

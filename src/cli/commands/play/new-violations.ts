@@ -1,6 +1,6 @@
 import { buildLookahead, type Lookahead } from '../../../output/report/narration/violation.js';
 import type { Run } from '../../../simulator/engine/run.js';
-import type { LocatedViolation } from '../../../simulator/invariants/breaches/breaches.js';
+import type { LocatedViolation } from '../../../simulator/invariants/violations/locate-violations.js';
 
 /** Returns the violations first revealed by step `number`. `before` is the run without that step. */
 export function newViolations(run: Run, before: Run | undefined, number: number): Lookahead {

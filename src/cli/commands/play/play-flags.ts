@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { cliMessages } from '../../../app/words.js';
+import { cliMessages } from '../../../app/cli-messages.js';
 import { parseMemoryLimit, parseTimeout } from '../../flag-parsers.js';
 import { languageOption, postgresOption } from '../../shared-options.js';
 

@@ -1,10 +1,10 @@
 import { createInterface } from 'node:readline';
+import { cliMessages } from '../../../app/cli-messages.js';
 import type { EngineOptions, PostgresEngine } from '../../../app/engine.js';
 import { withoutScenarioTimeout } from '../../../app/limits.js';
 import type { LoadedScenario } from '../../../app/load.js';
 import { readScenario, type ScenarioFile } from '../../../app/scenario-files.js';
 import { checkVariant } from '../../../app/variants.js';
-import { cliMessages } from '../../../app/words.js';
 import type { Language } from '../../../common/model/text.js';
 import { startEngine } from '../../engine.js';
 import { exitCodes } from '../../exit-codes.js';

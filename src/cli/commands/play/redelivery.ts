@@ -1,4 +1,4 @@
-import { cliMessages } from '../../../app/words.js';
+import { cliMessages } from '../../../app/cli-messages.js';
 import type { TraceEvent } from '../../../simulator/trace/event.js';
 import { restartPosition } from '../../../simulator/trace/restart-position.js';
 import { eventsOf, groupBySteps } from '../../../simulator/trace/steps.js';

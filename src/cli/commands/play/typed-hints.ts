@@ -1,12 +1,12 @@
+import { cliMessages } from '../../../app/cli-messages.js';
 import { explainStepFailure } from '../../../app/error-texts.js';
-import { cliMessages } from '../../../app/words.js';
 import type { Diagnostic } from '../../../common/model/diagnostic.js';
 import { FAULT_KINDS, takesValue } from '../../../common/model/fault.js';
 import type { Language } from '../../../common/model/text.js';
 import { nearest } from '../../../common/yaml/nearest.js';
 import { maxSendsInUnit } from '../../../simulator/scenario/max-sends.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
-import type { ManualRunFailure } from '../../../simulator/stepping/by-hand.js';
+import type { ManualRunFailure } from '../../../simulator/stepping/manual-run.js';
 import { processVerbs, sqlKeywords, transactionalActors, transactionVerbs, type Verb, verbs } from './typed-step.js';
 
 type Examples = { [Key in Verb | 'fault' | 'until']?: string | undefined };

@@ -2,7 +2,7 @@ import { visible } from '../../../common/text/visible.js';
 import { block } from '../../../output/report/formatter.js';
 import { buildLookahead } from '../../../output/report/narration/violation.js';
 import { buildQuiz, feedbackLines, type QuizQuestion } from '../../../output/report/predict/quiz.js';
-import type { RunReport } from '../../../output/report/story/story.js';
+import type { RunReport } from '../../../output/report/run-report/run-report.js';
 import type { Run } from '../../../simulator/engine/run.js';
 import type { TraceEvent } from '../../../simulator/trace/event.js';
 import { WorldState } from '../../../simulator/trace/world-state.js';

@@ -1,6 +1,6 @@
 import type { LimitOptions } from '../../../app/limits.js';
 import type { TableChoice } from '../../../output/report/formatter.js';
-import type { ProgramFlags } from '../../own-program/program-options.js';
+import type { ProgramFlags } from '../../external-handler/program-options.js';
 
 export const RUN_FORMATS = ['text', 'json', 'html', 'svg', 'mermaid', 'markdown'] as const;
 

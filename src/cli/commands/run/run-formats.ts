@@ -1,4 +1,4 @@
-import { cliMessages } from '../../../app/words.js';
+import { cliMessages } from '../../../app/cli-messages.js';
 import { present } from '../../../common/base/assert.js';
 import { limits } from '../../../common/base/limits.js';
 import { extractPictures } from '../../../output/json-trace/pictures.js';

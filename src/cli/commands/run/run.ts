@@ -1,5 +1,5 @@
+import { cliMessages } from '../../../app/cli-messages.js';
 import { UsageError } from '../../../app/errors.js';
-import { cliMessages } from '../../../app/words.js';
 import { rememberLanguage } from '../course/chosen-language.js';
 import { withCommand } from '../scenario-command.js';
 import type { RunFlags } from './run-flags.js';

@@ -1,11 +1,11 @@
-import { cliMessages } from '../../../app/words.js';
+import { cliMessages } from '../../../app/cli-messages.js';
 import { faultText } from '../../../common/model/fault-text.js';
 import { isSqlOperation } from '../../../common/model/names.js';
 import type { Language } from '../../../common/model/text.js';
 import { wordings } from '../../../output/wording/wordings.js';
 import type { OperationOccurrence } from '../../../simulator/scenario/generate/schedule.js';
 import type { Step } from '../../../simulator/scenario/scenario.js';
-import type { ManualRun } from '../../../simulator/stepping/by-hand.js';
+import type { ManualRun } from '../../../simulator/stepping/manual-run.js';
 import type { Stop } from '../../../simulator/stepping/stops.js';
 import type { TraceEvent } from '../../../simulator/trace/event.js';
 import { eventsOf, groupBySteps } from '../../../simulator/trace/steps.js';

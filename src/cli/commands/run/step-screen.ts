@@ -1,4 +1,4 @@
-import { cliMessages } from '../../../app/words.js';
+import { cliMessages } from '../../../app/cli-messages.js';
 import type { Language } from '../../../common/model/text.js';
 import { paragraph } from '../../../common/text/layout.js';
 import { visible } from '../../../common/text/visible.js';
@@ -6,14 +6,19 @@ import type { TextOptions } from '../../../output/report/formatter.js';
 import { sqlText } from '../../../output/report/narration/sql.js';
 import { buildLookahead } from '../../../output/report/narration/violation.js';
 import type { ReportOptions } from '../../../output/report/report.js';
-import { operationLines } from '../../../output/report/story/moment-lines.js';
-import { renderStep, renderStores } from '../../../output/report/story/render.js';
-import { kafkaCounts, type StoreCount, tableCounts, withChanges } from '../../../output/report/story/store-counts.js';
-import { countLines } from '../../../output/report/story/stores.js';
-import { RunReport } from '../../../output/report/story/story.js';
+import { operationLines } from '../../../output/report/run-report/moment-lines.js';
+import { renderStep, renderStores } from '../../../output/report/run-report/render.js';
+import { RunReport } from '../../../output/report/run-report/run-report.js';
+import {
+  kafkaCounts,
+  type StoreCount,
+  tableCounts,
+  withChanges,
+} from '../../../output/report/run-report/store-counts.js';
+import { countLines } from '../../../output/report/run-report/stores.js';
 import type { Run } from '../../../simulator/engine/run.js';
 import type { Scenario, Step } from '../../../simulator/scenario/scenario.js';
-import type { ManualRun } from '../../../simulator/stepping/by-hand.js';
+import type { ManualRun } from '../../../simulator/stepping/manual-run.js';
 import type { Stop } from '../../../simulator/stepping/stops.js';
 import type { TraceEvent } from '../../../simulator/trace/event.js';
 import { WorldState } from '../../../simulator/trace/world-state.js';

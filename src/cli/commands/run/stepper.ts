@@ -1,5 +1,5 @@
+import { cliMessages } from '../../../app/cli-messages.js';
 import { explainStepFailure } from '../../../app/error-texts.js';
-import { cliMessages } from '../../../app/words.js';
 import { assert, present } from '../../../common/base/assert.js';
 import { faultTexts } from '../../../common/model/fault-descriptions.js';
 import type { Language } from '../../../common/model/text.js';
@@ -8,9 +8,9 @@ import { stepText } from '../../../output/report/listing/step-text.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
 import { createFault } from '../../../simulator/explore/free-run/move.js';
 import { selectedBranch } from '../../../simulator/explore/free-run/setup.js';
+import { listExternalHandlers } from '../../../simulator/scenario/external-handlers.js';
 import type { BaseScenario } from '../../../simulator/scenario/generate/scenario-yaml.js';
 import type { ScheduledStep } from '../../../simulator/scenario/generate/schedule.js';
-import { listExternalHandlers } from '../../../simulator/scenario/own-programs.js';
 import type { BranchSpec, Scenario, Step } from '../../../simulator/scenario/scenario.js';
 import {
   guestStep,
@@ -23,7 +23,7 @@ import {
   stepsUpTo,
   withFault,
   withoutNarration,
-} from '../../../simulator/stepping/by-hand.js';
+} from '../../../simulator/stepping/manual-run.js';
 import { findStops, type Stop } from '../../../simulator/stepping/stops.js';
 import { ScenarioSaver } from '../../scenario-saver.js';
 import { writeStderr } from '../../stderr.js';

@@ -1,6 +1,6 @@
 import { paintFor } from '../../../common/text/paint.js';
 import type { ServeWording } from '../../../output/wording/en/serve.js';
-import { LineReader } from '../../own-program/line-reader.js';
+import { LineReader } from '../../external-handler/line-reader.js';
 import { whileInForeground } from '../../terminal/foreground.js';
 import { detectDisplay, isInCi } from '../../terminal/terminal.js';
 import type { Controls } from './controls.js';

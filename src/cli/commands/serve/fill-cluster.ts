@@ -6,7 +6,7 @@ import type { LogRecord } from '../../../common/model/record.js';
 import type { ServeWording } from '../../../output/wording/en/serve.js';
 import type { RecordBatch } from '../../../servers/kafka/protocol/record-batch.js';
 import { createBatch } from '../../../servers/kafka/protocol/record-text.js';
-import { type InternalClient, KafkaWriteFailed } from '../../../servers/wire/kafka/own-client.js';
+import { type InternalClient, KafkaWriteFailed } from '../../../servers/wire/kafka/internal-client.js';
 import type { KafkaContents } from '../../../simulator/engine/kafka-contents.js';
 import { StatusLine } from '../../terminal/status-line.js';
 

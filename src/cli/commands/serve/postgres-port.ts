@@ -1,5 +1,5 @@
+import { cliMessages as cliWords, currentLanguage, fileErrorText, serverErrorText } from '../../../app/cli-messages.js';
 import { UsageError } from '../../../app/errors.js';
-import { cliMessages as cliWords, currentLanguage, fileErrorText, serverErrorText } from '../../../app/words.js';
 import { visible } from '../../../common/text/visible.js';
 import {
   describeCommit,
@@ -17,7 +17,7 @@ import { openPostgresProxy } from '../../../servers/wire/postgres-proxy/proxy.js
 import type { ProxyEvent } from '../../../servers/wire/postgres-proxy/proxy-event.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
 import type { Database } from '../../../verify/database/database.js';
-import { CannotVerify } from '../../../verify/result.js';
+import { CannotVerify } from '../../../verify/model/result.js';
 import { openServiceDatabases } from '../../local-postgres/service-databases.js';
 import { writeStderr } from '../../stderr.js';
 import type { LineFeed } from './line-feed.js';

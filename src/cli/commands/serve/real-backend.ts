@@ -4,7 +4,7 @@ import type { Address } from '../../../servers/wire/kafka/cluster.js';
 import { addressText } from '../../../servers/wire/kafka/forward/broker-socket.js';
 import { ClusterUnavailable } from '../../../servers/wire/kafka/forward/cluster-unavailable.js';
 import { forwardedCluster } from '../../../servers/wire/kafka/forward/forwarded-cluster.js';
-import { InternalClient } from '../../../servers/wire/kafka/own-client.js';
+import { InternalClient } from '../../../servers/wire/kafka/internal-client.js';
 import type { KafkaContents } from '../../../simulator/engine/kafka-contents.js';
 import { type Backend, settingsText } from './backend.js';
 import { fillCluster } from './fill-cluster.js';

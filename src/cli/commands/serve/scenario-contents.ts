@@ -1,6 +1,6 @@
+import { cliMessages as cliWords, currentLanguage } from '../../../app/cli-messages.js';
 import { UsageError } from '../../../app/errors.js';
 import { readScenario } from '../../../app/scenario-files.js';
-import { cliMessages as cliWords, currentLanguage } from '../../../app/words.js';
 import { nearest } from '../../../common/yaml/nearest.js';
 import type { ServeWording } from '../../../output/wording/en/serve.js';
 import { buildInitialContents, type KafkaContents } from '../../../simulator/engine/kafka-contents.js';

@@ -1,5 +1,5 @@
 import { type Command, InvalidArgumentError } from 'commander';
-import { cliMessages } from '../../../app/words.js';
+import { cliMessages } from '../../../app/cli-messages.js';
 import { limits } from '../../../common/base/limits.js';
 import { quoteArgument } from '../../../common/text/shell.js';
 import type { Address } from '../../../servers/wire/kafka/cluster.js';

@@ -1,5 +1,5 @@
+import { cliMessages as cliWords, currentLanguage, fileErrorText } from '../../../app/cli-messages.js';
 import { UsageError } from '../../../app/errors.js';
-import { cliMessages as cliWords, currentLanguage, fileErrorText } from '../../../app/words.js';
 import { PortNarrator } from '../../../output/report/serve/port-narrator.js';
 import type { ServeRule } from '../../../output/report/serve/rule-text.js';
 import type { ServeLine } from '../../../output/report/serve/serve-line.js';
@@ -14,12 +14,12 @@ import { bugText } from '../../version.js';
 import type { Backend } from './backend.js';
 import { openConsole } from './console.js';
 import { Controls } from './controls.js';
-import { closePort, exitIfOutputUnread } from './ending.js';
 import { categorizeEvent, LineFeed } from './line-feed.js';
 import { PortFaults } from './port-faults.js';
 import type { PostgresPort } from './postgres-port.js';
 import { parseRule } from './rule-parser.js';
 import type { ServeFlags } from './serve-flags.js';
+import { closePort, exitIfOutputUnread } from './shutdown.js';
 
 /** Serves the Kafka protocol until the user quits, a signal arrives or stdout closes. Returns the exit code. */
 export async function serve(target: string | undefined, flags: ServeFlags): Promise<number> {

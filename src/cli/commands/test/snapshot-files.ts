@@ -1,8 +1,8 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, unlinkSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { cliMessages, fileErrorText } from '../../../app/cli-messages.js';
 import { UsageError } from '../../../app/errors.js';
 import { parseFile } from '../../../app/load.js';
-import { cliMessages, fileErrorText } from '../../../app/words.js';
 import { visible } from '../../../common/text/visible.js';
 import { normalizeSource } from '../../../common/yaml/normalize-source.js';
 import { detectFileKind } from '../../../simulator/scenario/expand/definitions.js';

@@ -1,10 +1,10 @@
 import { resolve } from 'node:path';
 import { InvalidArgumentError } from 'commander';
+import { cliMessages } from '../../../app/cli-messages.js';
 import type { LimitOptions } from '../../../app/limits.js';
-import { cliMessages } from '../../../app/words.js';
 import { type ReporterName, SUITE_REPORTERS } from '../../../output/report/reporters/reporter.js';
+import type { ProgramFlags } from '../../external-handler/program-options.js';
 import { parseInteger } from '../../flag-parsers.js';
-import type { ProgramFlags } from '../../own-program/program-options.js';
 
 export interface TestFlags extends LimitOptions, ProgramFlags {
   /** The arguments as the user typed them. */

@@ -1,5 +1,5 @@
+import { cliMessages } from '../../../app/cli-messages.js';
 import { UsageError } from '../../../app/errors.js';
-import { cliMessages } from '../../../app/words.js';
 import { startEngines } from '../../engine.js';
 import { expandTargets } from '../../scenario-paths.js';
 import { resolveLanguage } from '../../terminal/terminal.js';

@@ -5,11 +5,11 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { effectiveSeverity, groupIntoBugs } from '../../../output/report/verify/bugs.js';
-import { outcomeName } from '../../../output/report/verify/outcome.js';
 import type { VerificationResult } from '../../../output/report/verify/verdict.js';
 import type { ReportSubject } from '../../../output/report/verify/view.js';
+import type { Schedule } from '../../../verify/model/schedule.js';
 import { parentScheduleId } from '../../../verify/plan/recoveries.js';
-import type { Schedule } from '../../../verify/schedule.js';
+import { outcomeName } from '../../../verify/verdict/severity.js';
 import { statePath, writeState } from '../../files/state-folder.js';
 
 /** Only hashes are stored, because a schedule may contain input values. */

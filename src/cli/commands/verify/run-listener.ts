@@ -5,9 +5,9 @@ import {
   emptyComparisonSummary,
   type ScheduleResult,
   type VerifyOptions,
-} from '../../../verify/result.js';
-import type { Schedule } from '../../../verify/schedule.js';
-import { notRunResult } from '../../../verify/schedule-runner.js';
+} from '../../../verify/model/result.js';
+import type { Schedule } from '../../../verify/model/schedule.js';
+import { notRunResult } from '../../../verify/run/schedule-runner.js';
 import type { VerifyOutputs } from './verify-outputs.js';
 import type { VerifyProgress } from './verify-progress.js';
 

@@ -1,7 +1,7 @@
 import type { Invocation, ReportSubject } from '../../../output/report/verify/view.js';
 import { addressText } from '../../../servers/wire/kafka/forward/broker-socket.js';
 import type { Service } from '../../../verify/service-file/service.js';
-import { flagArguments, pathArgument, suggestCommand } from '../../advised-command.js';
+import { flagArguments, pathArgument, suggestCommand } from '../../suggest-command.js';
 import type { VerifyFlags } from './verify-flags.js';
 
 export function toInvocation(target: string, { send = [], setup = [] }: VerifyFlags): Invocation {

@@ -1,13 +1,13 @@
+import { serverErrorText } from '../../../app/cli-messages.js';
 import { UsageError } from '../../../app/errors.js';
-import { serverErrorText } from '../../../app/words.js';
 import { visible } from '../../../common/text/visible.js';
 import { serveWordings } from '../../../output/report/serve/port-narrator.js';
 import { scheduleLines } from '../../../output/report/verify/opening.js';
 import type { ReportView } from '../../../output/report/verify/view.js';
 import { ServerUnavailable } from '../../../servers/postgres/server/unavailable.js';
 import { ClusterUnavailable } from '../../../servers/wire/kafka/forward/cluster-unavailable.js';
-import { KafkaWriteFailed } from '../../../servers/wire/kafka/own-client.js';
-import { UnknownSchedule } from '../../../verify/result.js';
+import { KafkaWriteFailed } from '../../../servers/wire/kafka/internal-client.js';
+import { UnknownSchedule } from '../../../verify/model/result.js';
 
 /** Turns an error that the user can fix into a `UsageError`, and returns any other unchanged. */
 export function explainVerifyError(error: unknown, view: ReportView): unknown {

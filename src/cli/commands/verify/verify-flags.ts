@@ -1,5 +1,5 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import { cliMessages } from '../../../app/words.js';
+import { cliMessages } from '../../../app/cli-messages.js';
 import { formatDuration, parseDuration } from '../../../common/base/time.js';
 import { SUITE_REPORTERS } from '../../../output/report/reporters/reporter.js';
 import type { Address } from '../../../servers/wire/kafka/cluster.js';

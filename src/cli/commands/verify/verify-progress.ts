@@ -1,6 +1,6 @@
 import { durationText } from '../../../common/text/duration.js';
 import type { ReportView } from '../../../output/report/verify/view.js';
-import type { Progress } from '../../../verify/result.js';
+import type { Progress } from '../../../verify/model/result.js';
 import { writeStderr } from '../../stderr.js';
 import { StatusLine } from '../../terminal/status-line.js';
 

@@ -3,8 +3,6 @@
 import { isSqlOperation } from '../../../common/model/names.js';
 import type { Moment, ParticipantState, Picture, PictureChange, PictureEnd } from '../../picture/picture.js';
 import type { BranchDocument, DocumentVerdict, OperationDocument, StepDocument, TraceDocument } from '../document.js';
-import { type InferredNodes, inferNodes } from './cast.js';
-import { deriveInitialState, lostRecords, recordChange, rowChange } from './state.js';
 import {
   clientMessages,
   inBoth,
@@ -14,7 +12,9 @@ import {
   serverMessages,
   verbatim,
   verdictMessages,
-} from './words.js';
+} from './messages.js';
+import { type InferredNodes, inferNodes } from './nodes.js';
+import { deriveInitialState, lostRecords, recordChange, rowChange } from './state.js';
 
 const stateAfter = new Map<string, ParticipantState>([
   ['crash', 'crashed'],

@@ -7,7 +7,7 @@ import type { Run } from '../../../simulator/engine/run.js';
 import { eventsOf } from '../../../simulator/trace/steps.js';
 import { challengeWordings } from '../../wording/challenge-wordings.js';
 import type { Formatter } from '../formatter.js';
-import { type NamedTable, namedTables } from '../story/tables.js';
+import { type NamedTable, namedTables } from '../run-report/tables.js';
 
 /** Renders the final tables, next to each other if they fit, to leave more room for the timeline. */
 export function finalTableLines({ world }: Run, format: Formatter): string[] {

@@ -5,7 +5,7 @@ import { hanging } from '../../../common/text/layout.js';
 import { blankUnsafe, visible } from '../../../common/text/visible.js';
 import { type DiagnosticWording, en } from '../../wording/en/diagnostics.js';
 import { ru } from '../../wording/ru/diagnostics.js';
-import { locateDiagnostic } from './diagnostic-place.js';
+import { locateDiagnostic } from './diagnostic-location.js';
 import { LineIndex } from './line-index.js';
 
 export const diagnosticWordings: Readonly<Record<Language, DiagnosticWording>> = { en, ru };

@@ -4,7 +4,7 @@ import { textOffset } from '../../../common/model/sql.js';
 import { statementFrame } from '../../../common/text/statement-frame.js';
 import { visible } from '../../../common/text/visible.js';
 import { LimitExceeded } from '../../../servers/postgres/database.js';
-import { StartupRefusal } from '../../../simulator/engine/own-program/driver-sessions.js';
+import { StartupRefusal } from '../../../simulator/engine/external-handler/driver-sessions.js';
 import type { ErrorNote } from '../../../simulator/engine/recorder.js';
 import type {
   FailedStatement,
@@ -12,10 +12,10 @@ import type {
   ScenarioProblem,
   SetupStopped,
 } from '../../../simulator/engine/scenario-failed.js';
-import { StepRefused } from '../../../simulator/engine/step-player.js';
+import { StepRefused } from '../../../simulator/engine/step-runner.js';
 import { stopText } from '../../stored/problems/stop.js';
 import type { Wording } from '../../wording/wordings.js';
-import { locationPrefix } from './included-place.js';
+import { locationPrefix } from './included-location.js';
 
 const frameIndent = '  ';
 const frameColumns = 80;

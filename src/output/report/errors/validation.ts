@@ -1,6 +1,6 @@
 import { type Diagnostic, isWarning } from '../../../common/model/diagnostic.js';
 import type { Language } from '../../../common/model/text.js';
-import { includedPrefix } from './diagnostic-place.js';
+import { includedPrefix } from './diagnostic-location.js';
 import {
   type DiagnosticLayout,
   diagnosticBlocks,

@@ -2,18 +2,18 @@ import { faultTexts } from '../../../common/model/fault-descriptions.js';
 import type { Language } from '../../../common/model/text.js';
 import { visible } from '../../../common/text/visible.js';
 import type { Counterexample } from '../../../simulator/explore/counterexample/counterexample.js';
-import { rankByImpact } from '../../../simulator/explore/counterexample/harm.js';
+import { rankByImpact } from '../../../simulator/explore/counterexample/impact.js';
 import type { CallSite, ScheduleCount } from '../../../simulator/explore/search/state-graph.js';
 import type { OperationDone } from '../../../simulator/trace/event.js';
 import { eventsOf, groupBySteps } from '../../../simulator/trace/steps.js';
 import { programFailureText } from '../../wording/program-failure.js';
 import type { Wording } from '../../wording/wordings.js';
 import { stepHeading } from '../narration/heading.js';
+import { isInlineProgram } from '../narration/inline-program.js';
 import { operationName } from '../narration/reply.js';
-import { isInlineProgram } from '../narration/written.js';
-import { findViolatingStep } from '../story/verdicts.js';
+import { findViolatingStep } from '../run-report/verdicts.js';
+import { describeBugPattern, findHandlerBugs } from './bug-patterns.js';
 import { numberedOperation } from './matrix.js';
-import { describeBugPattern, findHandlerBugs } from './mistakes.js';
 
 /** One step of a counterexample. */
 export interface StepSummary {

@@ -3,11 +3,11 @@ import type { Operation } from '../../../common/model/names.js';
 import { escapedJson } from '../../../common/text/escaped-json.js';
 import type { Exploration, StatelessFacts } from '../../../simulator/explore/explore.js';
 import type { CallSite, UnavoidableViolations } from '../../../simulator/explore/search/state-graph.js';
-import type { BugPattern, BugPatternKind } from '../../../simulator/grade/mistakes.js';
+import type { BugPattern, BugPatternKind } from '../../../simulator/grade/bug-patterns.js';
 import type { ProgramFailed } from '../../../simulator/trace/program-event.js';
 import { eventsOf } from '../../../simulator/trace/steps.js';
 import { stepText } from '../listing/step-text.js';
-import { findHandlerBugs } from './mistakes.js';
+import { findHandlerBugs } from './bug-patterns.js';
 import type { NamedExploration } from './text.js';
 
 interface CellDocument {

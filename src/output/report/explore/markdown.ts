@@ -1,10 +1,10 @@
 import type { Language } from '../../../common/model/text.js';
 import { visible } from '../../../common/text/visible.js';
 import { wordings } from '../../wording/wordings.js';
-import { logLines } from '../findings/own-program.js';
+import { logLines } from '../findings/external-handler.js';
+import { describeBugPattern } from './bug-patterns.js';
 import { shortestTitle, summarizeSteps, violationTexts } from './counterexample.js';
 import { buildFootnotes, buildMatrix } from './matrix.js';
-import { describeBugPattern } from './mistakes.js';
 import { coverageTexts, formatCount, formatHeading, notFoundText, verdictText } from './summary.js';
 import type { NamedExploration } from './text.js';
 

@@ -5,12 +5,12 @@ import { type ColorLevel, type Paint, paintFor } from '../../../common/text/pain
 import { fits, type GridRow, grid } from '../../../common/text/table.js';
 import { visible } from '../../../common/text/visible.js';
 import type { Exploration } from '../../../simulator/explore/explore.js';
-import type { BugPatternKind } from '../../../simulator/grade/mistakes.js';
+import type { BugPatternKind } from '../../../simulator/grade/bug-patterns.js';
 import { type Wording, wordings } from '../../wording/wordings.js';
-import { logLines } from '../findings/own-program.js';
+import { logLines } from '../findings/external-handler.js';
+import { describeBugPattern } from './bug-patterns.js';
 import { type StepSummary, shortestTitle, summarizeSteps, violationTexts } from './counterexample.js';
 import { buildFootnotes, buildMatrix, fitMatrix, type Matrix } from './matrix.js';
-import { describeBugPattern } from './mistakes.js';
 import {
   coverageTexts,
   evaluateExploration,

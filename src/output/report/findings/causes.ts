@@ -2,7 +2,7 @@ import type { FileLine } from '../../../common/model/file-line.js';
 import { visibleLines } from '../../../common/text/visible.js';
 import type { Run } from '../../../simulator/engine/run.js';
 import type { Wording } from '../../wording/wordings.js';
-import { programDetails } from './own-program.js';
+import { programDetails } from './external-handler.js';
 import { collectSymptoms, type Symptom } from './symptoms.js';
 
 export interface LinkedFinding<Code extends string = string> {

@@ -7,7 +7,7 @@ import { eventsOf } from '../../../simulator/trace/steps.js';
 import { type Problem, problemsOf } from '../../stored/problems/problems.js';
 import { invariantFindings, type RunFinding } from '../../stored/problems/run-findings.js';
 import type { Wording } from '../../wording/wordings.js';
-import { includedStatement, locationPrefix } from '../errors/included-place.js';
+import { includedStatement, locationPrefix } from '../errors/included-location.js';
 
 /** A finding of one run, with the facts that link it to a cause. */
 export interface Symptom extends Omit<RunFinding, 'code'> {

@@ -3,7 +3,7 @@ import type { Picture, PictureChange } from '../../picture/picture.js';
 import type { Scene, SceneRow } from '../../picture/scene.js';
 import type { ScenePartition } from '../../picture/scene-partition.js';
 import { plain, table } from './markdown-text.js';
-import type { FormatMessages } from './words.js';
+import type { FormatMessages } from './messages.js';
 
 const MAX_ROWS = 20;
 

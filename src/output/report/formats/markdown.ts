@@ -4,8 +4,8 @@ import type { Message, Moment, Picture, PictureEnd, PictureQuestion } from '../.
 import { advance, sceneAt } from '../../picture/scene.js';
 import { stateBlocks } from './markdown-state.js';
 import { codeBlock, plain, table } from './markdown-text.js';
+import { formatMessages } from './messages.js';
 import { repeatsHeading } from './repeats.js';
-import { formatMessages } from './words.js';
 
 /** The report as GitHub Flavored Markdown, for the text of a lesson. */
 export function renderMarkdown(pictures: readonly Picture[], lang: Language): string {

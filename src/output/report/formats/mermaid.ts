@@ -1,12 +1,12 @@
 import { type Language, toOneLine } from '../../../common/model/text.js';
 import { wrap } from '../../../common/text/layout.js';
 import { visible } from '../../../common/text/visible.js';
-import { findReplication } from '../../picture/cast.js';
+import { findReplication } from '../../picture/nodes.js';
 import type { Message, Moment, Picture } from '../../picture/picture.js';
+import { type LegendSymbol, laneTitle, symbolLabels } from '../timeline/labels.js';
 import { classifyLegs, hasAnswered, type Legs } from '../timeline/legs.js';
-import { type LegendSymbol, laneTitle, symbolLabels } from '../timeline/words.js';
+import { formatMessages } from './messages.js';
 import { repeatsHeading } from './repeats.js';
-import { formatMessages } from './words.js';
 
 interface Diagram {
   readonly lang: Language;

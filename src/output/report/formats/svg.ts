@@ -1,12 +1,12 @@
 import { type Language, toOneLine } from '../../../common/model/text.js';
 import { escapeXml } from '../../../common/text/xml.js';
-import { revealDeferredViolations } from '../../picture/hindsight.js';
+import { revealDeferredViolations } from '../../picture/deferred-violations.js';
 import type { Picture } from '../../picture/picture.js';
+import { type LegendSymbol, symbolLabels } from '../timeline/labels.js';
 import { type Layout, layOut } from '../timeline/layout.js';
 import { fitText, textWidth, wrapText } from '../timeline/measure.js';
 import { drawSection } from '../timeline/section.js';
 import { drawLegendSample, label, SAMPLE, type Shape, type Tone } from '../timeline/shapes.js';
-import { type LegendSymbol, symbolLabels } from '../timeline/words.js';
 
 const MARGIN = 20;
 /** A longer timeline continues in a new row, so that it stays readable at the width of an article. */

@@ -7,7 +7,7 @@ import { wordings } from '../../wording/wordings.js';
 import type { TextOptions } from '../formatter.js';
 import { signs, statusColor } from '../reporters/default.js';
 import { type SuiteReporter, type SuiteSummary, worstStatus } from '../reporters/reporter.js';
-import { gradeMessages } from './grade-words.js';
+import { gradeMessages } from './grade-messages.js';
 import type { LessonResult } from './lesson-result.js';
 
 interface Layout {

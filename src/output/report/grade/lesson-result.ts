@@ -6,8 +6,8 @@ import type { Language } from '../../../common/model/text.js';
 import { excerpt } from '../../../common/text/excerpt.js';
 import { visible } from '../../../common/text/visible.js';
 import type { CheckedInvariant } from '../../../simulator/engine/run.js';
+import type { BugPatternKind } from '../../../simulator/grade/bug-patterns.js';
 import type { Failure, LessonGrade } from '../../../simulator/grade/grade.js';
-import type { BugPatternKind } from '../../../simulator/grade/mistakes.js';
 import type { Variation } from '../../../simulator/grade/variations.js';
 import { matchesBuiltIn, rowDifference } from '../../../simulator/invariants/matches-built-in.js';
 import { invariantTexts } from '../../../simulator/invariants/registry.js';
@@ -15,10 +15,10 @@ import { eventsOf } from '../../../simulator/trace/steps.js';
 import { runFindings } from '../../stored/problems/run-findings.js';
 import { programFailureText } from '../../wording/program-failure.js';
 import { wordings } from '../../wording/wordings.js';
-import { comparisonNotes, renderList } from '../findings/own-program.js';
+import { comparisonNotes, renderList } from '../findings/external-handler.js';
 import type { CaseResult, Finding } from '../reporters/result.js';
-import { gradeMessages } from './grade-words.js';
-import { bugPatternText } from './mistake-text.js';
+import { bugPatternText } from './bug-pattern-text.js';
+import { gradeMessages } from './grade-messages.js';
 
 /** A graded lesson, in the form that the `test` reporters accept. */
 export interface LessonResult extends CaseResult {

@@ -5,7 +5,7 @@ import type { Language } from '../../../common/model/text.js';
 import { type Course, courseEntries } from '../../../simulator/course/course.js';
 import type { PageCourse, PageData } from '../../json-trace/page-data.js';
 import { sentence } from '../picture/local-text.js';
-import { nextInChapters, nextOnPath } from '../story/course-suggestions.js';
+import { nextInChapters, nextOnPath } from '../run-report/course-suggestions.js';
 import { renderCourseIndex } from './course-index.js';
 import { lessonUrl } from './course-markup.js';
 import { installSection, packageAddress } from './install-section.js';

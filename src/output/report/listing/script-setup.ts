@@ -7,7 +7,7 @@ import { paragraph, widthOf } from '../../../common/text/layout.js';
 import { visible } from '../../../common/text/visible.js';
 import { processVariant } from '../../../simulator/engine/participants/variant.js';
 import { resolveSchema } from '../../../simulator/engine/world/databases.js';
-import { formatOptionValue } from '../../../simulator/programs/knob.js';
+import { formatOptionValue } from '../../../simulator/programs/option.js';
 import { programOf } from '../../../simulator/programs/registry.js';
 import { eventParts, initialRecordText } from '../../../simulator/scenario/record-text.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
@@ -19,7 +19,7 @@ import type {
   ProcessSpec,
 } from '../../../simulator/scenario/setup.js';
 import type { Wording } from '../../wording/wordings.js';
-import { isInlineProgram } from '../narration/written.js';
+import { isInlineProgram } from '../narration/inline-program.js';
 import { rowText } from './expectation-text.js';
 
 interface Entry {

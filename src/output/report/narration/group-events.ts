@@ -8,7 +8,7 @@ import {
   memberName,
   type PositionMoved,
 } from '../../../simulator/trace/group-event.js';
-import { brokerId } from '../../picture/cast.js';
+import { brokerId } from '../../picture/nodes.js';
 import type { Wording } from '../../wording/wordings.js';
 import { backgroundMoment } from './background.js';
 import type { LazyText, Moment, StepContext } from './moment.js';

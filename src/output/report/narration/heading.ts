@@ -5,7 +5,7 @@ import { stepType } from '../../../simulator/scenario/steps/registry.js';
 import type { StepBegan } from '../../../simulator/trace/event.js';
 import type { StepEvents } from '../../../simulator/trace/steps.js';
 import { eventsOf } from '../../../simulator/trace/steps.js';
-import { brokerId } from '../../picture/cast.js';
+import { brokerId } from '../../picture/nodes.js';
 import type { Wording } from '../../wording/wordings.js';
 import type { Moment } from './moment.js';
 

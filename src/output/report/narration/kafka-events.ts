@@ -6,7 +6,7 @@ import type { PauseChanged } from '../../../simulator/trace/group-event.js';
 import { inSyncBrokers, type LogCompacted, type ReplicasChanged } from '../../../simulator/trace/log-event.js';
 import type { OffsetCommitted, RecordAppended } from '../../../simulator/trace/store-event.js';
 import type { MarkerAppended, OffsetPending, TransactionChanged } from '../../../simulator/trace/transaction-event.js';
-import { brokerId } from '../../picture/cast.js';
+import { brokerId } from '../../picture/nodes.js';
 import type { Wording } from '../../wording/wordings.js';
 import type { Formatter } from '../formatter.js';
 import type { Line, Moment, StepContext } from './moment.js';

@@ -1,6 +1,6 @@
 import { scenarioStart } from '../../../common/base/time.js';
 import { isScenarioVariant, overriddenProcesses } from '../../../simulator/engine/participants/running-variants.js';
-import { listExternalHandlers } from '../../../simulator/scenario/own-programs.js';
+import { listExternalHandlers } from '../../../simulator/scenario/external-handlers.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
 import type { OperationDone, TraceEvent } from '../../../simulator/trace/event.js';
 import type { SessionHistory } from '../../../simulator/trace/session-history.js';

@@ -8,6 +8,7 @@ import { isAborted } from '../../../simulator/trace/partition-state.js';
 import type { WorldState } from '../../../simulator/trace/world-state.js';
 import { type Formatter, indent } from '../formatter.js';
 import { awaitedGap } from './awaited-gap.js';
+import { runsInlineProgram } from './inline-program.js';
 import type { Line, Moment, Request, StepContext } from './moment.js';
 import { partitionNote, recordList } from './places.js';
 import {
@@ -20,7 +21,6 @@ import {
 } from './reply.js';
 import { describeBothViews, isOneWay } from './sides.js';
 import { sqlText, sqlValue } from './sql.js';
-import { runsInlineProgram } from './written.js';
 
 /** Creates the moment for an operation. `caused` holds the broker events that a transactional call triggered. */
 export function operationMoment(request: Request, context: StepContext, caused: readonly Moment[]): Moment {

@@ -1,10 +1,10 @@
 import type { RecordConcluded } from '../../../simulator/trace/event.js';
-import { runsExternalHandler } from '../../../simulator/trace/own-program.js';
+import { runsExternalHandler } from '../../../simulator/trace/external-handler.js';
 import { checkpointStatus } from '../../../simulator/trace/step-facts.js';
 import { standaloneMoment } from './background.js';
+import { runsInlineProgram } from './inline-program.js';
 import type { LazyText, Line, Moment, StepContext } from './moment.js';
 import { errorText, operationName } from './reply.js';
-import { runsInlineProgram } from './written.js';
 
 /** Describes a consumer's outcome for a record, and its effect on the committed offset. */
 export function outcomeMoment(event: RecordConcluded, { began, world, own, unit }: StepContext): Moment | null {

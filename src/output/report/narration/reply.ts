@@ -9,7 +9,7 @@ import { fetchedRecords } from '../../../simulator/trace/fetched-records.js';
 import type { EmptyFetchReason } from '../../../simulator/trace/group-event.js';
 import { emptyFetchReason } from '../../../simulator/trace/step-facts.js';
 import type { WorldState } from '../../../simulator/trace/world-state.js';
-import { sessionLabel } from '../findings/own-program.js';
+import { sessionLabel } from '../findings/external-handler.js';
 import type { Formatter } from '../formatter.js';
 import type { Request } from './moment.js';
 import {

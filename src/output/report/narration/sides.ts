@@ -8,9 +8,9 @@ import type { OperationDone, ServerView } from '../../../simulator/trace/event.j
 import { fetchedRecords } from '../../../simulator/trace/fetched-records.js';
 import type { Wording } from '../../wording/wordings.js';
 import type { Formatter } from '../formatter.js';
+import { runsInlineProgram } from './inline-program.js';
 import type { Request } from './moment.js';
 import { errorText, isEmptyTransaction, summarizeReply } from './reply.js';
-import { runsInlineProgram } from './written.js';
 
 export interface OperationFacts extends Request {
   /** The session's transaction after the operation. It is `lost` if it was rolled back because the session ended. */

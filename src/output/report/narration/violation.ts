@@ -3,7 +3,7 @@
 import { present } from '../../../common/base/assert.js';
 import { placeText } from '../../../common/model/place-text.js';
 import type { Run } from '../../../simulator/engine/run.js';
-import { type LocatedViolation, locateViolations } from '../../../simulator/invariants/breaches/breaches.js';
+import { type LocatedViolation, locateViolations } from '../../../simulator/invariants/violations/locate-violations.js';
 import { eventsOf } from '../../../simulator/trace/steps.js';
 import type { Formatter } from '../formatter.js';
 import type { LazyText } from './moment.js';

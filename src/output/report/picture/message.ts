@@ -4,7 +4,7 @@ import type { LogRecord } from '../../../common/model/record.js';
 import type { LocalText } from '../../../common/model/text.js';
 import type { OperationDone } from '../../../simulator/trace/event.js';
 import { fetchedRecords } from '../../../simulator/trace/fetched-records.js';
-import { serverOf } from '../../picture/cast.js';
+import { serverOf } from '../../picture/nodes.js';
 import type { Message } from '../../picture/picture.js';
 import { operationName } from '../narration/reply.js';
 import { clientKnows, isOneWay, type OperationFacts, serverHas, serverView, viewsDiffer } from '../narration/sides.js';

@@ -8,21 +8,21 @@ import { groupBySteps, type StepEvents } from '../../../simulator/trace/steps.js
 import { WorldState } from '../../../simulator/trace/world-state.js';
 import type { Moment, Picture } from '../../picture/picture.js';
 import { stepHeading } from '../narration/heading.js';
+import { isInlineProgram } from '../narration/inline-program.js';
 import { isIdleDrain, Narrator } from '../narration/narrator.js';
 import { buildLookahead } from '../narration/violation.js';
-import { isInlineProgram } from '../narration/written.js';
 import type { Report } from '../report.js';
-import { branchTitle } from '../story/branches.js';
+import { branchTitle } from '../run-report/branches.js';
 import { withAuthor } from './author.js';
-import { attachViolations } from './breaches.js';
-import { buildNodes } from './cast.js';
 import { applyEvent } from './changes.js';
 import { buildPictureEnd } from './end.js';
 import { Evictions } from './evictions.js';
 import { localText, sentence, sentences } from './local-text.js';
+import { buildNodes } from './nodes.js';
 import { OpenTransactions } from './open-transactions.js';
 import { StepMoments } from './step-moments.js';
 import { collectTerms } from './terms.js';
+import { attachViolations } from './violations.js';
 
 export function buildPicture(report: Report, run: Run, sessions: SessionHistory): Picture {
   const state = { world: new WorldState(), sessions, transactions: new OpenTransactions(), evictions: new Evictions() };

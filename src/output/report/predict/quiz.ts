@@ -4,8 +4,8 @@ import type { Run } from '../../../simulator/engine/run.js';
 import { groupBySteps } from '../../../simulator/trace/steps.js';
 import type { Formatter } from '../formatter.js';
 import { stepText } from '../listing/step-text.js';
-import { statementLines } from '../story/step.js';
-import type { RunReport } from '../story/story.js';
+import type { RunReport } from '../run-report/run-report.js';
+import { statementLines } from '../run-report/step.js';
 import { toSentence } from './answer.js';
 import { generateQuestions, type Question } from './question.js';
 

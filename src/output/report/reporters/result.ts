@@ -1,10 +1,10 @@
 import { limits } from '../../../common/base/limits.js';
 import { visible } from '../../../common/text/visible.js';
 import { overallVerdict } from '../../../simulator/engine/run.js';
-import { listExternalHandlers } from '../../../simulator/scenario/own-programs.js';
+import { listExternalHandlers } from '../../../simulator/scenario/external-handlers.js';
 import type { CaseStatus } from '../../../simulator/suite/case-status.js';
 import type { SuiteCase } from '../../../simulator/suite/cases.js';
-import type { ExecutedCase } from '../../../simulator/suite/play-case.js';
+import type { ExecutedCase } from '../../../simulator/suite/execute-case.js';
 import type { SnapshotResult } from '../../../simulator/suite/snapshot.js';
 import { lineDifference } from '../../stored/problems/line-difference.js';
 import type { RunFinding } from '../../stored/problems/run-findings.js';
@@ -12,7 +12,7 @@ import { scenarioLine } from '../../stored/snapshot/snapshot.js';
 import type { VerifyWording } from '../../wording/en/verify.js';
 import type { Wording } from '../../wording/wordings.js';
 import { type LinkedFinding, linkedFindings } from '../findings/causes.js';
-import { comparisonNotes } from '../findings/own-program.js';
+import { comparisonNotes } from '../findings/external-handler.js';
 
 /** The result of one case, or of a file that could not be loaded. */
 export interface CaseResult {

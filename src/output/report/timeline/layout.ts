@@ -1,15 +1,15 @@
 // The geometry of a timeline, for the page and for `--format svg`. Time runs to the right.
 
 import type { Language } from '../../../common/model/text.js';
-import { activeNodes, brokerId, databaseId, externalSystemId, findReplication } from '../../picture/cast.js';
-import { findViolatingMoments } from '../../picture/harm.js';
+import { activeNodes, brokerId, databaseId, externalSystemId, findReplication } from '../../picture/nodes.js';
 import type { Message, Moment, Picture } from '../../picture/picture.js';
+import { findViolatingMoments } from '../../picture/violating-moments.js';
 import { Canvas, type Column, type Span } from './canvas.js';
+import { type LegendSymbol, laneTitle, symbolLabels } from './labels.js';
 import { drawChanges, laneKey } from './lifelines.js';
 import { fitText, textWidth } from './measure.js';
 import { drawMessage, LEG_WIDTH, messageKey } from './messages.js';
 import { label, line, type Tone } from './shapes.js';
-import { type LegendSymbol, laneTitle, symbolLabels } from './words.js';
 
 /** The height of the step header row. */
 export const HEADER = 26;

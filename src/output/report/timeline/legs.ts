@@ -1,5 +1,5 @@
 import { effectOnRequest, isCrash } from '../../../common/model/fault.js';
-import { isLocalCall } from '../../picture/cast.js';
+import { isLocalCall } from '../../picture/nodes.js';
 import type { Message } from '../../picture/picture.js';
 
 /** What happens to an operation's request and reply in one moment. A leg is null if nothing happens to it. */

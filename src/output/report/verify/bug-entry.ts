@@ -1,19 +1,19 @@
 // The content of one bug's report entry, shared by the text and HTML reports. The text is not escaped yet.
 
-import type { Difference, Item } from '../../../verify/judge/difference.js';
-import type { BaselineSummary, Finding, ScheduleResult } from '../../../verify/result.js';
-import { faultedInput, overlaps } from '../../../verify/schedule.js';
-import { referencedTables } from '../../../verify/statement.js';
-import { listLine } from './addition.js';
-import { briefTimeline } from './aftermath.js';
+import type { Difference, Item } from '../../../verify/compare/difference.js';
+import type { BaselineSummary, Finding, ScheduleResult } from '../../../verify/model/result.js';
+import { faultedInput, overlaps } from '../../../verify/model/schedule.js';
+import { referencedTables } from '../../../verify/model/statement.js';
 import type { FoundBug } from './bugs.js';
-import { lessonByFix } from './cure-lessons.js';
+import { listLine } from './config-suggestion.js';
 import { differenceText } from './differences.js';
+import { lessonByFix } from './fix-lessons.js';
 import { knownText, toKnownBug } from './known.js';
 import { findDifferenceOrigin } from './origin.js';
 import { explainDiagnosis } from './outcome.js';
 import { scheduleText, splitAtFault } from './phrases.js';
 import { findingIn, impactName } from './symptoms.js';
+import { briefTimeline } from './timeline-summary.js';
 import { cut, type ReportView } from './view.js';
 
 export interface BugEntry {

@@ -2,7 +2,7 @@
 
 import { padEnd, widthOf, wrap, wrapValue } from '../../../common/text/layout.js';
 import { visible } from '../../../common/text/visible.js';
-import type { BaselineSummary } from '../../../verify/result.js';
+import type { BaselineSummary } from '../../../verify/model/result.js';
 import { type BugFact, buildBugEntry } from './bug-entry.js';
 import type { FoundBug } from './bugs.js';
 import { severityStyle } from './outcome.js';

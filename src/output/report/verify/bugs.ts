@@ -1,15 +1,15 @@
 // Groups schedules that appear to have the same root cause into one bug.
 
 import { present } from '../../../common/base/assert.js';
-import { groupBy } from '../../../verify/judge/groups.js';
-import type { BaselineSummary, ScheduleResult } from '../../../verify/result.js';
-import { overlaps, type Schedule, scheduleTrigger } from '../../../verify/schedule.js';
+import { groupBy } from '../../../verify/compare/groups.js';
+import type { BaselineSummary, ScheduleResult } from '../../../verify/model/result.js';
+import { overlaps, type Schedule, scheduleTrigger } from '../../../verify/model/schedule.js';
+import { referencedTables } from '../../../verify/model/statement.js';
 import type { KnownBug } from '../../../verify/service-file/service.js';
-import { referencedTables } from '../../../verify/statement.js';
-import { suggestFix, suggestPoisonFix } from './cure.js';
-import type { SuggestedFix } from './cure-lessons.js';
+import { type Severity, scheduleSeverity } from '../../../verify/verdict/severity.js';
+import type { SuggestedFix } from './fix-lessons.js';
 import { matchKnownBugs } from './known.js';
-import { type Severity, scheduleSeverity } from './outcome.js';
+import { suggestFix, suggestPoisonFix } from './suggested-fix.js';
 import { differingPlaces, findingIn, impactName } from './symptoms.js';
 import type { ReportSubject } from './view.js';
 

@@ -1,14 +1,15 @@
 // Converts a verification to test cases for the reporters of the `test` command.
 
 import { visible } from '../../../common/text/visible.js';
-import type { Schedule } from '../../../verify/schedule.js';
+import type { Schedule } from '../../../verify/model/schedule.js';
+import { outcomeName } from '../../../verify/verdict/severity.js';
 import type { SkippedCase, SuiteSummary } from '../reporters/reporter.js';
 import type { CaseResult, FindingCode } from '../reporters/result.js';
 import { effectiveSeverity, groupIntoBugs } from './bugs.js';
-import { setupErrorDetails, setupErrorSentence } from './obstacle.js';
-import { outcomeName, outcomeSentence } from './outcome.js';
+import { outcomeSentence } from './outcome.js';
 import { outcomeDetails } from './outcome-details.js';
 import { scheduleText } from './phrases.js';
+import { setupErrorDetails, setupErrorSentence } from './setup-error.js';
 import { explainIncompleteRun, type VerificationResult, verificationStatus } from './verdict.js';
 import type { ReportView } from './view.js';
 import { formatBaselineWarning, lateWarnings, questionDetails } from './warnings.js';

@@ -1,20 +1,21 @@
 // The end of the report: what was ignored, what was tested, the bugs and the totals.
 
-import type { IgnoredItem } from '../../../verify/judge/difference.js';
-import { groupBy } from '../../../verify/judge/groups.js';
-import type { ScheduleResult } from '../../../verify/result.js';
-import { scheduleKinds } from '../../../verify/schedule.js';
+import type { IgnoredItem } from '../../../verify/compare/difference.js';
+import { groupBy } from '../../../verify/compare/groups.js';
+import type { ScheduleResult } from '../../../verify/model/result.js';
+import { scheduleKinds } from '../../../verify/model/schedule.js';
+import {
+  hasFired,
+  type OutcomeName,
+  outcomeName,
+  type Severity,
+  severityByOutcome,
+} from '../../../verify/verdict/severity.js';
 import { buildBugEntry } from './bug-entry.js';
 import { bugParagraphs } from './bug-lines.js';
 import { effectiveSeverity, type FoundBug, groupIntoBugs } from './bugs.js';
-import { type OutcomeName, outcomeName, type Severity, severityByOutcome, severityStyle } from './outcome.js';
-import {
-  countGeneralWarnings,
-  explainIncompleteRun,
-  hasFired,
-  type VerificationResult,
-  verificationStatus,
-} from './verdict.js';
+import { severityStyle } from './outcome.js';
+import { countGeneralWarnings, explainIncompleteRun, type VerificationResult, verificationStatus } from './verdict.js';
 import type { ReportView } from './view.js';
 import { lateWarnings, questionLines, warningLines } from './warnings.js';
 

@@ -1,6 +1,6 @@
-import type { Difference, Item } from '../../../verify/judge/difference.js';
-import { flattenValue } from '../../../verify/judge/entries.js';
-import { groupBy } from '../../../verify/judge/groups.js';
+import type { Difference, Item } from '../../../verify/compare/difference.js';
+import { flattenValue } from '../../../verify/compare/entries.js';
+import { groupBy } from '../../../verify/compare/groups.js';
 import { cut, type ReportView } from './view.js';
 
 const displayLimits = { places: 5, items: 3, fields: 3, value: 60, item: 130 };

@@ -1,9 +1,9 @@
 // Matches the `known` entries of a service file against the bugs that were found.
 
-import type { ScheduleResult } from '../../../verify/result.js';
-import { scheduleTrigger } from '../../../verify/schedule.js';
+import type { ScheduleResult } from '../../../verify/model/result.js';
+import { scheduleTrigger } from '../../../verify/model/schedule.js';
 import { type KnownBug, knownOutcomes, outcomeAliases, triggers } from '../../../verify/service-file/service.js';
-import { yamlText } from './addition.js';
+import { yamlText } from './config-suggestion.js';
 import { differingPlaces, impactName } from './symptoms.js';
 
 /** Returns the narrowest `known` entry that accepts these schedules, or null if none can. */

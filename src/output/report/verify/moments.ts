@@ -1,17 +1,17 @@
 // Converts a schedule's timeline into the moments of a picture.
 
 import type { Language, LocalText } from '../../../common/model/text.js';
-import { isInput, toSideEffect } from '../../../verify/change.js';
-import type { ScheduleResult, TimelineEvent } from '../../../verify/result.js';
-import type { SideEffect } from '../../../verify/schedule.js';
+import type { ScheduleResult, TimelineEvent } from '../../../verify/model/result.js';
+import type { SideEffect } from '../../../verify/model/schedule.js';
+import { isInput, toSideEffect } from '../../../verify/model/side-effect.js';
+import { statementVerb } from '../../../verify/model/statement.js';
 import type { Service } from '../../../verify/service-file/service.js';
-import { statementVerb } from '../../../verify/statement.js';
-import { brokerId, databaseId } from '../../picture/cast.js';
+import { brokerId, databaseId } from '../../picture/nodes.js';
 import type { Message, Moment, PictureChange } from '../../picture/picture.js';
-import { TimelineNarrator } from './happenings.js';
 import { isSameSideEffect, sideEffectText, statementText } from './phrases.js';
 import { databaseOfStatement } from './pictured-databases.js';
 import { pictureLimits, type SideEffectEvent, sceneChanges, targetServerId } from './scene-changes.js';
+import { TimelineNarrator } from './timeline.js';
 import { cut, type ReportView } from './view.js';
 
 export type Localize = <Text>(write: (view: ReportView) => Text) => Record<Language, Text>;

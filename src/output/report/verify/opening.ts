@@ -1,9 +1,9 @@
 // The start of the report: the baseline results and the plan.
 
-import { groupBy } from '../../../verify/judge/groups.js';
-import type { BaselineSummary, Hint } from '../../../verify/result.js';
-import { type Schedule, scheduleKinds } from '../../../verify/schedule.js';
-import { splitSend, suggestionLines, yamlText } from './addition.js';
+import { groupBy } from '../../../verify/compare/groups.js';
+import type { BaselineSummary, Hint } from '../../../verify/model/result.js';
+import { type Schedule, scheduleKinds } from '../../../verify/model/schedule.js';
+import { splitSend, suggestionLines, yamlText } from './config-suggestion.js';
 import { faultPointText, inputContent, inputText, scheduleText } from './phrases.js';
 import type { ReportView } from './view.js';
 import { formatBaselineWarning, warningLines } from './warnings.js';

@@ -1,11 +1,11 @@
 // With several databases, a bug in one service also affects all downstream services. This module finds where a
 // difference originates.
 
-import { sideEffectKey } from '../../../verify/change.js';
-import { multiDatabaseNames, splitTable } from '../../../verify/database-names.js';
-import type { Difference } from '../../../verify/judge/difference.js';
-import type { BaselineSummary, Finding } from '../../../verify/result.js';
-import type { SideEffect } from '../../../verify/schedule.js';
+import type { Difference } from '../../../verify/compare/difference.js';
+import { multiDatabaseNames, splitTable } from '../../../verify/model/database-names.js';
+import type { BaselineSummary, Finding } from '../../../verify/model/result.js';
+import type { SideEffect } from '../../../verify/model/schedule.js';
+import { sideEffectKey } from '../../../verify/model/side-effect.js';
 import type { Service } from '../../../verify/service-file/service.js';
 
 export interface DifferenceOrigin {

@@ -1,13 +1,13 @@
-import type { BaselineSummary, ScheduleResult } from '../../../verify/result.js';
-import { overlaps } from '../../../verify/schedule.js';
-import { suggestIgnore, suggestionLines } from './addition.js';
-import { summarizeTimeline } from './aftermath.js';
+import type { BaselineSummary, ScheduleResult } from '../../../verify/model/result.js';
+import { overlaps } from '../../../verify/model/schedule.js';
 import { collectEvidence } from './bug-entry.js';
 import { factLines } from './bug-lines.js';
-import { suggestFix, suggestPoisonFix } from './cure.js';
-import { lessonByFix, type SuggestedFix } from './cure-lessons.js';
+import { suggestIgnore, suggestionLines } from './config-suggestion.js';
 import { differenceLines } from './differences.js';
+import { lessonByFix, type SuggestedFix } from './fix-lessons.js';
 import { explainDiagnosis, poisonHandlingText } from './outcome.js';
+import { suggestFix, suggestPoisonFix } from './suggested-fix.js';
+import { summarizeTimeline } from './timeline-summary.js';
 import type { ReportView } from './view.js';
 
 /** The lines below the heading of one schedule. */

@@ -1,20 +1,21 @@
 // Renders one schedule with the same HTML player as the lessons.
 
 import type { Language, LocalText } from '../../../common/model/text.js';
-import type { BaselineSummary, ScheduleResult } from '../../../verify/result.js';
-import type { Table } from '../../../verify/state.js';
+import type { BaselineSummary, ScheduleResult } from '../../../verify/model/result.js';
+import type { Table } from '../../../verify/model/state.js';
+import { scheduleSeverity } from '../../../verify/verdict/severity.js';
 import type { TraceDocument } from '../../json-trace/document.js';
-import { brokerId, databaseId, externalSystemId } from '../../picture/cast.js';
+import { brokerId, databaseId, externalSystemId } from '../../picture/nodes.js';
 import type { Moment, Picture, PictureChange, PictureEnd, PictureNode } from '../../picture/picture.js';
 import { renderHtml } from '../html/page.js';
-import { suggestFix, suggestPoisonFix } from './cure.js';
-import { lessonByFix } from './cure-lessons.js';
 import { differencesByPlace } from './differences.js';
+import { lessonByFix } from './fix-lessons.js';
 import { actors, buildMoments, type Localize } from './moments.js';
-import { explainDiagnosis, outcomeSentence, poisonHandlingText, scheduleSeverity } from './outcome.js';
+import { explainDiagnosis, outcomeSentence, poisonHandlingText } from './outcome.js';
 import { inputText, scheduleText } from './phrases.js';
 import { picturedDatabases, picturedTable } from './pictured-databases.js';
 import { shownRow } from './scene-changes.js';
+import { suggestFix, suggestPoisonFix } from './suggested-fix.js';
 import { type ReportSubject, ReportView } from './view.js';
 import { howToAnswerText } from './warnings.js';
 

@@ -1,9 +1,8 @@
 // Short descriptions of side effects, inputs and schedules.
 
 import { present } from '../../../common/base/assert.js';
-import { sideEffectKey, toSideEffect } from '../../../verify/change.js';
-import { uniqueInputValues } from '../../../verify/inputs.js';
-import type { RejectedRequest, TimelineEvent } from '../../../verify/result.js';
+import { uniqueInputValues } from '../../../verify/model/inputs.js';
+import type { RejectedRequest, TimelineEvent } from '../../../verify/model/result.js';
 import {
   type Fault,
   type FaultPoint,
@@ -12,7 +11,8 @@ import {
   overlaps,
   type Schedule,
   type SideEffect,
-} from '../../../verify/schedule.js';
+} from '../../../verify/model/schedule.js';
+import { sideEffectKey, toSideEffect } from '../../../verify/model/side-effect.js';
 import type { Service } from '../../../verify/service-file/service.js';
 import { proxyRefusalText } from '../serve/commit-lines.js';
 import { refusalText, serveWordings } from '../serve/port-narrator.js';

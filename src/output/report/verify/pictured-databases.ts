@@ -1,6 +1,6 @@
 // The picture has a server for each database of the service.
 
-import { multiDatabaseNames, splitStatement, splitTable } from '../../../verify/database-names.js';
+import { multiDatabaseNames, splitStatement, splitTable } from '../../../verify/model/database-names.js';
 import type { Service } from '../../../verify/service-file/service.js';
 
 const defaultName = 'PostgreSQL';

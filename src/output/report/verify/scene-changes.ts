@@ -3,10 +3,10 @@
 import { extractEventId, guessEventIdPlace } from '../../../common/model/event-id.js';
 import type { Row } from '../../../common/model/sql.js';
 import { toLogRecord } from '../../../servers/kafka/protocol/record-text.js';
-import type { TimelineEvent } from '../../../verify/result.js';
-import type { SideEffect } from '../../../verify/schedule.js';
+import type { TimelineEvent } from '../../../verify/model/result.js';
+import type { SideEffect } from '../../../verify/model/schedule.js';
 import type { Service } from '../../../verify/service-file/service.js';
-import { brokerId, databaseId, externalSystemId } from '../../picture/cast.js';
+import { brokerId, databaseId, externalSystemId } from '../../picture/nodes.js';
 import type { PictureChange } from '../../picture/picture.js';
 import { picturedTable } from './pictured-databases.js';
 import { cut } from './view.js';

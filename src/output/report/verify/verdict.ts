@@ -1,10 +1,11 @@
 import { durationText } from '../../../common/text/duration.js';
 import type { CaseStatus } from '../../../simulator/suite/case-status.js';
-import type { BaselineSummary, CannotVerify, ComparisonSummary, ScheduleResult } from '../../../verify/result.js';
-import type { Schedule } from '../../../verify/schedule.js';
+import type { BaselineSummary, CannotVerify, ComparisonSummary, ScheduleResult } from '../../../verify/model/result.js';
+import type { Schedule } from '../../../verify/model/schedule.js';
 import type { KnownBug } from '../../../verify/service-file/service.js';
+import { hasFired } from '../../../verify/verdict/severity.js';
 import { effectiveSeverity, groupIntoBugs } from './bugs.js';
-import { isFinding } from './obstacle.js';
+import { isFinding } from './setup-error.js';
 import type { ReportSubject, ReportView } from './view.js';
 
 /** The result of a verification, whether it completed or was stopped. */
@@ -15,10 +16,6 @@ export interface VerificationResult extends ComparisonSummary {
   /** The results, in the order of `schedules`. */
   readonly results: readonly ScheduleResult[];
   readonly stoppedBy: CannotVerify | 'interrupt' | null;
-}
-
-export function hasFired({ outcome }: ScheduleResult): boolean {
-  return outcome.kind === 'same' || outcome.kind === 'poison' || 'finding' in outcome;
 }
 
 /** Counts the warnings that are not tied to a schedule. */

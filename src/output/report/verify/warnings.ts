@@ -1,11 +1,11 @@
 // Formats questions, and warnings that are not tied to a schedule.
 
-import { multiDatabaseNames, qualifyTable } from '../../../verify/database-names.js';
-import type { Question } from '../../../verify/judge/difference.js';
-import { groupBy } from '../../../verify/judge/groups.js';
-import { duplicatesEntry } from '../../../verify/judge/roles/user-list.js';
-import type { BaselineWarning, ScheduleResult } from '../../../verify/result.js';
-import { listLine, suggestionLines } from './addition.js';
+import type { Question } from '../../../verify/compare/difference.js';
+import { groupBy } from '../../../verify/compare/groups.js';
+import { duplicatesEntry } from '../../../verify/compare/roles/comparison-rules.js';
+import { multiDatabaseNames, qualifyTable } from '../../../verify/model/database-names.js';
+import type { BaselineWarning, ScheduleResult } from '../../../verify/model/result.js';
+import { listLine, suggestionLines } from './config-suggestion.js';
 import { differenceLines } from './differences.js';
 import { knownText } from './known.js';
 import { inputText, rejectedRequestText } from './phrases.js';

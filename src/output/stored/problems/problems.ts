@@ -1,6 +1,6 @@
 import { hasChecks, type Run } from '../../../simulator/engine/run.js';
 import type { Expectation, StepBegan, TraceEvent } from '../../../simulator/trace/event.js';
-import { isOptionalOperation } from '../../../simulator/trace/own-program.js';
+import { isOptionalOperation } from '../../../simulator/trace/external-handler.js';
 import type { ProblemDocument } from '../../json-trace/document.js';
 import type { ShownCounts } from '../limits.js';
 import type { ProblemWords } from '../words/en.js';

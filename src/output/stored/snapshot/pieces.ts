@@ -7,7 +7,7 @@ import { hasExpectationsFor, runningVariants } from '../../../simulator/engine/p
 import type { CheckedInvariant, Run } from '../../../simulator/engine/run.js';
 import { overallVerdict } from '../../../simulator/engine/run.js';
 import type { BranchSpec, Scenario } from '../../../simulator/scenario/scenario.js';
-import { deadLetteredRecords } from '../../../simulator/trace/parked-records.js';
+import { deadLetteredRecords } from '../../../simulator/trace/dead-lettered-records.js';
 import { StepCollector } from '../../../simulator/trace/step-collector.js';
 import { eventsOf, type StepEvents } from '../../../simulator/trace/steps.js';
 import { WorldState } from '../../../simulator/trace/world-state.js';

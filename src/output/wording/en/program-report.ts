@@ -1,5 +1,5 @@
 import type { RunVerdict } from '../../../simulator/engine/run.js';
-import { mistakes } from './mistakes.js';
+import { mistakes } from './bug-patterns.js';
 
 const answers = 'Answer each record with one line: applied, already-applied or unknown: TEXT.';
 const noMigrations =

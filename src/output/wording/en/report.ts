@@ -5,7 +5,7 @@ import type { RunVerdict } from '../../../simulator/engine/run.js';
 import type { ProgramFailed } from '../../../simulator/trace/program-event.js';
 import type { StepSkipped } from '../../../simulator/trace/skip-event.js';
 import { programFailureText } from '../program-failure.js';
-import { readableEvidence } from '../spelled-evidence.js';
+import { readableEvidence } from '../readable-evidence.js';
 import { brokerFacts } from './broker.js';
 import { comparison } from './comparison.js';
 import { end, subjects } from './end.js';

@@ -3,7 +3,7 @@ import { describeOperation } from '../../../simulator/programs/operations.js';
 import { sides } from './broker.js';
 import { pluralize } from './pluralize.js';
 
-/** Messages for the `run` report, which `src/output/report/story` lays out. */
+/** Messages for the `run` report, which `src/output/report/run-report` lays out. */
 export const story = {
   topic: (name: string) => `topic ${name}`,
   database: (name: string) => `database ${name}`,

@@ -1,9 +1,9 @@
-import type { IgnoredItem, Place } from '../../../verify/judge/difference.js';
+import type { IgnoredItem, Place } from '../../../verify/compare/difference.js';
 import { pluralize } from './pluralize.js';
 import { advice } from './verify-advice.js';
 import { bug } from './verify-bug.js';
-import { fixes } from './verify-cures.js';
-import { story } from './verify-story.js';
+import { fixes } from './verify-fixes.js';
+import { story } from './verify-timeline.js';
 
 const schedules = (count: number) => pluralize(count, 'schedule');
 const items: Readonly<Record<Place['kind'], string>> = { table: 'row', topic: 'event', stub: 'call' };

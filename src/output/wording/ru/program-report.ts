@@ -1,5 +1,5 @@
 import type { programReport as en } from '../en/program-report.js';
-import { mistakes } from './mistakes.js';
+import { mistakes } from './bug-patterns.js';
 
 const answers = 'На каждую запись нужна одна строка: applied, already-applied или unknown: TEXT.';
 const noMigrations = 'Таблицы уже создал сценарий, поэтому отключите Flyway, Liquibase и другие миграции при старте.';

@@ -1,7 +1,7 @@
 import { placeText } from '../../../common/model/place-text.js';
 import type { en } from '../en/report.js';
 import { programFailureText } from '../program-failure.js';
-import { readableEvidence } from '../spelled-evidence.js';
+import { readableEvidence } from '../readable-evidence.js';
 import { brokerFacts } from './broker.js';
 import { comparison } from './comparison.js';
 import { end, subjects } from './end.js';

@@ -2,8 +2,8 @@ import type { VerifyWording } from '../en/verify.js';
 import { pluralize } from './pluralize.js';
 import { advice } from './verify-advice.js';
 import { bug } from './verify-bug.js';
-import { fixes } from './verify-cures.js';
-import { story } from './verify-story.js';
+import { fixes } from './verify-fixes.js';
+import { story } from './verify-timeline.js';
 
 const places = { table: 'таблица', topic: 'топик', stub: 'заглушка' };
 const items = {

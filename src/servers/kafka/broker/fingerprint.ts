@@ -4,7 +4,7 @@ import type { BrokerState } from './broker-state.js';
 import type { Group } from './group.js';
 import type { PartitionLog } from './partition-log.js';
 import type { ReplicaSet } from './replicas/replica-set.js';
-import type { TransactionMetadata } from './transactions/transactional.js';
+import type { TransactionMetadata } from './transactions/transaction-metadata.js';
 
 /** Optional parts of the fingerprint that matter only in some runs. Including one makes more states distinct. */
 export interface FingerprintScope {

@@ -5,7 +5,7 @@ import type { Group } from './group.js';
 import type { OffsetStore } from './offset-store.js';
 import type { PartitionLog } from './partition-log.js';
 import type { Topic } from './topics.js';
-import type { TransactionMetadata } from './transactions/transactional.js';
+import type { TransactionMetadata } from './transactions/transaction-metadata.js';
 
 /** The memory overhead of each object in 64-bit V8, excluding its payload and names, rounded up. */
 export const overhead = {

@@ -1,4 +1,4 @@
-import type { HostResult, StatementDescription } from '../../../common/model/own-program.js';
+import type { HostResult, StatementDescription } from '../../../common/model/external-handler.js';
 import { ERROR_FIELDS, type ErrorFields, type SqlResult } from '../../../common/model/sql.js';
 import type { TypedResult } from '../server-ids.js';
 

@@ -6,7 +6,7 @@ import { withHexColumns } from '../driver/binary-columns.js';
 import { type ReplyLimits, ReplyReader } from '../reply-reader.js';
 import type { TypedResult } from '../server-ids.js';
 import { type ServerAddress, withoutSecrets } from './address.js';
-import { connectMilliseconds, markKnown } from './connect-time.js';
+import { connectMilliseconds, markKnown } from './connect-timeout.js';
 import { Exchange, type Query } from './exchange.js';
 import { classifyConnectionError, ServerUnavailable } from './unavailable.js';
 

@@ -23,7 +23,7 @@ import type { ServerConnection } from './connection.js';
 import { defineDatabase } from './define.js';
 import { releaseExtensions } from './extensions.js';
 import { ServerReplicas } from './replicas.js';
-import { ReplyNormalizer } from './reply-normaliser.js';
+import { ReplyNormalizer } from './reply-normalizer.js';
 import { type RunContext, trackTransactionIds } from './run-context.js';
 import { RunNames } from './run-names.js';
 import { runSchemaSql } from './run-schema.js';

@@ -4,7 +4,7 @@ import type { EngineLimits } from '../watchdog.js';
 import type { Aborter } from './aborter.js';
 import type { ServerAddress } from './address.js';
 import type { ServerConnection } from './connection.js';
-import type { ReplyNormalizer } from './reply-normaliser.js';
+import type { ReplyNormalizer } from './reply-normalizer.js';
 import type { RunNames } from './run-names.js';
 import type { ServerFacts } from './server-facts.js';
 

@@ -15,7 +15,7 @@ import type { SessionScheduler, Wait } from './session-scheduler.js';
 import type { SessionServices } from './session-services.js';
 import type { BlockedStatement, SessionState } from './session-state.js';
 import { findRows, ReferencedRow, TargetRows } from './target-rows.js';
-import { findUnsupportedPart } from './wait-obstacle.js';
+import { findUnsupportedPart } from './unsupported-wait.js';
 import { parseWaitingForm, type RowsForm, type WaitingForm } from './waiting-form.js';
 
 /** The final result of a statement that was blocked. */

@@ -1,7 +1,6 @@
 import type { Socket } from 'node:net';
 import { headerBytes, messageType } from '../../postgres/framing.js';
 import type { MessageReader } from '../postgres-framing/message-reader.js';
-import { ReplyBuffer } from './client-side.js';
 import { type CommitHost, CommitInterceptor } from './commits.js';
 import { gateCodes } from './gate-sql.js';
 import { errorMessage, parseErrorFields, send } from './messages.js';
@@ -10,6 +9,7 @@ import { failingRequest, preparedName } from './prepared-transactions.js';
 import type { CommitContext, InjectedError } from './real-errors.js';
 import { chooseShownDatabase } from './replication/database-name.js';
 import { type SlotHost, SlotSession } from './replication/slot-session.js';
+import { ReplyBuffer } from './reply-buffer.js';
 import { readRequest } from './requests.js';
 import type { Startup } from './startup.js';
 import { StatementTracker } from './statements.js';

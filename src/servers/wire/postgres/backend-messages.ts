@@ -1,6 +1,6 @@
 // The messages that a server sends: https://www.postgresql.org/docs/18/protocol-message-formats.html
 
-import type { HostSession, TypedColumn } from '../../../common/model/own-program.js';
+import type { HostSession, TypedColumn } from '../../../common/model/external-handler.js';
 import { int16, int32, valueFields } from '../../postgres/framing.js';
 import { encodeError, encodeMessage, stringField } from '../postgres-framing/messages.js';
 import type { WireError } from './wire-error.js';

@@ -4,8 +4,8 @@ import { type FirstRequest, readFirstRequest } from '../postgres-framing/handsha
 import { MessageReader, type MessageSource } from '../postgres-framing/message-reader.js';
 import { MessageBody } from './message-body.js';
 import { Disconnected, fatalError } from './wire-error.js';
+import type { WireHints } from './wire-hints.js';
 import { wireLimits } from './wire-limits.js';
-import type { WireHints } from './wire-words.js';
 
 export interface ClientMessage {
   readonly type: string;

@@ -1,5 +1,5 @@
 import { present } from '../../../common/base/assert.js';
-import type { StatementDescription } from '../../../common/model/own-program.js';
+import type { StatementDescription } from '../../../common/model/external-handler.js';
 import { identifier } from '../../postgres/sql/quote.js';
 import { isWord } from '../../postgres/sql/split.js';
 import { isQuery } from '../../postgres/sql/statement.js';

@@ -4,7 +4,7 @@ import type {
   HostResult,
   HostSession,
   StatementDescription,
-} from '../../../common/model/own-program.js';
+} from '../../../common/model/external-handler.js';
 import { closesSession } from '../../../common/model/sql.js';
 import type { Command } from './command.js';
 import { type ConnectionNames, withConnectionNames } from './connection-names.js';

@@ -1,4 +1,4 @@
-import type { HostResult, StatementDescription } from '../../../common/model/own-program.js';
+import type { HostResult, StatementDescription } from '../../../common/model/external-handler.js';
 import type { Row } from '../../../common/model/sql.js';
 import type { Command } from './command.js';
 import type { Direction } from './cursor-command.js';

@@ -3,7 +3,7 @@ import { isWord } from '../../postgres/sql/split.js';
 import type { Command } from './command.js';
 import type { HostCalls } from './host-calls.js';
 import { fatalError } from './wire-error.js';
-import type { WireHints } from './wire-words.js';
+import type { WireHints } from './wire-hints.js';
 
 /**
  * Drivers fill these from the machine's locale and time zone. The session keeps its own values, so that a run is the

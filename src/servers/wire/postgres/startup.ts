@@ -4,8 +4,8 @@ import { passwordRequest } from './backend-messages.js';
 import type { ClientSocket } from './client-socket.js';
 import { MessageBody } from './message-body.js';
 import { fatalError } from './wire-error.js';
+import type { WireHints } from './wire-hints.js';
 import { wireLimits } from './wire-limits.js';
-import type { WireHints } from './wire-words.js';
 
 export interface Credentials {
   readonly user: string;

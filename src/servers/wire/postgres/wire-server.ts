@@ -1,7 +1,7 @@
 import { randomBytes, randomInt } from 'node:crypto';
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
-import type { SqlHost } from '../../../common/model/own-program.js';
+import type { SqlHost } from '../../../common/model/external-handler.js';
 import type { Language } from '../../../common/model/text.js';
 import { authenticationOk, backendKeyData, errorResponse, parameterStatus } from './backend-messages.js';
 import { ClientSocket } from './client-socket.js';
@@ -10,9 +10,9 @@ import { answerMessages } from './message-loop.js';
 import { SessionSettings } from './session-settings.js';
 import { type Credentials, readStartup } from './startup.js';
 import { Disconnected, fatalError, WireError } from './wire-error.js';
+import { type WireHints, wireHints } from './wire-hints.js';
 import { wireLimits } from './wire-limits.js';
 import { WireSession } from './wire-session.js';
-import { type WireHints, wireHints } from './wire-words.js';
 
 export interface WireServer {
   /** The TCP port on 127.0.0.1. */

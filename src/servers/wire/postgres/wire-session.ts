@@ -1,11 +1,11 @@
-import type { HostResult, StatementDescription } from '../../../common/model/own-program.js';
+import type { HostResult, StatementDescription } from '../../../common/model/external-handler.js';
 import { isWord } from '../../postgres/sql/split.js';
 import { type Command, needsTransactionBlock } from './command.js';
 import type { BoundValues, HostCalls } from './host-calls.js';
 import { PortalTable } from './portal-table.js';
 import type { SessionSettings } from './session-settings.js';
 import { sqlError, WireError } from './wire-error.js';
-import type { WireHints } from './wire-words.js';
+import type { WireHints } from './wire-hints.js';
 
 export interface PreparedStatement extends StatementDescription {
   /** Null for an empty query. */

@@ -3,7 +3,7 @@ import type { SqlOperation } from '../../../common/model/names.js';
 import { closesSession, type SentSql, type SqlValue, textOffset } from '../../../common/model/sql.js';
 import type { Database, ResumedStatement, Session, SessionResult } from '../../../servers/postgres/database.js';
 import type { Connection } from '../clients/connection.js';
-import type { DriverSessions } from '../own-program/driver-sessions.js';
+import type { DriverSessions } from '../external-handler/driver-sessions.js';
 import type { Replication } from '../world/replication.js';
 import { postgresDriver } from './client-library.js';
 import type { OperationWorld } from './send-with-fault.js';

@@ -1,4 +1,4 @@
-import { externalHandlerVariant } from '../../programs/own-variant.js';
+import { externalHandlerVariant } from '../../programs/external-handler-variant.js';
 import { programOf } from '../../programs/registry.js';
 import { type ResolvedVariant, resolveVariant, switchVariant } from '../../programs/resolve-variant.js';
 import type { ProcessSpec } from '../../scenario/setup.js';

@@ -12,8 +12,8 @@ import { Actor } from '../participants/actor.js';
 import { Process } from '../participants/process.js';
 import { processVariant } from '../participants/variant.js';
 import type { Recorder } from '../recorder.js';
-import { describeParticipants } from './cast.js';
 import { resolveSchema } from './databases.js';
+import { describeParticipants } from './participant-info.js';
 import { Servers } from './servers.js';
 
 export interface WorldOptions {

@@ -3,7 +3,7 @@ import type { Outcome } from '../../../common/model/names.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
 import { findStepOperations, unexpectedErrors } from '../../engine/expectations/step-expectations.js';
 import type { Run } from '../../engine/run.js';
-import { StepRefused } from '../../engine/step-player.js';
+import { StepRefused } from '../../engine/step-runner.js';
 import type { EvidenceCode } from '../../invariants/registry.js';
 import { type BaseScenario, generateScenarioYaml } from '../../scenario/generate/scenario-yaml.js';
 import type { Schedule, ScheduledStep } from '../../scenario/generate/schedule.js';
@@ -14,7 +14,7 @@ import type { TimeUse } from '../free-run/time-use.js';
 import { CachingServerPool } from '../reply-cache/caching-server-pool.js';
 import { type Description, describeRun } from './description.js';
 import { describeFinalState } from './final-state.js';
-import { type GeneratedRun, isAdvance, omitsNeededAdvance, runGenerated } from './played.js';
+import { type GeneratedRun, isAdvance, omitsNeededAdvance, runGenerated } from './generated-run.js';
 
 /** A schedule as an ordinary scenario, together with its run. */
 export interface Counterexample extends GeneratedRun {

@@ -3,10 +3,10 @@ import type { DatabaseServer } from '../../../servers/postgres/database.js';
 import type { Move } from '../free-run/move.js';
 import { type RunSetup, runsBuggyVariant, startRun } from '../free-run/setup.js';
 import type { CachingServer } from '../reply-cache/caching-server.js';
-import { finishAndCheck } from '../search/judge.js';
+import { finishAndCheck } from '../search/end-check.js';
 import { type State, violatedWithoutFaults } from '../search/state-graph.js';
 import { type Counterexample, shrink } from './counterexample.js';
-import { groupByImpact } from './harm.js';
+import { groupByImpact } from './impact.js';
 import { ScheduleRecorder } from './schedule-recorder.js';
 import { shortestPaths } from './shortest-paths.js';
 

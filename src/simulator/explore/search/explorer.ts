@@ -8,8 +8,8 @@ import { type RunSetup, startRun } from '../free-run/setup.js';
 import type { StateTracker } from '../reply-cache/server-state.js';
 import { type Bound, noFaultsUsed } from './bound.js';
 import type { Chooser } from './chooser.js';
+import { finishAndCheck } from './end-check.js';
 import { equalsIgnoringServer, StateInterner } from './global-state.js';
-import { finishAndCheck } from './judge.js';
 import { type SearchEdge, type SearchState, StateSpace } from './state-space.js';
 import { type MoveFailure, TransitionCache } from './transition-cache.js';
 

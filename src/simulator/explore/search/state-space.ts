@@ -3,8 +3,8 @@ import type { EngineRefusal } from '../../../servers/postgres/database.js';
 import type { PendingQuery } from '../reply-cache/server-state.js';
 import { type Bound, countFault, type FaultsUsed } from './bound.js';
 import { EnabledMoves } from './enabled-moves.js';
+import type { EndCheck } from './end-check.js';
 import type { GlobalState } from './global-state.js';
-import type { EndCheck } from './judge.js';
 import type { Edge, State } from './state-graph.js';
 import type { ExecutedMove, MoveFailure, TransitionCache } from './transition-cache.js';
 

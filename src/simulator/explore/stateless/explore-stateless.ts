@@ -6,7 +6,7 @@ import { limits } from '../../../common/base/limits.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
 import type { BaseScenario } from '../../scenario/generate/scenario-yaml.js';
 import type { Counterexample } from '../counterexample/counterexample.js';
-import { groupByImpact } from '../counterexample/harm.js';
+import { groupByImpact } from '../counterexample/impact.js';
 import { type Exploration, type ExploreOptions, summarizeGraph } from '../explore.js';
 import type { Move } from '../free-run/move.js';
 import { type CallSiteCell, countSchedules, postOrder } from '../search/state-graph.js';

@@ -1,6 +1,6 @@
-import type { ExternalHandler } from '../../../common/model/own-program.js';
+import type { ExternalHandler } from '../../../common/model/external-handler.js';
+import { listExternalHandlers, withExternalHandlers } from '../../scenario/external-handlers.js';
 import type { BaseScenario } from '../../scenario/generate/scenario-yaml.js';
-import { listExternalHandlers, withExternalHandlers } from '../../scenario/own-programs.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { prepareSetup, type RunSetup } from '../free-run/setup.js';
 

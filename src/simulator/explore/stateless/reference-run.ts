@@ -5,13 +5,13 @@ import { limits } from '../../../common/base/limits.js';
 import { withoutExecution } from '../../../common/model/fault.js';
 import { isSqlOperation } from '../../../common/model/names.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
-import { listExternalHandlers, withBuiltInHandlers } from '../../scenario/own-programs.js';
+import { listExternalHandlers, withBuiltInHandlers } from '../../scenario/external-handlers.js';
 import { type FreeRun, StepNotReady } from '../free-run/free-run.js';
 import { clockName, isOptional, type Move, type MoveAction, moveText } from '../free-run/move.js';
 import { type RunSetup, startRun } from '../free-run/setup.js';
 import { noFaultsUsed } from '../search/bound.js';
 import type { EnabledMoves } from '../search/enabled-moves.js';
-import { finishAndCheck } from '../search/judge.js';
+import { finishAndCheck } from '../search/end-check.js';
 
 /**
  * Returns the invariants that `moves` violate if correct built-in variants replace the external handlers. Other

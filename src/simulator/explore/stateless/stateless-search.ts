@@ -1,7 +1,7 @@
 import { limits } from '../../../common/base/limits.js';
 import { type DatabaseServer, EngineRefusal } from '../../../servers/postgres/database.js';
-import { canBuiltInRun, checkExternalHandlers } from '../../engine/own-program/built-in-reference.js';
-import { ProgramStopped } from '../../engine/own-program/program-stopped.js';
+import { canBuiltInRun, checkExternalHandlers } from '../../engine/external-handler/built-in-reference.js';
+import { ProgramStopped } from '../../engine/external-handler/program-stopped.js';
 import type { NamedVerdict } from '../../invariants/registry.js';
 import type { ScheduledStep } from '../../scenario/generate/schedule.js';
 import { topicsOf } from '../../trace/world-event.js';
@@ -12,7 +12,7 @@ import { type RunSetup, startRun } from '../free-run/setup.js';
 import { type Bound, countFault, noFaultsUsed } from '../search/bound.js';
 import type { Chooser } from '../search/chooser.js';
 import { EnabledMoves } from '../search/enabled-moves.js';
-import { finishAndCheck } from '../search/judge.js';
+import { finishAndCheck } from '../search/end-check.js';
 import { type Divergence, findDivergence, observe, statementsWithOtherValues } from './divergence.js';
 import { measureFootprint } from './footprint.js';
 import { violatedByReference } from './reference-run.js';

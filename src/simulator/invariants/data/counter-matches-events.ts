@@ -1,8 +1,8 @@
 import type { Row } from '../../../common/model/sql.js';
 import type { WorldState } from '../../trace/world-state.js';
+import type { CheckedEvent } from '../checked-event.js';
 import { addEvidence, newFindings, notExercisedVerdict, toVerdict } from '../findings.js';
 import type { DataInvariantTexts, Invariant, Verdict } from '../invariant.js';
-import type { CheckedEvent } from '../judged-event.js';
 import { formatDecimal, parseDecimal } from './decimal.js';
 import { type Fields, fieldsKey, parseFields, readNamedRows, valuesText } from './fields.js';
 import { type InTransit, replicaLag, unfinishedClient, unpublishedEvent, unreadEvents } from './in-transit.js';

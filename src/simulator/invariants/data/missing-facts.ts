@@ -1,6 +1,6 @@
 import { recordName } from '../../../common/model/record.js';
 import type { WorldState } from '../../trace/world-state.js';
-import type { CheckedEvent } from '../judged-event.js';
+import type { CheckedEvent } from '../checked-event.js';
 import { isAbortedOrAbandoned } from '../transactions.js';
 import { fieldsKey, parseFields, valuesText } from './fields.js';
 import { type InTransit, replicaLag, unfinishedClient, unpublishedEvent, unreadEvents } from './in-transit.js';

@@ -1,7 +1,7 @@
 import { type LogRecord, recordName } from '../../../common/model/record.js';
-import { deadLetteredRecords } from '../../trace/parked-records.js';
+import { deadLetteredRecords } from '../../trace/dead-lettered-records.js';
 import type { WorldState } from '../../trace/world-state.js';
-import type { CheckedEvent } from '../judged-event.js';
+import type { CheckedEvent } from '../checked-event.js';
 import { isSettled } from '../transactions.js';
 
 export interface TopicEvent {

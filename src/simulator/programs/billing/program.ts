@@ -6,7 +6,7 @@ import {
   type OnUnknown,
 } from '../history/consumer.js';
 import { onUnknown } from '../history/program.js';
-import { enumOption } from '../knob.js';
+import { enumOption } from '../option.js';
 import { asVariant, type Program, type ProgramVariant } from '../program.js';
 import { chargeOnce, type Deduplication } from './charge.js';
 

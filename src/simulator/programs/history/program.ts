@@ -1,4 +1,4 @@
-import { enumOption } from '../knob.js';
+import { enumOption } from '../option.js';
 import { asVariant, type Program } from '../program.js';
 import { type ConsumerMemory, consumeHistoryOnce, newConsumerMemory, type OnUnknown } from './consumer.js';
 import { historyVariants } from './variants.js';

@@ -1,10 +1,10 @@
 import type { ProgramVariant } from '../program.js';
 import { unprotectedHistory } from '../schemas.js';
+import * as wrong from './buggy-handlers.js';
 import { checkThenInsertRepository } from './check-then-insert.js';
 import type { ConsumerDesign } from './consumer.js';
 import { processHistoryOnce } from './process-once.js';
 import { sqlHistoryRepository } from './repository.js';
-import * as wrong from './wrong-handlers.js';
 
 type HistoryVariant = Omit<ProgramVariant, 'newMemory' | 'unit'> & { readonly design: ConsumerDesign };
 

@@ -1,4 +1,4 @@
-import { enumOption } from '../knob.js';
+import { enumOption } from '../option.js';
 import { asVariant, type Program, type ProgramVariant } from '../program.js';
 import type { SchemaAddition } from '../schemas.js';
 import { placeOrderOnce, type WriteStrategy } from './place-order.js';

@@ -1,4 +1,4 @@
-import type { OptionValues } from '../knob.js';
+import type { OptionValues } from '../option.js';
 import type { OptionConflict } from '../program.js';
 
 /** Options that have an effect only with certain values of another option. */

@@ -1,6 +1,6 @@
 import { asVariant, type OperationCounts, type Program, type ProgramVariant } from '../program.js';
 import { conflict } from './conflicts.js';
-import { relayOptions, startSql, toRelayDesign } from './knobs.js';
+import { relayOptions, startSql, toRelayDesign } from './options.js';
 import { newRelayMemory, type RelayMemory, relayOnce } from './relay.js';
 import { additions } from './strategies.js';
 

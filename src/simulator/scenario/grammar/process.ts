@@ -13,7 +13,7 @@ import {
   text,
   trueOrFalse,
 } from '../../../common/yaml/rules.js';
-import type { ProgramOption } from '../../programs/knob.js';
+import type { ProgramOption } from '../../programs/option.js';
 import type { PortName, Program } from '../../programs/program.js';
 import { programs } from '../../programs/registry.js';
 import { config } from './config.js';

@@ -10,7 +10,7 @@ import type {
   StepExpectation,
 } from '../expectation.js';
 import type { stateExpectation, stepExpectation } from '../grammar/expectation.js';
-import { RESULT_KEYS, type ResultKey } from '../steps/word.js';
+import { RESULT_KEYS, type ResultKey } from '../steps/step-type.js';
 import { linkKafkaState, linkPartitions } from './kafka-expectation.js';
 import type { SymbolTable } from './symbol-table.js';
 

@@ -1,6 +1,6 @@
 import type { Entry } from '../../../common/yaml/collections.js';
 import type { Reader } from '../../../common/yaml/reader.js';
-import { formatOptionValue, type OptionValues } from '../../programs/knob.js';
+import { formatOptionValue, type OptionValues } from '../../programs/option.js';
 import type { Program } from '../../programs/program.js';
 import { programOf, programs } from '../../programs/registry.js';
 import { type ResolvedVariant, resolveVariant, variantOptionNames } from '../../programs/resolve-variant.js';

@@ -4,7 +4,7 @@ import { type Read, unsignedInteger } from '../../../common/yaml/rules.js';
 import { type Template, templateText, type ValueTemplate } from '../../../common/yaml/template.js';
 import type { sentRecord } from '../grammar/record.js';
 import { isJson, type Payload, type ReadPayload } from '../grammar/values.js';
-import type { ActorContext } from '../steps/word.js';
+import type { ActorContext } from '../steps/step-type.js';
 import { findByName, type SymbolTable } from './symbol-table.js';
 
 /** A record that a step sends. Its expressions are evaluated at run time. */

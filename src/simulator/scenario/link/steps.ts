@@ -20,10 +20,10 @@ import { type FaultContext, readFaults } from '../grammar/fault.js';
 import { operationWords, type ReadAction, type ReadStep } from '../grammar/step.js';
 import type { Conclusion, Step } from '../scenario.js';
 import { actorStepType, type StepAction, stepType, worldStepType } from '../steps/registry.js';
-import { type LinkContext, RESTRICTED_MODIFIERS, type RestrictedModifier } from '../steps/word.js';
+import { type LinkContext, RESTRICTED_MODIFIERS, type RestrictedModifier } from '../steps/step-type.js';
 import { checkResultKeys, linkStepExpectation } from './expectation.js';
 import { requireDeadLetter } from './groups.js';
-import { findOperationByName } from './mistaken-word.js';
+import { findOperationByName } from './mistyped-step.js';
 import { RememberedNames } from './remembered-names.js';
 import { findByName, type SymbolTable } from './symbol-table.js';
 

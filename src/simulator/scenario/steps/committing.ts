@@ -7,7 +7,7 @@ import { template } from '../grammar/values.js';
 import { canBeNumber, checkPartition } from '../link/record.js';
 import type { ConsumerSpec } from '../setup.js';
 import { findConsumer, linkTopic, onlyPartitionOf, topicsReadBy } from './consuming.js';
-import type { ActorContext } from './word.js';
+import type { ActorContext } from './step-type.js';
 
 /** The keys that `commit-offset` and `send-offsets` share. */
 export const offsetFields = {

@@ -7,7 +7,7 @@ import { topicsOf } from '../../trace/world-event.js';
 import { partition } from '../grammar/names.js';
 import { findByName, type SymbolTable } from '../link/symbol-table.js';
 import type { ConsumerSpec } from '../setup.js';
-import type { ActorContext } from './word.js';
+import type { ActorContext } from './step-type.js';
 
 /** The consumer settings of the step's participant. Reports an error if it has no group. */
 export function findConsumer({ symbols, reader, key, actor, word }: ActorContext): ConsumerSpec | undefined {

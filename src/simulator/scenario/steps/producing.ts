@@ -6,7 +6,7 @@ import type { sentRecord } from '../grammar/record.js';
 import { linkRecord, type RecordTemplate } from '../link/record.js';
 import { recordText } from '../record-text.js';
 import type { EventSpec } from '../setup.js';
-import type { ActorContext } from './word.js';
+import type { ActorContext } from './step-type.js';
 
 /** The action of `produce` and `enqueue`. */
 export interface Send {

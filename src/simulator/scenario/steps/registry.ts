@@ -19,7 +19,7 @@ import {
   initTransactions,
   sendOffsets,
 } from './actor/transactions.js';
-import type { ActorStepType, StepType, WorldStepType } from './word.js';
+import type { ActorStepType, StepType, WorldStepType } from './step-type.js';
 import { addPartitions } from './world/add-partitions.js';
 import { advance } from './world/advance.js';
 import { broker } from './world/broker.js';

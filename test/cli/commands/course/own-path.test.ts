@@ -1,8 +1,8 @@
 import { gunzipSync } from 'node:zlib';
 import { expect, test, vi } from 'vitest';
-import { toScenarioFile } from '../../../../src/app/lab/source.js';
+import { toScenarioFile } from '../../../../src/app/playground/source.js';
 import { recordWin } from '../../../../src/cli/commands/course/lesson-record.js';
-import { playgroundAssets } from '../../../../src/cli/commands/pages/lab-assets.js';
+import { playgroundAssets } from '../../../../src/cli/commands/pages/playground-assets.js';
 import { openProgressFile } from '../../../../src/cli/progress.js';
 import { bundledText } from '../../../support/bundled.js';
 import { cli, inFolder } from '../../../support/cli.js';

@@ -2,7 +2,7 @@ import { appendFileSync, chmodSync, readdirSync, readFileSync, writeFileSync } f
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
-import { playgroundAssets } from '../../../../src/cli/commands/pages/lab-assets.js';
+import { playgroundAssets } from '../../../../src/cli/commands/pages/playground-assets.js';
 import { writeSite } from '../../../../src/cli/commands/pages/site-folder.js';
 import { courseSite } from '../../../../src/output/report/html/site.js';
 import { bundledCourse } from '../../../../src/simulator/course/current-course.js';

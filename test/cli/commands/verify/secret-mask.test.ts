@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { afterEach, expect, test, vi } from 'vitest';
 import { secretMask } from '../../../../src/cli/commands/verify/secret-mask.js';
 import { openVerifyOutputs } from '../../../../src/cli/commands/verify/verify-outputs.js';
-import { CannotVerify } from '../../../../src/verify/result.js';
+import { CannotVerify } from '../../../../src/verify/model/result.js';
 import { made, ofFile, service } from '../../../output/report/verify/made.js';
 import { sketches } from '../../../output/report/verify/sketches.js';
 import { cli, inFolder } from '../../../support/cli.js';

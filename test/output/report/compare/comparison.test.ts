@@ -4,10 +4,10 @@ import { type Comparison, compare } from '../../../../src/output/report/compare/
 import { comparisonDocument } from '../../../../src/output/report/compare/json.js';
 import { renderComparison } from '../../../../src/output/report/compare/text.js';
 import { buildLookahead } from '../../../../src/output/report/narration/violation.js';
-import { renderStep } from '../../../../src/output/report/story/render.js';
+import { renderStep } from '../../../../src/output/report/run-report/render.js';
 import type { PgliteServer } from '../../../../src/servers/postgres/pglite/pglite-server.js';
 import { programs } from '../../../../src/simulator/programs/registry.js';
-import { runAllBranches } from '../../../../src/simulator/suite/play.js';
+import { runAllBranches } from '../../../../src/simulator/suite/run-all-branches.js';
 import { bundledText } from '../../../support/bundled.js';
 import { isWider } from '../../../support/line-width.js';
 import { scenarioOf, smallWorld } from '../../../support/play.js';

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { LANGUAGES } from '../../../../src/common/model/text.js';
 import { buildPicture } from '../../../../src/output/report/picture/picture.js';
 import { generateQuestions } from '../../../../src/output/report/predict/question.js';
-import { renderText } from '../../../../src/output/report/story/render.js';
+import { renderText } from '../../../../src/output/report/run-report/render.js';
 import type { PgliteServer } from '../../../../src/servers/postgres/pglite/pglite-server.js';
 import { scenarioOf } from '../../../support/play.js';
 import { played } from '../../../support/played.js';

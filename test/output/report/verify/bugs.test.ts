@@ -14,7 +14,7 @@ import {
   verificationStatus,
 } from '../../../../src/output/report/verify/verdict.js';
 import { type ReportSubject, ReportView } from '../../../../src/output/report/verify/view.js';
-import { emptyComparisonSummary, type Finding, type ScheduleResult } from '../../../../src/verify/result.js';
+import { emptyComparisonSummary, type Finding, type ScheduleResult } from '../../../../src/verify/model/result.js';
 import type { KnownBug } from '../../../../src/verify/service-file/service.js';
 import { inFolder } from '../../../support/cli.js';
 import { changes, differs, does, made, ofFile, type Sketch } from './made.js';

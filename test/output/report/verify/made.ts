@@ -3,19 +3,19 @@
 import type { RowChange } from '../../../../src/common/model/sql.js';
 import type { Invocation, ReportSubject } from '../../../../src/output/report/verify/view.js';
 import { createBatch } from '../../../../src/servers/kafka/protocol/record-text.js';
-import { internalClientId } from '../../../../src/servers/wire/kafka/own-client.js';
-import { toCommitEffect } from '../../../../src/verify/change.js';
-import type { Difference, Item } from '../../../../src/verify/judge/difference.js';
+import { internalClientId } from '../../../../src/servers/wire/kafka/internal-client.js';
+import type { Difference, Item } from '../../../../src/verify/compare/difference.js';
 import type {
   BaselineSummary,
   Finding,
   PoisonHandling,
   ScheduleResult,
   TimelineEvent,
-} from '../../../../src/verify/result.js';
-import type { Fault, FaultPoint, Feed, Schedule, SideEffect } from '../../../../src/verify/schedule.js';
+} from '../../../../src/verify/model/result.js';
+import type { Fault, FaultPoint, Feed, Schedule, SideEffect } from '../../../../src/verify/model/schedule.js';
+import { toCommitEffect } from '../../../../src/verify/model/side-effect.js';
+import type { State } from '../../../../src/verify/model/state.js';
 import type { Input, Service } from '../../../../src/verify/service-file/service.js';
-import type { State } from '../../../../src/verify/state.js';
 
 const record = (value: string): Input => ({
   kind: 'send',

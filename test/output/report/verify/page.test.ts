@@ -5,7 +5,7 @@ import { escapeHtml } from '../../../../src/output/report/html/markup.js';
 import type { VerificationData } from '../../../../src/output/report/html/verification-data.js';
 import { renderVerificationHtml } from '../../../../src/output/report/verify/page/document.js';
 import { buildMapRows } from '../../../../src/output/report/verify/page/map-rows.js';
-import { maxTimelinesSize } from '../../../../src/output/report/verify/page/stories.js';
+import { maxTimelinesSize } from '../../../../src/output/report/verify/page/timelines.js';
 import { renderSchedulePage } from '../../../../src/output/report/verify/page.js';
 import { scheduleText } from '../../../../src/output/report/verify/phrases.js';
 import type { VerificationResult } from '../../../../src/output/report/verify/verdict.js';
@@ -15,7 +15,7 @@ import {
   CannotVerify,
   emptyComparisonSummary,
   type ScheduleResult,
-} from '../../../../src/verify/result.js';
+} from '../../../../src/verify/model/result.js';
 import { does, made, ofFile } from './made.js';
 import { sketches } from './sketches.js';
 import { hostileRun, hostileText, wholeRun } from './whole-run.js';

@@ -8,20 +8,20 @@ import { githubReporter } from '../../../../src/output/report/reporters/github.j
 import { jsonReporter } from '../../../../src/output/report/reporters/json.js';
 import { junitReporter } from '../../../../src/output/report/reporters/junit.js';
 import { tapReporter } from '../../../../src/output/report/reporters/tap.js';
-import { suggestIgnore, suggestionLines } from '../../../../src/output/report/verify/addition.js';
 import { bugParagraphs } from '../../../../src/output/report/verify/bug-lines.js';
 import { groupIntoBugs } from '../../../../src/output/report/verify/bugs.js';
 import { toSuiteSummary } from '../../../../src/output/report/verify/cases.js';
-import { suggestFix, suggestPoisonFix } from '../../../../src/output/report/verify/cure.js';
-import { lessonByFix } from '../../../../src/output/report/verify/cure-lessons.js';
+import { suggestIgnore, suggestionLines } from '../../../../src/output/report/verify/config-suggestion.js';
 import { itemText } from '../../../../src/output/report/verify/differences.js';
+import { lessonByFix } from '../../../../src/output/report/verify/fix-lessons.js';
 import { schedulePicture } from '../../../../src/output/report/verify/page.js';
+import { suggestFix, suggestPoisonFix } from '../../../../src/output/report/verify/suggested-fix.js';
 import { TextReport } from '../../../../src/output/report/verify/text-report.js';
 import { type VerificationResult, verificationStatus } from '../../../../src/output/report/verify/verdict.js';
 import { type ReportSubject, ReportView } from '../../../../src/output/report/verify/view.js';
 import { questionDetails } from '../../../../src/output/report/verify/warnings.js';
 import { wordings } from '../../../../src/output/wording/wordings.js';
-import type { IgnoredItem, Item } from '../../../../src/verify/judge/difference.js';
+import type { IgnoredItem, Item } from '../../../../src/verify/compare/difference.js';
 import {
   type BaselineSummary,
   CannotVerify,
@@ -29,7 +29,7 @@ import {
   type Outcome,
   type ScheduleResult,
   type SetupError,
-} from '../../../../src/verify/result.js';
+} from '../../../../src/verify/model/result.js';
 import { root } from '../../../project/docs/pages.js';
 import { inFolder } from '../../../support/cli.js';
 import { isWider } from '../../../support/line-width.js';

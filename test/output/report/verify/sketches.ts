@@ -1,4 +1,4 @@
-import type { SuggestedFix } from '../../../../src/output/report/verify/cure-lessons.js';
+import type { SuggestedFix } from '../../../../src/output/report/verify/fix-lessons.js';
 import { cdcSketches } from './cdc-sketches.js';
 import { changes, differs, does, rows, type Sketch } from './made.js';
 import { overlapSketches } from './overlap-sketches.js';

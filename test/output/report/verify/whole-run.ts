@@ -6,7 +6,7 @@ import {
   emptyComparisonSummary,
   type Outcome,
   type ScheduleResult,
-} from '../../../../src/verify/result.js';
+} from '../../../../src/verify/model/result.js';
 import {
   type Fault,
   type FaultPoint,
@@ -14,7 +14,7 @@ import {
   type Schedule,
   type SideEffectFault,
   serial,
-} from '../../../../src/verify/schedule.js';
+} from '../../../../src/verify/model/schedule.js';
 import { changes, differs, made, sitesOf } from './made.js';
 import { sketches } from './sketches.js';
 

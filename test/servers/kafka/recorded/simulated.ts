@@ -5,7 +5,7 @@ import { exceptionOf } from '../../../../src/servers/kafka/errors.js';
 import type { DatabaseServer } from '../../../../src/servers/postgres/database.js';
 import type { Run } from '../../../../src/simulator/engine/run.js';
 import { loadScenario } from '../../../../src/simulator/scenario/load.js';
-import { runAllBranches } from '../../../../src/simulator/suite/play.js';
+import { runAllBranches } from '../../../../src/simulator/suite/run-all-branches.js';
 import type { OperationDone, RecordRef, TraceEvent } from '../../../../src/simulator/trace/event.js';
 import { formerPartitionsOf, type GroupMember, memberPartitions } from '../../../../src/simulator/trace/group-event.js';
 import { inSyncBrokers } from '../../../../src/simulator/trace/log-event.js';

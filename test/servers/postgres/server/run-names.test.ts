@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ReplyNormalizer } from '../../../../src/servers/postgres/server/reply-normaliser.js';
+import { ReplyNormalizer } from '../../../../src/servers/postgres/server/reply-normalizer.js';
 import { RunNames } from '../../../../src/servers/postgres/server/run-names.js';
 
 const long = 'a'.repeat(51);

@@ -1,9 +1,9 @@
 import { setImmediate } from 'node:timers/promises';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import type { HostSession, SqlHost } from '../../../../src/common/model/own-program.js';
+import type { HostSession, SqlHost } from '../../../../src/common/model/external-handler.js';
+import { wireHints } from '../../../../src/servers/wire/postgres/wire-hints.js';
 import { wireLimits } from '../../../../src/servers/wire/postgres/wire-limits.js';
 import { serveWire, type WireServer } from '../../../../src/servers/wire/postgres/wire-server.js';
-import { wireHints } from '../../../../src/servers/wire/postgres/wire-words.js';
 import { plainHost } from '../../../support/plain-host.js';
 import { openServer } from '../../../support/server.js';
 import { close, flush, int32, message, query, RawClient, run, startup, sync, terminate } from './raw-client.js';

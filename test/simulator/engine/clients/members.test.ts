@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { renderText } from '../../../../src/output/report/story/render.js';
+import { renderText } from '../../../../src/output/report/run-report/render.js';
 import type { Run } from '../../../../src/simulator/engine/run.js';
 import { operationLines, play, scenarioOf } from '../../../support/play.js';
 import { openServer } from '../../../support/server.js';

@@ -2,7 +2,7 @@ import { afterAll, expect, test } from 'vitest';
 import { FAULT_KINDS } from '../../../../src/common/model/fault.js';
 import { TRANSACTION_OPERATIONS } from '../../../../src/common/model/names.js';
 import type { Run } from '../../../../src/simulator/engine/run.js';
-import { possibleFaults } from '../../../../src/simulator/stepping/by-hand.js';
+import { possibleFaults } from '../../../../src/simulator/stepping/manual-run.js';
 import { findStops } from '../../../../src/simulator/stepping/stops.js';
 import { eventsOf } from '../../../../src/simulator/trace/steps.js';
 import { operationLine, operationLines, play } from '../../../support/play.js';

@@ -5,9 +5,9 @@ import type { DatabaseServer } from '../../../../src/servers/postgres/database.j
 import { type Move, moveText } from '../../../../src/simulator/explore/free-run/move.js';
 import { prepareSetup, startRun } from '../../../../src/simulator/explore/free-run/setup.js';
 import { CachingServer } from '../../../../src/simulator/explore/reply-cache/caching-server.js';
+import { finishAndCheck } from '../../../../src/simulator/explore/search/end-check.js';
 import { Explorer } from '../../../../src/simulator/explore/search/explorer.js';
 import type { GlobalState } from '../../../../src/simulator/explore/search/global-state.js';
-import { finishAndCheck } from '../../../../src/simulator/explore/search/judge.js';
 import type { SearchState } from '../../../../src/simulator/explore/search/state-space.js';
 import { bundledText } from '../../../support/bundled.js';
 import { scenarioOf } from '../../../support/play.js';

@@ -1,6 +1,6 @@
 // Renders the bugs in the HTML report.
 
-import type { BaselineSummary, ScheduleResult } from '../../../../verify/result.js';
+import type { BaselineSummary, ScheduleResult } from '../../../../verify/model/result.js';
 import { type Content, html, type Markup } from '../../html/template.js';
 import { type BugFact, buildBugEntry } from '../bug-entry.js';
 import { effectiveSeverity, type FoundBug } from '../bugs.js';

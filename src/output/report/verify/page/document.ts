@@ -11,7 +11,7 @@ import type { VerificationResult } from '../verdict.js';
 import type { ReportSubject } from '../view.js';
 import { PageView } from './page-view.js';
 import { reportMarkup } from './report.js';
-import { selectTimelines } from './stories.js';
+import { selectTimelines } from './timelines.js';
 
 /** Renders the HTML report. A replay of a single schedule shows only the player. */
 export function renderVerificationHtml(ending: VerificationResult, subject: ReportSubject, lang: Language): string {

@@ -1,8 +1,8 @@
 // Assigns each schedule to one row of the fault map.
 
-import { groupBy } from '../../../../verify/judge/groups.js';
-import type { BaselineSummary } from '../../../../verify/result.js';
-import { type FaultPoint, faultedInput, firstFaultPoint, type Schedule } from '../../../../verify/schedule.js';
+import { groupBy } from '../../../../verify/compare/groups.js';
+import type { BaselineSummary } from '../../../../verify/model/result.js';
+import { type FaultPoint, faultedInput, firstFaultPoint, type Schedule } from '../../../../verify/model/schedule.js';
 import { isSameSideEffect } from '../phrases.js';
 
 export interface MapRow {

@@ -1,10 +1,11 @@
 // The fault map has a row for each baseline side effect and a column for each kind of fault.
 
-import type { BaselineSummary, ScheduleResult } from '../../../../verify/result.js';
-import { type Schedule, scheduleKinds } from '../../../../verify/schedule.js';
+import type { BaselineSummary, ScheduleResult } from '../../../../verify/model/result.js';
+import { type Schedule, scheduleKinds } from '../../../../verify/model/schedule.js';
+import { outcomeName, type Severity } from '../../../../verify/verdict/severity.js';
 import { type Content, html, type Markup } from '../../html/template.js';
 import { effectiveSeverity, type FoundBug } from '../bugs.js';
-import { outcomeName, poisonHandlingText, type Severity } from '../outcome.js';
+import { poisonHandlingText } from '../outcome.js';
 import { faultPointText, inputText, scheduleText } from '../phrases.js';
 import { howToAnswerText } from '../warnings.js';
 import { bugHeading, bugNumber } from './bug-cards.js';

@@ -4,7 +4,7 @@ import { verifyPage as ru } from '../../../wording/ru/verify-page.js';
 import type { FoundBug } from '../bugs.js';
 import type { VerificationResult } from '../verdict.js';
 import { cut, type ReportSubject, ReportView } from '../view.js';
-import type { EmbeddedTimelines } from './stories.js';
+import type { EmbeddedTimelines } from './timelines.js';
 
 export const pageWordings: Readonly<Record<Language, VerifyPageWording>> = { en, ru };
 

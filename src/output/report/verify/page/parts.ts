@@ -1,7 +1,8 @@
 // Markup that several sections share.
 
+import type { Severity } from '../../../../verify/verdict/severity.js';
 import { type Content, html, type Markup } from '../../html/template.js';
-import { type Severity, severityStyle } from '../outcome.js';
+import { severityStyle } from '../outcome.js';
 import type { PageView } from './page-view.js';
 
 /** Renders the icon for an outcome, optionally with a bug number. The caller must add a text label. */

@@ -1,10 +1,10 @@
 // The sections that say what the verdict covers. They use the texts of the terminal report.
 
+import { hasFired } from '../../../../verify/verdict/severity.js';
 import { type Content, html, type Markup } from '../../html/template.js';
 import { coverageLines, ignoredItemLines } from '../closing.js';
-import { setupErrorDetails } from '../obstacle.js';
 import { hintText } from '../opening.js';
-import { hasFired } from '../verdict.js';
+import { setupErrorDetails } from '../setup-error.js';
 import { formatBaselineWarning, lateWarnings, questionLines } from '../warnings.js';
 import type { PageView } from './page-view.js';
 import { linesMarkup, signMarkup } from './parts.js';

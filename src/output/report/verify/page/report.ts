@@ -3,8 +3,8 @@
 import { LANGUAGES } from '../../../../common/model/text.js';
 import { html, type Markup } from '../../html/template.js';
 import { overallVerdict } from '../closing.js';
-import { setupErrorSentence } from '../obstacle.js';
 import { severityStyle } from '../outcome.js';
+import { setupErrorSentence } from '../setup-error.js';
 import { explainIncompleteRun, verificationStatus } from '../verdict.js';
 import { bugCards } from './bug-cards.js';
 import { mapMarkup } from './map.js';

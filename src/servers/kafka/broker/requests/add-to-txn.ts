@@ -3,7 +3,7 @@
 
 import type { Reply, Request } from '../../protocol/api.js';
 import type { BrokerState } from '../broker-state.js';
-import { downgradeFencedError } from '../transactions/transactional.js';
+import { downgradeFencedError } from '../transactions/transaction-metadata.js';
 
 /** If any partition is unknown, none is added. */
 export function addPartitionsToTxn(

@@ -2,7 +2,11 @@ import type { BrokerErrorName } from '../../errors.js';
 import type { Reply, Request } from '../../protocol/api.js';
 import { type EndTxnRequest, usesTransactionV2 } from '../../protocol/transactions.js';
 import type { BrokerState } from '../broker-state.js';
-import { downgradeFencedError, lastUsableEpoch, type TransactionMetadata } from '../transactions/transactional.js';
+import {
+  downgradeFencedError,
+  lastUsableEpoch,
+  type TransactionMetadata,
+} from '../transactions/transaction-metadata.js';
 
 /** `repeat` means a retry of a request whose reply was lost. */
 type EndTxnDecision = 'end' | 'repeat' | BrokerErrorName;

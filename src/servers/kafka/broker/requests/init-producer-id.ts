@@ -1,7 +1,11 @@
 import type { BrokerErrorName } from '../../errors.js';
 import type { Reply, Request } from '../../protocol/api.js';
 import type { BrokerState } from '../broker-state.js';
-import { downgradeFencedError, lastUsableEpoch, type TransactionMetadata } from '../transactions/transactional.js';
+import {
+  downgradeFencedError,
+  lastUsableEpoch,
+  type TransactionMetadata,
+} from '../transactions/transaction-metadata.js';
 
 /**
  * Each session of an idempotent producer gets a new id (rule P7), even if it requests an epoch bump for its old id. A

@@ -3,7 +3,7 @@
 import { earliest, type Instant } from '../../../../common/base/time.js';
 import type { BrokerState } from '../broker-state.js';
 import { PeriodicCheck } from '../periodic-check.js';
-import type { TransactionMetadata } from './transactional.js';
+import type { TransactionMetadata } from './transaction-metadata.js';
 
 export function transactionChecks({ config, transactions }: BrokerState, startedAt: Instant): PeriodicCheck[] {
   const check = (

@@ -6,7 +6,7 @@ import type { Emit, TransactionEndCause } from '../broker-event.js';
 import { type MemoryBudget, memoryOfText, overhead } from '../memory.js';
 import type { OffsetStore } from '../offset-store.js';
 import type { PartitionLog } from '../partition-log.js';
-import { lastUsableEpoch, TransactionMetadata, type WrittenMarker } from './transactional.js';
+import { lastUsableEpoch, TransactionMetadata, type WrittenMarker } from './transaction-metadata.js';
 
 /** The partitions and group that a transaction writes to. */
 export interface Targets {

@@ -6,7 +6,7 @@ import type { Draft, ReplyBody } from '../codec/messages.js';
 import type { BrokerSide, PortEvent } from '../port-event.js';
 import { classifyBrokerReply } from './broker-side.js';
 import type { FaultRule, KafkaFaults, RequestSummary } from './fault-rule.js';
-import { summarizeFetch, summarizeRequest, type TopicNames } from './meaning.js';
+import { summarizeFetch, summarizeRequest, type TopicNames } from './request-summary.js';
 
 /** The link between one client and the cluster. */
 export interface Link {

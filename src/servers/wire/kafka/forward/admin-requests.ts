@@ -1,10 +1,10 @@
 import { type ErrorName, errorName, errorNumber } from '../codec/error-codes.js';
 import type { WireRequest } from '../codec/frames.js';
 import { noUuid } from '../codec/messages.js';
+import { type AccessDecision, sendAllowed } from './access-decision.js';
 import { internalVersions } from './brokers.js';
 import { type Exchange, type Handlers, reportForeignAccess, withProxyAddress } from './exchange.js';
-import { byName, type TopicName } from './own-topics.js';
-import { type AccessDecision, sendAllowed } from './verdict.js';
+import { byName, type TopicName } from './owned-topics.js';
 
 const topicResource = 2;
 const groupResource = 32;

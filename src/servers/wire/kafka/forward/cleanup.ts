@@ -3,7 +3,7 @@ import { type Cleanup, ConnectionLost } from '../cluster.js';
 import { errorName } from '../codec/error-codes.js';
 import type { Forwarding } from './exchange.js';
 import { forwardLimits } from './forward-limits.js';
-import { byName } from './own-topics.js';
+import { byName } from './owned-topics.js';
 
 const attempts = 5;
 

@@ -2,13 +2,13 @@ import type { Address, PortHost } from '../cluster.js';
 import type { WireRequest } from '../codec/frames.js';
 import type { ApiName, Draft, ReplyBody, RequestBody } from '../codec/messages.js';
 import type { Refusal } from '../port-event.js';
+import type { AccessDecision, EmitChange } from './access-decision.js';
 import type { Brokers } from './brokers.js';
 import type { GroupEvents } from './group-events.js';
 import type { LogEvents } from './log-events.js';
-import type { OwnedGroups } from './own-groups.js';
-import type { OwnedTopics } from './own-topics.js';
-import type { OwnedTransactions } from './own-transactions.js';
-import type { AccessDecision, EmitChange } from './verdict.js';
+import type { OwnedGroups } from './owned-groups.js';
+import type { OwnedTopics } from './owned-topics.js';
+import type { OwnedTransactions } from './owned-transactions.js';
 
 /** The state shared by all connections to one real cluster. */
 export interface Forwarding {

@@ -1,18 +1,18 @@
 import { present } from '../../../../common/base/assert.js';
 import { type Address, type Cluster, ConnectionLost, type GroupMember, type PortHost } from '../cluster.js';
 import { errorName } from '../codec/error-codes.js';
+import type { EmitChange } from './access-decision.js';
 import { addressText } from './broker-socket.js';
 import { Brokers } from './brokers.js';
 import { cleanUp } from './cleanup.js';
+import { discoverCluster } from './discovery.js';
 import type { Forwarding } from './exchange.js';
 import { ForwardedConnection } from './forwarded-connection.js';
 import { GroupEvents } from './group-events.js';
 import { LogEvents } from './log-events.js';
-import { OwnedGroups } from './own-groups.js';
-import { OwnedTopics } from './own-topics.js';
-import { OwnedTransactions } from './own-transactions.js';
-import { discoverCluster } from './survey.js';
-import type { EmitChange } from './verdict.js';
+import { OwnedGroups } from './owned-groups.js';
+import { OwnedTopics } from './owned-topics.js';
+import { OwnedTransactions } from './owned-transactions.js';
 
 /**
  * Proxies a real Kafka cluster. Clients can access only the topics and groups that they created through the proxy, and

@@ -3,7 +3,7 @@ import type { GroupMember } from '../cluster.js';
 import { errorName } from '../codec/error-codes.js';
 import type { WireRequest } from '../codec/frames.js';
 import type { ReplyBody, RequestBody } from '../codec/messages.js';
-import type { EmitChange } from './verdict.js';
+import type { EmitChange } from './access-decision.js';
 
 type Member = GroupView['members'][number];
 

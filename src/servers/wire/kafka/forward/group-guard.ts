@@ -2,9 +2,9 @@
 
 import type { ErrorName } from '../codec/error-codes.js';
 import type { ApiName, ReplyBody, RequestBody } from '../codec/messages.js';
+import type { AccessDecision } from './access-decision.js';
 import { type Exchange, reportForeignAccess } from './exchange.js';
-import type { OwnedGroups } from './own-groups.js';
-import type { AccessDecision } from './verdict.js';
+import type { OwnedGroups } from './owned-groups.js';
 
 export type AuthorizationContext = Pick<Exchange<ApiName>, 'groups' | 'topics' | 'refuse'>;
 type Options = Parameters<OwnedGroups['authorize']>[2];

@@ -1,10 +1,10 @@
 import { errorNumber } from '../codec/error-codes.js';
 import { errorReply } from '../codec/error-reply.js';
 import { coordinatorTypes, noUuid, type RequestBody } from '../codec/messages.js';
+import { sendAllowed } from './access-decision.js';
 import { type Handlers, reportForeignAccess, withProxyAddress } from './exchange.js';
 import { type AuthorizationContext, acceptedOffsets, authorizeGroups, commitError, errorFor } from './group-guard.js';
 import { findTransactionCoordinator } from './transaction-requests.js';
-import { sendAllowed } from './verdict.js';
 
 export const groupRequests: Handlers<
   | 'FindCoordinator'

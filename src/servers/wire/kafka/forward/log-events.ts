@@ -1,7 +1,7 @@
 import type { TransactionName } from '../../../kafka/broker/broker-event.js';
 import type { RecordBatch } from '../../../kafka/protocol/record-batch.js';
 import type { ReplyBody } from '../codec/messages.js';
-import type { EmitChange } from './verdict.js';
+import type { EmitChange } from './access-decision.js';
 
 interface Topic {
   readonly name: string;

@@ -6,9 +6,9 @@ import { errorName, errorNumber } from '../codec/error-codes.js';
 import { errorReply } from '../codec/error-reply.js';
 import type { WireRequest } from '../codec/frames.js';
 import type { Draft, ReplyBody, RequestBody } from '../codec/messages.js';
+import { sendAllowed } from './access-decision.js';
 import { type Exchange, type Handlers, reportForeignAccess, withProxyAddress } from './exchange.js';
-import { byName } from './own-topics.js';
-import { sendAllowed } from './verdict.js';
+import { byName } from './owned-topics.js';
 
 type ProducedTopics = RequestBody<'Produce'>['topicData'];
 

@@ -2,10 +2,10 @@ import { type ErrorName, errorName } from '../codec/error-codes.js';
 import { errorReply } from '../codec/error-reply.js';
 import type { WireRequest } from '../codec/frames.js';
 import type { Draft, ReplyBody } from '../codec/messages.js';
+import { sendAllowed } from './access-decision.js';
 import { type Exchange, type Handlers, reportForeignAccess, withProxyAddress } from './exchange.js';
 import { acceptedOffsets, commitError, errorFor } from './group-guard.js';
-import { byName } from './own-topics.js';
-import { sendAllowed } from './verdict.js';
+import { byName } from './owned-topics.js';
 
 /** If the producer's epoch is current, these errors mean that the coordinator aborted the transaction. */
 const timeoutErrors: readonly (ErrorName | null)[] = ['INVALID_PRODUCER_EPOCH', 'INVALID_TXN_STATE', 'PRODUCER_FENCED'];

@@ -3,7 +3,7 @@
 import { present } from '../../../../common/base/assert.js';
 import { isolationLevels } from '../../../kafka/protocol/fetch.js';
 import { errorNumber } from '../codec/error-codes.js';
-import { encodeStoredBatches } from '../codec/kept-batches.js';
+import { encodeStoredBatches } from '../codec/raw-batches.js';
 import { type Converter, errorFor, resolveTopicName, withErrorNumber, withErrorNumbersByTopic } from './exchange.js';
 
 /** The session id 0 in the reply declines a fetch session, so each request names all its partitions (KIP-227). */

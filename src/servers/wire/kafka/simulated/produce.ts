@@ -3,7 +3,7 @@ import type { RecordBatch } from '../../../kafka/protocol/record-batch.js';
 import { maxBatchItems } from '../codec/batches.js';
 import { BrokenBatch } from '../codec/codec-errors.js';
 import { errorNumber } from '../codec/error-codes.js';
-import { decodeForStorage } from '../codec/kept-batches.js';
+import { decodeForStorage } from '../codec/raw-batches.js';
 import { type Converter, type Exchange, errorFor, resolveTopicName } from './exchange.js';
 
 /** The remaining budget for decompressing and parsing one request's records. */

@@ -1,6 +1,6 @@
 import { described, text } from '../../../../common/yaml/rules.js';
 import { linkQueued, sentEventsText } from '../producing.js';
-import { defineActorStep, REQUEST_KEYS } from '../word.js';
+import { defineActorStep, REQUEST_KEYS } from '../step-type.js';
 
 export const ack = defineActorStep({
   grammar: described("Sends the queued record with this name and gets the broker's reply.", text),

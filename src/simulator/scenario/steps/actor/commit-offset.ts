@@ -2,7 +2,7 @@ import { mapping, optional, shorthand } from '../../../../common/yaml/collection
 import { described, trueOrFalse } from '../../../../common/yaml/rules.js';
 import { operationsSentByStep } from '../../../trace/steps.js';
 import { linkOffsets, offsetFields, offsetsScript, offsetsSubject, offsetsText } from '../committing.js';
-import { defineActorStep, REQUEST_KEYS } from '../word.js';
+import { defineActorStep, REQUEST_KEYS } from '../step-type.js';
 
 export const commitOffset = defineActorStep({
   grammar: described(

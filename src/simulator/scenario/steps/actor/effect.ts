@@ -2,7 +2,7 @@ import { mapping, optional, required, shorthand } from '../../../../common/yaml/
 import { described, text } from '../../../../common/yaml/rules.js';
 import { type Template, templateText } from '../../../../common/yaml/template.js';
 import { value } from '../../grammar/values.js';
-import { defineActorStep, REQUEST_KEYS } from '../word.js';
+import { defineActorStep, REQUEST_KEYS } from '../step-type.js';
 
 /** Refers to the event of the last fetched record. The empty name cannot clash with a name in a scenario. */
 const lastFetched: Template = [{ name: '', path: [] }];

@@ -1,7 +1,7 @@
 import { described } from '../../../../common/yaml/rules.js';
 import { sentRecord } from '../../grammar/record.js';
 import { linkSend, sendSubject, sendText, sentEventsText } from '../producing.js';
-import { defineActorStep, REQUEST_KEYS } from '../word.js';
+import { defineActorStep, REQUEST_KEYS } from '../step-type.js';
 
 export const enqueue = defineActorStep({
   grammar: described('Puts a record in the producer\'s buffer without sending it. Name it with "as".', sentRecord),

@@ -2,7 +2,7 @@ import { limits } from '../../../../common/base/limits.js';
 import { mapping, optional, shorthand } from '../../../../common/yaml/collections.js';
 import { described, integer, orNothing } from '../../../../common/yaml/rules.js';
 import { linkSelection, selectionFields, selectionSubject, selectionText } from '../consuming.js';
-import { defineActorStep, REQUEST_KEYS } from '../word.js';
+import { defineActorStep, REQUEST_KEYS } from '../step-type.js';
 
 export const fetch = defineActorStep({
   grammar: described(

@@ -1,6 +1,6 @@
 import { described, nothing } from '../../../../common/yaml/rules.js';
 import { findSubscriber } from '../consuming.js';
-import { defineActorStep, REQUEST_KEYS } from '../word.js';
+import { defineActorStep, REQUEST_KEYS } from '../step-type.js';
 
 export const join = defineActorStep({
   grammar: described('Subscribes: the consumer asks to become a member of its group.', nothing),

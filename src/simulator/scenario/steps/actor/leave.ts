@@ -1,6 +1,6 @@
 import { described, nothing } from '../../../../common/yaml/rules.js';
 import { findSubscriber } from '../consuming.js';
-import { defineActorStep, REQUEST_KEYS } from '../word.js';
+import { defineActorStep, REQUEST_KEYS } from '../step-type.js';
 
 export const leave = defineActorStep({
   grammar: described('The consumer leaves its group.', nothing),

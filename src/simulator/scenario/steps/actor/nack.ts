@@ -2,7 +2,7 @@ import { mapping, optional, required, shorthand } from '../../../../common/yaml/
 import { described, text } from '../../../../common/yaml/rules.js';
 import { injectableErrors } from '../../../../servers/kafka/errors.js';
 import { linkQueued, sentEventsText } from '../producing.js';
-import { defineActorStep, REQUEST_KEYS } from '../word.js';
+import { defineActorStep, REQUEST_KEYS } from '../step-type.js';
 
 const defaultError = 'REQUEST_TIMED_OUT';
 const errors: readonly string[] = [...injectableErrors.produce, defaultError];

@@ -2,7 +2,7 @@ import type { LocalText } from '../../../../common/model/text.js';
 import { mapping, shorthand } from '../../../../common/yaml/collections.js';
 import { described, orNothing } from '../../../../common/yaml/rules.js';
 import { linkSelection, selectionFields, selectionSubject, selectionText } from '../consuming.js';
-import { defineActorStep, REQUEST_KEYS } from '../word.js';
+import { defineActorStep, REQUEST_KEYS } from '../step-type.js';
 
 function definePauseStep(word: 'pause' | 'resume', description: string, verb: LocalText) {
   return defineActorStep({

@@ -1,7 +1,7 @@
 import { described } from '../../../../common/yaml/rules.js';
 import { sentRecord } from '../../grammar/record.js';
 import { linkSend, sendSubject, sendText, sentEventsText } from '../producing.js';
-import { defineActorStep, REQUEST_KEYS } from '../word.js';
+import { defineActorStep, REQUEST_KEYS } from '../step-type.js';
 
 export const produce = defineActorStep({
   grammar: described("Sends a record and waits for the broker's reply.", sentRecord),

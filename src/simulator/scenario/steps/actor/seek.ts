@@ -5,7 +5,7 @@ import { eventsOf } from '../../../trace/steps.js';
 import { template } from '../../grammar/values.js';
 import { canBeNumber } from '../../link/record.js';
 import { checkAssigned, findConsumer, linkTopic, onlyPartitionOf, selectionFields } from '../consuming.js';
-import { defineActorStep, REQUEST_KEYS } from '../word.js';
+import { defineActorStep, REQUEST_KEYS } from '../step-type.js';
 
 export const seek = defineActorStep({
   grammar: described(

@@ -5,12 +5,12 @@ import { parseSessionName, sessionName } from '../../../../common/model/session-
 import { type Located, type Reader, sourceOf, spanOf } from '../../../../common/yaml/reader.js';
 import { type Rule, text } from '../../../../common/yaml/rules.js';
 import { walPositionFunctions } from '../../../../servers/postgres/sql/unrepeatable.js';
-import { reportMistypedStep } from '../../link/mistaken-word.js';
+import { reportMistypedStep } from '../../link/mistyped-step.js';
 import { reportCutByComment, reportOperationAsSql } from '../../link/not-sql.js';
 import { adaptStatement, linkStatement } from '../../link/statement.js';
 import { findByName } from '../../link/symbol-table.js';
 import { summarizeSql } from '../../sql-summary.js';
-import { defineActorStep, REQUEST_KEYS, RESTRICTED_MODIFIERS } from '../word.js';
+import { defineActorStep, REQUEST_KEYS, RESTRICTED_MODIFIERS } from '../step-type.js';
 
 /** Accepts any scalar, even an empty one, because `link` gives better errors for text that is not SQL. */
 const anyScalar: Rule<Located<string>> = {

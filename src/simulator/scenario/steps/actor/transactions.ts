@@ -4,7 +4,7 @@ import { mapping, shorthand } from '../../../../common/yaml/collections.js';
 import { described, nothing } from '../../../../common/yaml/rules.js';
 import { operationsSentByStep } from '../../../trace/steps.js';
 import { linkOffsets, offsetFields, offsetsScript, offsetsSubject, offsetsText } from '../committing.js';
-import { type ActorContext, defineActorStep, REQUEST_KEYS } from '../word.js';
+import { type ActorContext, defineActorStep, REQUEST_KEYS } from '../step-type.js';
 
 /** Reports an actor whose producer has no `transactional.id`. */
 function findTransactional({ symbols, reader, key, actor, word }: ActorContext): { actor: string } | undefined {

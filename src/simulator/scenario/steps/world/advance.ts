@@ -1,6 +1,6 @@
 import { formatDuration } from '../../../../common/base/time.js';
 import { described, duration } from '../../../../common/yaml/rules.js';
-import { defineWorldStep } from '../word.js';
+import { defineWorldStep } from '../step-type.js';
 
 const russianUnits: Readonly<Record<string, string>> = { ms: 'мс', s: 'с', min: 'мин', h: 'ч', d: 'сут' };
 

@@ -6,7 +6,7 @@ import { described, oneOf, type Read, text } from '../../../../common/yaml/rules
 import { type InjectedErrorOf, injectableErrors } from '../../../../servers/kafka/errors.js';
 import { brokerId } from '../../grammar/names.js';
 import { findByName, type SymbolTable } from '../../link/symbol-table.js';
-import { defineWorldStep, type LinkContext } from '../word.js';
+import { defineWorldStep, type LinkContext } from '../step-type.js';
 
 /** The records of one event, by its id, or all records for one topic. The other field is null. */
 interface Target {

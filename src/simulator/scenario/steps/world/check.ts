@@ -1,7 +1,7 @@
 import { described } from '../../../../common/yaml/rules.js';
 import { stateExpectation } from '../../grammar/expectation.js';
 import { linkState } from '../../link/expectation.js';
-import { defineWorldStep } from '../word.js';
+import { defineWorldStep } from '../step-type.js';
 
 export const check = defineWorldStep({
   grammar: described('Checks the state of tables, topics and groups at this point.', stateExpectation),

@@ -1,5 +1,5 @@
 import { described, text } from '../../../../common/yaml/rules.js';
-import { defineWorldStep, REQUEST_KEYS } from '../word.js';
+import { defineWorldStep, REQUEST_KEYS } from '../step-type.js';
 
 export const crash = defineWorldStep({
   grammar: described('Kills a process or an actor: it loses its memory and its connections.', text),

@@ -2,7 +2,7 @@ import { partitionText } from '../../../../common/model/place-text.js';
 import { mapping, required } from '../../../../common/yaml/collections.js';
 import { described, text } from '../../../../common/yaml/rules.js';
 import { offsetOrEnd, partition } from '../../grammar/names.js';
-import { defineWorldStep } from '../word.js';
+import { defineWorldStep } from '../step-type.js';
 
 export const deleteRecords = defineWorldStep({
   grammar: described(

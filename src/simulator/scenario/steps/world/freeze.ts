@@ -1,5 +1,5 @@
 import { described, text } from '../../../../common/yaml/rules.js';
-import { defineWorldStep, REQUEST_KEYS } from '../word.js';
+import { defineWorldStep, REQUEST_KEYS } from '../step-type.js';
 
 export const freeze = defineWorldStep({
   grammar: described('Pauses a process or an actor, heartbeats included, like a long GC pause.', text),

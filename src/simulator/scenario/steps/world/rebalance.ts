@@ -1,6 +1,6 @@
 import { list, mapping, optional, required, shorthand } from '../../../../common/yaml/collections.js';
 import { described, text } from '../../../../common/yaml/rules.js';
-import { defineWorldStep } from '../word.js';
+import { defineWorldStep } from '../step-type.js';
 
 export const rebalance = defineWorldStep({
   grammar: described(

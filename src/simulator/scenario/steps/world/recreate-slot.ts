@@ -1,6 +1,6 @@
 import { described, text } from '../../../../common/yaml/rules.js';
 import { programOf } from '../../../programs/registry.js';
-import { defineWorldStep } from '../word.js';
+import { defineWorldStep } from '../step-type.js';
 
 export const recreateSlot = defineWorldStep({
   grammar: described('Replaces the replication slot of a process with one that starts at the current position.', text),

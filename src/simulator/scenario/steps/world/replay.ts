@@ -1,7 +1,7 @@
 import { limits } from '../../../../common/base/limits.js';
 import { mapping, optional, required, shorthand } from '../../../../common/yaml/collections.js';
 import { described, integer, text } from '../../../../common/yaml/rules.js';
-import { defineWorldStep } from '../word.js';
+import { defineWorldStep } from '../step-type.js';
 
 export const replay = defineWorldStep({
   grammar: described(

@@ -1,5 +1,5 @@
 import { described, text } from '../../../../common/yaml/rules.js';
-import { defineWorldStep, REQUEST_KEYS } from '../word.js';
+import { defineWorldStep, REQUEST_KEYS } from '../step-type.js';
 
 export const restart = defineWorldStep({
   grammar: described('Starts a process or an actor again. Stops it first if it is running.', text),

@@ -13,7 +13,7 @@ import { fetchedRecords } from '../../../trace/fetched-records.js';
 import { eventsOf, operationsSentByStep, type StepEvents } from '../../../trace/steps.js';
 import { findByName, type SymbolTable } from '../../link/symbol-table.js';
 import type { ProcessSpec } from '../../setup.js';
-import { defineWorldStep, type LinkContext, RESULT_KEYS } from '../word.js';
+import { defineWorldStep, type LinkContext, RESULT_KEYS } from '../step-type.js';
 
 /** Where a `run` step stops: when the process has nothing left to do, or before it sends an operation. */
 export type Until = 'idle' | { readonly operation: Operation; readonly occurrence: number };

@@ -1,0 +1,69 @@
+// Builds a challenge's scenario with the student's edits applied.
+
+import { present } from '../../common/base/assert.js';
+import { isWarning } from '../../common/model/diagnostic.js';
+import { findSourceRange, withBlocks } from '../../common/yaml/rewrite.js';
+import { diagnosticSentence } from '../../output/report/errors/diagnostics.js';
+import { CodeProblem, type CodeRole, parseCode } from '../../simulator/programs/written/code.js';
+import type { ChallengePart } from '../../simulator/scenario/challenge.js';
+import type { Scenario } from '../../simulator/scenario/scenario.js';
+import { type LoadedScenario, parseFile } from '../load.js';
+import { aboutTables, lineAt, StudentCodeError } from './code-errors.js';
+import { challengeTexts } from './texts.js';
+
+/** The student's text for each part, by part id. A missing part keeps its starter code. */
+export type PartTexts = Readonly<Record<string, string>>;
+
+export interface EditedChallenge {
+  readonly source: string;
+  readonly scenario: Scenario;
+}
+
+const maxCharacters = 4000;
+const pathOf = ({ kind, of }: ChallengePart) => [kind === 'code' ? 'processes' : 'databases', of, kind];
+
+/** Undoes the typographic quotes, dashes and spaces that phones and word processors insert. */
+export function normalizeTypography(text: string): string {
+  return text
+    .replace(/\r\n?/g, '\n')
+    .replace(/[‘’]/g, "'")
+    .replace(/[“”«»]/g, '"')
+    .replace(/(?<=^|\s)—/g, '--')
+    .replace(/[^\S\n]/g, ' ')
+    .replace(/[^\P{C}\n]/gu, '');
+}
+
+/** @throws StudentCodeError */
+export function applyPartTexts({ file, scenario }: LoadedScenario, texts: PartTexts): EditedChallenge {
+  const parts = present(scenario.challenge, 'challenge').parts.filter(({ solution }) => solution !== null);
+  const blocks = parts.map((part) => {
+    const text = normalizeTypography(texts[part.id] ?? part.start);
+    check(part, text, scenario);
+    // This suffix keeps a text from being empty, or from being read as a path or the name of a built-in schema.
+    return [pathOf(part), `${text}\n;\n--\n`] as const;
+  });
+  const source = withBlocks(file.text, blocks);
+  const loaded = parseFile({ ...file, text: source });
+  if (loaded.kind === 'scenario') return { source, scenario: loaded.scenario };
+  const problem = present(
+    loaded.diagnostics.find(({ code }) => !isWarning(code)),
+    'diagnostic',
+  );
+  const why = { en: diagnosticSentence(problem, 'en'), ru: diagnosticSentence(problem, 'ru') };
+  for (const part of parts) {
+    const [start, end] = findSourceRange(source, pathOf(part));
+    const { start: at } = problem.span;
+    if (at >= start && at < end)
+      throw new StudentCodeError(part.id, lineAt(source, at) - lineAt(source, start) || null, why);
+  }
+  throw new StudentCodeError(null, null, aboutTables(why));
+}
+
+function check({ id, kind, of }: ChallengePart, text: string, { processes }: Scenario): void {
+  if (text.length > maxCharacters) throw new StudentCodeError(id, null, challengeTexts.tooLong(maxCharacters));
+  try {
+    if (kind === 'code') parseCode(text, processes.find(({ name }) => name === of)?.program as CodeRole);
+  } catch (error) {
+    throw error instanceof CodeProblem ? new StudentCodeError(id, error.line, error.why) : error;
+  }
+}

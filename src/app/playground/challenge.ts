@@ -1,0 +1,93 @@
+// Evaluates a challenge attempt, and draws the resulting run.
+
+import { present } from '../../common/base/assert.js';
+import { limits } from '../../common/base/limits.js';
+import type { LocalText } from '../../common/model/text.js';
+import type { PageMove, PageOperation } from '../../output/json-trace/page-challenge.js';
+import type { Picture } from '../../output/picture/picture.js';
+import { sentence } from '../../output/report/picture/local-text.js';
+import { buildPicture } from '../../output/report/picture/picture.js';
+import { summarizeUnmet } from '../../output/stored/problems/difference.js';
+import { runBranch } from '../../simulator/engine/run.js';
+import type { Scenario } from '../../simulator/scenario/scenario.js';
+import { eventsOf } from '../../simulator/trace/steps.js';
+import { type AttackResult, attack } from '../challenge/attack.js';
+import { applyPartTexts, type PartTexts } from '../challenge/edited-challenge.js';
+import { scoreMoves } from '../challenge/moves.js';
+import type { PostgresEngine } from '../engine.js';
+import type { LoadedScenario } from '../load.js';
+import { listFaultableOperations } from './challenge-page.js';
+import type { PlaygroundContext } from './context.js';
+import { skippedEditNotices } from './edit-texts.js';
+import { shownPicture } from './edited-picture.js';
+import { executeSpec, withExplainedErrors } from './execute-spec.js';
+import type { Source } from './run-spec.js';
+import { loadSource } from './source.js';
+
+export interface BreakAttemptResult {
+  readonly isWon: boolean;
+  readonly moves: number;
+  readonly picture: Picture;
+  readonly operations: readonly PageOperation[];
+  /** A message for each move that does not apply to this run. */
+  readonly notices: readonly LocalText[];
+}
+
+/**
+ * Evaluates the moves of a break challenge.
+ * @throws UsageError or NothingPlayed
+ */
+export async function playMoves(
+  { source, moves }: { readonly source: Source; readonly moves: readonly PageMove[] },
+  context: PlaygroundContext,
+): Promise<BreakAttemptResult> {
+  const edits = moves.map((move) => ({ kind: 'fault' as const, ...move }));
+  const executed = await executeSpec({ source, variant: null, branch: null, edits }, context);
+  const { edited, loaded } = executed;
+  const own = loaded.scenario.challenge;
+  const challenge = present(own?.kind === 'break' ? own : null, 'challenge to break');
+  const picture = shownPicture(executed);
+  const operations = listFaultableOperations(edited, challenge, picture);
+  return { ...scoreMoves(edited, challenge), picture, operations, notices: skippedEditNotices(edited) };
+}
+
+export interface FixAttemptResult {
+  readonly end: AttackResult;
+  /** The shortest attack after a loss, and the run without faults after a win. */
+  readonly picture: Picture | null;
+  /** The first of the author's expectations that this run does not meet. */
+  readonly unmet?: LocalText;
+}
+
+/**
+ * Evaluates the code of a fix challenge. Reports the number of schedules run as progress.
+ * @throws UsageError or NothingPlayed
+ */
+export async function attackCode(
+  { source, texts }: { readonly source: Source; readonly texts: PartTexts },
+  context: PlaygroundContext<number>,
+): Promise<FixAttemptResult> {
+  const { lang, signal, onProgress } = context;
+  const loaded = loadSource(source, lang);
+  const engine = await context.engine({ withoutScenarioTimeout: true });
+  const end = await withExplainedErrors(attack(loaded, texts, engine.server, { signal, onProgress }), loaded);
+  if (end.kind === 'won') return { end, ...(await draw(loaded, applyPartTexts(loaded, texts).scenario, null, engine)) };
+  if (end.kind !== 'lost') return { end, picture: null };
+  const { scenario } = loadSource({ ...('text' in source && source), text: end.source }, lang);
+  return { end, ...(await draw(loaded, scenario, end.branch, engine)) };
+}
+
+async function draw(loaded: LoadedScenario, scenario: Scenario, name: string | null, { server }: PostgresEngine) {
+  const branch = present(scenario.branches.find((each) => each.name === name) ?? scenario.branches[0], 'branch');
+  // `violates` describes the starter code, so it does not apply here.
+  const branchWithoutViolates = { ...branch, end: { ...branch.end, violates: null } };
+  const run = await withExplainedErrors(
+    runBranch(scenario, branchWithoutViolates, server, { withPicture: true }),
+    loaded,
+  );
+  const report = { scenario, runs: [run], options: { target: loaded.file.target, variant: null, lang: loaded.lang } };
+  const picture = buildPicture(report, run, present(run.sessions, 'session history'));
+  const failed = eventsOf(run.trace, 'expectation').find(({ met }) => !met);
+  const unmet = failed && sentence(({ wording }) => summarizeUnmet(failed, wording, limits.report));
+  return { picture, ...(unmet && { unmet }) };
+}

@@ -1,0 +1,32 @@
+import { type Diagnostic, isWarning } from '../../common/model/diagnostic.js';
+import type { Language } from '../../common/model/text.js';
+import { includedPrefix } from '../../output/report/errors/diagnostic-location.js';
+import { diagnosticSentence } from '../../output/report/errors/diagnostics.js';
+import { parseFile } from '../load.js';
+import { editMessages } from './edit-texts.js';
+import type { Source } from './run-spec.js';
+import { toScenarioFile } from './source.js';
+import { withoutStaleExpectations } from './stale-expectations.js';
+import type { TextProblem } from './text-problem.js';
+
+/** The loader's errors and warnings, in the order of the text. Does not need PostgreSQL. */
+export async function diagnose({ source }: { readonly source: Source }): Promise<TextProblem[]> {
+  const file = toScenarioFile(source);
+  const parsed = parseFile(file);
+  if (parsed.kind === 'scenario') return parsed.warnings.map((warning) => toProblem(warning, true));
+  const isPlayable = withoutStaleExpectations(file, parsed.diagnostics) !== null;
+  return parsed.diagnostics.map((diagnostic) => toProblem(diagnostic, isPlayable));
+}
+
+function toProblem(diagnostic: Diagnostic, isPlayable: boolean): TextProblem {
+  const isError = !isWarning(diagnostic.code);
+  const sentence = (lang: Language) =>
+    (isError && isPlayable ? `${editMessages[lang].unfitExpectation} ` : '') +
+    includedPrefix(diagnostic) +
+    diagnosticSentence(diagnostic, lang);
+  return {
+    severity: isError && !isPlayable ? 'error' : 'warning',
+    message: { en: sentence('en'), ru: sentence('ru') },
+    span: diagnostic.span,
+  };
+}

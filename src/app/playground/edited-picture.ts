@@ -1,0 +1,98 @@
+// Builds the picture of an edited run. Only invariants are checked, because the author's expectations describe the
+// original steps.
+
+import { present } from '../../common/base/assert.js';
+import type { LocalText } from '../../common/model/text.js';
+import type { Picture } from '../../output/picture/picture.js';
+import { sentences } from '../../output/report/picture/local-text.js';
+import { buildPicture } from '../../output/report/picture/picture.js';
+import { stopText } from '../../output/stored/problems/stop.js';
+import type { Run } from '../../simulator/engine/run.js';
+import { type EditedRun, isChanged } from '../../simulator/stepping/edited-run.js';
+import { eventsOf, groupBySteps } from '../../simulator/trace/steps.js';
+import { type editMessages, editText } from './edit-texts.js';
+import { isStopped, type SpecResult } from './execute-spec.js';
+
+export type EditVerdict = keyof typeof editMessages.en.summary;
+
+/** The edited run under the name of its branch. */
+export function shownRun({ original, edited: { run } }: SpecResult): Run {
+  const { name, title } = original.branch;
+  return { ...run, variant: original.variant, branch: { ...run.branch, name, title } };
+}
+
+export function shownPicture(executed: SpecResult): Picture {
+  const { report, edited } = executed;
+  const run = shownRun(executed);
+  const picture = buildPicture(report, run, present(run.sessions, 'session history'));
+  if (!isChanged(edited)) return picture;
+  const summary = editText((words) => words.summary[evaluateEdits(executed)]);
+  const problems = [...scriptNotes(executed), ...describeRunProblems(run)];
+  return { ...picture, end: { ...picture.end, summary, problems, teaches: null, next: [] } };
+}
+
+export function evaluateEdits({ original, edited: { run } }: SpecResult): EditVerdict {
+  const [before, violated, held] = [
+    invariantNames(original, 'violated'),
+    invariantNames(run, 'violated'),
+    invariantNames(run, 'holds'),
+  ];
+  const known = violationKeys(original);
+  if (violated.length > 0)
+    return violationKeys(run).every((harm) => known.includes(harm)) ? 'still-violated' : 'violated';
+  if (isStopped(run)) return 'stopped';
+  if (held.length === 0) return 'unchecked';
+  return before.length > 0 && before.every((name) => held.includes(name)) ? 'fixed' : 'holds';
+}
+
+/**
+ * Returns the violated invariants with their events, because an edit may violate the same invariant for a different
+ * event.
+ */
+function violationKeys({ invariants }: Run): string[] {
+  return invariants
+    .filter(({ applies, verdict }) => applies && verdict === 'violated')
+    .flatMap(({ name, evidence }) => [
+      name,
+      ...evidence.flatMap(({ args }) => ('event' in args ? `${name} ${args.event}` : [])),
+    ]);
+}
+
+export function invariantNames({ invariants }: Run, wanted: 'holds' | 'violated'): string[] {
+  return invariants.filter(({ applies, verdict }) => applies && verdict === wanted).map(({ name }) => name);
+}
+
+/**
+ * Warns that a new violation may be caused by a scripted actor that ignores failures, rather than by the design being
+ * demonstrated.
+ */
+export function scriptNotes(executed: SpecResult): LocalText[] {
+  const actors = evaluateEdits(executed) === 'violated' ? scriptedActors(executed.edited).join(', ') : '';
+  return actors ? [editText(({ scripted }) => scripted(actors))] : [];
+}
+
+/** An actor that only produces matters only if an edit names it. */
+function scriptedActors({ scenario, run, edits }: EditedRun): string[] {
+  const named = edits.map(({ edit }) => (edit.kind === 'fault' ? edit.at.actor : 'process' in edit && edit.process));
+  const active = eventsOf(run.trace, 'operation').flatMap(({ name, actor }) => (name === 'produce' ? [] : actor));
+  return scenario.actors.map(({ name }) => name).filter((name) => named.includes(name) || active.includes(name));
+}
+
+function describeRunProblems({ trace }: Run): LocalText[] {
+  const skipped = groupBySteps(trace).flatMap(({ began, events }) =>
+    eventsOf(events, 'step-skipped').map(({ of }) => (of ?? began).step),
+  );
+  const blocked = eventsOf(trace, 'run-ended')
+    .flatMap((ended) => ended.blocked)
+    .join(', ');
+  return [
+    ...(skipped.length > 0 ? [editText((words) => words.skipped([...new Set(skipped)]))] : []),
+    ...eventsOf(trace, 'fault-unfired').map(({ fault, operation, step }) =>
+      editText(({ stepping }) => stepping.unfired(fault, operation, step)),
+    ),
+    ...sentences(({ wording }) => [
+      ...eventsOf(trace, 'run-stopped').map((event) => stopText(event, wording)),
+      blocked && wording.atEnd.stillBlocked(blocked),
+    ]),
+  ];
+}

@@ -1,0 +1,76 @@
+import { present } from '../../common/base/assert.js';
+import { visible } from '../../common/text/visible.js';
+import type { Report } from '../../output/report/report.js';
+import type { DatabaseServer } from '../../servers/postgres/database.js';
+import type { Run } from '../../simulator/engine/run.js';
+import { maxEdits, readEdits } from '../../simulator/stepping/edit.js';
+import { type EditedRun, uneditedRun, withEdit } from '../../simulator/stepping/edited-run.js';
+import { explainError } from '../error-texts.js';
+import { UsageError } from '../errors.js';
+import type { LoadedScenario } from '../load.js';
+import { runLoadedScenario } from '../run-branches.js';
+import { checkVariant } from '../variants.js';
+import type { PlaygroundContext } from './context.js';
+import { editMessages } from './edit-texts.js';
+import type { RunSpec } from './run-spec.js';
+import { loadSource } from './source.js';
+
+export interface SpecResult {
+  readonly loaded: LoadedScenario;
+  /** Every branch without the edits. */
+  readonly report: Report;
+  /** The chosen branch without the edits. */
+  readonly original: Run;
+  readonly edited: EditedRun;
+  readonly server: DatabaseServer;
+}
+
+/** Caches the run after each edit of the latest spec, so that a new edit costs one run and an undo costs none. */
+let cache: { readonly key: string; readonly runs: readonly Run[]; readonly chain: readonly EditedRun[] } | null = null;
+
+/** @throws UsageError or NothingPlayed */
+export async function executeSpec(spec: RunSpec, context: PlaygroundContext): Promise<SpecResult> {
+  const { source, variant } = spec;
+  const { lang, signal } = context;
+  const words = editMessages[lang];
+  const edits = readEdits(spec.edits);
+  if (!edits) throw new UsageError(words.invalid(maxEdits));
+  const loaded = loadSource(source, lang);
+  const { scenario, file } = loaded;
+  checkVariant(scenario, variant ?? undefined);
+  const index = spec.branch === null ? 0 : scenario.branches.findIndex(({ name }) => name === spec.branch);
+  // Without edits the result has every branch anyway.
+  if (index < 0 && edits.length > 0) throw new UsageError(words.noBranch(visible(String(spec.branch))));
+  const { server, about } = await context.engine();
+  const key = JSON.stringify([scenario.hash, variant]);
+  const known = cache?.key === key ? cache : null;
+  const runs =
+    known?.runs ?? (await runLoadedScenario(loaded, server, { variant: variant ?? undefined, withPicture: true }));
+  const original = present(runs[Math.max(0, index)], 'run');
+  const base = { source: file.text, scenario, branch: original.branch.name, variant, processes: 1 };
+  let edited = uneditedRun(base, original);
+  const chain: EditedRun[] = [];
+  let isKnown = known?.chain[0]?.base.branch === base.branch;
+  for (const [number, edit] of edits.entries()) {
+    if (signal.aborted) throw new UsageError(words.cancelled);
+    const cached = known?.chain[number];
+    isKnown &&= JSON.stringify(cached?.edits[number]?.edit) === JSON.stringify(edit);
+    edited = (isKnown && cached) || (await withExplainedErrors(withEdit(edited, edit, server), loaded));
+    chain.push(edited);
+  }
+  // Do not cache a run that hit a time or memory limit, because it may succeed next time.
+  if (!isKnown && ![...runs, ...chain.map(({ run }) => run)].some(isStopped)) cache = { key, runs, chain };
+  const report = { scenario, runs, options: { target: file.target, variant, lang, server: about } };
+  return { loaded, report, original, edited, server };
+}
+
+export function isStopped({ trace }: Run): boolean {
+  return trace.some(({ kind }) => kind === 'run-stopped');
+}
+
+/** Turns the engine's errors into messages for the user. */
+export function withExplainedErrors<T>(work: Promise<T>, { file, lang }: LoadedScenario): Promise<T> {
+  return work.catch((error) => {
+    throw explainError(error, file.name, lang);
+  });
+}

@@ -1,0 +1,61 @@
+import { present } from '../../common/base/assert.js';
+import type { LocalText } from '../../common/model/text.js';
+import type { TraceDocument } from '../../output/json-trace/document.js';
+import { traceDocument } from '../../output/report/json-trace.js';
+import type { VariantInfo } from '../../simulator/scenario/variants.js';
+import { uneditedRun } from '../../simulator/stepping/edited-run.js';
+import { listVariantNames } from '../../simulator/suite/cases.js';
+import { findScenarioVariant } from '../variants.js';
+import { type Choices, listEditChoices } from './choices.js';
+import type { PlaygroundContext } from './context.js';
+import { skippedEditNotices } from './edit-texts.js';
+import { shownPicture, shownRun } from './edited-picture.js';
+import { executeSpec, type SpecResult } from './execute-spec.js';
+import { type RunMarks, runMarks } from './run-marks.js';
+import type { RunSpec } from './run-spec.js';
+
+export interface PlaygroundRunResult {
+  /** The trace of all branches, or only of the edited one. */
+  readonly trace: TraceDocument;
+  /** The available edits for each branch of the trace. */
+  readonly choices: readonly Choices[];
+  readonly variants: readonly VariantInfo[];
+  /** A message for each edit that was skipped because it does not apply to this run. */
+  readonly notices: readonly LocalText[];
+  /** The editor marks for the unedited run. */
+  readonly marks: RunMarks;
+}
+
+/** @throws UsageError or NothingPlayed */
+export async function play(spec: RunSpec, context: PlaygroundContext): Promise<PlaygroundRunResult> {
+  const executed = await executeSpec(spec, context);
+  const { loaded, edited } = executed;
+  const { scenario } = loaded;
+  const variants = [...new Set(listVariantNames(scenario))].map((name) => {
+    const { correct, summary } = findScenarioVariant(scenario, name);
+    return { name, correct, summary };
+  });
+  const shown = spec.edits.length === 0 ? everyBranch(executed) : editedBranch(executed);
+  return { ...shown, variants, marks: runMarks(loaded, executed.report.runs), notices: skippedEditNotices(edited) };
+}
+
+function everyBranch(executed: SpecResult): Pick<PlaygroundRunResult, 'trace' | 'choices'> {
+  const trace = traceDocument(executed.report);
+  const choices = executed.report.runs.map((original, index) => {
+    const edited = uneditedRun({ ...executed.edited.base, branch: original.branch.name }, original);
+    return listEditChoices(
+      { ...executed, original, edited },
+      present((trace.branches[index - 1] ?? trace).picture, 'picture'),
+    );
+  });
+  return { trace, choices };
+}
+
+function editedBranch(executed: SpecResult): Pick<PlaygroundRunResult, 'trace' | 'choices'> {
+  const { sessions, ...run } = shownRun(executed);
+  const picture = shownPicture(executed);
+  return {
+    trace: { ...traceDocument({ ...executed.report, runs: [run] }), picture },
+    choices: [listEditChoices(executed, picture)],
+  };
+}

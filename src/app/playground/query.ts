@@ -1,0 +1,94 @@
+import { scenarioStart } from '../../common/base/time.js';
+import type { SqlValue } from '../../common/model/sql.js';
+import { visible } from '../../common/text/visible.js';
+import type { Picture } from '../../output/picture/picture.js';
+import { limitText } from '../../output/report/errors/failures.js';
+import { wordings } from '../../output/wording/wordings.js';
+import { EngineBroken } from '../../servers/postgres/database.js';
+import { queryAt } from '../../simulator/stepping/query-at.js';
+import type { TraceEvent } from '../../simulator/trace/event.js';
+import { explainStepFailure } from '../error-texts.js';
+import { UsageError } from '../errors.js';
+import type { PlaygroundContext } from './context.js';
+import { editMessages } from './edit-texts.js';
+import { shownPicture } from './edited-picture.js';
+import { executeSpec, withExplainedErrors } from './execute-spec.js';
+import type { RunSpec } from './run-spec.js';
+
+export interface Query {
+  readonly spec: RunSpec;
+  /** The player's position, as the number of moments shown. */
+  readonly at: number;
+  readonly database: string;
+  readonly sql: string;
+}
+
+export interface QueryResult {
+  readonly tag: string;
+  readonly columns: readonly string[];
+  /** The first rows, with long values truncated. */
+  readonly rows: readonly (readonly SqlValue[])[];
+  readonly count: number;
+}
+
+const maxSqlChars = 10_000;
+const shownRows = 100;
+const shownChars = 1000;
+
+/**
+ * Runs one statement in a separate session, which sees only committed rows. The run is not affected.
+ * @throws UsageError with PostgreSQL's message, or NothingPlayed
+ */
+export async function query({ spec, at, database, sql }: Query, context: PlaygroundContext): Promise<QueryResult> {
+  const { lang } = context;
+  const words = editMessages[lang];
+  if (sql.length > maxSqlChars) throw new UsageError(words.longSql(maxSqlChars));
+  if (sql.trim() === '') throw new UsageError(words.notSql);
+  const executed = await executeSpec(spec, context);
+  const { loaded, edited, server } = executed;
+  if (!loaded.scenario.databases.some(({ name }) => name === database))
+    throw new UsageError(words.noDatabase(visible(database)));
+  const { trace } = edited.run;
+  const length = eventsShown(trace, shownPicture(executed), at);
+  if (trace.slice(0, length).some(({ kind }) => kind === 'run-stopped')) throw new UsageError(words.noQuery);
+  const answer = await withExplainedErrors(queryAt(edited, length, { database, sql }, server), loaded).catch(
+    (error) => {
+      throw error instanceof EngineBroken ? new UsageError(limitText(null, wordings[lang])) : error;
+    },
+  );
+  if (!answer) throw new UsageError(words.notSql);
+  if ('problems' in answer) throw new UsageError(explainStepFailure(answer, lang));
+  const { result, error, blockedBy } = answer.operation;
+  if (blockedBy) throw new UsageError(words.blocked(blockedBy.join(', ')));
+  if (result?.kind !== 'sql') throw new UsageError(`ERROR ${error?.code}: ${cut(answer.message ?? '')}`);
+  const { tag, columns, rows } = result;
+  return { tag, columns, rows: rows.slice(0, shownRows).map((row) => row.map(cut)), count: rows.length };
+}
+
+function cut(value: SqlValue): SqlValue {
+  return value !== null && value.length > shownChars ? `${value.slice(0, shownChars)}…` : value;
+}
+
+/**
+ * Returns the length of the shortest trace prefix that covers the operations, rows and clock of the first `at` moments.
+ */
+function eventsShown(trace: readonly TraceEvent[], { moments }: Picture, at: number): number {
+  const shown = moments.slice(0, Math.max(0, at));
+  const step = shown.at(-1)?.step ?? 1;
+  const after = (kind: 'step-began' | 'step-ended') =>
+    trace.findIndex((event) => event.kind === kind && event.step === step) + 1 || trace.length;
+  if (shown.length > 0 && moments[at]?.step !== step) return after('step-ended');
+  const inStep = shown.filter((moment) => moment.step === step);
+  const changes = inStep.flatMap((moment) => moment.changes);
+  const operations = inStep.flatMap(({ message }) => message?.id ?? []).reverse();
+  let rows = changes.filter(({ kind }) => kind === 'row').length;
+  let elapsed = changes.findLast((change) => change.kind === 'clock')?.elapsed ?? null;
+  let length = after('step-began');
+  while (length < trace.length && (operations.length > 0 || rows > 0 || elapsed !== null)) {
+    const event = trace[length++];
+    if (event?.kind === 'operation' && event.id === operations.at(-1)) operations.pop();
+    if (event?.kind === 'rows-committed') rows -= event.changes.length;
+    if (event?.kind === 'clock-advanced' && event.clock - scenarioStart === elapsed) elapsed = null;
+  }
+  return length;
+}

@@ -1,0 +1,33 @@
+import { renderText } from '../../output/report/run-report/render.js';
+import { runLoadedScenario } from '../run-branches.js';
+import { checkVariant } from '../variants.js';
+import type { PlaygroundContext } from './context.js';
+import type { RunSpec } from './run-spec.js';
+import { loadSource } from './source.js';
+
+interface ReportRequest extends Pick<RunSpec, 'source' | 'variant'> {
+  /** Like `--branch all`. */
+  readonly allBranches?: boolean;
+}
+
+/** What `inbox-sim run` writes to a file or a pipe. @throws UsageError or NothingPlayed */
+export async function report(
+  { source, variant, allBranches }: ReportRequest,
+  context: PlaygroundContext,
+): Promise<string> {
+  const loaded = loadSource(source, context.lang);
+  const { scenario, file, lang } = loaded;
+  checkVariant(scenario, variant ?? undefined);
+  const { server, about } = await context.engine();
+  const runs = await runLoadedScenario(loaded, server, { variant: variant ?? undefined, withViolationSteps: true });
+  return renderText(
+    { scenario, runs, options: { target: file.target, variant, lang, server: about } },
+    {
+      columns: 80,
+      color: 0,
+      tables: 'changed',
+      branch: allBranches ? 'all' : undefined,
+      offersTerms: file.target === scenario.id,
+    },
+  );
+}

@@ -1,0 +1,121 @@
+import { platform } from '#platform';
+import type { FaultKind } from '../../common/model/fault.js';
+import type { Language } from '../../common/model/text.js';
+import { hasCoverageGaps, violatedInvariants } from '../../output/report/explore/summary.js';
+import { type ExplorationView, explorationView } from '../../output/report/explore/view.js';
+import { type Exploration, explore, type Progress } from '../../simulator/explore/explore.js';
+import { programOf } from '../../simulator/programs/registry.js';
+import { expectedViolationsFor } from '../../simulator/scenario/expectation.js';
+import { scenarioVariants, type VariantInfo } from '../../simulator/scenario/variants.js';
+import { baseToExplore, exploredName, resolveBound, withOriginalLineNumbers } from '../explore.js';
+import type { PlaygroundContext } from './context.js';
+import { withExplainedErrors } from './execute-spec.js';
+import type { RunSpec } from './run-spec.js';
+import { loadSource } from './source.js';
+
+export type SearchTarget = Pick<RunSpec, 'source' | 'variant' | 'branch'>;
+
+/** The flags of `explore` with the same names. */
+export interface SearchOptions {
+  readonly faults: readonly FaultKind[];
+  readonly maxFaults: number;
+  readonly processes: number;
+  /** The maximum number of schedules to run. */
+  readonly budget: number;
+}
+
+export interface SearchProgress extends Progress {
+  readonly isShortening?: true;
+}
+
+export interface SearchResult {
+  /**
+   * `open` means that nothing was violated, but the search was incomplete, skipped something or missed a deliberate
+   * bug.
+   */
+  readonly verdict: 'holds' | 'breaks' | 'open';
+  /** What interrupted the search or the shrinking of its counterexample. */
+  readonly endedBy: 'stop' | 'budget' | null;
+  /** The report in every language, so that switching languages needs no new search. */
+  readonly report: Readonly<Record<Language, ExplorationView>>;
+  /** The shortest counterexample, as the scenario that `explore --save` writes. */
+  readonly counterexample: string | null;
+  /** A buggy variant to suggest next if no violation was found. */
+  readonly wrongVariant: Pick<VariantInfo, 'name' | 'summary'> | null;
+}
+
+/** The interval between progress reports. Stop requests are checked after each report. */
+const progressMilliseconds = 80;
+
+/** This variant fails without any fault, so it does not show the effect of faults. */
+const variantFailingWithoutFaults = 'no-inbox';
+
+/**
+ * Runs `explore` for the page. If aborted, returns the partial result.
+ * @throws UsageError or NothingPlayed if the scenario cannot be explored.
+ */
+export async function search(
+  { source, variant, branch, processes, budget, faults, maxFaults }: SearchTarget & SearchOptions,
+  context: PlaygroundContext<SearchProgress>,
+): Promise<SearchResult> {
+  const { signal } = context;
+  const target = { processes, ...(variant !== null && { variant }), ...(branch !== null && { branch }) };
+  const loaded = loadSource(source, context.lang);
+  const base = baseToExplore(loaded, target);
+  const { server } = await context.engine({ withoutScenarioTimeout: true });
+  let latest: Progress = { played: 0, states: 0, foundViolation: false };
+  let reportedAt = Number.NEGATIVE_INFINITY;
+  const shouldStop = async (progress: Progress) => {
+    latest = progress;
+    if (platform.host.milliseconds() - reportedAt >= progressMilliseconds) {
+      context.onProgress(progress);
+      await platform.host.nextTurn();
+      reportedAt = platform.host.milliseconds();
+    }
+    return signal.aborted || progress.played >= budget;
+  };
+  const onShorten = () => context.onProgress({ ...latest, foundViolation: true, isShortening: true });
+  const options = { bound: resolveBound({ faults, maxFaults }), shouldStop, signal, onShorten };
+  const exploration = await withExplainedErrors(
+    withOriginalLineNumbers(explore(base, server, options), base, server),
+    loaded,
+  );
+  const { complete, counterexample } = exploration;
+  const name = exploredName(base);
+  const verdict = searchVerdict(exploration);
+  const shown = 'lesson' in source ? withoutAuthorHints(exploration) : exploration;
+  return {
+    verdict,
+    endedBy:
+      signal.aborted && (counterexample || verdict === 'breaks' || !complete)
+        ? 'stop'
+        : !complete && latest.played >= budget
+          ? 'budget'
+          : null,
+    report: { en: explorationView(name, shown, 'en'), ru: explorationView(name, shown, 'ru') },
+    counterexample: counterexample?.text ?? null,
+    wrongVariant: verdict === 'holds' ? findBuggyVariant(exploration) : null,
+  };
+}
+
+/** Removes hints about editing the scenario, because a student who views a lesson has no file to edit. */
+function withoutAuthorHints(exploration: Exploration): Exploration {
+  return { ...exploration, actors: exploration.actors.map((actor) => ({ ...actor, hints: [] })) };
+}
+
+function searchVerdict(exploration: Exploration): SearchResult['verdict'] {
+  if (violatedInvariants(exploration).length > 0) return 'breaks';
+  const { complete, ends, expected } = exploration;
+  return complete && ends.length > 0 && !hasCoverageGaps(exploration) && expected !== 'breaks' ? 'holds' : 'open';
+}
+
+/** Prefers a variant that the branch expects to break, unless it leaves nothing to search for. */
+function findBuggyVariant({ base: { scenario, variant }, branch }: Exploration): SearchResult['wrongVariant'] {
+  const wrong = [
+    ...scenarioVariants(scenario),
+    ...scenario.processes.flatMap((spec) => programOf(spec).variants),
+  ].filter(({ name, correct }) => !correct && name !== variant);
+  const expected = wrong.find(({ name }) => expectedViolationsFor(branch.end.violates, name).length > 0);
+  const found = expected && expected.name !== variantFailingWithoutFaults ? expected : wrong[0];
+  return found ? { name: found.name, summary: found.summary } : null;
+}

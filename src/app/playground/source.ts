@@ -1,0 +1,50 @@
+import { limits } from '../../common/base/limits.js';
+import type { Language } from '../../common/model/text.js';
+import { visible } from '../../common/text/visible.js';
+import { nearest } from '../../common/yaml/nearest.js';
+import { catalog } from '../catalog.js';
+import { cliMessages } from '../cli-messages.js';
+import { UsageError } from '../errors.js';
+import { type LoadedScenario, loadFile, parseFile } from '../load.js';
+import { readScenario, type ScenarioFile } from '../scenario-files.js';
+import type { Source } from './run-spec.js';
+import { withoutStaleExpectations } from './stale-expectations.js';
+
+const mebibyte = 1024 * 1024;
+
+/**
+ * Inline YAML gets an empty path, so that it can read only its attached `files`.
+ * @throws UsageError
+ */
+export function toScenarioFile(source: Source): ScenarioFile {
+  if ('lesson' in source) return readLesson(source.lesson);
+  const name = 'scenario.yaml';
+  const { length } = new TextEncoder().encode(source.text);
+  if (length > limits.scenarioBytes)
+    throw new UsageError(cliMessages().tooLarge(name, (length / mebibyte).toFixed(1), limits.scenarioBytes / mebibyte));
+  return { target: name, path: '', name, text: source.text, ...(source.files && { attached: source.files }) };
+}
+
+/** The id may come from a URL, so it must never be treated as a path. */
+function readLesson(id: string): ScenarioFile {
+  const known = catalog().map((entry) => entry.id);
+  if (known.includes(id)) return readScenario(id);
+  throw new UsageError(cliMessages().noScenario(visible(id), nearest(id, known).join(', '), null));
+}
+
+/** @throws UsageError with all diagnostics, if the scenario has errors outside its expectations. */
+export function loadSource(source: Source, lang: Language): LoadedScenario {
+  const file = toScenarioFile(source);
+  try {
+    return loadFile(file, lang);
+  } catch (error) {
+    const parsed = parseFile(file);
+    const rest = parsed.kind === 'diagnostics' && withoutStaleExpectations(file, parsed.diagnostics);
+    if (!rest) throw error;
+    return loadFile(rest, lang);
+  }
+}
+
+export async function sourceText({ source }: { readonly source: Source }): Promise<string> {
+  return toScenarioFile(source).text;
+}

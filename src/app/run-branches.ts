@@ -1,0 +1,56 @@
+import { notesText } from '../output/report/errors/failures.js';
+import { includedEntry, includedStatement } from '../output/report/errors/included-location.js';
+import { rebalancingNotes } from '../output/report/findings/rebalancing.js';
+import { wordings } from '../output/wording/wordings.js';
+import type { DatabaseServer } from '../servers/postgres/database.js';
+import type { Run } from '../simulator/engine/run.js';
+import { BranchesRefused, type BranchRunOptions, runAllBranches } from '../simulator/suite/run-all-branches.js';
+import { explainError } from './error-texts.js';
+import { UsageError } from './errors.js';
+import type { LoadedScenario } from './load.js';
+
+/**
+ * Runs every branch.
+ * @throws UsageError or NothingPlayed if the scenario cannot run.
+ */
+export async function runLoadedScenario(
+  { scenario, file, lang }: LoadedScenario,
+  server: DatabaseServer,
+  options: BranchRunOptions = {},
+): Promise<readonly Run[]> {
+  try {
+    return await runAllBranches(scenario, server, options);
+  } catch (error) {
+    throw explainError(error, file.name, lang, includedEntry(error, scenario, file.name));
+  }
+}
+
+export interface BranchResults {
+  readonly runs: readonly Run[];
+  /** The reason why some branches are missing from `runs`, or null. Throw it after reporting the other branches. */
+  readonly refusal: UsageError | null;
+}
+
+/** Like {@link runLoadedScenario}, but a rejected branch throws only if no other branch could run. */
+export async function runAllowedBranches(
+  loaded: LoadedScenario,
+  server: DatabaseServer,
+  options: BranchRunOptions = {},
+): Promise<BranchResults> {
+  try {
+    return { runs: await runLoadedScenario(loaded, server, { withViolationSteps: true, ...options }), refusal: null };
+  } catch (error) {
+    if (!(error instanceof UsageError && error.cause instanceof BranchesRefused && error.cause.runs.length > 0))
+      throw error;
+    return { runs: error.cause.runs, refusal: error };
+  }
+}
+
+/** PostgreSQL's messages for unexpected errors, and notes on unfinished rebalances; empty if there are none. */
+export function renderNotes({ file, lang }: LoadedScenario, runs: readonly Run[]): string {
+  const notes = runs.flatMap((run) =>
+    run.notes.map((note) => ({ ...note, included: includedStatement(run, note.step, file.name) })),
+  );
+  const errors = notesText(notes, file.name, wordings[lang]);
+  return errors + rebalancingNotes(runs, file.name, wordings[lang]);
+}

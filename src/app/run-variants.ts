@@ -1,0 +1,29 @@
+import type { Report } from '../output/report/report.js';
+import type { Scenario } from '../simulator/scenario/scenario.js';
+import { declaredCases } from '../simulator/suite/cases.js';
+import type { PostgresEngine } from './engine.js';
+import type { LoadedScenario } from './load.js';
+import { type BranchResults, runAllowedBranches } from './run-branches.js';
+
+/** The scenario as written (null), and each other variant that its `violates` names. */
+export function declaredVariants(scenario: Scenario): (string | null)[] {
+  return declaredCases(scenario).map(({ variant }) => variant);
+}
+
+/**
+ * Runs each variant once. Null selects the scenario as written.
+ * @throws UsageError or NothingPlayed
+ */
+export async function runVariants(
+  loaded: LoadedScenario,
+  { server, about }: PostgresEngine,
+  variants: readonly (string | null)[],
+): Promise<(Report & BranchResults)[]> {
+  const { scenario, file, lang } = loaded;
+  const reports: (Report & BranchResults)[] = [];
+  for (const variant of new Set(variants)) {
+    const executed = await runAllowedBranches(loaded, server, { variant: variant ?? undefined, withPicture: true });
+    reports.push({ scenario, ...executed, options: { target: file.target, variant, lang, server: about } });
+  }
+  return reports;
+}

@@ -1,0 +1,51 @@
+// Opens the student's text editor on a file that contains only the editable parts.
+
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { normalizeTypography, type PartTexts } from '../../../app/challenge/edited-challenge.js';
+import { decodeText } from '../../../common/base/encoding.js';
+import { removeRecursively } from '../../../common/platform/node/remove.js';
+import { shellWord } from '../../../common/text/visible.js';
+
+const noteMark = '--|';
+const partHeading = (id: string) => `-- == ${id} ==`;
+
+export function configuredEditor(): string | undefined {
+  const { env, stdin } = process;
+  return (stdin.isTTY && (env.VISUAL || env.EDITOR)) || undefined;
+}
+
+/** Returns null if the editor fails. The call is synchronous, so that no prompt consumes the editor's keystrokes. */
+export function editInFile(editor: string, notes: readonly string[], texts: PartTexts): PartTexts | null {
+  let folder: string | undefined;
+  try {
+    folder = mkdtempSync(join(tmpdir(), 'inbox-sim-'));
+    const path = join(folder, 'challenge.sql');
+    const sections = Object.entries(texts).map(([id, text]) => `\n${partHeading(id)}\n${text.trimEnd()}\n`);
+    writeFileSync(path, [...notes.map((line) => `${noteMark} ${line}\n`), ...sections].join(''));
+    const quoted = process.platform === 'win32' ? `"${path}"` : shellWord(path);
+    const { status } = spawnSync(`${editor} ${quoted}`, { shell: true, stdio: 'inherit', env: process.env });
+    const saved = status === 0 ? decodeText(readFileSync(path)) : null;
+    return typeof saved === 'string' ? splitIntoParts(saved, Object.keys(texts)) : null;
+  } catch {
+    return null;
+  } finally {
+    if (folder) removeRecursively(folder);
+  }
+}
+
+/** Lines before the first heading belong to the first part, so deleting a heading loses nothing. */
+function splitIntoParts(file: string, ids: readonly string[]): PartTexts {
+  const found = new Map<string, string[]>();
+  let [current = ''] = ids;
+  for (const line of normalizeTypography(file).split('\n')) {
+    const heading = ids.find((id) => line.trim() === partHeading(id));
+    current = heading ?? current;
+    const lines = found.get(current) ?? [];
+    if (!heading && !line.startsWith(noteMark) && (lines.length > 0 || line.trim() !== '')) lines.push(line);
+    if (heading || lines.length > 0) found.set(current, lines);
+  }
+  return Object.fromEntries([...found].map(([id, lines]) => [id, lines.join('\n').trimEnd()]));
+}

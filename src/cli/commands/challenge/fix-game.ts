@@ -1,0 +1,159 @@
+import { attack } from '../../../app/challenge/attack.js';
+import type { PartTexts } from '../../../app/challenge/edited-challenge.js';
+import { availableFields } from '../../../app/challenge/fields.js';
+import { solutionTexts } from '../../../app/challenge/soundness.js';
+import { meaningLines } from '../../../output/report/challenge/keywords.js';
+import { goalLines, partLines, roleOf } from '../../../output/report/challenge/parts.js';
+import type { ChallengePart } from '../../../simulator/scenario/challenge.js';
+import type { Choice } from '../../terminal/prompter.js';
+import { StatusLine } from '../../terminal/status-line.js';
+import { type FixChallenge, showAttack } from './attack-report.js';
+import { Draft } from './draft.js';
+import { configuredEditor, editInFile } from './external-editor.js';
+import type { Game, GameContext } from './game.js';
+import { Hints } from './hints.js';
+import { LineEditor } from './line-editor.js';
+import type { Action } from './screen.js';
+
+/** A fix challenge: the student edits the code, and the explorer searches for a schedule that breaks it. */
+export class FixGame implements Game {
+  isWon = false;
+  readonly #hints: Hints;
+  readonly #draft: Draft;
+  /** The parts that the student may change, the code first. */
+  readonly #editableParts: readonly ChallengePart[];
+  #isAttacked = false;
+
+  constructor(
+    private readonly context: GameContext,
+    private readonly challenge: FixChallenge,
+    draftPath: string | null,
+  ) {
+    const open = challenge.parts.filter(({ solution }) => solution !== null);
+    this.#editableParts = open.toSorted(
+      (one, other) => Number(one.kind === 'schema') - Number(other.kind === 'schema'),
+    );
+    this.#draft = new Draft(this.#editableParts, draftPath);
+    this.#hints = new Hints(challenge, context.screen, () =>
+      open.flatMap((part) => (part.solution === part.start ? [] : this.#renderPart(part, part.solution ?? ''))),
+    );
+  }
+
+  get isOwnWork(): boolean {
+    return !this.#hints.hasShownSolution && !this.#draft.followsSolution;
+  }
+
+  /** Shows only the editable parts and the tables that they use, so that everything fits on the first screen. */
+  showStart(): void {
+    const { screen, loaded } = this.context;
+    const isOpen = (process: string) => this.#editableParts.some(({ kind, of }) => kind === 'code' && of === process);
+    const isUsed = ({ kind, of }: ChallengePart) =>
+      kind === 'schema' && loaded.scenario.processes.some(({ name, database }) => database === of && isOpen(name));
+    screen.show(goalLines(loaded.scenario, this.challenge, screen.format));
+    screen.show(
+      this.challenge.parts.flatMap((part) => (part.solution !== null || isUsed(part) ? this.#renderPart(part) : [])),
+    );
+    if (this.#draft.isChanged) screen.say(screen.texts.editor.restored, screen.format.paint.quiet);
+  }
+
+  showFarewell(): void {
+    const { screen } = this.context;
+    if (this.#draft.isChanged && this.#draft.isSaved) screen.say(screen.texts.editor.kept);
+  }
+
+  chooseAction(): Promise<Action> {
+    const { screen } = this.context;
+    const { menu, editor, attack } = screen.texts;
+    const own = configuredEditor();
+    const choices: (Choice<Action> | false)[] = [
+      { value: () => this.#attack(), name: attack.start },
+      ...this.#editableParts.map((part) => ({
+        value: () => this.#edit(part),
+        name: editor.change[part.kind](part.of),
+      })),
+      own !== undefined && { value: () => this.#editInFile(own), name: editor.outside(own) },
+      this.#hints.choice(),
+      this.#hints.hasShownSolution && {
+        value: () => this.#replace(solutionTexts(this.challenge)),
+        name: menu.takeSolution,
+      },
+      { value: () => this.#showAll(), name: menu.overview },
+      this.#draft.isChanged && { value: () => this.#restart(), name: menu.restart },
+      { value: () => true, name: menu.quit },
+    ];
+    const offered = choices.filter((choice) => choice !== false);
+    return screen.choose(menu.question, offered, offered[this.#isAttacked ? 1 : 0]?.value);
+  }
+
+  #renderPart(part: ChallengePart, text = this.#draft.textOf(part)): string[] {
+    return partLines(part, text, this.context.loaded.scenario, this.context.screen.format);
+  }
+
+  #showAll(): undefined {
+    const { screen, loaded } = this.context;
+    screen.show(goalLines(loaded.scenario, this.challenge, screen.format));
+    for (const part of this.challenge.parts) screen.show(this.#renderPart(part));
+    screen.show(this.#hints.lines());
+  }
+
+  async #attack(): Promise<undefined> {
+    const { screen, loaded, server } = this.context;
+    const { begun, progress } = screen.texts.attack;
+    const status = screen.isPlain ? null : new StatusLine({ silenceMilliseconds: 0 });
+    if (!status) screen.say(begun);
+    await screen.flush();
+    status?.update(() => begun);
+    const end = await attack(loaded, this.#draft.texts, await server(), {
+      onProgress: (executed) => status?.update(() => progress(executed)),
+    }).finally(() => status?.clear());
+    this.#isAttacked = true;
+    this.isWon = end.kind === 'won';
+    await showAttack(end, this.challenge, this.#draft, this.context);
+  }
+
+  #save(texts: PartTexts): void {
+    this.#draft.change(texts, this.#hints.hasShownSolution);
+    this.#isAttacked = false;
+  }
+
+  #showChanged(parts: readonly ChallengePart[]): undefined {
+    const { screen } = this.context;
+    const { path, isChanged, isSaved } = this.#draft;
+    screen.show(parts.flatMap((part) => this.#renderPart(part)));
+    if (path !== null && isChanged && !isSaved) screen.say(screen.texts.editor.notKept, screen.format.paint.warning);
+  }
+
+  #replace(texts: PartTexts): undefined {
+    this.#save(texts);
+    this.#showChanged(this.#editableParts.toReversed());
+  }
+
+  async #edit(part: ChallengePart): Promise<undefined> {
+    const save = (text: string) => this.#save({ [part.id]: text });
+    await new LineEditor(this.context, part, this.#draft.textOf(part), this.#hints.lines(1), save).run();
+    this.#showChanged([part]);
+  }
+
+  #editInFile(editor: string): undefined {
+    const { screen, loaded } = this.context;
+    const { format, texts } = screen;
+    const { scenario } = loaded;
+    const words = this.#editableParts.flatMap((part) =>
+      part.kind === 'code' ? meaningLines(roleOf(part, scenario), availableFields(part.of, scenario), format) : [],
+    );
+    const notes = [this.challenge.goal[format.language], texts.editor.fileNote].flatMap((text) =>
+      format.prose(text, 0),
+    );
+    const before = Object.fromEntries(this.#editableParts.map((part) => [part.id, this.#draft.textOf(part)]));
+    const after = editInFile(editor, [...notes, ...new Set(words)], before);
+    if (after) this.#replace(after);
+    else screen.say(texts.editor.failed(editor), format.paint.warning);
+  }
+
+  async #restart(): Promise<undefined> {
+    const { screen } = this.context;
+    const { sure, keep, discard } = screen.texts.editor;
+    if (await screen.confirm(sure, keep, discard))
+      this.#replace(Object.fromEntries(this.#editableParts.map(({ id, start }) => [id, start])));
+  }
+}

@@ -1,0 +1,61 @@
+// The playground's files: our bundles, the lessons, and PostgreSQL from the installed PGlite package.
+
+import { createHash } from 'node:crypto';
+import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { dirname, join } from 'node:path';
+import { promisify } from 'node:util';
+import { gzip } from 'node:zlib';
+import { platform } from '#platform';
+import { bundledPath, catalog } from '../../../app/catalog.js';
+import type { PlaygroundAssets } from '../../../output/report/html/site.js';
+import { extensionBundles } from '../../../servers/postgres/sql/extensions.js';
+
+const { packagePath } = platform.files;
+const pglite = dirname(createRequire(import.meta.url).resolve('@electric-sql/pglite'));
+const compress = promisify(gzip);
+
+export function playgroundAssets(): PlaygroundAssets {
+  const archive = `dist/postgres/${readdirSync(packagePath('dist/postgres')).find((name) => name.endsWith('.tar'))}`;
+  const bundles = readdirSync(packagePath('dist/lab/assets'))
+    .sort()
+    .map((name) => [name, packagePath(`dist/lab/assets/${name}`)] as const);
+  const paths = [...bundles, ['data.tar.gz', packagePath(archive)] as const, ...pglitePaths()];
+  const texts = [
+    'dist/scenarios.json',
+    'dist/course.json',
+    archive.replace(/tar$/, 'json'),
+    ...catalog().map(bundledPath),
+  ];
+  const manifest = JSON.stringify({
+    pgliteVersion: platform.pgliteVersion(),
+    sizes: Object.fromEntries(paths.map(([name, path]) => [name, statSync(path).size])),
+    files: Object.fromEntries(texts.map((name) => [name, readFileSync(packagePath(name), 'utf8')])),
+  });
+  // The manifest already contains the PGlite version and the archive's hashed name, so their contents need not be
+  // hashed.
+  const hash = createHash('sha256').update(manifest);
+  for (const [, path] of bundles) hash.update(readFileSync(path));
+  const files = new Map<string, () => Promise<Uint8Array>>([['files.json.gz', () => compress(manifest)]]);
+  for (const [name, path] of paths) {
+    const needsCompressing = name.endsWith('.gz') && !path.endsWith('.gz');
+    files.set(name, async () => (needsCompressing ? compress(readFileSync(path)) : readFileSync(path)));
+  }
+  return { folder: `assets/lab-${hash.digest('hex').slice(0, 12)}/`, files };
+}
+
+/**
+ * Returns each PGlite file's name in the site and its path on disk. Large files are precompressed, because many hosts
+ * do not compress them.
+ */
+function pglitePaths(): (readonly [string, string])[] {
+  const file = (name: string, source = name) => [`pglite/${name}`, join(pglite, source)] as const;
+  return [
+    file('index.cjs'),
+    file('contrib/pageinspect.cjs'),
+    file('pglite.wasm.gz', 'pglite.wasm'),
+    file('pglite.data.gz', 'pglite.data'),
+    ...[...new Set(extensionBundles.values())].map((name) => file(`${name}.tar.gz`)),
+    file('licence.txt', '../LICENSE'),
+  ];
+}

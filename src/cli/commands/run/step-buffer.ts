@@ -1,0 +1,68 @@
+import { buildLookahead } from '../../../output/report/narration/violation.js';
+import type { RunReport } from '../../../output/report/run-report/run-report.js';
+import type { Run } from '../../../simulator/engine/run.js';
+import { listExternalHandlers } from '../../../simulator/scenario/external-handlers.js';
+import type { Scenario } from '../../../simulator/scenario/scenario.js';
+import type { TraceEvent } from '../../../simulator/trace/event.js';
+import { WorldState } from '../../../simulator/trace/world-state.js';
+
+/**
+ * A longer branch prints its earlier steps while it is still running. Their violations then appear only at the end of
+ * the report.
+ */
+const maxBufferedSteps = 500;
+
+/**
+ * Buffers a branch's steps until its verdicts are known, so that each violation can be shown at the step that caused
+ * it.
+ */
+export class StepBuffer {
+  /** The events of each step. The last step is still in progress. */
+  #steps: TraceEvent[][] = [[]];
+  #world = new WorldState();
+  readonly #limit: number;
+
+  constructor(
+    readonly story: RunReport,
+    readonly print: (text: string, isQuestion: boolean) => void,
+  ) {
+    this.#limit = needsLookahead(story.scenario) ? maxBufferedSteps : 0;
+  }
+
+  add(event: TraceEvent): void {
+    this.#steps.at(-1)?.push(event);
+    if (event.kind === 'step-ended' && this.#steps.push([]) > this.#limit + 1) this.#print(this.#steps.shift() ?? []);
+  }
+
+  /** Prints the buffered steps. `run` is absent if the branch stopped without verdicts. */
+  release(run?: Run): void {
+    const events = this.#steps.flat();
+    this.#steps = [[]];
+    this.story.setLookahead(run && buildLookahead(run));
+    this.#print(events);
+    this.story.setLookahead(undefined);
+  }
+
+  #print(events: readonly TraceEvent[]): void {
+    for (const event of events) {
+      if (event.kind === 'world-began') this.#world = new WorldState();
+      this.#world.apply(event);
+      for (const [index, part] of this.story.addEvent(event, this.#world).entries()) this.print(part, index === 1);
+    }
+  }
+}
+
+/**
+ * Whether the end of a run can affect how its steps are printed, through a verdict or a topic whose replicas are never
+ * used.
+ */
+function needsLookahead(scenario: Scenario): boolean {
+  return (
+    listExternalHandlers(scenario).size > 0 ||
+    scenario.topics.some(({ replicas }) => replicas !== undefined) ||
+    scenario.branches.some(
+      ({ invariants, dataInvariants, customInvariants }) =>
+        invariants.length + dataInvariants.length + customInvariants.length > 0,
+    )
+  );
+}

@@ -1,0 +1,77 @@
+// The input and output protocol of an external handler. See docs/reference/external-handlers.md.
+
+import type { DeliveredRecord, ProgramAnswer } from '../../common/model/external-handler.js';
+
+export interface Connection {
+  readonly port: number;
+  readonly user: string;
+  readonly password: string;
+  readonly database: string;
+}
+
+const loopback = '127.0.0.1';
+
+/** Drops every inherited `PG*` variable: PGHOSTADDR or PGSERVICE would send the driver to a real database. */
+export function programEnvironment(
+  inherited: NodeJS.ProcessEnv,
+  connection: Connection,
+  deadLetter?: string,
+): NodeJS.ProcessEnv {
+  const { port, user, password, database } = connection;
+  const credentials = `${encodeURIComponent(user)}:${encodeURIComponent(password)}`;
+  return {
+    ...Object.fromEntries(
+      Object.entries(inherited).filter(([name]) => !/^(PG[A-Z]|(DATABASE_URL|DEAD_LETTER_TOPIC)$)/i.test(name)),
+    ),
+    DATABASE_URL: `postgresql://${credentials}@${loopback}:${port}/${encodeURIComponent(database)}?sslmode=disable`,
+    PGHOST: loopback,
+    PGPORT: String(port),
+    PGUSER: user,
+    PGPASSWORD: password,
+    PGDATABASE: database,
+    PGSSLMODE: 'disable',
+    PYTHONUNBUFFERED: '1',
+    ...(deadLetter !== undefined && { DEAD_LETTER_TOPIC: deadLetter }),
+  };
+}
+
+/**
+ * Masks connection details that differ between runs. This includes the client's port, because drivers log both ends of
+ * a broken connection.
+ */
+export function hideConnection(text: string, { port, password }: Connection): string {
+  return text
+    .replaceAll(password, 'PASSWORD')
+    .replaceAll(encodeURIComponent(password), 'PASSWORD')
+    .replace(/127\.0\.0\.1:\d{5}\b/g, `${loopback}:PORT`)
+    .replace(new RegExp(`(?<!\\d)${port}(?!\\d)`, 'g'), 'PORT');
+}
+
+/** The line is ASCII, so it reads the same in any locale, and no reader splits it at U+2028. */
+export function recordLine({ topic, partition, offset, key, value, headers }: DeliveredRecord): string {
+  const head = JSON.stringify({ topic, partition, offset, key, headers: headers && Object.fromEntries(headers) }).slice(
+    0,
+    -1,
+  );
+  const escaped = (character: string) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
+  return `${head},"value":${valueJson(value)}}\n`.replace(/[\u007f-\uffff]/g, escaped);
+}
+
+/** Keeps the text of a JSON value, because parsing would round big numbers. */
+function valueJson(value: string | null): string {
+  if (value === null) return 'null';
+  try {
+    JSON.parse(value);
+    // Valid JSON has line breaks only between its tokens.
+    return value.replace(/[\r\n]/g, '');
+  } catch {
+    return JSON.stringify(value);
+  }
+}
+
+/** Returns null if the line is log output rather than an answer. */
+export function parseAnswer(line: string, mayReject = false): ProgramAnswer | null {
+  if (line === 'applied' || line === 'already-applied') return { kind: 'answer', outcome: line, reason: null };
+  const outcome = line.startsWith('unknown:') ? 'unknown' : mayReject && line.startsWith('rejected:') && 'rejected';
+  return outcome ? { kind: 'answer', outcome, reason: line.slice(outcome.length + 1).trim() } : null;
+}

@@ -1,0 +1,87 @@
+import { cliMessages } from '../../app/cli-messages.js';
+import { UsageError } from '../../app/errors.js';
+import type { LoadedScenario } from '../../app/load.js';
+import type { ExternalHandler } from '../../common/model/external-handler.js';
+import { adaptExample } from '../../common/text/shell.js';
+import { programOf } from '../../simulator/programs/registry.js';
+import { replacedProgram, withExternalHandlers } from '../../simulator/scenario/external-handlers.js';
+import type { Scenario } from '../../simulator/scenario/scenario.js';
+import type { ProcessSpec } from '../../simulator/scenario/setup.js';
+import { childProgram } from './child-program.js';
+import type { ProgramFlags } from './program-options.js';
+
+/** Replaces the programs that `--program` names. @throws UsageError if it does not fit the scenario. */
+export function applyProgramFlags(loaded: LoadedScenario, flags: ProgramFlags): LoadedScenario {
+  if (!flags.program) return loaded;
+  const { scenario } = loaded;
+  return { ...loaded, scenario: programReplacer([scenario], flags)(scenario) ?? scenario };
+}
+
+/** @throws UsageError if `--variant` names a variant of a program that `--program` has replaced. */
+export function checkVariantNotReplaced({ processes }: Scenario, variant: string | undefined): void {
+  const spec = processes.find(
+    (each) => each.externalHandler && programOf(each).variants.some(({ name }) => name === variant),
+  );
+  if (spec) throw new UsageError(cliMessages().programFlag.variantReplaced(spec.name));
+}
+
+/**
+ * Returns a function that applies `--program` to one of the scenarios, or returns null if it has nothing to replace.
+ * @throws UsageError if a flag value applies to none of the scenarios.
+ */
+export function programReplacer(
+  scenarios: readonly Scenario[],
+  flags: ProgramFlags,
+): (scenario: Scenario) => Scenario | null {
+  const texts = cliMessages().programFlag;
+  const processes = scenarios.flatMap((scenario) => scenario.processes);
+  const consumers = processes.filter(isConsumer);
+  if (consumers.length === 0) throw new UsageError(texts.noConsumer);
+  const byProcess = new Map<string | null, ExternalHandler>();
+  for (const text of flags.program ?? []) {
+    const { name, command } = splitValue(text, processes);
+    if (byProcess.has(name)) throw new UsageError(adaptExample(texts.twice(name)));
+    byProcess.set(name, childProgram(command, flags));
+  }
+  const replaced = byProcess.has(null) ? defaultProgram(consumers.filter(({ name }) => !byProcess.has(name))) : null;
+  return (scenario) => {
+    const programs = scenario.processes.filter(isConsumer).flatMap(({ name, program }) => {
+      const own = byProcess.get(name) ?? (program === replaced ? byProcess.get(null) : undefined);
+      return own ? [[name, own] as const] : [];
+    });
+    return programs.length === 0 ? null : withExternalHandlers(scenario, new Map(programs));
+  };
+}
+
+/**
+ * Splits `[process=]COMMAND`. An uppercase prefix that is not a process name is an environment variable, as in `DEBUG=1
+ * ./history`.
+ */
+function splitValue(text: string, processes: readonly ProcessSpec[]): { name: string | null; command: string } {
+  const [, name, command = ''] = /^([\p{L}\d_.-]+)=(.*)$/su.exec(text) ?? [];
+  const named = processes.filter((each) => each.name === name);
+  if (name === undefined || (named.length === 0 && /^[A-Z_][A-Z\d_]*$/.test(name)))
+    return { name: null, command: text };
+  if (named.some(isConsumer)) return { name, command };
+  const { noProcess, notConsumer } = cliMessages().programFlag;
+  throw new UsageError((named.length === 0 ? noProcess : notConsumer)(name, namesOf(processes.filter(isConsumer))));
+}
+
+/**
+ * Returns the built-in program to replace if the flag names no process. One command cannot replace several different
+ * programs.
+ */
+function defaultProgram(consumers: readonly ProcessSpec[]): string {
+  if (consumers.length === 0) throw new UsageError(adaptExample(cliMessages().programFlag.twice(null)));
+  const program = replacedProgram(consumers);
+  if (program === null) throw new UsageError(adaptExample(cliMessages().programFlag.whichProcess(namesOf(consumers))));
+  return program;
+}
+
+function isConsumer({ consumer }: ProcessSpec): boolean {
+  return consumer !== null;
+}
+
+function namesOf(processes: readonly ProcessSpec[]): string {
+  return [...new Set(processes.map(({ name }) => name))].join(', ');
+}

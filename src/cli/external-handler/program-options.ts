@@ -1,0 +1,34 @@
+// Keep the imports of this file light: help loads it.
+
+import { InvalidArgumentError, Option } from 'commander';
+import { cliMessages } from '../../app/cli-messages.js';
+import { limits } from '../../common/base/limits.js';
+import { formatDuration } from '../../common/base/time.js';
+import { adaptExample } from '../../common/text/shell.js';
+import { parseTimeout } from '../flag-parsers.js';
+
+export interface ProgramFlags {
+  /** Each `[process=]COMMAND` as the user typed it. */
+  readonly program?: readonly string[] | undefined;
+  /** In milliseconds. */
+  readonly programTimeout?: number | undefined;
+}
+
+export function programOption(): Option {
+  return new Option('--program <command>', cliMessages().programFlag.help).argParser(collectCommand);
+}
+
+export function programTimeoutOption(): Option {
+  const { startMilliseconds, answerMilliseconds } = limits.externalHandler;
+  const help = cliMessages().programFlag.timeoutHelp(
+    formatDuration(startMilliseconds),
+    formatDuration(answerMilliseconds),
+  );
+  return new Option('--program-timeout <duration>', help).argParser(parseTimeout);
+}
+
+function collectCommand(text: string, previous: readonly string[] = []): readonly string[] {
+  if (/^([\w.-]+=)?\s*$|^-/.test(text))
+    throw new InvalidArgumentError(adaptExample(cliMessages().programFlag.noCommand));
+  return [...previous, text];
+}

@@ -1,0 +1,144 @@
+import { type ChildProcessByStdio, spawn } from 'node:child_process';
+import { randomBytes } from 'node:crypto';
+import { existsSync } from 'node:fs';
+import type { Socket } from 'node:net';
+import { createInterface } from 'node:readline';
+import type { Readable, Writable } from 'node:stream';
+import { fileURLToPath } from 'node:url';
+import { removeRecursively } from '../platform/node/remove.js';
+import type { ProcessTree, TreeRoot } from './process-tree.js';
+
+/** The reaper's configuration. It is passed on the command line, so it must not contain secrets. */
+export interface ReaperPlan {
+  /** A directory to remove after all other cleanup. */
+  readonly folder?: string;
+  /** The URL of a module that exports `createJob(argument): KeeperJob`. The job needs a `folder`. */
+  readonly job?: { readonly module: string; readonly argument: unknown };
+}
+
+/** A job that runs in the reaper process, for a server that needs a clean shutdown. */
+export interface ReaperJob {
+  /** Starts the job. The result is sent to the parent as JSON. `ending` aborts the start. */
+  start(ending: AbortSignal): Promise<unknown>;
+  /** Called after `start`, even if it failed. */
+  stop(): Promise<void>;
+}
+
+export type ReaperCommand = { readonly keep: TreeRoot; readonly folder: string | null } | { readonly forget: string };
+
+/** The single line that a reaper with a job prints. */
+export type JobReport<Result> = { readonly result: Result } | { readonly failure: string };
+
+/**
+ * How long this process waits on exit for the job to stop, measured from the first stop request. The reaper finishes
+ * its work regardless.
+ */
+const exitMilliseconds = 3000;
+
+/**
+ * Kills child processes and removes their directories no matter how this process exits. A separate process does the
+ * cleanup.
+ */
+export class ProcessReaper {
+  readonly #plan: ReaperPlan;
+  /** The registered process trees, each with its directory, if any. */
+  readonly #trees = new Map<ProcessTree, string | null>();
+  readonly #child: ChildProcessByStdio<Writable, Readable, null>;
+  readonly #ended: Promise<unknown>;
+  readonly #id = randomBytes(4).toString('hex');
+  #marks = 0;
+  /** When to stop waiting for the job; null until shutdown is requested. */
+  #deadline: number | null = null;
+
+  constructor(plan: ReaperPlan = {}) {
+    this.#plan = plan;
+    const script = fileURLToPath(new URL('./reaper-process.js', import.meta.url));
+    this.#child = spawn(process.execPath, [script, JSON.stringify(plan)], {
+      cwd: '/',
+      env: { ...process.env, NODE_OPTIONS: '' },
+      stdio: ['pipe', 'pipe', 'ignore'],
+      // Detached because Ctrl-C signals the whole foreground process group.
+      detached: true,
+      windowsHide: true,
+    });
+    this.#ended = new Promise((done) => this.#child.on('exit', done).on('error', done));
+    this.#child.stdin.on('error', () => {});
+    if (!plan.job) this.#unref();
+    process.on('exit', this.#onExit);
+  }
+
+  /** Waits for the job's start result. Call this once, right after the constructor. */
+  async jobReport<Result>(): Promise<JobReport<Result>> {
+    const report = await new Promise<JobReport<Result>>((done) => {
+      createInterface(this.#child.stdout).once('line', (line) => done(JSON.parse(line)));
+      this.#child.on('error', ({ message }) => done({ failure: message }));
+      this.#child.on('close', (code, signal) => done({ failure: signal ?? `exit code ${code}` }));
+    });
+    if (this.#deadline === null) this.#unref();
+    return report;
+  }
+
+  newMark(): string {
+    return `inbox-sim-${this.#id}-${++this.#marks}`;
+  }
+
+  /**
+   * Registers a process tree for cleanup. Calls `onRegistered` once the registration is written to the reaper's input.
+   * The user's command must not start before then.
+   */
+  register(tree: ProcessTree, onRegistered: () => void, folder: string | null = null): void {
+    this.#trees.set(tree, folder);
+    this.#send({ keep: tree.root, folder }, onRegistered);
+  }
+
+  /** Call this when the tree has exited, because the OS reuses its process ids. */
+  unregister(tree: ProcessTree): void {
+    if (this.#trees.delete(tree)) this.#send({ forget: tree.root.mark });
+  }
+
+  /** Resolves when the processes, the job and the folders are gone. */
+  async close(): Promise<void> {
+    this.#deadline ??= performance.now() + exitMilliseconds;
+    this.#child.ref();
+    this.#child.stdin.end();
+    await this.#ended;
+    process.off('exit', this.#onExit);
+    removeFolder(this.#plan.folder);
+  }
+
+  /** An unclosed reaper must not keep this process alive. */
+  #unref(): void {
+    for (const handle of [this.#child, this.#child.stdin as Socket, this.#child.stdout as Socket]) handle.unref();
+  }
+
+  #send(command: ReaperCommand, onWritten?: () => void): void {
+    this.#child.stdin.write(`${JSON.stringify(command)}\n`, onWritten);
+  }
+
+  /** Cleans up synchronously on exit. The reaper would do the same, but only after the shell prompt returns. */
+  readonly #onExit = (): void => {
+    for (const [tree, folder] of this.#trees) {
+      tree.signal('SIGKILL');
+      removeFolder(folder);
+    }
+    const { job, folder = '' } = this.#plan;
+    if (job) this.#waitForJob(folder);
+    else removeFolder(folder);
+  };
+
+  /** Waits synchronously, so that an interrupted run cannot continue and report that its server is gone. */
+  #waitForJob(folder: string): void {
+    this.#child.stdin.destroy();
+    const deadline = this.#deadline ?? performance.now() + exitMilliseconds;
+    const never = new Int32Array(new SharedArrayBuffer(4));
+    while (existsSync(folder) && performance.now() < deadline) Atomics.wait(never, 0, 0, 10);
+  }
+}
+
+export function removeFolder(folder: string | null | undefined): void {
+  try {
+    if (folder) removeRecursively(folder, 5);
+  } catch {
+    // A leftover folder must not fail the run.
+  }
+}

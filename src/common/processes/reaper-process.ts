@@ -1,0 +1,44 @@
+// The child process behind `ProcessReaper`. It waits for its standard input to close, then kills the registered
+// processes, stops its job and removes the directories. The OS closes that input however inbox-sim exits, even on
+// SIGKILL. This process is outside the registered process groups, so it is never frozen with them. Each input line is a
+// `ReaperCommand`.
+
+import { createInterface } from 'node:readline';
+import { parseOrNull } from '../model/json.js';
+import { type JobReport, type ReaperCommand, type ReaperJob, type ReaperPlan, removeFolder } from './process-reaper.js';
+import { ProcessTree } from './process-tree.js';
+
+const plan: ReaperPlan = JSON.parse(process.argv[2] ?? '');
+const registered = new Map<string, { readonly tree: ProcessTree; readonly folder: string | null }>();
+const ending = new AbortController();
+
+// A signal sent to every process in a CI job or container must not stop the reaper before inbox-sim exits.
+for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => {});
+process.stdout.on('error', () => {});
+
+async function startJob({ module, argument }: NonNullable<ReaperPlan['job']>): Promise<ReaperJob> {
+  const job: ReaperJob = (await import(module)).createJob(argument);
+  const report: JobReport<unknown> = await job.start(ending.signal).then(
+    (result) => ({ result }),
+    ({ message }: Error) => ({ failure: message }),
+  );
+  process.stdout.write(`${JSON.stringify(report)}\n`);
+  return job;
+}
+
+const job = plan.job && startJob(plan.job);
+try {
+  for await (const line of createInterface(process.stdin)) {
+    // The last line may be truncated.
+    const command = parseOrNull(line) as ReaperCommand | null;
+    if (command && 'keep' in command)
+      registered.set(command.keep.mark, { tree: new ProcessTree(command.keep), folder: command.folder });
+    else if (command) registered.delete(command.forget);
+  }
+} finally {
+  ending.abort();
+  // Windows has already terminated inbox-sim's children, and may have reused their process ids.
+  if (process.platform !== 'win32') await Promise.all([...registered.values()].map(({ tree }) => tree.kill()));
+  await (await job)?.stop();
+  for (const { folder } of [...registered.values(), plan]) removeFolder(folder);
+}

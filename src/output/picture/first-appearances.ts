@@ -1,0 +1,46 @@
+import { LANGUAGES, type LocalText } from '../../common/model/text.js';
+import { brokerId, databaseId, findReplication } from './nodes.js';
+import type { Moment, Picture, PictureChange, PictureNode } from './picture.js';
+
+/**
+ * Maps each participant or server that a lesson introduces to the moment at which it first appears. Nodes without an
+ * entry are visible from the start, as are all nodes in a run without author remarks.
+ */
+export function findFirstAppearances(picture: Picture): Map<string, number> {
+  const { cast, moments } = picture;
+  if (!moments.some(({ say }) => say)) return new Map();
+  const entrances = cast.flatMap((member): [string, number][] => {
+    const index = moments.findIndex((moment) => isNeeded(picture, moment, member));
+    if (index < 0) return [];
+    // A question is shown before its moment.
+    return [[member.id, moments[index]?.question ? index : index + 1]];
+  });
+  // Always show at least one node.
+  const first = Math.min(...entrances.map(([, at]) => at));
+  return new Map(entrances.filter(([, at]) => at > first));
+}
+
+function changedServerIds(change: PictureChange): string[] {
+  if (change.kind === 'row') return [databaseId(change.database)];
+  return change.kind === 'record' ? [brokerId] : [];
+}
+
+function isNeeded(picture: Picture, moment: Moment, member: PictureNode): boolean {
+  const { actor, message, changes, text, notes = [], say, question } = moment;
+  const involved = [actor, message?.to, findReplication(picture, moment)?.from, ...changes.flatMap(changedServerIds)];
+  if (involved.includes(member.id)) return true;
+  return [text, ...notes, say, question?.text].some((each) => each && mentions(each, mentionNames(member)));
+}
+
+/**
+ * Returns the names by which a text can mention a node. A database often shares its service's name, so its table names
+ * are used instead.
+ */
+function mentionNames(member: PictureNode): string[] {
+  if (member.kind === 'database') return member.tables.map(({ name }) => name);
+  return [member.kind === 'broker' ? 'Kafka' : member.name];
+}
+
+function mentions(text: LocalText, names: readonly string[]): boolean {
+  return LANGUAGES.some((lang) => text[lang].split(/[^\p{L}\p{N}_-]+/u).some((word) => names.includes(word)));
+}

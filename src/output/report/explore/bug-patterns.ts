@@ -1,0 +1,14 @@
+import type { Run } from '../../../simulator/engine/run.js';
+import { type BugPattern, type BugPatternKind, findBugPatterns } from '../../../simulator/grade/bug-patterns.js';
+import { runsExternalHandler } from '../../../simulator/trace/external-handler.js';
+import type { Wording } from '../../wording/wordings.js';
+
+export function findHandlerBugs(run: Pick<Run, 'trace' | 'world'>): BugPattern[] {
+  return findBugPatterns(run).filter(({ process }) => runsExternalHandler(process, run.world));
+}
+
+/** Describes a bug pattern. Pass `mistake` if it explains a violation, or `warning` if it caused none. */
+export function describeBugPattern(kind: BugPatternKind, as: 'mistake' | 'warning', wording: Wording): string {
+  const { name, what, advice } = wording.programReport.mistakes[kind];
+  return `${wording.exploration.stateless[as](name)} ${what} ${advice}`;
+}

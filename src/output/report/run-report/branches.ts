@@ -1,0 +1,57 @@
+import { grid } from '../../../common/text/table.js';
+import { visible } from '../../../common/text/visible.js';
+import type { Run } from '../../../simulator/engine/run.js';
+import type { BranchSpec, Scenario } from '../../../simulator/scenario/scenario.js';
+import type { Formatter } from '../formatter.js';
+import { finalStateDifferences } from './final-states.js';
+
+/** Table cells do not wrap at this space. */
+const noBreakSpace = '\u00a0';
+
+/** Returns the branch's 1-based number. */
+export function branchNumber({ branches }: Scenario, { name }: BranchSpec): number {
+  return branches.findIndex((branch) => branch.name === name) + 1;
+}
+
+export function branchTitle({ title, name }: BranchSpec, { language }: Formatter): string {
+  return title?.[language] ?? name ?? '';
+}
+
+export function branchHeading(scenario: Scenario, branch: BranchSpec, format: Formatter): string[] {
+  const text = format.wording.branch(
+    branchTitle(branch, format),
+    branchNumber(scenario, branch),
+    scenario.branches.length,
+  );
+  return format.prose(text, 0).map(format.paint.heading);
+}
+
+/**
+ * Renders a row for each branch: its title, how its final state differs, and the invariants that it violates. A branch
+ * that the engine rejected has no run.
+ */
+export function branchTable(scenario: Scenario, runs: readonly Run[], format: Formatter): string[] {
+  const { words, paint, columns } = format;
+  const ends = finalStateDifferences(scenario, runs, format);
+  const rows = scenario.branches.map((branch, index) => {
+    const named = [String(index + 1), visible(branchTitle(branch, format))];
+    const at = runs.findIndex((each) => each.branch.name === branch.name);
+    const run = runs[at];
+    if (!run) return { cells: [...named, '', words.branchVerdict.refused], paint: paint.bad };
+    const facts = (ends[at] ?? []).map((fact) => visible(fact).replace(/ (?![=(])/g, noBreakSpace)).join('\n');
+    const cells = [...named, facts, verdictCell(run, format)];
+    return run.verdict === 'as-announced' ? { cells } : { cells, paint: paint.bad };
+  });
+  const all = [{ cells: ['', ...words.branchColumns], paint: paint.quiet }, ...rows];
+  const shown = ends.flat().length > 0 ? all : all.map((row) => ({ ...row, cells: row.cells.toSpliced(2, 1) }));
+  return grid(shown, 1, columns).map((line) => line.replaceAll(noBreakSpace, ' '));
+}
+
+function verdictCell({ invariants, verdict }: Run, { words }: Formatter): string {
+  const violated = invariants
+    .filter((invariant) => invariant.verdict === 'violated')
+    .map(({ name }) => `✗${noBreakSpace}${visible(name)}`);
+  const holds = invariants.some((invariant) => invariant.verdict === 'holds') ? `✓${noBreakSpace}${words.hold}` : '';
+  const lines = [violated.join('\n') || holds, verdict === 'as-announced' ? '' : words.branchVerdict[verdict]];
+  return lines.filter(Boolean).join('\n') || '-';
+}

@@ -1,0 +1,35 @@
+import { limits } from '../../../common/base/limits.js';
+import type { Run } from '../../../simulator/engine/run.js';
+import { deadLetteredRecords } from '../../../simulator/trace/dead-lettered-records.js';
+import { topicsOf } from '../../../simulator/trace/world-event.js';
+import type { WorldState } from '../../../simulator/trace/world-state.js';
+import type { Formatter } from '../formatter.js';
+
+/** Returns a sentence for each record in a dead-letter topic. */
+export function deadLetterTexts(world: WorldState, format: Formatter): string[] {
+  const { words, wording } = format;
+  const all = deadLetteredRecords(world);
+  const texts = all
+    .slice(0, limits.report.evidence)
+    .map(({ group, event, record, copy }) =>
+      format.truncate(words.parked(group, event ?? format.record(record), format.record(copy))),
+    );
+  return all.length > texts.length ? [...texts, wording.furtherItems(all.length - texts.length)] : texts;
+}
+
+/** Suggests the `dead-letter` key if an unexpectedly lost event was actually forwarded to another topic. */
+export function deadLetterAdvice({ invariants, world }: Run, { words }: Formatter): string[] {
+  const losses = invariants.flatMap(({ evidence, announced }) => (announced ? [] : evidence));
+  const advice = losses.flatMap(({ code, args: { event = '', group: name = '' } }) => {
+    const [group, topic] = [world.groups.get(name), world.recordsOf(event).at(-1)?.topic];
+    if (
+      code !== 'lost-behind-offset' ||
+      topic === undefined ||
+      group?.deadLetter ||
+      (group && topicsOf(group).includes(topic))
+    )
+      return [];
+    return words.maybeParked(event, topic, name);
+  });
+  return advice.slice(0, 1);
+}

@@ -1,0 +1,48 @@
+import { differenceLine } from '../../../common/text/layout.js';
+import type { Run } from '../../../simulator/engine/run.js';
+import { listExternalHandlers } from '../../../simulator/scenario/external-handlers.js';
+import type { Scenario } from '../../../simulator/scenario/scenario.js';
+import { isOptionalOperation } from '../../../simulator/trace/external-handler.js';
+import { eventsOf } from '../../../simulator/trace/steps.js';
+import {
+  comparisonNotes,
+  describeHandlerBugs,
+  externalHandlerProcesses,
+  logLines,
+} from '../findings/external-handler.js';
+import { type Formatter, indent } from '../formatter.js';
+
+/** One sentence for each command, with the processes that run it. */
+export function commandNotes(scenario: Scenario, { wording }: Formatter): string[] {
+  const byCommand = new Map<string, string[]>();
+  for (const [process, { command }] of listExternalHandlers(scenario))
+    byCommand.set(command, [...(byCommand.get(command) ?? []), process]);
+  return [...byCommand].map(([command, processes]) => wording.programReport.runs(processes.join(', '), command));
+}
+
+/** Lists the violations and untriggered faults that do not count against an external handler. */
+export function exemptionLines({ invariants, trace, world }: Run, format: Formatter): string[] {
+  if (externalHandlerProcesses(world).length === 0) return [];
+  const { unavoidable, faultUnused } = format.wording.programReport;
+  const excused = invariants.filter(({ announced }) => announced).map(({ name }) => name);
+  const unused = eventsOf(trace, 'fault-unfired').filter(isOptionalOperation);
+  return [
+    ...(excused.length > 0 ? [unavoidable(excused.join(', '))] : []),
+    ...comparisonNotes(invariants, format.wording),
+    ...unused.map(({ step, operation, fault }) => faultUnused(step, operation, fault)),
+  ].flatMap((text) => format.item(text).map(format.paint.warning));
+}
+
+/** Renders the first handler log from the runs that did not pass, then the bugs detected in all of them. */
+export function diagnosisLines(runs: readonly Run[], format: Formatter): string[] {
+  const { wording, paint, columns } = format;
+  const log = runs.map((run) => logLines(run, wording)).find((lines) => lines.length > 0) ?? [];
+  const mistakes = runs.flatMap((run) => {
+    const { name } = run.branch;
+    return describeHandlerBugs(run, wording).map((text) => (name === null ? text : wording.atEnd.inBranch(name, text)));
+  });
+  return [
+    ...(log.length > 0 ? ['', ...log.flatMap((line) => differenceLine(line, indent, columns))] : []),
+    ...mistakes.flatMap((text) => ['', ...format.prose(text).map(paint.warning)]),
+  ];
+}

@@ -1,0 +1,70 @@
+import { limits } from '../../../common/base/limits.js';
+import type { ReplicasChanged } from '../../../simulator/trace/log-event.js';
+import {
+  offsetOfEntry,
+  type PartitionState,
+  type StoredMarker,
+  type StoredRecord,
+} from '../../../simulator/trace/partition-state.js';
+import type { WorldState } from '../../../simulator/trace/world-state.js';
+import { headers } from '../../stored/state-rows.js';
+import type { Formatter } from '../formatter.js';
+import { logName } from '../narration/places.js';
+import { drawTable, omittedNote, type ShownRow } from './store-grid.js';
+import type { ViolationSubjects } from './violation-subjects.js';
+
+/** Whether a record count alone would hide important details, such as transactions, compaction or lagging replicas. */
+export function needsTable({ markers, records, compacted, replicas, end }: PartitionState): boolean {
+  if (replicas) return end > 0 && replicas.replicas.some(({ inSync, logEnd }) => !inSync || logEnd < end);
+  return markers.length > 0 || compacted.length > 0 || records.some(({ transaction }) => transaction);
+}
+
+/** The last records and transaction markers of a partition, and its replicas. */
+export function logLines(
+  log: PartitionState,
+  world: WorldState,
+  violating: ViolationSubjects,
+  format: Formatter,
+): string[] {
+  const { kafka, rowsAbove } = format.wording;
+  const { step } = world;
+  const all = log.recordsAndMarkers;
+  const shown = all.slice(-limits.report.records);
+  const hasTransactions = shown.some((entry) => !('record' in entry) || entry.transaction);
+  const rows = shown.map(
+    (entry): ShownRow => ({
+      sign: entry.step === step && step > 0 ? '+' : '',
+      values: toCells(entry, format).slice(0, hasTransactions ? 4 : 3),
+      isCulprit: violating.hasRecord(log, offsetOfEntry(entry)),
+    }),
+  );
+  const ends = [
+    ...(log.lastStableOffset < log.highWatermark ? [kafka.lastStableOffset(log.lastStableOffset)] : []),
+    ...(log.replicas ? [kafka.highWatermark(log.highWatermark)] : []),
+  ];
+  const title = logName(log, world, format, 'alone');
+  return [
+    ...format.item(ends.length > 0 ? `${title}: ${ends.join(', ')}` : title),
+    ...omittedNote(all.length - shown.length, rowsAbove, format),
+    ...drawTable(hasTransactions ? [...headers.log, 'TRANSACTION'] : headers.log, rows, format),
+    ...(log.replicas ? replicaLines(log.replicas, format) : []),
+  ];
+}
+
+function toCells(entry: StoredRecord | StoredMarker, { wording: { kafka } }: Formatter): (string | null)[] {
+  if (!('record' in entry)) return [String(entry.offset), '', kafka.markerCell(entry.outcome), ''];
+  const { record, event, transaction } = entry;
+  const content = event ?? record.value ?? (record.key === null ? null : kafka.tombstoneCell);
+  return [String(record.offset), record.key, content, transaction ? kafka.transactionCell[transaction.state] : ''];
+}
+
+function replicaLines({ leader, replicas }: ReplicasChanged, format: Formatter): string[] {
+  const { replicaColumns, role, yesOrNo } = format.wording.kafka;
+  const rows = replicas.map(
+    ({ broker, state, inSync, logEnd }): ShownRow => ({
+      sign: '',
+      values: [String(broker), role(broker === leader, state), yesOrNo(inSync), String(logEnd)],
+    }),
+  );
+  return drawTable(replicaColumns, rows, format);
+}

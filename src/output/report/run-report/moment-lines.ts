@@ -1,0 +1,155 @@
+import { limits } from '../../../common/base/limits.js';
+import { differenceLine, packItems, wrap } from '../../../common/text/layout.js';
+import { visible } from '../../../common/text/visible.js';
+import type { OperationDone, TraceEvent } from '../../../simulator/trace/event.js';
+import { runsExternalHandler } from '../../../simulator/trace/external-handler.js';
+import { countOutcomes, createUnitLookup, unitsToShow } from '../../../simulator/trace/step-facts.js';
+import type { WorldState } from '../../../simulator/trace/world-state.js';
+import { type Formatter, indent } from '../formatter.js';
+import { runsInlineProgram } from '../narration/inline-program.js';
+import type { Line, Moment, Request } from '../narration/moment.js';
+import type { NarratedStep } from '../narration/narrator.js';
+import { operationBrief } from '../narration/operation.js';
+import { sqlText } from '../narration/sql.js';
+
+const shownCounts = limits.report;
+
+/**
+ * Lays out a step's moments. If there are many units of work, prints a few and counts the rest. `inHeading` holds the
+ * events that the step's heading already describes.
+ */
+export function momentLines(
+  { began, moments }: NarratedStep,
+  inHeading: ReadonlySet<TraceEvent>,
+  format: Formatter,
+): string[] {
+  const events = moments.map(({ event }) => event);
+  const unitOf = createUnitLookup(events);
+  const shownUnits = unitsToShow(events, unitOf, shownCounts.units);
+  const writer = new MomentWriter(began.actor, inHeading, format);
+  const hidden: TraceEvent[] = [];
+  let isHiding = false;
+  for (const moment of moments) {
+    const unit = unitOf(moment.event);
+    if (unit !== null) isHiding = !shownUnits.has(unit);
+    if (unit !== null && isHiding) hidden.push(moment.event);
+    else if (!(isHiding && moment.event.kind === 'position-moved')) writer.add(moment, unit);
+  }
+  const { total, list } = countOutcomes(hidden);
+  const rest = total > 0 ? format.wording.furtherUnits(total, list) : format.wording.furtherOperations(hidden.length);
+  return [...writer.finish(), ...(hidden.length > 0 ? format.item(rest).map(format.paint.quiet) : [])];
+}
+
+/** Renders a single operation while its step is still in progress. */
+export function operationLines(operation: OperationDone, world: WorldState, format: Formatter): string[] {
+  return operationBrief(operation, world, format).flatMap((line) => layOut(line, '', format));
+}
+
+/** Packs the successes of a unit of work into one line, and prints everything else on separate lines. */
+class MomentWriter {
+  readonly #lines: string[] = [];
+  #successes: string[] = [];
+  /** The unit of work or the actor that the current line belongs to. */
+  #lineKey: string | null = null;
+  #showsNames = false;
+  /** The number of background moments so far, by kind of event. */
+  readonly #backgroundCounts = new Map<TraceEvent['kind'], number>();
+  #omitted = 0;
+
+  constructor(
+    readonly stepActor: string | null,
+    readonly inHeading: ReadonlySet<TraceEvent>,
+    readonly format: Formatter,
+  ) {}
+
+  add({ kind, event, actor, brief, notes, request }: Moment, unit: string | null): void {
+    const { format } = this;
+    // The records that an actor sends in one step share a line too.
+    const lineKey = event.kind === 'operation' && event.unit === 0 && !event.sql ? event.actor : unit;
+    if (lineKey !== null && lineKey !== this.#lineKey) this.#endLine();
+    this.#lineKey = lineKey ?? this.#lineKey;
+    const lines = brief(format);
+    if (kind === 'background' && (lines.length === 0 || !this.#showsBackground(event))) return;
+    for (const line of lines) {
+      if (line.tone !== 'done') this.#addLines(layOut(line, line.lacksActor ? this.#prefix(actor) : '', format));
+      else if (!this.inHeading.has(event))
+        this.#successes.push(format.truncate((this.#successes.length === 0 ? this.#prefix(actor) : '') + line.text));
+    }
+    if (request) this.#addLines([...sqlLines(request, format), ...returnedRowLines(request.operation, format)]);
+    for (const line of notes?.(format) ?? []) this.#addLines(layOut(line, '', format));
+  }
+
+  finish(): string[] {
+    const { format } = this;
+    this.#endLine();
+    if (this.#omitted > 0)
+      this.#addLines(format.item(format.wording.furtherItems(this.#omitted)).map(format.paint.quiet));
+    return this.#lines;
+  }
+
+  #showsBackground(event: TraceEvent): boolean {
+    // The line about the group already lists the assignments.
+    const isAssigned = event.kind === 'assignment-changed' && event.cause === 'assigned';
+    if (this.inHeading.has(event) || (isAssigned && this.format.options.tables !== 'all')) return false;
+    const count = (this.#backgroundCounts.get(event.kind) ?? 0) + 1;
+    this.#backgroundCounts.set(event.kind, count);
+    if (count > shownCounts.positions) this.#omitted++;
+    return count <= shownCounts.positions;
+  }
+
+  /**
+   * Returns the actor name prefix. It is empty until a participant other than the step's own acts; after that, every
+   * line has one.
+   */
+  #prefix(actor: string | null): string {
+    this.#showsNames ||= actor !== this.stepActor;
+    return this.#showsNames ? `${actor}: ` : '';
+  }
+
+  #addLines(lines: readonly string[]): void {
+    if (lines.length === 0) return;
+    this.#endLine();
+    this.#lines.push(...lines);
+  }
+
+  #endLine(): void {
+    this.#lines.push(...packItems(this.#successes, ' ·', indent, this.format.columns));
+    this.#successes = [];
+  }
+}
+
+function layOut({ text, tone, sign }: Line, prefix: string, format: Formatter): string[] {
+  const { paint, columns } = format;
+  const margin = ' '.repeat(indent);
+  if (tone === 'frame') return [`${margin}  ${paint.quiet(text)}`];
+  if (tone === 'difference') return differenceLine(format.truncate(text), indent, columns).map(paint.bad);
+  if (tone === 'alarm')
+    return wrap(visible(text), columns - indent - 2).map(
+      (line, at) => margin + paint.alarm(`${at === 0 ? '▶' : ' '} ${line}`),
+    );
+  const lines = format.item((sign ? `${sign} ` : '') + prefix + text);
+  return tone === 'done' || tone === 'plain' ? lines : lines.map(paint[tone]);
+}
+
+/**
+ * Renders a program's statements for `--sql`, except one-word statements such as COMMIT. They are always shown for
+ * external handlers and inline programs.
+ */
+function sqlLines({ operation: { actor, unit, sql, arrived }, world }: Request, format: Formatter): string[] {
+  const isWanted = format.options.sql || runsExternalHandler(actor, world) || runsInlineProgram(actor, world);
+  return isWanted && unit > 0 && sql?.text.includes(' ') && !arrived ? format.sql(sqlText(sql), indent + 2) : [];
+}
+
+/** A table of the rows that an actor's statement returned. */
+function returnedRowLines({ result, subject, client }: OperationDone, format: Formatter): string[] {
+  if (subject === null || client !== 'ok' || result?.kind !== 'sql' || result.rows.length === 0) return [];
+  const { paint, wording } = format;
+  const rows = result.rows
+    .slice(0, limits.report.rows)
+    .map((row) => ({ cells: row.map((value) => format.value(value)) }));
+  const omitted = result.rows.length - rows.length;
+  return [
+    ...format.table([{ sign: '→', cells: result.columns.map(visible), paint: paint.quiet }, ...rows]),
+    ...(omitted > 0 ? format.item(wording.furtherItems(omitted), indent + 2).map(paint.quiet) : []),
+  ];
+}

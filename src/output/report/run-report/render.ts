@@ -1,0 +1,51 @@
+/** Renders finished runs by feeding their traces to the same code that prints a live run. */
+import type { Language } from '../../../common/model/text.js';
+import type { TraceEvent } from '../../../simulator/trace/event.js';
+import { eventsOf } from '../../../simulator/trace/steps.js';
+import { WorldState } from '../../../simulator/trace/world-state.js';
+import { block, Formatter, type TextOptions } from '../formatter.js';
+import { buildLookahead, type Lookahead } from '../narration/violation.js';
+import type { Report } from '../report.js';
+import { RunReport } from './run-report.js';
+import { allStoreLines } from './stores.js';
+
+export function renderText({ scenario, runs, options }: Report, textOptions: TextOptions): string {
+  const story = new RunReport(scenario, options, textOptions);
+  let text = '';
+  for (const run of runs.filter(({ branch }) => story.shows(branch))) {
+    text = (text || story.header(run.world)) + story.beginBranch(run.branch);
+    story.setLookahead(buildLookahead(run));
+    const world = new WorldState();
+    for (const event of run.trace) {
+      world.apply(event);
+      text += story.addEvent(event, world).join('');
+    }
+    text += story.branchEnd(run);
+  }
+  return text + story.comparison(runs) + story.closing(runs);
+}
+
+/** The report's text for one step of the first run. */
+export function renderStep(
+  { scenario, runs, options }: Report,
+  textOptions: TextOptions,
+  number: number,
+  foresight?: Lookahead,
+): string {
+  const story = new RunReport(scenario, options, textOptions);
+  story.setLookahead(foresight);
+  const world = new WorldState();
+  for (const event of runs[0]?.trace ?? []) {
+    world.apply(event);
+    const text = world.step === number ? story.addEvent(event, world).join('') : '';
+    if (text !== '') return text;
+  }
+  return '';
+}
+
+/** The state of the databases and Kafka after `trace`, with every log that has received a record. */
+export function renderStores(trace: readonly TraceEvent[], lang: Language, textOptions: TextOptions): string {
+  const world = new WorldState();
+  for (const event of trace) world.apply(event);
+  return block(allStoreLines(eventsOf(trace, 'record-appended'), world, new Formatter(lang, textOptions)));
+}

@@ -1,0 +1,262 @@
+import { quoteArgument } from '../../../common/text/shell.js';
+import {
+  hasExpectationsFor,
+  overriddenProcesses,
+  runningVariants,
+} from '../../../simulator/engine/participants/running-variants.js';
+import type { Run } from '../../../simulator/engine/run.js';
+import { overallVerdict } from '../../../simulator/engine/run.js';
+import { listExternalHandlers } from '../../../simulator/scenario/external-handlers.js';
+import type { BranchSpec, Scenario } from '../../../simulator/scenario/scenario.js';
+import { scenarioVariants } from '../../../simulator/scenario/variants.js';
+import type { TraceEvent } from '../../../simulator/trace/event.js';
+import { StepCollector } from '../../../simulator/trace/step-collector.js';
+import type { WorldState } from '../../../simulator/trace/world-state.js';
+import { block, Formatter, indent, type TextOptions } from '../formatter.js';
+import { scenarioHeading } from '../narration/heading.js';
+import { isIdleDrain, type NarratedStep, Narrator } from '../narration/narrator.js';
+import type { Lookahead } from '../narration/violation.js';
+import { answerText } from '../predict/answer.js';
+import type { ReportOptions } from '../report.js';
+import { branchHeading, branchTable } from './branches.js';
+import { dataFlowLines } from './data-flow.js';
+import { commandNotes, diagnosisLines } from './external-handler.js';
+import { runVerdictText } from './run-verdict.js';
+import { SharedSteps } from './shared-steps.js';
+import { headingLines, statementLines, stepLines } from './step.js';
+import { initialKafkaLines, storeLines } from './stores.js';
+import { suggestionsFor } from './suggestions.js';
+import { findUsedDatabases, namesOfOtherBranches } from './tables.js';
+import { TermHints } from './term-hints.js';
+import { invariantLines, reasonLines, violationLines } from './verdicts.js';
+
+/** A step's text, split at the points where the output may pause. Any part may be empty. */
+export type StepText = readonly [sharedSteps: string, question: string, step: string];
+
+const emptyStep: StepText = ['', '', ''];
+
+/**
+ * The report that `run` prints. It is built incrementally, so that each step can be printed as soon as it ends. Call
+ * `header` once; then `beginBranch`, `addEvent` and `branchEnd` for each branch; then `comparison` and `closing`.
+ */
+export class RunReport {
+  readonly format: Formatter;
+  readonly #steps = new StepCollector();
+  #narrator: Narrator;
+  #lookahead: Lookahead | undefined;
+  /** Null unless the scenario is a lesson. */
+  readonly #termHints: TermHints | null;
+  /** Whether the previous step was only a heading. Such steps get no empty line between them. */
+  #wasHeadingOnly = false;
+  /** The Kafka state, captured when the first step begins and printed above it. */
+  #initialKafka: string[] = [];
+  readonly #shared = new SharedSteps();
+  /** The databases that the current branch uses; null in a scenario without branches. */
+  #databases: ReadonlySet<string> | null = null;
+  #unusedNames: ReadonlySet<string> = new Set();
+
+  constructor(
+    readonly scenario: Scenario,
+    readonly options: ReportOptions,
+    textOptions: TextOptions,
+  ) {
+    this.format = new Formatter(options.lang, textOptions);
+    this.#narrator = new Narrator(scenario, options.variant);
+    this.#termHints = textOptions.offersTerms ? new TermHints(scenario, this.format) : null;
+  }
+
+  /** Sets the lookahead, so that subsequent steps can report the invariants that they violate. */
+  setLookahead(lookahead: Lookahead | undefined): void {
+    this.#lookahead = lookahead;
+    this.#narrator.setLookahead(lookahead);
+  }
+
+  /** Whether a branch is shown in full; the others are rows of a table. */
+  shows(branch: BranchSpec): boolean {
+    const { tables, branch: wanted = tables === 'all' ? 'all' : 1 } = this.format.options;
+    return wanted === 'all' || this.scenario.branches[wanted - 1]?.name === branch.name;
+  }
+
+  /** Renders the title, the data flow diagram, and a note for each deliberately buggy or user-selected variant. */
+  header(world: WorldState): string {
+    const { scenario, options, format } = this;
+    const variants = runningVariants(scenario, options.variant)
+      .filter(
+        ({ variant, processes }) =>
+          (!variant.correct || variant.name === options.variant) && processes.some((name) => this.#hasShownStep(name)),
+      )
+      .map(({ variant, processes }) =>
+        format.words.variant(processes.join(', '), variant.name, variant.correct, variant.summary[options.lang]),
+      );
+    const own = scenarioVariants(scenario).find(({ name }) => name === options.variant);
+    if (own) variants.push(format.words.variant(scenario.id, own.name, own.correct, own.summary[options.lang]));
+    const notes = [
+      ...commandNotes(scenario, format),
+      ...variants,
+      ...(options.server ? [format.wording.atEnd.ranOn(options.server)] : []),
+    ];
+    const title = format.prose(scenarioHeading(scenario, options.lang), 0).map(format.paint.heading);
+    return `${[...title, ...this.dataFlow(world), ...notes.flatMap((text) => format.item(text, 0))].join('\n')}\n`;
+  }
+
+  dataFlow(world: WorldState): string[] {
+    const { scenario, format } = this;
+    return dataFlowLines(
+      scenario,
+      scenario.branches.filter((branch) => this.shows(branch)),
+      world,
+      format,
+    );
+  }
+
+  /** Returns the branch's heading, or '' in a scenario without branches. */
+  beginBranch(branch: BranchSpec): string {
+    const { format, scenario } = this;
+    if (branch.name === null) return '';
+    this.#databases = findUsedDatabases(scenario, branch);
+    this.#unusedNames = namesOfOtherBranches(scenario, branch);
+    return this.#plain(block(branchHeading(scenario, branch, format)));
+  }
+
+  /** Apply `event` to `world` first. Returns the step's text if the event ends a step, otherwise empty parts. */
+  addEvent(event: TraceEvent, world: WorldState): StepText {
+    if (event.kind === 'world-began') {
+      this.#narrator = new Narrator(this.scenario, this.options.variant, undefined, this.#lookahead);
+      this.#wasHeadingOnly = false;
+    }
+    const step = this.#steps.add(event);
+    if (event.kind === 'step-began' && event.step === 1) this.#initialKafka = initialKafkaLines(world, this.format);
+    return !step || isIdleDrain(step) ? emptyStep : this.#stepText(this.#narrator.narrate(step, world), world);
+  }
+
+  /** Tracks an event of a hidden branch, so that {@link abortedEnding} can name its step. */
+  skipEvent(event: TraceEvent): void {
+    this.#steps.add(event);
+  }
+
+  #stepText(step: NarratedStep, world: WorldState): StepText {
+    const { format } = this;
+    const { language, wording, words, paint } = format;
+    const { ask, quiz } = step.began;
+    const { heading, body } = stepLines(step, world, format);
+    const question = ask ? format.prose(wording.question(ask[language])).map(paint.question) : [];
+    const answer = quiz ? format.prose(words.answer(answerText(quiz, language))).map(paint.question) : [];
+    const broken = violationLines(step.violations, format);
+    const stores = storeLines(step, world, this.#databases, format, broken, this.#unusedNames);
+    const lines = [...heading, ...body, ...stores, ...answer];
+    const folds = format.options.branch === 'all' && format.options.tables !== 'all';
+    const folded = folds ? this.#shared.foldedBefore(step.began, [...heading, ...body, ...broken].join('\n')) : 0;
+    if (folded === null) return emptyStep;
+    const isHeadingOnly = !ask && lines.length === heading.length;
+    const omitsEmptyLine = ask || (isHeadingOnly && this.#wasHeadingOnly);
+    const text = block(lines).slice(omitsEmptyLine ? 1 : 0);
+    this.#wasHeadingOnly = isHeadingOnly;
+    const shared = folded > 0 ? format.prose(words.sharedSteps(folded)).map(paint.quiet) : [];
+    const before = this.#plain(block([...this.#initialKafka.splice(0), ...shared]));
+    const asked = this.#plain(block(question));
+    this.#termHints?.read(question.join('\n'));
+    return [before, asked, this.#withTerms(text, isHeadingOnly)];
+  }
+
+  /** The verdicts of a run's invariants. */
+  verdicts(run: Run): string {
+    return this.#withTerms(block(invariantLines(run, this.format)));
+  }
+
+  /** The verdicts after a branch. If there is only one branch, {@link closing} prints them instead. */
+  branchEnd(run: Run): string {
+    return this.scenario.branches.length > 1 ? this.verdicts(run) : '';
+  }
+
+  /** Renders the end of an aborted report, or the end of a rejected branch if `othersContinue` is set. */
+  abortedEnding(reason: string, othersContinue = false): string {
+    const { format } = this;
+    const step = this.#steps.current;
+    const heading = step
+      ? [...headingLines(step, format).map(format.paint.heading), ...statementLines(step, format)]
+      : [];
+    const last = (othersContinue ? format.words.branchStopped : format.wording.atEnd.aborted)(step?.began.step ?? null);
+    return block([...heading, ...[...format.prose(reason), '', ...format.prose(last, 0)].map(format.paint.bad)]);
+  }
+
+  /** The table that compares the branches, or '' if there is only one. */
+  comparison(runs: readonly Run[]): string {
+    return this.scenario.branches.length > 1
+      ? this.#plain(this.#section(this.format.words.allBranches, branchTable(this.scenario, runs, this.format)))
+      : '';
+  }
+
+  /** The conclusion and suggested commands, followed by the reasons if a run did not end as expected. */
+  closing(runs: readonly Run[]): string {
+    const { scenario, options, format } = this;
+    const { words, wording, paint } = format;
+    const verdict = overallVerdict(runs);
+    const isExpected = verdict === 'as-announced';
+    // If a branch was rejected, that error ends the report.
+    if (isExpected && runs.length < scenario.branches.length) return '';
+    const verdictText = this.#hasExternalHandler
+      ? wording.programReport.verdict[verdict]
+      : runVerdictText(runs, wording);
+    const conclusion = [
+      ...(isExpected && scenario.teaches && overriddenProcesses(scenario, options.variant).size === 0
+        ? format.prose(scenario.teaches[options.lang])
+        : []),
+      ...(scenario.branches.length > 1 ? [] : runs.flatMap((run) => invariantLines(run, format))),
+      ...(isExpected ? format.prose(verdictText).map(paint.quiet) : []),
+    ];
+    const shown = runs.filter(({ branch }) => this.shows(branch));
+    // Do not wrap a command, so that the user can copy it.
+    const next = suggestionsFor({ scenario, runs, options }, shown, format, quoteArgument).flatMap(
+      ({ command, why }) => [
+        paint.code(' '.repeat(indent) + (format.options.toCommand?.(command) ?? `inbox-sim ${command}`)),
+        ...format.prose(why, indent + 2).map(paint.quiet),
+      ],
+    );
+    const text =
+      this.#withTerms(this.#section(words.whatYouSaw, conclusion)) + this.#plain(this.#section(words.tryNext, next));
+    if (isExpected) return text;
+    const { variant } = options;
+    const reasons = [
+      ...format
+        .prose(verdictText, 0)
+        .map((line) => paint.heading(verdict === 'inconclusive' ? paint.warning(line) : paint.bad(line))),
+      ...(variant === null || this.#hasExternalHandler || hasExpectationsFor(scenario, variant)
+        ? []
+        : format.prose(wording.noExpectationsFor(variant))),
+      ...runs.flatMap((run) => reasonLines(run, format)),
+      ...diagnosisLines(runs, format),
+    ];
+    return text + block(reasons);
+  }
+
+  get #hasExternalHandler(): boolean {
+    return listExternalHandlers(this.scenario).size > 0;
+  }
+
+  /**
+   * Adds `explain` hints. A heading-only step may have no blank line below it, so its hints are deferred to the next
+   * step.
+   */
+  #withTerms(text: string, isHeadingOnly = false): string {
+    const termHints = this.#termHints;
+    if (!termHints || text === '') return text;
+    const placed = termHints.next(text);
+    termHints.read(text);
+    return placed + (isHeadingOnly ? '' : termHints.now());
+  }
+
+  #plain(text: string): string {
+    return this.#termHints?.next(text) ?? text;
+  }
+
+  #section(title: string, lines: readonly string[]): string {
+    return lines.length === 0 ? '' : block([this.format.paint.heading(title), ...lines]);
+  }
+
+  /** Whether a process takes a step in a branch that is shown. */
+  #hasShownStep(process: string): boolean {
+    return this.scenario.branches.some(
+      (branch) => this.shows(branch) && branch.steps.some((step) => 'actor' in step && step.actor === process),
+    );
+  }
+}

@@ -1,0 +1,282 @@
+import { limits } from '../../../common/base/limits.js';
+import { isoInstant } from '../../../common/base/time.js';
+import type { TableInfo } from '../../../common/model/sql.js';
+import { packItems } from '../../../common/text/layout.js';
+import { fits, grid } from '../../../common/text/table.js';
+import type { StepEnded, TraceEvent } from '../../../simulator/trace/event.js';
+import { formerPartitionsOf, isRebalancing, memberPartitions } from '../../../simulator/trace/group-event.js';
+import { changedPartitions, changesTable, removedRows, unchangedGroups } from '../../../simulator/trace/step-facts.js';
+import { eventsOf, type StepEvents } from '../../../simulator/trace/steps.js';
+import type { WorldState } from '../../../simulator/trace/world-state.js';
+import {
+  changedRow,
+  groupRows,
+  headers,
+  ledgerRows,
+  limitRows,
+  replicaRows,
+  type StoreRow,
+  tableRows,
+} from '../../stored/state-rows.js';
+import { type Formatter, indent } from '../formatter.js';
+import { groupMoment } from '../narration/group-events.js';
+import type { NarratedStep } from '../narration/narrator.js';
+import { logLines, needsTable } from './log-lines.js';
+import { kafkaCounts, type StoreCount } from './store-counts.js';
+import { drawTable, gridRows, omittedNote, type ShownRow } from './store-grid.js';
+import { type NamedTable, namedTables } from './tables.js';
+import { ViolationSubjects } from './violation-subjects.js';
+
+const shownCounts = limits.report;
+const maxChangeLength = 24;
+
+/** Qualifies the name only if there are several databases. */
+function tableName({ databases }: WorldState, database: string, table: string): string {
+  return databases.size > 1 ? `${database}.${table}` : table;
+}
+
+/**
+ * Renders the state after a step: the rows of each changed table, and the row counts of the other tables in
+ * `databases`. `remarks` go directly below the rows. An empty table listed in `unused` is shown only for a `check`
+ * step.
+ */
+export function storeLines(
+  step: NarratedStep,
+  world: WorldState,
+  databases: ReadonlySet<string> | null,
+  format: Formatter,
+  remarks: readonly string[],
+  unused: ReadonlySet<string> = new Set(),
+): string[] {
+  const { began, events } = step;
+  const isCheck = began.action === 'check';
+  const violating = new ViolationSubjects(step.violations);
+  if (format.options.tables === 'none') return [...remarks];
+  if (format.options.tables === 'all') return [...allStoreLines(events, world, format, violating), ...remarks];
+  const committed = eventsOf(events, 'rows-committed');
+  const isChanged = ({ database, table }: NamedTable) => changesTable(committed, database, table.info.name);
+  const lines = namedTables(world, null)
+    .filter(isChanged)
+    .flatMap(({ database, table }) => tableLines(database, table.info.name, events, violating, world, format));
+  const sizes = namedTables(world, databases)
+    .filter((table) => !isChanged(table))
+    .filter(({ table }) => isCheck || table.size > 0 || !unused.has(table.info.name))
+    .map(({ name, table }) => format.words.size(name, table.size));
+  if (eventsOf(events, 'effect-done').length > 0) lines.push(...ledgerLines(world, violating, format));
+  const logs = isCheck ? [...world.partitions.values()].flat().filter(needsTable).slice(0, shownCounts.partitions) : [];
+  lines.push(...logs.flatMap((log) => logLines(log, world, violating, format)));
+  const summaries = [
+    ...(isCheck || lines.length > 0 || events.some(mayHaveWritten)
+      ? labeledList(isCheck ? format.words.tables : format.words.unchanged, sizes, format)
+      : []),
+    ...(isCheck ? kafkaLines('Kafka', kafkaCounts(world, format), rebalancingFacts(world, format), format) : []),
+    ...(isCheck || committed.length > 0 ? lagTexts(world, format).flatMap((text) => format.item(text)) : []),
+  ];
+  return [...lines, ...remarks, ...openTransactionLines(step, world, format), ...summaries.map(format.paint.quiet)];
+}
+
+/** After such an operation, the report shows the row counts even if no table changed. */
+function mayHaveWritten(event: TraceEvent): boolean {
+  if (event.kind !== 'operation' || !event.sql) return false;
+  return event.unit > 0 || event.name === 'commit' || event.name === 'rollback' || event.fault !== null;
+}
+
+export function labeledList(label: string, all: readonly string[], { wording, columns }: Formatter): string[] {
+  const omitted = all.length - shownCounts.rows;
+  const [first, ...rest] = [...all.slice(0, shownCounts.rows), ...(omitted > 0 ? [wording.furtherItems(omitted)] : [])];
+  return first === undefined ? [] : packItems([`${label}: ${first}`, ...rest], ',', indent, columns);
+}
+
+/** The topics and offsets before the first step; empty unless a topic has `records`. */
+export function initialKafkaLines(world: WorldState, format: Formatter): string[] {
+  const isEmpty = [...world.partitions.values()].flat().every(({ end }) => end === 0);
+  if (isEmpty || format.options.tables === 'none') return [];
+  return kafkaLines(format.words.initialKafka, kafkaCounts(world, format), [], format).map(format.paint.quiet);
+}
+
+function rebalancingFacts({ memberships }: WorldState, { words }: Formatter): string[] {
+  return [...memberships.values()].filter(isRebalancing).map(({ group }) => words.rebalancing(group));
+}
+
+/** Renders the status lines for `--step`. */
+export function countLines(counts: readonly StoreCount[], format: Formatter): string[] {
+  const tables = counts.flatMap(({ log, text }) => (log === null ? text : []));
+  return [...labeledList(format.words.tables, tables, format), ...kafkaLines('Kafka', counts, [], format)];
+}
+
+/** Renders a list for each partition that has records. Empty topics and `others` follow the last list. */
+function kafkaLines(
+  label: string,
+  counts: readonly StoreCount[],
+  others: readonly string[],
+  format: Formatter,
+): string[] {
+  const byLog = new Map<string, string[]>();
+  for (const { log, text } of counts) if (log && !byLog.get(log)?.push(text)) byLog.set(log, [text]);
+  const lists = [...byLog.values()].slice(0, shownCounts.partitions);
+  const last = [...(lists.pop() ?? []), ...counts.flatMap(({ log, text }) => (log === '' ? text : [])), ...others];
+  return [
+    ...[...lists, last].flatMap((texts) => labeledList(label, texts, format)),
+    ...omittedNote(byLog.size - shownCounts.partitions, format.wording.furtherPartitions, format),
+  ];
+}
+
+export function lagTexts({ replicas, commitCounts }: WorldState, { words }: Formatter): string[] {
+  return [...replicas].flatMap(([name, { of }]) => {
+    const lag = (commitCounts.get(of) ?? 0) - (commitCounts.get(name) ?? 0);
+    return lag > 0 ? [words.lags(name, lag)] : [];
+  });
+}
+
+/**
+ * Lists the transactions that the step's processes left open. Omits those of actors, whose BEGIN and COMMIT already
+ * appear as steps. A `check` step lists every open transaction.
+ */
+function openTransactionLines({ began, events }: StepEvents, world: WorldState, format: Formatter): string[] {
+  const active = new Set(eventsOf(events, 'operation').flatMap(({ actor, unit }) => (unit > 0 ? [actor] : [])));
+  return openTransactions(events)
+    .filter(({ session }) => began.action === 'check' || active.has(session))
+    .flatMap(({ database, session, changes }) => {
+      const tables = [...new Set(changes.map(({ table }) => tableName(world, database, table)))];
+      return format.item(format.words.openTransaction(session, tables.join(', '))).map(format.paint.warning);
+    });
+}
+
+function openTransactions(events: readonly TraceEvent[]): StepEnded['uncommitted'] {
+  return eventsOf(events, 'step-ended').flatMap(({ uncommitted }) => uncommitted);
+}
+
+/** Every table, the logs that `events` have changed, uncommitted rows, effects, replicas and groups. */
+export function allStoreLines(
+  events: readonly TraceEvent[],
+  world: WorldState,
+  format: Formatter,
+  violating = new ViolationSubjects([]),
+): string[] {
+  const touched = changedPartitions(world, events);
+  const replicas = replicaRows(world, eventsOf(events, 'rows-committed'));
+  return [
+    ...eventsOf(events, 'clock-advanced')
+      .slice(-1)
+      .flatMap(({ clock }) => format.item(format.wording.step.clock(isoInstant(clock))).map(format.paint.quiet)),
+    ...touched.slice(0, shownCounts.partitions).flatMap((log) => logLines(log, world, violating, format)),
+    ...omittedNote(touched.length - shownCounts.partitions, format.wording.furtherPartitions, format),
+    ...[...world.databases].flatMap(([database, tables]) =>
+      [...tables.keys()].flatMap((table) => tableLines(database, table, events, violating, world, format)),
+    ),
+    ...openTransactions(events).flatMap((open) => uncommittedLines(open, world, format)),
+    ...(world.ledger.length > 0 ? ledgerLines(world, violating, format) : []),
+    ...(replicas.length > 0 ? drawTable(headers.replicas, replicas, format) : []),
+    ...groupLines(events, world, format),
+  ];
+}
+
+function tableLines(
+  database: string,
+  name: string,
+  events: readonly TraceEvent[],
+  violating: ViolationSubjects,
+  world: WorldState,
+  format: Formatter,
+): string[] {
+  const table = world.table(database, name);
+  const title = tableName(world, database, name);
+  const removed = removedRows(eventsOf(events, 'rows-committed'), database, name);
+  const all = [...tableRows(table, world.step), ...removed.map((values): StoreRow => ({ sign: '-', values }))];
+  if (all.length === 0) return format.item(`${title}: ${format.wording.noRows}`).map(format.paint.quiet);
+  const marked = limitRows(all, shownCounts.rows).map((row) => ({
+    ...row,
+    isCulprit: row.sign !== '' && violating.hasRow(database, name, row.values),
+  }));
+  const rows = withFoldedPayloads(table.info.columns, marked, format);
+  return [
+    ...format.item(title + updateNote(database, table.info, events, format)),
+    ...drawTable(table.info.columns, rows, format),
+    ...omittedNote(all.length - rows.length, format.wording.furtherItems, format),
+  ];
+}
+
+/** Names the columns that a step updated. A single short change also shows `old → new`. */
+function updateNote(
+  database: string,
+  { name, columns }: TableInfo,
+  events: readonly TraceEvent[],
+  format: Formatter,
+): string {
+  const updates = eventsOf(events, 'rows-committed')
+    .flatMap((event) => (event.database === database ? event.changes : []))
+    .filter(({ table, kind }) => table === name && kind === 'update');
+  const notes = columns.flatMap((column, index) => {
+    const [first, second] = updates.filter(({ before, after }) => before?.[index] !== after?.[index]);
+    if (!first) return [];
+    const change = [first.before, first.after].map((row) => format.value(row?.[index] ?? null)).join(' → ');
+    return [second || change.length > maxChangeLength ? column : `${column} ${change}`];
+  });
+  return notes.length === 0 ? '' : ` (${format.words.updated(notes.join(', '))})`;
+}
+
+/** Folds JSON in a `payload` column, which can take ten lines per row. `--payloads` and `--tables all` show it. */
+function withFoldedPayloads(
+  header: readonly string[],
+  rows: readonly ShownRow[],
+  format: Formatter,
+): readonly ShownRow[] {
+  const column = header.indexOf('payload');
+  const { payloads, tables } = format.options;
+  if (column < 0 || payloads || tables === 'all' || fits(gridRows(header, rows, format), indent, format.columns))
+    return rows;
+  return rows.map(({ values, ...row }) => ({
+    ...row,
+    values: values[column]?.startsWith('{') ? values.with(column, '{…}') : values,
+  }));
+}
+
+function uncommittedLines(
+  { database, session, changes }: StepEnded['uncommitted'][number],
+  world: WorldState,
+  format: Formatter,
+): string[] {
+  const title = changes.length > 0 ? format.wording.uncommitted(session) : format.words.openTransaction(session, '');
+  const tables = [...new Set(changes.map(({ table }) => table))].flatMap((table) => {
+    const rows = changes.filter((change) => change.table === table).map(changedRow);
+    return [
+      ...format.item(tableName(world, database, table)),
+      ...omittedNote(rows.length - shownCounts.rows, format.wording.rowsAbove, format),
+      ...drawTable(world.table(database, table).info.columns, rows.slice(-shownCounts.rows), format),
+    ];
+  });
+  return [...format.item(title).map(format.paint.warning), ...tables];
+}
+
+function ledgerLines(world: WorldState, violating: ViolationSubjects, format: Formatter): string[] {
+  const rows = ledgerRows(world, shownCounts.rows).map((row, index, { length }) => ({
+    ...row,
+    isCulprit: row.sign !== '' && violating.hasCall(world.ledger.length - length + index),
+  }));
+  return [
+    ...format.item(format.wording.ledger),
+    ...omittedNote(world.ledger.length - shownCounts.rows, format.wording.rowsAbove, format),
+    ...drawTable(format.words.ledgerColumns, rows, format),
+  ];
+}
+
+function groupLines(events: readonly TraceEvent[], world: WorldState, format: Formatter): string[] {
+  const { wording, paint, columns } = format;
+  const all = groupRows(world, events, (member, topic) => [
+    ...formerPartitionsOf(member, topic),
+    ...(member.formerPartitions ? [] : memberPartitions(member, topic)),
+  ]);
+  if (all.length === 0) return world.groups.size > 0 ? format.item(wording.nothingCommitted).map(paint.quiet) : [];
+  const rows = gridRows(headers.groups, limitRows(all, shownCounts.rows), format);
+  const withoutConsumer = rows.map((row) => ({ ...row, cells: row.cells.slice(0, -1) }));
+  return [
+    ...format.item(format.words.groups),
+    ...grid(fits(rows, indent, columns) ? rows : withoutConsumer, indent, columns),
+    ...omittedNote(all.length - (rows.length - 1), wording.furtherPartitions, format),
+    ...unchangedGroups(world, events).flatMap((group) =>
+      groupMoment(group)
+        .brief(format)
+        .flatMap(({ text }) => format.item(text, indent + 2).map(paint.quiet)),
+    ),
+  ];
+}

@@ -1,0 +1,153 @@
+import { limits } from '../../../common/base/limits.js';
+import { externalHandlerVariantName } from '../../../common/model/external-handler.js';
+import { differenceLine } from '../../../common/text/layout.js';
+import { visible } from '../../../common/text/visible.js';
+import type { CheckedInvariant, Run } from '../../../simulator/engine/run.js';
+import { matchesBuiltIn } from '../../../simulator/invariants/matches-built-in.js';
+import { locateViolations } from '../../../simulator/invariants/violations/locate-violations.js';
+import { isOptionalOperation } from '../../../simulator/trace/external-handler.js';
+import { eventsOf } from '../../../simulator/trace/steps.js';
+import { problemsOf, unmetInStepText } from '../../stored/problems/problems.js';
+import { notExercisedReason } from '../../stored/problems/run-findings.js';
+import { type Formatter, indent } from '../formatter.js';
+import type { Violation } from '../narration/violation.js';
+import { deadLetterAdvice, deadLetterTexts } from './dead-letters.js';
+import { exemptionLines } from './external-handler.js';
+import { missingIdTexts } from './missing-ids.js';
+
+const shownCounts = limits.report;
+
+/**
+ * Lists the verdicts, with evidence for violations. If more than two invariants hold, they are named only with
+ * `--tables all`.
+ */
+export function invariantLines(run: Run, format: Formatter): string[] {
+  const { invariants, trace } = run;
+  const { wording, words, paint } = format;
+  const blocked = eventsOf(trace, 'run-ended').flatMap((ended) => ended.blocked);
+  const withVerdict = (wanted: CheckedInvariant['verdict']) =>
+    invariants.filter(({ verdict, applies }) => applies && verdict === wanted);
+  const names = (all: readonly CheckedInvariant[]) => all.map(({ name }) => name).join(', ');
+  const [violated, holding, unexercised] = [
+    withVerdict('violated'),
+    withVerdict('holds'),
+    withVerdict('not-exercised').filter(({ name }) => name !== matchesBuiltIn),
+  ];
+  const listsNames = format.options.tables === 'all' || holding.length <= 2;
+  const holds = listsNames
+    ? words.holdingNames(names(holding), holding.length)
+    : words.holdingCount(holding.length, violated.length + unexercised.length === 0);
+  return [
+    ...(blocked.length > 0 ? format.item(wording.atEnd.stillBlocked(blocked.join(', '))).map(paint.warning) : []),
+    ...violated.flatMap((invariant) => [
+      ...format.item(`✗ ${words.violated(invariant.name, invariant.announced)}`).map(paint.bad),
+      ...evidenceTexts(invariant, format, run).flatMap((text) => format.prose(text, indent + 2)),
+    ]),
+    ...exemptionLines(run, format),
+    ...(holding.length > 0 ? format.item(`✓ ${holds}`).map(paint.good) : []),
+    ...holding.flatMap((invariant) => columnLines(invariant, format)),
+    ...[...missingIdTexts(run, format), ...deadLetterAdvice(run, format)].flatMap((text) =>
+      format.item(visible(text)).map(paint.warning),
+    ),
+    ...deadLetterTexts(run.world, format).flatMap((text) => format.item(text).map(paint.warning)),
+    ...(unexercised.length > 0 ? format.item(`○ ${words.notExercised(names(unexercised))}`).map(paint.quiet) : []),
+  ];
+}
+
+/** The lines at the end of a step that breaks invariants. */
+export function violationLines(violations: readonly Violation[], format: Formatter): string[] {
+  return violations.flatMap(({ text }) => format.item(`✗ ${text(format)}`).map(format.paint.bad));
+}
+
+/**
+ * Reports which columns were compared. A misspelled column in a copied table is skipped, so "holds" alone would
+ * mislead.
+ */
+function columnLines({ name, columns }: CheckedInvariant, format: Formatter): string[] {
+  if (!columns) return [];
+  const { words, paint } = format;
+  const [compared, skipped] = [visible(columns.compared.join(', ')), visible(columns.skipped.join(', '))];
+  return [
+    ...format.prose(words.comparedColumns(name, compared), indent + 2).map(paint.quiet),
+    ...(skipped ? format.prose(words.skippedColumns(skipped), indent + 2).map(paint.warning) : []),
+  ];
+}
+
+export function evidenceTexts(
+  { name, evidence, furtherEvidence }: CheckedInvariant,
+  format: Formatter,
+  run: Run,
+): string[] {
+  const { wording } = format;
+  const texts = evidence.slice(0, shownCounts.evidence).map((piece) => {
+    const { code, args, shownArgs } = piece;
+    const step = findViolatingStep(name, piece, run);
+    const text = format.truncate(wording.evidence[code](args, shownArgs));
+    return step === 0 ? text : wording.step.ofStep(step, text);
+  });
+  const omitted = evidence.length - texts.length + furtherEvidence;
+  return omitted > 0 ? [...texts, wording.furtherItems(omitted)] : texts;
+}
+
+/** Returns the step that the report identified as violating the invariant, or 0 if there is none. */
+export function findViolatingStep(name: string, piece: CheckedInvariant['evidence'][number], run: Run): number {
+  return name === 'drained'
+    ? piece.step
+    : (locateViolations(run).find(({ evidence }) => evidence === piece)?.step ?? piece.step);
+}
+
+/** Explains why a run did not end as expected. */
+export function reasonLines(run: Run, format: Formatter): string[] {
+  const { wording, columns } = format;
+  const { name } = run.branch;
+  const inBranch = (text: string) => (name === null ? text : wording.atEnd.inBranch(name, text));
+  const problems = problemsOf(run, wording, shownCounts);
+  const inSteps = problems.flatMap(({ unmetInStep }) =>
+    unmetInStep ? [unmetInStepText(unmetInStep, name, wording, shownCounts)] : [],
+  );
+  const omitted = inSteps.length - shownCounts.unmet;
+  const others = problems
+    .filter(({ unmetInStep }) => unmetInStep === null)
+    .map(({ text }) => inBranch(text).split('\n'));
+  return [
+    ...[...inSteps.slice(0, shownCounts.unmet), ...(omitted > 0 ? [wording.furtherItems(omitted)] : [])].flatMap(
+      (text) => format.item(text),
+    ),
+    ...others.flatMap(([first = '', ...rows]) => [
+      ...format.item(first),
+      ...rows.flatMap((row) => differenceLine(format.truncate(row), indent, columns)),
+    ]),
+    ...eventsOf(run.trace, 'step-skipped')
+      .filter((event) => !isOptionalOperation(event))
+      .slice(0, 1)
+      .flatMap(({ why, subject, holds, occurrence }) =>
+        format.item(wording.step.skipped[why](subject, holds, occurrence)),
+      ),
+    ...invariantReasons(run, format).flatMap((text) => format.item(inBranch(text))),
+  ];
+}
+
+export function invariantReasons(run: Run, format: Formatter): string[] {
+  const { invariants, trace, world } = run;
+  const { wording, words } = format;
+  // The unexercised invariants of a stopped run say nothing about the scenario.
+  const isStopped = trace.some(({ kind }) => kind === 'run-stopped');
+  const unexercised = invariants.filter(({ verdict, needed }) => verdict === 'not-exercised' && needed && !isStopped);
+  const hasExternalHandler = [...world.processes.values()].some(
+    ({ variant }) => variant === externalHandlerVariantName,
+  );
+  const unexpected = invariants.flatMap((invariant) => {
+    const { name, verdict, announced } = invariant;
+    if (verdict === 'holds' && announced) return [words.expectedViolated(name)];
+    return verdict === 'violated' && !announced
+      ? [`${words.expectedToHold(name)} ${evidenceTexts(invariant, format, run)[0] ?? ''}`]
+      : [];
+  });
+  return [
+    ...unexpected,
+    ...unexercised.map(
+      (invariant) => `${words.notExercised(invariant.name)} ${notExercisedReason(invariant, wording)}`,
+    ),
+    ...(unexercised.length > 0 && !hasExternalHandler ? [wording.atEnd.howToExercise] : []),
+  ];
+}

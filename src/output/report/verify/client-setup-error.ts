@@ -1,0 +1,55 @@
+// Explains setup errors that originate outside the service: a failed helper, a failed input command or a missing saved
+// value.
+
+import type { SetupError } from '../../../verify/model/result.js';
+import { inputText } from './phrases.js';
+import { cut, type ReportView } from './view.js';
+
+export type ClientSetupError = Extract<SetupError, { kind: 'helper-failed' | 'command-failed' | 'not-saved' }>;
+
+const displayLimits = { text: 300, lines: 6 };
+
+export function isClientSetupError(setupError: SetupError): setupError is ClientSetupError {
+  return ['helper-failed', 'command-failed', 'not-saved'].includes(setupError.kind);
+}
+
+export function explainClientError(setupError: ClientSetupError, view: ReportView) {
+  const words = view.words.advice;
+  const explanation = (what: string, advice: string, output = '') => {
+    const lines = output.split('\n').filter((line) => line.trim() !== '');
+    const evidence = lines.slice(-displayLimits.lines).flatMap((line) => view.data(cut(line, displayLimits.text), 4));
+    return {
+      what,
+      evidence: lines.length > 0 ? [...view.prose(words.reply), ...evidence] : [],
+      advice: [[advice] as const],
+    };
+  };
+  if (setupError.kind === 'helper-failed') {
+    const { process, status, port } = setupError;
+    if (status === null) return explanation(words.helperNotListening(process, port), words.helperPort);
+    const isNotFound = status === 'exit 126' || status === 'exit 127';
+    return explanation(words.helperExits(process, status), isNotFound ? words.installProgram : words.helperStays);
+  }
+  const { status, body, isCommand } = setupError;
+  const input = inputText(setupError.input, view);
+  if (setupError.kind === 'not-saved') {
+    const isRejected = !isCommand && status !== null && status >= 400;
+    if (isRejected) return explanation(words.requestFailed(input, status), words.checkRequest, body);
+    return explanation(words.notSaved(input, setupError.from), words.checkSave, body);
+  }
+  const command = view.service.input[setupError.input];
+  const namesNoProcess = command?.kind === 'run' && command.to.length === 0;
+  const advice =
+    status === null
+      ? words.commandMustEnd
+      : status === 126 || status === 127
+        ? words.installProgram
+        : namesNoProcess
+          ? words.nameProcess(view.service.processes[0]?.name ?? '')
+          : words.checkCommand;
+  return explanation(
+    words.commandFailed(input, status === null ? body : `exit ${status}`),
+    advice,
+    status === null ? '' : body,
+  );
+}

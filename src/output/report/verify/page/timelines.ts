@@ -1,0 +1,44 @@
+// Chooses the schedules that the reader can step through.
+
+import { scheduleSeverity } from '../../../../verify/verdict/severity.js';
+import { packJson } from '../../../json-trace/packed-json.js';
+import type { Picture } from '../../../picture/picture.js';
+import type { FoundBug } from '../bugs.js';
+import { schedulePicture } from '../page.js';
+import type { VerificationResult } from '../verdict.js';
+import type { ReportSubject } from '../view.js';
+
+/**
+ * The size limit for embedded timelines, in characters of packed JSON. Each bug's representative timeline is always
+ * included.
+ */
+export const maxTimelinesSize = 2_000_000;
+
+export interface EmbeddedTimelines {
+  /** The pictures, by schedule id. */
+  readonly pictures: ReadonlyMap<string, Picture>;
+  /** How many timelines did not fit into the file. */
+  readonly omitted: number;
+}
+
+export function selectTimelines(
+  { baselineSummary, results }: VerificationResult,
+  bugs: readonly FoundBug[],
+  subject: ReportSubject,
+): EmbeddedTimelines {
+  const pictures = new Map<string, Picture>();
+  if (!baselineSummary) return { pictures, omitted: 0 };
+  const representatives = bugs.map((bug) => bug.representative);
+  const unpassed = results.filter((each) => scheduleSeverity(each) !== 'passed');
+  const wanted = [...new Set([...representatives, ...bugs.flatMap(({ shown }) => shown), ...unpassed])].filter(
+    ({ start, timeline }) => start !== null && timeline.length > 0,
+  );
+  let size = 0;
+  for (const each of wanted) {
+    const picture = schedulePicture(each, baselineSummary, subject);
+    size += JSON.stringify(packJson(picture)).length;
+    if (size > maxTimelinesSize && !representatives.includes(each)) break;
+    pictures.set(each.schedule.id, picture);
+  }
+  return { pictures, omitted: wanted.length - pictures.size };
+}

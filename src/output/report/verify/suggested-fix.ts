@@ -1,0 +1,349 @@
+// Infers the likely bug behind a finding. Each suggestion needs evidence in the timeline, because a wrong one is worse
+// than none.
+
+import { isSuccess } from '../../../verify/harness/reply.js';
+import type { BaselineSummary, Finding, ScheduleResult, TimelineEvent } from '../../../verify/model/result.js';
+import {
+  type Fault,
+  firstFaultPoint,
+  overlaps,
+  type Schedule,
+  type SideEffect,
+} from '../../../verify/model/schedule.js';
+import { toSideEffect } from '../../../verify/model/side-effect.js';
+import type { SuggestedFix } from './fix-lessons.js';
+import { findDifferenceOrigin } from './origin.js';
+import { attributeToInput, commitsOffsetInHold, isSameSideEffect, splitAtFault } from './phrases.js';
+import type { ReportSubject } from './view.js';
+
+interface FixContext {
+  readonly finding: Finding;
+  readonly schedule: Schedule;
+  /** The kind of the first fault. Faults that look the same to the service count as one kind. */
+  readonly faultKind: Fault['kind'] | Schedule['feed']['way'];
+  readonly baselineSummary: BaselineSummary;
+  /** Whether the fault hit the handling of a request, rather than the consumer of that request's event. */
+  readonly isRequest: boolean;
+  /** The side effects of the faulted input in the baseline. */
+  readonly baselineEffects: readonly SideEffect[];
+  /** The side effects that were applied before the fault. */
+  readonly appliedEffects: readonly SideEffect[];
+  readonly before: readonly TimelineEvent[];
+  readonly after: readonly TimelineEvent[];
+}
+
+/** Returns null if the timeline matches no known bug pattern. */
+export function suggestFix(
+  { schedule, timeline, outcome }: ScheduleResult,
+  finding: Finding,
+  fullBaseline: BaselineSummary,
+  { service }: ReportSubject,
+): SuggestedFix | null {
+  const origin = findDifferenceOrigin(finding, fullBaseline, service);
+  const baselineSummary = origin?.baselineSummary ?? fullBaseline;
+  const isOwn = (change: SideEffect | null) => !change || !origin?.isForeign(change);
+  const { input, ...around } = splitAtFault(schedule, timeline, finding.input);
+  const [before = [], after = []] = [around.before, around.after].map((some) =>
+    some.filter((each) => isOwn(toSideEffect(each))),
+  );
+  // The difference appeared before the fault, so the timeline says nothing about its cause.
+  if (before.length === 0 && after.length === 0) return null;
+  if (outcome.kind === 'needs-restart') return fixForNeededRestart(schedule);
+  const baselineEffects = baselineSummary.sites.flatMap((site) =>
+    site.input === input && isOwn(site.change) ? site.change : [],
+  );
+  const isDownstream = origin?.isDownstream ?? differsDownstream(finding, baselineEffects, baselineSummary);
+  const isRequest = (service.input[input]?.kind ?? 'send') !== 'send' && !isDownstream;
+  const first = schedule.faults[0]?.kind ?? schedule.feed.way;
+  const faultKind =
+    first === 'statement' || first === 'server-restart' ? 'error' : first === 'kill-process' ? 'kill' : first;
+  const appliedEffects = overlaps(schedule.feed)
+    ? appliedEffectsInBacklog(schedule, baselineEffects, before)
+    : sideEffectsIn(before);
+  const context: FixContext = {
+    finding,
+    schedule,
+    faultKind,
+    baselineSummary,
+    isRequest,
+    baselineEffects,
+    appliedEffects,
+    before,
+    after,
+  };
+  const { diagnosis } = finding;
+  if (diagnosis.name === 'interleaved') return null;
+  if (losesWithoutAcks(context)) return 'acks-0';
+  if (diagnosis.name === 'doubled' && holdsWorker(context)) return 'unlocked-worker';
+  if (faultKind === 'garbage' || faultKind === 'refusal')
+    return diagnosis.name === 'doubled' ? fixForDuplicated(context) : 'poison-spreads';
+  if (schedule.kind === 'recovery' && diagnosis.name !== 'parked') return fixForRecovery(context);
+  const { feed } = schedule;
+  const owners =
+    overlaps(feed) && feed.way === 'backlog'
+      ? timeline.flatMap((each) => attributeToInput(each, feed, service) ?? [])
+      : [];
+  const firsts = [...new Set(owners)];
+  if (diagnosis.name === 'different' && firsts.some((owner, at) => owner < (firsts[at - 1] ?? 0))) return 'unordered';
+  // The inbox has every record, so the fault did not lose any.
+  const isAllHandled =
+    baselineSummary.inboxes.length > 0 && finding.differences.every(({ kind }) => kind === 'changed');
+  if (
+    faultKind === 'delay' ||
+    faultKind === 'backlog' ||
+    (overlaps(schedule.feed) && diagnosis.name === 'lost' && isAllHandled)
+  )
+    return fixForOverlap(context);
+  const isMissing = diagnosis.name === 'lost' || diagnosis.name === 'half-done';
+  if (isMissing && losesInSlot(context)) return fixForSlot(context);
+  if (
+    isMissing &&
+    !finding.startsAtLatest &&
+    (faultKind === 'sigterm' || faultKind === 'join' || faultKind === 'leave')
+  ) {
+    const isAcknowledged = sideEffectsIn(after).some(isOffset) && !appliedEffects.some(isOffset) && !isRequest;
+    if (isAcknowledged && diagnosis.name === 'lost') return faultKind === 'sigterm' ? 'shutdown' : 'revoked';
+    if (faultKind !== 'sigterm') return null;
+  }
+  switch (diagnosis.name) {
+    case 'doubled':
+      return fixForDuplicated(context);
+    case 'lost':
+      return fixForLost(context);
+    case 'half-done':
+      if (diagnosis.event === 'lost') return fixForLostEvent(context);
+      if (finding.hasReadAborted) return 'read-uncommitted';
+      if (isDownstream) return fixForLost({ ...context, appliedEffects: [] });
+      return usesOutbox(context) ? null : 'dual-write';
+    case 'parked':
+      return 'parked';
+    case 'reordered':
+      return usesOutbox(context) ? 'overtakes' : null;
+    case 'stuck':
+      if (diagnosis.how === 'no-start') return 'leftover';
+      return context.appliedEffects.some(isCommit) || faultKind === 'takeover' ? 'fails-on-repeat' : 'never-recovers';
+    case 'different':
+      return ['error', 'outage', 'lost-request'].includes(faultKind) ? 'took-for-refusal' : 'not-repeatable';
+  }
+}
+
+/** Whether the fault hit a produce request or the broker, and only records produced with acks=0 are missing. */
+function losesWithoutAcks({ schedule, finding, baselineSummary }: FixContext): boolean {
+  const isUnacked = (name: string) =>
+    baselineSummary.hints.some((hint) => hint.kind === 'no-acks' && hint.topic === name);
+  const hitsKafka = firstFaultPoint(schedule)?.change.kind === 'produce' || schedule.id === 'restart-kafka';
+  const isLost = finding.differences.every(({ kind, place }) => kind === 'missing' && isUnacked(place.name));
+  return hitsKafka && finding.differences.length > 0 && isLost;
+}
+
+/** Whether the relay reads a replication slot, and the transaction committed but its event is missing. */
+function losesInSlot({ finding: { differences }, baselineEffects, baselineSummary }: FixContext): boolean {
+  const written = baselineEffects.find(isCommit)?.writes.map(({ table }) => table) ?? [];
+  return (
+    baselineSummary.sites.some(({ change }) => change.kind === 'confirm') &&
+    differences.some(({ kind, place }) => kind === 'missing' && place.kind !== 'table') &&
+    !differences.some(({ place }) => place.kind === 'table' && written.includes(place.name))
+  );
+}
+
+/**
+ * Distinguishes a relay that confirms before publishing from one that resumes too far ahead and confirms changes that
+ * it never received.
+ */
+function fixForSlot({ appliedEffects, after }: FixContext): SuggestedFix | null {
+  const restart = after.findIndex((each) => each.kind === 'service' && each.what === 'restarted');
+  const early = [...appliedEffects, ...sideEffectsIn(restart < 0 ? after : after.slice(0, restart))];
+  if (early.some(({ kind }) => kind === 'confirm')) return 'confirms-first';
+  return restart >= 0 && !after.slice(restart).some(({ kind }) => kind === 'decoded') ? 'starts-ahead' : null;
+}
+
+/** Whether two instances are running, and the held COMMIT marks an inbox row inserted by an earlier commit. */
+function holdsWorker({ schedule, faultKind, baselineSummary }: FixContext): boolean {
+  const change = firstFaultPoint(schedule)?.change;
+  const hasTwoInstances =
+    faultKind === 'takeover' || faultKind === 'join' || (overlaps(schedule.feed) && schedule.feed.copies === 2);
+  const writes = change?.kind === 'commit' ? change.writes : [];
+  return (
+    hasTwoInstances && writes.some(({ table, kind }) => kind !== 'insert' && baselineSummary.inboxes.includes(table))
+  );
+}
+
+function fixForNeededRestart({ kind, faults: [first] }: Schedule): SuggestedFix | null {
+  if (first?.kind === 'server-restart' && first.isSilent) return 'silent-stream';
+  if (kind === 'restart') return 'no-reconnect';
+  if (kind === 'race' || (kind === 'backlog' && !first)) return 'missed-wake-up';
+  return kind === 'rebalance' || kind === 'process' ? null : 'stops-trying';
+}
+
+/** Suggests a fix for how a poison record was handled. Returns null if that handling is intended. */
+export function suggestPoisonFix({ schedule, outcome }: ScheduleResult): SuggestedFix | null {
+  if (outcome.kind !== 'poison' || outcome.isMeant) return null;
+  if (outcome.fate.name === 'blocks') return 'poison-blocks';
+  return schedule.kind === 'recovery' ? 'dead-letter-write' : 'poison-drops';
+}
+
+/** A backlog mixes the side effects of several inputs, so use the baseline to find those of the faulted input. */
+function appliedEffectsInBacklog(
+  schedule: Schedule,
+  baselineEffects: readonly SideEffect[],
+  before: readonly TimelineEvent[],
+): SideEffect[] {
+  const at = baselineEffects.findIndex((change) => isSameSideEffect(change, firstFaultPoint(schedule)?.change ?? null));
+  const own = baselineEffects.slice(0, Math.max(0, at + Number(schedule.faults[0]?.kind === 'kill')));
+  return own.filter((change) => sideEffectsIn(before).some((each) => isSameSideEffect(each, change)));
+}
+
+/** Suggests a fix for a finding caused by overlapping inputs alone, without any failure. */
+function fixForOverlap(context: FixContext): SuggestedFix | null {
+  const { finding, baselineSummary, faultKind } = context;
+  const { diagnosis, differences } = finding;
+  if (diagnosis.name === 'reordered') return 'unordered';
+  if (diagnosis.name === 'stuck' || diagnosis.name === 'parked') return null;
+  const inTables = differences.filter(
+    ({ place }) => place.kind === 'table' && !baselineSummary.outboxes.includes(place.name),
+  );
+  const lacksRow = differences.some(({ place, kind }) => place.kind === 'table' && kind === 'missing');
+  if (diagnosis.name === 'half-done' && diagnosis.event === 'lost' && !lacksRow)
+    return usesOutbox(context) && faultKind === 'delay' ? 'cursor' : null;
+  if (inTables.length > 0 && inTables.every(({ kind }) => kind === 'changed')) return 'lost-update';
+  return faultKind === 'delay' && differences.some(({ place, kind }) => place.kind === 'table' && kind === 'extra')
+    ? 'check-then-act'
+    : null;
+}
+
+function fixForRecovery({ schedule, finding: { diagnosis }, baselineSummary }: FixContext): SuggestedFix | null {
+  const second = schedule.faults[1];
+  if (!second || !('site' in second) || (diagnosis.name !== 'lost' && diagnosis.name !== 'half-done')) return null;
+  if (writesAny(second.site.change, baselineSummary.outboxes)) return 'claim-stays';
+  return second.kind === 'error' ? 'dead-letter-write' : null;
+}
+
+const isCommit = (change: SideEffect) => change.kind === 'commit';
+const isOffset = ({ kind }: SideEffect) => kind === 'offset-commit' || kind === 'commit-transaction';
+const sideEffectsIn = (timeline: readonly TimelineEvent[]): SideEffect[] =>
+  timeline.flatMap((each) => toSideEffect(each) ?? []);
+const writesAny = (change: SideEffect, tables: readonly string[]) =>
+  isCommit(change) && change.writes.some(({ table }) => tables.includes(table));
+const usesOutbox = ({ baselineEffects, baselineSummary }: FixContext) =>
+  baselineEffects.some((change) => writesAny(change, baselineSummary.outboxes));
+
+/** Returns the tables that differ, excluding inboxes. */
+function differingBusinessTables({ finding, baselineSummary }: FixContext): string[] {
+  return finding.differences.flatMap(({ place }) =>
+    place.kind === 'table' && !baselineSummary.inboxes.includes(place.name) ? place.name : [],
+  );
+}
+
+function writesDifferingPlace(change: SideEffect, context: FixContext): boolean {
+  const name = change.kind === 'call' ? change.stub : change.kind === 'produce' ? change.topic : null;
+  return (
+    writesAny(change, differingBusinessTables(context)) ||
+    context.finding.differences.some(({ place }) => place.name === name)
+  );
+}
+
+/**
+ * Whether the difference arises where the service consumes its own event: the tables of the input's first commit are
+ * correct.
+ */
+function differsDownstream(
+  { differences }: Finding,
+  baselineEffects: readonly SideEffect[],
+  { groups }: BaselineSummary,
+): boolean {
+  const isRead = (change: SideEffect) =>
+    change.kind === 'produce' && groups.some(({ topics }) => topics.includes(change.topic));
+  const first = baselineEffects.find(isCommit)?.writes.map(({ table }) => table) ?? [];
+  return (
+    baselineEffects.some(isRead) &&
+    differences.every(({ place }) => place.kind === 'table' && !first.includes(place.name))
+  );
+}
+
+function fixForDuplicated(context: FixContext): SuggestedFix | null {
+  const { finding, faultKind, isRequest, baselineEffects, baselineSummary } = context;
+  const differsIn = (kind: string) => finding.differences.some(({ place }) => place.kind === kind);
+  const inboxWriteIndex = baselineEffects.findIndex((change) => writesAny(change, baselineSummary.inboxes));
+  if (!differsIn('table') && (faultKind !== 'twice' || inboxWriteIndex >= 0))
+    return differsIn('stub') ? 'idempotency-key' : 'new-id';
+  if (isRequest)
+    return baselineEffects.slice(0, 1).some((change) => writesDifferingPlace(change, context))
+      ? 'repeated-request'
+      : null;
+  if (inboxWriteIndex < 0)
+    return baselineEffects.some(({ kind }) => kind === 'commit-transaction') ? 'kafka-transaction' : 'no-inbox';
+  const work = baselineEffects.findIndex((change) => writesAny(change, differingBusinessTables(context)));
+  if (work >= 0 && work < inboxWriteIndex && faultKind !== 'twice') return 'marker-last';
+  if (faultKind === 'twice' && work === inboxWriteIndex) return 'inbox-ignored';
+  const held = firstFaultPoint(context.schedule)?.change;
+  return faultKind === 'takeover' && held && writesAny(held, baselineSummary.inboxes) ? 'select-then-insert' : null;
+}
+
+function fixForLost(context: FixContext): SuggestedFix | null {
+  const { finding, faultKind, isRequest, baselineEffects, appliedEffects, before, after } = context;
+  if (finding.startsAtLatest) return 'starts-at-latest';
+  if (faultKind === 'hold' && commitsOffsetInHold(after))
+    return firstFaultPoint(context.schedule)?.change.kind === 'commit' ? 'auto-commit' : 'sends-in-background';
+  const offset = appliedEffects.findIndex(isOffset);
+  if (offset >= 0 && !isRequest && !appliedEffects.slice(0, offset).some(isCommit)) return 'offset-first';
+  const commitsOffsetLater = sideEffectsIn(after).some(isOffset);
+  const hasRetried = after.some((each) => each.kind === 'fault' && each.fault === 'error');
+  if (!isRequest && commitsOffsetLater && hasRetried) return 'gives-up';
+  if (appliedEffects.some(isCommit)) {
+    const rest = baselineEffects.slice(appliedEffects.length).filter((change) => writesDifferingPlace(change, context));
+    // If the relay marked its row after the failure, it did not mark too early. It ignored the failure.
+    const isMarkedAfter = sideEffectsIn(after).some((change) => writesAny(change, context.baselineSummary.outboxes));
+    if (rest.some(isCommit) && offset < 0) return isMarkedAfter && faultKind !== 'kill' ? null : 'marker-first';
+    return rest.length > 0 && !rest.some(isCommit) && !usesOutbox(context) ? 'dual-write' : null;
+  }
+  const [success] = [...before, ...after].flatMap((each) => (each.kind === 'response' && isSuccess(each) ? each : []));
+  if (isRequest) return success ? (success.isCommand ? 'command-ignores-error' : 'false-success') : null;
+  if (!commitsOffsetLater) return null;
+  const exit = after.findIndex(({ kind }) => kind === 'exited');
+  const isReadAgain = isRedelivered(context);
+  if (!isReadAgain && exit >= 0 && !sideEffectsIn(after.slice(0, exit)).some(isOffset) && offset < 0)
+    return 'starts-at-latest';
+  // The record was redelivered, and the service skipped it without a COMMIT.
+  if (context.baselineSummary.hasHelpers && isReadAgain) return 'marker-outside';
+  return ['error', 'outage', 'lost-request', 'lost-reply'].includes(faultKind) ? 'skipped' : 'in-memory';
+}
+
+/** Whether the record that was last fetched before the fault is fetched again. */
+function isRedelivered({ before, after }: FixContext): boolean {
+  const fetches = (some: readonly TimelineEvent[]) => some.flatMap((each) => (each.kind === 'fetched' ? each : []));
+  const own = fetches(before).at(-1);
+  return fetches(after).some(
+    ({ topic, partition, offset }) =>
+      !own || (topic === own.topic && partition === own.partition && offset <= own.offset),
+  );
+}
+
+function fixForLostEvent(context: FixContext): SuggestedFix | null {
+  const { finding, schedule, faultKind, baselineEffects, baselineSummary, appliedEffects, after } = context;
+  const hitsSend = ['produce', 'call'].includes(firstFaultPoint(schedule)?.change.kind ?? '');
+  if (!usesOutbox(context) && hitsSend && faultKind === 'hold' && commitsOffsetInHold(after))
+    return 'sends-in-background';
+  // Check whether the service moved on to its next side effect although the send failed.
+  if (!usesOutbox(context))
+    return hitsSend && !['kill', 'hold', 'sigterm'].includes(faultKind) && sideEffectsIn(after).length > 0
+      ? 'skipped'
+      : 'dual-write';
+  const isMark = (change: SideEffect) =>
+    isCommit(change) &&
+    change.writes.some(({ table, kind }) => kind !== 'insert' && baselineSummary.outboxes.includes(table));
+  const inOutbox = finding.differences.filter(
+    ({ place }) => place.kind === 'table' && baselineSummary.outboxes.includes(place.name),
+  );
+  // The outbox row was never written, so it must be in a separate transaction.
+  if (inOutbox.some(({ kind }) => kind === 'missing')) return fixForLost(context);
+  if (inOutbox.length > 0) return [...appliedEffects, ...sideEffectsIn(after)].some(isMark) ? 'claim-stays' : null;
+  const sentAt = baselineEffects.findLastIndex(({ kind }) => kind === 'produce' || kind === 'call');
+  // A row that is inserted and deleted in the same transaction is meant for CDC. That delete is not a relay marking it
+  // as sent.
+  const isAdded = (change: SideEffect) =>
+    isCommit(change) &&
+    change.writes.some(({ table, kind }) => kind === 'insert' && baselineSummary.outboxes.includes(table));
+  const lastMark = baselineEffects.findLastIndex((change) => isMark(change) && !isAdded(change));
+  if (lastMark >= 0 && lastMark < sentAt) return 'marks-first';
+  return hitsSend && sideEffectsIn(after).some(isMark) ? 'no-ack' : null;
+}

@@ -1,0 +1,156 @@
+// Formats the full timeline of one schedule.
+
+import { faultTexts } from '../../../common/model/fault-descriptions.js';
+import { recordText } from '../../../common/model/place-text.js';
+import { recordName } from '../../../common/model/record.js';
+import type { RowChange } from '../../../common/model/sql.js';
+import { wrapValue } from '../../../common/text/layout.js';
+import type { ScheduleResult, TimelineEvent } from '../../../verify/model/result.js';
+import { isInput, toCommitEffect } from '../../../verify/model/side-effect.js';
+import type { State } from '../../../verify/model/state.js';
+import { describeBrokerEvent, type LogEntry } from '../serve/broker-lines.js';
+import { MemberNames } from '../serve/member-names.js';
+import { serveWordings } from '../serve/port-narrator.js';
+import { renderServeLine } from '../serve/serve-line.js';
+import { itemText } from './differences.js';
+import { inputText, serverNames, sideEffectText, statementText } from './phrases.js';
+import { cut, type ReportView } from './view.js';
+
+const displayLimits = { lines: 400, rows: 6, call: 160 };
+
+/** Describes the timeline events of one schedule. Events must be passed in order. */
+export class TimelineNarrator {
+  readonly #names = new MemberNames();
+  readonly #fetchedRecords = new Set<string>();
+
+  constructor(
+    readonly start: State | null,
+    readonly view: ReportView,
+  ) {}
+
+  /**
+   * Returns a line that describes the event, followed by any detail lines. Returns nothing for an unimportant event.
+   */
+  describe(timelineEvent: TimelineEvent): LogEntry[] {
+    const { view } = this;
+    const { story } = view.words;
+    switch (timelineEvent.kind) {
+      case 'input': {
+        const text = story.comes(
+          inputText(timelineEvent.index, view),
+          timelineEvent.isRepeat,
+          timelineEvent.toSecond === true,
+        );
+        return [['>', text, 'heading']];
+      }
+      case 'garbage':
+        return [['>', story.garbageComes(timelineEvent.topic), 'heading']];
+      case 'backlog':
+        return [['…', story.gates[timelineEvent.what], 'warning']];
+      case 'server': {
+        const text = story.server[timelineEvent.what](serverNames[timelineEvent.server]);
+        return [timelineEvent.what === 'back' ? ['·', text, 'warning'] : ['✗', text, 'bad']];
+      }
+      case 'statement-fault':
+        return [
+          [
+            '✗',
+            `${statementText(timelineEvent.shape, view)}: ${timelineEvent.code === null ? story.connectionDies : story.injected(timelineEvent.code)}`,
+            'bad',
+          ],
+        ];
+      case 'response':
+        return [
+          [
+            '<',
+            story[timelineEvent.isCommand ? 'commandEnds' : 'responds'](timelineEvent.status, timelineEvent.index + 1),
+            'plain',
+          ],
+        ];
+      case 'broker': {
+        const { event } = timelineEvent;
+        // verify removes dead members immediately, so do not report a session timeout.
+        if (event.kind === 'member-removed' && event.cause === 'session-timeout')
+          return [['-', story.removed(this.#names.remove(event), event.group), 'plain']];
+        const reported = event.kind === 'batch-appended' && isInput(event) ? { ...event, clientId: '' } : event;
+        return describeBrokerEvent(reported, this.#names, serveWordings[view.lang])?.() ?? [];
+      }
+      case 'fetched': {
+        const record = recordName(timelineEvent);
+        const isRepeat = this.#fetchedRecords.has(record);
+        this.#fetchedRecords.add(record);
+        return [['·', story.fetched(recordText(timelineEvent, view.lang), isRepeat), 'plain']];
+      }
+      case 'commit': {
+        const { rows } = timelineEvent;
+        const texts = rows.slice(0, displayLimits.rows).map((row) => this.#rowText(row));
+        if (rows.length > displayLimits.rows) texts.push(view.words.more(rows.length - displayLimits.rows));
+        return [
+          ['✓', story.commits(sideEffectText(toCommitEffect(rows), view)), 'added'],
+          ...texts.map((text): LogEntry => [' ', text, 'quiet']),
+        ];
+      }
+      case 'call': {
+        const { stub, method, path, body } = timelineEvent.call;
+        return [['+', story.calls(stub, cut(`${method} ${path} ${body}`.trim(), displayLimits.call)), 'added']];
+      }
+      case 'decoded':
+        return [['·', story.decoded(timelineEvent.source), 'plain']];
+      case 'confirm':
+        return [['✓', story.confirms(timelineEvent.source), 'added']];
+      case 'fault':
+        return [this.#fault(timelineEvent)];
+      case 'service': {
+        const { what, process } = timelineEvent;
+        const text = process === undefined ? story.service[what] : story.process(process, what === 'killed');
+        return [[what === 'killed' ? '✗' : '·', text, what === 'killed' ? 'bad' : 'warning']];
+      }
+      case 'exited':
+        return [['✗', story.exited(timelineEvent.process, timelineEvent.status), 'bad']];
+    }
+  }
+
+  #fault(timelineEvent: TimelineEvent & { readonly kind: 'fault' }): LogEntry {
+    const { view } = this;
+    const { story } = view.words;
+    const reported = (sign: string, note: string | undefined): LogEntry => [
+      sign,
+      `${sideEffectText(timelineEvent.change, view)}: ${note}`,
+      sign === '✗' ? 'bad' : 'warning',
+    ];
+    if (timelineEvent.fault === 'error') return reported('✗', story.injected(timelineEvent.code));
+    if (timelineEvent.fault === 'released') return reported('…', story.released);
+    if (timelineEvent.fault === 'held') return reported('…', faultTexts.delay.note?.[view.lang]);
+    return reported('✗', faultTexts[timelineEvent.fault].note?.[view.lang]);
+  }
+
+  /** Formats a row change. An update shows only the key and the changed columns. */
+  #rowText({ table, kind, before, after }: RowChange): string {
+    const columns = this.start?.tables.find(({ name }) => name === table)?.columns ?? [];
+    const fields = (after ?? before ?? []).flatMap((value, at) => {
+      const name = columns[at]?.name ?? String(at + 1);
+      const old = before?.[at] ?? null;
+      if (!before || !after) return [[name, value] as const];
+      if (old !== value) return [[name, `${cut(old ?? 'NULL', 28)} → ${cut(value ?? 'NULL', 28)}`] as const];
+      return columns[at]?.isKey ? [[name, value] as const] : [];
+    });
+    return `${{ insert: '+', update: '~', delete: '-', truncate: '-' }[kind]} ${table}: ${itemText(fields) || kind.toUpperCase()}`;
+  }
+}
+
+export function timelineLines({ start, timeline }: ScheduleResult, view: ReportView): string[] {
+  const narrator = new TimelineNarrator(start, view);
+  const formatTime = (at: number) => (at / 1000).toFixed(3);
+  const width = formatTime(timeline.at(-1)?.at ?? 0).length;
+  const wrap = (text: string, indent: number) => wrapValue(text, view.columns - indent);
+  const lines: string[] = [];
+  for (const [index, timelineEvent] of timeline.entries()) {
+    if (lines.length >= displayLimits.lines)
+      return [...lines, ...view.prose(view.words.story.leftOut(timeline.length - index))];
+    for (const [at, [sign, text, tone]] of narrator.describe(timelineEvent).entries()) {
+      const time = (at === 0 ? formatTime(timelineEvent.at) : '').padStart(width);
+      lines.push(...renderServeLine({ stamp: { time, sign }, text, tone }, view.paint, wrap));
+    }
+  }
+  return lines;
+}

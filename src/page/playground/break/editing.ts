@@ -1,0 +1,37 @@
+import type { Choices } from '../../../app/playground/choices.js';
+import type { PlaygroundRunResult } from '../../../app/playground/play.js';
+import { type Edit, maxEdits, pointKey } from '../../../simulator/stepping/edit.js';
+import type { Playground } from '../use-playground.js';
+import { labels } from './labels.js';
+import { addEdit } from './selection.js';
+
+export type Editing = ReturnType<typeof createEditing>;
+
+export function choicesIn(played: PlaygroundRunResult | null, { spec }: Playground): Choices | undefined {
+  return played?.choices.find(({ branch }) => branch === spec.branch) ?? played?.choices[0];
+}
+
+/** Creates the state and actions shared by the panel's components. */
+export function createEditing(playground: Playground, choices: Choices) {
+  const { playback, spec, lang } = playground;
+  /** Jumps to the moment of `edit`, or to its point if the edit was removed. */
+  const show = (edits: readonly Edit[], edit: Edit | undefined) => {
+    // The points in the panel belong to the run that is about to be replaced.
+    if (playground.isPlaying || !edit || edits.length > maxEdits) return;
+    void playground.show({ edits }, (played) => {
+      const { changes, targets, gaps } = choicesIn(played, playground) ?? choices;
+      const isHere = ({ at }: Pick<Edit, 'at'>) => pointKey(at) === pointKey(edit.at);
+      const gap = gaps.find(isHere);
+      const place = edit.kind === 'fault' ? targets.find(isHere)?.moment : gap && gap.moment - 1;
+      return (changes[edits.indexOf(edit)]?.moment ?? place)?.toString();
+    });
+  };
+  return {
+    ...{ playground, lang, choices, words: labels[lang], picture: playback.run.picture },
+    /** The number of moments played. */
+    at: playback.screen.at[0] ?? 0,
+    goTo: (moment: number) => playback.go(playback.screens.findIndex(({ at }) => at[0] === moment)),
+    add: (edit: Edit) => show(addEdit(spec.edits, edit, choices), edit),
+    undoFrom: (index: number) => show(spec.edits.slice(0, index), spec.edits.at(index)),
+  };
+}

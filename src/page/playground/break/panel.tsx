@@ -1,0 +1,36 @@
+import './break.css';
+import { maxEdits } from '../../../simulator/stepping/edit.js';
+import type { Playground } from '../use-playground.js';
+import { Changes, Verdict } from './changes.js';
+import { choicesIn, createEditing } from './editing.js';
+import { Faults } from './faults.js';
+import { labels } from './labels.js';
+import { Crashed, Processes } from './processes.js';
+import { Sql } from './sql.js';
+
+export function BreakPanel({ playground }: { playground: Playground }) {
+  const words = labels[playground.lang];
+  const choices = choicesIn(playground.played, playground);
+  const editing = choices && createEditing(playground, choices);
+  const { length } = playground.spec.edits;
+  return (
+    <div class="break" data-playing={playground.isPlaying}>
+      {length >= maxEdits && (
+        <p class="lab-notice" data-kind="warning">
+          {words.full(maxEdits)}
+        </p>
+      )}
+      {editing ? <Faults {...editing} /> : <p class="lab-hint">{words.waiting}</p>}
+      <div class="break-verdict" role="status">
+        {editing && <Verdict {...editing} />}
+      </div>
+      {choices?.notes.map((note) => (
+        <p class="lab-hint">{note[playground.lang]}</p>
+      ))}
+      {editing && length > 0 && <Crashed {...editing} />}
+      {editing && <Processes {...editing} />}
+      <Sql playground={playground} />
+      {editing && length > 0 && <Changes {...editing} />}
+    </div>
+  );
+}

@@ -1,0 +1,84 @@
+import type { InsertionPoint } from '../../../app/playground/choices.js';
+import type { Editing } from './editing.js';
+import { gapAfter } from './selection.js';
+
+/** Groups the actions available between two operations by participant. A crashed participant can only restart. */
+function byProcess({ actions }: InsertionPoint) {
+  const named = actions.filter((action) => action.kind !== 'wait');
+  return [...new Set(named.map(({ process }) => process))].map((process) => ({
+    process,
+    kinds: named.filter((action) => action.process === process).map(({ kind }) => kind),
+  }));
+}
+
+export function Processes({ words, choices, picture, at, goTo, add }: Editing) {
+  const gap = gapAfter(at, choices);
+  if (!gap) return null;
+  const requests = new Map(choices.targets.map(({ moment, name }) => [moment, name]));
+  const nameOf = ({ at: point, moment }: InsertionPoint) => {
+    if (point === 'end') return words.atEnd(picture.moments[moment - 2]?.step ?? 0);
+    const [request, step] = [requests.get(moment), picture.moments[moment - 1]?.step ?? 0];
+    return request ? `${words.before(request)} (${words.step(step)})` : words.beforeStep(step);
+  };
+  return (
+    <details data-part="processes">
+      <summary>{words.processes}</summary>
+      <div class="lab-stack">
+        <select
+          class="lab-field"
+          name="when"
+          aria-label={words.when}
+          value={gap.moment}
+          onChange={(event) => goTo(Number(event.currentTarget.value) - 1)}
+        >
+          {choices.gaps.map((each) => (
+            <option value={each.moment}>{nameOf(each)}</option>
+          ))}
+        </select>
+        {byProcess(gap).map(({ process, kinds }) => (
+          <div key={process} class="lab-row break-process">
+            <span>{process}</span>
+            <div class="lab-row">
+              {kinds.map((kind) => (
+                <button
+                  key={kind}
+                  type="button"
+                  class="lab-button"
+                  aria-label={`${words.actions[kind]} ${process}`}
+                  onClick={() => add({ kind, at: gap.at, process })}
+                >
+                  {words.actions[kind]}
+                </button>
+              ))}
+            </div>
+          </div>
+        ))}
+        <button type="button" class="lab-button" onClick={() => add({ kind: 'wait', at: gap.at })}>
+          {words.actions.wait}
+        </button>
+      </div>
+    </details>
+  );
+}
+
+/** Offers to restart a process whose next steps would be skipped. */
+export function Crashed({ words, choices, at, add }: Editing) {
+  const gap = gapAfter(at, choices);
+  if (!gap) return null;
+  const next = choices.gaps[choices.gaps.indexOf(gap) + 1] ?? gap;
+  const crashedAt = (each: InsertionPoint) =>
+    byProcess(each).flatMap(({ process, kinds }) => (kinds.includes('crash') ? [] : process));
+  const crashed = gap.moment > at ? crashedAt(gap).filter((process) => crashedAt(next).includes(process)) : [];
+  return (
+    <>
+      {crashed.map((process) => (
+        <p key={process} class="lab-row break-process" data-part="crashed">
+          <span>{words.isDown(process)}</span>
+          <button type="button" class="lab-button" onClick={() => add({ kind: 'restart', at: gap.at, process })}>
+            {words.actions.restart}
+          </button>
+        </p>
+      ))}
+    </>
+  );
+}

@@ -1,0 +1,101 @@
+import { useMemo, useState } from 'preact/hooks';
+import type { QueryResult } from '../../../app/playground/query.js';
+import type { Playground } from '../use-playground.js';
+import { labels } from './labels.js';
+import { useRequest } from './use-request.js';
+
+export function Sql({ playground: { client, lang, spec, playback } }: { playground: Playground }) {
+  const words = labels[lang];
+  const [chosen, setChosen] = useState('');
+  const [typed, setTyped] = useState<string>();
+  const databases = playback.run.picture.cast.filter((member) => member.kind === 'database');
+  const database = databases.find(({ name }) => name === chosen) ?? databases[0];
+  const at = playback.screen.at[0] ?? 0;
+  const place = useMemo(() => ({ spec, at, database: database?.name ?? '' }), [spec, at, database]);
+  const { isBusy, isOutdated, value, error, start } = useRequest<QueryResult>(place);
+  if (!database) return null;
+  const sql = typed ?? firstQuery(database.tables[0]?.name);
+  const ask = () => start(() => client.call('query', { ...place, sql }, { lang }));
+  return (
+    <details data-part="sql">
+      <summary>{words.sql}</summary>
+      <div class="lab-stack">
+        {databases.length > 1 && (
+          <label class="break-choice">
+            {words.database}
+            <select class="lab-field" value={database.name} onChange={(event) => setChosen(event.currentTarget.value)}>
+              {databases.map(({ name }) => (
+                <option key={name}>{name}</option>
+              ))}
+            </select>
+          </label>
+        )}
+        <textarea
+          class="lab-field lab-code"
+          aria-label={words.statement}
+          rows={2}
+          spellcheck={false}
+          autocapitalize="off"
+          value={sql}
+          onInput={(event) => setTyped(event.currentTarget.value)}
+          onKeyDown={({ key, ctrlKey, metaKey }) => key === 'Enter' && (ctrlKey || metaKey) && ask()}
+        />
+        <div class="break-choice">
+          <button type="button" class="lab-button lab-primary" title="Ctrl+Enter" aria-disabled={isBusy} onClick={ask}>
+            {isBusy ? words.asking : words.ask}
+          </button>
+          <p class="lab-hint">{words.sqlHint}</p>
+        </div>
+        <div role="status">
+          {error && (
+            <p class="lab-notice" data-kind="error">
+              {error}
+            </p>
+          )}
+          {value && (
+            <p class={isOutdated ? 'lab-notice' : 'lab-hint'} data-kind="warning">
+              {isOutdated ? words.outdated : summarizeResult(value, words)}
+            </p>
+          )}
+        </div>
+        {value && value.columns.length > 0 && <Rows {...value} name={words.result} />}
+      </div>
+    </details>
+  );
+}
+
+function firstQuery(table: string | undefined): string {
+  if (table === undefined) return 'SELECT now()';
+  return `SELECT * FROM ${/^(?!(?:user|order|group)$)[a-z_][a-z\d_]*$/.test(table) ? table : `"${table.replaceAll('"', '""')}"`}`;
+}
+
+function summarizeResult({ tag, columns, rows, count }: QueryResult, words: typeof labels.en): string {
+  if (columns.length === 0) return tag;
+  return rows.length < count ? words.firstRows(rows.length, count) : words.rows(count);
+}
+
+function Rows({ columns, rows, name }: QueryResult & { name: string }) {
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll a wide result
+    <section class="break-rows lab-code" aria-label={name} tabIndex={0} data-scrolls>
+      <table>
+        <thead>
+          <tr>
+            {columns.map((column) => (
+              <th scope="col">{column}</th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map((row) => (
+            <tr>
+              {row.map((cell) => (
+                <td>{cell ?? <i>NULL</i>}</td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </section>
+  );
+}

@@ -1,0 +1,149 @@
+import { useState } from 'preact/hooks';
+import type {
+  OperationPlace,
+  PageChallenge,
+  PageMove,
+  PageOperation,
+} from '../../../output/json-trace/page-challenge.js';
+import { Prose } from '../../popup/terms.js';
+import { EngineStatus } from '../client/status.js';
+import { FoldedPart, Hints } from './help.js';
+import type { ChallengeLabels } from './labels.js';
+import { describeFirstViolation, faultMoments } from './shown-run.js';
+import type { Game } from './use-challenge.js';
+import { type Turn, useMoves } from './use-moves.js';
+import { AfterWin, FinalRows, Verdict, Watch, WatchRun } from './verdict.js';
+
+type Props = { readonly game: Game; readonly challenge: PageChallenge & { readonly kind: 'break' } };
+
+const keyOf = ({ step, actor, operation, nth }: OperationPlace) => [step, actor, operation, nth].join(' ');
+const nameOf = ({ at, sql }: Pick<PageOperation, 'at' | 'sql'>, words: ChallengeLabels) =>
+  sql ?? words.requests[at.operation] ?? at.operation;
+const unitName = ({ at, record }: Pick<PageOperation, 'at' | 'record'>, words: ChallengeLabels) =>
+  record === null ? `${words.works(at.actor)}, ${words.step(at.step)}` : words.handles(at.actor, record);
+
+export function BreakTask({ game, challenge }: Props) {
+  const { words, client, lang } = game;
+  const { turn, isPlaying, error, add, replace, undo } = useMoves(game);
+  const [code, schemas] = ['code', 'schema'].map((wanted) => challenge.parts.filter(({ kind }) => kind === wanted));
+  const operations = turn?.played.operations ?? challenge.operations;
+  return (
+    <>
+      {code?.map((part) => (
+        <FoldedPart key={part.id} {...{ game, part }} isOpen />
+      ))}
+      <Operations key={turn?.moves.length} {...{ game, operations, isPlaying, add }} />
+      <EngineStatus client={client} lang={lang} />
+      <div role="status">
+        {isPlaying && <p class="lab-hint">{words.playing}</p>}
+        {error && <Verdict end="undecided" title={error} result={error} />}
+        {turn && <Result {...{ game, challenge, turn, undo }} />}
+      </div>
+      {!turn && <WatchRun game={game} />}
+      {schemas?.map((part) => (
+        <FoldedPart key={part.id} {...{ game, part }} />
+      ))}
+      <Hints game={game}>
+        {challenge.solution.map(({ at, fault }) => {
+          const operation = challenge.operations.find((each) => keyOf(each.at) === keyOf(at));
+          const named = operation ?? { at, sql: null, record: null };
+          return (
+            <p>
+              {unitName(named, words)}: <code>{nameOf(named, words)}</code>. {words.faults[fault]}.
+            </p>
+          );
+        })}
+        <button type="button" class="lab-button" data-action="use-solution" onClick={() => replace(challenge.solution)}>
+          {words.playSolution}
+        </button>
+      </Hints>
+    </>
+  );
+}
+
+interface ListProps {
+  readonly game: Game;
+  readonly operations: readonly PageOperation[];
+  readonly isPlaying: boolean;
+  add(move: PageMove): void;
+}
+
+function Operations({ game: { words, goTo }, operations, isPlaying, add }: ListProps) {
+  const [chosen, setChosen] = useState('');
+  return (
+    <div class="challenge-operations">
+      <h3 class="lab-heading">{words.operations}</h3>
+      {operations.map((operation, index) => {
+        const { at, fault, faults, unit, moment } = operation;
+        const key = keyOf(at);
+        const choose = () => {
+          setChosen(key === chosen ? '' : key);
+          goTo(String(moment));
+        };
+        return (
+          <div key={key}>
+            {unit !== operations[index - 1]?.unit && <h4>{unitName(operation, words)}</h4>}
+            <button
+              type="button"
+              data-operation={key}
+              data-hit={fault !== null}
+              aria-expanded={fault ? undefined : key === chosen}
+              onClick={choose}
+            >
+              <code>{nameOf(operation, words)}</code>
+              {fault && <b>✗ {words.faults[fault]}</b>}
+            </button>
+            {key === chosen && !fault && (
+              <div class="challenge-faults" ref={reveal}>
+                {faults.map((kind) => (
+                  <button
+                    key={kind}
+                    type="button"
+                    class="lab-button"
+                    data-fault={kind}
+                    aria-disabled={isPlaying}
+                    onClick={() => add({ at, fault: kind })}
+                  >
+                    {words.faults[kind]}
+                  </button>
+                ))}
+              </div>
+            )}
+          </div>
+        );
+      })}
+    </div>
+  );
+}
+
+const reveal = (element: Element | null) => element?.scrollIntoView({ block: 'nearest' });
+
+function Result({ game, challenge, turn, undo }: Props & { readonly turn: Turn; undo(): void }) {
+  const { words, lang } = game;
+  const { isWon, moves, picture, notices } = turn.played;
+  const harm = describeFirstViolation(picture);
+  const undoButton = (
+    <button type="button" class={isWon ? 'link' : 'lab-button lab-primary'} data-action="undo" onClick={undo}>
+      {words.undo}
+    </button>
+  );
+  return (
+    <Verdict end={isWon ? 'won' : 'missed'} title={isWon ? words.reached : words.missed} result={turn}>
+      <p data-part="score">{words.score(moves, challenge.solution.length)}</p>
+      {notices.map((notice) => (
+        <p>{notice[lang]}</p>
+      ))}
+      {!isWon &&
+        faultMoments(picture).map((at) => (
+          <p>
+            <Prose text={picture.moments[at - 1]?.text ?? ''} />
+          </p>
+        ))}
+      {!isWon && harm && <p>{`${words.otherHarm} ${harm[lang]}`}</p>}
+      <FinalRows game={game} picture={picture} />
+      {isWon && <AfterWin game={game} />}
+      <Watch game={game} />
+      {undoButton}
+    </Verdict>
+  );
+}

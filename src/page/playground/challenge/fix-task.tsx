@@ -1,0 +1,142 @@
+import type { PagePart } from '../../../output/json-trace/page-challenge.js';
+import { Prose } from '../../popup/terms.js';
+import { EngineStatus, usePlaygroundStatus } from '../client/status.js';
+import { Editor } from './editor.js';
+import { FoldedPart, Hints, Listing, SyntaxReference } from './help.js';
+import { describeFirstViolation, faultMoments } from './shown-run.js';
+import { type AttackResult, useAttack } from './use-attack.js';
+import type { Game } from './use-challenge.js';
+import { AfterWin, FinalRows, Verdict, Watch, WatchRun } from './verdict.js';
+
+export function FixTask({ game }: { game: Game }) {
+  const { challenge, client, words, lang, work, isStored, changeWork } = game;
+  const attack = useAttack(game);
+  const { result } = attack;
+  const own = challenge.parts.filter(({ solution }) => solution !== null);
+  const textOf = ({ id, start }: PagePart, texts = work.texts) => texts[id] ?? start;
+  const isOutdated = result !== null && own.some((part) => textOf(part) !== textOf(part, result.texts));
+  const mistakeIn = (part: PagePart) =>
+    result?.end.kind === 'mistake' && result.end.part === part.id && textOf(part) === textOf(part, result.texts)
+      ? { line: result.end.line, why: result.end.why[lang] }
+      : null;
+  const isAtLine = own.some(({ id }) => result?.end.kind === 'mistake' && result.end.part === id);
+  const restart = () => {
+    if (!confirm(words.confirmRestart)) return;
+    attack.cancel();
+    changeWork({ texts: {} });
+    game.show(game.start, 'startCode', 0);
+  };
+  return (
+    <>
+      {own.map((part) => (
+        <Editor
+          key={part.id}
+          {...{ part, words, text: textOf(part), mistake: mistakeIn(part) }}
+          onChange={(text) => changeWork({ texts: { ...work.texts, [part.id]: text } })}
+        />
+      ))}
+      {!isStored && (
+        <p class="lab-notice" data-kind="warning" role="alert">
+          {words.notStored}
+        </p>
+      )}
+      <AttackButton game={game} attack={attack} isWon={result?.end.kind === 'won' && !isOutdated} />
+      <EngineStatus client={client} lang={lang} />
+      <div role="status">{result && !isAtLine && <Result {...{ game, result, isOutdated }} />}</div>
+      <div class="lab-row challenge-links">
+        {!result?.picture && <WatchRun game={game} />}
+        {own.some((part) => textOf(part) !== part.start) && (
+          <button type="button" class="link" data-action="restart" onClick={restart}>
+            {words.restart}
+          </button>
+        )}
+      </div>
+      <SyntaxReference game={game} parts={own} />
+      {challenge.parts.map((part) => part.solution === null && <FoldedPart key={part.id} game={game} part={part} />)}
+      <Hints game={game}>
+        <Solution game={game} parts={own} />
+      </Hints>
+    </>
+  );
+}
+
+interface ButtonProps {
+  readonly game: Game;
+  readonly attack: ReturnType<typeof useAttack>;
+  readonly isWon: boolean;
+}
+
+function AttackButton({ game: { words, client }, attack: { played, start, stop }, isWon }: ButtonProps) {
+  const isLoading = usePlaygroundStatus(client).kind === 'loading';
+  const isIdle = played === null;
+  return (
+    <div class="lab-row challenge-attack">
+      <button
+        type="button"
+        class={isIdle && !isWon ? 'lab-button lab-primary' : 'lab-button'}
+        data-action={isIdle ? 'attack' : 'stop'}
+        onClick={({ detail }) => (isIdle ? start() : detail < 2 && stop())}
+      >
+        {isIdle ? words.attack : words.stop}
+      </button>
+      {!isIdle && !isLoading && <span class="lab-hint">{words.attacking(played)}</span>}
+    </div>
+  );
+}
+
+function Result({ game, result, isOutdated }: { game: Game; result: AttackResult; isOutdated: boolean }) {
+  const { words, lang } = game;
+  const { end, picture } = result;
+  const title = end.kind === 'lost' ? words.lost(end.faults) : words[end.kind];
+  const harm = picture && describeFirstViolation(picture);
+  return (
+    <Verdict end={end.kind} title={title} result={result}>
+      {isOutdated && <p class="lab-hint">{words.outdated}</p>}
+      {'why' in end && <p>{end.why?.[lang]}</p>}
+      {end.kind === 'won' && <p>{words.survived(BigInt(end.schedules).toLocaleString(lang))}</p>}
+      {end.kind === 'won' && end.remark && (
+        <p class="lab-notice" data-kind="warning">
+          {end.remark[lang]}
+        </p>
+      )}
+      {end.kind === 'won' && <AfterWin game={game} />}
+      {end.kind === 'lost' && picture && (
+        <>
+          {end.isOtherInput && <p>{words.otherInput}</p>}
+          {faultMoments(picture).map((at) => (
+            <p>
+              <Prose text={picture.moments[at - 1]?.text ?? ''} />
+            </p>
+          ))}
+          <p class="challenge-harm">{harm?.[lang] ?? words.lacksWork}</p>
+          {!harm && result.unmet && <p>{result.unmet[lang]}</p>}
+          <FinalRows game={game} picture={picture} />
+        </>
+      )}
+      {picture && <Watch game={game} />}
+    </Verdict>
+  );
+}
+
+function Solution({ game, parts }: { game: Game; parts: readonly PagePart[] }) {
+  const { words, changeWork } = game;
+  const use = () => {
+    changeWork({ texts: Object.fromEntries(parts.map(({ id, solution }) => [id, solution ?? ''])) });
+    document.querySelector('.challenge-goal')?.scrollIntoView({ block: 'nearest' });
+  };
+  return (
+    <>
+      {parts
+        .filter(({ start, solution }) => solution !== start)
+        .map(({ kind, of, solution }) => (
+          <div>
+            <p class="lab-hint">{words.part[kind](of)}</p>
+            <Listing text={solution ?? ''} />
+          </div>
+        ))}
+      <button type="button" class="lab-button" data-action="use-solution" onClick={use}>
+        {words.useSolution}
+      </button>
+    </>
+  );
+}

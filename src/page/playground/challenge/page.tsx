@@ -1,0 +1,69 @@
+import './challenge.css';
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import type { PageChallenge } from '../../../output/json-trace/page-challenge.js';
+import { PlayerView } from '../../player/player.js';
+import { Prose } from '../../popup/terms.js';
+import { labels as labLabels } from '../labels.js';
+import type { PlaygroundData } from '../state/run-set.js';
+import { BreakTask } from './break-task.js';
+import { FixTask } from './fix-task.js';
+import { type Game, useChallenge } from './use-challenge.js';
+
+/** Shows the task next to the player. A narrow window shows one at a time. */
+export function ChallengePage({ data, challenge }: { data: PlaygroundData; challenge: PageChallenge }) {
+  const game = useChallenge(data, challenge);
+  const { words, lang, playback, view, setView, record } = game;
+  useViewChange(view);
+  return (
+    <div class="challenge" data-view={view} data-kind={challenge.kind}>
+      <PlayerView playback={playback} home={<Home game={game} />}>
+        <section class="challenge-task lab-stack" aria-label={words.task}>
+          <div class="challenge-goal">
+            <h2>
+              {words.kinds[challenge.kind]} {record.isWon && <small>✓ {words.isWon}</small>}
+            </h2>
+            <p>
+              <Prose text={challenge.goal} />
+            </p>
+          </div>
+          {challenge.kind === 'break' ? <BreakTask game={game} challenge={challenge} /> : <FixTask game={game} />}
+        </section>
+        <p class="challenge-caption">{playback.run.picture.end.summary[lang]}</p>
+        <button type="button" class="lab-button challenge-return" data-action="task" onClick={() => setView('task')}>
+          {words.toTask}
+        </button>
+      </PlayerView>
+    </div>
+  );
+}
+
+/**
+ * Restores the task view as the student left it. Also moves the focus, because the button that switches views
+ * disappears.
+ */
+function useViewChange(view: Game['view']): void {
+  const left = useRef<{ top: number; focused: Element | null } | null>(null);
+  if (view === 'picture') left.current ??= { top: scrollY, focused: document.activeElement };
+  useLayoutEffect(() => {
+    if (!left.current) return;
+    const { top, focused } = left.current;
+    const target = view === 'task' ? focused : document.querySelector('[data-action=next]');
+    if (target instanceof HTMLElement) target.focus({ preventScroll: true });
+    scrollTo(0, view === 'task' ? top : 0);
+    if (view === 'task') left.current = null;
+  }, [view]);
+}
+
+function Home({ game: { course, isEmbedded, lang, playback } }: { game: Game }) {
+  if (isEmbedded)
+    return (
+      <a class="link" href={`${location.pathname}#lang=${lang}`} target="_blank" rel="noopener">
+        {labLabels[lang].fullPage} <span aria-hidden="true">↗</span>
+      </a>
+    );
+  return course ? (
+    <a class="link" href={`${course.index}#lang=${lang}`}>
+      {playback.words.course}
+    </a>
+  ) : null;
+}

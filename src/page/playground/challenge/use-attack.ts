@@ -1,0 +1,50 @@
+import { useRef, useState } from 'preact/hooks';
+import type { FixAttemptResult } from '../../../app/playground/challenge.js';
+import { labels } from './labels.js';
+import { faultMoments } from './shown-run.js';
+import type { Work } from './stored-work.js';
+import type { Game } from './use-challenge.js';
+
+export interface AttackResult extends FixAttemptResult {
+  /** The texts that this attack tested. */
+  readonly texts: Work['texts'];
+}
+
+export function useAttack({ client, source, lang, start: first, work: { texts }, show, win }: Game) {
+  const running = useRef<AbortController | null>(null);
+  /** The number of schedules run so far; null if no attack is running. */
+  const [played, setPlayed] = useState<number | null>(null);
+  const [result, setResult] = useState<AttackResult | null>(null);
+  const cancel = () => {
+    running.current?.abort();
+    running.current = null;
+    setPlayed(null);
+    setResult(null);
+  };
+  const undecided = (en: string, ru = en): FixAttemptResult => ({
+    end: { kind: 'undecided', why: { en, ru } },
+    picture: null,
+  });
+  const start = async () => {
+    cancel();
+    running.current = new AbortController();
+    const { signal } = running.current;
+    setPlayed(0);
+    const onProgress = (count: number) => signal.aborted || setPlayed(count);
+    const attacked = await client
+      .call('attackCode', { source, texts }, { lang, signal, onProgress })
+      .catch(({ message }: Error) => undecided(message));
+    if (signal.aborted) return;
+    setPlayed(null);
+    setResult({ ...attacked, texts });
+    const { end, picture } = attacked;
+    if (end.kind === 'won') win();
+    if (picture) show(picture, end.kind === 'won' ? 'survived' : 'attack', faultMoments(picture)[0] ?? 'end');
+    else show(first, 'startCode', 0);
+  };
+  const stop = () => {
+    cancel();
+    setResult({ ...undecided(labels.en.stopped, labels.ru.stopped), texts });
+  };
+  return { played, result, start, stop, cancel };
+}

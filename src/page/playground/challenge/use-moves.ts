@@ -1,0 +1,43 @@
+import { useState } from 'preact/hooks';
+import type { BreakAttemptResult } from '../../../app/playground/challenge.js';
+import type { PageMove } from '../../../output/json-trace/page-challenge.js';
+import { faultMoments } from './shown-run.js';
+import type { Game } from './use-challenge.js';
+
+export interface Turn {
+  readonly moves: readonly PageMove[];
+  readonly played: BreakAttemptResult;
+}
+
+/** Stores the run after each move, so that undo does not need the simulator. */
+export function useMoves({ client, source, lang, start, show, win }: Game) {
+  const [turns, setTurns] = useState<readonly Turn[]>([]);
+  const [isPlaying, setPlaying] = useState(false);
+  const [error, setError] = useState<string | null>(null);
+  const showTurns = (next: readonly Turn[]) => {
+    const played = next.at(-1)?.played;
+    setTurns(next);
+    setError(null);
+    if (!played) show(start, 'start', 0);
+    else show(played.picture, 'moves', played.isWon ? 'end' : (faultMoments(played.picture).at(-1) ?? 'end'));
+  };
+  const play = async (before: readonly Turn[], moves: readonly PageMove[]) => {
+    if (isPlaying) return;
+    setPlaying(true);
+    try {
+      const played = await client.call('playMoves', { source, moves }, { lang });
+      if (played.isWon) win();
+      showTurns([...before, { moves, played }]);
+    } catch (thrown) {
+      setError((thrown as Error).message);
+    }
+    setPlaying(false);
+  };
+  const turn = turns.at(-1);
+  return {
+    ...{ turn, isPlaying, error },
+    add: (move: PageMove) => play(turns, [...(turn?.moves ?? []), move]),
+    replace: (moves: readonly PageMove[]) => play([], moves),
+    undo: () => isPlaying || showTurns(turns.slice(0, -1)),
+  };
+}

@@ -1,0 +1,120 @@
+// Result components shared by both kinds of challenge.
+
+import type { ComponentChildren } from 'preact';
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import type { Picture } from '../../../output/picture/picture.js';
+import { sceneAt } from '../../../output/picture/scene.js';
+import { type PathLink, pathLinks } from '../../course/lesson-page.js';
+import { Prose } from '../../popup/terms.js';
+import { faultMoments } from './shown-run.js';
+import type { Game } from './use-challenge.js';
+
+const looks = {
+  won: ['done', '✓'],
+  lost: ['error', '✗'],
+  mistake: ['error', '!'],
+  missed: ['warning', '✗'],
+  undecided: ['warning', '?'],
+};
+const shownRows = 5;
+const nameOf = ({ label, title }: PathLink) => (title === label ? label : `${label}: ${title}`);
+
+interface VerdictProps {
+  readonly end: keyof typeof looks;
+  readonly title: string;
+  /** The result scrolls into view whenever this value changes; null disables scrolling. */
+  readonly result: unknown;
+  readonly children?: ComponentChildren;
+}
+
+export function Verdict({ end, title, result, children }: VerdictProps) {
+  const box = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    if (result) box.current?.scrollIntoView({ block: 'nearest' });
+  }, [result]);
+  const [kind, sign] = looks[end];
+  return (
+    <div class="lab-notice challenge-verdict" data-kind={kind} data-result={end} ref={box}>
+      <h3>
+        <span aria-hidden="true">{sign}</span> {title}
+      </h3>
+      {children}
+    </div>
+  );
+}
+
+/** Shows what the challenge teaches, and links to the next steps. */
+export function AfterWin({ game: { challenge, course, record, words, lang } }: { game: Game }) {
+  const [main, ...others] = pathLinks(course, lang);
+  return (
+    <>
+      {challenge.teaches && (
+        <p class="challenge-teaches">
+          <Prose text={challenge.teaches} />
+        </p>
+      )}
+      {record.hasSeenSolution && !record.isWon && <p data-part="not-counted">{words.notCounted}</p>}
+      {main && (
+        <a class="lab-button lab-primary" data-action="onward" href={main.href}>
+          {nameOf(main)} <span aria-hidden="true">→</span>
+        </a>
+      )}
+      {others.map((link) => (
+        <a class="lab-button" href={link.href}>
+          {nameOf(link)}
+        </a>
+      ))}
+    </>
+  );
+}
+
+/** Shows the rows in the run's final state. */
+export function FinalRows({ game: { words }, picture }: { game: Game; picture: Picture }) {
+  const { tables } = sceneAt(picture, picture.moments.length);
+  return (
+    <div class="challenge-rows">
+      <p>{words.atEnd}</p>
+      <dl>
+        {tables.flatMap(({ name, rows }) => [
+          <dt>{name}</dt>,
+          <dd>
+            {rows.length === 0 && <i>{words.noRows}</i>}
+            {rows.slice(0, shownRows).map(({ values }) => (
+              <div>{values.map((value) => value ?? 'NULL').join(', ')}</div>
+            ))}
+            {rows.length > shownRows && <i>{words.moreRows(rows.length - shownRows)}</i>}
+          </dd>,
+        ])}
+      </dl>
+    </div>
+  );
+}
+
+/** Buttons that jump to the run's start, first fault and end in the diagram. */
+export function Watch({ game: { words, playback, goTo, setView } }: { game: Game }) {
+  const [fault] = faultMoments(playback.run.picture);
+  const places = [['start', '0'], ...(fault ? [['fault', String(fault)] as const] : []), ['end', 'end']] as const;
+  const watch = (screen: string) => {
+    goTo(screen);
+    if (matchMedia('(width < 1000px)').matches) setView('picture');
+  };
+  return (
+    <p class="lab-row">
+      {words.watch}
+      {places.map(([place, screen]) => (
+        <button key={place} type="button" class="link" data-watch={place} onClick={() => watch(screen)}>
+          {words.places[place]}
+        </button>
+      ))}
+    </p>
+  );
+}
+
+/** A button that switches to the diagram. It is not needed in a wide window, which always shows the diagram. */
+export function WatchRun({ game: { words, setView } }: { game: Game }) {
+  return (
+    <button type="button" class="link challenge-watch" data-action="picture" onClick={() => setView('picture')}>
+      {words.watchRun}
+    </button>
+  );
+}

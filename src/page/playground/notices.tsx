@@ -1,0 +1,89 @@
+import type { Run } from '../player/runs.js';
+import { firstDifferenceScreen } from '../player/screens.js';
+import { usePlaygroundStatus } from './client/status.js';
+import type { Playground } from './use-playground.js';
+
+/** Shows notices about the displayed run. Renders nothing for the unmodified lesson. */
+export function Notices({ playground }: { playground: Playground }) {
+  const { store, words, panel } = playground;
+  const { address, set } = store.state;
+  const isUnknown = [address.run, address.vs].some((id) => id && !set.runs.some((run) => run.id === id));
+  const notices = playground.played?.notices.map((notice) => notice[playground.lang]) ?? [];
+  const warnings = [...notices, isUnknown && words.unknownRun, !store.drafts.isStored && words.notStored].filter(
+    Boolean,
+  );
+  return (
+    <div class="lab-notices">
+      <ChangeMark playground={playground} />
+      {warnings.map((text) => (
+        <p class="lab-notice" data-kind="warning" role="alert">
+          {text}
+        </p>
+      ))}
+      {!panel && <RunError playground={playground} />}
+    </div>
+  );
+}
+
+function ChangeMark({
+  playground: { store, words, origin, playback, lesson, draft, reset },
+}: {
+  playground: Playground;
+}) {
+  const { set, isOutdated } = store.state;
+  const changed = set.runs.find(({ original }) => original);
+  const original = set.runs.find(({ id }) => id === changed?.original?.id);
+  const marks = [
+    words.origins[origin],
+    changed && words.changed(changed.spec.edits.length),
+    isOutdated && words.outdated,
+  ].filter(Boolean);
+  if (marks.length === 0) return null;
+  // Close the panel to make room for two diagrams.
+  const compare = (one: Run, other: Run) => {
+    store.update({
+      run: one.id,
+      vs: other.id,
+      at: firstDifferenceScreen(one.picture.moments, other.picture.moments),
+      panel: '',
+    });
+    scrollTo(0, 0);
+  };
+  const lastDraft = origin === 'search' && draft === null && store.drafts.list()[0];
+  return (
+    <div
+      class="lab-notice lab-mark"
+      data-origin={origin}
+      data-kind={origin === 'link' || isOutdated ? 'warning' : undefined}
+    >
+      <b role="status">{marks.join(' · ')}</b>
+      {changed && original && !playback.other && (
+        <button type="button" class="link" data-action="original" onClick={() => compare(changed, original)}>
+          {words.compare}
+        </button>
+      )}
+      {lastDraft && (
+        <button type="button" class="link" data-action="draft" onClick={() => store.edit(lastDraft.text)}>
+          {words.toDraft}
+        </button>
+      )}
+      <button type="button" class="link" data-action="lesson" onClick={reset}>
+        {'lesson' in lesson ? words.toLesson : words.toFile}
+      </button>
+    </div>
+  );
+}
+
+export function RunError({ playground: { error, words, store, client } }: { playground: Playground }) {
+  const status = usePlaygroundStatus(client);
+  // The status line already shows this message.
+  if (!error || (status.kind === 'ended' && status.reason === error.kind)) return null;
+  return (
+    <p class="lab-notice lab-error" data-kind="error" role="alert">
+      {error.message}{' '}
+      <button type="button" class="link" onClick={() => store.dismissError()}>
+        {words.close}
+      </button>
+    </p>
+  );
+}

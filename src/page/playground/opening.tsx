@@ -1,0 +1,47 @@
+import { EngineStatus } from './client/status.js';
+import { LinkError } from './state/link.js';
+import { isSameSource, textOf } from './state/run-set.js';
+import type { Playground } from './use-playground.js';
+
+/** Shown instead of the player while a linked run is loading, or if it cannot be run. */
+export function Opening({
+  playground: { store, client, lang, words, lesson, draft, reset },
+}: {
+  playground: Playground;
+}) {
+  const { error, opening } = store.state;
+  const source = opening?.source ?? lesson;
+  const text = draft ?? (isSameSource(source, lesson) ? null : textOf(source));
+  const isLinkError = error instanceof LinkError;
+  return (
+    <main class="lab-opening lab-stack" lang={lang}>
+      <h1>{error ? words.notOpened : words.opening}</h1>
+      {text !== null && draft === null && error && <p>{words.origins.link}</p>}
+      {error ? (
+        <p class="lab-notice" data-kind="error" role="alert">
+          {isLinkError ? words.linkErrors[error.reason] : <samp class="lab-code">{error.message}</samp>}
+        </p>
+      ) : (
+        <>
+          <p>{words.openingWhy}</p>
+          <EngineStatus client={client} lang={lang} />
+        </>
+      )}
+      <div class="lab-row">
+        <button type="button" class="lab-button" data-action="lesson" onClick={reset}>
+          {words.openLesson}
+        </button>
+        {error && text !== null && (
+          <button type="button" class="lab-button" onClick={() => store.edit(text, source)}>
+            {words.openText}
+          </button>
+        )}
+        {error && !isLinkError && (
+          <button type="button" class="lab-button" onClick={() => store.open()}>
+            {words.retry}
+          </button>
+        )}
+      </div>
+    </main>
+  );
+}

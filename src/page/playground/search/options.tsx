@@ -1,0 +1,66 @@
+import { defaultBudget, defaultFaults } from '../../../app/explore-defaults.js';
+import type { SearchOptions } from '../../../app/playground/search.js';
+import { FAULT_KINDS, type FaultKind } from '../../../common/model/fault.js';
+import type { Language } from '../../../common/model/text.js';
+import { searchLabels } from './labels.js';
+
+export const defaultOptions: SearchOptions = {
+  faults: defaultFaults,
+  maxFaults: 1,
+  processes: 1,
+  budget: defaultBudget.schedules,
+};
+
+const choices = [
+  ['maxFaults', [0, 1, 2, 3]],
+  ['processes', [1, 2, 3]],
+  ['budget', [100, 1000, defaultBudget.schedules, 100_000]],
+] as const;
+
+interface Props {
+  readonly options: SearchOptions;
+  readonly lang: Language;
+  readonly onChange: (options: SearchOptions) => void;
+}
+
+export function OptionFields({ options, lang, onChange }: Props) {
+  const labels = searchLabels[lang];
+  const setFault = (kind: FaultKind, isOn: boolean) =>
+    onChange({
+      ...options,
+      faults: FAULT_KINDS.filter((each) => (each === kind ? isOn : options.faults.includes(each))),
+    });
+  return (
+    <div class="lab-stack search-options">
+      {choices.map(([key, values]) => (
+        <label key={key}>
+          <span>{labels[key]}</span>
+          <select
+            class="lab-field"
+            value={options[key]}
+            onChange={(event) => onChange({ ...options, [key]: Number(event.currentTarget.value) })}
+          >
+            {values.map((value) => (
+              <option key={value} value={value}>
+                {value.toLocaleString(lang)}
+              </option>
+            ))}
+          </select>
+        </label>
+      ))}
+      <fieldset disabled={options.maxFaults === 0}>
+        <legend class="lab-heading">{labels.whichFaults}</legend>
+        {FAULT_KINDS.map((kind) => (
+          <label key={kind}>
+            <input
+              type="checkbox"
+              checked={options.faults.includes(kind)}
+              onChange={(event) => setFault(kind, event.currentTarget.checked)}
+            />
+            <span>{labels.faults[kind]}</span> <code>{kind}</code>
+          </label>
+        ))}
+      </fieldset>
+    </div>
+  );
+}

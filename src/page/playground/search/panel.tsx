@@ -1,0 +1,76 @@
+import { useRef, useState } from 'preact/hooks';
+import type { SearchTarget } from '../../../app/playground/search.js';
+import { isSameSource } from '../state/run-set.js';
+import type { Playground } from '../use-playground.js';
+import { searchLabels } from './labels.js';
+import { defaultOptions, OptionFields } from './options.js';
+import { createPageState } from './page-state.js';
+import { Result } from './result.js';
+import { SearchStatus } from './status.js';
+import { useExample } from './use-example.js';
+import { useSearch } from './use-search.js';
+import './search.css';
+
+const useOptions = createPageState(defaultOptions);
+
+export function SearchPanel({ playground }: { readonly playground: Playground }) {
+  const { lang } = playground;
+  const labels = searchLabels[lang];
+  const [options, setOptions] = useOptions();
+  const [areOptionsOpen, setOptionsOpen] = useState(false);
+  const { search: latest, start, stop } = useSearch(playground);
+  const example = useExample(playground);
+  const startButton = useRef<HTMLButtonElement>(null);
+  const { target } = example;
+  const isCurrent = latest !== null && isSameTarget(latest.target, target);
+  const search = latest?.kind === 'failed' && !isCurrent ? null : latest;
+  const isRunning = search?.kind === 'running';
+  const begin = (wanted: SearchTarget) => {
+    setOptionsOpen(false);
+    void start(wanted, options);
+  };
+  const searchVariant = async (variant: string) => {
+    // Move the focus, because the pressed button disappears with the old result.
+    startButton.current?.focus();
+    if ((await example.leave({ variant })) && playground.store.state.address.panel === 'search')
+      begin({ ...target, variant });
+  };
+  const isPrimary = !isRunning && (!isCurrent || areOptionsOpen || search?.kind === 'failed');
+  return (
+    <div class="lab-stack search">
+      <div class="lab-row">
+        <button
+          type="button"
+          ref={startButton}
+          class={`lab-button search-start${isPrimary ? ' lab-primary' : ''}`}
+          onClick={isRunning ? stop : () => begin(target)}
+        >
+          {isRunning ? labels.stop : isCurrent ? labels.again : labels.start}
+        </button>
+        <button
+          type="button"
+          class="lab-button search-toggle"
+          aria-expanded={areOptionsOpen}
+          onClick={() => setOptionsOpen(!areOptionsOpen)}
+        >
+          {labels.options}
+        </button>
+      </div>
+      {areOptionsOpen && <OptionFields options={options} lang={lang} onChange={setOptions} />}
+      {target.edits.length > 0 && <p class="lab-hint">{labels.ignoresEdits}</p>}
+      <SearchStatus search={search} isCurrent={isCurrent} lang={lang} />
+      {search?.kind === 'done' && (
+        <Result
+          result={search.result}
+          playground={playground}
+          example={example}
+          onSearchVariant={isCurrent ? searchVariant : null}
+        />
+      )}
+    </div>
+  );
+}
+
+function isSameTarget(one: SearchTarget, other: SearchTarget): boolean {
+  return isSameSource(one.source, other.source) && one.variant === other.variant && one.branch === other.branch;
+}

@@ -1,0 +1,81 @@
+import type { SearchResult } from '../../../app/playground/search.js';
+import type { StepSummary } from '../../../output/report/explore/counterexample.js';
+import type { Playground } from '../use-playground.js';
+import { searchLabels } from './labels.js';
+import { FaultTable, Statistics } from './tables.js';
+import type { Example } from './use-example.js';
+
+interface Props {
+  readonly result: SearchResult;
+  readonly playground: Playground;
+  readonly example: Example;
+  readonly onSearchVariant: ((name: string) => void) | null;
+}
+
+export function Result({
+  result: { report, counterexample, wrongVariant },
+  playground,
+  example,
+  onSearchVariant,
+}: Props) {
+  const labels = searchLabels[playground.lang];
+  const { shortest, matrix, statistics } = report[playground.lang];
+  const isShown = example.shownText === counterexample;
+  return (
+    <>
+      {shortest && counterexample && (
+        <>
+          <div class="lab-row">
+            <button
+              type="button"
+              class={isShown ? 'lab-button' : 'lab-button lab-primary'}
+              onClick={() => (isShown ? example.leave() : example.show(counterexample))}
+            >
+              {isShown ? labels.back : labels.show}
+            </button>
+            {isShown && (
+              <button type="button" class="lab-button" onClick={() => playground.openPanel('share')}>
+                {labels.share}
+              </button>
+            )}
+          </div>
+          <h3 class="lab-heading">{shortest.title}</h3>
+          <Steps steps={shortest.steps} />
+          <div class="search-notes">
+            {shortest.findings.map((text) => (
+              <p key={text}>{text}</p>
+            ))}
+          </div>
+        </>
+      )}
+      {wrongVariant && onSearchVariant && (
+        <>
+          <div class="lab-row">
+            <button type="button" class="lab-button lab-primary" onClick={() => onSearchVariant(wrongVariant.name)}>
+              {labels.wrongVariant}
+            </button>
+          </div>
+          <p class="lab-hint">
+            <b>{wrongVariant.name}</b> {wrongVariant.summary[playground.lang]}
+          </p>
+        </>
+      )}
+      <FaultTable matrix={matrix} />
+      <Statistics statistics={statistics} />
+    </>
+  );
+}
+
+function Steps({ steps }: { readonly steps: readonly StepSummary[] }) {
+  return (
+    <ol class="search-steps">
+      {steps.map(({ heading, operations, faults }, index) => (
+        <li key={index}>
+          <p>{heading}</p>
+          {operations !== '' && <p class="lab-hint">{operations}</p>}
+          {faults.length > 0 && <p class="search-fault">{faults.join(' ')}</p>}
+        </li>
+      ))}
+    </ol>
+  );
+}

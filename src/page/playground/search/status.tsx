@@ -1,0 +1,66 @@
+import type { SearchResult } from '../../../app/playground/search.js';
+import type { Language } from '../../../common/model/text.js';
+import { searchLabels } from './labels.js';
+import type { RunningSearch, Search } from './use-search.js';
+
+interface Props {
+  readonly search: Search | null;
+  /** Whether the search is for the currently selected scenario, variant and branch. */
+  readonly isCurrent: boolean;
+  readonly lang: Language;
+}
+
+/** The counters are outside the live region, or a screen reader would announce them continuously. */
+export function SearchStatus({ search, isCurrent, lang }: Props) {
+  const labels = searchLabels[lang];
+  const progress = search?.kind === 'running' ? search.progress : null;
+  return (
+    <>
+      <div role="status" class="search-notes">
+        {!search && <p class="lab-hint">{labels.intro}</p>}
+        {search?.kind === 'running' && <p>{labels[phaseOf(search)]}</p>}
+        {search?.kind === 'failed' && (
+          <p class="lab-notice" data-kind="warning">
+            {['cancelled', 'stopped'].includes(search.error.kind) ? labels.noResult : search.error.message}
+          </p>
+        )}
+        {search?.kind === 'done' && !isCurrent && <p class="lab-notice">{labels.otherRun}</p>}
+        {search?.kind === 'done' && <Verdict result={search.result} lang={lang} />}
+      </div>
+      {progress && (
+        <div>
+          <progress aria-labelledby="search-counts" />
+          <p id="search-counts" class="lab-hint search-counts">
+            {labels.counts(progress.played.toLocaleString(lang), progress.states.toLocaleString(lang))}
+          </p>
+        </div>
+      )}
+    </>
+  );
+}
+
+function phaseOf({ progress, isStopping }: RunningSearch) {
+  if (isStopping) return 'stopping';
+  if (!progress) return 'waiting';
+  return progress.isShortening ? 'shortening' : progress.foundViolation ? 'found' : 'searching';
+}
+
+const noticeKinds = { holds: 'done', breaks: 'error', open: 'warning' } as const;
+
+function Verdict({ result, lang }: { readonly result: SearchResult; readonly lang: Language }) {
+  const labels = searchLabels[lang];
+  const { report, verdict, endedBy, counterexample } = result;
+  return (
+    <>
+      <p class="lab-hint">{report[lang].heading}</p>
+      <p class="lab-notice" data-kind={noticeKinds[verdict]}>
+        {report[lang].verdict}
+      </p>
+      {endedBy && (
+        <p>
+          {labels.endedBy[endedBy]} {counterexample && labels.mayBeShorter}
+        </p>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,42 @@
+import type { RunSpec } from '../../../app/playground/run-spec.js';
+import { textOf } from '../state/run-set.js';
+import type { PlaygroundState, TextState } from '../state/store.js';
+import type { Playground } from '../use-playground.js';
+
+interface PreviousState {
+  readonly spec: RunSpec;
+  readonly state: PlaygroundState;
+}
+
+/**
+ * The previous state for each counterexample shown, keyed by its text. The browser's Back button may return to any of
+ * them.
+ */
+const visits = new Map<string | null, PreviousState>();
+
+const foundText: TextState = { origin: 'search', draft: null, isOutdated: false };
+
+export type Example = ReturnType<typeof useExample>;
+
+/** Shows a counterexample in the diagram, and remembers what was displayed before. */
+export function useExample(playground: Playground) {
+  const shownText = textOf(playground.spec.source);
+  const before = visits.get(shownText);
+  const spec = before?.spec ?? playground.spec;
+  return {
+    /** Null unless the diagram shows a counterexample. */
+    shownText: before ? shownText : null,
+    /** A new search explores the original scenario, not the shortened counterexample. */
+    target: { ...spec, variant: playground.spec.variant ?? spec.variant },
+    show(text: string): void {
+      playground.setPanelLarge(false);
+      visits.set(text, before ?? { spec, state: playground.store.state });
+      void playground.show({ source: { text }, variant: null, branch: null, edits: [] }, '0', foundText);
+    },
+    /** Shows the searched scenario again, as it was or with `change`. */
+    leave(change?: Partial<RunSpec>): Promise<boolean> {
+      const { address, origin, draft, isOutdated } = before?.state ?? playground.store.state;
+      return playground.show({ ...spec, ...change }, (!change && address.at) || '0', { origin, draft, isOutdated });
+    },
+  };
+}

@@ -1,0 +1,57 @@
+import { useLayoutEffect } from 'preact/hooks';
+import type { SearchOptions, SearchProgress, SearchResult, SearchTarget } from '../../../app/playground/search.js';
+import type { PlaygroundError } from '../client/playground-error.js';
+import type { Playground } from '../use-playground.js';
+import { createPageState } from './page-state.js';
+
+export interface RunningSearch {
+  readonly kind: 'running';
+  /** Null while the search waits for PostgreSQL. */
+  readonly progress: SearchProgress | null;
+  readonly isStopping: boolean;
+}
+
+type Stage =
+  | RunningSearch
+  | { readonly kind: 'done'; readonly result: SearchResult }
+  | { readonly kind: 'failed'; readonly error: PlaygroundError };
+
+export type Search = Stage & { readonly target: SearchTarget };
+
+const useLatestSearch = createPageState<Search | null>(null);
+let latest: AbortController | null = null;
+
+/**
+ * Manages the latest search. A search occupies PostgreSQL, so it stops when the user leaves the panel or runs something
+ * else.
+ */
+export function useSearch({ client, lang, panel, isPlaying }: Playground) {
+  const [search, setSearch] = useLatestSearch();
+  const stop = () => {
+    latest?.abort();
+    if (search?.kind === 'running') setSearch({ ...search, isStopping: true });
+  };
+  const start = async ({ source, variant, branch }: SearchTarget, options: SearchOptions) => {
+    latest?.abort();
+    latest = new AbortController();
+    const { signal } = latest;
+    const target = { source, variant, branch };
+    const enter = (stage: Stage) => latest?.signal === signal && setSearch({ ...stage, target });
+    const onProgress = (progress: SearchProgress | null) =>
+      enter({ kind: 'running', progress, isStopping: signal.aborted });
+    onProgress(null);
+    try {
+      enter({
+        kind: 'done',
+        result: await client.call('search', { ...target, ...options }, { lang, signal, onProgress }),
+      });
+    } catch (error) {
+      enter({ kind: 'failed', error: error as PlaygroundError });
+    }
+  };
+  useLayoutEffect(() => {
+    if (panel !== 'search' || isPlaying) stop();
+  }, [panel, isPlaying]);
+  useLayoutEffect(() => () => latest?.abort(), []);
+  return { search, start, stop };
+}

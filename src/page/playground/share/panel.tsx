@@ -1,0 +1,83 @@
+import { useRef, useState } from 'preact/hooks';
+import { addressUrl } from '../../player/use-address.js';
+import { TOO_LONG } from '../state/link.js';
+import type { Playground } from '../use-playground.js';
+import { classifyHost, frameCode } from './addresses.js';
+import { labels } from './labels.js';
+
+const LONG_LINK_CHARS = 2000;
+
+export function SharePanel({ playground: { store, lang, playback } }: { playground: Playground }) {
+  const [isFromStart, setFromStart] = useState(false);
+  const words = labels[lang];
+  const { run, other, screen } = playback;
+  const { own = '' } = store.state.address;
+  if (own === TOO_LONG)
+    return (
+      <p class="lab-notice" data-kind="warning">
+        {words.tooLong}
+      </p>
+    );
+  const link = addressUrl({ own, run: run.id, vs: other?.id ?? '', at: isFromStart ? '0' : screen.id, lang });
+  link.searchParams.delete('embed');
+  const reach = classifyHost(link);
+  return (
+    <div class="lab-stack">
+      {store.state.isOutdated && (
+        <p class="lab-notice" data-kind="warning">
+          {words.outdated}
+        </p>
+      )}
+      <CopyField kind="link" text={link.href} words={words} />
+      {reach && (
+        <p class="lab-notice" data-kind="warning">
+          <b>{words.local[reach]}</b> {words.publish}
+          {'\n'}
+          <code class="lab-code">inbox-sim site public</code>
+        </p>
+      )}
+      {link.href.length > LONG_LINK_CHARS && <p class="lab-hint">{words.long(link.href.length)}</p>}
+      <label>
+        <input type="checkbox" checked={isFromStart} onChange={() => setFromStart(!isFromStart)} /> {words.fromStart}
+      </label>
+      <p class="lab-hint">{words.holds}</p>
+      <CopyField kind="frame" text={frameCode(link, run.picture.title[lang])} words={words} />
+    </div>
+  );
+}
+
+function CopyField({ kind, text, words }: { kind: 'link' | 'frame'; text: string; words: typeof labels.en }) {
+  const field = useRef<HTMLInputElement>(null);
+  const [last, setLast] = useState({ text: '', isCopied: false });
+  const copy = async () => {
+    try {
+      await navigator.clipboard.writeText(text);
+      setLast({ text, isCopied: true });
+    } catch {
+      // Plain http and most frames have no clipboard API.
+      field.current?.select();
+      setLast({ text, isCopied: document.execCommand('copy') });
+    }
+  };
+  return (
+    <>
+      <label class="lab-label">
+        <span class="lab-heading">{words[kind]}</span>
+        <input
+          ref={field}
+          class="lab-field lab-code"
+          name={kind}
+          readOnly
+          value={text}
+          onFocus={(event) => event.currentTarget.select()}
+        />
+      </label>
+      <div class="lab-row">
+        <button type="button" class={kind === 'link' ? 'lab-button lab-primary' : 'lab-button'} onClick={copy}>
+          {kind === 'link' ? words.copyLink : words.copyFrame}
+        </button>
+        <span role="status">{last.text === text && (last.isCopied ? `✓ ${words.copied}` : words.copyByHand)}</span>
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,283 @@
+import type { PlaygroundRunResult } from '../../../app/playground/play.js';
+import type { RunSpec, Source } from '../../../app/playground/run-spec.js';
+import { sharedLength } from '../../player/align.js';
+import type { Address } from '../../player/use-address.js';
+import { type Draft, Drafts } from './drafts.js';
+import { LinkError, packRun, TOO_LONG, unpackRun } from './link.js';
+import {
+  addRun,
+  changedRun,
+  type ExecuteRun,
+  findRun,
+  hasRun,
+  isSameSource,
+  lacksChangedRun,
+  missingVariants,
+  type PlaygroundData,
+  type PlaygroundRun,
+  type RunSet,
+  storedRuns,
+  textOf,
+  withoutChange,
+} from './run-set.js';
+import type { Origin, Tab } from './tab.js';
+
+/** The origin of the displayed scenario, and the user's edits since it was run. */
+export interface TextState {
+  readonly origin: Origin;
+  /** The text in the editor, if the user has changed it. It may have errors. */
+  readonly draft: Draft | null;
+  /** Whether the diagram shows an older version of the text than the editor. */
+  readonly isOutdated: boolean;
+}
+
+export interface PlaygroundState extends TextState {
+  readonly address: Address;
+  readonly set: RunSet;
+  /** Set while the URL refers to a run that is not loaded. The page then shows no run. */
+  readonly opening: { readonly source?: Source } | null;
+  readonly isPlaying: boolean;
+  readonly error: Error | null;
+}
+
+/** A screen's id, or a function that finds it in the new run. */
+export type Target = string | ((played: PlaygroundRunResult) => string | undefined);
+
+/** Keeps the displayed runs, the URL and the user's draft in sync. */
+export class PlaygroundStore {
+  state: PlaygroundState;
+  readonly drafts: Drafts;
+  readonly played = new WeakMap<PlaygroundRun, PlaygroundRunResult>();
+  onChange = () => {};
+  private readonly stored: RunSet;
+  private request = new AbortController();
+  /** Recently typed texts. The editor may ask to run a text that the user has since changed again. */
+  private typed: readonly string[] = [];
+
+  constructor(
+    data: PlaygroundData,
+    private readonly tab: Tab,
+    private readonly play: (spec: RunSpec, signal: AbortSignal) => Promise<PlaygroundRunResult>,
+  ) {
+    const scenario = data.traces[0]?.scenario;
+    this.stored = storedRuns(data);
+    this.drafts = new Drafts(`inbox-sim:texts:${scenario?.id}`, tab.storage);
+    this.state = this.lessonAt({});
+  }
+
+  get run(): PlaygroundRun {
+    return findRun(this.state.set, this.state.address.run);
+  }
+
+  /** Loads the run that the URL refers to: on page load, after Back, and for a pasted link. */
+  async open(): Promise<void> {
+    const { address, state } = this.tab.read();
+    const draft = this.drafts.list().find(({ id }) => id === state.draft) ?? null;
+    const ids = [address.run ?? '', address.vs ?? ''];
+    const needsRun =
+      'own' in address || lacksChangedRun(this.stored, ids) || missingVariants(this.stored, ids).length > 0;
+    this.cancel();
+    this.set({ ...this.lessonAt(address), draft, isOutdated: draft !== null, opening: needsRun ? {} : null });
+    if (!needsRun) return;
+    await this.attempt(async (play, signal) => {
+      const spec = address.own === undefined ? null : (state.spec ?? (await this.unpack(address.own)));
+      signal.throwIfAborted();
+      if (spec) this.set({ opening: { source: spec.source } });
+      let { set, run } = spec ? await this.add(this.stored, spec, play) : { set: this.stored, run: null };
+      for (const variant of missingVariants(set, ids))
+        ({ set } = await this.add(set, { source: set.source, variant, branch: null, edits: [] }, play));
+      signal.throwIfAborted();
+      if (lacksChangedRun(set, ids) && !spec?.edits.length) throw new LinkError('damaged');
+      // A link truncated inside `run` still identifies its run through `own`.
+      const isNamed = address.at !== undefined && hasRun(set, address.run);
+      const named = { ...this.state.address, ...(run && !isNamed && { run: run.id }) };
+      const origin = this.isLesson(set.source) ? 'page' : (state.origin ?? 'link');
+      const isOutdated = draft !== null && draft.text !== textOf(set.source);
+      this.set({ address: named, set, origin, isOutdated, opening: null });
+    });
+  }
+
+  /**
+   * Executes a run, then displays it and updates the URL. Returns false if it fails or a newer call supersedes it.
+   * Without `textState`, a new text is treated as written by the user.
+   */
+  show(change: Partial<RunSpec>, target?: Target, textState?: TextState): Promise<boolean> {
+    const before = this.run;
+    const wanted = { ...before.spec, ...change };
+    const isNewSource = !isSameSource(wanted.source, before.spec.source);
+    const keepsEdits = !isNewSource && wanted.branch === before.spec.branch;
+    const spec = { ...wanted, edits: change.edits ?? (keepsEdits ? wanted.edits : []) };
+    const isTyped =
+      !textState && change.source !== undefined && this.typed.some((text) => text === textOf(spec.source));
+    const origin = this.isLesson(spec.source) ? 'page' : isNewSource ? 'own' : this.state.origin;
+    return this.attempt(async (play, signal) => {
+      const known = withoutChange(isNewSource ? this.stored : this.state.set);
+      const { set, run, played } = await this.add(known, spec, play).catch((error) => {
+        // The new text may no longer have the variant or branch.
+        if (!isTyped || error.kind !== 'scenario' || (spec.variant ?? spec.branch) === null) throw error;
+        return this.add(known, { ...spec, variant: null, branch: null }, play).catch(() => Promise.reject(error));
+      });
+      const own = await this.pack(run.spec);
+      signal.throwIfAborted();
+      const at = (typeof target === 'function' ? target(played) : target) ?? this.placeIn(run);
+      const leavesDraft = isNewSource && !isTyped;
+      if (leavesDraft) this.typed = [];
+      const address = { ...this.state.address, own, run: run.id, vs: '', at };
+      this.set({
+        address,
+        set,
+        origin,
+        ...(leavesDraft && { draft: null }),
+        ...(change.source && { isOutdated: false }),
+        ...textState,
+      });
+      // For a typed text, `setDraft` has added the history entry.
+      this.save(!isTyped && (isNewSource || !before.original !== !run.original));
+    });
+  }
+
+  /** Handles navigation in the player. Leaving an edited run discards it, but the browser's Back button restores it. */
+  update(change: Address): void {
+    const address = { ...this.state.address, ...change };
+    const changed = changedRun(this.state.set);
+    if (change.run !== undefined) this.cancel();
+    if (changed && address.run !== changed.id && address.vs !== changed.id) void this.dropChange(address);
+    else {
+      this.set({ address });
+      this.save(false);
+    }
+  }
+
+  /** Runs the current branch with another variant, without displaying it. */
+  async loadVariant(variant: string): Promise<PlaygroundRun | undefined> {
+    let loaded: PlaygroundRun | undefined;
+    await this.attempt(async (play, signal) => {
+      const { set, run } = await this.add(this.state.set, { ...this.run.spec, variant, edits: [] }, play);
+      signal.throwIfAborted();
+      this.set({ set });
+      loaded = run;
+    });
+    return loaded;
+  }
+
+  /** Reruns the current run, because a stored trace lacks data that the panels need, such as fault targets. */
+  async replay(): Promise<void> {
+    const { run } = this;
+    await this.attempt(async (play) => void this.played.set(run, await play(run.spec)));
+  }
+
+  /** Returns to the page's original scenario. The user's text remains in `drafts`. */
+  reset(): void {
+    const { run, state } = this;
+    const set = state.origin === 'page' ? withoutChange(state.set) : this.stored;
+    const lesson = findRun(set, run.original?.id ?? run.id);
+    const at = state.opening ? '0' : this.placeIn(lesson);
+    this.cancel();
+    this.typed = [];
+    this.set({ ...this.lessonAt({ ...state.address, own: '', run: lesson.id, vs: '', at }), set });
+    this.save(true);
+  }
+
+  setDraft(text: string): void {
+    const { draft: previous, set } = this.state;
+    const dropsEdits = changedRun(set) !== undefined && previous?.text === textOf(set.source);
+    // Back must restore the edits. If their history entry referred to the draft, the editor would run it and discard
+    // them again.
+    if (dropsEdits) this.save(false, null);
+    this.typed = [text, ...this.typed.slice(0, 50)];
+    const draft = this.drafts.save(text, previous);
+    this.set({ draft });
+    if (dropsEdits || draft.id !== previous?.id) this.save(dropsEdits || previous === null);
+  }
+
+  setOutdated(isOutdated: boolean): void {
+    if (isOutdated !== this.state.isOutdated) this.set({ isOutdated });
+  }
+
+  dismissError(): void {
+    this.set({ error: null });
+  }
+
+  /** Opens a text in the editor. `source` gives the files that it may include. */
+  edit(text: string, source = this.stored.source): Promise<boolean> {
+    if (this.state.opening) this.reset();
+    this.set({ draft: null, isOutdated: true, address: { ...this.state.address, panel: 'write' } });
+    this.setDraft(text);
+    return this.show({ source: { ...('text' in source && source), text }, variant: null, branch: null }, '0');
+  }
+
+  private set(change: Partial<PlaygroundState>): void {
+    this.state = { ...this.state, ...change };
+    if (change.draft && !this.typed.includes(change.draft.text)) this.typed = [change.draft.text];
+    this.onChange();
+  }
+
+  private async dropChange(address: Address): Promise<void> {
+    const set = withoutChange(this.state.set);
+    await this.attempt(async (_, signal) => {
+      const own = await this.pack(findRun(set, address.run).spec);
+      signal.throwIfAborted();
+      this.set({ set, address: { ...address, own } });
+      this.save(true);
+    });
+  }
+
+  private async attempt(work: (play: ExecuteRun, signal: AbortSignal) => Promise<void>): Promise<boolean> {
+    this.cancel();
+    const { signal } = this.request;
+    this.set({ isPlaying: true });
+    try {
+      await work((spec) => (signal.aborted ? Promise.reject(signal.reason) : this.play(spec, signal)), signal);
+      return true;
+    } catch (error) {
+      if (!signal.aborted) this.set({ error: error as Error });
+      return false;
+    } finally {
+      if (!signal.aborted) this.set({ isPlaying: false });
+    }
+  }
+
+  private cancel(): void {
+    if (this.state.isPlaying) this.request.abort();
+    this.request = new AbortController();
+    this.set({ isPlaying: false, error: null });
+  }
+
+  private async add(known: RunSet, spec: RunSpec, play: ExecuteRun) {
+    const added = await addRun(known, spec, play);
+    this.played.set(added.run, added.played);
+    return added;
+  }
+
+  /** Returns the last screen, up to the current one, that `run` shares with the current run. */
+  private placeIn({ picture }: PlaygroundRun): string {
+    const { at = '0' } = this.state.address;
+    const shared = sharedLength(this.run.picture.moments, picture.moments);
+    return at === 'end' ? at : String(Math.min(shared, Number.parseInt(at, 10) - Number(/\D$/.test(at)) || 0));
+  }
+
+  private async pack({ source, ...rest }: RunSpec): Promise<string> {
+    if (!this.isLesson(source)) return packRun({ source, ...rest });
+    return rest.edits.length > 0 ? packRun(rest) : '';
+  }
+
+  private async unpack(own: string): Promise<RunSpec> {
+    return { source: this.stored.source, ...(await unpackRun(own)) };
+  }
+
+  private save(isNewEntry: boolean, draft = this.state.draft): void {
+    const { address, origin, opening, set } = this.state;
+    const spec = address.own === TOO_LONG ? (changedRun(set) ?? this.run).spec : undefined;
+    const state = { ...(origin !== 'page' && { origin }), draft: draft?.id, spec };
+    this.tab.write(address, opening ? this.tab.read().state : state, isNewEntry);
+  }
+
+  private isLesson(source: Source): boolean {
+    return isSameSource(source, this.stored.source);
+  }
+
+  private lessonAt(address: Address): PlaygroundState {
+    const idle = { opening: null, isPlaying: false, error: null };
+    return { address, set: this.stored, origin: 'page', draft: null, isOutdated: false, ...idle };
+  }
+}

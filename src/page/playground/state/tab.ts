@@ -1,0 +1,28 @@
+import type { RunSpec } from '../../../app/playground/run-spec.js';
+import { type Address, readAddress, writeAddress } from '../../player/use-address.js';
+
+/** The origin of the displayed scenario. */
+export type Origin = 'page' | 'own' | 'search' | 'link';
+
+/**
+ * The state stored in a history entry in addition to its URL. It survives reload and Back, and a link cannot set it.
+ */
+export interface EntryState {
+  readonly origin?: Origin;
+  readonly draft?: number | undefined;
+  /** A run that is too long for the URL. */
+  readonly spec?: RunSpec | undefined;
+}
+
+/** The browser APIs in which the playground stores its state. */
+export interface Tab {
+  read(): { readonly address: Address; readonly state: EntryState };
+  write(address: Address, state: EntryState, isNewEntry: boolean): void;
+  storage(): Pick<Storage, 'getItem' | 'setItem'>;
+}
+
+export const browserTab: Tab = {
+  read: () => ({ address: readAddress(), state: history.state ?? {} }),
+  write: writeAddress,
+  storage: () => localStorage,
+};

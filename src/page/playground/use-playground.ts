@@ -1,0 +1,92 @@
+import { useEffect, useLayoutEffect, useReducer, useState } from 'preact/hooks';
+import type { RunSpec } from '../../app/playground/run-spec.js';
+import { resolveLanguage, usePlayback } from '../player/use-playback.js';
+import { PlaygroundClient } from './client/client.js';
+import type { PlaygroundError } from './client/playground-error.js';
+import { labels, PANELS, type PanelName } from './labels.js';
+import type { PlaygroundData } from './state/run-set.js';
+import { PlaygroundStore, type Target, type TextState } from './state/store.js';
+import { browserTab } from './state/tab.js';
+
+/** The state and actions available to the panels. */
+export type Playground = ReturnType<typeof usePlayground>;
+
+export function usePlayground(data: PlaygroundData) {
+  const [client] = useState(() => new PlaygroundClient(new URL(data.lab.assets, location.href)));
+  const store = useStore(data, client);
+  const { address, set, origin, draft, opening, isPlaying, error } = store.state;
+  const isEmbedded = new URLSearchParams(location.search).has('embed');
+  const words = labels[resolveLanguage(address, data)];
+  const openPanel = (name: PanelName | null) => store.update({ panel: name ?? '' });
+  const [isPanelLarge, setPanelLarge] = useState(false);
+  const offered = (['break', 'search'] as const).filter((name) => name !== address.panel);
+  const playback = usePlayback(data, {
+    invitation: address.panel === 'break' ? words.chooseFault : undefined,
+    offers: offered.map((name) => ({
+      label: words.panels[name],
+      text: `${words.purposes[name]}.`,
+      open: () => openPanel(name),
+    })),
+    ...{ address, runs: set.runs, update: (change) => store.update(change) },
+    variants: {
+      names: set.variants,
+      load: (name) => store.loadVariant(name),
+      replay: (variant) => store.show({ variant }),
+    },
+  });
+  const panel = PANELS.find((name) => name === address.panel) ?? null;
+  const played = store.played.get(store.run) ?? null;
+  const needsReplay = panel !== null && panel !== 'share' && !played && !opening && !isPlaying && !error;
+  useEffect(() => {
+    if (needsReplay && !store.state.isPlaying) void store.replay();
+  });
+  // Start lazily when embedded: a page may have many iframes, and each PostgreSQL takes hundreds of megabytes.
+  useEffect(() => {
+    if (!isEmbedded) client.start();
+  }, []);
+  return {
+    ...{ client, store, playback, panel, origin, isPlaying, isEmbedded, words, openPanel, isPanelLarge, setPanelLarge },
+    lang: playback.lang,
+    /** The scenario embedded in the page. */
+    lesson: data.lab.source,
+    spec: store.run.spec,
+    /** The result for `spec`; null until the simulator has run it. */
+    played,
+    error: opening ? null : (error as PlaygroundError | null),
+    /** The editor's text, if the user has changed it. */
+    draft: draft?.text ?? null,
+    show: (change: Partial<RunSpec>, at?: Target, textState?: TextState) => store.show(change, at, textState),
+    reset: () => store.reset(),
+    setDraft: (text: string) => store.setDraft(text),
+    setOutdated: (isOutdated: boolean) => store.setOutdated(isOutdated),
+  };
+}
+
+function useStore(data: PlaygroundData, client: PlaygroundClient): PlaygroundStore {
+  const [, redraw] = useReducer<number, void>((count) => count + 1, 0);
+  const [store] = useState(() => {
+    const created: PlaygroundStore = new PlaygroundStore(data, browserTab, (spec, signal) =>
+      client.call('play', spec, { lang: resolveLanguage(created.state.address, data), signal }),
+    );
+    void created.open();
+    return created;
+  });
+  useLayoutEffect(() => {
+    store.onChange = redraw;
+    const listeners = new AbortController();
+    const options = { signal: listeners.signal };
+    addEventListener('popstate', () => void store.open(), options);
+    addEventListener('beforeunload', (event) => store.drafts.isStored || event.preventDefault(), options);
+    let hasEnded = false;
+    // Clear the last call's error once the user restarts the engine.
+    const unsubscribe = client.subscribe(({ kind }) => {
+      if (hasEnded && kind !== 'ended' && !store.state.opening) store.dismissError();
+      hasEnded = kind === 'ended';
+    });
+    return () => {
+      listeners.abort();
+      unsubscribe();
+    };
+  }, [store]);
+  return store;
+}

@@ -1,0 +1,102 @@
+import { setLanguage } from '../../../app/cli-messages.js';
+import type { PostgresEngine } from '../../../app/engine.js';
+import { NothingPlayed, UsageError } from '../../../app/errors.js';
+import { toEngineLimits, withoutScenarioTimeout } from '../../../app/limits.js';
+import type { PlaygroundContext } from '../../../app/playground/context.js';
+import { type MethodName, playgroundMethods } from '../../../app/playground/methods.js';
+import { Countdown } from './countdown.js';
+import { type Call, type FailureKind, type FromSimulator, SimulatorStopped, toEndReason } from './messages.js';
+import type { SharedPostgres } from './shared-postgres.js';
+
+/**
+ * How long an aborted call may keep using PostgreSQL. A search gets longer, because it still returns its partial
+ * result.
+ */
+const graceSeconds = { run: 1, search: 10 };
+
+/** One method call, from request to reply. */
+export class RunningCall {
+  readonly #controller = new AbortController();
+  #engine: Promise<PostgresEngine> | null = null;
+  #endTurn = () => {};
+  /** The grace period timer; null until the call acquires PostgreSQL. */
+  #grace: Countdown | null = null;
+  #isCancelled = false;
+
+  constructor(
+    readonly call: Call,
+    readonly postgres: SharedPostgres,
+    readonly send: (message: FromSimulator) => void,
+  ) {}
+
+  async run(): Promise<void> {
+    const { id, name, args, lang } = this.call;
+    try {
+      setLanguage(lang);
+      // The types of `PlaygroundClient` guarantee a valid name and arguments.
+      const method = playgroundMethods[name as MethodName] as (
+        args: unknown,
+        context: PlaygroundContext<unknown>,
+      ) => unknown;
+      const value = await method(args, {
+        lang,
+        signal: this.#controller.signal,
+        engine: (options) => (this.#engine ??= this.#waitForEngine(options !== undefined)),
+        onProgress: (progress) => this.send({ kind: 'progress', id, value: progress }),
+      });
+      const failure = this.#interruption();
+      this.send(failure ? { kind: 'failed', id, failure, detail: '' } : { kind: 'result', id, value });
+    } catch (error) {
+      const detail = error instanceof Error ? error.message : String(error);
+      this.send({ kind: 'failed', id, failure: this.#interruption() ?? this.#classifyFailure(error), detail });
+    } finally {
+      this.#grace?.stop();
+      this.#endTurn();
+    }
+  }
+
+  abort(): void {
+    this.#controller.abort();
+    this.#grace?.restart();
+  }
+
+  async #waitForEngine(isSearch: boolean): Promise<PostgresEngine> {
+    const { signal } = this.#controller;
+    signal.throwIfAborted();
+    const finished = new Promise<void>((resolve) => {
+      this.#endTurn = resolve;
+    });
+    const engine = await Promise.race([
+      this.postgres.takeTurn(toEngineLimits(isSearch ? withoutScenarioTimeout({}) : {}), finished),
+      new Promise<never>((_, reject) => signal.addEventListener('abort', () => reject(signal.reason))),
+    ]);
+    this.#grace = new Countdown(isSearch ? graceSeconds.search : graceSeconds.run, () => {
+      this.#isCancelled = true;
+      this.postgres.discard();
+      // Release PostgreSQL now. The call may not send another statement for a while, and it cannot access the
+      // replacement server.
+      this.#endTurn();
+    });
+    // Another call may have changed the language in the meantime.
+    setLanguage(this.call.lang);
+    return engine;
+  }
+
+  /**
+   * Returns why the call was interrupted, if it was. The simulator treats an interruption as a PostgreSQL crash, so it
+   * would report the wrong cause.
+   */
+  #interruption(): FailureKind | null {
+    if (this.#isCancelled) return 'cancelled';
+    const failure = this.#grace && this.postgres.failure;
+    return failure === 'memory' || failure === 'memory-limit' ? failure : null;
+  }
+
+  #classifyFailure(error: unknown): FailureKind {
+    if (error instanceof UsageError || error instanceof NothingPlayed) return 'scenario';
+    if (this.#controller.signal.aborted) return 'cancelled';
+    const reason = toEndReason(error);
+    if (error instanceof SimulatorStopped || reason === 'memory') return reason;
+    return (this.#grace && this.postgres.failure) ?? 'bug';
+  }
+}

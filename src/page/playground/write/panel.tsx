@@ -1,0 +1,124 @@
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import type { PlaygroundRunResult } from '../../../app/playground/play.js';
+import { extractPictures } from '../../../output/json-trace/pictures.js';
+import type { Playground } from '../use-playground.js';
+import { Editor } from './editor.js';
+import { readScenarioFile } from './files.js';
+import { labels, type Notice } from './labels.js';
+import { type RunWithLines, samePlace, shownLine } from './place.js';
+import { ProblemList } from './problem-list.js';
+import { Toolbar } from './toolbar.js';
+import { useLiveRun } from './use-live-run.js';
+import { type Texts, useTexts } from './use-texts.js';
+import './write.css';
+
+export function WritePanel({ playground }: { playground: Playground }) {
+  const texts = useTexts(playground);
+  return texts ? (
+    <Workspace playground={playground} texts={texts} />
+  ) : (
+    <p class="lab-hint">{playground.words.loading}</p>
+  );
+}
+
+function Workspace({ playground, texts }: { playground: Playground; texts: Texts }) {
+  const { lang, playback, played, spec } = playground;
+  const words = labels[lang];
+  const { host, editor, notice, openFile } = useEditor(playground, texts.inEditor);
+  // The steps of a manually edited run do not match the text.
+  const lines = played && spec.edits.length === 0 ? findBranch(played, spec.branch).lines : [];
+  const shown = { moments: playback.run.picture.moments, lines };
+  const { status, problems, retry } = useLiveRun(playground, texts, (next) =>
+    samePlace(playback.screen, shown, findBranch(next, spec.branch), editor?.markedLine ?? null),
+  );
+  useStepMark(editor, shownLine(shown, playback.screen), texts, playground.panel === 'write');
+  useFirstScroll(editor, shownLine(shown, playback.screen) ?? lines[0] ?? null);
+  const variant = status === 'surprised' && playground.draft === null && spec.variant;
+  return (
+    <div class="write" data-status={status} data-checked={problems !== null}>
+      {editor && <Toolbar playground={playground} editor={editor} onFile={openFile} />}
+      {notice && (
+        <p class="lab-notice" data-kind="warning" role="alert">
+          {words.notices[notice]}
+        </p>
+      )}
+      <div class="write-text" ref={host} />
+      {editor && <ProblemList editor={editor} problems={problems} lang={lang} />}
+      <p class="write-status lab-hint">
+        <span role="status">{variant ? words.variantDiffers(variant) : words.status[status]}</span>{' '}
+        {retry && (
+          <button type="button" class="link" onClick={retry}>
+            {words.retry}
+          </button>
+        )}
+        <span class="write-keys">{words.keys}</span>
+      </p>
+    </div>
+  );
+}
+
+function useEditor(playground: Playground, text: string) {
+  const host = useRef<HTMLDivElement>(null);
+  const [editor, setEditor] = useState<Editor | null>(null);
+  const [notice, setNotice] = useState<Notice | null>(null);
+  const latest = useRef({ playground, editor });
+  latest.current = { playground, editor };
+  const openFile = async (file: File) => {
+    const read = await readScenarioFile(file);
+    setNotice(typeof read === 'string' ? read : null);
+    if (typeof read !== 'string') latest.current.editor?.replace(read.text, 'reader');
+  };
+  useLayoutEffect(() => {
+    const created = new Editor(host.current as HTMLElement, text, {
+      complete: (typed, offset) =>
+        playground.client.call('complete', { text: typed, offset }, { lang: latest.current.playground.lang }),
+      onChange: (typed) => latest.current.playground.setDraft(typed),
+      onNotice: setNotice,
+      onFile: openFile,
+    });
+    setEditor(created);
+    return () => created.destroy();
+  }, []);
+  useLayoutEffect(() => {
+    editor?.replace(text, 'page');
+    setNotice(null);
+  }, [editor, text]);
+  useLayoutEffect(() => editor?.setLanguage(playground.lang), [editor, playground.lang]);
+  return { host, editor, notice, openFile };
+}
+
+/**
+ * Highlights the current step. `line` refers to the text shown in the diagram. While the editor's text differs, the
+ * highlight only follows the edits.
+ */
+function useStepMark(editor: Editor | null, line: number | null, texts: Texts, isOpen: boolean): void {
+  const isCurrent = texts.inEditor === texts.inPicture;
+  const last = useRef({ line, text: texts.inPicture });
+  useLayoutEffect(() => {
+    if (isCurrent) editor?.markStep(line);
+    else if (line !== last.current.line && texts.inPicture === last.current.text) editor?.markStep(null);
+    last.current = { line, text: texts.inPicture };
+  }, [editor, line, isCurrent, texts.inPicture]);
+  useLayoutEffect(() => {
+    if (line !== null && isCurrent && isOpen && !editor?.view.hasFocus) editor?.reveal(line);
+  }, [editor, line, isOpen]);
+}
+
+/** Scrolls past the titles and declarations to the steps when the editor first opens. */
+function useFirstScroll(editor: Editor | null, line: number | null): void {
+  const isDone = useRef(false);
+  useLayoutEffect(() => {
+    if (!editor || line === null || isDone.current) return;
+    isDone.current = true;
+    if (!editor.view.hasFocus && editor.view.scrollDOM.scrollTop === 0) editor.reveal(line);
+  }, [editor, line]);
+}
+
+/** Finds a branch by name. Falls back to the first branch if the text no longer has it. */
+function findBranch({ trace, marks }: PlaygroundRunResult, name: string | null): RunWithLines {
+  const index = Math.max(
+    0,
+    marks.steps.findIndex(({ branch }) => branch === name),
+  );
+  return { moments: extractPictures(trace)[index]?.moments ?? [], lines: marks.steps[index]?.lines ?? [] };
+}

@@ -1,0 +1,58 @@
+import {
+  autocompletion,
+  type CompletionSource,
+  type Completion as Option,
+  pickedCompletion,
+} from '@codemirror/autocomplete';
+import type { Extension } from '@codemirror/state';
+import type { Completion, Suggestion } from '../../../app/playground/complete.js';
+
+export type Complete = (text: string, offset: number) => Promise<Completion>;
+
+/** `onNone` is called if the user asks for suggestions and there are none. */
+export function suggestions(complete: Complete, onNone: () => void): Extension {
+  const source: CompletionSource = async (context) => {
+    const { state, pos, explicit } = context;
+    if (!explicit && !context.matchBefore(/[\p{L}\p{N}_.]-?$|[-:{,] $|[[{]$/u)) return null;
+    // The engine's status tells the user why a call failed.
+    const found = await complete(state.doc.toString(), pos).catch(() => null);
+    if (!found) return null;
+    if (explicit && found.suggestions.length === 0) onNone();
+    const typed = state.sliceDoc(found.from, found.to);
+    // Enter must still start a new line after a complete value, and after a key that opens a block.
+    const isWhole = found.suggestions.some(({ insert }) => insert[0].toLowerCase() === typed.toLowerCase());
+    const opensBlock = context.matchBefore(/: $/) && found.suggestions.every(({ insert }) => insert[1] !== '');
+    if (!explicit && (isWhole || opensBlock)) return null;
+    return { from: found.from, options: found.suggestions.map((each, index) => toOption(each, index, found.to - pos)) };
+  };
+  return autocompletion({
+    override: [source],
+    icons: false,
+    // Beside the list, a description would cover the diagram or, on a phone, the other suggestions.
+    positionInfo: () => ({ style: 'position: static' }),
+    activateOnCompletion: ({ type }) => type === 'key',
+  });
+}
+
+/** `restLength` is the number of characters in the word after the cursor. */
+function toOption(
+  { label, kind, declaredIn, description, insert }: Suggestion,
+  index: number,
+  restLength: number,
+): Option {
+  return {
+    label,
+    type: kind,
+    sortText: String(index).padStart(6, '0'),
+    ...(declaredIn && { detail: declaredIn }),
+    ...(description && { info: description }),
+    apply: (view, option, from, to) =>
+      view.dispatch({
+        changes: { from, to: to + restLength, insert: insert.join('') },
+        selection: { anchor: from + insert[0].length },
+        annotations: pickedCompletion.of(option),
+        userEvent: 'input.complete',
+        scrollIntoView: true,
+      }),
+  };
+}

@@ -1,0 +1,114 @@
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
+import type { PlaygroundRunResult } from '../../../app/playground/play.js';
+import type { TextProblem } from '../../../app/playground/text-problem.js';
+import { PlaygroundError } from '../client/playground-error.js';
+import type { Playground } from '../use-playground.js';
+import type { WriteLabels } from './labels.js';
+import type { Texts } from './use-texts.js';
+
+const TYPING_PAUSE_MS = 350;
+
+interface Check {
+  readonly text: string;
+  readonly problems: readonly TextProblem[];
+  /** `broken` means that the simulator failed, and `displaced` that the user asked for another run meanwhile. */
+  readonly result: 'played' | 'wrong' | 'broken' | 'displaced';
+}
+
+interface Latest {
+  readonly playground: Playground;
+  readonly texts: Texts;
+  placeIn(played: PlaygroundRunResult): string;
+}
+
+export interface LiveRun {
+  readonly status: keyof WriteLabels['status'];
+  /** Null while the editor's text is being checked. */
+  readonly problems: readonly TextProblem[] | null;
+  readonly retry: (() => void) | null;
+}
+
+/** Validates and runs the editor's text whenever the user stops typing. */
+export function useLiveRun(playground: Playground, texts: Texts, placeIn: Latest['placeIn']): LiveRun {
+  const latest = useRef({ playground, texts, placeIn });
+  latest.current = { playground, texts, placeIn };
+  const [lastCheck, setCheck] = useState<Check | null>(null);
+  const [attempt, setAttempt] = useState(0);
+  const retry = () => {
+    setCheck(null);
+    setAttempt(attempt + 1);
+  };
+  useLayoutEffect(() => {
+    const request = new AbortController();
+    const timer = window.setTimeout(async () => {
+      const check = await checkAndRun(latest, request.signal);
+      if (!request.signal.aborted) setCheck(check);
+    }, TYPING_PAUSE_MS);
+    return () => {
+      clearTimeout(timer);
+      request.abort();
+      setCheck(null);
+    };
+  }, [texts.inEditor, attempt]);
+
+  const check = lastCheck?.text === texts.inEditor ? lastCheck : null;
+  const isShown = texts.inEditor === texts.inPicture;
+  const isOvertaken = check?.result === 'displaced' || (check?.result === 'played' && !isShown);
+  useEffect(() => {
+    if (isOvertaken && !playground.isPlaying) retry();
+    else if (check || isShown) playground.setOutdated(!isShown);
+  });
+  useEffect(() => {
+    // Retry only in the editor panel. Elsewhere, the text that crashed PostgreSQL would cancel the user's run and crash
+    // it again.
+    if (check?.result !== 'broken' || playground.panel !== 'write') return undefined;
+    return playground.client.subscribe(({ kind }) => kind === 'ready' && retry());
+  }, [check, playground.panel]);
+
+  const ofRun = isShown ? playground.played?.marks.problems : undefined;
+  // For example, the user chose a variant that cannot run.
+  const error = check?.result === 'played' && playground.error?.kind === 'scenario' ? playground.error : null;
+  const problems = useMemo(
+    () => check && [...(error ? [toProblem(error)] : []), ...check.problems, ...(ofRun ?? [])],
+    [check, ofRun, error],
+  );
+  const statusNow = (): LiveRun['status'] => {
+    if (!isShown) return check && !isOvertaken ? 'failed' : 'playing';
+    if (ofRun?.some(({ severity }) => severity === 'error')) return 'surprised';
+    return playground.draft === null ? 'untouched' : 'played';
+  };
+  return { status: statusNow(), problems, retry: check?.result === 'broken' ? retry : null };
+}
+
+async function checkAndRun(latest: { readonly current: Latest }, signal: AbortSignal): Promise<Check> {
+  const { client, lang, spec, store } = latest.current.playground;
+  const text = latest.current.texts.inEditor;
+  const source = { ...('text' in spec.source && spec.source), text };
+  try {
+    const problems = await client.call('diagnose', { source }, { lang, signal });
+    signal.throwIfAborted();
+    if (problems.some(({ severity }) => severity === 'error')) return { text, problems, result: 'wrong' };
+    const { playground, texts } = latest.current;
+    // After Undo, the diagram may already show this text while the undone text is still running or has failed.
+    if (playground.draft === null || (text === texts.inPicture && !playground.isPlaying && !playground.error))
+      return { text, problems, result: 'played' };
+    // A draft from a link may contain CRLF, and the playground identifies a draft by its text.
+    if (playground.draft !== text) playground.setDraft(text);
+    if (await playground.show({ source }, (played) => latest.current.placeIn(played)))
+      return { text, problems, result: 'played' };
+    const { error } = store.state;
+    if (!error) return { text, problems, result: 'displaced' };
+    if (!(error instanceof PlaygroundError && error.kind === 'scenario')) throw error;
+    const causes = await client
+      .call('diagnoseRun', { source, variant: spec.variant }, { lang, signal })
+      .catch(() => []);
+    return { text, problems: [...(causes.length > 0 ? causes : [toProblem(error)]), ...problems], result: 'wrong' };
+  } catch (error) {
+    const isInStatus = client.status.kind === 'ended';
+    return { text, problems: isInStatus ? [] : [toProblem(error as Error)], result: 'broken' };
+  }
+}
+
+function toProblem({ message }: Error): TextProblem {
+  return { severity: 'error', message: { en: message, ru: message }, span: null };
+}

@@ -1,0 +1,27 @@
+import { useEffect, useMemo, useState } from 'preact/hooks';
+import { normalizeSource } from '../../../common/yaml/normalize-source.js';
+import { usePlaygroundStatus } from '../client/status.js';
+import type { Playground } from '../use-playground.js';
+
+export interface Texts {
+  readonly inEditor: string;
+  readonly inPicture: string;
+}
+
+/** Returns null while the lesson's text is loading from the worker. */
+export function useTexts({ client, lang, lesson, spec: { source }, draft }: Playground): Texts | null {
+  const [lessonText, setLessonText] = useState<string | null>(null);
+  const hasEnded = usePlaygroundStatus(client).kind === 'ended';
+  const [tried] = useState({ once: false });
+  useEffect(() => {
+    if (lessonText !== null || (hasEnded && tried.once)) return;
+    tried.once = true;
+    // After a failure, the engine's status says why and offers to start again.
+    client.call('sourceText', { source: lesson }, { lang }).then(setLessonText, () => {});
+  }, [hasEnded]);
+  const played = 'text' in source ? source.text : lessonText;
+  return useMemo(
+    () => (played === null ? null : { inEditor: normalizeSource(draft ?? played), inPicture: normalizeSource(played) }),
+    [draft, played],
+  );
+}

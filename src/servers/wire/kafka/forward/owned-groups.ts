@@ -1,0 +1,182 @@
+import type { Address } from '../cluster.js';
+import { type ErrorName, errorName } from '../codec/error-codes.js';
+import type { ReplyBody } from '../codec/messages.js';
+import type { AccessDecision } from './access-decision.js';
+import type { Brokers } from './brokers.js';
+import { forwardLimits } from './forward-limits.js';
+import type { OwnedTopics } from './owned-topics.js';
+
+interface OwnedGroup {
+  /** False until the cluster confirms that this run's request created the group. */
+  isProven: boolean;
+  /** The number of in-flight requests that would create the group if it did not exist. */
+  writes: number;
+  seenAt: number;
+  /** Every member id issued to one of our clients. */
+  readonly memberIds: Set<string>;
+  /** Unanswered joins that had no member id. Each may have added a member whose id we do not know. */
+  readonly unansweredJoins: Set<{ readonly clientId: string }>;
+}
+
+type Members = ReplyBody<'DescribeGroups'>['groups'][number]['members'];
+
+export type GroupInspection =
+  | { readonly is: 'own'; readonly coordinator: Address; readonly members: Members }
+  | { readonly is: 'absent' | 'foreign' }
+  | { readonly is: 'unknown'; readonly error: ErrorName };
+
+/**
+ * Tracks which groups this run owns. Groups have no unique id and no explicit create request, so ownership is inferred:
+ * the group did not exist just before one of our clients joined or committed, and it has no members or offsets from
+ * anyone else.
+ */
+export class OwnedGroups {
+  /** Groups that the run wrote to but can no longer prove that it owns. */
+  readonly lost = new Set<string>();
+  readonly #owned = new Map<string, OwnedGroup>();
+  readonly #foreign: Set<string>;
+  readonly #inspections = new Map<string, Promise<GroupInspection>>();
+
+  constructor(
+    readonly brokers: Brokers,
+    readonly topics: OwnedTopics,
+    before: readonly string[],
+  ) {
+    this.#foreign = new Set(before);
+  }
+
+  get names(): readonly string[] {
+    return [...this.#owned.keys()];
+  }
+
+  has(group: string): boolean {
+    return this.#owned.has(group);
+  }
+
+  memberIdsOf(group: string): readonly string[] {
+    return [...(this.#owned.get(group)?.memberIds ?? [])];
+  }
+
+  forget(group: string): void {
+    this.#owned.delete(group);
+  }
+
+  /**
+   * Checks whether a request may access a group. `ifAbsent` is the error for a nonexistent group. A `memberId` issued
+   * to this run skips the lookup, because a foreign group would reject that id.
+   */
+  async authorize(
+    group: string,
+    ifAbsent: ErrorName | null,
+    { memberId = '', trust = forwardLimits.trustMilliseconds }: { memberId?: string; trust?: number } = {},
+  ): Promise<AccessDecision> {
+    const own = this.#owned.get(group);
+    if (own && (own.memberIds.has(memberId) || performance.now() - own.seenAt < trust)) return { error: null };
+    const finding = await this.inspect(group);
+    if (finding.is === 'unknown') return { error: finding.error };
+    if (finding.is === 'foreign')
+      return { error: 'GROUP_AUTHORIZATION_FAILED', foreign: { what: 'group', name: group } };
+    if (finding.is === 'own') return { error: null };
+    return { error: ifAbsent ?? (this.#owned.size < forwardLimits.groups ? null : 'POLICY_VIOLATION') };
+  }
+
+  /** Sends a JoinGroup that `authorize` allowed. */
+  join(
+    group: string,
+    { clientId, memberId }: { readonly clientId: string; readonly memberId: string },
+    send: () => Promise<ReplyBody<'JoinGroup'>>,
+  ): Promise<ReplyBody<'JoinGroup'>> {
+    return this.#write(group, async (own) => {
+      const join = { clientId };
+      if (memberId === '') own.unansweredJoins.add(join);
+      const reply = await send();
+      if (reply.errorCode === 0 || errorName(reply.errorCode) === 'MEMBER_ID_REQUIRED') {
+        own.memberIds.add(reply.memberId);
+        own.isProven = true;
+      }
+      own.unansweredJoins.delete(join);
+      return reply;
+    });
+  }
+
+  /** Sends an offset commit that `authorize` allowed. */
+  commit(group: string, send: () => Promise<ReplyBody<'OffsetCommit'>>): Promise<ReplyBody<'OffsetCommit'>> {
+    return this.#write(group, async (own) => {
+      const reply = await send();
+      own.isProven ||= reply.topics.some(({ partitions }) => partitions.some(({ errorCode }) => errorCode === 0));
+      return reply;
+    });
+  }
+
+  async #write<Reply>(group: string, send: (own: OwnedGroup) => Promise<Reply>): Promise<Reply> {
+    const own = this.#owned.get(group) ?? newGroup();
+    this.#owned.set(group, own);
+    own.writes++;
+    try {
+      return await send(own);
+    } finally {
+      // A failed request may still have created the group. Check now: later it would look like a foreign group.
+      if (--own.writes === 0 && !own.isProven) {
+        const finding = await this.inspect(group).catch(() => null);
+        const isUndecided = finding === null || finding.is === 'unknown';
+        if (isUndecided && own.writes === 0 && !own.isProven) this.#owned.delete(group);
+      }
+    }
+  }
+
+  /** Queries the group's coordinator. Concurrent callers share the result, so none of them writes before it arrives. */
+  inspect(group: string): Promise<GroupInspection> {
+    if (this.#foreign.has(group)) return Promise.resolve({ is: 'foreign' });
+    const running = this.#inspections.get(group);
+    if (running) return running;
+    const inspection = this.#find(group)
+      .then((finding) => this.#recordInspection(group, finding))
+      .finally(() => this.#inspections.delete(group));
+    this.#inspections.set(group, inspection);
+    return inspection;
+  }
+
+  #recordInspection(group: string, finding: GroupInspection): GroupInspection {
+    const own = this.#owned.get(group);
+    if (own && finding.is === 'own') own.seenAt = performance.now();
+    if (own && finding.is === 'own' && own.writes === 0) own.isProven = true;
+    if (own && finding.is === 'foreign') this.lost.add(group);
+    if (finding.is === 'foreign') this.#foreign.add(group);
+    if (finding.is === 'foreign' || finding.is === 'absent') this.#owned.delete(group);
+    return finding;
+  }
+
+  async #find(group: string): Promise<GroupInspection> {
+    const own = this.#owned.get(group);
+    const isBeingCreated = own !== undefined && own.writes > 0;
+    const coordinator = await this.brokers.requestFromAny('FindCoordinator', { key: group });
+    if (coordinator.errorCode !== 0) return unknown(coordinator.errorCode);
+    const [described] = (await this.brokers.request(coordinator, 'DescribeGroups', { groups: [group] })).groups;
+    if (described?.errorCode !== 0) return unknown(described?.errorCode ?? -1);
+    const { groupState, members } = described;
+    if (groupState === 'Dead') {
+      if (isBeingCreated) return { is: 'own', coordinator, members };
+      // DescribeGroups gives the same response for a group that does not use the classic protocol.
+      const { errorCode, groups } = await this.brokers.request(coordinator, 'ListGroups', {});
+      if (errorCode !== 0) return unknown(errorCode);
+      return { is: groups.some(({ groupId }) => groupId === group) ? 'foreign' : 'absent' };
+    }
+    if (!own || !members.every((member) => isOwnMember(own, member))) return { is: 'foreign' };
+    const offsets = await this.brokers.request(coordinator, 'OffsetFetch', { groupId: group, topics: null });
+    if (offsets.errorCode !== 0) return unknown(offsets.errorCode);
+    const isOwn = offsets.topics.every(({ name }) => this.topics.hasCreated(name));
+    return isOwn ? { is: 'own', coordinator, members } : { is: 'foreign' };
+  }
+}
+
+function newGroup(): OwnedGroup {
+  return { isProven: false, writes: 0, seenAt: performance.now(), memberIds: new Set(), unansweredJoins: new Set() };
+}
+
+function isOwnMember({ memberIds, unansweredJoins }: OwnedGroup, { memberId, clientId }: Members[number]): boolean {
+  return memberIds.has(memberId) || [...unansweredJoins].some((join) => join.clientId === clientId);
+}
+
+function unknown(errorCode: number): GroupInspection {
+  return { is: 'unknown', error: errorName(errorCode) ?? 'UNKNOWN_SERVER_ERROR' };
+}

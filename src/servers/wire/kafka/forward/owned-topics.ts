@@ -1,0 +1,242 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { type ErrorName, errorName, errorNumber } from '../codec/error-codes.js';
+import { type Draft, noUuid, type ReplyBody, type RequestBody } from '../codec/messages.js';
+import type { AccessDecision, EmitChange } from './access-decision.js';
+import type { Brokers } from './brokers.js';
+import { forwardLimits } from './forward-limits.js';
+
+/** A topic reference. As in Kafka, the id takes precedence unless it is `noUuid`. */
+export interface TopicName {
+  readonly name: string | null;
+  readonly topicId: string;
+}
+
+export interface OwnedTopic {
+  readonly name: string;
+  readonly topicId: string;
+  partitions: number;
+  /** When the cluster last confirmed that this name has this id. */
+  seenAt: number;
+}
+
+type TopicMetadata = ReplyBody<'Metadata'>['topics'][number];
+type NewTopic = RequestBody<'CreateTopics'>['topics'][number];
+type CreateTopicResult = Draft<ReplyBody<'CreateTopics'>['topics'][number]>;
+type CreatePartitionsResult = Draft<ReplyBody<'CreatePartitions'>['results'][number]>;
+
+const timeoutMs = forwardLimits.answerMilliseconds / 2;
+const overLimit = {
+  errorCode: errorNumber('POLICY_VIOLATION'),
+  errorMessage: `inbox-sim creates at most ${forwardLimits.partitions} partitions in a real cluster.`,
+};
+/** After these errors, it is unknown whether the cluster created the topic. */
+const ambiguousErrors: readonly (ErrorName | null)[] = ['REQUEST_TIMED_OUT', 'UNKNOWN_SERVER_ERROR'];
+
+/** In Kafka, two topic names collide if they differ only in `.` and `_`. */
+const normalizeTopicName = (name: string) => name.replaceAll('.', '_');
+
+export const byName = (name: string): TopicName => ({ name, topicId: noUuid });
+
+/** Tracks which topics this run owns: those whose id the cluster returned in reply to our CreateTopics. */
+export class OwnedTopics {
+  /** The owned topics that still exist, keyed by id. */
+  readonly #live = new Map<string, OwnedTopic>();
+  readonly #byName = new Map<string, OwnedTopic>();
+  /** The names of all topics that the run ever created, keyed by id. */
+  readonly #created = new Map<string, string>();
+  /** The names of foreign topics, keyed by normalized name and by id. Entries never expire. */
+  readonly #foreign = new Map<string, string>();
+  /** Topics whose creation has an unknown outcome. */
+  readonly #unconfirmed = new Set<string>();
+  #last: Promise<unknown> = Promise.resolve();
+
+  constructor(
+    readonly brokers: Brokers,
+    readonly emit: EmitChange,
+    before: readonly TopicMetadata[],
+  ) {
+    for (const topic of before) this.#recordMetadata(topic);
+  }
+
+  get live(): readonly Readonly<OwnedTopic>[] {
+    return [...this.#live.values()];
+  }
+
+  get unconfirmed(): readonly string[] {
+    return [...this.#unconfirmed];
+  }
+
+  nameOf(topicId: string): string | null {
+    return this.#created.get(topicId) ?? null;
+  }
+
+  /** Whether the run has ever created a topic with this name. */
+  hasCreated(name: string): boolean {
+    return [...this.#created.values()].includes(name);
+  }
+
+  /** Returns the topic that the run most recently created with this name or id. */
+  find({ name, topicId }: TopicName): Readonly<OwnedTopic> | undefined {
+    return topicId === noUuid ? this.#byName.get(name ?? '') : this.#live.get(topicId);
+  }
+
+  /**
+   * Checks whether a request may access these topics. Queries the cluster for those that are unknown or were last
+   * confirmed more than `maxAge` milliseconds ago.
+   */
+  async authorize(
+    topics: readonly TopicName[],
+    maxAge: number = forwardLimits.trustMilliseconds,
+  ): Promise<AccessDecision[]> {
+    const now = performance.now();
+    const known = topics.map((topic) => this.#cachedDecision(topic, now - maxAge));
+    if (known.every((verdict) => verdict !== undefined)) return known;
+    return this.#serialize(async () => {
+      const errors = await this.#lookUp(topics.filter((topic) => !this.#cachedDecision(topic, now - maxAge)));
+      return topics.map((topic) => {
+        const error = errors.get(topic.topicId === noUuid ? topic.name : topic.topicId) ?? 'LEADER_NOT_AVAILABLE';
+        return this.#cachedDecision(topic, now - maxAge) ?? { error };
+      });
+    });
+  }
+
+  #cachedDecision(topic: TopicName, seenSince: number): AccessDecision | undefined {
+    const { name, topicId } = topic;
+    const isById = topicId !== noUuid;
+    // This prefix marks Kafka's internal topics, which a cluster creates lazily.
+    const internal = !isById && name?.startsWith('__') ? name : undefined;
+    const foreign = this.#foreign.get(isById ? `id ${topicId}` : normalizeTopicName(name ?? '')) ?? internal;
+    if (foreign !== undefined)
+      return { error: 'TOPIC_AUTHORIZATION_FAILED', foreign: { what: 'topic', name: foreign } };
+    const own = this.find(topic);
+    if (own && (isById || own.seenAt >= seenSince)) return { error: null };
+    if (isById) return this.#created.has(topicId) ? { error: 'UNKNOWN_TOPIC_ID' } : undefined;
+    return name ? undefined : { error: 'INVALID_TOPIC_EXCEPTION' };
+  }
+
+  /** Returns the errors by name or id. Kafka ignores the names in a request that has ids. */
+  async #lookUp(topics: readonly TopicName[]): Promise<Map<string | null, ErrorName | null>> {
+    const names = topics.filter(({ topicId }) => topicId === noUuid);
+    const ids = topics.filter(({ topicId }) => topicId !== noUuid).map(({ topicId }) => ({ name: null, topicId }));
+    const errors = new Map<string | null, ErrorName | null>();
+    for (const asked of [names, ids].filter(({ length }) => length > 0)) {
+      for (const topic of (await this.brokers.metadata(asked)).topics) {
+        this.#recordMetadata(topic);
+        errors.set(asked === ids ? topic.topicId : topic.name, errorName(topic.errorCode));
+      }
+    }
+    return errors;
+  }
+
+  #recordMetadata({ name, topicId, errorCode, partitions }: TopicMetadata): void {
+    const own = this.#live.get(topicId);
+    if (own && name === own.name) {
+      own.seenAt = performance.now();
+      own.partitions = Math.max(own.partitions, partitions.length);
+    } else if (name && !this.#created.has(topicId) && (errorCode === 0 || topicId !== noUuid)) {
+      this.#foreign.set(normalizeTopicName(name), name).set(`id ${topicId}`, name);
+    }
+  }
+
+  /**
+   * Creates topics. Pass only names that `authorize` did not find to be foreign. The cluster rejects a name that was
+   * taken since then.
+   */
+  create(topics: readonly NewTopic[], validateOnly: boolean, clientId: string): Promise<CreateTopicResult[]> {
+    return this.#serialize(async () => {
+      const fits = this.#checkPartitionLimit(
+        topics.map((topic) => Math.max(1, topic.numPartitions, topic.assignments.length)),
+      );
+      const refused = topics.filter((_, index) => !fits[index]).map(({ name }) => ({ name, ...overLimit }));
+      const asked = topics.filter((_, index) => fits[index]);
+      if (asked.length === 0) return refused;
+      const wereDoubtful = new Set(this.#unconfirmed);
+      if (!validateOnly) for (const { name } of asked) this.#unconfirmed.add(name);
+      const body = { topics: asked, validateOnly, timeoutMs };
+      const reply = await this.brokers.request(this.brokers.controller, 'CreateTopics', body);
+      for (const { name, topicId, errorCode, numPartitions } of validateOnly ? [] : reply.topics) {
+        const isCreated = errorCode === 0 && topicId !== noUuid;
+        if (isCreated)
+          this.#add({ name, topicId, partitions: Math.max(1, numPartitions), seenAt: -Infinity }, clientId);
+        const isRefused = errorCode !== 0 && !ambiguousErrors.includes(errorName(errorCode));
+        if (isCreated || (isRefused && !wereDoubtful.has(name))) this.#unconfirmed.delete(name);
+      }
+      await this.#waitUntilVisible(reply.topics);
+      return [...reply.topics, ...refused];
+    });
+  }
+
+  #add(topic: OwnedTopic, clientId: string): void {
+    this.#live.set(topic.topicId, topic);
+    this.#byName.set(topic.name, topic);
+    this.#created.set(topic.topicId, topic.name);
+    this.emit({ kind: 'topic-created', clientId, topic: topic.name, partitions: topic.partitions });
+  }
+
+  /** Waits for new topics to appear in metadata. Brokers learn about them shortly after the controller replies. */
+  async #waitUntilVisible(topics: readonly TopicName[]): Promise<void> {
+    for (let attempt = 0; attempt < 50; attempt++) {
+      const unseen = topics.filter(({ topicId }) => this.#live.get(topicId)?.seenAt === -Infinity);
+      if (unseen.length === 0) return;
+      if (attempt > 0) await sleep(20);
+      await this.#lookUp(unseen.map(({ name }) => byName(name ?? '')));
+    }
+  }
+
+  /** Returns, for each requested partition count, whether it fits within the limit. */
+  #checkPartitionLimit(counts: readonly number[]): boolean[] {
+    let room = forwardLimits.partitions - this.live.reduce((sum, { partitions }) => sum + partitions, 0);
+    return counts.map((count) => {
+      if (count > room) return false;
+      room -= count;
+      return true;
+    });
+  }
+
+  /**
+   * Adds partitions to topics that `authorize` just confirmed. `send` forwards the client's CreatePartitions for a
+   * subset of them.
+   */
+  addPartitions<Topic extends { readonly name: string; readonly count: number }>(
+    topics: readonly Topic[],
+    validateOnly: boolean,
+    send: (topics: readonly Topic[]) => Promise<ReplyBody<'CreatePartitions'>>,
+  ): Promise<CreatePartitionsResult[]> {
+    return this.#serialize(async () => {
+      const added = ({ name, count }: Topic) => Math.max(0, count - (this.#byName.get(name)?.partitions ?? 0));
+      const fits = this.#checkPartitionLimit(topics.map(added));
+      const { results } = await send(topics.filter((_, index) => fits[index]));
+      for (const { name, count } of validateOnly ? [] : topics) {
+        const own = this.#byName.get(name);
+        if (!own || !results.some((result) => result.name === name && result.errorCode === 0)) continue;
+        this.emit({ kind: 'partitions-added', topic: name, from: own.partitions, to: count });
+        own.partitions = count;
+      }
+      return [...results, ...topics.filter((_, index) => !fits[index]).map(({ name }) => ({ name, ...overLimit }))];
+    });
+  }
+
+  /** Deletes by id, so that it cannot delete a foreign topic with the same name. */
+  delete(pick: () => readonly TopicName[]): Promise<ReplyBody<'DeleteTopics'>['responses']> {
+    return this.#serialize(async () => {
+      const ids = new Set(pick().flatMap((topic) => this.find(topic)?.topicId ?? []));
+      if (ids.size === 0) return [];
+      const topics = [...ids].map((topicId) => ({ topicId }));
+      const { responses } = await this.brokers.request(this.brokers.controller, 'DeleteTopics', { topics, timeoutMs });
+      for (const { topicId, errorCode } of responses) {
+        const own = this.#live.get(topicId);
+        if (!own || (errorCode !== 0 && errorName(errorCode) !== 'UNKNOWN_TOPIC_ID')) continue;
+        this.#live.delete(topicId);
+        if (this.#byName.get(own.name) === own) this.#byName.delete(own.name);
+      }
+      return responses.map((response) => ({ ...response, name: this.nameOf(response.topicId) }));
+    });
+  }
+
+  /** Runs operations one at a time. Otherwise a lookup could mistake a topic that we are creating for a foreign one. */
+  #serialize<Result>(work: () => Promise<Result>): Promise<Result> {
+    const result = this.#last.then(work);
+    this.#last = result.catch(() => {});
+    return result;
+  }
+}

@@ -1,0 +1,140 @@
+import type { HostReply, HostRequest } from '../../../common/model/external-handler.js';
+import type { SqlOperation } from '../../../common/model/names.js';
+import { parseRowCount, type SqlResult } from '../../../common/model/sql.js';
+import { EngineRefusal, type ResumedStatement, type SessionResult } from '../../../servers/postgres/database.js';
+import { isQuery } from '../../../servers/postgres/sql/statement.js';
+import { postgresDriver } from '../operations/client-library.js';
+import { type ClientLibrary, type Failure, failureResult, type ServerResult } from '../operations/server-call.js';
+import { SqlCall, type SqlWorld } from '../operations/sql-call.js';
+import type { DriverConnection, ProgramCall } from './driver-sessions.js';
+import type { ErrorReply } from './refusal-reply.js';
+
+export interface DriverRequest extends HostRequest {
+  readonly isDescribe: boolean;
+  /** Whether the program sent the request while it was not handling a record. */
+  readonly isBetweenRecords: boolean;
+  isCancelled: boolean;
+  /** Sends the reply to the program. Later calls are ignored. */
+  reply(reply: HostReply<SqlResult>): void;
+}
+
+export interface StatementClassification {
+  /** The operation name; null for driver housekeeping, such as a ping. */
+  readonly operation: SqlOperation | null;
+  /**
+   * How the engine treats the statement:
+   * - `active`: traced, and subject to faults and pauses;
+   * - `passive`: traced, but exempt from faults and pauses;
+   * - `hidden`: traced only if it waits for a lock, or if its transaction turns out to belong to the handler.
+   */
+  readonly role: 'active' | 'passive' | 'hidden';
+}
+
+export interface DriverHost {
+  readonly world: SqlWorld;
+  /** Whether the named server session belongs to a connection that the program can still use. */
+  holds(session: string): boolean;
+  refuse(refusal: EngineRefusal): ErrorReply;
+}
+
+export const cancelled: Failure = {
+  code: '57014',
+  constraint: null,
+  position: null,
+  message: 'canceling statement due to user request',
+};
+
+const completionUnknown: Failure = { ...cancelled, code: '40003', message: 'no reply to COMMIT came in time' };
+
+/** A statement sent by an external handler's database driver. */
+export class DriverCall extends SqlCall implements ProgramCall {
+  waitsForSender = false;
+  /** The result, if the statement was executed before being added to the trace. */
+  executed: ServerResult | null = null;
+  isPassive: boolean;
+  errorReply: HostReply<never> = { kind: 'lost' };
+  #refusal: ErrorReply | null = null;
+  /** The program's own driver decides what the tag ROLLBACK means after a COMMIT. */
+  readonly #library = postgresDriver(this.connection, false);
+  override readonly client: ClientLibrary = {
+    ...this.#library,
+    errorFor: (failure) => {
+      this.errorReply = this.#refusal ?? { kind: 'error', failure };
+      if (this.waitsForSender) this.sent.reply(this.errorReply);
+      return this.#library.errorFor(failure);
+    },
+    // A driver would wait forever on an open connection, so reply with statement_completion_unknown instead.
+    noReply: () =>
+      this.connection.lost ? this.#library.noReply() : { error: this.client.errorFor(completionUnknown) },
+  };
+
+  constructor(
+    readonly host: DriverHost,
+    readonly driver: DriverConnection,
+    readonly sent: DriverRequest,
+    readonly triaged: StatementClassification,
+  ) {
+    const name = triaged.operation ?? 'sql';
+    const { statement, parameters } = sent;
+    super(host.world, driver.connection, { name, statement, parameters, tracedParameters: [], source: null });
+    this.isPassive = triaged.role !== 'active';
+  }
+
+  override async apply(): Promise<ServerResult> {
+    try {
+      return this.executed ?? (await this.applyOrThrow());
+    } catch (error) {
+      if (!(error instanceof EngineRefusal)) throw error;
+      return this.handleRefusal(error);
+    }
+  }
+
+  /** @throws EngineRefusal */
+  applyOrThrow(): Promise<ServerResult> {
+    return this.sent.isCancelled ? this.refuse(cancelled.code) : super.apply();
+  }
+
+  /** Turns a refusal into an SQL error for the program. */
+  async handleRefusal(error: EngineRefusal): Promise<ServerResult> {
+    const refusal = this.host.refuse(error);
+    this.#refusal = refusal;
+    if (this.driver.transaction === 'open') await this.#abortAfterRefusal();
+    return failureResult(refusal.failure);
+  }
+
+  async #abortAfterRefusal(): Promise<void> {
+    try {
+      await this.refuse('0A000');
+    } catch (error) {
+      if (!(error instanceof EngineRefusal)) throw error;
+      this.driver.transaction = 'aborted';
+    }
+  }
+
+  protected override execute(): Promise<SessionResult> {
+    const { session, connection } = this.driver;
+    const { statement, parameters, parameterTypes, isDescribe } = this.sent;
+    if (isDescribe) return session.describe(statement, parameterTypes);
+    if (this.triaged.role !== 'hidden')
+      this.world.recorder.onStatement({ session: connection.name, text: statement, parameters });
+    return connection.execute(
+      statement,
+      () => session.execute(statement, parameters, parameterTypes, this.sent.binaryColumns),
+      this.world.now(),
+    );
+  }
+
+  override handleAnswer(executed: SessionResult | ResumedStatement): ServerResult {
+    const { answer, transaction } = executed;
+    this.driver.transaction = transaction;
+    if (answer.kind === 'blocked') this.waitsForSender = answer.by.some((session) => this.host.holds(session));
+    else if (this.waitsForSender && answer.kind === 'done') this.sent.reply({ kind: 'done', value: answer.result });
+    const result = super.handleAnswer(executed);
+    const { current, connection } = this.driver;
+    // The rest of the engine sees only the handler's transactions.
+    connection.inTransaction &&= current.belongsToHandler;
+    if (answer.kind === 'done' && parseRowCount(answer.result.tag))
+      current.hasWritten ||= !isQuery(this.sent.statement);
+    return result;
+  }
+}

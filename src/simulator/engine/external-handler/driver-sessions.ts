@@ -1,0 +1,99 @@
+import type { HostReply, HostSession } from '../../../common/model/external-handler.js';
+import type { SqlResult } from '../../../common/model/sql.js';
+import { type Database, type DriverSession, EngineRefusal } from '../../../servers/postgres/database.js';
+import type { Connection } from '../clients/connection.js';
+import type { ServerCall } from '../operations/server-call.js';
+
+/** A connection that an external handler has opened. */
+export interface DriverConnection {
+  readonly connection: Connection;
+  readonly session: DriverSession;
+  transaction: HostSession['transaction'];
+  /** The open transaction, or else the latest statement. */
+  current: DriverTransaction;
+  /** Whether the connection sent an operation for the current record. */
+  hasOperations: boolean;
+  /** Who uses the connection; null while it has sent only housekeeping. Once set to `handler`, it never changes. */
+  usedBy: 'handler' | 'other' | null;
+}
+
+/** An external handler's statement, ready to be added to the trace. */
+export interface ProgramCall extends ServerCall {
+  isPassive: boolean;
+  /** Whether the statement was blocked by another connection of the same program. If so, the program keeps running. */
+  readonly waitsForSender: boolean;
+  /** The reply if the call fails. */
+  readonly errorReply: HostReply<never>;
+  readonly sent: { reply(reply: HostReply<SqlResult>): void };
+}
+
+export interface DriverTransaction {
+  /** Whether the transaction belongs to the handler. Set by the first statement that relates to the current record. */
+  belongsToHandler: boolean;
+  /** The statements that ran before the transaction was attributed to the handler. */
+  readonly held: ProgramCall[];
+  /** Whether the transaction has run only BEGIN. */
+  isEmpty: boolean;
+  triesToWrite: boolean;
+  /** Whether any command tag reported a written row. */
+  hasWritten: boolean;
+  /** Set after the engine timed out waiting for the transaction to end. */
+  staysOpen: boolean;
+}
+
+export function newTransaction(): DriverTransaction {
+  return { belongsToHandler: false, held: [], isEmpty: true, triesToWrite: false, hasWritten: false, staysOpen: false };
+}
+
+/** A program sent SQL that neither PostgreSQL engine supports, before it handled its first record. */
+export class StartupRefusal extends EngineRefusal {
+  /** Whether the SQL looks like a migration. Functions are excluded, because Sequelize's `findOrCreate` creates one. */
+  get isMigration(): boolean {
+    const [, words = '', code = ''] = this.sessions;
+    return ['schema-change', 'role', 'schema', 'extension'].includes(code) && !words.includes('FUNCTION');
+  }
+}
+
+interface Connector {
+  connect(database: Database, owner: string, name: string, session: DriverSession): Connection;
+}
+
+/**
+ * The sessions of all external handlers in a world. Their unique server-side names depend on connection pool timing, so
+ * the trace uses `Connection.name` instead.
+ */
+export class DriverSessions {
+  readonly #byServerName = new Map<string, Connection>();
+  #refusal: EngineRefusal | null = null;
+
+  constructor(readonly world: Connector) {}
+
+  open(database: Database, owner: string): DriverConnection {
+    const session = database.driverSession(`${owner}#${this.#byServerName.size + 1}`);
+    const connection = this.world.connect(database, owner, owner, session);
+    this.#byServerName.set(session.name, connection);
+    return { connection, session, transaction: 'none', current: newTransaction(), hasOperations: false, usedBy: null };
+  }
+
+  tracedNames(serverNames: readonly string[]): string[] {
+    return serverNames.map((name) => this.#byServerName.get(name)?.name ?? name);
+  }
+
+  withTracedNames(refusal: EngineRefusal): EngineRefusal {
+    if (refusal === this.#refusal) return refusal;
+    const { reason, sessions, obstacle } = refusal;
+    return new EngineRefusal(reason, this.tracedNames(sessions), obstacle);
+  }
+
+  /**
+   * Remembers the first refusal. The program receives it as an SQL error, but the run is invalid no matter how the
+   * program handles that error.
+   */
+  noteRefusal({ reason, sessions, obstacle }: EngineRefusal, isStartUp: boolean): void {
+    this.#refusal ??= new (isStartUp ? StartupRefusal : EngineRefusal)(reason, this.tracedNames(sessions), obstacle);
+  }
+
+  throwRefusal(): void {
+    if (this.#refusal) throw this.#refusal;
+  }
+}

@@ -1,0 +1,218 @@
+import { platform } from '#platform';
+import { present } from '../../../common/base/assert.js';
+import { limits } from '../../../common/base/limits.js';
+import { type EventIdPlaces, extractEventId } from '../../../common/model/event-id.js';
+import type { ExternalHandler, ProgramAnswer, RunningProgram } from '../../../common/model/external-handler.js';
+import { recordName } from '../../../common/model/record.js';
+import type { Database, EngineRefusal } from '../../../servers/postgres/database.js';
+import type { ConsumedRecord, ExternalHandlerPort } from '../../programs/ports.js';
+import { programOf } from '../../programs/registry.js';
+import type { ProcessSpec } from '../../scenario/setup.js';
+import type { ProgramProblem } from '../../trace/program-event.js';
+import type { SqlWorld } from '../operations/sql-call.js';
+import type { DriverRequest } from './driver-call.js';
+import type { DriverConnection } from './driver-sessions.js';
+import { QueuedSession } from './host-session.js';
+import { ProgramConnections } from './program-connections.js';
+import { ProgramStopped } from './program-stopped.js';
+import { type ErrorReply, refusalReply } from './refusal-reply.js';
+import { type StatementHost, StatementRunner, type Turn } from './statement-runner.js';
+import { type Task, TaskQueue } from './task-queue.js';
+import { Triage } from './triage.js';
+
+const { externalHandler: bounds } = limits;
+
+/**
+ * Runs an external handler from its first record to a crash or a restart. The program's calls wait in one queue, which
+ * only its unit of work reads. They therefore never overlap with each other or with anything else that the engine does.
+ */
+export class ProgramHost implements StatementHost {
+  readonly connections: ProgramConnections;
+  isBetweenRecords = true;
+  readonly tasks = new TaskQueue();
+  readonly triage: Triage;
+  readonly #statements = new StatementRunner(this);
+  #running: RunningProgram | null = null;
+  #turn: Turn | null = null;
+  #hasFailed = false;
+  #answers = 0;
+  /** Set if the program leaves transactions open. Waiting for its cleanup would then only slow down every record. */
+  #leavesTransactionsOpen = false;
+
+  constructor(
+    readonly world: SqlWorld,
+    readonly spec: ProcessSpec,
+    readonly program: ExternalHandler,
+    readonly database: Database,
+    readonly deadLetter: string | undefined,
+  ) {
+    this.connections = new ProgramConnections(spec.name);
+    const tables = () => [...(world.recorder.monitor.world.databases.get(database.name)?.values() ?? [])];
+    this.triage = new Triage(program, () => tables().map(({ info }) => info), programOf(spec).statements);
+  }
+
+  get turn(): Turn {
+    return present(this.#turn, 'unit of work');
+  }
+
+  /** The handler for one unit of work, whose operations go to `send`. */
+  handler(send: Turn['send']): ExternalHandlerPort {
+    const counts = () => ({ statements: 0, errors: 0 });
+    const turn: Turn = { send, handlers: counts(), hidden: counts(), waitedMilliseconds: 0, answer: null };
+    this.#turn = turn;
+    return { handle: (record, eventId) => this.#handle(record, eventId, turn), cleanUp: () => this.#cleanUp(turn) };
+  }
+
+  /** Kills the program without touching the database, which may be unusable. */
+  async kill(): Promise<void> {
+    const running = this.#running;
+    if (!running) return;
+    this.#running = null;
+    await running.kill();
+    const lines = this.#hasFailed ? [] : [...running.log()];
+    if (lines.length > 0) this.world.recorder.emit({ kind: 'program-log', process: this.spec.name, lines });
+  }
+
+  enqueue(task: Task): void {
+    this.tasks.push(task);
+  }
+
+  open(): DriverConnection {
+    return this.world.driverSessions.open(this.database, this.spec.name);
+  }
+
+  holds(name: string): boolean {
+    return this.connections.drivers.some(({ session }) => session.name === name);
+  }
+
+  refuse(refusal: EngineRefusal): ErrorReply {
+    this.world.driverSessions.noteRefusal(refusal, !this.triage.hasHandled && refusal.reason === 'refused-sql');
+    return refusalReply(refusal, this.program.language);
+  }
+
+  postponeRefused({ reason, sessions: [, other = ''] }: EngineRefusal, task: Task): boolean {
+    const holder = this.connections.drivers.find(({ session }) => session.name === other);
+    if (!holder || (reason !== 'isolation' && reason !== 'deferred')) return false;
+    const hasEnded = () => holder.transaction === 'none' || holder.connection.sessionEnded;
+    this.tasks.postpone(task, hasEnded, bounds.backgroundWaitMilliseconds);
+    return true;
+  }
+
+  serve(session: QueuedSession, request: DriverRequest): Promise<void> {
+    return this.#statements.serve(session, request);
+  }
+
+  async #handle(consumed: ConsumedRecord, places: EventIdPlaces | undefined, turn: Turn): Promise<ProgramAnswer> {
+    const { topic, partition, offset, key, value, headers } = consumed;
+    // A strict decoder would reject an unknown key, so send headers only to a program that needs them.
+    const needsHeaders = places?.some((place) => place.startsWith('header'));
+    const record = { topic, partition, offset, key, value, ...(needsHeaders && { headers }) };
+    this.triage.beginRecord(record, extractEventId(consumed, places));
+    this.isBetweenRecords = false;
+    this.#running ??= this.program.start(
+      { database: this.database.name, connect: () => this.#connect() },
+      this.deadLetter,
+    );
+    const answered = this.#running.handle(record);
+    const queueAnswer = () => {
+      this.isBetweenRecords = true;
+      this.tasks.pushFirst(async () => {
+        const result = await answered;
+        turn.answer = result.kind === 'answer' ? result : this.fail(result);
+      });
+    };
+    answered.then(queueAnswer, queueAnswer);
+    while (!turn.answer) await this.#runNextTask(null);
+    this.triage.hasHandled = true;
+    this.#answers++;
+    for (const driver of this.connections.drivers) {
+      if (driver.transaction === 'none') driver.hasOperations = false;
+      // Only the BEGIN of a transaction that stays open can still belong to a later record.
+      driver.current.held.splice(1);
+    }
+    return turn.answer;
+  }
+
+  /**
+   * Waits for the program's cleanup. It may report its outcome first and roll back afterwards, as with `defer` or
+   * `finally`.
+   */
+  async #cleanUp(turn: Turn): Promise<void> {
+    const { connections } = this;
+    // In production, a redelivery takes long enough for a program to reconnect in the background.
+    if (turn.answer?.outcome === 'unknown' && turn.handlers.statements === 0)
+      await this.#serveWhile(() => connections.isCutOff, bounds.reconnectMilliseconds, turn);
+    do {
+      await this.#awaitHandler(turn);
+      // Let background transactions finish, or they would hold their locks until the next turn.
+      await this.#serveWhile(
+        () => connections.otherTransactions().length > 0,
+        bounds.otherTransactionMilliseconds,
+        turn,
+      );
+      for (const { current } of connections.otherTransactions()) current.staysOpen = true;
+    } while (!this.#leavesTransactionsOpen && connections.busy.length > 0);
+  }
+
+  async #awaitHandler(turn: Turn): Promise<void> {
+    const { connections } = this;
+    turn.waitedMilliseconds = 0;
+    while (!this.#leavesTransactionsOpen && connections.busy.length > 0) {
+      if (await this.#runNextTask(bounds.cleanUpMilliseconds)) continue;
+      this.#leavesTransactionsOpen = true;
+      const { recorder } = this.world;
+      const { process, record } = present(recorder.lastConcluded.get(this.spec.name), 'outcome');
+      recorder.emit({ kind: 'transaction-left-open', process, record: recordName(record) });
+    }
+  }
+
+  async #serveWhile(condition: () => boolean, milliseconds: number, turn: Turn): Promise<void> {
+    turn.waitedMilliseconds = 0;
+    while (condition() && turn.waitedMilliseconds < milliseconds) await this.#runNextTask(milliseconds);
+  }
+
+  /** Runs the next queued task. Returns false if none arrived in time. */
+  async #runNextTask(milliseconds: number | null): Promise<boolean> {
+    // A wait for another participant suspends the unit of work, so a statement blocked here is waiting on the same
+    // program.
+    const { blocked } = this.connections;
+    const turn = this.turn;
+    const blockedTimeout = blocked?.driver?.current.belongsToHandler
+      ? bounds.selfBlockMilliseconds
+      : bounds.answerMilliseconds;
+    const limit = blocked ? blockedTimeout : milliseconds;
+    const start = platform.host.milliseconds();
+    const task = await this.tasks.next(limit === null ? null : Math.max(0, limit - turn.waitedMilliseconds));
+    if (limit !== null) turn.waitedMilliseconds += platform.host.milliseconds() - start;
+    if (!task && blocked?.pending) this.fail({ kind: 'blocks-itself', statement: blocked.pending.statement });
+    await task?.();
+    this.world.lockWaits.recordResults();
+    return task !== undefined;
+  }
+
+  #connect(): QueuedSession {
+    const session = new QueuedSession(this);
+    this.connections.add(session);
+    // Ends a wait for the program to reconnect.
+    this.tasks.push(async () => {});
+    return session;
+  }
+
+  fail(problem: ProgramProblem): never {
+    // A refusal is the likely cause of the failure.
+    this.world.driverSessions.throwRefusal();
+    this.#hasFailed = true;
+    const { command } = this.program;
+    const log = [...(this.#running?.log() ?? [])];
+    const missingTable = this.triage.hasHandled ? undefined : this.#statements.missingTable;
+    const event = {
+      kind: 'program-failed',
+      process: this.spec.name,
+      command,
+      problem,
+      log,
+      answers: this.#answers,
+    } as const;
+    throw new ProgramStopped(missingTable ? { ...event, missingTable } : event);
+  }
+}

@@ -1,0 +1,58 @@
+// Recognizes which of an external handler's statements relate to the current record.
+
+import type { DeliveredRecord } from '../../../common/model/external-handler.js';
+import type { SqlOperation } from '../../../common/model/names.js';
+import { tokenize } from '../../../servers/postgres/sql/lexer.js';
+import { isWord } from '../../../servers/postgres/sql/split.js';
+import { isQuery } from '../../../servers/postgres/sql/statement.js';
+import type { DriverRequest } from './driver-call.js';
+
+/** Functions that a handler calls to lock the event's hash, or to check whether a failed COMMIT took effect. */
+const handlerFunctions = ['pg_advisory_xact_lock', 'pg_xact_status', 'txid_status'];
+
+export interface RecordValues {
+  /** The event id, the topic and the key. */
+  readonly names: ReadonlySet<string>;
+  /** Everything in `names`, plus the record value and every string in it. */
+  readonly all: ReadonlySet<string>;
+}
+
+export function recordValues({ topic, key, value }: DeliveredRecord, event: string | null): RecordValues {
+  const names = new Set([event, topic, key].flatMap((name) => name || []));
+  const all = new Set([...names, value ?? '']);
+  try {
+    JSON.parse(value ?? '', (_, each: unknown) => {
+      if (typeof each === 'string') all.add(each);
+      return each;
+    });
+  } catch {
+    // The whole value is already in the set.
+  }
+  all.delete('');
+  return { names: event === null ? all : names, all };
+}
+
+/**
+ * Whether a statement inserts an inbox row or a business row, waits for an explicit lock, or contains one of the
+ * record's values.
+ */
+export function relatesToRecord(
+  operation: SqlOperation,
+  { statement, parameters, isBetweenRecords }: DriverRequest,
+  { names, all }: RecordValues,
+): boolean {
+  const tokens = tokenize(statement).filter(({ kind }) => kind !== 'comment');
+  // A background job may delete old inbox rows or mark rows as published, but it never inserts them.
+  if (operation !== 'sql' && tokens.some((token) => isWord(token, 'insert'))) return true;
+  if (isBetweenRecords) return false;
+  if (isWord(tokens[0], 'lock') || tokens.some((token) => isWord(token, ...handlerFunctions))) return true;
+  const constants = tokens.flatMap(({ kind, value }) => (kind === 'string' || kind === 'dollar-string' ? value : []));
+  // A metrics query may share a common value with the record, such as a status.
+  const values = isQuery(statement) ? names : all;
+  return [...parameters, ...constants].some((text) => text !== null && hasValue(text, values));
+}
+
+/** A value may be part of an array, of JSON or of a composed key such as `history:event-1`. */
+function hasValue(text: string, values: ReadonlySet<string>): boolean {
+  return values.has(text) || text.split(/[\s"'{}[\](),:/|]+/).some((part) => values.has(part));
+}

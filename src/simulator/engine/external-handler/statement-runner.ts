@@ -1,0 +1,144 @@
+import { limits } from '../../../common/base/limits.js';
+import type { ProgramAnswer } from '../../../common/model/external-handler.js';
+import type { SqlResult } from '../../../common/model/sql.js';
+import { EngineRefusal } from '../../../servers/postgres/database.js';
+import type { ProgramProblem } from '../../trace/program-event.js';
+import type { ServerCall } from '../operations/server-call.js';
+import { DriverCall, type DriverRequest, type StatementClassification } from './driver-call.js';
+import type { DriverConnection, ProgramCall } from './driver-sessions.js';
+import type { QueuedSession, SessionHost } from './host-session.js';
+import type { ProgramConnections } from './program-connections.js';
+import type { TaskQueue } from './task-queue.js';
+import type { Triage } from './triage.js';
+
+/** The current unit of work. */
+export interface Turn {
+  send(call: ServerCall): Promise<unknown>;
+  readonly handlers: { statements: number; errors: number };
+  readonly hidden: { statements: number; errors: number };
+  /** The time spent in bounded waits since the last operation. Connection pool pings do not reset it. */
+  waitedMilliseconds: number;
+  answer: ProgramAnswer | null;
+}
+
+export interface StatementHost extends SessionHost {
+  readonly turn: Turn;
+  readonly tasks: TaskQueue;
+  readonly triage: Triage;
+  readonly connections: ProgramConnections;
+  fail(problem: ProgramProblem): never;
+}
+
+const { externalHandler: bounds } = limits;
+const undefinedTable = '42P01';
+
+/** Runs an external handler's statements. Those that handle a record become operations; the rest run untraced. */
+export class StatementRunner {
+  /** The latest missing-table error message that PostgreSQL returned for a background statement. */
+  missingTable: string | undefined;
+
+  constructor(readonly host: StatementHost) {}
+
+  async serve(session: QueuedSession, request: DriverRequest): Promise<void> {
+    const driver = session.open();
+    const triaged: StatementClassification = driver.connection.lost
+      ? { operation: null, role: 'hidden' }
+      : await this.host.triage.classify(request, driver);
+    this.#count(triaged, request);
+    if (triaged.role === 'hidden') return this.#runHidden(session, request, triaged, true);
+    // Let a short background transaction finish first, so that its timing does not affect the run.
+    const isAlone = () => this.host.connections.otherTransactions(driver).length === 0;
+    const run = () => this.#runOperation(driver, request, triaged);
+    if (isAlone()) return run();
+    this.host.tasks.postpone(run, isAlone, bounds.otherTransactionMilliseconds);
+  }
+
+  #count({ role }: StatementClassification, { statement }: DriverRequest): void {
+    const turn = this.host.turn;
+    const [counts, factor] = role === 'hidden' ? [turn.hidden, bounds.hiddenFactor] : [turn.handlers, 1];
+    const { statements, errors } = counts;
+    if (statements >= factor * bounds.statements || errors >= factor * bounds.errors)
+      this.host.fail({ kind: 'endless', statements, statement });
+    counts.statements++;
+  }
+
+  async #runHidden(
+    session: QueuedSession,
+    request: DriverRequest,
+    triaged: StatementClassification,
+    mayWait: boolean,
+  ): Promise<void> {
+    const { connection } = session.open();
+    if (connection.lost) return request.reply({ kind: 'lost' });
+    this.host.connections.nameSession(connection);
+    await session.withLiveSession(async (driver) => {
+      const call = new DriverCall(this.host, driver, request, triaged);
+      try {
+        call.executed = await (mayWait ? call.applyOrThrow() : call.apply());
+      } catch (error) {
+        if (!(error instanceof EngineRefusal)) throw error;
+        if (this.host.postponeRefused(error, () => this.#runHidden(session, request, triaged, false))) return;
+        call.executed = await call.handleRefusal(error);
+      }
+      const { blocked, failure, reply } = call.executed;
+      if (triaged.operation && driver.usedBy === null) driver.usedBy = 'other';
+      if (blocked) return void (await this.#send(call));
+      if (triaged.operation) driver.current.held.push(call);
+      if (!failure) return request.reply({ kind: 'done', value: reply as SqlResult });
+      this.host.turn.hidden.errors++;
+      if (failure.code === undefinedTable) this.missingTable = failure.message;
+      call.client.errorFor(failure);
+      request.reply(call.errorReply);
+    });
+  }
+
+  async #runOperation(
+    driver: DriverConnection,
+    request: DriverRequest,
+    triaged: StatementClassification,
+  ): Promise<void> {
+    if (driver.connection.lost) return request.reply({ kind: 'lost' });
+    this.host.turn.waitedMilliseconds = 0;
+    for (const other of this.host.connections.otherTransactions(driver)) {
+      // The handler sent BEGIN on one connection and then continued on another.
+      if (other.current.isEmpty) await this.#adopt(other);
+      else other.current.staysOpen = true;
+    }
+    const failed = await this.#adopt(driver);
+    if (failed) return request.reply(failed.errorReply);
+    await this.#send(new DriverCall(this.host, driver, request, triaged));
+  }
+
+  /**
+   * Attributes the transaction to the handler, and traces the statements that already ran. Returns the BEGIN call if a
+   * fault hit it.
+   */
+  async #adopt(driver: DriverConnection): Promise<ProgramCall | null> {
+    const { current, connection } = driver;
+    this.host.connections.nameSession(connection);
+    this.host.connections.latest = connection;
+    Object.assign(driver, { hasOperations: true, usedBy: 'handler' });
+    if (current.belongsToHandler) return null;
+    current.belongsToHandler = true;
+    connection.inTransaction = driver.transaction !== 'none';
+    for (const call of current.held.splice(0)) {
+      call.isPassive = call.name !== 'begin';
+      if (!(await this.#send(call)) && !call.isPassive) return call;
+    }
+    return null;
+  }
+
+  /** Sends a statement. Returns false if it failed. */
+  async #send(call: ProgramCall): Promise<boolean> {
+    const turn = this.host.turn;
+    try {
+      const value = (await turn.send(call)) as SqlResult;
+      if (!call.waitsForSender) call.sent.reply({ kind: 'done', value });
+      return true;
+    } catch {
+      turn.handlers.errors++;
+      call.sent.reply(call.errorReply);
+      return false;
+    }
+  }
+}

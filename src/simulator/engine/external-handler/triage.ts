@@ -1,0 +1,91 @@
+// Separates record-handling statements from everything else that an external handler sends: startup checks, metrics,
+// pollers and driver housekeeping. The decision is based on what a statement does, so it does not depend on timing.
+
+import type { DeliveredRecord, ExternalHandler } from '../../../common/model/external-handler.js';
+import type { SqlOperation } from '../../../common/model/names.js';
+import type { TableInfo } from '../../../common/model/sql.js';
+import { isQuery } from '../../../servers/postgres/sql/statement.js';
+import type { Program } from '../../programs/program.js';
+import type { DriverRequest, StatementClassification } from './driver-call.js';
+import { type DriverConnection, newTransaction } from './driver-sessions.js';
+import { inferOperationName } from './operation-name.js';
+import { type RecordValues, recordValues, relatesToRecord } from './record-statements.js';
+
+type StatementRole = StatementClassification['role'];
+
+/**
+ * The programs that sent SQL while not handling a record. Remembered across restarts, because a restarted program may
+ * not run long enough to do it again.
+ */
+const programsWithBackgroundWork = new WeakSet<ExternalHandler>();
+
+/** Classifies a program's statements. Each start of the program gets a new instance. */
+export class Triage {
+  /** Whether the program has handled a record. Until then, it may still be starting up. */
+  hasHandled = false;
+  #isBeginExpected = false;
+  #values: RecordValues = { names: new Set(), all: new Set() };
+
+  constructor(
+    readonly program: ExternalHandler,
+    readonly tables: () => readonly TableInfo[],
+    readonly statements: Program['statements'],
+  ) {}
+
+  beginRecord(record: DeliveredRecord, event: string | null): void {
+    this.#values = recordValues(record, event);
+    this.#isBeginExpected = this.hasHandled;
+  }
+
+  async classify(request: DriverRequest, driver: DriverConnection): Promise<StatementClassification> {
+    const { statement, isDescribe, isImplicit, isBetweenRecords } = request;
+    if (driver.transaction === 'none') driver.current = newTransaction();
+    const operation = isDescribe ? null : inferOperationName(statement, this.tables(), this.statements);
+    driver.current.isEmpty &&= operation === 'begin';
+    // A batch of settings has an implicit transaction too.
+    if (operation === null || (isImplicit && operation === 'begin')) return { operation: null, role: 'hidden' };
+    const role = await this.#chooseRole(operation, request, driver);
+    if (role !== 'hidden') {
+      this.hasHandled = true;
+      this.#isBeginExpected = false;
+    } else if (isBetweenRecords && operation !== 'rollback' && operation !== 'commit')
+      programsWithBackgroundWork.add(this.program);
+    return { operation, role };
+  }
+
+  async #chooseRole(operation: SqlOperation, request: DriverRequest, driver: DriverConnection): Promise<StatementRole> {
+    const { current } = driver;
+    if (operation === 'commit' || operation === 'rollback') return classifyTransactionEnd(operation, driver);
+    const isHandlers =
+      current.belongsToHandler ||
+      (operation === 'begin'
+        ? this.#isHandlersBegin(request, driver)
+        : relatesToRecord(operation, request, this.#values));
+    if (!isHandlers) return 'hidden';
+    current.triesToWrite ||= operation !== 'begin' && !isQuery(request.statement);
+    return 'active';
+  }
+
+  /**
+   * Whether a BEGIN can be attributed to the handler immediately: a fully started program sent it in response to a
+   * record. Any other BEGIN is held until a statement in its transaction relates to the record.
+   */
+  #isHandlersBegin({ isBetweenRecords }: DriverRequest, { usedBy, connection }: DriverConnection): boolean {
+    // Only the handler's sessions get killed.
+    if (connection.sessionEnded) return true;
+    const mayBeOther = programsWithBackgroundWork.has(this.program) || isBetweenRecords || usedBy === 'other';
+    return this.#isBeginExpected && !mayBeOther;
+  }
+}
+
+/** Classifies a COMMIT or ROLLBACK. A fault at `commit` must hit the transaction that wrote rows. */
+async function classifyTransactionEnd(operation: SqlOperation, driver: DriverConnection): Promise<StatementRole> {
+  const { current, transaction, connection, hasOperations } = driver;
+  // A pool may roll back an idle connection.
+  if (transaction === 'none') return !hasOperations ? 'hidden' : operation === 'rollback' ? 'active' : 'passive';
+  if (!current.belongsToHandler) return 'hidden';
+  if (operation === 'rollback') return current.triesToWrite ? 'active' : 'passive';
+  // A query may have called a function that writes.
+  const hasWritten = current.hasWritten || (transaction === 'open' && (await connection.uncommitted()).length > 0);
+  return hasWritten ? 'active' : 'passive';
+}

@@ -1,0 +1,210 @@
+import { yieldIfDue } from '../../common/base/event-loop.js';
+import { KafkaRefusal } from '../../servers/kafka/errors.js';
+import { type EngineBroken, EngineRefusal, LimitExceeded } from '../../servers/postgres/database.js';
+import { ServerUnavailable } from '../../servers/postgres/server/unavailable.js';
+import type { Step } from '../scenario/scenario.js';
+import { toStepSubject } from '../scenario/steps/registry.js';
+import type { StepBegan, StepSubject } from '../trace/event.js';
+import { errorNotes } from './expectations/error-notes.js';
+import type { ExpectationChecker } from './expectations/expectation-checker.js';
+import { checkStep, findStepOperations } from './expectations/step-expectations.js';
+import { checkWaits } from './expectations/wait-expectations.js';
+import { ProgramStopped } from './external-handler/program-stopped.js';
+import { FaultPlan } from './operations/fault-plan.js';
+import { Actor } from './participants/actor.js';
+import { NoValue } from './participants/memory.js';
+import { isActorStep } from './steps/actor-steps.js';
+import { StepExecutor } from './steps/step-executor.js';
+import type { World } from './world/world.js';
+
+/** The PostgreSQL engine does not support something that a step needs. */
+export class StepRefused extends Error {
+  override readonly name = 'StepRefused';
+
+  constructor(
+    readonly step: number,
+    /** The line in the scenario; null after the last step. */
+    readonly line: number | null,
+    readonly refusal: EngineRefusal,
+  ) {
+    super(refusal.message);
+  }
+}
+
+/** A step that has not been checked yet. While it waits for a reply, its faults may still fire. */
+interface OpenStep {
+  readonly number: number;
+  readonly step: Step;
+  readonly plan: FaultPlan;
+  /** The index of its first event in the trace. */
+  readonly firstEvent: number;
+}
+
+/** Runs a scenario's steps in order and checks their expectations. */
+export class StepRunner {
+  readonly #executor: StepExecutor;
+  #step = 0;
+  #open: OpenStep[] = [];
+  /** Null between steps. */
+  #current: StepBegan | null = null;
+
+  constructor(
+    readonly world: World,
+    readonly checker: ExpectationChecker,
+  ) {
+    this.#executor = new StepExecutor(world, checker);
+  }
+
+  async run(step: Step): Promise<void> {
+    const { world } = this;
+    const { recorder } = world;
+    await yieldIfDue();
+    this.#begin({
+      line: step.line,
+      actor: 'actor' in step ? step.actor : null,
+      action: step.action,
+      subject: this.#subjectOf(step),
+      ask: step.ask,
+      ...(step.quiz ? { quiz: step.quiz } : {}),
+      say: step.say,
+    });
+    const firstEvent = recorder.events.length;
+    const plan = new FaultPlan(step.faults);
+    recorder.sessions?.history.operationsByStep.push(plan.operationIds);
+    await this.#runGuarded(step.line, async () => {
+      await world.inFlight.deliverAtStep(step.label);
+      if (step.label !== null && 'actor' in step) await world.resumeIfUnblocked(step.actor);
+      await this.#executor.execute(step, plan);
+      await world.lockWaits.resumeSenders();
+    });
+    checkWaits(this.checker, step, recorder.events.slice(firstEvent));
+    this.#open.push({ number: this.#step, step, plan, firstEvent });
+    await this.#checkFinishedSteps((open) => !this.#isWaiting(open.step));
+    await this.#end();
+  }
+
+  /**
+   * Delivers everything still in flight. With `drain`, every process then finishes its work, restarts once and runs
+   * until idle, without further faults.
+   */
+  async finish(drain: boolean): Promise<void> {
+    const { world } = this;
+    if (!drain && world.inFlight.size === 0) {
+      // Also check the steps that will never get a reply because their sender is frozen or blocked.
+      await this.#checkFinishedSteps(() => true);
+      return;
+    }
+    const subject = drain ? { count: world.processes.size } : {};
+    this.#begin({ line: null, actor: null, action: drain ? 'drain' : 'arrivals', subject, ask: null, say: null });
+    await this.#runGuarded(null, async () => {
+      await world.inFlight.deliverAll();
+      await world.lockWaits.resumeSenders();
+      await this.#checkFinishedSteps(() => true);
+      if (drain) await this.#executor.drain();
+      await world.lockWaits.resumeSenders();
+    });
+    await this.#end();
+  }
+
+  /** Records why and where PostgreSQL or an external handler became unusable, and ends the current step. */
+  stop(error: LimitExceeded | EngineBroken | ServerUnavailable | ProgramStopped): void {
+    const { recorder } = this.world;
+    const isLimit = error instanceof LimitExceeded;
+    const isProgram = error instanceof ProgramStopped;
+    if (isProgram) recorder.emit(error.event);
+    const why = isLimit ? error.limit : error instanceof ServerUnavailable ? 'server-gone' : 'broken';
+    recorder.emit({
+      kind: 'run-stopped',
+      step: this.#step,
+      line: this.#current?.line ?? null,
+      why: isProgram ? 'program' : why,
+      limit: isLimit ? error.value : null,
+    });
+    // Uncommitted rows can no longer be queried.
+    if (this.#current) recorder.emit({ kind: 'step-ended', step: this.#step, uncommitted: [] });
+    this.#current = null;
+  }
+
+  #subjectOf(step: Step): StepSubject {
+    const subject = toStepSubject(step);
+    if (!isActorStep(step)) return subject;
+    const actor = this.world.participant(step.actor);
+    if (!(actor instanceof Actor)) return subject;
+    if (step.each !== null && actor.countRequests(step) === 0)
+      return Object.defineProperty({ ...subject }, 'emptyEach', { value: step.each });
+    const text = subject.text ?? subject.event ?? '';
+    if (step.action === 'sql' || !text.includes('${')) return subject;
+    return Object.defineProperty({ ...subject }, 'values', { value: actor.evaluateReferences(text, step.each) });
+  }
+
+  /** Whether the step's process or session still waits for a reply. */
+  #isWaiting(step: Step): boolean {
+    if (step.action === 'run') return this.world.participant(step.actor).waiting;
+    if (!isActorStep(step)) return false;
+    const participant = this.world.participant(step.actor);
+    return participant instanceof Actor && participant.awaitsReplyTo(step);
+  }
+
+  /** Records the unfired faults of finished steps and checks their expectations. */
+  async #checkFinishedSteps(isFinished: (open: OpenStep) => boolean): Promise<void> {
+    const { recorder } = this.world;
+    for (const { number, step, plan, firstEvent } of this.#open.filter(isFinished)) {
+      const isOwn = 'actor' in step && this.world.processes.get(step.actor)?.spec.externalHandler;
+      const own = isOwn && ({ ofOwnProgram: true } as const);
+      for (const { line, operation, fault, occurrence } of plan.unfired()) {
+        recorder.emit({ kind: 'fault-unfired', step: number, line, operation, fault: fault.kind, occurrence, ...own });
+      }
+      const events = recorder.events.slice(firstEvent);
+      // Query the invariants only now, so that they see the changes of a delayed request.
+      const queried = !step.expect?.state.violates || (await this.world.queryInvariants());
+      const operations = findStepOperations(step, events, plan.operationIds);
+      // An external handler deals with errors itself, including when a `thaw` or `kill-session` step resumes it.
+      if (!isOwn) checkStep(this.checker, queried ? step : withoutViolates(step), events, operations);
+      recorder.notes.push(...errorNotes(step, number, operations, recorder.serverMessages));
+    }
+    this.#open = this.#open.filter((open) => !isFinished(open));
+  }
+
+  /** Adds the step's position to an EngineRefusal. Records a missing value or a Kafka refusal as a skip. */
+  async #runGuarded(line: number | null, act: () => Promise<void>): Promise<void> {
+    const { driverSessions } = this.world;
+    try {
+      await this.#interruptWaits();
+      await act();
+      driverSessions.throwRefusal();
+    } catch (error) {
+      if (error instanceof EngineRefusal)
+        throw new StepRefused(this.#step, line, driverSessions.withTracedNames(error));
+      const { recorder } = this.world;
+      if (error instanceof NoValue) recorder.emit(error.skipped);
+      else if (error instanceof KafkaRefusal)
+        recorder.emit({ kind: 'step-skipped', why: 'refused', subject: error.code });
+      else throw error;
+    }
+  }
+
+  /** If an external handler has canceled a blocked statement or disconnected, that takes effect when a step begins. */
+  async #interruptWaits(): Promise<void> {
+    for (const { host, state } of this.world.processes.values()) {
+      if (!host || state !== 'waiting') continue;
+      await host.connections.interruptWaits();
+      await this.world.lockWaits.resumeSenders();
+    }
+  }
+
+  #begin(step: Omit<StepBegan, 'kind' | 'step'>): void {
+    this.#current = { kind: 'step-began', step: ++this.#step, ...step };
+    this.world.recorder.emit(this.#current);
+  }
+
+  async #end(): Promise<void> {
+    this.world.recorder.emit({ kind: 'step-ended', step: this.#step, uncommitted: await this.world.uncommitted() });
+    this.#current = null;
+  }
+}
+
+/** `violates` cannot be checked if the invariant queries did not run. */
+function withoutViolates(step: Step): Step {
+  const { expect } = step;
+  return expect ? { ...step, expect: { ...expect, state: { ...expect.state, violates: null } } } : step;
+}

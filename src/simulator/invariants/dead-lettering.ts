@@ -1,0 +1,62 @@
+// The part of no-lost-event about groups with a dead-letter topic.
+
+import { isApplied } from '../../common/model/names.js';
+import type { LogRecord } from '../../common/model/record.js';
+import type { GroupInfo } from '../trace/event.js';
+import type { StoredRecord } from '../trace/partition-state.js';
+import { topicsOf } from '../trace/world-event.js';
+import type { WorldState } from '../trace/world-state.js';
+import type { CheckedEvent } from './checked-event.js';
+import { forgetTruncated, recordKey } from './record-key.js';
+
+/**
+ * Whether each record without an event id was ever applied, keyed by group and record. This cannot be derived from the
+ * rows.
+ */
+export type OutcomesWithoutId = Record<string, boolean>;
+
+export function concludesWithoutId(event: CheckedEvent): event is CheckedEvent & { kind: 'concluded' } {
+  return event.kind === 'concluded' && event.record.event === null;
+}
+
+export function trackOutcomeWithoutId(outcomes: OutcomesWithoutId, event: CheckedEvent, world: WorldState): void {
+  if (event.kind === 'log-truncated') forgetTruncated(outcomes, event);
+  if (!concludesWithoutId(event)) return;
+  const group = world.groupOf(event.process);
+  if (group?.deadLetter !== undefined) outcomes[recordKey(group.name, event.record)] ||= isApplied(event.outcome);
+}
+
+/**
+ * Returns the records without an event id that the group must dead-letter: those it failed on, and those in a topic
+ * whose other records have ids. A tombstone is not expected to have an id.
+ */
+export function unreadableRecords(outcomes: OutcomesWithoutId, world: WorldState, group: GroupInfo): StoredRecord[] {
+  const all = world.deadLetters.recordsOf(group);
+  const hasIds = all.some(({ event }) => event !== null);
+  return all.filter((stored) => {
+    if (stored.event !== null) return false;
+    const wasApplied = outcomes[recordKey(group.name, stored.record)];
+    if (wasApplied !== undefined) return !wasApplied;
+    return (hasIds && stored.record.value !== null) || world.deadLetters.findCopy(group, stored) !== undefined;
+  });
+}
+
+/**
+ * Finds a copy of one of an event's records in the dead-letter topic. A copy that was deleted from that topic no longer
+ * counts, unless a group that reads the topic stored it.
+ */
+export function findDeadLettered(
+  world: WorldState,
+  group: GroupInfo,
+  event: string | null,
+  records: readonly LogRecord[],
+): { readonly copy: LogRecord; readonly isSafe: boolean } | undefined {
+  if (group.deadLetter === undefined) return undefined;
+  const copies = records.flatMap((record) => world.deadLetters.findCopy(group, { record, event }) ?? []);
+  const [copy] = copies;
+  if (!copy) return undefined;
+  const isStoredBy = (reader: GroupInfo) =>
+    topicsOf(reader).includes(copy.topic) &&
+    world.effectTablesOf(reader.name).some(({ table }) => table.ofEvent(event ?? '').length > 0);
+  return { copy, isSafe: copies.some((each) => world.holds(each)) || [...world.groups.values()].some(isStoredBy) };
+}

@@ -1,0 +1,71 @@
+// The parts of contiguous-checkpoint about consumers that resolve a record by writing to Kafka.
+
+import { partitionKey } from '../../common/model/record.js';
+import type { GroupInfo, ParticipantInfo } from '../trace/event.js';
+import { fetchedRecords } from '../trace/fetched-records.js';
+import type { StoredRecord } from '../trace/partition-state.js';
+import { topicsOf } from '../trace/world-event.js';
+import type { WorldState } from '../trace/world-state.js';
+import type { CheckedEvent } from './checked-event.js';
+import { groupLogs } from './read-offsets.js';
+import { isSettled } from './transactions.js';
+
+/**
+ * The progress of a copier (a transactional consumer without a database) in one partition since its last start or seek.
+ */
+interface CopiedRange {
+  /** Committing the transaction resolves the records from `from` up to, but not including, `to`. */
+  from: number;
+  to: number;
+  /** The consumer's position when its transaction aborted; cleared when it sends again. */
+  abortedAt: number | null;
+}
+
+export interface Copies {
+  hasCopiers: boolean;
+  /** The copied ranges, keyed by process and partition. */
+  readonly ranges: Record<string, CopiedRange>;
+}
+
+export function changesCopies({ hasCopiers }: Copies, event: CheckedEvent): boolean {
+  if (!hasCopiers) return false;
+  if (event.kind !== 'operation') return event.kind === 'offset-pending';
+  return ['fetch', 'produce', 'abort-transaction'].includes(event.name);
+}
+
+function isCopier(process: ParticipantInfo | undefined): boolean {
+  return process?.transactionalId !== undefined && process.group !== null && process.database === null;
+}
+
+/**
+ * An abort does not rewind the position, so a copier that continues fetching drops the aborted transaction's records.
+ */
+export function trackCopies(copies: Copies, event: CheckedEvent, world: WorldState): void {
+  if (event.kind === 'world-began') copies.hasCopiers = event.processes.some(isCopier);
+  if (!changesCopies(copies, event) || (event.kind !== 'operation' && event.kind !== 'offset-pending')) return;
+  const name = (event.kind === 'operation' ? event.actor : event.process) ?? '';
+  const group = world.groupOf(name);
+  if (!group || !isCopier(world.processes.get(name))) return;
+  for (const { topic, partition } of groupLogs(world, group)) {
+    const key = partitionKey(name, topic, partition);
+    const copied = copies.ranges[key] ?? { from: 0, to: 0, abortedAt: null };
+    const position = world.position(name, topic, partition) ?? 0;
+    if (event.kind === 'offset-pending') {
+      copied.abortedAt = null;
+      if (event.topic === topic && event.partition === partition) copied.to = Math.min(position, event.offset);
+    } else if (event.name === 'abort-transaction') copied.abortedAt = position;
+    else if (event.name === 'produce') copied.abortedAt = null;
+    else if (fetchedRecords(event).length > 0) copied.from = copied.abortedAt ?? copied.from;
+    if (copied.from + copied.to > 0 || copied.abortedAt !== null) copies.ranges[key] = copied;
+    else delete copies.ranges[key];
+  }
+}
+
+/** Whether the group will get the record's event again from a retry topic: one of its topics other than the first. */
+export function isSentToRetry(world: WorldState, group: GroupInfo, { record, event }: StoredRecord): boolean {
+  const topics = topicsOf(group);
+  if (event === null || topics.length === 1) return false;
+  const records = world.recordsOf(event).filter(({ topic }) => topics.includes(topic));
+  const later = records.slice(records.indexOf(record) + 1);
+  return later.some((each) => each.topic !== records[0]?.topic && isSettled(world, each));
+}

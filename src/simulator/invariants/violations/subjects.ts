@@ -1,0 +1,148 @@
+import type { LogRecord } from '../../../common/model/record.js';
+import type { Row } from '../../../common/model/sql.js';
+import type { RecordRef } from '../../trace/event.js';
+import type { TableRows } from '../../trace/table-rows.js';
+import { WorldState } from '../../trace/world-state.js';
+import { type Fields, parseFields, valuesText } from '../data/fields.js';
+import { type DataInvariantSpec, type TableRef, tableName } from '../data/spec.js';
+import type { Evidence, EvidenceArgs } from '../invariant.js';
+import { rowText } from '../matches-built-in.js';
+import { isSettled } from '../transactions.js';
+import { lastQueryResult, namesTable } from './by-queries.js';
+import type { CheckedRun, InvariantQuery } from './checked-run.js';
+
+export interface Subjects {
+  /** The committed rows, with their values after the event. */
+  readonly rows: readonly { readonly database: string; readonly table: string; readonly values: Row }[];
+  /** The records concerned, which may no longer be in the log. */
+  readonly records: readonly Omit<RecordRef, 'event'>[];
+  /** Indexes into the world's ledger of external calls. */
+  readonly calls: readonly number[];
+}
+
+/** `number` is the index of the evidence in its verdict. */
+type LocatedEvidence = {
+  readonly invariant: string;
+  readonly evidence: Evidence;
+  readonly at: number;
+  readonly number: number;
+};
+
+/**
+ * Finds the rows, records and calls that each piece of evidence concerns, as of its event. `located` must be in trace
+ * order.
+ */
+export function findSubjects(located: readonly LocatedEvidence[], run: CheckedRun): Subjects[] {
+  const world = new WorldState();
+  let applied = 0;
+  return located.map((piece) => {
+    for (const event of run.trace.slice(applied, piece.at + 1)) world.apply(event);
+    applied = piece.at + 1;
+    const { args, shownArgs = args } = piece.evidence;
+    const query = run.branch.customInvariants.find(({ name }) => name === piece.invariant);
+    const spec = run.branch.dataInvariants.find(({ name }) => name === piece.invariant);
+    const found = query
+      ? querySubjects(query, piece, run, world)
+      : spec
+        ? dataSubjects(spec, piece.evidence, world)
+        : null;
+    return { rows: [], records: [], calls: [], ...(found ?? eventSubjects(shownArgs, world)) };
+  });
+}
+
+function eventSubjects(args: EvidenceArgs, world: WorldState): Partial<Subjects> {
+  const { event = '', table, record, effect, found, where, via } = args;
+  if (effect !== undefined) return { calls: findCalls(effect, [event], world) };
+  const rows = listTables(world)
+    .filter((ref) => tableName(ref) === table)
+    .flatMap((ref) => {
+      const { binding, columns } = ref.rows.info;
+      return rowsWhere(ref, world, (fields) =>
+        found === undefined
+          ? fields(binding?.eventColumn ?? '') === event
+          : rowText(columns.map((column) => fields(column) ?? null)) === found,
+      );
+    });
+  const [, topic, partition, offset] = /^(.*)-(\d+)@(\d+)$/.exec(record ?? '') ?? [];
+  if (topic !== undefined) return { rows, records: [{ topic, partition: Number(partition), offset: Number(offset) }] };
+  // An event that arrived out of order.
+  const isThere = ({ topic: name }: LogRecord) => (where ?? via) === name || world.groups.has(where ?? '');
+  return { rows, records: world.recordsOf(event).filter(isThere).slice(0, 1).map(recordLocation) };
+}
+
+function dataSubjects(spec: DataInvariantSpec, { code, args }: Evidence, world: WorldState): Partial<Subjects> {
+  const has = (names: readonly string[]) => (fields: Fields) => valuesText(fields, names) === (args.fact ?? args.key);
+  const recordsIn = (topic: string, names: readonly string[]) =>
+    (world.partitions.get(topic) ?? [])
+      .flatMap(({ records }) => records.map(({ record }) => record))
+      .filter(({ value }) => has(names)(parseFields(value)))
+      .map(recordLocation);
+  if (spec.kind === 'once-per-fact') {
+    const { target, source, fact } = spec;
+    if (source && args.topic !== undefined && code !== 'fact-of-aborted')
+      return { records: recordsIn(source.topic, source.fields) };
+    if ('table' in target) return { rows: rowsWhere(target, world, has(fact)) };
+    if ('output' in target) return { records: recordsIn(target.output, fact).filter((each) => isSettled(world, each)) };
+    return { calls: findCalls(target.effect, args.events?.split(', ') ?? [], world) };
+  }
+  const table = spec.kind === 'copy-matches-source' ? spec.copy : spec.counter;
+  const [columns, fields] = [spec.key.map(({ column }) => column), spec.key.map(({ from }) => from)];
+  const rows = rowsWhere(table, world, has(columns));
+  if (rows.length > 0) return { rows };
+  const source = spec.kind === 'copy-matches-source' ? spec.source : spec;
+  if ('topic' in source) return { records: recordsIn(source.topic, fields).slice(-1) };
+  return { rows: rowsWhere(source, world, has(fields)) };
+}
+
+/**
+ * Finds the table rows that match the query's result row on same-named columns. Falls back to the rows that the event
+ * wrote.
+ */
+function querySubjects(
+  query: InvariantQuery,
+  { number, at }: LocatedEvidence,
+  run: CheckedRun,
+  world: WorldState,
+): Partial<Subjects> {
+  const { columns = [], rows = [] } = lastQueryResult(query.name, run.trace) ?? {};
+  const tables = listTables(world).filter(
+    ({ database, table }) => database === query.database && namesTable(query, table),
+  );
+  const event = run.trace[at];
+  const changes = event?.kind === 'rows-committed' ? event.changes : [];
+  const written = changes.flatMap(({ table, after }) =>
+    after && namesTable(query, table) ? [{ database: query.database, table, values: after }] : [],
+  );
+  const matching = tables.flatMap((ref) => {
+    const shared = columns.flatMap((name, index) => (ref.rows.info.columns.includes(name) ? [{ name, index }] : []));
+    const agrees = (fields: Fields) => shared.every(({ name, index }) => fields(name) === rows[number]?.[index]);
+    return shared.length === 0 ? [] : rowsWhere(ref, world, agrees);
+  });
+  const inWritten = matching.filter(({ table }) => written.some((row) => row.table === table));
+  const found = [inWritten, matching].find(({ length }) => length > 0) ?? written;
+  if (found.length > 0) return { rows: found };
+  // The query may name an event that has no row yet.
+  const values = (rows[number] ?? []).filter((value) => value !== null);
+  return { records: values.flatMap((value) => world.recordsOf(value).slice(0, 1).map(recordLocation)) };
+}
+
+function listTables(world: WorldState): (TableRef & { readonly rows: TableRows })[] {
+  return [...world.databases].flatMap(([database, tables]) =>
+    [...tables].map(([table, rows]) => ({ database, table, rows })),
+  );
+}
+
+function rowsWhere({ database, table }: TableRef, world: WorldState, test: (row: Fields) => boolean): Subjects['rows'] {
+  const rows = world.table(database, table);
+  return [...rows.rows()]
+    .filter(({ values }) => test((name) => values[rows.info.columns.indexOf(name)]))
+    .map(({ values }) => ({ database, table, values }));
+}
+
+function findCalls(name: string, events: readonly string[], { ledger }: WorldState): number[] {
+  return ledger.flatMap(({ effect, event }, index) => (effect === name && events.includes(event ?? '') ? [index] : []));
+}
+
+function recordLocation({ topic, partition, offset }: LogRecord): Subjects['records'][number] {
+  return { topic, partition, offset };
+}

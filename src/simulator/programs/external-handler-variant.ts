@@ -1,0 +1,37 @@
+import { present } from '../../common/base/assert.js';
+import { externalHandlerVariantName } from '../../common/model/external-handler.js';
+import { isApplied } from '../../common/model/names.js';
+import {
+  type ConsumerMemory,
+  consume,
+  newConsumerMemory,
+  type OffsetDesign,
+  type OnUnknown,
+} from './history/consumer.js';
+import { asVariant } from './program.js';
+
+const offsetDesign: OffsetDesign = { commitOffset: 'after', checkpoint: 'contiguous', unknownResolves: false };
+
+/** A variant that runs an external handler inside the correct consumer loop. */
+export const externalHandlerVariant = asVariant<ConsumerMemory>({
+  name: externalHandlerVariantName,
+  correct: true,
+  summary: { en: 'passes each record to your handler', ru: 'передаёт каждую запись вашему обработчику' },
+  claims: ['repository-contract'],
+  newMemory: newConsumerMemory,
+  async unit(ports, memory, programOptions) {
+    const handler = present(ports.ownHandler, 'external handler');
+    const end = await consume(
+      ports,
+      memory,
+      offsetDesign,
+      programOptions['on-unknown'] as OnUnknown,
+      async (record) => {
+        const { outcome, reason } = await handler.handle(record, ports.consumer.eventId);
+        return isApplied(outcome) ? { outcome } : { outcome, error: new Error(reason ?? '') };
+      },
+    );
+    if (end === 'handled') await handler.cleanUp();
+    return end;
+  },
+});

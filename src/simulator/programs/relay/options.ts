@@ -1,0 +1,163 @@
+import type { RecordsPerRow } from '../../../common/model/outbox-records.js';
+import { durationOption, enumOption, type OptionValues, type ProgramOption, rowCountOption } from '../option.js';
+import type { EventIdSource } from './outbox.js';
+import type { MarkAfter, MarkTiming, RelayDesign } from './relay.js';
+import { claim, flag, gapAwareCursor, idCursor, type PollingStrategy, timestampCursor, xmin } from './strategies.js';
+
+/** The polling strategies. `cdc` is null because it does not poll. */
+const strategies: Readonly<Record<string, PollingStrategy | null>> = {
+  flag,
+  'id-cursor': idCursor,
+  'timestamp-cursor': timestampCursor,
+  xmin,
+  claim,
+  cdc: null,
+};
+
+const strategy = enumOption(
+  'strategy',
+  { en: 'how the relay finds unpublished rows', ru: 'как relay ищет неотправленные строки' },
+  {
+    flag: { en: 'rows whose published_at is NULL', ru: 'строки, где published_at IS NULL' },
+    'id-cursor': {
+      en: 'rows with a higher number than the last one sent',
+      ru: 'строки с номером больше, чем у последней отправленной',
+    },
+    'timestamp-cursor': {
+      en: 'rows with a later timestamp than the last one sent',
+      ru: 'строки, созданные позже последней отправленной',
+    },
+    xmin: {
+      en: 'rows from transactions older than any open one',
+      ru: 'строки из транзакций, которые старше всех открытых',
+    },
+    claim: {
+      en: 'rows that it locks with FOR UPDATE SKIP LOCKED',
+      ru: 'строки, захваченные через FOR UPDATE SKIP LOCKED',
+    },
+    cdc: { en: 'committed changes from a replication slot', ru: 'закоммиченные изменения из слота репликации' },
+  },
+);
+
+const mark = enumOption(
+  'mark',
+  { en: 'when the relay marks a row as published', ru: 'когда relay помечает строку как опубликованную' },
+  {
+    'after-ack': { en: "after the broker's ack", ru: 'после ack от брокера' },
+    'before-send': { en: 'before the record is sent', ru: 'до отправки записи' },
+    'on-enqueue': {
+      en: "as soon as the record is in the producer's buffer",
+      ru: 'как только запись попала в буфер продюсера',
+    },
+  } satisfies Record<MarkTiming, unknown>,
+);
+
+const eventId = enumOption('event-id', { en: 'where the event_id comes from', ru: 'откуда берётся event_id' }, {
+  row: { en: 'stored in the outbox row', ru: 'хранится в строке outbox' },
+  publish: { en: 'generated on every publish', ru: 'генерируется при каждой отправке' },
+} satisfies Record<EventIdSource, unknown>);
+
+const batch = rowCountOption(
+  'batch',
+  { en: 'maximum number of rows per poll', ru: 'размер батча: максимум строк за один опрос' },
+  100,
+);
+
+const interval = durationOption('interval', { en: 'time between polls', ru: 'интервал между опросами' }, 1000);
+
+const records = enumOption(
+  'publishes',
+  { en: 'the records produced for each row', ru: 'какие записи получаются из одной строки' },
+  {
+    'one-record': { en: 'one record for each row', ru: 'одна запись на строку' },
+    'with-tombstone': {
+      en: 'a delete ("op": "d" in the payload) is followed by a record with the same key and no value',
+      ru: 'после удаления ("op": "d" в payload) идёт tombstone: запись с тем же ключом и без значения',
+    },
+    'fan-out': {
+      en: 'one record for each element if the payload is an array',
+      ru: 'по записи на каждый элемент, если в payload массив',
+    },
+  } satisfies Record<RecordsPerRow, unknown>,
+);
+
+const markAfter = enumOption(
+  'mark-after',
+  {
+    en: 'which ack marks a row that has several records',
+    ru: 'после какого ack relay помечает строку, если записей несколько',
+  },
+  {
+    'last-record': {
+      en: 'the last one; a crash may duplicate records',
+      ru: 'после последнего; при падении возможны дубли',
+    },
+    'first-record': {
+      en: 'the first one; a crash may lose the other records',
+      ru: 'после первого; при падении остальные записи могут потеряться',
+    },
+  } satisfies Record<MarkAfter, unknown>,
+);
+
+const gapTimeout: ProgramOption = {
+  name: 'gap-timeout',
+  summary: {
+    en: 'how long id-cursor waits for a missing seq before it skips it; by default it does not wait',
+    ru: 'сколько id-cursor ждёт недостающий seq, прежде чем пропустить его; по умолчанию не ждёт',
+  },
+  initial: null,
+  range: { kind: 'duration' },
+};
+
+const startAfterSeq: ProgramOption = {
+  name: 'start-after-seq',
+  summary: {
+    en: 'the start value of id-cursor; only rows with a higher seq are sent',
+    ru: 'начальное значение id-cursor; отправляются только строки, у которых seq больше',
+  },
+  initial: null,
+  range: { kind: 'whole', least: 0, most: 999_999_999_999 },
+};
+
+const startAfterTime: ProgramOption = {
+  name: 'start-after-time',
+  summary: {
+    en: 'the start value of timestamp-cursor; only rows created later are sent',
+    ru: 'начальное значение timestamp-cursor; отправляются только строки, созданные позже',
+  },
+  initial: null,
+  range: { kind: 'instant' },
+};
+
+export const relayOptions = [
+  strategy,
+  batch,
+  interval,
+  mark,
+  eventId,
+  records,
+  markAfter,
+  gapTimeout,
+  startAfterSeq,
+  startAfterTime,
+];
+
+export function toRelayDesign(programOptions: OptionValues): RelayDesign {
+  const timeout = programOptions['gap-timeout'];
+  return {
+    polling:
+      timeout === undefined ? (strategies[programOptions.strategy ?? 'flag'] ?? null) : gapAwareCursor(Number(timeout)),
+    batch: Number(programOptions.batch),
+    interval: Number(programOptions.interval),
+    mark: programOptions.mark as MarkTiming,
+    markAfter: programOptions['mark-after'] as MarkAfter,
+    eventId: programOptions['event-id'] as EventIdSource,
+    records: programOptions.publishes as RecordsPerRow,
+  };
+}
+
+/** The values need no escaping: the grammar accepts only a number and an ISO instant. */
+export function startSql({ 'start-after-seq': seq, 'start-after-time': time }: OptionValues): Record<string, string> {
+  if (seq !== undefined) return { 'start-after-seq': `UPDATE relay_cursor SET last_seq = ${seq};` };
+  return time === undefined ? {} : { 'start-after-time': `UPDATE relay_cursor SET last_at = '${time}';` };
+}

@@ -1,0 +1,265 @@
+// Edits and runs schedules for `run --step` and `play`. An edit never changes a running world: it produces a new list
+// of steps, which is run from the start.
+
+import { present } from '../../common/base/assert.js';
+import { canonicalJson } from '../../common/base/canonical.js';
+import { type Diagnostic, isWarning } from '../../common/model/diagnostic.js';
+import { FAULT_KINDS, type Fault, type FaultKind } from '../../common/model/fault.js';
+import type { Operation } from '../../common/model/names.js';
+import type { DatabaseServer } from '../../servers/postgres/database.js';
+import type { Statement } from '../engine/recorder.js';
+import { type Run, runBranch } from '../engine/run.js';
+import { StepRefused } from '../engine/step-runner.js';
+import type { World } from '../engine/world/world.js';
+import { type Counterexample, scheduleToYaml, toScenario } from '../explore/counterexample/counterexample.js';
+import { createFault } from '../explore/free-run/move.js';
+import { selectedBranch } from '../explore/free-run/setup.js';
+import { listExternalHandlers, withExternalHandlers } from '../scenario/external-handlers.js';
+import { type BaseScenario, guestName } from '../scenario/generate/scenario-yaml.js';
+import type { OperationOccurrence, ScheduledFault, ScheduledStep } from '../scenario/generate/schedule.js';
+import { whyImpossible } from '../scenario/grammar/fault.js';
+import { loadScenario } from '../scenario/load.js';
+import type { BranchSpec, Scenario, Step } from '../scenario/scenario.js';
+import type { TraceEvent } from '../trace/event.js';
+import type { Stop } from './stops.js';
+
+/** The unedited schedule of a branch. */
+export function stepsAsWritten({ steps }: BranchSpec): ScheduledStep[] {
+  return steps.map((_, index) => ({ step: index }));
+}
+
+/** Expands a reference to an author's `run` step into its fields. Returns any other step unchanged. */
+export function toEditable(step: ScheduledStep, { steps }: BranchSpec): ScheduledStep {
+  const written = 'step' in step ? steps[step.step] : undefined;
+  if (!('step' in step) || written?.action !== 'run') return step;
+  return { ...toScheduledRun(written), ...(step.faults ? { faults: step.faults } : {}) };
+}
+
+function toScheduledRun({ actor, until, request, label, firstPartition, faults }: Step & { readonly action: 'run' }) {
+  return {
+    run: actor,
+    ...(until ? { until } : {}),
+    ...(request ? { request } : {}),
+    ...(label === null ? {} : { label }),
+    ...(firstPartition === null ? {} : { firstPartition }),
+    faults: faults.map(withoutLine),
+  };
+}
+
+function withoutLine({ operation, occurrence, fault }: Step['faults'][number]): ScheduledFault {
+  return { operation, occurrence, fault };
+}
+
+export function possibleFaults(operation: Operation): FaultKind[] {
+  return FAULT_KINDS.filter((kind) => whyImpossible(operation, createFault(kind, operation)) === null);
+}
+
+/** Replaces the fault of the next operation at `stop`. Null leaves it without one. */
+export function withFault(
+  steps: readonly ScheduledStep[],
+  { steps: written }: BranchSpec,
+  { step: index, next }: Pick<Stop, 'step' | 'next'>,
+  fault: Fault | null,
+): ScheduledStep[] {
+  const target = present(next, 'next operation');
+  const step = present(steps[index], 'step');
+  if (!('run' in step || 'step' in step)) return [...steps];
+  const writtenFaults = 'step' in step ? (written[step.step]?.faults ?? []).map(withoutLine) : [];
+  const others = (step.faults ?? writtenFaults).filter((each) => !isAt(each, target));
+  return steps.toSpliced(index, 1, { ...step, faults: fault ? [...others, { ...target, fault }] : others });
+}
+
+function isAt({ operation, occurrence }: OperationOccurrence, target: OperationOccurrence): boolean {
+  return operation === target.operation && occurrence === target.occurrence;
+}
+
+/**
+ * Inserts `other` at `stop`, splitting a `run` step in two if the stop is inside it. Returns null if that step cannot
+ * be split because it runs until idle.
+ */
+export function insertBefore(
+  steps: readonly ScheduledStep[],
+  branch: BranchSpec,
+  stop: Omit<Stop, 'at' | 'actor'>,
+  other: ScheduledStep,
+): ScheduledStep[] | null {
+  const { step: index, next, done } = stop;
+  const step = toEditable(present(steps[index], 'step'), branch);
+  if (done.length === 0 || !next) return steps.toSpliced(index, 0, other);
+  if (!('run' in step) || step.until === 'idle') return null;
+  const count = (operation: Operation) => done.filter((name) => name === operation).length;
+  const { run, until, faults = [] } = step;
+  const [earlier, later] = splitFaults(faults, done);
+  // When a step resumes a paused unit of work, `until` does not count the step's first operation.
+  const seen = (operation: Operation) => count(operation) - (stop.resumesUnit && done[0] === operation ? 1 : 0);
+  const pause = { operation: next.operation, occurrence: seen(next.operation) + 1 };
+  const remaining = until && until.occurrence - seen(until.operation) - (until.operation === next.operation ? 1 : 0);
+  const rest: ScheduledStep = {
+    run,
+    ...(until && remaining ? { until: { ...until, occurrence: remaining } } : {}),
+    faults: later,
+  };
+  return steps.toSpliced(index, 1, { ...step, until: pause, faults: earlier }, other, rest);
+}
+
+/** The faults of the operations in `done`, and the others, renumbered for a step that starts after `done`. */
+export function splitFaults(
+  faults: readonly ScheduledFault[],
+  done: readonly Operation[],
+): [ScheduledFault[], ScheduledFault[]] {
+  const remaining = ({ operation, occurrence }: ScheduledFault) =>
+    occurrence - done.filter((name) => name === operation).length;
+  const renumbered = faults.map((fault) => ({ ...fault, occurrence: remaining(fault) }));
+  return [faults.filter((fault) => remaining(fault) <= 0), renumbered.filter(({ occurrence }) => occurrence > 0)];
+}
+
+/** The steps before `stop`; all steps if it is undefined. Null if it is inside a step that cannot be split. */
+export function stepsUpTo(
+  steps: readonly ScheduledStep[],
+  branch: BranchSpec,
+  stop: Stop | undefined,
+): readonly ScheduledStep[] | null {
+  if (!stop) return steps;
+  // Insert a placeholder at the stop, and cut the list there.
+  const end: ScheduledStep = { yaml: '' };
+  const split = insertBefore(steps, branch, stop, end);
+  return split?.slice(0, split.indexOf(end)) ?? null;
+}
+
+/** `at` is the length of the trace when the statement was sent. */
+export interface SentStatement extends Statement {
+  readonly at: number;
+}
+
+/** Drops the author's remarks, questions and checks from step `from` on: after a change they may be false. */
+export function withoutNarration(steps: readonly ScheduledStep[], branch: BranchSpec, from: number): ScheduledStep[] {
+  return steps.flatMap((step, index): ScheduledStep | ScheduledStep[] => {
+    const written = 'step' in step && index >= from ? branch.steps[step.step] : undefined;
+    if (!written) return step;
+    return written.action === 'say' || written.action === 'check' ? labelOnly(written) : { ...step, silent: true };
+  });
+}
+
+/** Replaces a dropped step. Its label is kept, because a delayed request may wait for it. */
+function labelOnly({ label }: Step): ScheduledStep[] {
+  return label === null ? [] : [{ yaml: `{ advance: 0ms, label: ${JSON.stringify(label)} }` }];
+}
+
+/**
+ * Builds the scenario to save, without skipped steps, unreached pauses and unfired faults. Returns null if it does not
+ * pass. All of the author's remarks are dropped, because even an early one may describe the original ending.
+ */
+export async function scenarioToSave(
+  base: BaseScenario,
+  all: readonly ScheduledStep[],
+  server: DatabaseServer,
+): Promise<Counterexample | null> {
+  for (let steps = withoutNarration(all, selectedBranch(base), 0); ; ) {
+    const executed = await runManually(base, steps, server);
+    if ('problems' in executed) return null;
+    // A skipped step may set a variable for a later one, which is skipped too and must go first.
+    const cleaned = withoutOneUnexecuted(steps, executed.run).find(
+      (each) => !('problems' in loadManualRun(base, each)),
+    );
+    if (!cleaned || canonicalJson(cleaned) === canonicalJson(steps))
+      return toScenario({ ...base, asWritten: true }, { steps, without: {} }, server);
+    steps = cleaned;
+  }
+}
+
+/** Returns one candidate list for each skipped step, unreached pause and unfired fault, with that item removed. */
+function withoutOneUnexecuted(steps: readonly ScheduledStep[], { branch, trace }: Run): ScheduledStep[][] {
+  let number = 0;
+  return trace.flatMap((event) => {
+    if (event.kind === 'step-began') number = event.step;
+    if (event.kind !== 'step-skipped' && event.kind !== 'fault-unfired') return [];
+    const index = (event.kind === 'fault-unfired' ? event.step : (event.of?.step ?? number)) - 1;
+    const [step, executed] = [steps[index], branch.steps[index]];
+    if (!step || !executed) return [];
+    if (event.kind === 'fault-unfired') {
+      const faults = executed.faults.filter((fault) => !isAt(fault, event)).map(withoutLine);
+      return [steps.with(index, { ...step, faults })];
+    }
+    if (event.why === 'never-came' && executed.action === 'run')
+      return [steps.with(index, toScheduledRun({ ...executed, until: null }))];
+    return [steps.toSpliced(index, 1, ...labelOnly(executed))];
+  });
+}
+
+export interface ManualRun {
+  readonly scenario: Scenario;
+  readonly run: Run;
+  readonly statements: readonly SentStatement[];
+  /** The servers' error messages, by the id of the operation. */
+  readonly messages: ReadonlyMap<number, string>;
+}
+
+/** Why an edited schedule cannot be run. */
+export interface ManualRunFailure {
+  /** Errors from loading the edited scenario. */
+  readonly problems: readonly Diagnostic[];
+  /** The engine's refusal; null if the scenario did not load. */
+  readonly refused: StepRefused | null;
+}
+
+/** The step in which the actor `guest` sends the user's SQL. */
+export function guestStep(sql: string): ScheduledStep {
+  return { yaml: JSON.stringify({ [guestName]: sql }) };
+}
+
+export function loadManualRun(base: BaseScenario, steps: readonly ScheduledStep[]): Scenario | ManualRunFailure {
+  const loaded = loadScenario(scheduleToYaml({ ...base, asWritten: true }, { steps, without: {} }, {}));
+  if (loaded.kind === 'scenario') return withExternalHandlers(loaded.scenario, listExternalHandlers(base.scenario));
+  return { problems: loaded.diagnostics.filter(({ code }) => !isWarning(code)), refused: null };
+}
+
+/** Runs an edited schedule. `visit` receives the world after the last step. */
+export async function runManually(
+  base: BaseScenario,
+  steps: readonly ScheduledStep[],
+  server: DatabaseServer,
+  visit?: (world: World) => void,
+  withPicture = false,
+): Promise<ManualRun | ManualRunFailure> {
+  const scenario = loadManualRun(base, steps);
+  if ('problems' in scenario) return scenario;
+  const statements: SentStatement[] = [];
+  let at = 0;
+  const onEvent = ({ kind }: TraceEvent) => {
+    if (kind !== 'expectation') at++;
+  };
+  const onStatement = (statement: Statement) => void statements.push({ at, ...statement });
+  const branch = present(scenario.branches[0], 'branch');
+  let messages: ManualRun['messages'] = new Map();
+  const atEnd = (executed: World) => {
+    messages = executed.recorder.serverMessages;
+    visit?.(executed);
+  };
+  try {
+    const run = await runBranch(scenario, branch, server, {
+      visit: atEnd,
+      onEvent,
+      onStatement,
+      withPicture,
+      withViolationSteps: true,
+    });
+    return { scenario, run: withoutExpectations(run), statements, messages };
+  } catch (error) {
+    if (error instanceof StepRefused) return { problems: [], refused: error };
+    throw error;
+  }
+}
+
+/** A manual run has no expectations, not even the implicit one that steps succeed. */
+function withoutExpectations(run: Run): Run {
+  const trace = run.trace.filter(({ kind }) => kind !== 'expectation');
+  if (!run.sessions) return { ...run, trace };
+  // The diagram still needs the transactions that ended just before a removed event.
+  const transactions = new Map(run.sessions.transactions);
+  for (const [index, event] of run.trace.entries()) {
+    const changes = event.kind === 'expectation' && transactions.get(event);
+    const next = run.trace[index + 1];
+    if (changes && next) transactions.set(next, [...changes, ...(transactions.get(next) ?? [])]);
+  }
+  return { ...run, trace, sessions: { ...run.sessions, transactions } };
+}

@@ -1,0 +1,72 @@
+import type { DatabaseServer } from '../../servers/postgres/database.js';
+import type { Run } from '../engine/run.js';
+import { overallVerdict } from '../engine/run.js';
+import type { SuiteCase } from './cases.js';
+import { runAllBranches } from './run-all-branches.js';
+import { compareSnapshot, type SnapshotFile, type SnapshotPolicy, type SnapshotResult } from './snapshot.js';
+
+export interface ExecutedCase {
+  readonly runs: readonly Run[];
+  /** The snapshot text of the runs. */
+  readonly text: string;
+  readonly snapshot: SnapshotResult;
+  /** The first difference between repeated runs, if any. */
+  readonly mismatch: RepeatMismatch | null;
+}
+
+export interface RepeatMismatch {
+  /** The number of the run that differs from the first, from 2. */
+  readonly run: number;
+  /** The line of the snapshot text, from 1; null if only the traces differ. */
+  readonly line: number | null;
+  readonly first: string;
+  readonly other: string;
+}
+
+export interface CaseOptions {
+  /** Renders the snapshot text. */
+  readonly render: (suiteCase: SuiteCase, runs: readonly Run[]) => string | Promise<string>;
+  readonly snapshotFile: SnapshotFile;
+  readonly policy: SnapshotPolicy;
+  /** How many times to run the case. All runs must be identical, byte for byte. */
+  readonly repeat: number;
+}
+
+/** Runs a case and compares it with its snapshot. Errors from {@link runAllBranches} propagate. */
+export async function executeCase(
+  suiteCase: SuiteCase,
+  server: DatabaseServer,
+  options: CaseOptions,
+): Promise<ExecutedCase> {
+  const { render, snapshotFile, policy, repeat } = options;
+  const play = () => runAllBranches(suiteCase.scenario, server, { variant: suiteCase.variant ?? undefined });
+  const runs = await play();
+  const text = await render(suiteCase, runs);
+  let mismatch: RepeatMismatch | null = null;
+  for (let run = 2; run <= repeat && !mismatch; run++) {
+    const again = await play();
+    const inText = firstDifference(text.split('\n'), (await render(suiteCase, again)).split('\n'));
+    const difference = inText ?? firstDifference(serializeRuns(runs), serializeRuns(again));
+    mismatch = difference && { ...difference, run, line: inText?.line ?? null };
+  }
+  const isAsExpected = overallVerdict(runs) === 'as-announced' && mismatch === null;
+  return { runs, text, mismatch, snapshot: await compareSnapshot(text, snapshotFile, policy, isAsExpected) };
+}
+
+/** All trace events and verdicts, including details that the snapshot omits. A log may hold timestamps. */
+function serializeRuns(runs: readonly Run[]): string[] {
+  return runs.flatMap(({ trace, invariants }) =>
+    [...trace.filter(({ kind }) => kind !== 'program-log' && kind !== 'program-failed'), ...invariants].map((each) =>
+      JSON.stringify(each),
+    ),
+  );
+}
+
+function firstDifference(
+  first: readonly string[],
+  other: readonly string[],
+): Pick<RepeatMismatch, 'line' | 'first' | 'other'> | null {
+  const longer = first.length > other.length ? first : other;
+  const index = longer.findIndex((_, each) => first[each] !== other[each]);
+  return index < 0 ? null : { line: index + 1, first: first[index] ?? '', other: other[index] ?? '' };
+}

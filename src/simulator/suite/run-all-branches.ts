@@ -1,0 +1,52 @@
+import type { DatabaseServer } from '../../servers/postgres/database.js';
+import type { Run, RunOptions } from '../engine/run.js';
+import { StepRefused } from '../engine/step-runner.js';
+import type { BranchSpec, Scenario } from '../scenario/scenario.js';
+import { runBranchWithReference } from './run-branch.js';
+
+export interface BranchRunOptions extends RunOptions {
+  readonly onBranchStart?: (branch: BranchSpec) => void;
+  readonly onBranchEnd?: (run: Run) => void;
+  readonly onBranchRefused?: (branch: BranchSpec, refused: StepRefused) => void;
+}
+
+/** The PostgreSQL engine rejected a step in some branches. The inherited fields describe the first rejection. */
+export class BranchesRefused extends StepRefused {
+  constructor(
+    /** One error per rejected step. Several branches may share a step. */
+    readonly refusals: readonly [StepRefused, ...StepRefused[]],
+    /** The branches that ran to completion. */
+    readonly runs: readonly Run[],
+  ) {
+    const [{ step, line, refusal }] = refusals;
+    super(step, line, refusal);
+  }
+}
+
+/**
+ * Runs every branch of a scenario, each in a fresh world. Other errors from {@link runBranchWithReference} propagate
+ * immediately.
+ * @throws BranchesRefused after the last branch.
+ */
+export async function runAllBranches(
+  scenario: Scenario,
+  server: DatabaseServer,
+  options: BranchRunOptions = {},
+): Promise<readonly Run[]> {
+  const runs: Run[] = [];
+  const refusals = new Map<string, StepRefused>();
+  for (const branch of scenario.branches) {
+    options.onBranchStart?.(branch);
+    const run = await runBranchWithReference(scenario, branch, server, options).catch((error: unknown) => {
+      if (!(error instanceof StepRefused)) throw error;
+      refusals.set(`${error.step} ${error.line} ${error.message}`, error);
+      options.onBranchRefused?.(branch, error);
+    });
+    if (!run) continue;
+    runs.push(run);
+    options.onBranchEnd?.(run);
+  }
+  const [first, ...others] = refusals.values();
+  if (first) throw new BranchesRefused([first, ...others], runs);
+  return runs;
+}

@@ -1,0 +1,48 @@
+import type { DatabaseServer } from '../../servers/postgres/database.js';
+import { canBuiltInRun } from '../engine/external-handler/built-in-reference.js';
+import { type Run, type RunOptions, runBranch, runVerdict } from '../engine/run.js';
+import { StepRefused } from '../engine/step-runner.js';
+import { listExternalHandlers, withBuiltInHandlers } from '../scenario/external-handlers.js';
+import type { BranchSpec, Scenario } from '../scenario/scenario.js';
+
+/**
+ * Like {@link runBranch}, but requires of an external handler only what the correct built-in variant achieves in the
+ * same steps. For example, no consumer can prevent retention from deleting a record.
+ */
+export async function runBranchWithReference(
+  scenario: Scenario,
+  branch: BranchSpec,
+  server: DatabaseServer,
+  options: RunOptions,
+): Promise<Run> {
+  const run = await runBranch(scenario, branch, server, options);
+  if (run.verdict === 'as-announced' || listExternalHandlers(scenario).size === 0 || isStopped(run)) return run;
+  if (!canBuiltInRun(run.invariants)) return run;
+  const reference = await runBuiltIn(scenario, branch, server, options.variant);
+  if (!reference || isStopped(reference)) return run;
+  const invariants = run.invariants.map((invariant) => {
+    const { name, verdict } = invariant;
+    const isViolated = reference.invariants.some((each) => each.name === name && each.verdict === 'violated');
+    return verdict === 'violated' && isViolated ? { ...invariant, announced: true } : invariant;
+  });
+  return { ...run, invariants, verdict: runVerdict(run.trace, invariants) };
+}
+
+/** Returns null if the embedded PostgreSQL cannot run the steps with the built-in programs. */
+async function runBuiltIn(
+  scenario: Scenario,
+  branch: BranchSpec,
+  server: DatabaseServer,
+  variant: string | undefined,
+): Promise<Run | null> {
+  try {
+    return await runBranch(withBuiltInHandlers(scenario), branch, server, { variant });
+  } catch (error) {
+    if (error instanceof StepRefused) return null;
+    throw error;
+  }
+}
+
+function isStopped({ trace }: Run): boolean {
+  return trace.some(({ kind }) => kind === 'run-stopped');
+}

@@ -1,0 +1,12 @@
+import { externalHandlerVariantName } from '../../common/model/external-handler.js';
+import type { TraceEvent } from './event.js';
+import type { WorldState } from './world-state.js';
+
+export function runsExternalHandler(process: string, world: WorldState): boolean {
+  return world.processes.get(process)?.variant === externalHandlerVariantName;
+}
+
+/** Whether the event only says that an external handler did not send an operation that the scenario mentions. */
+export function isOptionalOperation(event: TraceEvent): boolean {
+  return 'ofOwnProgram' in event;
+}

@@ -1,0 +1,113 @@
+// Sanity checks for the baseline itself, before any fault is injected.
+
+import type { Difference } from '../compare/difference.js';
+import { groupBy } from '../compare/groups.js';
+import { duplicatesEntry } from '../compare/roles/comparison-rules.js';
+import type { StateChecker } from '../compare/state-checker.js';
+import type { Lag } from '../harness/kafka-view.js';
+import type { BaselineRun, Checkpoint } from '../model/checkpoint.js';
+import { inputValues } from '../model/inputs.js';
+import { type BaselineWarning, CannotVerify } from '../model/result.js';
+import type { State } from '../model/state.js';
+import type { Service } from '../service-file/service.js';
+
+const isSamePartition = (one: Lag, other: Lag): boolean =>
+  one.group === other.group && one.topic === other.topic && one.partition === other.partition;
+
+function isRepeat({ input }: Service, index: number): boolean {
+  return input.slice(0, index).some((earlier) => JSON.stringify(earlier) === JSON.stringify(input[index]));
+}
+
+/**
+ * Returns the inputs that contributed to a lag that remains at the end of the run. Repeated inputs are excluded,
+ * because a consumer may skip a duplicate without committing.
+ */
+function laggingInputs(lag: Lag, checkpoints: readonly Checkpoint[], service: Service): number[] {
+  const lags = checkpoints.map(({ lagging }) => lagging.find((each) => isSamePartition(each, lag))?.records ?? 0);
+  const caughtUp = lags.lastIndexOf(0);
+  return lags.flatMap((records, at) =>
+    at > Math.max(0, caughtUp) && records > (lags[at - 1] ?? 0) && !isRepeat(service, at - 1) ? at - 1 : [],
+  );
+}
+
+/**
+ * Finds the first input whose record is still uncommitted at the end, where neither it nor any later record of its
+ * partition had an effect.
+ */
+export function findUnhandledRecord(
+  checkpoints: readonly Checkpoint[],
+  service: Service,
+): { lag: Lag; input: number } | null {
+  const isHandled = (input: number) => checkpoints[input + 1]?.changes.some(({ followsFetch }) => followsFetch);
+  for (const lag of checkpoints.at(-1)?.lagging.filter(({ isSlot }) => !isSlot) ?? []) {
+    const inputs = laggingInputs(lag, checkpoints, service);
+    const input = inputs[inputs.findLastIndex(isHandled) + 1];
+    if (input !== undefined) return { lag, input };
+  }
+  return null;
+}
+
+export function findBaselineWarnings(
+  service: Service,
+  { checkpoints, lags, end }: BaselineRun,
+  checker: StateChecker,
+): BaselineWarning[] {
+  const outboxes = service.elsewhere.relay ? [] : checker.roles.tablesWithRole('unsent-outbox');
+  const behind = service.elsewhere.offsets
+    ? []
+    : // A relay may confirm each transaction only with the next, as Debezium does.
+      lags.filter((lag) => laggingInputs(lag, checkpoints, service).length > (lag.isSlot ? 1 : 0));
+  const readers = new Map(behind.map((lag) => [JSON.stringify([lag.group, lag.topic]), lag]));
+  return [
+    ...outboxes.map((table) => ({ kind: 'unsent-outbox', table }) as const),
+    ...findRepublishedEvents(service, checkpoints[0]?.state ?? end, end),
+    ...[...readers.values()].map(
+      ({ group, topic, hasCommitted, isSlot }): BaselineWarning =>
+        isSlot ? { kind: 'slot-lag', source: topic } : { kind: 'uncommitted', group, topic, hasCommitted },
+    ),
+  ];
+}
+
+/**
+ * Warns about events that are published over and over. The checker deduplicates events, so a relay that never marks its
+ * rows as sent would otherwise pass. Topics written before any input, such as heartbeats, are excluded.
+ */
+function findRepublishedEvents({ input, ignore }: Service, start: State, end: State): BaselineWarning[] {
+  const isIgnored = (topic: string) =>
+    ignore.includes(topic) ||
+    ignore.includes(duplicatesEntry(topic)) ||
+    start.records.some((each) => each.topic === topic);
+  return [...groupBy(end.records, ({ topic }) => topic)].flatMap(([topic, records]) => {
+    const same = groupBy(records, ({ key, value }) => JSON.stringify([key, value]));
+    const copies = [...same.values()].reduce((most, { length }) => Math.max(most, length), 0);
+    return copies > Math.max(2, input.length) && !isIgnored(topic) ? { kind: 'sent-again', topic, copies } : [];
+  });
+}
+
+/**
+ * Builds the error for a service that never becomes idle. If it keeps duplicating an item that contains an input value,
+ * it is repeating work. Anything else may be background activity.
+ */
+export function neverIdleError(service: Service, input: number, differences: readonly Difference[]): CannotVerify {
+  const values = inputValues(service.input[input]).filter((value) => Number.isNaN(Number(value)));
+  const isRepeat = (each: Difference) =>
+    each.kind === 'extra' && each.isCopy && each.item.some(([, text]) => values.includes(text ?? ''));
+  return new CannotVerify({ kind: differences.some(isRepeat) ? 'work-repeats' : 'never-quiet', input, differences });
+}
+
+/**
+ * Builds the error for two fault-free runs that differ after an input. If one run merely lacks work that the other did,
+ * this is a finding.
+ */
+export function baselineMismatchError(
+  checker: StateChecker,
+  { before, expected, found }: { readonly before: State | undefined; readonly expected: State; readonly found: State },
+  log: readonly string[] = [],
+): CannotVerify {
+  const differences = checker.compare(expected, found);
+  const has = (kind: string) => differences.some((each) => each.kind === kind);
+  const { name } =
+    before && differences.length > 0 ? checker.diagnose({ before, expected, found }) : { name: 'different' };
+  const lacksWork = name !== 'different' && !(has('missing') && has('extra'));
+  return new CannotVerify({ kind: lacksWork ? 'work-varies' : 'clean-runs-differ', differences }, log);
+}

@@ -1,0 +1,325 @@
+import { present } from '../../common/base/assert.js';
+import type { RowChange } from '../../common/model/sql.js';
+import type { StateChecker } from '../compare/state-checker.js';
+import { Harness } from '../harness/harness.js';
+import type { Lag } from '../harness/kafka-view.js';
+import type { SharedResources } from '../harness/servers.js';
+import { awaitRelay, mayLackRelay, startService } from '../harness/start-service.js';
+import type { Subscriptions } from '../harness/subscriptions.js';
+import { type BaselineRun, type Checkpoint, extractCommits, isBaselineLag, isSameReader } from '../model/checkpoint.js';
+import { stepsSince } from '../model/input-steps.js';
+import { CannotVerify } from '../model/result.js';
+import type { Shift, State } from '../model/state.js';
+import { repeatedErrors, timing } from '../model/timing.js';
+import { findUnhandledRecord, neverIdleError } from './baseline-checks.js';
+import { guessTopics, MissingTopics, mentionsUnknownTopic, UnnamedTopic } from './missing-topics.js';
+
+/** Thrown when the service keeps changing these tables without any input. */
+export class BackgroundWritesError extends Error {
+  constructor(
+    readonly tables: readonly string[],
+    readonly commits: readonly (readonly RowChange[])[],
+  ) {
+    super('restless tables');
+  }
+}
+
+export interface BaselineRunOptions {
+  readonly checker: StateChecker;
+  readonly subscriptions: Subscriptions;
+  /**
+   * The idle time after which an input counts as handled. It is extended if the service turns out to poll less often.
+   */
+  readonly quietTime: number;
+  /** The minimum quiet time for the first input, and for the second input if the first changes nothing. */
+  readonly coldQuietTime: number;
+  /** How long to watch the idle service before the first input. */
+  readonly watch: number;
+  /** How long to keep observing the service after the last input. */
+  readonly tail: number;
+  /**
+   * Set for the second baseline run, which delays its input and ends with a restart to detect writes made at startup.
+   */
+  readonly isSecond: boolean;
+  /** Whether to start sequences and offsets at higher values, which reveals the values derived from them. */
+  readonly shifts: boolean;
+  onInput(index: number): void;
+}
+
+/** The first offset in a shifted run. No multiple of it is close to the amount by which a sequence is shifted. */
+const shiftedOffset = 37;
+
+/** Runs the inputs without faults, and records a checkpoint each time the service becomes idle. */
+export function runBaseline(resources: SharedResources, options: BaselineRunOptions): Promise<BaselineRun> {
+  const firstOffset = options.shifts ? shiftedOffset : 0;
+  const checkpoints: Checkpoint[] = [];
+  return Harness.with({ ...resources, firstOffset }, options.checker, options.subscriptions, (harness) =>
+    runInputs(harness, options, checkpoints).finally(async () => {
+      const { kafka } = harness.journal;
+      if (resources.signal.aborted) return;
+      // A missing topic may be the real cause of any setup error, or of a run in which the relay published nothing.
+      const missing = kafka
+        .missingTopics()
+        .filter((topic) => !resources.service.topics.some(({ name }) => name === topic));
+      if (missing.length > 0) throw new MissingTopics(missing);
+      if (kafka.records.length === 0 && mentionsUnknownTopic(harness.log()) && kafka.listsTopics)
+        throw new UnnamedTopic(await topicGuesses(harness, checkpoints), harness.log());
+    }),
+  );
+}
+
+async function topicGuesses(harness: Harness, [first]: readonly Checkpoint[]): Promise<string[]> {
+  if (!harness.journal.kafka.listsTopics) return [];
+  const { input } = harness.service;
+  const guesses = guessTopics(harness.service, first ? [first.state, await harness.state()] : [], harness.log());
+  return guesses.filter((name) => !input.some((each) => each.kind === 'send' && each.topic === name));
+}
+
+async function runInputs(
+  harness: Harness,
+  options: BaselineRunOptions,
+  checkpoints: Checkpoint[],
+): Promise<BaselineRun> {
+  const { coldQuietTime, tail, isSecond, onInput } = options;
+  const { journal, resources } = harness;
+  const startMilliseconds = await startWithRelay(harness);
+  await harness.watchTables();
+  journal.markActive();
+  const quietTime = await watchIdle(harness, options, checkpoints);
+  const shift = options.shifts ? await applyShift(harness) : null;
+  const [early, exitsAtStart] = [currentSubscriptions(harness), journal.exits.length];
+  // A topic that is read only at startup, such as a snapshot topic, does not indicate whether the service is ready.
+  journal.kafka.recentlyFetched.clear();
+  for (const index of resources.service.input.keys()) {
+    onInput(index);
+    const response = await feedOrFail(harness, index);
+    const isCold = index === 0 || (index === 1 && checkpoints[1]?.changes.length === 0);
+    const silence = isCold ? Math.max(quietTime, coldQuietTime) : quietTime;
+    const checkpoint = await waitForCheckpoint(harness, index, silence, checkpoints.at(-1)?.lagging ?? []);
+    checkpoints.push({ ...checkpoint, ...response });
+  }
+  onInput(resources.service.input.length);
+  const readsSnapshots = [...journal.statements.keys()].some((text) => /snapshot_xmin/i.test(text));
+  const longestPause = Math.max(
+    isSecond ? 0 : await awaitLastRecords(harness, checkpoints),
+    await watchTail(harness, tail),
+  );
+  if (resources.service.processes.length > 1 && tail > 0 && mayLackRelay(journal.kafka)) await awaitRelay(harness);
+  const exit = journal.exits[exitsAtStart];
+  if (exit) throw new CannotVerify({ kind: 'exits', process: exit.process, status: exit.status });
+  const [late, end, idle] = [currentSubscriptions(harness), await harness.state(), journal.takeChanges()];
+  const baselineRun = {
+    ...{ checkpoints, end, shift, startMilliseconds, quietTime, longestPause, readsSnapshots },
+    lags: journal.lags(),
+    subscriptions: late,
+    hasLateReader:
+      late.topics.some((topic) => !early.topics.includes(topic)) ||
+      late.readers.length > early.readers.length ||
+      late.slots.length > early.slots.length,
+    idleWrites: tablesWritten(idle, 2),
+    idleCommits: extractCommits(idle),
+    polled: [...journal.queriedTables(end.tables), ...journal.slots.tables()],
+    topicGuesses: await topicGuesses(harness, checkpoints),
+    recordCounts: new Map(late.topics.map((topic) => [topic, journal.kafka.recordsIn(topic)])),
+    withoutAcks: [...journal.kafka.withoutAcks].sort(),
+    sessions: harness.servers.proxy?.sessions() ?? 0,
+    streamsSlot: (harness.servers.proxy?.streams().length ?? 0) > 0,
+    log: harness.log(),
+    fullLog: harness.first.instance.log(Number.POSITIVE_INFINITY),
+  };
+  return { ...baselineRun, startWrites: isSecond ? await findStartupWrites(harness, checkpoints, quietTime) : [] };
+}
+
+/**
+ * Sends one input, and returns the checkpoint fields that describe its response.
+ * @throws CannotVerify
+ */
+async function feedOrFail(
+  harness: Harness,
+  index: number,
+): Promise<Pick<Checkpoint, 'status' | 'hasError' | 'beforeReply'>> {
+  const reply = await harness.feed(index);
+  if (!reply) return { status: null };
+  if (reply.isCommand ? reply.status !== 0 : reply.status === null || reply.status >= 500)
+    throw new CannotVerify({ kind: reply.isCommand ? 'command-failed' : 'request-failed', input: index, ...reply });
+  const part = harness.client.findUnsavedPart(present(harness.service.input[index], 'input'));
+  if (part) throw new CannotVerify({ kind: 'not-saved', input: index, from: part.from, ...reply });
+  if (reply.isCommand) return { status: null, beforeReply: stepsSince(harness.journal.timeline, index).steps };
+  return { status: reply.status, ...(reply.hasError && { hasError: true }) };
+}
+
+/**
+ * Starts the service and returns the startup time. If the setup creates a publication, also waits for a relay to
+ * connect.
+ */
+async function startWithRelay(harness: Harness): Promise<number> {
+  const { setup, elsewhere } = harness.service;
+  const startedAt = harness.now;
+  await startService(harness);
+  const started = harness.now;
+  const files = setup.flatMap((step) => (step.kind === 'sql' && !elsewhere.relay ? step.files : []));
+  if (files.some(({ text }) => /\bcreate\s+publication\b/i.test(text))) await awaitRelay(harness);
+  return (harness.journal.slots.sources().length > 0 ? harness.now : started) - startedAt;
+}
+
+/** Records the first checkpoint. Returns the quiet time, extended to cover any polling interval seen meanwhile. */
+async function watchIdle(
+  harness: Harness,
+  { quietTime, watch, isSecond }: BaselineRunOptions,
+  checkpoints: Checkpoint[],
+) {
+  const { journal } = harness;
+  // Pauses between migration statements must not be mistaken for a polling interval.
+  journal.statements.clear();
+  const start = await waitForCheckpoint(
+    harness,
+    -1,
+    Math.max(quietTime, watch) + (isSecond ? timing.secondRunDelay : 0),
+    [],
+  );
+  checkpoints.push(start);
+  const pauses = journal.statementsAbout(start.state.tables).map(({ longestPause }) => longestPause);
+  const [first, second] = timing.firstQuietTimes;
+  return Math.max(quietTime, quietTimeFor(Math.max(0, ...pauses)) + (isSecond ? second - first : 0));
+}
+
+/** Returns a quiet time that exceeds the pause, with a margin for jitter. */
+export const quietTimeFor = (pause: number): number => Math.round(1.25 * pause) + 200;
+
+async function applyShift({ servers: { database } }: Harness): Promise<Shift> {
+  return { offsets: shiftedOffset, sequences: (await database?.shiftSequences()) ?? [] };
+}
+
+/**
+ * Waits up to the recovery timeout for a record that is uncommitted and has had no effect. Returns the delay after
+ * which the service handled it.
+ * @throws CannotVerify if the record remains unhandled.
+ */
+async function awaitLastRecords(harness: Harness, checkpoints: readonly Checkpoint[]): Promise<number> {
+  const { journal, service } = harness;
+  const unhandled = findUnhandledRecord(checkpoints, service);
+  const hasWorked = checkpoints.slice(1).some(({ changes }) => changes.length > 0);
+  if (!unhandled || !hasWorked) return 0;
+  const { lag, input } = unhandled;
+  // A group that stores its offsets outside Kafka may have handled the record and found nothing to do.
+  if (!lag.hasCommitted && lag.isFetched && journal.sqlErrors < repeatedErrors) return 0;
+  const [since, fingerprint] = [journal.activeAt, harness.checker.fingerprint(await harness.state())];
+  const hasChanged = async () => harness.checker.fingerprint(await harness.state()) !== fingerprint;
+  const isBehind = () => journal.kafka.lags().some((each) => isSameReader(each, lag));
+  await harness.waitWhile(async () => isBehind() && !(await hasChanged()), service.recoveryTimeout);
+  if (await hasChanged()) return harness.now - since;
+  if (!isBehind()) return 0;
+  throw new CannotVerify({ kind: 'unhandled', input, group: lag.group, topic: lag.topic });
+}
+
+/**
+ * Restarts the service and returns the tables that it writes at startup. A change after a restart could also be
+ * duplicated work, so a table counts only if it already had rows after the first startup.
+ */
+async function findStartupWrites(
+  harness: Harness,
+  [first, ...later]: readonly Checkpoint[],
+  quietTime: number,
+): Promise<string[]> {
+  const { journal, service } = harness;
+  const writtenByInput = tablesWritten(
+    later.flatMap(({ changes }) => changes),
+    1,
+  );
+  const candidates = (first?.state.tables ?? []).filter(
+    ({ name, rows }) => rows.length > 0 && !writtenByInput.includes(name),
+  );
+  if (candidates.length === 0 || journal.lags().length > 0) return [];
+  const before = await harness.state();
+  await harness.restart('stopped');
+  await harness.waitWhile(
+    async () => (await harness.notReady()) !== null && !harness.crashLoop(),
+    service.startTimeout,
+  );
+  await harness.pause(Math.min(quietTime, timing.reread));
+  const changed = changedTables(harness.checker, before, await harness.state());
+  return candidates.map(({ name }) => name).filter((name) => changed.includes(name));
+}
+
+export function changedTables(checker: StateChecker, before: State, after: State): string[] {
+  return [
+    ...new Set(checker.compare(before, after).flatMap(({ place }) => (place.kind === 'table' ? place.name : []))),
+  ];
+}
+
+function currentSubscriptions({ journal: { kafka, slots } }: Harness): Subscriptions {
+  const topics = kafka.fetchedTopics().filter((topic) => kafka.recentlyFetched.has(topic));
+  return { readers: kafka.readers().filter(({ group }) => kafka.isStable(group)), topics, slots: slots.sources() };
+}
+
+/**
+ * Waits until the service is idle, and returns a checkpoint. A consumer with uncommitted records gets extra time,
+ * unless it also lagged at the previous checkpoint.
+ */
+async function waitForCheckpoint(
+  harness: Harness,
+  input: number,
+  quietTime: number,
+  lagging: readonly Lag[],
+): Promise<Checkpoint> {
+  const { journal, service } = harness;
+  const startedAt = harness.now;
+  const limit = 3 * quietTime + (input < 0 ? timing.tail : timing.tail + service.recoveryTimeout);
+  let previous = await harness.state();
+  let [silence, longestPause] = [0, 0];
+  for (let state = previous; ; state = await harness.state()) {
+    const lags = journal.lags();
+    const awaitsCommit = journal.kafka.hasOpenTransaction || lags.some((lag) => !isBaselineLag(lag, lagging));
+    const exit = harness.crashLoop();
+    if (exit) throw new CannotVerify({ kind: 'exits', process: exit.process, status: exit.status });
+    if (journal.idleFor < silence) longestPause = Math.max(longestPause, silence);
+    silence = awaitsCommit ? 0 : journal.idleFor;
+    const isSilent = journal.idleFor >= (awaitsCommit ? Math.max(quietTime, timing.tail) : quietTime);
+    if (isSilent && !(await harness.notReady())) {
+      const milliseconds = Math.max(0, journal.activeAt - startedAt);
+      return {
+        state,
+        changes: journal.takeChanges(),
+        ...journal.takeStatements(),
+        status: null,
+        milliseconds,
+        longestPause,
+        lagging: lags,
+      };
+    }
+    // On a busy machine, waiting for the quiet time may by itself exceed the limit.
+    if ((isSilent ? harness.now : journal.activeAt) - startedAt > limit + (awaitsCommit ? service.startTimeout : 0)) {
+      const changes = input < 0 ? journal.takeChanges() : [];
+      const tables = tablesWritten(changes, 3);
+      if (tables.length > 0) throw new BackgroundWritesError(tables, extractCommits(changes));
+      throw neverIdleError(service, input, harness.checker.compare(previous, state));
+    }
+    if (harness.now - startedAt < limit / 2) previous = state;
+    await harness.pause();
+  }
+}
+
+async function watchTail(harness: Harness, tail: number): Promise<number> {
+  const { journal } = harness;
+  const end = harness.now + tail;
+  let [longest, activeAt, state] = [0, journal.activeAt, await harness.state()];
+  journal.statements.clear();
+  while (harness.now < end) {
+    await harness.pause();
+    const next = await harness.state();
+    if (next !== state && harness.checker.fingerprint(next) !== harness.checker.fingerprint(state)) {
+      [longest, activeAt] = [Math.max(longest, harness.now - activeAt), harness.now];
+      // This change is delayed work for the input. Only later writes count as background writes.
+      journal.takeChanges();
+    }
+    state = next;
+  }
+  return Math.max(longest, ...journal.statementsAbout(state.tables).map(({ longestPause }) => longestPause));
+}
+
+function tablesWritten(changes: Checkpoint['changes'], times: number): string[] {
+  const tables = changes.flatMap(({ change }) =>
+    change.kind === 'commit' ? [...new Set(change.writes.map(({ table }) => table))] : [],
+  );
+  return [...new Set(tables)].filter((table) => tables.filter((other) => other === table).length >= times);
+}

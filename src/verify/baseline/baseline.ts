@@ -1,0 +1,284 @@
+import { present } from '../../common/base/assert.js';
+import { StateChecker, type StateCheckerOptions } from '../compare/state-checker.js';
+import type { SharedResources } from '../harness/servers.js';
+import type { Subscriptions } from '../harness/subscriptions.js';
+import { type BaselineRun, extractCommits } from '../model/checkpoint.js';
+import { multiDatabaseNames } from '../model/database-names.js';
+import { CannotVerify, type Progress } from '../model/result.js';
+import { timing } from '../model/timing.js';
+import { baselineMismatchError } from './baseline-checks.js';
+import { BackgroundWritesError, type BaselineRunOptions, quietTimeFor, runBaseline } from './baseline-run.js';
+import { MissingTopics, mentionsUnknownTopic, UnnamedTopic } from './missing-topics.js';
+
+/** The expected behavior that schedules are compared with, taken from two fault-free runs that agree. */
+export interface Baseline {
+  /** The shared resources. Their `service` includes the topics that the baseline runs found missing. */
+  readonly resources: SharedResources;
+  readonly runs: readonly [BaselineRun, BaselineRun];
+  readonly checker: StateChecker;
+  readonly subscriptions: Subscriptions;
+  /** The idle time after which the service is assumed to have finished its work. */
+  readonly quietTime: number;
+  readonly idleWrites: readonly string[];
+  /** Whether a run with shifted sequences and offsets matched the unshifted run. */
+  readonly mayShift: boolean;
+  /** The entries of questions that arise even between the baseline runs, and so are not caused by a fault. */
+  readonly unstableEntries: readonly string[];
+}
+
+const maxAttempts = 8;
+
+const union = <Value>(...lists: (readonly Value[])[]): Value[] => [...new Set(lists.flat())];
+
+/**
+ * Runs the service twice without faults, using two different quiet times. It starts with short waits, and retries with
+ * longer ones if the service needs them, for example because a relay polls rarely or a consumer starts late.
+ * @throws CannotVerify
+ */
+export async function recordBaseline(
+  resources: SharedResources,
+  isParallel: boolean,
+  onProgress: (progress: Progress) => void,
+) {
+  const recorder = new BaselineRecorder(resources, isParallel, onProgress);
+  for (let attempt = 1; attempt <= maxAttempts; attempt++) {
+    onProgress({ phase: 'starting' });
+    const runs = await recorder.run();
+    const baseline = runs && recorder.evaluate(runs, attempt === maxAttempts);
+    if (baseline) return baseline;
+  }
+  throw new CannotVerify({ kind: 'never-quiet', input: -1, differences: [] });
+}
+
+/** Makes attempts to record the baseline, and adjusts each attempt using what the previous ones revealed. */
+class BaselineRecorder {
+  #subscriptions: Subscriptions = { readers: [], topics: [], slots: [] };
+  #quietTimes: readonly number[] = timing.firstQuietTimes;
+  readonly #fullTail: number;
+  #tails: readonly [first: number, second: number];
+  /**
+   * Whether the second run is shifted. Turned off if the runs disagree, because the input may hard-code an id, such as
+   * order 1.
+   */
+  #shifts = true;
+  #observations: Pick<StateCheckerOptions, 'background' | 'idleCommits' | 'polled' | 'shifted'> = {
+    background: [],
+    idleCommits: [],
+    polled: [],
+    shifted: null,
+  };
+  #idleWrites: readonly string[] = [];
+  #guesses: readonly string[] | null = null;
+
+  constructor(
+    private resources: SharedResources,
+    private readonly isParallel: boolean,
+    private readonly onProgress: (progress: Progress) => void,
+  ) {
+    this.#fullTail = Math.min(timing.tail, resources.service.recoveryTimeout);
+    this.#tails = [this.#fullTail, 0];
+  }
+
+  /** Performs both runs. Returns null if the attempt must be repeated with adjusted settings. */
+  async run(): Promise<[BaselineRun, BaselineRun] | null> {
+    const [[quietTime = 0, slower = 0], [tail, secondTail], shifts] = [this.#quietTimes, this.#tails, this.#shifts];
+    const coldQuietTime = Math.max(slower, Math.min(timing.coldQuietTime, this.#fullTail / 2));
+    const watch = Math.min(timing.idleWatch, tail / 2);
+    const inputs = this.resources.service.input.length;
+    const onInput = (input: number) => this.onProgress({ phase: 'clean-run', input, inputs });
+    const runWith =
+      (options: Omit<BaselineRunOptions, 'checker' | 'subscriptions' | 'watch'>) => (signal: AbortSignal) =>
+        runBaseline(
+          { ...this.resources, signal },
+          { checker: this.#createChecker([]), subscriptions: this.#subscriptions, watch, ...options },
+        );
+    const second = runWith({
+      quietTime: slower,
+      coldQuietTime,
+      tail: secondTail,
+      isSecond: true,
+      shifts,
+      onInput() {},
+    });
+    try {
+      const [one, other] = await runBoth(
+        runWith({ quietTime, coldQuietTime: quietTime, tail, isSecond: false, shifts: false, onInput }),
+        (signal) =>
+          second(signal).catch((error: unknown) =>
+            shifts && error instanceof CannotVerify ? null : Promise.reject(error),
+          ),
+        this.isParallel,
+        this.resources.signal,
+      );
+      if (other) return [one, other];
+      this.#shifts = false;
+    } catch (error) {
+      if (error instanceof BackgroundWritesError) {
+        const { background, idleCommits } = this.#observations;
+        this.#observations = {
+          ...this.#observations,
+          background: union(background, error.tables),
+          idleCommits: [...idleCommits, ...error.commits],
+        };
+      } else if (error instanceof MissingTopics) this.#addTopics(error.topics);
+      else if (!(error instanceof UnnamedTopic)) throw error;
+      else if (!this.#addGuessedTopics(error.guesses)) throw new CannotVerify({ kind: 'unknown-topic' }, error.log);
+    }
+    return null;
+  }
+
+  /**
+   * Compares the two runs. Returns the baseline, or null if they must be repeated.
+   * @throws CannotVerify
+   */
+  evaluate(runs: readonly [BaselineRun, BaselineRun], isLast: boolean): Baseline | null {
+    const [first, second] = runs;
+    const [{ quietTime }, fullTail, { recoveryTimeout }] = [first, this.#fullTail, this.resources.service];
+    this.#quietTimes = [quietTime, second.quietTime];
+    this.#learn(runs);
+    const checker = this.#createChecker(runs);
+    const pairs = first.checkpoints.map(({ state }, index) => ({
+      before: first.checkpoints[index - 1]?.state,
+      expected: state,
+      found: present(second.checkpoints[index], 'checkpoint').state,
+    }));
+    const differing = pairs.find(({ expected, found }) => checker.compare(expected, found).length > 0);
+    const pauses = differing ? second.checkpoints.map(({ longestPause }) => longestPause) : [];
+    const longest = Math.max(first.longestPause, ...pauses);
+    const needed = Math.round(1.25 * longest);
+    const hasLateReader = runs.some((run) => run.hasLateReader);
+    const isExplained = hasLateReader || needed > quietTime;
+    if (!differing && (!isExplained || isLast)) {
+      const unstableEntries = union(
+        pairs.flatMap(({ expected, found }) => checker.questions(expected, found).map(({ entry }) => entry)),
+      );
+      return this.#lacksTopic(first, checker) && !isLast ? null : this.#buildBaseline(runs, checker, unstableEntries);
+    }
+    if (differing && !isExplained && this.#shifts && !isLast) {
+      [this.#shifts, this.#tails] = [false, [0, 0]];
+      return null;
+    }
+    const atEnd =
+      differing &&
+      baselineMismatchError(checker, { before: differing.before, expected: first.end, found: second.end }, second.log);
+    const lacksWork = atEnd?.setupError.kind === 'work-varies';
+    const hasWaited = this.#tails[1] >= recoveryTimeout;
+    if (atEnd && lacksWork && hasWaited) throw atEnd;
+    if (differing && (isLast || (!isExplained && quietTime >= fullTail && !lacksWork)))
+      throw new CannotVerify({
+        kind: 'clean-runs-differ',
+        differences: checker.compare(differing.expected, differing.found),
+      });
+    const next = isExplained ? Math.max(quietTime, quietTimeFor(longest)) : fullTail;
+    this.#quietTimes = [next, next + 600];
+    // Skip the observation after the last input if it was already long enough to reveal the pauses. Work counts as
+    // missing only after the recovery timeout.
+    this.#tails =
+      lacksWork && !isExplained
+        ? [recoveryTimeout, recoveryTimeout]
+        : [hasLateReader || needed > fullTail ? fullTail : 0, 0];
+    return null;
+  }
+
+  #learn([first, second]: readonly [BaselineRun, BaselineRun]): void {
+    const seen = this.#observations;
+    const background = union(seen.background, second.startWrites);
+    const run = second.checkpoints.map(({ state }) => state);
+    this.#observations = {
+      background,
+      idleCommits: [...seen.idleCommits, ...first.idleCommits],
+      polled: union(seen.polled, first.polled),
+      shifted: second.shift ? { run, shift: second.shift } : seen.shifted,
+    };
+    const [one, other] = [first.subscriptions, second.subscriptions];
+    const { slots } = other.slots.length > one.slots.length ? other : one;
+    this.#subscriptions = { ...(other.topics.length > one.topics.length ? other : one), slots };
+    this.#idleWrites = union(this.#idleWrites, background, first.idleWrites);
+  }
+
+  #createChecker(runs: readonly BaselineRun[]): StateChecker {
+    const { input, stubs, ignore, compare } = this.resources.service;
+    const changes = runs[0]?.checkpoints.slice(1).flatMap((each) => each.changes) ?? [];
+    const fetchedBefore = changes.flatMap(({ rows, fetched }) => (rows.length > 0 ? fetched : []));
+    return new StateChecker({
+      ...this.#observations,
+      ...{
+        input,
+        ignore,
+        compare,
+        answers: stubs.flatMap(({ routes }) => routes.map(({ body }) => body)),
+        readTopics: this.#subscriptions.topics,
+      },
+      runs: runs.map(({ checkpoints }) => checkpoints.map(({ state }) => state)),
+      commits: extractCommits(changes),
+      ...(multiDatabaseNames(this.resources.service).length > 0 && { fetchedBefore }),
+      shifted: runs.length > 0 ? this.#observations.shifted : null,
+    });
+  }
+
+  /** Whether a relay may be waiting for a missing topic that the next attempt will create. */
+  #lacksTopic({ topicGuesses, log }: BaselineRun, checker: StateChecker): boolean {
+    if (this.resources.service.elsewhere.relay || checker.roles.tablesWithRole('unsent-outbox').length === 0)
+      return false;
+    if (this.#addGuessedTopics(topicGuesses)) return true;
+    if (mentionsUnknownTopic(log)) throw new CannotVerify({ kind: 'unknown-topic' }, log);
+    return false;
+  }
+
+  /** Adds guessed topics, at most once and never on a real cluster. Returns whether any topic was added. */
+  #addGuessedTopics(names: readonly string[]): boolean {
+    const { service, realKafka } = this.resources;
+    if (this.#guesses !== null || realKafka) return false;
+    const spelling = (name: string) => name.replaceAll('.', '_');
+    const taken = new Set([...service.topics.map(({ name }) => name), ...this.#subscriptions.topics].map(spelling));
+    this.#guesses = names.filter((name) => !taken.has(spelling(name)));
+    this.#addTopics(this.#guesses);
+    return this.#guesses.length > 0;
+  }
+
+  #addTopics(names: readonly string[]): void {
+    const { service } = this.resources;
+    const topics = [...service.topics, ...names.map((name) => ({ name, partitions: 1 }))];
+    [this.resources, this.#tails] = [{ ...this.resources, service: { ...service, topics } }, [this.#fullTail, 0]];
+  }
+
+  #buildBaseline(
+    runs: readonly [BaselineRun, BaselineRun],
+    checker: StateChecker,
+    unstableEntries: readonly string[],
+  ): Baseline {
+    const { service } = this.resources;
+    const isUsed = (topic: string) => runs[0].end.records.some((record) => record.topic === topic);
+    const topics = service.topics.filter(({ name }) => !this.#guesses?.includes(name) || isUsed(name));
+    // If baseline startup was allowed to exceed the timeout, an equally slow restart after a kill must not count as
+    // stuck.
+    const startTimeout = Math.max(service.startTimeout, ...runs.map((run) => 2 * run.startMilliseconds));
+    const resources = { ...this.resources, service: { ...service, topics, startTimeout } };
+    return {
+      resources,
+      runs,
+      checker,
+      subscriptions: this.#subscriptions,
+      quietTime: this.#quietTimes[0] ?? 0,
+      idleWrites: this.#idleWrites,
+      mayShift: this.#shifts,
+      unstableEntries,
+    };
+  }
+}
+
+/** Runs both tasks. If one fails, the other is aborted and awaited before this rejects. */
+async function runBoth<One, Other>(
+  one: (signal: AbortSignal) => Promise<One>,
+  other: (signal: AbortSignal) => Promise<Other>,
+  isParallel: boolean,
+  outer: AbortSignal,
+): Promise<[One, Other]> {
+  if (!isParallel) return [await one(outer), await other(outer)];
+  const failed = new AbortController();
+  const signal = AbortSignal.any([outer, failed.signal]);
+  const runs = [one(signal), other(signal)] as const;
+  await Promise.all(runs.map((run) => run.catch((error: unknown) => failed.abort(error))));
+  failed.signal.throwIfAborted();
+  return Promise.all(runs);
+}

@@ -1,0 +1,48 @@
+import type { State } from '../model/state.js';
+import type { Service } from '../service-file/service.js';
+
+/** Thrown when the service needs these topics, and its Kafka client does not create them automatically. */
+export class MissingTopics extends Error {
+  constructor(readonly topics: readonly string[]) {
+    super('missing topics');
+  }
+}
+
+/**
+ * Thrown when a topic is missing but its name is unknown, because the client searched the full topic list, as kafka-go
+ * does.
+ */
+export class UnnamedTopic extends Error {
+  constructor(
+    readonly guesses: readonly string[],
+    readonly log: readonly string[],
+  ) {
+    super('unnamed topic');
+  }
+}
+
+const maxGuesses = 60;
+
+export const mentionsUnknownTopic = (log: readonly string[]): boolean =>
+  log.some((line) => /unknown.?topic/i.test(line));
+
+/** Returns the words in the service file, the new rows and the log that could be topic names. */
+export function guessTopics(
+  { env, processes, files }: Service,
+  [start, end]: readonly State[],
+  log: readonly string[],
+): string[] {
+  const settings = [env, ...processes.map((each) => each.env)].flatMap((each) => Object.values(each));
+  const newRows = (end?.tables ?? []).flatMap(({ name, rows }) =>
+    rows.length > (start?.tables.find((each) => each.name === name)?.rows.length ?? 0) ? rows.slice(-5) : [],
+  );
+  const values = newRows.flat().filter((value) => value !== null && !/[\s{]/.test(value));
+  const lines = [...log, ...files.flatMap(({ text }) => text.split('\n'))].filter((line) => /topic/i.test(line));
+  const texts = [...settings, ...values, ...processes.map(({ run }) => run), ...lines];
+  const words = texts.flatMap((text) => text?.replace(/\$\{[^}]*\}/g, ' ').match(/[\w.-]+/g) ?? []);
+  const names = words.filter((word) => /^[a-z][\w.-]{1,100}$/i.test(word));
+  // Kafka rejects two topic names that differ only in `.` and `_`.
+  return [...new Map(names.toReversed().map((name) => [name.replaceAll('.', '_'), name])).values()]
+    .reverse()
+    .slice(0, maxGuesses);
+}

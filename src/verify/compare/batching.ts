@@ -1,0 +1,79 @@
+import type { Difference, Item, Question } from './difference.js';
+import { placeKey } from './entries.js';
+import { groupBy } from './groups.js';
+import { ignoreEntriesFor } from './roles/comparison-rules.js';
+import { scan } from './scan.js';
+
+export interface BatchingContext {
+  /** The values in the bodies of the backlog's inputs. */
+  readonly values: readonly string[];
+  readonly inputs: number;
+  /** The tables written by fewer commits than in the baseline. */
+  readonly rarelyWritten: ReadonlySet<string>;
+}
+
+/**
+ * Returns the questions for a backlog whose differences could all result from batching, such as one summary row per
+ * fetch, one call per batch or a batch counter. Returns null if batching cannot explain every difference.
+ */
+export function batchingQuestions(differences: readonly Difference[], batching: BatchingContext): Question[] | null {
+  const places = [...groupBy(differences, ({ place }) => placeKey(place)).values()];
+  if (!places.every((group) => isMerged(group, batching) || group.every((each) => countsBatches(each, batching))))
+    return null;
+  return places.flatMap((group) => {
+    const entries = isMerged(group, batching) ? group.map(({ place }) => place.name) : group.flatMap(ignoreEntriesFor);
+    return [...new Set(entries)].map((entry) => ({ entry, isByName: false, isOfGrouping: true, differences: group }));
+  });
+}
+
+const itemValues = (item: Item): string[] => item.flatMap(([, value]) => value ?? []);
+const splitWords = (texts: readonly string[]): string[] =>
+  texts.flatMap((text) => [text, ...text.split(/[\s"',:=&[\]{}]+/)]);
+const sum = (texts: readonly string[]): number => texts.reduce((total, text) => total + Number(text), 0);
+
+/**
+ * Whether several items were merged into fewer items that still contain every input value, or the sum of those values.
+ */
+function isMerged(group: readonly Difference[], { values, inputs }: BatchingContext): boolean {
+  const [{ count } = { count: { found: 0, expected: 0 } }] = group;
+  if (count.found === 0 || count.found >= count.expected) return false;
+  // If events or calls are missing and nothing replaces them, they may be lost. They may have differed from the rest
+  // only in an id or in binary data.
+  if (group.every(({ kind, place }) => kind === 'missing' && place.kind !== 'table')) return false;
+  const fieldsOnSide = (side: 'expected' | 'found', kind: Difference['kind']): Item =>
+    group.flatMap((each) =>
+      each.kind === 'changed'
+        ? each.fields.map((field) => [field.field, field[side]] as const)
+        : each.kind === kind
+          ? each.item
+          : [],
+    );
+  const [removed, added] = [fieldsOnSide('expected', 'missing'), fieldsOnSide('found', 'extra')];
+  const kept = new Set(
+    splitWords([
+      ...itemValues(added),
+      ...group.flatMap((each) => (each.kind === 'changed' ? itemValues(each.item) : [])),
+    ]),
+  );
+  // A number no larger than the backlog size may be an id or a batch size.
+  const isFromInput = (word: string) =>
+    !(Number(word) <= inputs) && values.some((value) => value === word || Number(value) === Number(word));
+  return [...groupBy(removed, ([field]) => field)].every(([field, cells]) => {
+    const lost = splitWords(itemValues(cells)).filter((word) => isFromInput(word) && !kept.has(word));
+    return lost.length === 0 || sum(itemValues(cells)) === sum(itemValues(added.filter(([name]) => name === field)));
+  });
+}
+
+/** Whether the difference is a batch id or a batch count, in a table written by fewer commits than in the baseline. */
+function countsBatches(difference: Difference, { inputs, rarelyWritten }: BatchingContext): boolean {
+  const isId = (text: string | null) => scan(text ?? '').some(({ kind }) => kind === 'id');
+  const isNear = (one: string | null, other: string | null) =>
+    Math.abs(Number(one ?? 'x') - Number(other ?? 'x')) < inputs;
+  return (
+    difference.kind === 'changed' &&
+    difference.fields.every(
+      ({ found, expected }) =>
+        rarelyWritten.has(difference.place.name) && ((isId(found) && isId(expected)) || isNear(found, expected)),
+    )
+  );
+}

@@ -1,0 +1,158 @@
+import type { State, Table } from '../model/state.js';
+import type { IgnoredItem, Place } from './difference.js';
+import { type MergedFacts, mergeDuplicates } from './duplicates.js';
+import { type Entry, fieldKey, type Leaf } from './entries.js';
+import { type Cell, type Fact, idPart, normalizeFact, wildcardPart } from './facts.js';
+import { addTo } from './groups.js';
+import { type Matching, match } from './matching.js';
+import { findMismatches, type Mismatch } from './mismatches.js';
+import { isHeuristic, isIgnoredRole, type Role, type RoleFilter } from './roles/role.js';
+import type { Roles } from './roles/roles.js';
+import type { Seed } from './seed.js';
+import { matchTimes } from './times.js';
+
+export interface Comparison {
+  readonly expected: readonly Fact[];
+  readonly found: readonly Fact[];
+  readonly matching: Matching;
+  readonly mismatches: readonly Mismatch[];
+}
+
+/** Identifies a row by its primary key. An entry without one is its own identity. */
+function rowKey(entry: Entry): string | Entry {
+  const key = entry.leaves.filter(({ column }) => column?.isKey && column.sequence === null).map(({ text }) => text);
+  return key.length > 0 ? JSON.stringify([entry.place.name, key]) : entry;
+}
+
+/**
+ * Compares states, applying the roles that `trusts` accepts. Anything with another role is compared as business data.
+ */
+export class StateComparator {
+  constructor(
+    private readonly roles: Roles,
+    private readonly seed: Seed,
+    private readonly trusts: RoleFilter,
+    /** Called for each place or field that is normalized or ignored based on evidence. */
+    private readonly onIgnored: (setAside: IgnoredItem) => void = () => {},
+  ) {}
+
+  compare(expectedState: State, foundState: State): Comparison {
+    const states = [expectedState, foundState].map((state) => this.withCleanedRows(state));
+    const entries = states.map((state) => this.seed.entries(state, states, this.isCompared));
+    const sides = entries.map((each) => this.toFacts(each));
+    const matched = matchTimes(
+      sides.flatMap((facts, side) =>
+        facts.flatMap(({ entry, cells }) =>
+          cells.map(({ leaf, parts }) => ({
+            field: fieldKey(entry, leaf),
+            parts,
+            period: (states[side] ?? foundState).period,
+          })),
+        ),
+      ),
+    );
+    const timed = (cell: Cell) => ({ ...cell, parts: cell.parts.map(matched) });
+    const [mergedExpected, mergedFound] = sides.map((facts) =>
+      this.merge(facts.map((fact) => ({ ...fact, cells: fact.cells.map(timed) }))),
+    );
+    const [expected = [], found = []] = [mergedExpected?.facts, mergedFound?.facts];
+    const matching = match(expected, found);
+    // An inbox may record a duplicate by updating the row of the first delivery.
+    const isNote = (entry: Entry) =>
+      entry.table !== null &&
+      this.roles.placeRole(entry.place, entry.table).kind === 'inbox' &&
+      this.isIgnoredEntry(entry);
+    const noted = new Set(entries[1]?.filter(isNote).map(rowKey));
+    const extra = matching.extra.filter((fact) => !mergedFound?.harmless.has(fact));
+    const failed = extra.length > 0 ? this.groupFailedRows(found) : new Map<string, Role[]>();
+    const isFailedAttempt = (fact: Fact) => {
+      const role = failed.get(normalizeFact(fact))?.pop();
+      return role !== undefined && this.trusts(role);
+    };
+    const mismatches = findMismatches({ ...matching, extra }, expected).filter(({ kind, fact }) =>
+      kind === 'missing' ? !noted.has(rowKey(fact.entry)) : kind !== 'extra' || !isFailedAttempt(fact),
+    );
+    return { expected, found, matching, mismatches };
+  }
+
+  merge(facts: readonly Fact[]): MergedFacts {
+    return mergeDuplicates(facts, this.roles, (role) => {
+      if (role.kind === 'login' || role.kind === 'read')
+        this.appliesRole(role, { kind: 'stub', name: role.entry.replace('copies of ', '') }, null, role.kind);
+      return this.trusts(role);
+    });
+  }
+
+  readonly isCompared = (table: Table): boolean => !this.isIgnoredPlace({ kind: 'table', name: table.name }, table);
+
+  toFacts(entries: readonly Entry[]): Fact[] {
+    return entries.flatMap((entry) => {
+      if (this.isIgnoredPlace(entry.place, entry.table) || this.isIgnoredEntry(entry)) return [];
+      return [{ entry, cells: entry.leaves.flatMap((leaf) => this.toCell(entry, leaf) ?? []), copies: 1 }];
+    });
+  }
+
+  /**
+   * Restores the outbox rows that the service deleted after publishing, so that cleanup does not count as a difference.
+   */
+  withCleanedRows(state: State): State {
+    if (state.deleted.length === 0) return state;
+    const tables = state.tables.map((table) => {
+      const rows = state.deleted.flatMap((each) => (each.table === table.name ? [each.row] : []));
+      if (rows.length === 0 || !this.roles.isCleanedUp(table.name)) return table;
+      this.onIgnored({ place: { kind: 'table', name: table.name }, field: null, why: 'cleanup' });
+      return { ...table, rows: [...table.rows, ...rows] };
+    });
+    return { ...state, tables };
+  }
+
+  /**
+   * Groups failed rows by normalized content, because the matching may have paired a failed row instead of an equal
+   * successful one.
+   */
+  private groupFailedRows(facts: readonly Fact[]): Map<string, Role[]> {
+    const rows = new Map<string, Role[]>();
+    for (const fact of facts) {
+      const role = this.roles.failedRowRole(fact.entry);
+      if (role) addTo(rows, normalizeFact(fact), role);
+    }
+    return rows;
+  }
+
+  private toCell(entry: Entry, leaf: Leaf): Cell | null {
+    const { place } = entry;
+    const role = this.roles.fieldRole(entry, leaf);
+    if (isIgnoredRole(role) && this.appliesRole(role, place, leaf.field, role.kind)) return null;
+    const mark = isIgnoredRole(role) ? null : this.roles.faultMarkRole(entry, leaf);
+    if (mark && this.trusts(mark)) return this.toCell(entry, mark.baselineValue);
+    // A null counts as a missing field, so an object whose fields are all ignored equals null or an empty object.
+    if (leaf.text === null || leaf.text === '{}') return null;
+    if (role.kind === 'stamp' && this.appliesRole(role, place, leaf.field, 'time'))
+      return { leaf, parts: [wildcardPart(leaf.text)] };
+    const parts = this.roles.splitValue(entry, leaf);
+    if (role.kind === 'number-id' && parts.every(({ kind }) => kind === 'text') && this.trusts(role))
+      return { leaf, parts: [idPart('sequence', leaf.text, `${fieldKey(entry, leaf)} ${leaf.text}`)] };
+    for (const { kind } of parts) if (kind !== 'text') this.onIgnored({ place, field: leaf.field, why: kind });
+    // In a row, an offset only identifies the delivery that wrote it, so any value is accepted. In an event, it may be
+    // the event id.
+    return {
+      leaf,
+      parts: entry.table ? parts.map((part) => (part.kind === 'offset' ? wildcardPart(part.text) : part)) : parts,
+    };
+  }
+
+  private isIgnoredPlace(place: Place, table: Table | null): boolean {
+    const role = this.roles.placeRole(place, table);
+    return isIgnoredRole(role) && this.appliesRole(role, place, null, role.kind);
+  }
+
+  private isIgnoredEntry(entry: Entry): boolean {
+    const role = this.roles.entryRole(entry);
+    return role !== null && this.appliesRole(role, entry.place, null, role.kind);
+  }
+
+  private appliesRole(role: Role, place: Place, field: string | null, why: IgnoredItem['why'] | 'note'): boolean {
+    if (!isHeuristic(role) && why !== 'note') this.onIgnored({ place, field, why });
+    return this.trusts(role);
+  }
+}

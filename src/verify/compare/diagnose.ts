@@ -1,0 +1,226 @@
+import type { State } from '../model/state.js';
+import type { Diagnosis, Place } from './difference.js';
+import { type Entry, placeKey, rowEntry } from './entries.js';
+import { cellIds, type Fact } from './facts.js';
+import { groupBy } from './groups.js';
+import type { ChangedField, Mismatch } from './mismatches.js';
+import type { Roles } from './roles/roles.js';
+import { scan } from './scan.js';
+
+export interface DiagnosisInput {
+  readonly mismatches: readonly Mismatch[];
+  readonly expected: readonly Fact[];
+  readonly found: readonly Fact[];
+  readonly roles: Roles;
+  /** All entries in the found state, including those that only record a failed attempt. */
+  readonly entries: readonly Entry[];
+  /** The baseline states before and after the input that the fault hit. */
+  readonly before: State;
+  readonly after: State;
+  /** The places that this input changes in the baseline. */
+  readonly touched: readonly Place[];
+}
+
+/** The limit on changed rows, because a diagnosis looks up each of them in two states. */
+const MAX_CHANGED = 200;
+
+const placeOf = ({ fact }: Mismatch): string => placeKey(fact.entry.place);
+const isRow = ({ fact }: Mismatch): boolean => fact.entry.table !== null;
+const isOutbox = (place: Place, { roles }: DiagnosisInput): boolean => roles.kindOf(place).endsWith('outbox');
+const holdsMessages = (place: Place, evidence: DiagnosisInput): boolean =>
+  isOutbox(place, evidence) || evidence.roles.kindOf(place) === 'inbox';
+
+/** Classifies a difference. Duplicated work is checked first, so that a mere warning cannot hide it. */
+export function diagnose(evidence: DiagnosisInput): Diagnosis {
+  const { mismatches, touched } = evidence;
+  const deviations = mismatches
+    .filter(({ kind }) => kind === 'changed')
+    .slice(0, MAX_CHANGED)
+    .flatMap((each) => findDeviations(each, evidence));
+  const has = (direction: ValueDeviation['direction'], isCertain: boolean) =>
+    deviations.some((deviation) => deviation.direction === direction && deviation.isCertain === isCertain);
+  const missing = mismatches.filter(({ kind }) => kind === 'missing');
+  const extra = mismatches.filter(
+    ({ kind, fact }) => kind === 'extra' && !evidence.roles.isDeadLettered(fact.entry, true),
+  );
+  const events = [...extra, ...mismatches.filter(({ kind }) => kind === 'changed')];
+  const phantoms = new Set(events.filter(isPhantomIn(evidence)));
+  const [lacking, surplus] = [groupBy(missing, placeOf), groupBy(extra, placeOf)];
+  const isTouched = ({ fact }: Mismatch) => touched.some((place) => placeKey(place) === placeKey(fact.entry.place));
+  const isSurplus = (each: Mismatch) =>
+    (surplus.get(placeOf(each))?.length ?? 0) > (lacking.get(placeOf(each))?.length ?? 0);
+  const duplicates = extra.filter(
+    (each) => each.kind === 'extra' && each.isCopy && !phantoms.has(each) && isSurplus(each),
+  );
+  if (has('further', true) || duplicates.length > 0) return { name: 'doubled' };
+
+  if (phantoms.size > 0) return { name: 'half-done', event: 'phantom' };
+  if (has('further', false) && missing.length === 0 && !has('short', true)) return { name: 'doubled' };
+
+  const parking = findDeadLetterPlace(
+    evidence,
+    missing.length > 0 || deviations.some(({ direction }) => direction === 'short'),
+  );
+  if (parking !== undefined) return { name: 'parked', place: parking };
+  if (mismatches.some((each) => isRejectedStatus(each, evidence))) return { name: 'different' };
+
+  const lacksWork =
+    missing.some((each) => isRow(each) && !isOutbox(each.fact.entry.place, evidence)) || has('short', true);
+  if (missing.some((each) => !isRow(each))) {
+    const outboxes = touched.filter((place) => isOutbox(place, evidence));
+    const isInOutbox = outboxes.some(({ name }) => !lacking.has(`table ${name}`));
+    const hasRows = touched.some(({ kind }) => kind === 'table') && !lacksWork && !has('short', false);
+    return isInOutbox || hasRows ? { name: 'half-done', event: 'lost' } : { name: 'lost' };
+  }
+  if (lacksWork || missing.length > 0 || (has('short', false) && extra.length === 0)) {
+    const hasEvent =
+      touched.some(({ kind }) => kind === 'topic') &&
+      mismatches.every((each) => isRow(each) || each.kind === 'changed');
+    const lacksNewRow = missing.some(isTouched) || has('short', true);
+    return hasEvent && lacksNewRow && !touched.some((place) => isOutbox(place, evidence))
+      ? { name: 'half-done', event: 'phantom' }
+      : { name: 'lost' };
+  }
+  if (extra.some((each) => isTouched(each) && isSurplus(each))) return { name: 'doubled' };
+  if (
+    extra.length > 0 &&
+    !mismatches.some(isRow) &&
+    extra.every(({ fact }) => fact.entry.call === null) &&
+    touched.length === 0
+  ) {
+    return { name: 'half-done', event: 'phantom' };
+  }
+  return { name: 'different' };
+}
+
+/**
+ * Returns a predicate for phantom events. A phantom refers to a missing row, in a field that refers to stored rows in
+ * the baseline.
+ */
+function isPhantomIn(evidence: DiagnosisInput): (mismatch: Mismatch) => boolean {
+  const { expected, found } = evidence;
+  const stored = (facts: readonly Fact[]) =>
+    new Set(
+      facts.flatMap(({ entry, cells }) =>
+        entry.table === null || evidence.roles.holdsOnlyMessages(entry.place) ? [] : cells.flatMap(cellIds),
+      ),
+    );
+  const [ours, theirs] = [stored(expected), stored(found)];
+  const pointers = new Set(
+    expected.flatMap(({ entry, cells }) =>
+      cells
+        .filter((cell) => cellIds(cell).some((id) => ours.has(id)))
+        .map(({ leaf }) => `${placeKey(entry.place)} ${leaf.field}`),
+    ),
+  );
+  return ({ fact: { entry, cells } }) =>
+    entry.place.kind === 'topic' &&
+    cells.some(
+      (cell) =>
+        pointers.has(`${placeKey(entry.place)} ${cell.leaf.field}`) &&
+        cellIds(cell).length > 0 &&
+        !cellIds(cell).some((id) => theirs.has(id)),
+    );
+}
+
+/**
+ * Finds the place where the service dead-lettered a message. A stored message also counts as a dead letter if its work
+ * is missing.
+ */
+function findDeadLetterPlace({ mismatches, entries, roles }: DiagnosisInput, lacksWork: boolean): Place | undefined {
+  const waiting = new Set(
+    mismatches.flatMap(({ kind, fact }) => (kind === 'missing' ? [] : JSON.stringify(fact.entry.item))),
+  );
+  const isNamed = ({ place }: Entry) => roles.kindOf(place) === 'dead-letters';
+  // If the service published a failure event, the outbox row that says "failed" is that event, not a dead letter.
+  const hasAnswered = mismatches.some(({ kind, fact }) => kind === 'changed' && fact.entry.place.kind === 'topic');
+  const isParked = (entry: Entry) => {
+    if (hasAnswered && roles.kindOf(entry.place) === 'outbox') return false;
+    const isWaiting = waiting.has(JSON.stringify(entry.item));
+    return (
+      (lacksWork || (isWaiting && (isNamed(entry) || entry.table !== null))) && roles.isDeadLettered(entry, isWaiting)
+    );
+  };
+  return entries.find(isParked)?.place;
+}
+
+/** Whether the service turned a transient error into a different final status, such as "rejected". */
+function isRejectedStatus(mismatch: Mismatch, evidence: DiagnosisInput): boolean {
+  const { entry } = mismatch.fact;
+  const areWords = ({ expected, found }: ChangedField) =>
+    [expected, found].every((cell) => /^[\p{L}_. -]{2,40}$/u.test(cell?.leaf.text ?? ''));
+  if (mismatch.kind === 'changed' && entry.place.kind === 'topic') return mismatch.changes.some(areWords);
+  if (mismatch.kind !== 'changed' || entry.table === null || holdsMessages(entry.place, evidence)) return false;
+  const old = findRow(evidence.before, mismatch.expected.entry);
+  return mismatch.changes.some(
+    ({ expected, found, path }) =>
+      areWords({ expected, found, path }) &&
+      found !== undefined &&
+      found.leaf.text !== old?.leaves.find((leaf) => leaf.path === path)?.text &&
+      !found.leaf.text?.startsWith(expected?.leaf.text ?? '') &&
+      !evidence.roles.isUnfinished(entry, found.leaf),
+  );
+}
+
+/**
+ * Whether a value changed more (`further`) or less (`short`) than in the baseline. `isCertain` is set if the row
+ * existed before the input.
+ */
+interface ValueDeviation {
+  readonly direction: 'further' | 'short';
+  readonly isCertain: boolean;
+}
+
+function findDeviations(mismatch: Mismatch, evidence: DiagnosisInput): ValueDeviation[] {
+  const { before, after, roles } = evidence;
+  if (mismatch.kind !== 'changed' || mismatch.fact.entry.table === null) return [];
+  if (isOutbox(mismatch.fact.entry.place, evidence)) return [];
+  const [old, next] = [findRow(before, mismatch.expected.entry), findRow(after, mismatch.expected.entry)];
+  return mismatch.changes.flatMap((change) => {
+    const textIn = (entry: Entry | undefined) => entry?.leaves.find(({ path }) => path === change.path)?.text;
+    const { found } = change;
+    const isUnfinished = found && found.leaf.type !== 'number' && roles.isUnfinished(mismatch.fact.entry, found.leaf);
+    const direction = isUnfinished ? 'short' : deviationDirection(change, textIn(old), textIn(next));
+    return direction === null ? [] : [{ direction, isCertain: old !== undefined }];
+  });
+}
+
+function deviationDirection(
+  { expected, found, path }: ChangedField,
+  old: string | null | undefined,
+  next: string | null | undefined,
+): ValueDeviation['direction'] | null {
+  if (expected === undefined) return path.includes('[') ? 'further' : null;
+  const [ours, theirs] = [expected.leaf.text, found?.leaf.text ?? null];
+  if (theirs === null || theirs === old) return 'short';
+  if (ours === null || cellIds(expected).length > 0 || expected.leaf.column?.references) return null;
+  const start = old === undefined || old === null ? 0 : numericValue(old);
+  // Later inputs may move the value the other way, so take the direction from the change made by the faulted input.
+  const step = (typeof next === 'string' && numericValue(next) - start) || numericValue(ours) - start;
+  const error = (numericValue(theirs) - numericValue(ours)) * step;
+  if (error > 0 || error < 0) return error > 0 ? 'further' : 'short';
+  // Handle strings and arrays that grow by appending.
+  const [grown, full] = [theirs.replace(/\}$/, ''), ours.replace(/\}$/, '')];
+  if (typeof old !== 'string' || grown === full) return null;
+  return grown.startsWith(full) ? 'further' : full.startsWith(grown) ? 'short' : null;
+}
+
+/** The value of a number, or the instant of a time; NaN for anything else. */
+function numericValue(text: string): number {
+  const [token, ...rest] = scan(text);
+  if (token?.kind === 'time' && rest.length === 0) return token.instant;
+  return text === '' ? Number.NaN : Number(text.replace(/^(-?)\$/, '$1').replaceAll(',', ''));
+}
+
+/**
+ * Finds the same row in another checkpoint of the same run. If the table has no primary key, the first column is used.
+ */
+function findRow(state: State, entry: Entry): Entry | undefined {
+  const table = state.tables.find(({ name }) => name === entry.place.name);
+  if (table === undefined) return undefined;
+  const keys = table.columns.flatMap(({ isKey }, index) => (isKey ? [index] : []));
+  const isSame = (row: readonly (string | null)[]) =>
+    (keys.length > 0 ? keys : [0]).every((index) => row[index] === entry.item[index]?.[1]);
+  const row = table.rows.length === 1 && keys.length === 0 ? table.rows[0] : table.rows.find(isSame);
+  return row && rowEntry(table, row);
+}

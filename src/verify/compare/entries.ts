@@ -1,0 +1,250 @@
+import { compareStrings } from '../../common/base/compare.js';
+import type { LogRecord } from '../../common/model/record.js';
+import type { Call, Column, Table } from '../model/state.js';
+import { decodeBytes, isBinary } from './binary.js';
+import { withSnapshotAsInsert } from './change-event.js';
+import type { Item, Place } from './difference.js';
+
+/** One scalar value of an entry: a column, or a value nested in its JSON. */
+export interface Leaf {
+  /** The full path, such as `payload.items[0].id`. */
+  readonly path: string;
+  /** The path without array indexes. */
+  readonly field: string;
+  /** The last segment of the path. */
+  readonly name: string;
+  readonly text: string | null;
+  /**
+   * `word` is a boolean, an enum or an empty container. `time` is a timestamp that was encoded as an array or object,
+   * converted to ISO format.
+   */
+  readonly type: 'text' | 'number' | 'word' | 'time';
+  /** The column that holds the leaf; null outside tables. */
+  readonly column: Column | null;
+}
+
+/** A row, a record or a call. */
+export interface Entry {
+  readonly place: Place;
+  readonly item: Item;
+  readonly leaves: readonly Leaf[];
+  readonly table: Table | null;
+  readonly call: Call | null;
+}
+
+export type Row = Table['rows'][number];
+type Position = Pick<Leaf, 'path' | 'field' | 'name' | 'column'>;
+
+export const placeKey = ({ kind, name }: Place): string => `${kind} ${name}`;
+export const fieldKey = ({ place }: Entry, { field }: Leaf): string => `${placeKey(place)} ${field}`;
+
+/** Splits a name in any style, such as `lastErrorAt`, `last_error_at` or `X-Last-Error`, into lowercase words. */
+export function splitName(name: string): string[] {
+  return name
+    .replace(/([\p{Ll}\d])(\p{Lu})/gu, '$1 $2')
+    .replace(/(\p{Lu})(\p{Lu}\p{Ll}{2})/gu, '$1 $2')
+    .toLowerCase()
+    .split(/[^\p{L}\d]+/u)
+    .filter((word) => word !== '');
+}
+
+const NUMBER_TYPES = /^(int[248]|numeric|float[48]|money|oid)$/;
+/** Deeper JSON is compared as text. */
+const MAX_DEPTH = 40;
+/** Marks a number that is parsed as a string, because a double would round a 64-bit id. */
+const NUMBER = '\u0000#';
+
+const root = (name: string, column: Column | null = null): Position => ({ path: name, field: name, name, column });
+const child = (at: Position, name: string): Position => ({
+  path: `${at.path}.${name}`,
+  field: `${at.field}.${name}`,
+  name,
+  column: at.column,
+});
+const leafAt = ({ path, field, name, column }: Position, text: string | null, type: Leaf['type']): Leaf => ({
+  path,
+  field,
+  name,
+  column,
+  text,
+  type,
+});
+
+export function rowEntry(table: Table, row: Row): Entry {
+  const leaves: Leaf[] = [];
+  const item = table.columns.map((column, index) => {
+    const value = row[index] ?? null;
+    const at = root(column.name, column);
+    if (NUMBER_TYPES.test(column.type)) leaves.push(leafAt(at, value, 'number'));
+    else if (column.type === 'bool' || column.type === 'enum') leaves.push(leafAt(at, value, 'word'));
+    else if (column.type === 'bytea' && value !== null) addBytes(leaves, at, Buffer.from(value.slice(2), 'hex'), 0);
+    else addText(leaves, at, value, 0);
+    return [column.name, value] as const;
+  });
+  return { place: { kind: 'table', name: table.name }, item, leaves, table, call: null };
+}
+
+export function recordEntry(record: LogRecord): Entry {
+  const leaves: Leaf[] = [];
+  addValue(leaves, root('key'), decodeJavaInteger(record.key));
+  addValue(leaves, root('value'), record.value);
+  const headers = record.headers.toSorted(([one], [other]) => compareStrings(one, other));
+  for (const [name, value] of headers) addValue(leaves, child(root('headers'), name), decodeJavaInteger(value));
+  const item: Item = [
+    ['key', record.key],
+    ['value', record.value],
+    ...record.headers.map(([name, value]) => [`headers.${name}`, value] as const),
+  ];
+  return {
+    place: { kind: 'topic', name: record.topic },
+    item,
+    leaves: withSnapshotAsInsert(leaves),
+    table: null,
+    call: null,
+  };
+}
+
+/** Reads a small number as Java's `LongSerializer` and `IntegerSerializer` write it. */
+function decodeJavaInteger(text: string | null): string | null {
+  if (text === null || (text.length !== 4 && text.length !== 8) || !text.startsWith('\0\0')) return text;
+  const bytes = Buffer.from(text);
+  return bytes.length === text.length ? String(Number.parseInt(bytes.toString('hex'), 16)) : text;
+}
+
+/** Converts a call to an entry, keeping only the headers that `isKey` accepts. */
+export function callEntry(call: Call, isKey: (name: string) => boolean): Entry {
+  const [path = '', ...query] = call.path.split('?');
+  const leaves = [leafAt(root('request'), `${call.method.toUpperCase()} ${path}`, 'text')];
+  addForm(leaves, root('query'), query.join('?'));
+  const contentType = call.headers['content-type'] ?? '';
+  const boundary = /boundary="?([^";]+)/.exec(contentType)?.[1];
+  if (contentType.includes('x-www-form-urlencoded') && !/^\s*[[{]/.test(call.body)) {
+    addForm(leaves, root('body'), call.body);
+  } else addValue(leaves, root('body'), boundary ? call.body.replaceAll(boundary, '') : call.body);
+  const keys = Object.entries(call.headers).filter(([name]) => isKey(name));
+  for (const [name, value] of keys) addText(leaves, child(root('headers'), name), value, 0);
+  const item: Item = [
+    ['request', `${call.method} ${call.path}`],
+    ['body', call.body],
+    ...keys.map(([name, value]) => [`headers.${name}`, value] as const),
+  ];
+  return { place: { kind: 'stub', name: call.stub }, item, leaves, table: null, call };
+}
+
+export function flattenText(name: string, text: string | null): Leaf[] {
+  const leaves: Leaf[] = [];
+  addText(leaves, root(name), text, 0);
+  return leaves;
+}
+
+/** Like `flattenText`, but the text may also encode binary data. */
+export function flattenValue(name: string, text: string | null): Leaf[] {
+  const leaves: Leaf[] = [];
+  addValue(leaves, root(name), text);
+  return leaves;
+}
+
+function addForm(leaves: Leaf[], at: Position, text: string): void {
+  const form = new URLSearchParams(text);
+  form.sort();
+  for (const [name, value] of form) addText(leaves, child(at, name), value, 0);
+}
+
+/** Adds the leaves of a record key, value or header, or of a call body. Data that is not UTF-8 arrives hex-encoded. */
+function addValue(leaves: Leaf[], at: Position, text: string | null): void {
+  const isContent = at.path === 'value' || at.path === 'body';
+  if (text !== null && /^\\x(?:[\da-f]{2})+$/.test(text))
+    addBytes(leaves, at, Buffer.from(text.slice(2), 'hex'), 0, isContent);
+  else if (text !== null && (isBinary(text) || text.startsWith('\n')))
+    addBytes(leaves, at, Buffer.from(text), 0, isContent);
+  else addText(leaves, at, text, 0);
+}
+
+function addBytes(leaves: Leaf[], at: Position, bytes: Buffer, depth: number, isContent = false): void {
+  const read = decodeBytes(bytes, depth, isContent);
+  if (read.kind === 'text') addText(leaves, at, read.text, depth);
+  else if (read.kind !== 'message') leaves.push(leafAt(at, read.text, read.kind === 'time' ? 'time' : 'text'));
+  for (const { name, value } of read.kind === 'message' ? read.fields : []) {
+    if (typeof value === 'string') leaves.push(leafAt(child(at, name), value, 'number'));
+    else addBytes(leaves, child(at, name), value, depth + 1);
+  }
+}
+
+function addText(leaves: Leaf[], at: Position, text: string | null, depth: number): void {
+  const json = text === null || depth > MAX_DEPTH ? undefined : parseJson(text);
+  if (json === undefined) leaves.push(leafAt(at, text, 'text'));
+  else addJson(leaves, at, json, depth + 1);
+}
+
+/** Also reads JSON in Base64, which is how Go writes a payload inside an envelope. */
+function parseJson(text: string): unknown {
+  const json = /^eyJ[\w+/-]+=*$/.test(text) ? Buffer.from(text, 'base64').toString('utf8') : text;
+  if (!/^\s*[[{"]/.test(json)) return undefined;
+  try {
+    JSON.parse(json);
+    let [depth, deepest] = [0, 0];
+    const marked = json.replace(/"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*|[[\]{}]/g, (token) => {
+      if (token === '[' || token === '{') deepest = Math.max(deepest, ++depth);
+      else if (token === ']' || token === '}') depth--;
+      return /^[-\d]/.test(token) ? `"\\u0000#${token}"` : token;
+    });
+    return deepest > MAX_DEPTH ? undefined : JSON.parse(marked);
+  } catch {
+    return undefined;
+  }
+}
+
+function addJson(leaves: Leaf[], at: Position, value: unknown, depth: number): void {
+  if (typeof value === 'string') {
+    if (value.startsWith(NUMBER)) leaves.push(leafAt(at, value.slice(NUMBER.length), 'number'));
+    else addText(leaves, at, value, depth);
+    return;
+  }
+  if (typeof value !== 'object' || value === null) {
+    leaves.push(leafAt(at, value === null ? null : String(value), 'word'));
+    return;
+  }
+  const time = Array.isArray(value) ? parseTimeArray(value) : parseTimeObject(value);
+  const members = Object.entries(value);
+  if (time !== null) leaves.push(leafAt(at, time, 'time'));
+  else if (members.length === 0) leaves.push(leafAt(at, JSON.stringify(value), 'word'));
+  else if (Array.isArray(value)) {
+    for (const [index, member] of members) addJson(leaves, { ...at, path: `${at.path}[${index}]` }, member, depth + 1);
+  } else {
+    members.sort(([one], [other]) => compareStrings(one, other));
+    for (const [name, member] of members) addJson(leaves, child(at, name), member, depth + 1);
+  }
+}
+
+const parseMarkedNumber = (value: unknown): number =>
+  typeof value === 'string' ? Number(value.replace(NUMBER, '')) : Number.NaN;
+
+/** Parses Jackson's format, `[2026, 10, 3, 9, 0, 5, 120000000]`, in which trailing zeros are omitted. */
+function parseTimeArray(array: readonly unknown[]): string | null {
+  const ranges = [
+    [1970, 2200],
+    [1, 12],
+    [1, 31],
+    [0, 23],
+    [0, 59],
+    [0, 59],
+    [0, 999_999_999],
+  ] as const;
+  if (array.length < 3 || array.length === 4 || array.length > ranges.length) return null;
+  const numbers = array.map(parseMarkedNumber);
+  const fits = ranges.every(([min, max], index) => {
+    const number = numbers[index] ?? min;
+    return Number.isInteger(number) && number >= min && number <= max;
+  });
+  if (!fits) return null;
+  const [year = 0, month = 1, day = 1, hour = 0, minute = 0, second = 0, nanos = 0] = numbers;
+  return new Date(Date.UTC(year, month - 1, day, hour, minute, second, nanos / 1e6)).toISOString();
+}
+
+/** Parses a Protobuf `Timestamp`, or a Java `Instant` serialized as a bean. */
+function parseTimeObject(object: object): string | null {
+  const { seconds, epochSecond, nanos, nano, ...others } = object as Record<string, unknown>;
+  const whole = parseMarkedNumber(seconds ?? epochSecond);
+  if (!(whole >= 1e9 && whole < 1e10) || Object.keys(others).length > 0) return null;
+  return new Date(whole * 1000 + ((parseMarkedNumber(nanos ?? nano) / 1e6) % 1000 || 0)).toISOString();
+}

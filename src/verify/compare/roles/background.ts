@@ -1,0 +1,74 @@
+import type { RowChange } from '../../../common/model/sql.js';
+import type { Table } from '../../model/state.js';
+import type { Entry } from '../entries.js';
+import type { BaselineAnalysis } from './baseline-analysis.js';
+
+type Commit = readonly RowChange[];
+
+function changedColumns({ before, after }: RowChange): number[] {
+  return before && after ? after.flatMap((value, at) => (value === before[at] ? [] : at)) : [];
+}
+
+/**
+ * Separates background writes, which the service also makes while idle, from writes caused by the input. One table may
+ * have both.
+ */
+export class BackgroundWrites {
+  /** The row changes from commits that resemble no background commit. */
+  private readonly work: readonly RowChange[];
+  private readonly idle: readonly RowChange[];
+
+  constructor(private readonly observed: BaselineAnalysis) {
+    const { commits, idleCommits } = observed.observations;
+    const commitSignature = (commit: Commit) =>
+      JSON.stringify([...new Set(commit.map((row) => `${row.table} ${row.kind} ${changedColumns(row)}`))].sort());
+    const idleSignatures = new Set(idleCommits.map(commitSignature));
+    const idleDeltas = new Set(idleCommits.flat().flatMap(columnDeltas));
+    const addsInput = (row: RowChange) =>
+      columnDeltas(row).some((step) => !idleDeltas.has(step) && observed.knownValues.isInput(step));
+    this.work = commits
+      .filter((commit) => !idleSignatures.has(commitSignature(commit)) || commit.some(addsInput))
+      .flat();
+    this.idle = idleCommits.flat();
+  }
+
+  /** Whether the table receives only background writes. */
+  hasTable({ name }: Table): boolean {
+    const { observations, entries } = this.observed;
+    if (!observations.background.includes(name) || this.work.some(({ table }) => table === name)) return false;
+    return !entries.flat().some((entry) => entry.table?.name === name && this.holdsInput(entry));
+  }
+
+  hasColumn({ name, columns }: Table, column: string): boolean {
+    const at = columns.findIndex((each) => each.name === column);
+    const changes = (row: RowChange) => row.table === name && changedColumns(row).includes(at);
+    return this.observed.observations.background.includes(name) && this.idle.some(changes) && !this.work.some(changes);
+  }
+
+  /** Whether the row resembles those inserted in the background, in a table that the input also writes. */
+  hasRow(entry: Entry): boolean {
+    const { name } = entry.place;
+    if (!this.observed.observations.background.includes(name) || this.holdsInput(entry)) return false;
+    const isLike = ({ table, kind, after }: RowChange) =>
+      table === name &&
+      kind === 'insert' &&
+      entry.item.every(
+        ([, text], at) => text === after?.[at] || (/\d/.test(text ?? '') && /\d/.test(after?.[at] ?? '')),
+      );
+    return this.idle.some(isLike) && !this.work.some(isLike);
+  }
+
+  /**
+   * Whether the entry contains an input value. Only strings count, because a counter may equal an input number by
+   * chance.
+   */
+  private holdsInput({ leaves }: Entry): boolean {
+    return leaves.some(
+      (leaf) => leaf.type === 'text' && /\D/.test(leaf.text ?? '') && this.observed.knownValues.isFromInput(leaf),
+    );
+  }
+}
+
+function columnDeltas(row: RowChange): string[] {
+  return changedColumns(row).map((at) => String(Math.abs(Number(row.after?.[at]) - Number(row.before?.[at]))));
+}

@@ -1,0 +1,188 @@
+import type { RowChange } from '../../../common/model/sql.js';
+import { splitTable } from '../../model/database-names.js';
+import type { Shift, State, Table } from '../../model/state.js';
+import type { Place } from '../difference.js';
+import { type Entry, fieldKey, type Leaf, placeKey, type Row, rowEntry } from '../entries.js';
+import { addTo, groupBy } from '../groups.js';
+import type { KnownValues } from '../known-values.js';
+import { diffRows, type Seed } from '../seed.js';
+
+type Commit = readonly RowChange[];
+
+/** Below this, two measured durations are often equal by chance. */
+const LARGE_NUMBER = 30;
+
+/** The data that the servers recorded during the baseline runs. */
+export interface Observations {
+  /** The checkpoints of each baseline run; index 0 is before the first input. Empty until the baseline has run. */
+  readonly runs: readonly (readonly State[])[];
+  /** A baseline run whose sequences and offsets start higher than in the first run. It may be the second of `runs`. */
+  readonly shifted: { readonly run: readonly State[]; readonly shift: Shift } | null;
+  /** The commits of the first run, from its first input on. */
+  readonly commits: readonly Commit[];
+  /**
+   * For each of `commits`, the last offset fetched before it, by topic and partition. Set only with several databases.
+   */
+  readonly fetchedBefore?: readonly ReadonlyMap<string, number>[];
+  /** The tables that the service writes at startup or while idle. `idleCommits` has the commits made while idle. */
+  readonly background: readonly string[];
+  readonly idleCommits: readonly Commit[];
+  /** The tables that the idle service polls, and the topics that it reads. */
+  readonly polled: readonly string[];
+  readonly readTopics: readonly string[];
+}
+
+/** A row inserted by an input in the first run. */
+export interface NewRow {
+  readonly first: Entry;
+  /** The latest version of the row. For a deleted row, the one before the deletion. */
+  last: Entry;
+  /** The commit that inserted the row, if it was captured. */
+  readonly commit?: Commit;
+  /** The other tables written by that commit. */
+  readonly insertedWith: readonly string[];
+  /** Whether a later commit updated or deleted the row. */
+  isMarked: boolean;
+  isDeleted: boolean;
+}
+
+/** Indexes the baseline observations for role inference. */
+export class BaselineAnalysis {
+  /** For each run, every version of each row that is not in the seed, and the records and calls. */
+  readonly entries: readonly (readonly Entry[])[];
+  /** The tables at the end of the first run. */
+  readonly tables: readonly Table[];
+  readonly newRows = new Map<string, NewRow[]>();
+  /** The places that the input changes. */
+  readonly written = new Set<string>();
+  /** For each field, the amounts by which inputs have changed it in existing rows. NaN if the value is not a number. */
+  readonly deltas = new Map<string, number[]>();
+  private readonly values = new Map<string, Leaf[]>();
+  private readonly intermediateValues = new Set<string>();
+
+  constructor(
+    readonly observations: Observations,
+    readonly seed: Seed,
+    readonly knownValues: KnownValues,
+  ) {
+    const [first = []] = observations.runs;
+    this.entries = observations.runs.map((run) => distinctEntries(run, seed));
+    this.tables = first.at(-1)?.tables ?? [];
+    for (const entry of this.entries.flat()) {
+      if (entry.table === null) this.written.add(placeKey(entry.place));
+      for (const leaf of entry.leaves) addTo(this.values, fieldKey(entry, leaf), leaf);
+    }
+    for (const run of observations.runs)
+      for (const [index, state] of run.entries())
+        for (const table of index > 0 ? state.tables : []) this.learnDeltas(run[index - 1], table, index - 1);
+    this.followCommits();
+    for (const table of this.tables) this.addUnseenRows(table, first[0]);
+  }
+
+  /** Strips the database prefix, which says nothing about a table's role. */
+  unqualifiedName({ kind, name }: Place): string {
+    return kind === 'table' && this.observations.fetchedBefore ? splitTable(name).table : name;
+  }
+
+  /** The values of this field at the checkpoints of all runs. */
+  fieldValues(entry: Entry, leaf: Leaf): readonly Leaf[] {
+    return this.values.get(fieldKey(entry, leaf)) ?? [];
+  }
+
+  /** Whether the field has numbers that differ from row to row, and are too large to be the same in every run by chance. */
+  isComputed(entry: Entry, leaf: Leaf): boolean {
+    const counts = groupBy(this.fieldValues(entry, leaf), ({ text }) => Number(text));
+    const isSteady = [...counts.values()].every(({ length }) => length % this.entries.length === 0);
+    return isSteady && counts.size > 1 && [...counts.keys()].some((number) => Math.abs(number) >= LARGE_NUMBER);
+  }
+
+  /** Whether a row had this value before an update. For example, an order is `new` before it is `paid`. */
+  isIntermediateValue(entry: Entry, leaf: Leaf): boolean {
+    return this.intermediateValues.has(`${fieldKey(entry, leaf)} ${leaf.text}`);
+  }
+
+  /** Whether any input updates a pre-existing row of the table. */
+  isUpdated({ name, columns }: Table): boolean {
+    return columns.some((column) => this.deltas.has(`table ${name} ${column.name}`));
+  }
+
+  private learnDeltas(before: State | undefined, table: Table, input: number): void {
+    const { added, removed } = diffRows(before?.tables.find(({ name }) => name === table.name)?.rows ?? [], table.rows);
+    if (added.length > 0 || removed.size > 0) this.written.add(`table ${table.name}`);
+    // Skip a repeated input: an inbox may count its deliveries.
+    if (this.knownValues.messages[input]?.isRepeat) return;
+    const oldRows = groupBy(
+      [...removed.keys()].map((text): Row => JSON.parse(text)),
+      (row) => rowKey(table, row),
+    );
+    for (const row of added) {
+      const old =
+        oldRows.get(rowKey(table, row))?.[0] ?? (table.rows.length === 1 ? singleRow(oldRows, table) : undefined);
+      if (old === undefined) continue;
+      const texts = new Map(rowEntry(table, old).leaves.map(({ path, text }) => [path, text]));
+      const entry = rowEntry(table, row);
+      for (const leaf of entry.leaves.filter(({ path, text }) => texts.get(path) !== text))
+        addTo(this.deltas, fieldKey(entry, leaf), Number(leaf.text ?? Number.NaN) - Number(texts.get(leaf.path) ?? 0));
+    }
+  }
+
+  private followCommits(): void {
+    const current = new Map<string, NewRow>();
+    for (const commit of this.observations.commits) {
+      const names = [...new Set(commit.map(({ table }) => table))];
+      for (const { table: name, before, after } of commit) {
+        const table = this.tables.find((each) => each.name === name);
+        if (!table || !(before || after)) continue;
+        this.written.add(`table ${name}`);
+        const last = rowEntry(table, after ?? before ?? []);
+        let known = before ? current.get(JSON.stringify([name, before])) : undefined;
+        if (!before) {
+          const insertedWith = names.filter((each) => each !== name);
+          known = { first: last, last, commit, insertedWith, isMarked: false, isDeleted: false };
+          addTo(this.newRows, name, known);
+        } else {
+          const old = rowEntry(table, before);
+          for (const leaf of old.leaves) this.intermediateValues.add(`${fieldKey(old, leaf)} ${leaf.text}`);
+        }
+        if (!known) continue;
+        Object.assign(known, { last, isMarked: known.commit !== commit, isDeleted: after === null });
+        current.set(JSON.stringify([name, after]), known);
+      }
+    }
+  }
+
+  /** Adds the rows missing from the captured commits: very long rows, and rows in a table that a function created. */
+  private addUnseenRows(table: Table, start: State | undefined): void {
+    if (this.newRows.has(table.name)) return;
+    const old = start?.tables.find(({ name }) => name === table.name)?.rows ?? [];
+    const { added, removed } = diffRows(old, table.rows);
+    for (const row of removed.size > 0 ? [] : added) {
+      const first = rowEntry(table, row);
+      addTo(this.newRows, table.name, { first, last: first, insertedWith: [], isMarked: false, isDeleted: false });
+    }
+  }
+}
+
+/** Returns the primary key, or the first column if the table has none. */
+function rowKey({ columns }: Table, row: Row): string {
+  return JSON.stringify(columns.some(({ isKey }) => isKey) ? row.filter((_, at) => columns[at]?.isKey) : row[0]);
+}
+
+/** Returns the only old row of a table without a primary key. A single row can be matched without one. */
+function singleRow(oldRows: ReadonlyMap<string, Row[]>, { columns }: Table): Row | undefined {
+  return oldRows.size === 1 && !columns.some(({ isKey }) => isKey) ? [...oldRows.values()][0]?.[0] : undefined;
+}
+
+/**
+ * Returns a run's entries without duplicates. A relay may publish an event twice in just one baseline run, and the runs
+ * must still be comparable.
+ */
+export function distinctEntries(run: readonly State[], seed: Seed): Entry[] {
+  const entries = new Map<unknown, Entry>();
+  for (const state of run) {
+    const own = state === run.at(-1) ? state : { ...state, records: [], calls: [] };
+    for (const entry of seed.entries(own, [], () => true))
+      entries.set(entry.call ?? JSON.stringify([entry.place, entry.item]), entry);
+  }
+  return [...entries.values()];
+}

@@ -1,0 +1,50 @@
+// With several databases, one service's events are another's input. A row that stores a consumed event belongs to an
+// inbox, even if it looks just like the outbox row that the event came from.
+
+import type { LogRecord } from '../../../common/model/record.js';
+import { splitTable } from '../../model/database-names.js';
+import { type Entry, recordEntry } from '../entries.js';
+import type { BaselineAnalysis } from './baseline-analysis.js';
+
+const entryKey = ({ place, item }: Entry): string => JSON.stringify([place.name, item]);
+
+/** Tracks which of its own records the service had fetched when it inserted each row. Empty with a single database. */
+export class ConsumedRecords {
+  private readonly byRow = new Map<Entry, ReadonlySet<Entry>>();
+
+  constructor(
+    private readonly observed: BaselineAnalysis,
+    sent: readonly Entry[],
+  ) {
+    const { commits, fetchedBefore, runs } = observed.observations;
+    if (!fetchedBefore) return;
+    const byKey = new Map(sent.map((entry) => [entryKey(entry), entry]));
+    const records = (runs[0]?.at(-1)?.records ?? []).map(
+      (each) => [each, byKey.get(entryKey(recordEntry(each)))] as const,
+    );
+    const byCommit = new Map(
+      commits.map((commit, at) => {
+        const isFetched = ({ topic, partition, offset }: LogRecord) =>
+          offset <= (fetchedBefore[at]?.get(`${topic} ${partition}`) ?? -1);
+        return [commit, new Set(records.flatMap(([record, entry]) => (entry && isFetched(record) ? entry : [])))];
+      }),
+    );
+    for (const { first, last, commit } of [...observed.newRows.values()].flat()) {
+      const arrived = commit && byCommit.get(commit);
+      if (arrived) this.byRow.set(first, arrived).set(last, arrived);
+    }
+  }
+
+  get hasSeveralDatabases(): boolean {
+    return this.observed.observations.fetchedBefore !== undefined;
+  }
+
+  /** Returns the records fetched before the row was inserted. Accepts the first or last version of a new row. */
+  before(row: Entry): ReadonlySet<Entry> {
+    return this.byRow.get(row) ?? new Set();
+  }
+
+  areInOneDatabase(table: string, other: string): boolean {
+    return !this.hasSeveralDatabases || splitTable(table).database === splitTable(other).database;
+  }
+}

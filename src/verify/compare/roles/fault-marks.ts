@@ -1,0 +1,31 @@
+// Heuristics that recognize fault marks: values that a service writes after a fault, such as an attempt count or an
+// error message.
+
+import { type Entry, fieldKey, type Leaf } from '../entries.js';
+import type { BaselineAnalysis } from './baseline-analysis.js';
+
+/** An upper bound on attempt counts. No schedule causes this many failures. */
+const MAX_COUNT = 30;
+
+/**
+ * If the value looks like a fault mark, returns the column's fault-free value, which must be 0 or empty in every
+ * baseline row. A fault mark is a small count, a sentence that is not in the input, or a timestamp in a row that has
+ * either.
+ */
+export function valueWithoutFault(entry: Entry, leaf: Leaf, observed: BaselineAnalysis): Leaf | null {
+  const { text, column, field } = leaf;
+  if (!text || !column || column.isKey || column.references || field !== column.name) return null;
+  const isCount = /^int/.test(column.type) && Number(text) > 0 && Number(text) < MAX_COUNT;
+  if (!(isCount || isSentence(leaf) || isTime(leaf)) || observed.knownValues.isFromInput(leaf)) return null;
+  const values = observed.fieldValues(entry, leaf);
+  const isUnused = (value: Leaf) => (isCount ? value.text === '0' : !value.text);
+  if (observed.deltas.has(fieldKey(entry, leaf)) || !values.every(isUnused)) return null;
+  const isMark =
+    !isTime(leaf) || entry.leaves.some((other) => !isTime(other) && valueWithoutFault(entry, other, observed));
+  return isMark ? (values[0] ?? null) : null;
+}
+
+const isTime = ({ column }: Leaf): boolean => column?.type.startsWith('timestamp') ?? false;
+
+export const isSentence = ({ column, text }: Leaf): boolean =>
+  /^(text|varchar)/.test(column?.type ?? '') && /\p{L}:? \S/u.test(text ?? '');

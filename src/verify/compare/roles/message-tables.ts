@@ -1,0 +1,247 @@
+// Detects inboxes, outboxes and queue tables from their contents and from how the service uses them.
+
+import type { Table } from '../../model/state.js';
+import type { Entry, Leaf } from '../entries.js';
+import { groupBy } from '../groups.js';
+import { isTrivialValue } from '../known-values.js';
+import type { BaselineAnalysis, NewRow } from './baseline-analysis.js';
+import type { GeneratedValues } from './generated.js';
+import { isInputLink, type MessageIndex, payloadLeaves } from './messages.js';
+import { isOutboxName } from './names.js';
+import type { RoleSource } from './role.js';
+
+export interface MessageTable {
+  readonly kind: 'inbox' | 'outbox' | 'queue' | 'unsent-outbox';
+  readonly source: RoleSource;
+  readonly rows: readonly NewRow[];
+  /**
+   * Whether the table holds only messages. A table of orders with a `published` flag is both an outbox and business
+   * data.
+   */
+  readonly holdsOnlyMessages: boolean;
+  /** The topics and stubs that the table's messages are sent to. */
+  readonly targets: readonly string[];
+}
+
+/** A column that stores a sent message, or a part of it. */
+interface Payload {
+  readonly message: Entry;
+  readonly size: number;
+  readonly hasAllFields: boolean;
+  readonly hasAllInputFields: boolean;
+}
+
+const groupByColumn = ({ leaves }: Entry): Leaf[][] => [...groupBy(leaves, ({ column }) => column).values()];
+const isDocument = ([first]: readonly Leaf[]): boolean => first !== undefined && first.field !== first.column?.name;
+
+export class MessageTables {
+  readonly tables = new Map<string, MessageTable>();
+
+  constructor(
+    private readonly observed: BaselineAnalysis,
+    private readonly generated: GeneratedValues,
+    private readonly messages: MessageIndex,
+  ) {
+    const candidates = observed.tables.flatMap((table) => {
+      const rows = observed.newRows.get(table.name) ?? [];
+      return rows.length > 0 ? [{ table, rows }] : [];
+    });
+    const stored = candidates.map(({ rows }) => rows.map(({ last }) => this.payloadsIn(last)));
+    // An order may store the same list of items as its event. So the column with the largest part of the event is the
+    // payload.
+    const largest = new Map<Entry, number>();
+    for (const { message, size } of stored.flat(2)) largest.set(message, Math.max(size, largest.get(message) ?? 0));
+    for (const [index, { table, rows }] of candidates.entries()) {
+      const payloads = stored[index]?.map((each) => each.find(({ message, size }) => size === largest.get(message)));
+      const found = this.detectOutbox(table, rows, payloads ?? [], largest) ?? this.detectOtherKind(table, rows);
+      const targets = [...new Set(payloads?.flatMap((each) => each?.message.place.name ?? []))];
+      if (found) this.tables.set(table.name, { ...found, rows, targets });
+    }
+  }
+
+  /**
+   * Finds the sent messages whose payload is stored in one column of the row. A relay may wrap the payload in an
+   * envelope.
+   */
+  private payloadsIn(row: Entry): Payload[] {
+    const { messages } = this;
+    const inRow = messages.entryLinks(row);
+    return messages.findRelatedMessages(row).flatMap((message) => {
+      const content = payloadLeaves(message);
+      const texts = new Set(message.leaves.map(({ text }) => text));
+      const needed = [...messages.entryLinks(message, content)].filter(isInputLink);
+      if (!needed.every((link) => inRow.has(link))) return [];
+      const isPlain = ([leaf]: readonly Leaf[]) =>
+        !leaf?.column?.isKey && !content[0]?.field.includes('.') && content[0]?.text === leaf?.text;
+      return groupByColumn(row).flatMap((column) => {
+        const links = messages.entryLinks(row, column);
+        const hasAllFields = column.length >= content.length;
+        const isPayload =
+          (isDocument(column) || isPlain(column)) &&
+          (links.size > 0 || hasAllFields) &&
+          column.every(({ text }) => text === null || texts.has(text));
+        if (!isPayload || column.every(({ text }) => isTrivialValue(text))) return [];
+        return {
+          message,
+          size: column.length,
+          hasAllFields,
+          hasAllInputFields: needed.every((link) => links.has(link)),
+        };
+      });
+    });
+  }
+
+  /**
+   * Returns null unless the table is an outbox. `taken` contains the messages that some row already stores as its
+   * payload.
+   */
+  private detectOutbox(
+    table: Table,
+    rows: readonly NewRow[],
+    payloads: readonly (Payload | undefined)[],
+    taken: ReadonlyMap<Entry, number>,
+  ) {
+    const { observed, messages } = this;
+    const [isPolled, isMarked] = [observed.observations.polled.includes(table.name), rows.some((row) => row.isMarked)];
+    // A row may store its message in separate columns, or only refer to it. In both cases, all of the row's input
+    // values occur in the message.
+    const isInMessage = ({ last }: NewRow) =>
+      messages.findRelatedMessages(last).some((message) => {
+        const [own, sent] = [[...messages.entryLinks(last)], messages.entryLinks(message)];
+        return (
+          !taken.has(message) &&
+          own.some((link) => sent.has(link)) &&
+          own.filter(isInputLink).every((link) => sent.has(link))
+        );
+      });
+    const holdsAll = payloads.some(
+      (payload) => payload?.hasAllFields || (payload?.hasAllInputFields && (isPolled || isMarked)),
+    );
+    const isRelayed = isPolled && isMarked && !observed.isUpdated(table);
+    const isSent = rows.every((row, at) => payloads[at] || isInMessage(row));
+    const isInsertedWithWork = rows.every(({ insertedWith }) =>
+      insertedWith.some((name) => !this.looksLikeInbox(name)),
+    );
+    if (!holdsAll && !(isRelayed && rows.some((row, at) => payloads[at] || isInMessage(row)))) {
+      // A relay that stores its position elsewhere marks no rows, either in this table or in a joined table.
+      const isQueue = (name: string) =>
+        observed.observations.polled.includes(name) && observed.newRows.get(name)?.some((row) => row.isMarked);
+      const isJoined = rows.some(({ insertedWith }) => insertedWith.some(isQueue));
+      const isTailed = isPolled && !isMarked && !isJoined && isInsertedWithWork && !observed.isUpdated(table);
+      const source = isTailed ? 'likeness' : this.isNamedOutbox(table) ? 'name' : null;
+      const isPointer = isRelayed && rows.every((row) => this.pointsToSent(row, taken));
+      return (isSent || isPointer) && source ? ({ kind: 'outbox', source, holdsOnlyMessages: false } as const) : null;
+    }
+    const holdsOnlyMessages = holdsAll
+      ? rows.every(({ last }) => !this.hasAmountColumn(last)) || (isRelayed && isInsertedWithWork)
+      : isInsertedWithWork;
+    return {
+      kind: isSent ? 'outbox' : 'unsent-outbox',
+      source: 'observation',
+      holdsOnlyMessages: holdsOnlyMessages,
+    } as const;
+  }
+
+  /** Whether the row refers to another row of the same commit, and that row shares a value with a sent message. */
+  private pointsToSent({ last, insertedWith }: NewRow, taken: ReadonlyMap<Entry, number>): boolean {
+    const { messages, observed } = this;
+    const share = (one: Entry, other: Entry) =>
+      [...messages.entryLinks(one)].some((link) => messages.entryLinks(other).has(link));
+    const subject = insertedWith.flatMap(
+      (name) => observed.newRows.get(name)?.find((row) => share(last, row.last)) ?? [],
+    );
+    return subject.some((row) =>
+      messages.findRelatedMessages(row.last).some((sent) => !taken.has(sent) && share(row.last, sent)),
+    );
+  }
+
+  private detectOtherKind(table: Table, rows: readonly NewRow[]): Omit<MessageTable, 'rows' | 'targets'> | null {
+    const { observed, messages } = this;
+    if (this.isNamedOutbox(table)) return { kind: 'unsent-outbox', source: 'name', holdsOnlyMessages: false };
+    const inbox = this.detectInbox(table, rows);
+    if (inbox === 'observation') return { kind: 'inbox', source: inbox, holdsOnlyMessages: true };
+    const isPolled = observed.observations.polled.includes(table.name);
+    const isMarked = rows.some((row) => row.isMarked);
+    const hasDocuments = rows.every(({ last }) => groupByColumn(last).some(isDocument));
+    if (messages.sent.length === 0 && hasDocuments && isPolled && !this.isFollowedByWork(table))
+      return { kind: 'unsent-outbox', source: 'likeness', holdsOnlyMessages: false };
+    if (inbox) return { kind: 'inbox', source: inbox, holdsOnlyMessages: false };
+    return isPolled && isMarked ? { kind: 'queue', source: 'likeness', holdsOnlyMessages: false } : null;
+  }
+
+  /** Whether a separate commit writes another table, as the worker of a queue does. */
+  private isFollowedByWork({ name }: Table): boolean {
+    const inserts = (commit: BaselineAnalysis['observations']['commits'][number]) =>
+      commit.some(({ table, kind }) => table === name && kind === 'insert');
+    return this.observed.observations.commits.some(
+      (commit) => !inserts(commit) && commit.some(({ table }) => table !== name),
+    );
+  }
+
+  private looksLikeInbox(name: string): boolean {
+    const table = this.observed.tables.find((each) => each.name === name);
+    const rows = this.observed.newRows.get(name);
+    return table !== undefined && rows !== undefined && this.detectInbox(table, rows) === 'observation';
+  }
+
+  /**
+   * Returns the source of the inbox role, or null if the table is not an inbox. An inbox stores a message's id, offset
+   * or whole payload, while the business data is written elsewhere.
+   */
+  private detectInbox(table: Table, rows: readonly NewRow[]): RoleSource | null {
+    const { messages, observed } = this;
+    if (observed.isUpdated(table) || !rows.every(({ last }) => messages.hasWorkElsewhere(last))) return null;
+    const sources = rows.map(({ first: row }): RoleSource | null => {
+      const isWhole = groupByColumn(row).some((column) => isDocument(column) && messages.containsWholeMessage(column));
+      if (isWhole) return this.hasAmountColumn(row) ? null : 'observation';
+      // An offset in a single row may be the stored position of a partition instead.
+      const isOffset = (leaf: Leaf) =>
+        (leaf.column?.isKey || rows.length > 1) &&
+        this.generated.splitValue(row, leaf).some(({ kind }) => kind === 'offset');
+      const isId = (leaf: Leaf) =>
+        messages.isInputId(leaf) || messages.leafLinks(row, leaf).some((link) => messages.isReceivedId(row, link));
+      const ids = row.leaves.filter((leaf) => isOffset(leaf) || isId(leaf));
+      const isGiven = (link: string) => isInputLink(link) || messages.findSourceRecord(row, link) !== undefined;
+      const others = row.leaves.filter((leaf) => !ids.includes(leaf) && messages.leafLinks(row, leaf).some(isGiven));
+      // If another table has the id too, it may be the id of an order and not of the message.
+      const isBare = (leaf: Leaf) =>
+        (messages.isInputId(leaf) && messages.hasBareId(leaf.text)) ||
+        messages.leafLinks(row, leaf).some((link) => messages.isReceivedAsBareId(row, link));
+      const isEntityId = (leaf: Leaf) => isBare(leaf) && this.isInOtherTable(row, leaf);
+      if (ids.length > 0 && others.length === 0) return ids.some(isEntityId) ? 'likeness' : 'observation';
+      // If the input has no id, a key that is unique to each input and is used nowhere else serves to detect
+      // duplicates.
+      const [key, second] = others;
+      if (ids.length === 0 && !second && key?.column?.isKey && messages.isOnlyId(key) && !this.isInOtherTable(row, key))
+        return 'observation';
+      if (ids.length > 0 && groupByColumn(row).some(isDocument) && !this.hasAmountColumn(row)) return 'likeness';
+      return others.length === 1 && (ids.length === 0 ? others[0]?.column?.isKey : others[0]?.type !== 'number')
+        ? 'likeness'
+        : null;
+    });
+    return sources.includes(null) ? null : sources.includes('likeness') ? 'likeness' : 'observation';
+  }
+
+  private isInOtherTable({ place }: Entry, { text }: Leaf): boolean {
+    const has = ({ last }: NewRow) =>
+      last.leaves.some((leaf) => leaf.text === text && leaf.field === leaf.column?.name);
+    const isBeside = (name: string) => name !== place.name && this.messages.consumed.areInOneDatabase(name, place.name);
+    return [...this.observed.newRows].some(([name, rows]) => isBeside(name) && rows.some(has));
+  }
+
+  private isNamedOutbox({ name }: Table): boolean {
+    return isOutboxName(this.observed.unqualifiedName({ kind: 'table', name }));
+  }
+
+  /** Whether the row has a number from the input in a separate column that is neither a key nor an id. */
+  private hasAmountColumn(row: Entry): boolean {
+    return row.leaves.some(
+      (leaf) =>
+        leaf.type === 'number' &&
+        leaf.field === leaf.column?.name &&
+        !leaf.column.isKey &&
+        !this.messages.isInputId(leaf) &&
+        this.messages.leafLinks(row, leaf).some(isInputLink),
+    );
+  }
+}

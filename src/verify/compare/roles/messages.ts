@@ -1,0 +1,186 @@
+import { type Entry, type Leaf, placeKey } from '../entries.js';
+import { cellIds } from '../facts.js';
+import { addTo, groupBy } from '../groups.js';
+import { type InputMessage, isTrivialValue } from '../known-values.js';
+import type { BaselineAnalysis } from './baseline-analysis.js';
+import { ConsumedRecords } from './consumed-records.js';
+import type { GeneratedValues } from './generated.js';
+import { isBareIdName, isEventIdName } from './names.js';
+
+/** The leaves of a record's value, or of a call's body and query. */
+export const payloadLeaves = ({ leaves }: Entry): Leaf[] =>
+  leaves.filter(({ field }) => /^(value|body|query)\b/.test(field));
+
+/** The maximum number of messages compared with one row, which keeps a large baseline fast. */
+const MAX_CANDIDATES = 50;
+
+/** The messages of the first baseline run, and the values that link them to rows. */
+export class MessageIndex {
+  /** The records that the service produced and the calls that it made. */
+  readonly sent: readonly Entry[];
+  readonly consumed: ConsumedRecords;
+  /** The input, and the records that the service sends to itself. */
+  private readonly received: readonly (readonly Leaf[])[];
+  private readonly sentByValue = new Map<string, Entry[]>();
+  /** The ids that uniquely identify input messages. */
+  private readonly inputIds: ReadonlySet<string>;
+  private readonly links = new WeakMap<Leaf, string[]>();
+
+  constructor(
+    private readonly observed: BaselineAnalysis,
+    private readonly generated: GeneratedValues,
+  ) {
+    const { knownValues, entries, observations } = observed;
+    this.sent = (entries[0] ?? []).filter(({ table }) => table === null);
+    this.consumed = new ConsumedRecords(observed, this.sent);
+    const own = this.sent.filter(({ place }) => place.kind === 'topic' && observations.readTopics.includes(place.name));
+    this.received = [...knownValues.messages.map(({ content }) => content), ...own.map(payloadLeaves)];
+    for (const entry of this.sent) for (const value of this.entryLinks(entry)) addTo(this.sentByValue, value, entry);
+    const ids = knownValues.messages.flatMap((message) => (message.isRepeat ? [] : (findMessageId(message) ?? [])));
+    this.inputIds = new Set([...groupBy(ids, (id) => id)].flatMap(([id, { length }]) => (length === 1 ? id : [])));
+  }
+
+  /** Returns the generated ids in a leaf, or its text if it comes from the input. */
+  leafLinks(entry: Entry, leaf: Leaf): string[] {
+    let links = this.links.get(leaf);
+    if (links === undefined) {
+      const ids = cellIds({ parts: this.generated.splitValue(entry, leaf) });
+      const isGiven = !isTrivialValue(leaf.text) && this.observed.knownValues.isFromInput(leaf);
+      links = ids.length > 0 || !isGiven ? ids : [inputLink(leaf.text ?? '')];
+      this.links.set(leaf, links);
+    }
+    return links;
+  }
+
+  entryLinks(entry: Entry, leaves: readonly Leaf[] = entry.leaves): Set<string> {
+    return new Set(leaves.flatMap((leaf) => this.leafLinks(entry, leaf)));
+  }
+
+  /** Whether the value is the id of an input. A small number may be an amount, so its field must also look like an id. */
+  isInputId({ text, name, column }: Leaf): boolean {
+    if (text === null || !this.inputIds.has(text)) return false;
+    return (
+      !/^\d{1,3}$/.test(text) || (column?.isKey ? column.sequence === null : isEventIdName(name) || isBareIdName(name))
+    );
+  }
+
+  /**
+   * Whether the value can serve as an input's id: only that input has it, the input has no other id, and no sent
+   * message has it.
+   */
+  isOnlyId({ text }: Leaf): boolean {
+    const owners = this.observed.knownValues.messages.filter(
+      (each) => !each.isRepeat && scalarLeaves(each).some((leaf) => leaf.text === text),
+    );
+    const isKeyOfRecord = owners.some(({ envelope }) =>
+      envelope.some((leaf) => leaf.name === 'key' && leaf.text === text),
+    );
+    return (
+      owners.length === 1 &&
+      owners.every((each) => findMessageId(each) === null) &&
+      !isKeyOfRecord &&
+      !this.sentByValue.has(inputLink(text ?? ''))
+    );
+  }
+
+  /** Whether no input names this value as an event id. A field called just `id` may be the id of an order. */
+  hasBareId(text: string | null): boolean {
+    return !this.observed.knownValues.messages.some((message) =>
+      scalarLeaves(message).some((leaf) => leaf.text === text && isEventIdName(leaf.name)),
+    );
+  }
+
+  /** Returns the sent messages that share a value with the row and may originate from it, rarest shared value first. */
+  findRelatedMessages(row: Entry): Entry[] {
+    const arrived = this.consumed.before(row);
+    const later = (sent: readonly Entry[] = []) =>
+      arrived.size > 0 ? sent.filter((each) => !arrived.has(each)) : sent;
+    const groups = [...this.entryLinks(row)].map((value) => later(this.sentByValue.get(value)));
+    const rarest = groups
+      .sort((one, other) => one.length - other.length)
+      .flatMap((group) => group.slice(0, MAX_CANDIDATES));
+    return [...new Set(groups.length > 0 && rarest.length > 0 ? rarest : later(this.sent))].slice(0, MAX_CANDIDATES);
+  }
+
+  /** Finds the consumed record from which the row got this generated id. Applies only with several databases. */
+  findSourceRecord(row: Entry, link: string): Entry | undefined {
+    const arrived = this.consumed.before(row);
+    return isInputLink(link) ? undefined : this.sentByValue.get(link)?.find((each) => arrived.has(each));
+  }
+
+  /** Whether the id came from a record that names it just `id`, so that it may identify an entity such as an order. */
+  isReceivedAsBareId(row: Entry, link: string): boolean {
+    const leaf = findRecordIdLeaf(this.findSourceRecord(row, link));
+    return leaf !== undefined && !isEventIdName(leaf.name);
+  }
+
+  /**
+   * Whether the service consumes one of its own records with this generated id. With several databases, it must be that
+   * record's message id.
+   */
+  isReceivedId(row: Entry, link: string): boolean {
+    if (this.consumed.hasSeveralDatabases) {
+      const record = this.findSourceRecord(row, link);
+      const leaf = findRecordIdLeaf(record);
+      return record !== undefined && leaf !== undefined && this.leafLinks(record, leaf).includes(link);
+    }
+    const isRead = ({ place }: Entry) =>
+      place.kind === 'topic' && this.observed.observations.readTopics.includes(place.name);
+    return !isInputLink(link) && (this.sentByValue.get(link)?.some(isRead) ?? false);
+  }
+
+  /** Whether the leaves hold a whole received message, or with `orSent` any message. Generated values may differ. */
+  containsWholeMessage(leaves: readonly Leaf[], orSent = false): boolean {
+    const { knownValues } = this.observed;
+    const [names, texts] = [new Set(leaves.map(({ name }) => name)), new Set(leaves.map(({ text }) => text))];
+    const isThere = (leaf: Leaf) =>
+      leaf.name === '' || leaf.field === 'value'
+        ? texts.has(leaf.text)
+        : names.has(leaf.name) && (!knownValues.isFromInput(leaf) || texts.has(leaf.text));
+    const sent = orSent ? this.sent.slice(0, MAX_CANDIDATES).map(payloadLeaves) : [];
+    return [...this.received, ...sent].some(
+      (content) => content.some(({ text }) => text !== null) && content.every(isThere),
+    );
+  }
+
+  /** Whether the input also changes another place, excluding the row's source topics and tables in other databases. */
+  hasWorkElsewhere(row: Entry): boolean {
+    const { consumed, observed } = this;
+    const otherDatabaseTables = observed.tables.filter(({ name }) => !consumed.areInOneDatabase(name, row.place.name));
+    // Use the first row: a later one may share a value with a message that the table's own service sent earlier.
+    const first = observed.newRows.get(row.place.name)?.[0]?.first ?? row;
+    const links = [...this.entryLinks(first)];
+    const sources = [...consumed.before(first)].filter((each) => links.some((link) => this.entryLinks(each).has(link)));
+    const others = [
+      row.place,
+      ...sources.map(({ place }) => place),
+      ...otherDatabaseTables.map(({ name }) => ({ kind: 'table', name }) as const),
+    ].map(placeKey);
+    return [...observed.written].some((place) => !others.includes(place));
+  }
+}
+
+const inputLink = (text: string): string => `=${/^-?\d+\.\d+$/.test(text) ? Number(text) : text}`;
+export const isInputLink = (link: string): boolean => link.startsWith('=');
+
+const scalarLeaves = ({ content, envelope }: InputMessage): Leaf[] =>
+  [...envelope, ...content].filter(({ text, path }) => text !== null && !path.includes('['));
+
+/** Finds the message id. `isTopLevel` distinguishes the message's fields from those of nested objects. */
+function findIdLeaf(leaves: readonly Leaf[], isTopLevel: (path: string) => boolean): Leaf | undefined {
+  return (
+    leaves.find(({ name }) => isEventIdName(name)) ??
+    leaves.find(({ name, path }) => isBareIdName(name) && isTopLevel(path))
+  );
+}
+
+function findMessageId(message: InputMessage): string | null {
+  return findIdLeaf(scalarLeaves(message), (path) => path.lastIndexOf('.') <= 0)?.text ?? null;
+}
+
+function findRecordIdLeaf(record: Entry | undefined): Leaf | undefined {
+  if (!record) return undefined;
+  const content = payloadLeaves(record);
+  const envelope = record.leaves.filter((leaf) => !content.includes(leaf));
+  return findIdLeaf(scalarLeaves({ content, envelope, isRepeat: false }), (path) => path.split('.').length <= 2);
+}

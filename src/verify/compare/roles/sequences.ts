@@ -1,0 +1,150 @@
+// Small numbers are often equal by chance, so a single run cannot distinguish order id 1 from quantity 1. In the
+// shifted run, the offsets and each sequence start higher by a unique amount, which reveals where an integer comes
+// from.
+
+import type { Column, Shift, Table } from '../../model/state.js';
+import type { Entry } from '../entries.js';
+import { idPart, literal, type Part } from '../facts.js';
+import { addTo, groupBy } from '../groups.js';
+import { parseEpoch } from '../scan.js';
+import { type BaselineAnalysis, distinctEntries } from './baseline-analysis.js';
+import { allWords, type Word } from './words.js';
+
+/** The source of an integer. `last` is the highest sequence value before the input. */
+type Origin = { readonly kind: 'sequence'; readonly name: string; readonly last: bigint } | { readonly kind: 'offset' };
+
+/** One integer of the shifted run. Its origin is null if it has the same value as in the first run. */
+interface Example {
+  readonly origin: Origin | null;
+  readonly entry: Entry;
+}
+
+interface Integer {
+  readonly slot: string;
+  readonly value: bigint;
+  readonly entry: Entry;
+}
+
+/** The maximum number of examples compared with a value, for a field that refers to several tables. */
+const MAX_EXAMPLES = 40;
+/** Integers in a word with more tokens are compared literally, because each slot key contains the whole word. */
+const MAX_TOKENS = 64;
+
+/** Excludes timestamps, because two of them may differ by exactly a shift amount by chance. */
+const isCountable = (text: string) => /^\d{1,30}$/.test(text) && (text.length < 13 || parseEpoch(text) === null);
+
+function tokenSlot({ slot, tokens }: Word, at: number): string {
+  return `${slot} ${tokens.map(({ kind, text }) => (kind === 'text' ? text : '#')).join('')} ${at}`;
+}
+
+function extractIntegers(entries: readonly Entry[]): Integer[] {
+  return allWords(entries).flatMap((word) =>
+    word.tokens.flatMap(({ kind, text }, at) =>
+      kind === 'digits' && isCountable(text) && word.tokens.length <= MAX_TOKENS
+        ? { slot: tokenSlot(word, at), value: BigInt(text), entry: word.entry }
+        : [],
+    ),
+  );
+}
+
+/** Finds the integers that come from sequences and offsets. */
+export class Sequences {
+  /** Whether the service generates a numeric key that was not affected by shifting the sequences. */
+  readonly hasUnshiftedKeys: boolean;
+  private readonly examples = new Map<string, Example[]>();
+  /** Maps a `table.column` key to its sequence, or to a placeholder name if its source is unknown. */
+  private readonly keys = new Map<string, string>();
+
+  constructor(private readonly observed: BaselineAnalysis) {
+    const { shifted } = observed.observations;
+    if (shifted) this.learn(extractIntegers(distinctEntries(shifted.run, observed.seed)), shifted.shift);
+    const unshifted = observed.tables.flatMap((table) => this.findUnshiftedKey(table) ?? []);
+    for (const name of unshifted) this.keys.set(name, name);
+    this.hasUnshiftedKeys = unshifted.length > 0;
+  }
+
+  /** Whether the shifted run revealed the origin of the integer at the start of this word. */
+  isKnown(word: Word): boolean {
+    return this.examples.has(tokenSlot(word, 0));
+  }
+
+  /** Returns the part for the word's token at index `at`, or null if it does not come from a sequence or an offset. */
+  classifyToken(word: Word, at: number): Part | null {
+    const { text = '' } = word.tokens[at] ?? {};
+    if (!/^\d{1,30}$/.test(text) || word.tokens.length > MAX_TOKENS) return null;
+    const [value, slot] = [BigInt(text), tokenSlot(word, at)];
+    const origin = this.findOrigin(slot, word.entry);
+    if (origin?.kind === 'offset') return idPart('offset', text, `${slot} ${value}`);
+    if (origin) return value > origin.last ? idPart('sequence', text, `${origin.name} ${value}`) : literal(text);
+    const { column, field } = word.leaf;
+    const isColumn = column !== null && field === column.name && word.tokens.length === 1;
+    return isColumn ? this.declaredPart(word.entry.place.name, column, text) : null;
+  }
+
+  /** Uses the schema: the column has a sequence, is a key that the service generates, or refers to such a column. */
+  private declaredPart(table: string, column: Column, text: string): Part | null {
+    const { observed } = this;
+    const target = column.references ?? { table, column: column.name };
+    const columns = observed.tables.find(({ name }) => name === target.table)?.columns;
+    const sequence =
+      (column.references ? columns?.find(({ name }) => name === target.column) : column)?.sequence ??
+      this.keys.get(`${target.table}.${target.column}`);
+    if (!sequence || text === '0' || observed.seed.values(target.table, target.column).has(text)) return null;
+    return idPart('sequence', text, `${sequence} ${text}`);
+  }
+
+  private findOrigin(slot: string, entry: Entry): Origin | null {
+    const examples = this.examples.get(slot) ?? [];
+    if (examples.length <= 1) return examples[0]?.origin ?? null;
+    // Pick the most similar example, because a field like `aggregate_id` refers to a different table for each event
+    // type.
+    const texts = new Set(entry.leaves.map(({ field, text }) => `${field}=${text}`));
+    const fields = new Set(entry.leaves.map(({ field }) => field));
+    const similarity = (example: Example) =>
+      example.entry.leaves.reduce(
+        (sum, { field, text }) =>
+          sum + Number(fields.has(field)) + Number(!/\d/.test(text ?? '0') && texts.has(`${field}=${text}`)),
+        example.origin ? 0.5 : 0,
+      );
+    return examples.reduce((best, other) => (similarity(other) > similarity(best) ? other : best)).origin;
+  }
+
+  private learn(shifted: readonly Integer[], shift: Shift): void {
+    const origins = new Map<bigint, Origin>([[BigInt(shift.offsets), { kind: 'offset' }]]);
+    for (const { name, last, steps } of shift.sequences) {
+      const origin = { kind: 'sequence', name, last } as const;
+      for (const step of steps) origins.set(BigInt(step), origin);
+    }
+    const plain = groupBy(extractIntegers(this.observed.entries[0] ?? []), ({ slot }) => slot);
+    for (const [slot, integers] of groupBy(shifted, (integer) => integer.slot)) {
+      const values = new Set(plain.get(slot)?.map(({ value }) => value));
+      const byOrigin = new Map<Origin | null, Example[]>();
+      for (const { value, entry } of integers) {
+        const origin = values.has(value) ? null : [...origins].find(([step]) => values.has(value - step))?.[1];
+        if (origin !== undefined) addTo(byOrigin, origin, { origin, entry });
+      }
+      const maxPerOrigin = byOrigin.size > 1 ? Math.ceil(MAX_EXAMPLES / byOrigin.size) : 1;
+      if (byOrigin.size > 0)
+        this.examples.set(
+          slot,
+          [...byOrigin.values()].flatMap((examples) => examples.slice(0, maxPerOrigin)),
+        );
+    }
+  }
+
+  /**
+   * Finds an integer key that does not come from a default, the input or a shifted sequence. For example, Hibernate may
+   * have reserved a block of ids.
+   */
+  private findUnshiftedKey(table: Table): string | null {
+    const { observed } = this;
+    const [column, second] = table.columns.filter(({ isKey }) => isKey);
+    if (!column || second || column.sequence || column.references || !/^(int[248]|numeric)$/.test(column.type))
+      return null;
+    const entries = (observed.newRows.get(table.name) ?? []).map(({ first }) => first);
+    const words = allWords(entries).filter(({ leaf }) => leaf.column === column);
+    const isGenerated = (word: Word) =>
+      !this.findOrigin(tokenSlot(word, 0), word.entry) && !observed.knownValues.has(word.leaf.text ?? '');
+    return words.some(isGenerated) ? `${table.name}.${column.name}` : null;
+  }
+}

@@ -1,0 +1,224 @@
+import { createHash } from 'node:crypto';
+import { compareStrings } from '../../common/base/compare.js';
+import type { State, Table } from '../model/state.js';
+import type { Input } from '../service-file/service.js';
+import { type Comparison, StateComparator } from './comparison.js';
+import { diagnose } from './diagnose.js';
+import type { Diagnosis, Difference, IgnoredItem, Place, Question } from './difference.js';
+import { type Entry, placeKey } from './entries.js';
+import { type Fact, normalizeFact } from './facts.js';
+import { groupBy } from './groups.js';
+import { KnownValues } from './known-values.js';
+import { asChangedDuplicate, mapIdsToFound, toDifference } from './mismatches.js';
+import { findReorderings } from './order.js';
+import { BaselineAnalysis, type Observations } from './roles/baseline-analysis.js';
+import { ignoreEntriesFor } from './roles/comparison-rules.js';
+import { isHeuristic, type Role, type RoleFilter } from './roles/role.js';
+import { Roles } from './roles/roles.js';
+import { Seed } from './seed.js';
+
+export interface StateCheckerOptions extends Observations {
+  readonly input: readonly Input[];
+  /** The response bodies of the stubs. */
+  readonly answers: readonly string[];
+  readonly ignore: readonly string[];
+  readonly compare: readonly string[];
+  /**
+   * Returns Unix time in milliseconds. Used to distinguish a recent timestamp from an amount, and to detect that
+   * midnight has passed.
+   */
+  readonly clock?: () => number;
+}
+
+/** If a service loads more rows than this at startup, fingerprints are computed relative to that state, for speed. */
+const LARGE_TABLE = 1000;
+const KINDS: readonly Place['kind'][] = ['table', 'topic', 'stub'];
+const comparePlaces = (one: Place, other: Place): number =>
+  KINDS.indexOf(one.kind) - KINDS.indexOf(other.kind) || compareStrings(one.name, other.name);
+
+/**
+ * Checks whether a state matches the fault-free state, and classifies any difference. It compares twice: strictly,
+ * using only evidence, and leniently, also using heuristics such as column names. A mismatch in both comparisons is a
+ * difference. A mismatch in only the strict one is a question for the user.
+ */
+export class StateChecker {
+  readonly roles: Roles;
+  private readonly runs: StateCheckerOptions['runs'];
+  private readonly seed: Seed;
+  private readonly ignoredByKey = new Map<string, IgnoredItem>();
+  /** The topics whose event order differs even between the baseline runs. */
+  private unordered: ReadonlySet<string> | null = null;
+  /**
+   * The state that fingerprints are relative to: the seed or, before the baseline exists, the first state
+   * fingerprinted.
+   */
+  private origin: Seed | null;
+  private origins = 0;
+
+  constructor(options: StateCheckerOptions) {
+    const { runs, input, answers, clock = Date.now } = options;
+    this.runs = runs;
+    this.seed = new Seed(runs.flatMap((run) => run.slice(0, 1)));
+    this.origin = runs.length > 0 ? this.seed : null;
+    const knownValues = new KnownValues(input, answers, this.seed, clock());
+    this.roles = new Roles(new BaselineAnalysis(options, this.seed, knownValues), options, clock);
+  }
+
+  /** Returns the differences between two states, excluding those that {@link questions} reports. */
+  compare(expected: State, found: State): Difference[] {
+    return toDifferences(this.compareLeniently(expected, found), expected);
+  }
+
+  /**
+   * For two states that {@link compare} considers equal, returns the differences that it ignored only because of a
+   * heuristic.
+   */
+  questions(expected: State, found: State): Question[] {
+    const { comparison, advice: heuristicRoles } = this.compareStrictly(expected, found);
+    if (comparison.mismatches.length === 0) return [];
+    const questions = [...heuristicRoles.values()].map(({ entry, source }) => {
+      const rest = this.comparator((role) => !isHeuristic(role) || role.entry !== entry).compare(expected, found);
+      const mismatches = rest.mismatches.map((each) =>
+        asChangedDuplicate(each, rest.found, ({ leaf }) => `${each.fact.entry.place.name}.${leaf.field}` === entry),
+      );
+      return { entry, isByName: source === 'name', differences: toDifferences({ ...rest, mismatches }, expected) };
+    });
+    const needed = questions.filter(({ differences }) => differences.length > 0);
+    if (needed.length > 0) return needed;
+    // Two roles hide the difference independently, so neither is the sole cause. Ask about the place itself instead.
+    const differences = toDifferences(comparison, expected);
+    return [...new Set(differences.flatMap(ignoreEntriesFor))].map((entry) => ({ entry, isByName: true, differences }));
+  }
+
+  /** For two otherwise equal states, returns the events that are out of order within their key. */
+  reorderings(expected: State, found: State): Difference[] {
+    const between = (one: State, other: State) => {
+      const comparison = this.compareLeniently(one, other);
+      return findReorderings(comparison.expected, comparison.found, comparison.matching);
+    };
+    const [first, second] = this.runs.map((run) => run.at(-1));
+    this.unordered ??= new Set((first && second ? between(first, second) : []).map(({ place }) => place.name));
+    return between(expected, found).filter(({ place }) => !this.unordered?.has(place.name));
+  }
+
+  /** Whether the tables are equal including their bookkeeping columns, so that no retry or lease can be pending. */
+  hasSameRows(one: State, other: State): boolean {
+    const tablesOf = (state: State): State => ({ ...state, records: [], calls: [] });
+    const comparator = this.comparator(
+      (role) => role.kind !== 'bookkeeping' && role.kind !== 'stamp' && !isHeuristic(role),
+    );
+    return comparator.compare(tablesOf(one), tablesOf(other)).mismatches.length === 0;
+  }
+
+  /** Returns a hash of the state that does not depend on ignored values. */
+  fingerprint(whole: State): string {
+    const comparator = new StateComparator(this.roles, this.seed, () => true);
+    const state = comparator.withCleanedRows(whole);
+    const isNewAndLarge = ({ name, rows }: Table) =>
+      rows.length > LARGE_TABLE + 2 * (this.origin?.tables.get(name)?.rows.length ?? 0);
+    if (this.origin === null || (this.runs.length === 0 && state.tables.some(isNewAndLarge))) {
+      this.origin = new Seed([state]);
+      this.origins++;
+    }
+    const counts = new Map<string, number>();
+    const add = (entries: readonly Entry[], step: number) => {
+      const { facts, harmless } = comparator.merge(comparator.toFacts(entries));
+      for (const shape of facts.filter((fact) => !harmless.has(fact)).map(normalizeFact))
+        counts.set(shape, (counts.get(shape) ?? 0) + step);
+    };
+    add(this.origin.entries(state, [], comparator.isCompared), 1);
+    add(this.origin.removed(state, comparator.isCompared), -1);
+    const lines = [...counts].filter(([, count]) => count !== 0).map(([shape, count]) => `${count} ${shape}`);
+    return createHash('sha256')
+      .update(JSON.stringify([this.origins, lines.sort()]))
+      .digest('hex');
+  }
+
+  /**
+   * Classifies the difference. `before` is the checkpoint before the faulted input, from the same baseline run as
+   * `expected`.
+   */
+  diagnose({ before, expected, found }: { before: State; expected: State; found: State }): Diagnosis {
+    const run = this.runs.find((each) => each.includes(before));
+    const next = run?.[run.indexOf(before) + 1];
+    const changesUpTo = (after: State) =>
+      this.compareLeniently(before, after).mismatches.map(({ fact }) => fact.entry.place);
+    const after = next !== undefined && changesUpTo(next).length > 0 ? next : expected;
+    const touched = [...new Map(changesUpTo(after).map((place) => [placeKey(place), place])).values()];
+    const entries = this.seed.entries(found, [], this.comparator(() => true).isCompared);
+    // A failed request should have no effect. If it had a partial effect, compare with its full result to identify what
+    // is missing.
+    const whole = before === expected ? after : expected;
+    return diagnose({ ...this.compareLeniently(whole, found), roles: this.roles, entries, before, after, touched });
+  }
+
+  /** Whether the input changes the place in the baseline. */
+  isTouched(place: Place): boolean {
+    const [first, last] = [this.runs[0]?.[0], this.runs[0]?.at(-1)];
+    const changes = first && last ? this.compareLeniently(first, last).mismatches : [];
+    return changes.some(({ fact }) => placeKey(fact.entry.place) === placeKey(place));
+  }
+
+  /**
+   * Returns `ignore` entries to suggest if the states differ only in fields that no input sets, and an empty list
+   * otherwise.
+   */
+  suggestIgnoreEntries(expected: State, found: State): string[] {
+    const comparison = this.compareLeniently(expected, found);
+    const isUnset = comparison.mismatches.every(
+      (each) =>
+        each.kind === 'changed' &&
+        each.changes.every(
+          ({ found: cell }) => cell && this.roles.fieldRole(each.fact.entry, cell.leaf).kind === 'unset',
+        ),
+    );
+    return isUnset ? [...new Set(toDifferences(comparison, expected).flatMap(ignoreEntriesFor))] : [];
+  }
+
+  /** Returns the places and fields that comparisons so far have normalized or ignored based on evidence. */
+  ignoredItems(): IgnoredItem[] {
+    return [...this.ignoredByKey.values()].sort(
+      (one, other) => comparePlaces(one.place, other.place) || compareStrings(one.field ?? '', other.field ?? ''),
+    );
+  }
+
+  /**
+   * Compares using evidence only. Also returns the heuristic roles that were not applied, keyed by their `ignore`
+   * entry.
+   */
+  private compareStrictly(expected: State, found: State) {
+    const heuristicRoles = new Map<string, Role>();
+    const comparator = this.comparator((role) => {
+      if (isHeuristic(role)) heuristicRoles.set(role.entry, role);
+      return !isHeuristic(role);
+    });
+    return { comparison: comparator.compare(expected, found), advice: heuristicRoles };
+  }
+
+  private compareLeniently(expected: State, found: State): Comparison {
+    const { comparison, advice: heuristicRoles } = this.compareStrictly(expected, found);
+    if (comparison.mismatches.length === 0 || heuristicRoles.size === 0) return comparison;
+    return this.comparator(() => true).compare(expected, found);
+  }
+
+  private comparator(trusts: RoleFilter): StateComparator {
+    return new StateComparator(this.roles, this.seed, trusts, (each) => {
+      this.ignoredByKey.set(`${placeKey(each.place)} ${each.field} ${each.why}`, each);
+    });
+  }
+}
+
+function toDifferences({ mismatches, matching, expected }: Comparison, state: State): Difference[] {
+  if (mismatches.length === 0) return [];
+  const counterparts = mapIdsToFound(matching);
+  const ofPlace = ({ entry }: Fact) => placeKey(entry.place);
+  const facts = groupBy(expected, ofPlace);
+  return [...groupBy(mismatches, ({ fact }) => ofPlace(fact))]
+    .flatMap(([key, group]) => {
+      const table = state.tables.find(({ name }) => key === `table ${name}`);
+      const count = table?.rows.length ?? (facts.get(key) ?? []).reduce((sum, { copies }) => sum + copies, 0);
+      const surplus = group.reduce((sum, { kind }) => sum + Number(kind === 'extra') - Number(kind === 'missing'), 0);
+      return group.map((mismatch) => toDifference(mismatch, { found: count + surplus, expected: count }, counterparts));
+    })
+    .sort((one, other) => comparePlaces(one.place, other.place));
+}

@@ -1,0 +1,68 @@
+// Two times match if they are equal, or at the same distance from some moment in their respective runs. So "now + 2
+// hours" matches "now + 2 hours" in a later run, but not "now + 4 hours".
+
+import type { Period } from '../model/state.js';
+import type { Part } from './facts.js';
+import { addTo } from './groups.js';
+
+/** The parts of one field, or of one word of it, in one state. */
+export interface TimedParts {
+  readonly field: string;
+  readonly parts: readonly Part[];
+  readonly period: Period;
+}
+
+interface Distance {
+  readonly part: Part;
+  readonly instant: number;
+  readonly min: number;
+  readonly max: number;
+}
+
+/** A service may round a time, and a server's clock may differ a little from ours. */
+const TOLERANCE = 1500;
+const UNITS = [86_400_000, 3_600_000, 60_000];
+
+function distanceFromRun(part: Part, instant: number, { from, to }: Period): Distance {
+  // A round time may be the start of the minute, hour or day in which the run began.
+  const unit = UNITS.find((each) => instant % each === 0);
+  const earliest = unit === undefined ? from - TOLERANCE : from - (from % unit);
+  return { part, instant, min: instant - to - (unit === undefined ? TOLERANCE : 0), max: instant - earliest };
+}
+
+/** Returns a function that labels time parts, so that matching times in a field get the same `shape`. */
+export function matchTimes(all: Iterable<TimedParts>): (part: Part) => Part {
+  const byField = new Map<string, Distance[]>();
+  for (const { field, parts, period } of all)
+    for (const part of parts)
+      if (part.instant !== undefined) addTo(byField, field, distanceFromRun(part, part.instant, period));
+  const labels = new Map([...byField.values()].flatMap(labelMatchingTimes));
+  return (part) => (labels.has(part) ? { ...part, shape: `${part.shape} ${labels.get(part)}` } : part);
+}
+
+function labelMatchingTimes(distances: Distance[]): [Part, number][] {
+  /**
+   * Union-find parents. Each group of overlapping distances points to an earlier group with an equal time, or to
+   * itself.
+   */
+  const joined: number[] = [];
+  const rootOf = (group: number): number => {
+    let root = group;
+    while ((joined[root] ?? root) !== root) root = joined[root] ?? root;
+    return root;
+  };
+  const byInstant = new Map<number, number>();
+  let reach = Number.NEGATIVE_INFINITY;
+  const groups = distances
+    .sort((one, other) => one.min - other.min)
+    .map(({ part, instant, min, max }) => {
+      if (min > reach) joined.push(joined.length);
+      reach = Math.max(reach, max);
+      const group = joined.length - 1;
+      const roots = [rootOf(group), rootOf(byInstant.get(instant) ?? group)];
+      joined[Math.max(...roots)] = Math.min(...roots);
+      byInstant.set(instant, group);
+      return [part, group] as const;
+    });
+  return groups.map(([part, group]) => [part, rootOf(group)]);
+}

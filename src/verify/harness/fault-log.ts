@@ -1,0 +1,42 @@
+// Finds the log lines that the service prints because of a fault.
+
+import type { ServiceInstance } from '../launch/service-instance.js';
+
+const maxLines = 3;
+const errorPattern = /err|exception|fail|warn|panic|fatal|ошиб/i;
+/** Matches an indented line such as a stack frame, with an optional process name prefix. */
+const continuation = /^(?:[^\s:]+: )?\s/;
+
+/** Masks times, ids and amounts, so that lines that differ only in these compare equal. */
+const normalizeLogLine = (line: string): string => line.replace(/[\w-]+/g, (word) => (/\d/.test(word) ? '#' : word));
+
+export class FaultLog {
+  #since: () => string[] = () => [];
+  #hasRestarted = false;
+
+  /** Starts collecting the instance's output. */
+  begin(instance: ServiceInstance): void {
+    [this.#since, this.#hasRestarted] = [instance.followLog(), false];
+  }
+
+  /** A restart logs different lines than the first startup, so from now on only error lines are reported. */
+  onRestart(): void {
+    this.#hasRestarted = true;
+  }
+
+  /** Stops collecting. The output of a restart that we initiate says nothing about the fault. */
+  end(): void {
+    const lines = this.#since();
+    this.#since = () => lines;
+  }
+
+  /** Returns the first few collected lines that match no baseline line, preferring errors. */
+  linesNotIn(baselineLines: readonly string[]): string[] {
+    const seen = new Set(baselineLines.map(normalizeLogLine));
+    const newLines = this.#since().filter(
+      (line) => !continuation.test(line) && !seen.has(normalizeLogLine(line)) && seen.add(normalizeLogLine(line)),
+    );
+    const errorLines = newLines.filter((line) => errorPattern.test(line));
+    return (errorLines.length > 0 || this.#hasRestarted ? errorLines : newLines).slice(0, maxLines);
+  }
+}

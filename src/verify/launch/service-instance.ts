@@ -1,0 +1,284 @@
+import { mkdirSync, writeFileSync } from 'node:fs';
+import type { Socket } from 'node:net';
+import { dirname, join, resolve } from 'node:path';
+import { Bug, present } from '../../common/base/assert.js';
+import { type ProcessReaper, removeFolder } from '../../common/processes/process-reaper.js';
+import { CannotVerify } from '../model/result.js';
+import type { Command, Service } from '../service-file/service.js';
+import { asTemplate, canFill, fillCommand, fillTemplate, type Lookup } from '../service-file/template.js';
+import { type Addresses, addressValues, valueFor } from './addresses.js';
+import { buildEnvironment } from './environment.js';
+import { Namespace } from './isolation/namespace.js';
+import { CannotIsolate } from './isolation/programs.js';
+import { planRoutes } from './isolation/routes.js';
+import { connectToLoopback } from './loopback.js';
+import { type PortPool, type ReservedPort, requireFree } from './ports.js';
+import { RunningCommand } from './running-command.js';
+import { ServiceLog } from './service-log.js';
+
+export interface InstanceListener {
+  /** Called when a process exited on its own and its children are gone. `status` is like `exit 1` or `SIGSEGV`. */
+  onExit(process: string, status: string): void;
+}
+
+/** The resources that the launcher provides to each instance. */
+export interface InstanceResources {
+  /** The instance's folder, which the instance must create. */
+  readonly folder: string;
+  readonly reaper: ProcessReaper;
+  readonly pool: PortPool;
+  readonly userEnv: NodeJS.ProcessEnv;
+  onClosed(): void;
+}
+
+/** The process name used for setup commands. Real process names are never empty. */
+const setup = '';
+const setupLogLines = 20;
+
+/** One instance of a service: its ports, files, processes and log. */
+export class ServiceInstance {
+  readonly #service: Service;
+  readonly #listener: InstanceListener;
+  readonly #resources: InstanceResources;
+  readonly #ports = new Map<string, number>();
+  readonly #reserved: ReservedPort[] = [];
+  readonly #running = new Map<string, RunningCommand>();
+  /** The running helpers and input commands. */
+  readonly #auxiliary = new Set<RunningCommand>();
+  readonly #log = new ServiceLog();
+  #values = new Map<string, string>();
+  #auxiliaryCount = 0;
+  #namespace: Namespace | null = null;
+  #prepared: Promise<unknown> = Promise.resolve();
+  #closed: Promise<void> | null = null;
+
+  constructor(service: Service, listener: InstanceListener, resources: InstanceResources) {
+    this.#service = service;
+    this.#listener = listener;
+    this.#resources = resources;
+  }
+
+  /** The launcher calls this once. */
+  prepare(addresses: Addresses): Promise<void> {
+    const prepared = this.#prepare(addresses);
+    this.#prepared = prepared.catch(() => {});
+    return prepared;
+  }
+
+  async #prepare(servers: Addresses): Promise<void> {
+    const { processes, helpers, files, folder, isolate, databases } = this.#service;
+    const addresses = isolate ? await this.#isolate(servers) : servers;
+    for (const { name, port } of [...processes, ...helpers]) {
+      const shared = servers.helpers?.[name]?.port;
+      if (shared === undefined && port !== null && !isolate) await requireFree(port);
+      this.#ports.set(name, shared ?? port ?? (await this.#reservePort()));
+    }
+    const filesFolder = join(this.#resources.folder, 'files');
+    this.#values = addressValues(addresses, this.#ports, databases).set('files', filesFolder).set('folder', folder);
+    for (const path of [filesFolder, this.#temporaryFolder]) mkdirSync(path, { recursive: true });
+    // The loader allows `${port}` in a file only if there is one process.
+    const lookup = this.#lookup(this.portOf(present(processes[0], 'process').name));
+    for (const { path, text } of files) {
+      mkdirSync(dirname(join(filesFolder, path)), { recursive: true });
+      const mode = text.startsWith('#!') ? 0o700 : 0o600;
+      writeFileSync(join(filesFolder, path), fillTemplate(text, lookup), { mode });
+    }
+    const prefixOf = (name: string) => (name === setup || processes.length === 1 ? '' : `${name}: `);
+    await this.#log.open(
+      [setup, ...processes.map(({ name }) => name)].map((name) => ({
+        path: this.#pipePath(name),
+        prefix: prefixOf(name),
+      })),
+    );
+  }
+
+  /** Creates the namespace, and returns the server addresses as seen from inside it. */
+  async #isolate(servers: Addresses): Promise<Addresses> {
+    const { routes, inside } = planRoutes(this.#service, servers);
+    mkdirSync(this.#resources.folder, { recursive: true });
+    this.#namespace = await Namespace.open(this.#resources.folder, routes).catch(throwAsSetupError);
+    return inside;
+  }
+
+  /** Rejects with the signal's reason if it is aborted. @throws CannotVerify if the command fails. */
+  async runSetup(step: Command, signal: AbortSignal): Promise<void> {
+    const port = await this.#reservePort();
+    signal.throwIfAborted();
+    const running = this.#run(setup, step, port);
+    const kill = () => void running?.kill();
+    signal.addEventListener('abort', kill);
+    const status = await running?.ended;
+    signal.removeEventListener('abort', kill);
+    signal.throwIfAborted();
+    if (status === 'exit 0') return;
+    throw new CannotVerify(
+      { kind: 'setup-failed', step: step.run, detail: status ?? 'SIGKILL' },
+      this.log(setupLogLines),
+    );
+  }
+
+  /** Does nothing after {@link close}, which a restart may race with. */
+  start(name: string): void {
+    const process = present(
+      this.#service.processes.find((each) => each.name === name),
+      `process ${name}`,
+    );
+    void this.#run(name, process, this.portOf(name))?.ended.then((status) => {
+      if (status !== null) this.#listener.onExit(name, status);
+    });
+  }
+
+  /**
+   * Starts a helper or an input command, which survives service restarts and is killed by {@link close}. `values`
+   * supplies additional template values. Output goes to the returned `output` file. With `separatesStdout`, stdout goes
+   * to that path plus `.out`.
+   */
+  runAuxiliary(step: Command, port: number, values: Lookup, separatesStdout = false) {
+    if (this.#closed) return null;
+    const output = join(this.#resources.folder, `beside-${++this.#auxiliaryCount}`);
+    const own = this.#lookup(port, step.database);
+    const lookup: Lookup = (name) => values(name) ?? own(name.startsWith('kafka.') ? `client.${name}` : name);
+    const run = separatesStdout ? `exec >"$INBOX_SIM_OUTPUT"; ${step.run}` : step.run;
+    const env = { ...step.env, ...(separatesStdout && { INBOX_SIM_OUTPUT: asTemplate(`${output}.out`) }) };
+    const running = this.#spawn({ ...step, run, env }, lookup, output);
+    this.#auxiliary.add(running);
+    void running.ended.then(() => this.#auxiliary.delete(running));
+    return { running, output };
+  }
+
+  /** True until `onExit` is called, or until {@link kill} or {@link stop} has finished. */
+  isRunning(name: string): boolean {
+    return this.#running.has(name);
+  }
+
+  portOf(name: string): number {
+    return present(this.#ports.get(name), `port of ${name}`);
+  }
+
+  /**
+   * Opens a connection to a process. Returns null if it is not listening.
+   * @throws CannotVerify
+   */
+  async connect(name: string): Promise<Socket | null> {
+    if (this.#closed) return null;
+    const port = this.portOf(name);
+    return this.#namespace ? this.#namespace.connect(port).catch(throwAsSetupError) : connectToLoopback(port);
+  }
+
+  /** Returns the CPU time used by the running processes, in milliseconds. */
+  processorTime(): number {
+    return [...this.#running.values()].reduce((sum, running) => sum + running.processorTime(), 0);
+  }
+
+  freeze(only?: string): void {
+    for (const [name, running] of this.#running) if ((only ?? name) === name) running.signal('SIGSTOP');
+  }
+
+  thaw(): void {
+    for (const running of this.#running.values()) running.signal('SIGCONT');
+  }
+
+  /** Sends SIGKILL synchronously, and resolves when the ports are free again. */
+  async kill(only?: string): Promise<void> {
+    await Promise.all([...this.#running].map(([name, running]) => (only ?? name) === name && running.kill()));
+  }
+
+  /** Sends SIGTERM, and then SIGKILL to any process still running after the grace period. */
+  async stop(graceMilliseconds: number): Promise<void> {
+    await Promise.all([...this.#running.values()].map((running) => running.stop(graceMilliseconds)));
+  }
+
+  /** Returns the last log lines of all processes, across restarts. */
+  log(lines: number): string[] {
+    return this.#log.last(lines);
+  }
+
+  /** Returns a function that reads the first lines logged after this call. */
+  followLog(): () => string[] {
+    return this.#log.follow();
+  }
+
+  close(): Promise<void> {
+    this.#closed ??= Promise.all([
+      this.kill(),
+      ...[...this.#auxiliary].map((each) => each.kill()),
+      this.#prepared,
+    ]).then(async () => {
+      await this.#namespace?.close();
+      this.#log.close();
+      for (const reserved of this.#reserved.splice(0)) reserved.release();
+      removeFolder(this.#resources.folder);
+      this.#resources.onClosed();
+    });
+    return this.#closed;
+  }
+
+  #run(name: string, step: Command, port: number): RunningCommand | null {
+    if (this.#closed) return null;
+    if (this.#running.has(name)) throw new Bug(`${name || 'a setup command'} is already running`);
+    const running = this.#spawn(step, this.#lookup(port, step.database), this.#pipePath(name));
+    this.#running.set(name, running);
+    void running.ended.then(() => {
+      this.#running.delete(name);
+      this.#log.endLine(this.#pipePath(name));
+    });
+    return running;
+  }
+
+  #spawn({ run, cwd, env, database }: Command, lookup: Lookup, output: string): RunningCommand {
+    if (this.#service.isolate && !this.#namespace) throw new Bug('the instance has no namespace');
+    const { command, variables } = fillCommand(run, lookup);
+    // A command without a database does not get the shared variables that name one.
+    const own = Object.entries({ ...this.#service.env, ...env })
+      .filter(([, value]) => database !== null || canFill(value, lookup))
+      .map(([key, value]) => [key, fillTemplate(value, lookup)]);
+    return new RunningCommand(
+      {
+        command,
+        cwd: resolve(this.#service.folder, fillTemplate(cwd, lookup)),
+        env: {
+          ...buildEnvironment(this.#resources.userEnv, Object.fromEntries(own), lookup, this.#temporaryFolder),
+          ...variables,
+        },
+        output,
+        commandPrefix: this.#namespace?.commandPrefix ?? [],
+      },
+      this.#resources.reaper,
+    );
+  }
+
+  #lookup(port: number, database?: Command['database']): Lookup {
+    return (name) => {
+      if (name === 'port') return String(port);
+      if (name.startsWith('env.')) return this.#resources.userEnv[name.slice('env.'.length)] ?? '';
+      return valueFor(name, database, this.#values);
+    };
+  }
+
+  async #reservePort(): Promise<number> {
+    const reserved = await this.#resources.pool.reserve();
+    if (this.#closed) reserved.release();
+    else this.#reserved.push(reserved);
+    return reserved.port;
+  }
+
+  get #temporaryFolder(): string {
+    return join(this.#resources.folder, 'tmp');
+  }
+
+  #pipePath(name: string): string {
+    return join(
+      this.#resources.folder,
+      `output-${this.#service.processes.findIndex((each) => each.name === name) + 1}`,
+    );
+  }
+}
+
+/**
+ * The CLI already checked that isolation works, so a failure here means that the OS ran out of resources or killed the
+ * holder process.
+ */
+function throwAsSetupError(error: unknown): never {
+  if (!(error instanceof CannotIsolate)) throw error;
+  throw new CannotVerify({ kind: 'setup-failed', step: 'isolate', detail: error.message });
+}

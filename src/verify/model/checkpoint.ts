@@ -1,0 +1,80 @@
+import type { RowChange } from '../../common/model/sql.js';
+import type { JournalStatement, RecordedSideEffect } from '../harness/journal.js';
+import type { GroupSubscription, Lag } from '../harness/kafka-view.js';
+import type { Subscriptions } from '../harness/subscriptions.js';
+import type { InputStep } from './input-steps.js';
+import type { Shift, State } from './state.js';
+
+/** A snapshot of the idle service, taken before the first input and after each input. */
+export interface Checkpoint {
+  readonly state: State;
+  readonly changes: readonly RecordedSideEffect[];
+  readonly statements: readonly JournalStatement[];
+  readonly hasLoggedIn: boolean;
+  /** The HTTP status of the response, if the input is a request. */
+  readonly status: number | null;
+  /** For a command input, the steps that occurred before the command exited. */
+  readonly beforeReply?: readonly InputStep[];
+  /** Set if the response body reports an error even without a fault, so only the status can indicate a failure. */
+  readonly hasError?: true;
+  /** The time from the input to the last progress that it caused. */
+  readonly milliseconds: number;
+  /** The longest idle period that was followed by more progress, excluding waits for an offset commit. */
+  readonly longestPause: number;
+  /** The records that are left uncommitted even without a fault. */
+  readonly lagging: readonly Lag[];
+}
+
+export interface BaselineRun {
+  readonly checkpoints: readonly Checkpoint[];
+  /** The state at the end of the observation period. `lags` has the records that were still uncommitted then. */
+  readonly end: State;
+  readonly lags: readonly Lag[];
+  readonly subscriptions: Subscriptions;
+  readonly startMilliseconds: number;
+  /** The idle time after which this run considered an input handled. */
+  readonly quietTime: number;
+  /** How far the sequences and offsets were advanced before this run, or null if they were not. */
+  readonly shift: Shift | null;
+  /** Whether a consumer subscribed only after the first input, and so may have missed it. */
+  readonly hasLateReader: boolean;
+  /** The longest idle period after the last input that was followed by a state change or a poll. */
+  readonly longestPause: number;
+  /** The tables that the service keeps writing while idle. `idleCommits` has those commits. */
+  readonly idleWrites: readonly string[];
+  readonly idleCommits: readonly (readonly RowChange[])[];
+  /** The tables that the service polls while idle, or reads through a publication. */
+  readonly polled: readonly string[];
+  /** The tables that the service writes at every startup, but never in response to an input. */
+  readonly startWrites: readonly string[];
+  /** Whether the service waits for the oldest open transaction on the whole server, as some relays do. */
+  readonly readsSnapshots: boolean;
+  /** Whether the service keeps a replication connection open, rather than only calling the slot's SQL functions. */
+  readonly streamsSlot: boolean;
+  /** Candidate topic names. Empty unless a client requested the list of all topics. */
+  readonly topicGuesses: readonly string[];
+  /** The number of records in each partition, by topic. */
+  readonly recordCounts: ReadonlyMap<string, readonly number[]>;
+  /** The topics that the service produces to with acks=0. */
+  readonly withoutAcks: readonly string[];
+  readonly sessions: number;
+  /** The last lines of the service's output. `fullLog` has all retained lines. */
+  readonly log: readonly string[];
+  readonly fullLog: readonly string[];
+}
+
+export function isSameReader(one: GroupSubscription, other: GroupSubscription): boolean {
+  return one.group === other.group && one.topic === other.topic;
+}
+
+/**
+ * Whether this lag also occurs in the baseline. For example, a relay may confirm a transaction only when the next one
+ * arrives.
+ */
+export function isBaselineLag(lag: Lag, baselineLags: readonly Lag[]): boolean {
+  const covers = (other: Lag) => isSameReader(lag, other) && (!lag.isSlot || lag.records <= other.records);
+  return lag.isFetched && baselineLags.some(covers);
+}
+
+export const extractCommits = (changes: readonly RecordedSideEffect[]): (readonly RowChange[])[] =>
+  changes.flatMap(({ rows }) => (rows.length > 0 ? [rows] : []));

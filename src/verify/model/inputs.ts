@@ -1,0 +1,72 @@
+// How the inputs of a service relate to each other.
+
+import { murmur2Partition } from '../../servers/kafka/producer/murmur2.js';
+import { flattenValue } from '../compare/entries.js';
+import { isTrivialValue } from '../compare/known-values.js';
+import { contentToBytes } from '../service-file/bytes.js';
+import type { HttpInput, Input, RunInput, SendInput, Service } from '../service-file/service.js';
+
+export function mayRepeat(input: Input): boolean {
+  return input.kind === 'send' || input.idempotent;
+}
+
+/**
+ * Returns a key shared by similar inputs: records for the same topic, requests with the same method and path, or
+ * commands that differ only in digits.
+ */
+export function inputKindKey(input: Input | undefined): string {
+  if (input?.kind === 'run') return JSON.stringify([input.run.replace(/\d+/g, '')]);
+  const normalizePath = (path: string) => path.replace(/\$\{[^}]*\}|\d+/g, '');
+  return JSON.stringify(input?.kind === 'http' ? [input.to, input.method, normalizePath(input.path)] : input?.topic);
+}
+
+/** Whether the input is an HTTP request or a command, so that its sender waits for a reply. */
+export function isRequest(input: Input | undefined): input is HttpInput | RunInput {
+  return input !== undefined && input.kind !== 'send';
+}
+
+/** Returns the processes that must be listening before the input can be sent. */
+export function requestTargets({ input }: Service): string[] {
+  return [...new Set(input.flatMap((each) => (isRequest(each) ? each.to : [])))];
+}
+
+/** If the key contains a saved value, its template is hashed, because the value may differ between runs. */
+export function choosePartition({ partition, key, binary }: SendInput, partitions: number): number {
+  return partition ?? (key === null ? 0 : murmur2Partition(contentToBytes(key, binary?.includes('key')), partitions));
+}
+
+/** Whether both inputs are records in the same partition, so that Kafka preserves their order. */
+export function sharePartition({ input, topics }: Service, one: number, other: number): boolean {
+  const [first, second] = [input[one], input[other]];
+  if (first?.kind !== 'send' || second?.kind !== 'send' || first.topic !== second.topic) return false;
+  const partitions = topics.find(({ name }) => name === first.topic)?.partitions ?? 1;
+  return choosePartition(first, partitions) === choosePartition(second, partitions);
+}
+
+/** Whether two inputs cannot be reordered: they share a partition, or the later one uses the earlier one's reply. */
+export function mustKeepOrder(service: Service, one: number, other: number): boolean {
+  const [earlier, later] = [service.input[Math.min(one, other)], service.input[Math.max(one, other)]];
+  const usesReply = isRequest(earlier) && earlier.saves?.some(({ name }) => later?.uses?.includes(name));
+  return usesReply === true || sharePartition(service, one, other);
+}
+
+/** Returns all permutations of the inputs that respect `mustKeepOrder`, starting with the original order. */
+export function validOrders(service: Service, inputs: readonly number[]): number[][] {
+  if (inputs.length === 0) return [[]];
+  return inputs.flatMap((head, at) =>
+    inputs.slice(0, at).some((earlier) => mustKeepOrder(service, earlier, head))
+      ? []
+      : validOrders(service, inputs.toSpliced(at, 1)).map((rest) => [head, ...rest]),
+  );
+}
+
+export function inputValues(input: Input | undefined): string[] {
+  const content = input?.kind === 'http' ? input.body : input?.kind === 'send' ? input.value : null;
+  return flattenValue('', content).flatMap(({ text }) => (text === null || isTrivialValue(text) ? [] : text));
+}
+
+/** The values in the body of an input that no other input has. */
+export function uniqueInputValues({ input }: Service, index: number): string[] {
+  const others = new Set(input.toSpliced(index, 1).flatMap(inputValues));
+  return inputValues(input[index]).filter((value) => !others.has(value));
+}

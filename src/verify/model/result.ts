@@ -1,0 +1,326 @@
+import type { RowChange } from '../../common/model/sql.js';
+import type { BrokerEvent } from '../../servers/kafka/broker/broker-event.js';
+import type { Refusal } from '../../servers/wire/kafka/port-event.js';
+import type { ProxyRefusal } from '../../servers/wire/postgres-proxy/proxy-event.js';
+import type { Diagnosis, Difference, IgnoredItem, Place, Question } from '../compare/difference.js';
+import type { Reply } from '../harness/reply.js';
+import type { Clock } from './clock.js';
+import type { FaultPoint, Schedule, ServerRestart, SideEffect } from './schedule.js';
+import type { Call, State } from './state.js';
+
+/** An event during a schedule. `at` is the time since the first input, in milliseconds. */
+export type TimelineEvent = { readonly at: number } & (
+  | { readonly kind: 'input'; readonly index: number; readonly isRepeat: boolean; readonly toSecond?: true }
+  | { readonly kind: 'garbage'; readonly topic: string }
+  | { readonly kind: 'backlog'; readonly what: 'grows' | 'is-free' }
+  | ({ readonly kind: 'response'; readonly index: number } & Reply)
+  | { readonly kind: 'broker'; readonly event: BrokerEvent }
+  /** The service received records up to `offset`. */
+  | { readonly kind: 'fetched'; readonly topic: string; readonly partition: number; readonly offset: number }
+  | { readonly kind: 'commit'; readonly rows: readonly RowChange[] }
+  | { readonly kind: 'call'; readonly call: Call }
+  /**
+   * The relay received a transaction from the replication slot with this source (`decoded`), or confirmed a position
+   * (`confirm`).
+   */
+  | { readonly kind: 'decoded'; readonly source: string }
+  | { readonly kind: 'confirm'; readonly source: string }
+  /** A fault hit a side effect. If the side effect was applied, its event directly precedes this one. */
+  | {
+      readonly kind: 'fault';
+      readonly change: SideEffect;
+      readonly fault: 'lost-request' | 'lost-reply' | 'held' | 'released';
+    }
+  | { readonly kind: 'fault'; readonly change: SideEffect; readonly fault: 'error'; readonly code: string }
+  /** `shape` is the normalized statement, or null for a login. `code` is null for a dropped connection. */
+  | { readonly kind: 'statement-fault'; readonly shape: string | null; readonly code: string | null }
+  | { readonly kind: 'server'; readonly server: ServerRestart['server']; readonly what: 'away' | 'back' | 'silent' }
+  /**
+   * `stopped` is the SIGTERM of the restart that verify tries before reporting a difference. `terminated` is the
+   * SIGTERM of a simulated deployment.
+   */
+  | {
+      readonly kind: 'service';
+      readonly what:
+        | ('killed' | 'stopped' | 'terminated' | 'restarted')
+        | ('frozen' | 'thawed' | 'second-copy' | 'second-leaves');
+      /** Set if the event affects only this process. */
+      readonly process?: string;
+    }
+  /** The process exited on its own and will be restarted. */
+  | { readonly kind: 'exited'; readonly process: string; readonly status: string }
+);
+
+/** Why a service makes no progress. */
+export type StuckDiagnosis =
+  | { readonly name: 'stuck'; readonly how: 'crash-loop'; readonly process: string }
+  /** The service is running, but did not become ready again. */
+  | { readonly name: 'stuck'; readonly how: 'no-start' }
+  | { readonly name: 'stuck'; readonly how: 'slot'; readonly source: string; readonly transactions: number }
+  | {
+      readonly name: 'stuck';
+      readonly how: 'lag';
+      readonly group: string;
+      readonly topic: string;
+      readonly records: number;
+    };
+
+export interface Finding {
+  readonly diagnosis: Diagnosis | StuckDiagnosis;
+  /** The index of the input after which the state differs from the baseline. */
+  readonly input: number;
+  readonly differences: readonly Difference[];
+  /** Whether the consumer had no committed offset, and started at the end of the log after its restart. */
+  readonly startsAtLatest: boolean;
+  /** Whether a consumer received a record from an aborted Kafka transaction. */
+  readonly hasReadAborted: boolean;
+  /** The `ignore` entries that would hide the differences, if they affect only fields that no input sets. */
+  readonly mayIgnore: readonly string[];
+  /** The last lines of the service's output. */
+  readonly log: readonly string[];
+  /** The first log lines after the fault that never appear in the baseline. */
+  readonly news: readonly string[];
+}
+
+/** What the service did with a poison record, provided that no other record was lost or duplicated. */
+export type PoisonHandling = { readonly name: 'blocks' | 'drops' } | { readonly name: 'parks'; readonly place: Place };
+
+export type Outcome =
+  | { readonly kind: 'same' }
+  /** `isMeant` is true if the service kept the record, or behaved as the service file declares. */
+  | { readonly kind: 'poison'; readonly fate: PoisonHandling; readonly isMeant: boolean }
+  /**
+   * The final state is correct, but the fault never triggered. For example, it targets a second COMMIT, but the whole
+   * backlog was committed at once.
+   */
+  | { readonly kind: 'no-occasion' }
+  /**
+   * The difference was reproduced, in this schedule or a similar one. `parked` and `interleaved` are warnings, as is
+   * `reordered` unless order is required. The others are failures.
+   */
+  | { readonly kind: 'finding'; readonly finding: Finding }
+  /** The difference outlasted the recovery timeout, and disappeared only after we restarted the service. */
+  | { readonly kind: 'needs-restart'; readonly finding: Finding }
+  /** The state differed once, but the confirmation run did not reproduce it. */
+  | { readonly kind: 'not-confirmed'; readonly finding: Finding }
+  /** The targeted side effect never occurred, so the schedule tested nothing. */
+  | { readonly kind: 'not-fired' }
+  /** Two instances cannot share a hard-coded port. */
+  | { readonly kind: 'impossible'; readonly why: 'fixed-port' }
+  /**
+   * The verification ended first. `unconfirmed` is a difference that occurred once and could not be confirmed in time.
+   */
+  | { readonly kind: 'out-of-time'; readonly unconfirmed?: Finding };
+
+export interface ScheduleResult {
+  readonly schedule: Schedule;
+  readonly outcome: Outcome;
+  /** Open questions, which turn a pass into a warning. */
+  readonly questions: readonly Question[];
+  /** The state before the first input; null if the schedule did not run. */
+  readonly start: State | null;
+  readonly timeline: readonly TimelineEvent[];
+  readonly milliseconds: number;
+}
+
+/** What the baseline revealed about the service. */
+export interface BaselineSummary {
+  /** All fault points in order, including those that get no schedules because equivalent ones do. */
+  readonly sites: readonly FaultPoint[];
+  readonly groups: readonly { readonly group: string; readonly topics: readonly string[] }[];
+  /** The fault points that get schedules. Schedule ids number them from 1. */
+  readonly numbered: readonly FaultPoint[];
+  /** For each input, its response status and the normalized write statements that it caused. */
+  readonly inputs: readonly { readonly status: number | null; readonly writes: readonly string[] }[];
+  /** The tables detected as inboxes. */
+  readonly inboxes: readonly string[];
+  readonly outboxes: readonly string[];
+  /** The outbox that feeds each topic or stub. Set only with several databases. */
+  readonly senders?: readonly { readonly outbox: string; readonly to: string }[];
+  /** Set if the service may keep state in a helper process, where its writes are not observed. */
+  readonly hasHelpers?: true;
+  readonly hints: readonly Hint[];
+  readonly warnings: readonly BaselineWarning[];
+}
+
+/** Baseline behavior that is a bug, unless a component outside the service file takes care of it. */
+export type BaselineWarning =
+  | { readonly kind: 'unsent-outbox'; readonly table: string }
+  /** The same event was published more times than there are inputs. */
+  | { readonly kind: 'sent-again'; readonly topic: string; readonly copies: number }
+  /** The relay leaves more than the last input unconfirmed in its replication slot. */
+  | { readonly kind: 'slot-lag'; readonly source: string }
+  /** The group handled records from the topic, but did not commit their offsets. */
+  | { readonly kind: 'uncommitted'; readonly group: string; readonly topic: string; readonly hasCommitted: boolean };
+
+export type RejectedRequest =
+  | { readonly server: 'kafka'; readonly refusal: Refusal }
+  | { readonly server: 'postgres'; readonly refusal: ProxyRefusal }
+  | {
+      readonly server: 'stub';
+      readonly refusal: { readonly reason: 'no-route'; readonly stub: string; readonly request: string };
+    };
+
+/** A limitation of what the verdict covers. */
+export type Hint =
+  /** Neither the input nor the service writes to a topic that the service reads. */
+  | { readonly kind: 'topic-without-input'; readonly topic: string }
+  | { readonly kind: 'input-changed-nothing'; readonly input: number; readonly status: number | null }
+  /** No partition has more than one record, so a skipped record cannot be detected. */
+  | { readonly kind: 'no-second-record'; readonly topic: string }
+  /** The service needs the topic and does not create it, so we do. */
+  | { readonly kind: 'topic-created'; readonly topic: string }
+  /** The service produces with acks=0, so it never learns of a lost record. */
+  | { readonly kind: 'no-acks'; readonly topic: string }
+  /** A replication slot allows only one reader, so no schedule starts a second instance. */
+  | { readonly kind: 'one-copy' }
+  /** This outbox's relay does not mark rows, and no two inputs can insert into it concurrently. */
+  | { readonly kind: 'no-free-pair'; readonly table: string }
+  /** The topic's records are binary, and the checker cannot decode their fields. */
+  | { readonly kind: 'opaque-records'; readonly topic: string; readonly varies: boolean }
+  /** The input changes this table in a commit that no schedule can target. */
+  | { readonly kind: 'commit-without-fault'; readonly table: string };
+
+/**
+ * Why no baseline could be established. `unhandled`, `work-varies` and `work-repeats` count as failures of the service.
+ */
+export type SetupError =
+  | { readonly kind: 'setup-failed'; readonly step: string; readonly detail: string }
+  | { readonly kind: 'port-taken'; readonly port: number }
+  | { readonly kind: 'exits'; readonly process: string; readonly status: string }
+  /** The service did not log in to PostgreSQL. With several databases, `database` names the one without a login. */
+  | { readonly kind: 'no-postgres'; readonly database?: string }
+  | { readonly kind: 'no-kafka' }
+  /** The processes used the CPU for this long and still are not ready. */
+  | { readonly kind: 'still-starting'; readonly milliseconds: number }
+  /** After a restart, the service saw our triggers in the catalog and did not become ready. */
+  | { readonly kind: 'sees-triggers' }
+  | { readonly kind: 'not-listening'; readonly process: string; readonly port: number }
+  /** No consumer reads the input's topic. `reads` are the topics that the service does read. */
+  | { readonly kind: 'topic-not-read'; readonly topic: string; readonly reads: readonly string[] }
+  /** The service read this slot in an earlier run, but this time did not read it before the input. */
+  | { readonly kind: 'slot-not-read'; readonly source: string }
+  /** A helper exited or, if `status` is null, is not listening on its port. */
+  | { readonly kind: 'helper-failed'; readonly process: string; readonly status: string | null; readonly port: number }
+  | ({ readonly kind: 'request-failed'; readonly input: number } & Reply)
+  | ({ readonly kind: 'command-failed'; readonly input: number } & Reply)
+  /** The reply does not contain the value that `from` refers to. */
+  | ({ readonly kind: 'not-saved'; readonly input: number; readonly from: string } & Reply)
+  /** No input changed a table, topic or stub. `statuses` are the HTTP response statuses. */
+  | { readonly kind: 'nothing-changed'; readonly statuses: readonly number[] }
+  | {
+      /** The state never stops changing. `work-repeats` means that the service keeps redoing an input's work. */
+      readonly kind: 'never-quiet' | 'work-repeats';
+      /** The input index, or -1 before the first input. */
+      readonly input: number;
+      readonly differences: readonly Difference[];
+    }
+  /**
+   * The baseline runs disagree. `work-varies` means that one only lacked some of the other's work, even after the
+   * recovery timeout.
+   */
+  | { readonly kind: 'clean-runs-differ' | 'work-varies'; readonly differences: readonly Difference[] }
+  /** This input's record had no effect, and is still uncommitted after the recovery timeout. */
+  | { readonly kind: 'unhandled'; readonly input: number; readonly group: string; readonly topic: string }
+  /** The service logs an unknown topic error, but never sent the topic name to the broker. */
+  | { readonly kind: 'unknown-topic' }
+  /** The service requested a feature that our servers do not support. */
+  | ({ readonly kind: 'refused' } & RejectedRequest)
+  | { readonly kind: 'too-many-rows'; readonly table: string; readonly limit: number };
+
+export class CannotVerify extends Error {
+  constructor(
+    readonly setupError: SetupError,
+    /** The last lines of the service's output. */
+    readonly log: readonly string[] = [],
+  ) {
+    super(setupError.kind);
+  }
+}
+
+export type Progress =
+  | { readonly phase: 'setup' | 'starting' }
+  | { readonly phase: 'clean-run'; readonly input: number; readonly inputs: number }
+  /**
+   * `waiting` counts the schedules that are waiting for recovery, and `longestWait` is the longest remaining wait.
+   * `left` is the estimated total time remaining. Times are in milliseconds.
+   */
+  | {
+      readonly phase: 'schedules';
+      readonly done: number;
+      readonly total: number;
+      /** The number of schedules that differed once and await confirmation. */
+      readonly differing: number;
+      readonly waiting: number;
+      readonly longestWait: number;
+      readonly left: number;
+    };
+
+export interface VerifyOptions {
+  /** The ids or kinds of the schedules to run; null for all. */
+  readonly replay: readonly string[] | null;
+  /** Whether to stop after the baseline and the plan. */
+  readonly onlyLists?: boolean;
+  /** Whether to run only one schedule of each kind. */
+  readonly isQuick?: boolean;
+  /** Selects the schedules to run. By default, all of them run. */
+  readonly picks?: (schedule: Schedule) => boolean;
+  /**
+   * Whether a running instance may be reused for the next schedule. By default, only slow-starting services are reused.
+   */
+  readonly reuse?: boolean;
+  /** The shard to run. `index` starts at 1. */
+  readonly shard: { readonly index: number; readonly count: number } | null;
+  /** The total time limit, in milliseconds. */
+  readonly budget: number;
+  /** The maximum number of concurrent schedules; null to derive it from the available resources. */
+  readonly workers: number | null;
+  /** A real Kafka cluster to forward requests to, or null to use the simulated one. */
+  readonly kafka: { readonly host: string; readonly port: number } | null;
+  /** Aborting stops everything that was started. `verify` then rejects with the signal's reason. */
+  readonly signal: AbortSignal;
+  /** Defaults to the real clock. */
+  readonly clock?: Clock;
+  onProgress(progress: Progress): void;
+  /** Called after the baseline, with the selected schedules and the full plan. */
+  onBaseline(baselineSummary: BaselineSummary, schedules: readonly Schedule[], plan: readonly Schedule[]): void;
+  /** Called with the recovery schedules that were planned from earlier results. */
+  onFollowUps(schedules: readonly Schedule[]): void;
+  /** Called just before the verification ends, even if it fails. */
+  onCompared(compared: ComparisonSummary): void;
+  /**
+   * Called when a schedule first shows a difference, with the result to report if the verification ends before
+   * confirming it.
+   */
+  onSuspected(result: ScheduleResult): void;
+  /** Called once per schedule, when its outcome is final. */
+  onResult(result: ScheduleResult): void;
+}
+
+export class UnknownSchedule extends Error {
+  constructor(
+    readonly id: string,
+    readonly schedules: readonly Schedule[],
+  ) {
+    super('unknown schedule');
+  }
+}
+
+export interface ComparisonSummary {
+  readonly setAside: readonly IgnoredItem[];
+  /** The `ignore` and `compare` entries that matched nothing. */
+  readonly unusedEntries: readonly { readonly list: 'ignore' | 'compare'; readonly entry: string }[];
+  /** The requests that our servers rejected, one per reason. */
+  readonly refused: readonly RejectedRequest[];
+  /** How many schedules passed on a reused instance. */
+  readonly reuses: number;
+}
+
+export const emptyComparisonSummary: ComparisonSummary = { setAside: [], unusedEntries: [], refused: [], reuses: 0 };
+
+export interface Verification {
+  /** Null if the time budget ran out before the baseline finished. */
+  readonly baselineSummary: BaselineSummary | null;
+  /** The schedule results, in plan order. */
+  readonly results: readonly ScheduleResult[];
+}

@@ -1,0 +1,150 @@
+// A schedule describes one test run: how the inputs are sent, and which faults are injected.
+
+import type { RowChange } from '../../common/model/sql.js';
+import type { KnownBug } from '../service-file/service.js';
+
+/** A durable write or external call by the service, described by its kind and target rather than its data. */
+export type SideEffect =
+  | { readonly kind: 'commit'; readonly writes: readonly Write[] }
+  | { readonly kind: 'produce'; readonly topic: string }
+  | { readonly kind: 'offset-commit'; readonly group: string; readonly topic: string }
+  /**
+   * A relay confirms its position in a replication slot. `source` identifies the slot by its publications, or else by
+   * its plugin.
+   */
+  | { readonly kind: 'confirm'; readonly source: string }
+  /** A step of a Kafka transaction. The transaction's records take effect only when it commits. */
+  | { readonly kind: 'send-offsets' }
+  | { readonly kind: 'commit-transaction' }
+  | { readonly kind: 'call'; readonly stub: string; readonly method: string };
+
+export interface Write {
+  readonly table: string;
+  readonly kind: RowChange['kind'];
+}
+
+/** One occurrence of a side effect in the baseline, where a fault can be injected. */
+export interface FaultPoint {
+  readonly change: SideEffect;
+  /** The index of the input that causes the side effect. */
+  readonly input: number;
+  /** The 1-based position among this input's identical side effects. */
+  readonly occurrence: number;
+  /** The input's next side effect, or null if this is its last. */
+  readonly next: SideEffect | null;
+}
+
+/**
+ * How inputs are sent. `serial` sends each one after the previous one is handled. `twice` also sends each repeatable
+ * input a second time.
+ */
+export type Feed = { readonly way: 'serial' | 'twice' } | OverlapFeed;
+
+/**
+ * Sends `inputs` so that they overlap. Other inputs that precede the last of them are sent first, one at a time. Later
+ * inputs are not sent.
+ */
+export interface OverlapFeed {
+  /**
+   * With `backlog`, the service cannot fetch or read its outbox until all `inputs` are sent. With `race`, the second
+   * input is sent while a fault holds the first.
+   */
+  readonly way: 'backlog' | 'race';
+  readonly inputs: readonly number[];
+  /**
+   * The number of instances running when the inputs are sent. In a race, the second instance gets the second request.
+   */
+  readonly copies: 1 | 2;
+  /**
+   * Whether an input spans several transactions and another input may see its intermediate state. Even a correct
+   * service may then match no serial order.
+   */
+  readonly interleaves: boolean;
+}
+
+export type Fault = SideEffectFault | StatementFault | ServerRestart | PoisonFault;
+
+export interface SideEffectFault {
+  /**
+   * - `kill` kills the service after the side effect is applied, but before the reply. `kill-process` kills only
+   *   `process`.
+   * - `outage` fails a dozen consecutive attempts.
+   * - `hold` holds the side effect until the service acknowledges its input, and then kills the service.
+   * - `takeover` freezes the service at the side effect until a second instance takes over the record.
+   * - `delay` holds the side effect until the service has done all the other work that it can.
+   * - `sigterm`, `join` and `leave` hold it while the service receives SIGTERM, or a second instance starts or stops.
+   */
+  readonly kind:
+    | ('kill' | 'lost-request' | 'lost-reply' | 'error' | 'outage' | 'hold' | 'takeover')
+    | ('delay' | 'sigterm' | 'join' | 'leave' | 'kill-process');
+  readonly site: FaultPoint;
+  /** How many identical side effects the earlier inputs in the backlog cause. */
+  readonly earlier?: number;
+  readonly process?: string;
+}
+
+export interface StatementFault {
+  readonly kind: 'statement';
+  readonly input: number;
+  /** The first statement with this normalized text fails. If null, a login fails instead. */
+  readonly shape: string | null;
+  readonly trouble: 'deadlock' | 'timeout' | 'read-only' | 'dead-connection' | 'starting-up';
+}
+
+/** Restarts a server just before the input is sent. */
+export interface ServerRestart {
+  readonly kind: 'server-restart';
+  readonly input: number;
+  readonly server: 'postgres' | 'kafka';
+  /** If set, only the replication streams stop, and their clients are not notified. */
+  readonly isSilent?: true;
+}
+
+/**
+ * `garbage` inserts a malformed record before the input. `refusal` makes PostgreSQL reject this write whenever it
+ * contains this input value.
+ */
+export type PoisonFault =
+  | { readonly kind: 'garbage'; readonly input: number }
+  | { readonly kind: 'refusal'; readonly input: number; readonly shape: string; readonly value: string };
+
+/** All schedule kinds, in report order. */
+export const scheduleKinds = [
+  ...(['kill', 'lost-request', 'lost-reply', 'error', 'twice', 'hold', 'outage', 'two-copies'] as const),
+  ...(['backlog', 'race', 'statement', 'deploy', 'rebalance', 'restart', 'process', 'poison', 'recovery'] as const),
+];
+
+export interface Schedule {
+  /** The id that `--replay` accepts: a fault point number and a letter, such as `3c`, or the kind and a number. */
+  readonly id: string;
+  readonly kind: (typeof scheduleKinds)[number];
+  readonly feed: Feed;
+  /** Each fault is armed when the previous one fires. */
+  readonly faults: readonly Fault[];
+}
+
+export const serial: Feed = { way: 'serial' };
+
+export const overlaps = (feed: Feed): feed is OverlapFeed => 'inputs' in feed;
+export const isPoison = (fault: Fault | undefined): fault is PoisonFault =>
+  fault?.kind === 'garbage' || fault?.kind === 'refusal';
+export const faultedInput = (fault: Fault): number => ('site' in fault ? fault.site.input : fault.input);
+
+type Trigger = KnownBug['after'][number];
+
+const triggerByFault: Readonly<Record<Fault['kind'], Trigger>> = {
+  ...({ kill: 'kill', 'kill-process': 'kill', hold: 'kill', sigterm: 'kill' } as const),
+  ...({ 'lost-request': 'error', 'lost-reply': 'error', error: 'error', outage: 'error' } as const),
+  ...({ statement: 'error', 'server-restart': 'error', garbage: 'poison', refusal: 'poison' } as const),
+  ...({ delay: 'overlap', takeover: 'overlap', join: 'overlap', leave: 'overlap' } as const),
+};
+
+/** Returns the category of event that triggers a difference in this schedule, as used in `known`. */
+export function scheduleTrigger({ feed, faults: [fault] }: Schedule): Trigger {
+  return fault ? triggerByFault[fault.kind] : feed.way === 'twice' ? 'repeat' : 'overlap';
+}
+
+/** Returns null if the first fault does not target a side effect. */
+export function firstFaultPoint({ faults: [first] }: Schedule): FaultPoint | null {
+  return first && 'site' in first ? first.site : null;
+}

@@ -1,0 +1,48 @@
+import type { RowChange } from '../../common/model/sql.js';
+import { internalClientId } from '../../servers/wire/kafka/internal-client.js';
+import type { TimelineEvent } from './result.js';
+import type { SideEffect } from './schedule.js';
+
+/** Returns a key that is equal for equivalent side effects. Keys sort by kind, then by name. */
+export function sideEffectKey(change: SideEffect): string {
+  switch (change.kind) {
+    case 'commit':
+      return JSON.stringify([0, change.writes]);
+    case 'call':
+      return JSON.stringify([1, change.stub, change.method]);
+    case 'produce':
+      return JSON.stringify([2, change.topic]);
+    case 'offset-commit':
+      return JSON.stringify([3, change.group, change.topic]);
+    case 'send-offsets':
+      return '[4]';
+    case 'commit-transaction':
+      return '[5]';
+    case 'confirm':
+      return JSON.stringify([6, change.source]);
+  }
+}
+
+export function toCommitEffect(rows: readonly RowChange[]): SideEffect & { readonly kind: 'commit' } {
+  const writes = new Map(rows.map(({ table, kind }) => [`${table} ${kind}`, { table, kind }]));
+  return {
+    kind: 'commit',
+    writes: [...writes].sort(([one], [other]) => (one < other ? -1 : 1)).map(([, write]) => write),
+  };
+}
+
+/** Returns the service's side effect that a timeline event represents, or null if there is none. */
+export function toSideEffect(timelineEvent: TimelineEvent): SideEffect | null {
+  if (timelineEvent.kind === 'commit') return toCommitEffect(timelineEvent.rows);
+  if (timelineEvent.kind === 'call')
+    return { kind: 'call', stub: timelineEvent.call.stub, method: timelineEvent.call.method };
+  if (timelineEvent.kind === 'confirm') return { kind: 'confirm', source: timelineEvent.source };
+  if (timelineEvent.kind !== 'broker') return null;
+  const { event } = timelineEvent;
+  if (event.kind === 'offset-committed') return { kind: 'offset-commit', group: event.group, topic: event.topic };
+  if (event.kind === 'offset-sent') return { kind: 'send-offsets' };
+  if (event.kind === 'transaction-ended' && event.outcome === 'commit') return { kind: 'commit-transaction' };
+  return event.kind === 'batch-appended' && !isInput(event) ? { kind: 'produce', topic: event.topic } : null;
+}
+
+export const isInput = ({ clientId }: { readonly clientId: string }): boolean => clientId === internalClientId;

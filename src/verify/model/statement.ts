@@ -1,0 +1,57 @@
+// Inspects the text and parameters of SQL statements.
+
+import type { Statement } from '../../servers/wire/postgres-proxy/statements.js';
+import { groupBy } from '../compare/groups.js';
+import { localName, qualifyStatement, splitStatement } from './database-names.js';
+
+const maxNormalizedLength = 2000;
+
+/** Replaces literals with `?` and adds the database prefix, so that executions of the same statement compare equal. */
+export function normalizeStatement({ text, database }: Pick<Statement, 'text' | 'database'>): string {
+  const normalized = text
+    .slice(0, maxNormalizedLength)
+    .replace(/'[^']*'|(?<![$\w])\d+\b/g, '?')
+    .replace(/\s+/g, ' ')
+    .trim();
+  return qualifyStatement(database, normalized);
+}
+
+/** Returns the full statement text with its database prefix. */
+export const qualifiedText = ({ text, database }: Statement): string => qualifyStatement(database, text);
+
+export const statementVerb = (normalized: string): string => splitStatement(normalized).sql.split(' ')[0] ?? '';
+
+const splitWords = (text: string): string[] => text.toLowerCase().split(/[^\p{L}\d_]+/u);
+
+/** Returns the tables whose names appear in the statements for their database. */
+export function referencedTables(texts: string | readonly string[], tables: readonly string[]): string[] {
+  const named = [...groupBy([texts].flat().map(splitStatement), ({ database }) => database)].flatMap(
+    ([database, statements]) => {
+      const words = new Set(splitWords(statements.map(({ sql }) => sql).join(' ')));
+      return tables.filter((name) => {
+        const local = localName(name, database);
+        return local !== null && splitWords(local).every((word) => words.has(word));
+      });
+    },
+  );
+  return tables.filter((name) => named.includes(name));
+}
+
+/** Whether the value appears in the statement text, as a parameter, or inside a parameter such as JSON or an array. */
+export function containsValue({ text, parameters }: Pick<Statement, 'text' | 'parameters'>, value: string): boolean {
+  const escaped = value.replace(/[\\^$.*+?()[\]{}|/]/g, '\\$&');
+  const wholeValue = new RegExp(`(?<![\\p{L}\\d_$:.-])${escaped}(?![\\p{L}\\d_:-])|":${escaped}[,}]`, 'u');
+  const binary = binaryEncodings(value);
+  return (
+    wholeValue.test(text) ||
+    parameters.some((each) => wholeValue.test(each.toString()) || binary.some((form) => form.equals(each)))
+  );
+}
+
+/** Returns the possible binary encodings of an integer or a UUID. */
+function binaryEncodings(value: string): Buffer[] {
+  if (/^[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/i.test(value)) return [Buffer.from(value.replaceAll('-', ''), 'hex')];
+  if (!/^\d{1,18}$/.test(value)) return [];
+  const hex = BigInt(value).toString(16);
+  return [4, 8, 16].flatMap((digits) => (hex.length <= digits ? Buffer.from(hex.padStart(digits, '0'), 'hex') : []));
+}

@@ -1,0 +1,80 @@
+// Finds the fault points: the side effects that occur in both baseline runs.
+
+import type { Baseline } from '../baseline/baseline.js';
+import type { Checkpoint } from '../model/checkpoint.js';
+import { inputKindKey } from '../model/inputs.js';
+import type { FaultPoint, SideEffect } from '../model/schedule.js';
+import { sideEffectKey } from '../model/side-effect.js';
+import type { Service } from '../service-file/service.js';
+
+/**
+ * Faults are injected into at most this many inputs with the same side effects, and this many identical side effects
+ * per input.
+ */
+const maxSimilar = { inputs: 2, changes: 3 };
+
+export interface ObservedFaultPoint {
+  readonly site: FaultPoint;
+  readonly followsFetch: boolean;
+}
+
+export interface FaultPoints {
+  /** The fault points of each input, in the order of the first baseline run. */
+  readonly byInput: readonly (readonly ObservedFaultPoint[])[];
+  /** The fault points that get numbered schedules. Their order does not depend on relay or consumer timing. */
+  readonly selected: readonly ObservedFaultPoint[];
+}
+
+export function findFaultPoints(service: Service, baseline: Baseline): FaultPoints {
+  const byInput = service.input.map((_, input) => {
+    const [one, other] = baseline.runs.map(({ checkpoints }) => faultPointsIn(checkpoints[input + 1], input, baseline));
+    const inOther = new Set(other?.map(({ site }) => faultPointKey(site)));
+    return (one ?? []).filter(({ site }) => inOther.has(faultPointKey(site)));
+  });
+  const seen = new Map<string, number>();
+  const selected = byInput.flatMap((found, index) => {
+    const sorted = sortFaultPoints(found).filter(({ site }) => site.occurrence <= maxSimilar.changes);
+    const signature = JSON.stringify([
+      inputKindKey(service.input[index]),
+      sorted.map(({ site }) => faultPointKey(site)),
+    ]);
+    seen.set(signature, (seen.get(signature) ?? 0) + 1);
+    return (seen.get(signature) ?? 0) <= maxSimilar.inputs ? sorted : [];
+  });
+  return { byInput, selected };
+}
+
+export function sortFaultPoints(found: readonly ObservedFaultPoint[]): ObservedFaultPoint[] {
+  return found.toSorted((one, other) => (faultPointKey(one.site) < faultPointKey(other.site) ? -1 : 1));
+}
+
+/** Returns the first fault point of each distinct side effect. */
+export function distinctFaultPoints(found: readonly ObservedFaultPoint[]): FaultPoint[] {
+  const keys = found.map(({ site }) => sideEffectKey(site.change));
+  return found.flatMap(({ site }, at) => (keys.indexOf(sideEffectKey(site.change)) === at ? site : []));
+}
+
+/**
+ * Whether the side effect is a database commit, a produce or a call, as opposed to an offset or Kafka transaction
+ * commit.
+ */
+export const isBusinessEffect = ({ kind }: SideEffect): boolean =>
+  kind === 'commit' || kind === 'produce' || kind === 'call';
+
+export function isBackground(change: SideEffect, { idleWrites }: Pick<Baseline, 'idleWrites'>): boolean {
+  return change.kind === 'commit' && change.writes.every(({ table }) => idleWrites.includes(table));
+}
+
+function faultPointKey({ change, occurrence }: FaultPoint): string {
+  return `${sideEffectKey(change)} ${occurrence}`;
+}
+
+function faultPointsIn(checkpoint: Checkpoint | undefined, input: number, baseline: Baseline): ObservedFaultPoint[] {
+  const changes = checkpoint?.changes.filter(({ change }) => !isBackground(change, baseline)) ?? [];
+  const counts = new Map<string, number>();
+  return changes.map(({ change, followsFetch }, at) => {
+    const occurrence = (counts.get(sideEffectKey(change)) ?? 0) + 1;
+    counts.set(sideEffectKey(change), occurrence);
+    return { site: { change, input, occurrence, next: changes[at + 1]?.change ?? null }, followsFetch };
+  });
+}

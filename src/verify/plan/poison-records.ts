@@ -1,0 +1,49 @@
+import { sharePartition, uniqueInputValues } from '../model/inputs.js';
+import type { PoisonFault } from '../model/schedule.js';
+import { containsValue, referencedTables } from '../model/statement.js';
+import { backlogFeed, splitIntoBacklogs } from './backlogs.js';
+import type { PlanningContext, ScheduleDraft } from './planning.js';
+
+/** A smaller number may be the id or the offset of another record. */
+const minDistinctiveNumber = 20;
+
+/**
+ * Plans two backlogs for each input topic: one with a malformed record, and one with a record whose write PostgreSQL
+ * rejects.
+ */
+export function planPoisonRecords(planning: PlanningContext): ScheduleDraft[] {
+  const { service } = planning;
+  const topics = service.input.map((input) => (input.kind === 'send' ? input.topic : null));
+  return splitIntoBacklogs(service).flatMap((inputs) =>
+    inputs.flatMap((first) => {
+      if (topics[first] === null || topics.indexOf(topics[first] ?? null) !== first) return [];
+      const partition = inputs.filter((input) => sharePartition(service, first, input));
+      // Exclude the last record. Only a later record's offset shows whether the consumer skipped the poison record or
+      // is blocked by it.
+      const rejections = partition.slice(0, -1).flatMap((input) => planRejectedWrite(planning, input) ?? []);
+      const faults: PoisonFault[] = [
+        { kind: 'garbage', input: partition[1] ?? first },
+        ...rejections.slice(0, 2).slice(-1),
+      ];
+      return faults.map((fault) => ({ feed: backlogFeed(planning, inputs), faults: [fault] }));
+    }),
+  );
+}
+
+/** Picks a write to reject, identified by a value that only this input writes. An inbox write is the last resort. */
+function planRejectedWrite(
+  { service, baseline: { runs, checker } }: PlanningContext,
+  input: number,
+): PoisonFault | null {
+  const byInput = runs[0].checkpoints.slice(1).map(({ statements }) => statements);
+  const values = uniqueInputValues(service, input).filter((value) => !(Math.abs(Number(value)) < minDistinctiveNumber));
+  const found = (byInput[input] ?? []).flatMap((statement) => {
+    const others = byInput.toSpliced(input, 1).flat();
+    const isUnique = (value: string) =>
+      containsValue(statement, value) && !others.some((other) => other.kind === 'write' && containsValue(other, value));
+    const value = statement.kind === 'write' ? values.find(isUnique) : undefined;
+    return value === undefined ? [] : ({ kind: 'refusal', input, shape: statement.shape, value } as const);
+  });
+  const inboxes = checker.roles.tablesWithRole('inbox');
+  return found.find(({ shape }) => referencedTables(shape, inboxes).length === 0) ?? found[0] ?? null;
+}

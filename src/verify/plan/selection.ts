@@ -1,0 +1,104 @@
+// Selects which of the planned schedules to run, and in what order.
+
+import { isRequest } from '../model/inputs.js';
+import { type BaselineSummary, UnknownSchedule, type VerifyOptions } from '../model/result.js';
+import { type FaultPoint, firstFaultPoint, overlaps, type Schedule } from '../model/schedule.js';
+import { sideEffectKey } from '../model/side-effect.js';
+import type { Service } from '../service-file/service.js';
+import { isBusinessEffect } from './fault-points.js';
+import { mayRecover, parentScheduleId } from './recoveries.js';
+
+export type ScheduleSelection = Pick<VerifyOptions, 'replay' | 'shard' | 'isQuick' | 'picks'>;
+
+/** For each kind of fault, the fault points where it is most likely to reveal a bug. */
+const preferredFaultPoints: Partial<
+  Record<Schedule['kind'], (site: FaultPoint, isRequest: boolean, schedule: Schedule) => boolean>
+> = {
+  kill: ({ change, next }) => change.kind === 'commit' && next !== null,
+  'lost-request': ({ change }) => change.kind === 'produce' || change.kind === 'call',
+  'lost-reply': ({ change }, isRequest) => change.kind === 'commit' && isRequest,
+  error: ({ change }, isRequest) => change.kind === 'commit' && !isRequest,
+  outage: ({ change }, isRequest) => change.kind === 'commit' && !isRequest,
+  backlog: ({ change, input }, _, { feed }) => isBusinessEffect(change) && overlaps(feed) && input === feed.inputs[0],
+};
+
+/**
+ * Orders the schedules round-robin by kind. Within a kind, the side effect with the fewest faults so far goes first.
+ */
+export function prioritizeSchedules(
+  schedules: readonly Schedule[],
+  { sites }: BaselineSummary,
+  { input }: Service,
+): Schedule[] {
+  const [rest, ordered, counts] = [new Set(schedules), [] as Schedule[], new Map<string, number>()];
+  const keysOf = (each: Schedule) => {
+    const site = firstFaultPoint(each);
+    return [each.kind, site ? sideEffectKey(site.change) : each.id] as const;
+  };
+  const computeCosts = (each: Schedule) => {
+    const [site, [kind, change]] = [firstFaultPoint(each), keysOf(each)];
+    const isPreferred = site && preferredFaultPoints[kind]?.(site, isRequest(input[site.input]), each);
+    const isFirst = !counts.has(kind);
+    return [
+      counts.get(kind) ?? 0,
+      Number(!(isFirst && isPreferred)),
+      isFirst && isPreferred ? 0 : (counts.get(change) ?? 0),
+      Number(site !== null && !isBusinessEffect(site.change)),
+      site ? sites.indexOf(site) : 0,
+    ];
+  };
+  while (rest.size > 0) {
+    const costs = [...rest].map((schedule) => ({ schedule, costs: computeCosts(schedule) }));
+    const { schedule } = costs.reduce((best, each) => {
+      const at = each.costs.findIndex((cost, index) => cost !== best.costs[index]);
+      return (each.costs[at] ?? 0) < (best.costs[at] ?? 0) ? each : best;
+    });
+    rest.delete(schedule);
+    ordered.push(schedule);
+    for (const key of keysOf(schedule)) counts.set(key, (counts.get(key) ?? 0) + 1);
+  }
+  return ordered;
+}
+
+/**
+ * Whether the user requested the schedule. Replaying a recovery schedule also runs its parent, which was not requested.
+ */
+export function isRequested({ id, kind }: Schedule, { replay }: ScheduleSelection): boolean {
+  return replay === null || replay.includes(id) || replay.includes(kind);
+}
+
+/**
+ * Returns the schedules to run, in plan order.
+ * @throws UnknownSchedule
+ */
+export function selectSchedules(
+  plan: readonly Schedule[],
+  prioritized: readonly Schedule[],
+  selection: ScheduleSelection,
+): Schedule[] {
+  const { replay, shard, isQuick, picks } = selection;
+  if (replay === null) {
+    const isFirst = (each: Schedule) => prioritized.find(({ kind }) => kind === each.kind) === each;
+    const selected = plan.filter((each) => (!isQuick || isFirst(each)) && (picks?.(each) ?? true));
+    return selected.filter((_, at) => !shard || at % shard.count === shard.index - 1);
+  }
+  const names = (each: Schedule) => [each.id, each.kind, ...(mayRecover(each) ? ['recovery'] : [])];
+  const unknown = replay.find((name) => !plan.some((each) => names(each).includes(parentScheduleId(name))));
+  if (unknown !== undefined) throw new UnknownSchedule(unknown, plan);
+  return plan.filter((each) => replay.some((name) => names(each).includes(parentScheduleId(name))));
+}
+
+/**
+ * Selects which of the discovered recovery schedules to run.
+ * @throws UnknownSchedule
+ */
+export function selectRecoveries(
+  found: readonly Schedule[],
+  plan: readonly Schedule[],
+  selection: ScheduleSelection,
+): Schedule[] {
+  const { replay, isQuick, picks } = selection;
+  const unknown = replay?.find((name) => parentScheduleId(name) !== name && !found.some(({ id }) => id === name));
+  if (unknown !== undefined) throw new UnknownSchedule(unknown, [...plan, ...found]);
+  return found.filter((each, at) => isRequested(each, selection) && (!isQuick || at === 0) && (picks?.(each) ?? true));
+}

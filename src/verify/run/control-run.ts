@@ -1,0 +1,44 @@
+import type { State } from '../model/state.js';
+import { Backlog } from './backlog.js';
+import type { InstancePool } from './instance-pool.js';
+import type { RunPermit } from './run-queue.js';
+import { feedInOrder, waitUntilIdle } from './without-fault.js';
+
+/** Bounds memory use if the state never stops changing. */
+const maxStates = 200;
+
+/**
+ * Returns the states that the idle service passes through after an input, without faults. After a long wait, a schedule
+ * may legitimately end in one of them, for example because a cleanup job ran or an order expired.
+ */
+export function runIdleControl(pool: InstancePool, permit: RunPermit, input: number, milliseconds: number) {
+  const { baseline } = pool;
+  const { checker } = baseline;
+  return pool.useOnce(permit, async (harness): Promise<State[]> => {
+    await feedInOrder(harness, baseline, [...Array(input + 1).keys()]);
+    permit.markWaiting();
+    const states = new Map<string, State>();
+    for (const end = harness.now + milliseconds; harness.now < end; await harness.pause(100)) {
+      const state = await harness.state();
+      if (states.size < maxStates) states.set(checker.fingerprint(state), state);
+    }
+    return [...states.values()];
+  });
+}
+
+/** The `inputs` are sent one at a time, and the `backlog` inputs are then queued and released together. */
+export interface InputOrder {
+  readonly inputs: readonly number[];
+  readonly backlog?: readonly number[];
+}
+
+/** Returns the fault-free final state for a different order or a subset of the inputs. */
+export function runOrderControl(pool: InstancePool, permit: RunPermit, { inputs, backlog }: InputOrder) {
+  const { baseline } = pool;
+  return pool.useOnce(permit, async (harness): Promise<State> => {
+    await feedInOrder(harness, baseline, inputs);
+    if (backlog) await new Backlog(harness, baseline).build(backlog, (input) => harness.feed(input));
+    await waitUntilIdle(harness, baseline, (backlog ?? inputs).at(-1) ?? -1, 'for-good');
+    return harness.state();
+  });
+}

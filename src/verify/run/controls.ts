@@ -1,0 +1,57 @@
+import type { Baseline } from '../baseline/baseline.js';
+import type { State } from '../model/state.js';
+import { timing } from '../model/timing.js';
+import { type InputOrder, runIdleControl, runOrderControl } from './control-run.js';
+import type { InstancePool } from './instance-pool.js';
+import type { Priority, RunQueue } from './run-queue.js';
+
+/**
+ * Caches control runs: additional fault-free runs that a differing state is compared with. Each runs once, on first
+ * use.
+ */
+export class ControlRuns {
+  readonly #runs = new Map<string, Promise<unknown>>();
+  readonly #finalStates = new Map<string, State>();
+
+  constructor(
+    readonly baseline: Baseline,
+    readonly queue: RunQueue,
+    readonly pool: InstancePool,
+  ) {}
+
+  /**
+   * Returns the states that the idle service passes through after the input. With `isLong`, the run waits for the full
+   * recovery timeout.
+   */
+  idleStatesAfter(input: number, isLong: boolean): Promise<State[]> {
+    const { baseline, pool } = this;
+    const { recoveryTimeout } = baseline.resources.service;
+    const milliseconds = (isLong ? recoveryTimeout : 0) + Math.min(recoveryTimeout, timing.tail);
+    return this.#once(`${input} ${isLong}`, () =>
+      this.queue.withPermit('first', (permit) => runIdleControl(pool, permit, input, milliseconds)),
+    );
+  }
+
+  run(order: InputOrder, priority: Priority = 'first'): Promise<State> {
+    const key = JSON.stringify(order);
+    return this.#once(key, async () => {
+      const end = await this.queue.withPermit(priority, (permit) => runOrderControl(this.pool, permit, order));
+      this.#finalStates.set(key, end);
+      return end;
+    });
+  }
+
+  finalStateFor(order: InputOrder): State | undefined {
+    return this.#finalStates.get(JSON.stringify(order));
+  }
+
+  async close(): Promise<void> {
+    await Promise.allSettled(this.#runs.values());
+  }
+
+  #once<Result>(key: string, play: () => Promise<Result>): Promise<Result> {
+    const run = (this.#runs.get(key) as Promise<Result> | undefined) ?? play();
+    this.#runs.set(key, run);
+    return run;
+  }
+}

@@ -1,0 +1,47 @@
+import type { Baseline } from '../../baseline/baseline.js';
+import type { Harness } from '../../harness/harness.js';
+
+/** The parts of a run that a fault injection needs. */
+export interface InjectionContext {
+  readonly harness: Harness;
+  readonly baseline: Baseline;
+  /** How long the service may be idle before it counts as stalled. */
+  readonly stall: number;
+  /** Whether an input is still being sent, or a request is waiting for its response. */
+  isFeeding(): boolean;
+  onFired(): void;
+}
+
+/** One armed fault of a schedule. */
+export abstract class Injection {
+  hasFired = false;
+  lastHitAt = 0;
+  /** While this is set, the fault is still in progress and the state must not be checked. */
+  isBusy = false;
+
+  constructor(readonly context: InjectionContext) {}
+
+  /** Call this each time the fault hits. Returns true the first time. */
+  protected recordHit(): boolean {
+    const { harness } = this.context;
+    this.lastHitAt = harness.now;
+    if (this.hasFired) return false;
+    this.hasFired = true;
+    harness.journal.markActive();
+    harness.journal.faultLog.begin(harness.first.instance);
+    this.context.onFired();
+    return true;
+  }
+
+  protected runInBackground(work: Promise<void>): void {
+    const { harness } = this.context;
+    this.isBusy = true;
+    work.then(
+      () => {
+        this.isBusy = false;
+        harness.journal.markActive();
+      },
+      (error: unknown) => harness.fail(error),
+    );
+  }
+}

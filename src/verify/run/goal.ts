@@ -1,0 +1,105 @@
+import { present } from '../../common/base/assert.js';
+import type { Baseline } from '../baseline/baseline.js';
+import type { Harness } from '../harness/harness.js';
+import type { Lag } from '../harness/kafka-view.js';
+import { hasSuccessStatus, isSuccess, type Reply } from '../harness/reply.js';
+import { type Checkpoint, isBaselineLag } from '../model/checkpoint.js';
+import type { State } from '../model/state.js';
+import { timing } from '../model/timing.js';
+
+/**
+ * `handled` (the input took effect) and `undone` (a failed request had no effect) are both correct. `stalled` means
+ * that the service has reached neither state yet.
+ */
+export type GoalResult = 'handled' | 'undone' | 'stalled';
+
+/**
+ * Thrown when a reused instance misses its goal. Reuse may be the cause, so the schedule must run again on a fresh
+ * instance.
+ */
+export class NeedsFreshStart extends Error {}
+
+/** The state that the service must reach after an input. */
+export class Goal {
+  readonly after: Checkpoint;
+  readonly before: Checkpoint;
+  /** How long the service may be idle without reaching this goal before it counts as stalled. */
+  readonly stallTimeout: number;
+  /** Set if the input is a request that failed. The state before the input is then correct too. */
+  mayBeUndone = false;
+  /** For overlapping inputs, the final states of their other orders, which are also correct. */
+  alternativeStates: readonly State[] = [];
+  #accepts: (state: State) => boolean = () => false;
+  #lastComparison: { readonly state: State; readonly match: GoalResult } | null = null;
+
+  /** `input` is -1 for the state before the first input. */
+  constructor(
+    readonly harness: Harness,
+    readonly baseline: Baseline,
+    readonly input: number,
+  ) {
+    const { checkpoints } = baseline.runs[0];
+    this.after = present(checkpoints[input + 1], 'checkpoint');
+    this.before = checkpoints[input] ?? this.after;
+    const minTimeout = Math.min(timing.stall, harness.service.recoveryTimeout);
+    this.stallTimeout = Math.max(minTimeout, 1.5 * this.after.milliseconds + baseline.quietTime);
+  }
+
+  alsoAccept(isCorrect: (state: State) => boolean): void {
+    [this.#accepts, this.#lastComparison] = [isCorrect, null];
+  }
+
+  /** Compares only the state. Unlike {@link reach}, it checks neither offsets nor readiness. */
+  async match(): Promise<GoalResult> {
+    const state = await this.harness.state();
+    if (this.#lastComparison?.state !== state) {
+      const equals = (expected: State) =>
+        expected.tables.every(({ name }) => state.tables.some((table) => table.name === name)) &&
+        this.baseline.checker.compare(expected, state).length === 0;
+      const isCorrect = [this.after.state, ...this.alternativeStates].some(equals) || this.#accepts(state);
+      this.#lastComparison = { state, match: isCorrect ? 'handled' : equals(this.before.state) ? 'undone' : 'stalled' };
+    }
+    return this.#lastComparison.match === 'undone' && !this.mayBeUndone ? 'stalled' : this.#lastComparison.match;
+  }
+
+  /** The records that may still be handled, or handled again. */
+  lags(): Lag[] {
+    return this.harness.journal.lags().filter((lag) => !isBaselineLag(lag, this.after.lagging));
+  }
+
+  /**
+   * Waits until the state is correct, the service is ready, every record is committed, and there has been no activity
+   * for `quiet` milliseconds. Gives up after `stallTimeout` without progress, counted only while the service is ready.
+   */
+  async reach(quiet: number, isBusy: () => boolean = () => false): Promise<GoalResult> {
+    const { harness } = this;
+    const { journal, service } = harness;
+    let [startedAt, upSince] = [journal.observedTime, journal.observedTime];
+    for (; ; await harness.pause()) {
+      const [match, notReady, now] = [await this.match(), await harness.notReady(), journal.observedTime];
+      if (isBusy()) startedAt = now;
+      if (notReady || isBusy()) upSince = now;
+      const idle = Math.min(journal.idleFor, now - upSince);
+      const isCommitted = this.lags().length === 0 && !journal.kafka.hasOpenTransaction;
+      // If the consumer commits no offset, only a quiet period shows that it has handled the record.
+      const needed = journal.lags().length > 0 ? Math.max(quiet, this.baseline.quietTime) : quiet;
+      if (isBusy()) continue;
+      if (match !== 'stalled' && isCommitted && !notReady && idle >= needed) return match;
+      const hasTimedOut = now - startedAt > service.startTimeout + service.recoveryTimeout;
+      if (idle <= this.stallTimeout && journal.idleFor <= service.startTimeout && !harness.crashLoop() && !hasTimedOut)
+        continue;
+      if (harness.isReused) throw new NeedsFreshStart();
+      return 'stalled';
+    }
+  }
+}
+
+/**
+ * Whether the reply is as successful as in the baseline. All 2xx statuses are equivalent, because a repeated request
+ * often gets 200 instead of 201.
+ */
+export function succeeded(reply: Reply | null, { after: { status, hasError } }: Goal): boolean {
+  if (reply === null) return true;
+  if (hasError) return hasSuccessStatus(reply);
+  return status === null || hasSuccessStatus({ status }) ? isSuccess(reply) : reply.status === status;
+}

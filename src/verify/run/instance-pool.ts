@@ -1,0 +1,171 @@
+// Starting a JVM takes longer than a whole schedule, so an instance that passed one schedule is reused for the next.
+
+import type { Baseline } from '../baseline/baseline.js';
+import type { RowSnapshot } from '../database/row-snapshot.js';
+import { Harness } from '../harness/harness.js';
+import type { SharedResources } from '../harness/servers.js';
+import type { VerifyOptions } from '../model/result.js';
+import type { State } from '../model/state.js';
+import { timing } from '../model/timing.js';
+import { hasNoExternalState } from '../service-file/external-state.js';
+import { Goal, NeedsFreshStart, succeeded } from './goal.js';
+import type { RunPermit } from './run-queue.js';
+import { startInBaselineState } from './without-fault.js';
+
+interface PooledInstance {
+  readonly harness: Harness;
+  /** The table contents before the instance's first input. */
+  readonly rows: readonly RowSnapshot[];
+  readonly hadCommitted: (group: string, topic: string) => boolean;
+}
+
+/** A task to run on an instance that is in the baseline's initial state. */
+export interface InstanceTask<Result> {
+  run(harness: Harness, start: State): Promise<Result>;
+  /**
+   * Whether the result is an unqualified pass. Only then is a reused instance's result trusted, or an instance kept for
+   * reuse.
+   */
+  isPlainPass(result: Result): boolean;
+}
+
+/** Reuse stops when the failed reuses exceed the successful ones by more than this. */
+const maxFailedReuses = 6;
+
+/**
+ * Whether instances may be reused. A reused instance has higher sequence values and offsets, so the shifted baseline
+ * run must have matched the first. External state cannot be reset, and a replication slot would publish the restored
+ * rows.
+ */
+export function mayReuse(
+  { resources, runs, mayShift, subscriptions }: Baseline,
+  reuse: VerifyOptions['reuse'],
+): boolean {
+  const isSlow = runs.every(({ startMilliseconds }) => startMilliseconds >= timing.slowStart);
+  const isWanted = reuse === undefined ? isSlow : reuse;
+  const canReset = hasNoExternalState(resources.service) && subscriptions.slots.length === 0;
+  return isWanted && mayShift && canReset && resources.realKafka === null;
+}
+
+/** Provides service instances, reusing an idle one if possible and otherwise starting a new one. */
+export class InstancePool {
+  /** How many runs passed on a reused instance. */
+  reuses = 0;
+  #failedReuses = 0;
+  readonly #idle: PooledInstance[] = [];
+  /**
+   * Whether a reset instance handles all inputs again as in the baseline. A service that deduplicates in memory would
+   * skip them.
+   */
+  #isResettable: Promise<boolean> | null = null;
+
+  constructor(
+    readonly baseline: Baseline,
+    private isReuseEnabled: boolean,
+  ) {}
+
+  /**
+   * Runs a task on an instance. Passing `fresh` forces a new one. If `fresh` is not the baseline's resources object,
+   * the instance can be aborted separately and is not kept.
+   */
+  async use<Result>(permit: RunPermit, use: InstanceTask<Result>, fresh: SharedResources | null): Promise<Result> {
+    const pooled = fresh ? undefined : this.#idle.shift();
+    const result = pooled && (await this.#runOnReused(pooled, permit, use));
+    if (result) return result.value;
+    // With fixed ports, only one instance can exist at a time.
+    if (permit.isExclusive) await this.close();
+    const { resources, checker, subscriptions } = this.baseline;
+    const harness = new Harness(fresh ?? resources, checker, subscriptions);
+    let kept: PooledInstance | null = null;
+    try {
+      return await harness.run(async () => {
+        await harness.open();
+        const start = await startInBaselineState(harness, this.baseline, permit);
+        const made = this.isReuseEnabled && harness.resources === resources ? await captureStartState(harness) : null;
+        const value = await use.run(harness, start);
+        if (use.isPlainPass(value)) kept = made;
+        return value;
+      });
+    } finally {
+      await (kept ? this.#keep(kept) : harness.close());
+    }
+  }
+
+  /** Runs a task on a fresh instance and then discards it. Used for control runs. */
+  useOnce<Result>(permit: RunPermit, run: InstanceTask<Result>['run']): Promise<Result> {
+    return this.use(permit, { run, isPlainPass: () => false }, this.baseline.resources);
+  }
+
+  async close(): Promise<void> {
+    await Promise.all(this.#idle.splice(0).map(({ harness }) => harness.close()));
+  }
+
+  async #keep(pooled: PooledInstance): Promise<void> {
+    if (this.isReuseEnabled && !pooled.harness.resources.signal.aborted) this.#idle.push(pooled);
+    else await pooled.harness.close();
+  }
+
+  /**
+   * Runs the task on a reused instance. Returns null unless it passes outright: a real problem will recur on a fresh
+   * instance.
+   */
+  async #runOnReused<Result>(
+    pooled: PooledInstance,
+    permit: RunPermit,
+    use: InstanceTask<Result>,
+  ): Promise<{ value: Result } | null> {
+    await permit.starting(async () => {});
+    this.#isResettable ??= this.#checkResettable(pooled).catch(() => false);
+    const run = async () => ({ value: await use.run(pooled.harness, await this.#reset(pooled)) });
+    const result = (await this.#isResettable) ? await run().catch(() => null) : null;
+    if (result && use.isPlainPass(result.value)) {
+      this.reuses++;
+      await this.#keep(pooled);
+      return result;
+    }
+    if (!(await this.#isResettable) || ++this.#failedReuses > maxFailedReuses + this.reuses)
+      this.isReuseEnabled = false;
+    await Promise.all([pooled.harness.close(), this.isReuseEnabled || this.close()]);
+    return null;
+  }
+
+  async #checkResettable(pooled: PooledInstance): Promise<boolean> {
+    const { harness } = pooled;
+    await this.#reset(pooled);
+    for (const input of harness.service.input.keys()) {
+      const goal = new Goal(harness, this.baseline, input);
+      if (!succeeded(await harness.feed(input), goal)) return false;
+      await goal.reach(input === harness.service.input.length - 1 ? this.baseline.quietTime : 0);
+    }
+    return true;
+  }
+
+  /**
+   * Resets the instance to its initial state. A group that started without committed offsets loses them, so that a kill
+   * still reveals where it starts reading.
+   * @throws NeedsFreshStart
+   */
+  async #reset({ harness, rows, hadCommitted }: PooledInstance): Promise<State> {
+    const { journal, servers } = harness;
+    const start = new Goal(harness, this.baseline, -1);
+    harness.isReused = true;
+    if (harness.second) await harness.stopSecondInstance();
+    await harness.waitWhile(async () => (await harness.notReady()) !== null, start.stallTimeout);
+    const isPending = journal.kafka.hasOpenTransaction || journal.kafka.lags().some(({ isFetched }) => !isFetched);
+    if (isPending || (await servers.database?.restoreRows(rows)) === false) throw new NeedsFreshStart();
+    servers.reset(hadCommitted);
+    journal.clear();
+    harness.client.clearSaved();
+    await start.reach(0);
+    return harness.state();
+  }
+}
+
+async function captureStartState(harness: Harness): Promise<PooledInstance | null> {
+  const { kafka } = harness.journal;
+  const rows = harness.servers.database ? await harness.servers.database.snapshotRows() : [];
+  const committed = kafka.readers().filter(({ group, topic }) => kafka.hasCommitted(group, topic));
+  const hadCommitted = (group: string, topic: string) =>
+    committed.some((each) => each.group === group && each.topic === topic);
+  return rows && { harness, rows, hadCommitted };
+}

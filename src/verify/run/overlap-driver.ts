@@ -1,0 +1,234 @@
+import { present } from '../../common/base/assert.js';
+import { batchingQuestions } from '../compare/batching.js';
+import type { Question } from '../compare/difference.js';
+import type { Harness } from '../harness/harness.js';
+import { extractCommits } from '../model/checkpoint.js';
+import { inputValues, isRequest, sharePartition, validOrders } from '../model/inputs.js';
+import { isPoison, type OverlapFeed, type Schedule } from '../model/schedule.js';
+import type { State } from '../model/state.js';
+import { timing } from '../model/timing.js';
+import { Backlog } from './backlog.js';
+import type { InputOrder } from './control-run.js';
+import { Goal, succeeded } from './goal.js';
+import { awaitPoisonHandling } from './poison.js';
+import { buildFinding, type UnconfirmedFinding } from './recovery.js';
+import { type DriverContext, ScheduleDriver } from './schedule-driver.js';
+import { addSecondInstance } from './second-instance.js';
+import { feedInOrder } from './without-fault.js';
+
+const maxOrders = 48;
+
+/** Returns the inputs that are sent one at a time before the overlapping ones. */
+function precedingInputs({ inputs }: OverlapFeed): number[] {
+  return [...Array(Math.max(...inputs)).keys()].filter((input) => !inputs.includes(input));
+}
+
+/** Returns the input order for the control run of a rejected record: the same inputs without that record. */
+export function orderWithout(feed: OverlapFeed, rejectedInput: number): InputOrder {
+  return { inputs: [...precedingInputs(feed), ...feed.inputs.filter((input) => input !== rejectedInput)] };
+}
+
+/**
+ * Sends inputs as a backlog or a race. The final state must match a fault-free run of the same inputs in some order.
+ */
+export class OverlapDriver extends ScheduleDriver {
+  readonly #goal: Goal;
+  readonly #before: State;
+  /** The indexes of the requests that failed. */
+  readonly #failed = new Set<number>();
+
+  constructor(
+    harness: Harness,
+    schedule: Schedule,
+    context: DriverContext,
+    readonly feed: OverlapFeed,
+  ) {
+    super(harness, schedule, context);
+    this.#goal = this.#goalAfter(Math.max(...feed.inputs));
+    this.#before = this.#goalAfter(Math.min(...feed.inputs)).before.state;
+  }
+
+  async run(): Promise<'same' | UnconfirmedFinding> {
+    const { harness, feed, context } = this;
+    const { baseline } = context;
+    const goal = this.#goal;
+    // `isReady` is false if an earlier input remains unhandled, for example because it depends on one of the racing
+    // inputs.
+    const isReady = await feedInOrder(harness, baseline, precedingInputs(feed));
+    if (isReady && feed.copies === 2) await addSecondInstance(harness, baseline, goal.stallTimeout, 'is-in');
+    harness.journal.faultLog.begin(harness.first.instance);
+    if (!isReady || !(await (feed.way === 'race' ? this.#feedRace() : this.#feedBacklog()))) return 'same';
+    this.hasVariedInput = true;
+    const [fault] = this.schedule.faults;
+    if (isPoison(fault)) {
+      const expected =
+        fault.kind === 'garbage' ? goal.after.state : context.finalStateFor(orderWithout(feed, fault.input));
+      const poisoned = { goal, feed, poison: fault, before: this.#before, isBusy: () => this.faults?.isBusy ?? false };
+      const end = await awaitPoisonHandling(
+        { ...poisoned, lastHitAt: () => this.faults?.lastHitAt ?? 0, expected: present(expected, 'control run') },
+        context.waitingAt(goal.input),
+      );
+      if ('finding' in end) return this.faults?.firedCount ? end : 'same';
+      this.fate = end;
+      return 'same';
+    }
+    for (const input of this.#failed)
+      if (await this.retryIfIdempotent(this.#goalAfter(input))) this.#failed.delete(input);
+    return this.#checkFinalState();
+  }
+
+  async #checkFinalState(): Promise<'same' | UnconfirmedFinding> {
+    const { harness, feed, context } = this;
+    const [goal, before, orders] = [this.#goal, this.#before, this.#otherOrders()];
+    goal.alternativeStates = orders.flatMap((order) => context.finalStateFor(order) ?? []);
+    let goalResult = await this.reach(goal, true);
+    // Unfinished work may look like a batch, so accept batching only after the service has become idle.
+    goal.alsoAccept((state) => this.#batchingQuestions(state) !== null);
+    if (goalResult === 'stalled' && (await goal.match()) === 'handled') goalResult = await this.reach(goal, true);
+    if (goalResult === 'stalled' && goal.alternativeStates.length < orders.length) {
+      const state = await harness.state();
+      const finding = buildFinding(goal, before, state, (await harness.notReady()) !== null);
+      return { finding, state, hasWaited: false, mayBeUndone: false, neededControlRuns: orders };
+    }
+    const end = goalResult === 'stalled' ? await this.attemptRecovery(goal, before, [...this.#failed]) : goalResult;
+    if (typeof end === 'object') return end;
+    await this.checkQuestionsAndOrder(goal, goal.after.state, feed.way === 'backlog' && this.#keepsOrder());
+    this.addQuestions(this.#batchingQuestions(await harness.state()) ?? []);
+    return this.reordered ?? 'same';
+  }
+
+  /** Like `#feedRace`, returns whether the inputs actually overlapped. */
+  async #feedBacklog(): Promise<boolean> {
+    const { harness, feed } = this;
+    const [fault] = this.schedule.faults;
+    const backlog = new Backlog(harness, this.context.baseline);
+    const armsAt = fault?.kind === 'garbage' ? fault.input : feed.inputs[0];
+    const staysUp = fault?.kind === 'garbage' || fault?.kind === 'error' || fault?.kind === 'refusal';
+    await backlog.build(feed.inputs, async (input) => {
+      if (input === armsAt) await this.arm(this.#goal, () => staysUp || backlog.release());
+      if (this.faults?.isBusy) await this.awaitService();
+      await this.#feed(input);
+    });
+    return true;
+  }
+
+  async #feedRace(): Promise<boolean> {
+    const { harness } = this;
+    const [first = 0, second = 0] = this.feed.inputs;
+    await this.arm(this.#goal);
+    this.isFeeding = true;
+    const held = this.#feed(first);
+    // The rejection can be ignored here, because a failed run also interrupts the waits below.
+    held.catch(() => {});
+    const mayStillFire = async () =>
+      (await harness.state()) && harness.journal.idleFor < this.#goalAfter(first).stallTimeout;
+    await harness.waitWhile(
+      async () => !this.faults?.firedCount && (await mayStillFire()),
+      harness.service.recoveryTimeout + timing.tail,
+    );
+    const isHeld = Boolean(this.faults?.firedCount);
+    const hasSucceeded = isHeld && (await this.#feed(second, first === second, harness.second));
+    this.isFeeding = false;
+    if (!isHeld) return false;
+    if (((await held) || hasSucceeded) && first === second) this.#failed.clear();
+    return true;
+  }
+
+  async #feed(input: number, isRepeat = false, to = this.harness.first): Promise<boolean> {
+    const hasSucceeded = succeeded(await this.harness.feed(input, isRepeat, to), this.#goalAfter(input));
+    if (!hasSucceeded) this.#failed.add(input);
+    return hasSucceeded;
+  }
+
+  #goalAfter(input: number): Goal {
+    return new Goal(this.harness, this.context.baseline, input);
+  }
+
+  /**
+   * Returns the input orders other than the baseline's. A failed request may or may not have taken effect, so both
+   * cases are included.
+   */
+  #otherOrders(): InputOrder[] {
+    const { feed, harness } = this;
+    const [earlier, inputs] = [precedingInputs(feed), [...new Set(feed.inputs)].sort((one, other) => one - other)];
+    const subsets = [...this.#failed].reduce(
+      (sets, failed) => sets.flatMap((set) => [set, set.filter((input) => input !== failed)]),
+      [inputs],
+    );
+    const orders: InputOrder[] = subsets
+      .flatMap((set) => [...validOrders(harness.service, set).entries()])
+      .sort(([one], [other]) => one - other)
+      .map(([, order]) => ({ inputs: [...earlier, ...order] }))
+      .filter((order) => order.inputs.join() !== [...Array(this.#goal.input + 1).keys()].join());
+    // Also accept the result of the same backlog without faults. A separate schedule reports any problem with that.
+    const plain = feed.interleaves && !this.#onlyOverlaps ? [{ inputs: earlier, backlog: feed.inputs }] : [];
+    return [...plain, ...orders].slice(0, maxOrders);
+  }
+
+  /** Whether the schedule only makes inputs overlap, without injecting any failure. */
+  get #onlyOverlaps(): boolean {
+    return this.schedule.faults.every(({ kind }) => kind === 'delay');
+  }
+
+  /**
+   * If the transactions of several inputs interleave, the final state may match no serial order, and the diagnosis
+   * becomes `interleaved`. This does not apply to an event that was never published.
+   */
+  protected override refineDiagnosis(candidate: UnconfirmedFinding): UnconfirmedFinding {
+    const { finding } = candidate;
+    const { diagnosis, differences } = finding;
+    const outboxes = this.context.baseline.checker.roles.tablesWithRole('outbox');
+    const isUnsent =
+      diagnosis.name === 'half-done' &&
+      !differences.some(({ place, kind }) => kind === 'missing' && outboxes.includes(place.name));
+    const isExcused =
+      this.feed.interleaves && this.#onlyOverlaps && !['stuck', 'parked'].includes(diagnosis.name) && !isUnsent;
+    if (!isExcused) return candidate;
+    return { ...candidate, finding: { ...finding, diagnosis: { name: 'interleaved' }, mayIgnore: [] } };
+  }
+
+  /**
+   * Whether the event order must be preserved. It need not be if the inputs are unordered, or if one of their events
+   * triggers another.
+   */
+  #keepsOrder(): boolean {
+    const { harness, feed } = this;
+    const { runs, subscriptions } = this.context.baseline;
+    const [first = 0] = feed.inputs;
+    const isQueue =
+      isRequest(harness.service.input[first]) ||
+      feed.inputs.every((each) => sharePartition(harness.service, first, each));
+    const hasStages = feed.inputs.some((input) => {
+      const topics = (runs[0].checkpoints[input + 1]?.changes ?? []).flatMap(({ change }) =>
+        change.kind === 'produce' ? change.topic : [],
+      );
+      return topics.length > 1 && topics.some((topic) => subscriptions.topics.includes(topic));
+    });
+    return isQueue && !hasStages;
+  }
+
+  /**
+   * Returns the questions for a state whose differences from the baseline could all result from batching. Otherwise
+   * returns null.
+   */
+  #batchingQuestions(state: State): Question[] | null {
+    const { harness, feed } = this;
+    const { checker, runs } = this.context.baseline;
+    const differences = feed.way === 'backlog' ? checker.compare(this.#goal.after.state, state) : [];
+    if (differences.length === 0) return null;
+    const baselineCommits = extractCommits(
+      runs[0].checkpoints.slice(1, this.#goal.input + 2).flatMap(({ changes }) => changes),
+    );
+    const found = harness.journal.timeline.flatMap((each) => (each.kind === 'commit' ? [each.rows] : []));
+    const countIn = (commits: typeof baselineCommits, table: string) =>
+      commits.filter((rows) => rows.some((row) => row.table === table)).length;
+    const tables = differences.map(({ place }) => place.name);
+    const questions = batchingQuestions(differences, {
+      values: feed.inputs.flatMap((input) => inputValues(harness.service.input[input])),
+      inputs: feed.inputs.length,
+      rarelyWritten: new Set(tables.filter((table) => countIn(found, table) < countIn(baselineCommits, table))),
+    });
+    const isSettled = questions?.some(({ entry }) => harness.service.compare.includes(entry));
+    return isSettled ? null : questions;
+  }
+}

@@ -1,0 +1,90 @@
+// An input command may send several requests. If it fails between them, a partial result is not a bug in the service.
+
+import type { Baseline } from '../baseline/baseline.js';
+import type { Question } from '../compare/difference.js';
+import type { Harness } from '../harness/harness.js';
+import { type InputStep, stepsSince } from '../model/input-steps.js';
+import type { Finding } from '../model/result.js';
+import type { SideEffect } from '../model/schedule.js';
+import { sideEffectKey } from '../model/side-effect.js';
+import { isBackground } from '../plan/fault-points.js';
+
+const stepKey = ({ change }: InputStep): string => (change ? sideEffectKey(change) : 'record');
+const countMatching = (steps: readonly InputStep[], step: InputStep): number =>
+  steps.filter((each) => stepKey(each) === stepKey(step)).length;
+
+/**
+ * If a partially completed command among the `failed` inputs could explain the finding, returns the questions to ask
+ * about it (none with `atomic: false`). Otherwise returns null.
+ */
+export function partialCommandQuestions(
+  harness: Harness,
+  baseline: Baseline,
+  failed: readonly number[],
+  finding: Finding,
+): Question[] | null {
+  for (const index of failed) {
+    const input = harness.service.input[index];
+    if (input?.kind !== 'run' || input.atomic === true || !explainsFinding(harness, baseline, index, finding)) continue;
+    const { differences } = finding;
+    return input.atomic === null ? [{ entry: `input ${index + 1}`, isByName: false, command: index, differences }] : [];
+  }
+  return null;
+}
+
+function explainsFinding({ journal }: Harness, baseline: Baseline, index: number, finding: Finding): boolean {
+  const { name } = finding.diagnosis;
+  const expectedSteps = commandSteps(baseline, index);
+  if (expectedSteps.length < 2 || !['lost', 'half-done', 'different', 'doubled'].includes(name)) return false;
+  const written = expectedSteps.flatMap(({ change }) =>
+    change?.kind === 'commit' ? change.writes.map(({ table }) => table) : [],
+  );
+  const lacksCommandWork = finding.differences.some(
+    ({ place }) => place.kind === 'table' && written.includes(place.name),
+  );
+  // A relay must publish the events of completed requests, even if the command failed later.
+  if (name === 'half-done' && hasRelay(baseline) && !lacksCommandWork) return false;
+  const { steps: actualSteps, hasOtherInputs } = stepsSince(journal.timeline, index);
+  // With side effects from other inputs mixed in, we cannot tell how far the command got.
+  if (hasOtherInputs) return true;
+  const baselineEffects = baseline.runs[0].checkpoints[index + 1]?.changes ?? [];
+  // A deposit without its subsequent withdrawal also looks duplicated, but then no COMMIT occurred more often than in
+  // the baseline.
+  const isRepeat = (step: InputStep) =>
+    step.change?.kind === 'commit' &&
+    !isRelayUpdate(step.change, baseline) &&
+    countMatching(actualSteps, step) > countMatching(baselineEffects, step);
+  if (name === 'doubled' && (!lacksCommandWork || actualSteps.some(isRepeat))) return false;
+  return (
+    expectedSteps.some((step) => countMatching(actualSteps, step) > 0) &&
+    expectedSteps.some((step) => countMatching(actualSteps, step) < countMatching(expectedSteps, step))
+  );
+}
+
+/**
+ * Returns the steps that the command may cause directly: those that precede its exit in both baseline runs and do not
+ * belong to a relay or a consumer.
+ */
+function commandSteps(baseline: Baseline, index: number): InputStep[] {
+  const [first = [], second = []] = baseline.runs.map(({ checkpoints }) => checkpoints[index + 1]?.beforeReply ?? []);
+  const inboxes = baseline.checker.roles.tablesWithRole('inbox');
+  const mayBeFromCommand = ({ change, followsFetch }: InputStep) => {
+    if (change === null) return true;
+    if (change.kind === 'produce') return !hasRelay(baseline);
+    if (change.kind === 'call') return !['GET', 'HEAD', 'OPTIONS'].includes(change.method);
+    if (change.kind !== 'commit' || isBackground(change, baseline) || isRelayUpdate(change, baseline)) return false;
+    return !(followsFetch && change.writes.some(({ table }) => inboxes.includes(table)));
+  };
+  return first.filter(
+    (step, at) => mayBeFromCommand(step) && countMatching(first.slice(0, at), step) < countMatching(second, step),
+  );
+}
+
+function hasRelay({ checker, subscriptions }: Baseline): boolean {
+  return checker.roles.tablesWithRole('outbox').length > 0 || subscriptions.slots.length > 0;
+}
+
+function isRelayUpdate({ writes }: SideEffect & { readonly kind: 'commit' }, { checker }: Baseline): boolean {
+  const outboxes = checker.roles.tablesWithRole('outbox');
+  return writes.every(({ table, kind }) => kind !== 'insert' && outboxes.includes(table));
+}

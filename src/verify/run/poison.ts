@@ -1,0 +1,117 @@
+// Checks what the service does with a poison record (one that it cannot handle) and with the rest of the backlog.
+
+import type { Diagnosis, Difference } from '../compare/difference.js';
+import type { StateChecker } from '../compare/state-checker.js';
+import { uniqueInputValues } from '../model/inputs.js';
+import type { PoisonHandling } from '../model/result.js';
+import type { OverlapFeed, PoisonFault } from '../model/schedule.js';
+import type { State, Table } from '../model/state.js';
+import { referencedTables } from '../model/statement.js';
+import { timing } from '../model/timing.js';
+import { garbage } from './faults/faults.js';
+import type { Goal } from './goal.js';
+import { buildFinding, maxRecoveryTimeouts, type RecoveryWait, type UnconfirmedFinding } from './recovery.js';
+
+export interface PoisonContext {
+  readonly goal: Goal;
+  readonly feed: OverlapFeed;
+  readonly poison: PoisonFault;
+  /** The final state of a run without the poison record. */
+  readonly expected: State;
+  readonly before: State;
+  isBusy(): boolean;
+  /** When the record's write was last rejected. */
+  lastHitAt(): number;
+}
+
+/**
+ * Waits until the service moves past the poison record and handles all the others, or until the recovery timeout
+ * expires.
+ */
+export async function awaitPoisonHandling(
+  context: PoisonContext,
+  waiting: RecoveryWait,
+): Promise<PoisonHandling | UnconfirmedFinding> {
+  const { goal, isBusy } = context;
+  const { harness } = goal;
+  const { journal, service } = harness;
+  const latest = harness.now + service.startTimeout + maxRecoveryTimeouts * service.recoveryTimeout;
+  const end = () =>
+    Math.min(journal.activeAt, latest) + goal.stallTimeout + Math.max(timing.stall, service.recoveryTimeout);
+  let isWaitingLong = false;
+  for (; ; await harness.pause(isWaitingLong ? 250 : undefined)) {
+    const state = await harness.state();
+    if (isBusy() || (journal.idleFor < goal.stallTimeout && harness.now < latest)) continue;
+    const handling = classifyHandling(context, state);
+    const hasMovedOn = 'name' in handling && handling.name !== 'blocks';
+    if (hasMovedOn || harness.now >= end()) return handling;
+    if (!isWaitingLong) waiting.onWaitStart(end);
+    isWaitingLong = true;
+  }
+}
+
+/** Removes dead letters from the state. Otherwise any missing work would be diagnosed as `parked`. */
+function withoutDeadLetters(checker: StateChecker, state: State, expected: State): State {
+  const topics = [...new Set(state.records.map(({ topic }) => topic))];
+  const usual = topics.filter((name) => checker.isTouched({ kind: 'topic', name }));
+  const isUntouched = ({ name }: Table) => !checker.isTouched({ kind: 'table', name });
+  return {
+    ...state,
+    tables: state.tables.map((table) =>
+      isUntouched(table) ? (expected.tables.find(({ name }) => name === table.name) ?? table) : table,
+    ),
+    records: state.records.filter(({ topic }) => usual.includes(topic)),
+  };
+}
+
+function classifyHandling(
+  { goal, feed, poison, expected, before, lastHitAt }: PoisonContext,
+  state: State,
+): PoisonHandling | UnconfirmedFinding {
+  const { harness, baseline } = goal;
+  const { checker } = baseline;
+  const differences = checker.compare(expected, state);
+  const inboxes = checker.roles.tablesWithRole('inbox');
+  const isInInbox = ({ place }: Difference) => place.kind === 'table' && inboxes.includes(place.name);
+  // The rejected record may have written other tables first, so only the table of the rejected write shows what
+  // happened to the other records.
+  const affectsOtherRecords = (each: Difference) =>
+    !isInInbox(each) && (poison.kind === 'garbage' || referencedTables(poison.shape, [each.place.name]).length > 0);
+  const changed = differences.filter((each) => each.kind === 'changed' && affectsOtherRecords(each));
+  const diagnosisName =
+    changed.length > 0
+      ? checker.diagnose({ before, expected, found: withoutDeadLetters(checker, state, expected) }).name
+      : null;
+  const missing = differences.filter(({ kind, count }) => kind === 'missing' && count.found < count.expected);
+  const duplicates = differences.filter((each) => each.kind === 'extra' && each.isCopy && affectsOtherRecords(each));
+  const candidate = (diagnosis: Diagnosis, shown: readonly Difference[]): UnconfirmedFinding => {
+    const finding = { ...buildFinding(goal, before, state, false), diagnosis, differences: shown, mayIgnore: [] };
+    return { finding, state, hasWaited: true, mayBeUndone: false };
+  };
+  if (duplicates.length > 0 || (diagnosisName === 'doubled' && poison.kind === 'refusal'))
+    return candidate({ name: 'doubled' }, [...duplicates, ...changed]);
+  const lacksWork = missing.length > 0 || diagnosisName === 'lost';
+  // Lag alone is unreliable: offsets may be committed ahead of the work, or stored elsewhere so that the group always
+  // lags.
+  const isWaiting =
+    lastHitAt() > harness.journal.activeAt + goal.stallTimeout || harness.journal.kafka.lags().length > 0;
+  if (harness.crashLoop() || goal.lags().length > 0 || (lacksWork && isWaiting)) return { name: 'blocks' };
+  const kept = differences.filter((each) => each.kind === 'extra' || (each.kind === 'changed' && isInInbox(each)));
+  if (!lacksWork) {
+    const containsGarbage = ({ item }: Difference) => item.some(([, text]) => text?.includes(garbage.value));
+    const place = (
+      kept.find((each) => !checker.isTouched(each.place)) ??
+      kept.find(isInInbox) ??
+      kept.find(containsGarbage)
+    )?.place;
+    return place ? { name: 'parks', place } : { name: 'drops' };
+  }
+  const others = feed.inputs.filter((input) => poison.kind === 'garbage' || input !== poison.input);
+  const values = others
+    .flatMap((input) => uniqueInputValues(harness.service, input))
+    .filter((each) => Number.isNaN(Number(each)));
+  const forms = values.flatMap((value) => [value, Buffer.from(value).toString('hex')]);
+  const holder = kept.find(({ item }) => item.some(([, text]) => forms.some((value) => text?.includes(value))));
+  if (kept.some((each) => each.kind === 'changed') || (holder && isInInbox(holder))) return { name: 'blocks' };
+  return candidate(holder ? { name: 'parked', place: holder.place } : { name: 'lost' }, [...missing, ...changed]);
+}

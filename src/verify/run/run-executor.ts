@@ -1,0 +1,134 @@
+// Runs a schedule once, and checks any difference against the control runs.
+
+import type { Baseline } from '../baseline/baseline.js';
+import { overlaps, type Schedule } from '../model/schedule.js';
+import { ControlRuns } from './controls.js';
+import type { InstancePool } from './instance-pool.js';
+import { orderWithout } from './overlap-driver.js';
+import type { UnconfirmedFinding } from './recovery.js';
+import type { Priority, QueueOptions, RunPermit, RunQueue } from './run-queue.js';
+import { runSchedule, type ScheduleRun } from './run-schedule.js';
+
+export type TimedRun = ScheduleRun & { readonly milliseconds: number };
+
+/** The options for one run. Only a run with `usual` priority may reuse a running instance. */
+export interface ExecutionOptions extends QueueOptions {
+  readonly priority: Priority;
+  readonly waitsBeforeRestart?: boolean;
+  /** Called as soon as the run shows a difference, before the recovery timeout and the control runs. */
+  onUnconfirmed?(run: TimedRun): void;
+}
+
+/**
+ * How many times a run may end early to request control runs. The orders that it needs depend on which of its requests
+ * fail.
+ */
+const maxControlRounds = 4;
+
+export class RunExecutor {
+  /** The deadlines of the recovery waits in progress. */
+  readonly waits = new Set<() => number>();
+  readonly #silentSignatures = new Set<string>();
+  readonly #knownQuestions = new Set<string>();
+  readonly #controls: ControlRuns;
+  readonly #startedRuns: Promise<unknown>[] = [];
+
+  constructor(
+    readonly baseline: Baseline,
+    readonly queue: RunQueue,
+    readonly pool: InstancePool,
+  ) {
+    this.#controls = new ControlRuns(baseline, queue, pool);
+  }
+
+  /**
+   * Waits for all runs and closes the pool. Abort the signal first, because a control run may still be in progress for
+   * a schedule that has since passed.
+   */
+  async end(): Promise<void> {
+    await Promise.all([this.#controls.close(), ...this.#startedRuns]);
+    await this.pool.close();
+  }
+
+  async run(schedule: Schedule, options: ExecutionOptions): Promise<TimedRun> {
+    const { feed, faults } = schedule;
+    const { checker } = this.baseline;
+    const control = overlaps(feed) && faults[0]?.kind === 'refusal' ? orderWithout(feed, faults[0].input) : null;
+    // A run that already waited for a control run skips the queue.
+    const next: ExecutionOptions = { ...options, priority: options.priority === 'usual' ? 'first' : options.priority };
+    if (control) await this.#controls.run(control, options.priority);
+    let run = await this.#runOnce(schedule, control ? next : options);
+    for (let round = 1; run.end !== 'same' && run.end.neededControlRuns; round++) {
+      const { neededControlRuns, state, finding } = run.end;
+      const ends = await Promise.all(neededControlRuns.map((order) => this.#controls.run(order)));
+      const isSettled = finding.diagnosis.name !== 'stuck';
+      if (isSettled && ends.some((end) => checker.compare(end, state).length === 0)) return { ...run, end: 'same' };
+      if (round === maxControlRounds) return { ...run, end: 'same', hasFired: false };
+      run = await this.#runOnce(schedule, next);
+    }
+    const { end, hasFired } = run;
+    for (const { entry } of run.questions) this.#knownQuestions.add(entry);
+    if (end === 'same') return run;
+    options.onUnconfirmed?.(run);
+    if (end.finding.diagnosis.name === 'reordered') return run;
+    const isHarmless = end.finding.diagnosis.name === 'stuck' ? !hasFired : await this.#occursWithoutFault(end);
+    return isHarmless ? { ...run, end: 'same' } : run;
+  }
+
+  #runOnce(schedule: Schedule, options: ExecutionOptions): Promise<TimedRun> {
+    const { baseline, pool, queue } = this;
+    const { resources } = baseline;
+    const { priority, signal, waitsBeforeRestart = false } = options;
+    const runResources = signal ? { ...resources, signal: AbortSignal.any([resources.signal, signal]) } : resources;
+    const use = async (permit: RunPermit) => {
+      const startedAt = resources.clock.now();
+      const timed = (run: ScheduleRun) => ({ ...run, milliseconds: resources.clock.now() - startedAt });
+      const waits: (() => number)[] = [];
+      const waitingAt = (input: number) => ({
+        silentSignatures: this.#silentSignatures,
+        onWaitStart: (end: () => number) => {
+          waits.push(end);
+          this.waits.add(end);
+          if (queue.limits.live > 1 && schedule.kind !== 'poison')
+            this.#controls.idleStatesAfter(input, true).catch(() => {});
+          permit.markWaiting();
+        },
+      });
+      const context = {
+        baseline,
+        copies: pool,
+        permit,
+        waitsBeforeRestart,
+        waitingAt,
+        knownQuestions: this.#knownQuestions,
+        fresh: priority === 'usual' ? null : runResources,
+        finalStateFor: this.#controls.finalStateFor.bind(this.#controls),
+        onUnconfirmed: (run: ScheduleRun) => options.onUnconfirmed?.(timed(run)),
+      };
+      try {
+        return timed(await runSchedule(schedule, context));
+      } finally {
+        for (const end of waits) this.waits.delete(end);
+      }
+    };
+    const run = queue.withPermit(priority, use, options);
+    this.#startedRuns.push(run.then(() => {}).catch(() => {}));
+    return run;
+  }
+
+  /**
+   * Whether a fault-free run reaches this state after waiting equally long. A failed request may count as never sent.
+   */
+  async #occursWithoutFault({
+    finding: { input },
+    state,
+    hasWaited,
+    mayBeUndone,
+  }: UnconfirmedFinding): Promise<boolean> {
+    const controls = [
+      this.#controls.idleStatesAfter(input, hasWaited),
+      ...(mayBeUndone ? [this.#controls.idleStatesAfter(input - 1, false)] : []),
+    ];
+    return (await Promise.all(controls)).flat().some((each) => this.baseline.checker.compare(each, state).length === 0);
+  }
+}

@@ -1,0 +1,84 @@
+import type { Question } from '../compare/difference.js';
+import type { Harness } from '../harness/harness.js';
+import type { SharedResources } from '../harness/servers.js';
+import type { Finding, PoisonHandling, TimelineEvent } from '../model/result.js';
+import { isPoison, overlaps, type Schedule } from '../model/schedule.js';
+import type { State } from '../model/state.js';
+import { Goal } from './goal.js';
+import type { InstancePool } from './instance-pool.js';
+import { OverlapDriver } from './overlap-driver.js';
+import type { UnconfirmedFinding } from './recovery.js';
+import type { RunPermit } from './run-queue.js';
+import type { DriverContext, ScheduleDriver } from './schedule-driver.js';
+import { FedTooEarly, SerialDriver } from './serial-driver.js';
+
+export interface ScheduleContext extends DriverContext {
+  readonly copies: InstancePool;
+  readonly permit: RunPermit;
+  /** The resources for a fresh instance, or null if the run may reuse one. */
+  readonly fresh: SharedResources | null;
+  /** The entries of the questions already raised by runs on fresh instances. */
+  readonly knownQuestions: ReadonlySet<string>;
+  /** Called when the state still differs after the restart and the recovery timeout starts. */
+  onUnconfirmed(play: ScheduleRun): void;
+}
+
+export interface ScheduleRun {
+  readonly end: 'same' | UnconfirmedFinding;
+  /** False if the run ended before it injected a fault or varied the input. */
+  readonly hasFired: boolean;
+  /** How many of the schedule's faults fired. */
+  readonly faults: number;
+  /** A difference that went away only when we restarted the service. */
+  readonly fixedByRestart: Finding | null;
+  readonly fate: PoisonHandling | null;
+  readonly questions: readonly Question[];
+  readonly start: State;
+  readonly timeline: readonly TimelineEvent[];
+}
+
+/** Runs a schedule once: sends the inputs as it specifies, and injects its faults. */
+export async function runSchedule(
+  schedule: Schedule,
+  context: ScheduleContext,
+  feedsAhead = true,
+): Promise<ScheduleRun> {
+  const { baseline, copies: pool, permit, fresh } = context;
+  const play = async (harness: Harness, start: State) => {
+    const driver = overlaps(schedule.feed)
+      ? new OverlapDriver(harness, schedule, context, schedule.feed)
+      : new SerialDriver(harness, schedule, context, feedsAhead);
+    driver.onUnconfirmed = (candidate) => context.onUnconfirmed(toScheduleRun(driver, start, candidate));
+    return toScheduleRun(driver, start, await driver.run());
+  };
+  const isPlainPass = ({ end, hasFired, faults, fixedByRestart, fate, questions }: ScheduleRun) =>
+    end === 'same' &&
+    hasFired &&
+    faults === schedule.faults.length &&
+    !fixedByRestart &&
+    fate?.name !== 'blocks' &&
+    questions.every(({ entry }) => context.knownQuestions.has(entry));
+  // A run with a poison record never reaches its goal directly, so it always needs a fresh instance.
+  const freshResources = fresh ?? (isPoison(schedule.faults[0]) ? baseline.resources : null);
+  try {
+    return await pool.use(permit, { run: play, isPlainPass }, freshResources);
+  } catch (error) {
+    if (error instanceof FedTooEarly)
+      return runSchedule(schedule, { ...context, fresh: freshResources ?? baseline.resources }, false);
+    throw error;
+  }
+}
+
+function toScheduleRun(driver: ScheduleDriver, start: State, end: ScheduleRun['end']): ScheduleRun {
+  const { harness, context, hasFired, fixedByRestart, fate } = driver;
+  const { baseline } = context;
+  // A difference that exists before the first input has nothing to do with the faults.
+  const initialQuestions = baseline.checker
+    .questions(new Goal(harness, baseline, -1).after.state, start)
+    .map(({ entry }) => entry);
+  const questions = [...driver.questions.values()].filter(
+    ({ entry }) => ![...initialQuestions, ...baseline.unstableEntries].includes(entry),
+  );
+  const faults = driver.faults?.firedCount ?? 0;
+  return { end, hasFired, faults, fixedByRestart, fate, questions, start, timeline: [...harness.journal.timeline] };
+}

@@ -1,0 +1,179 @@
+import type { Baseline } from '../baseline/baseline.js';
+import type { Question } from '../compare/difference.js';
+import type { Harness } from '../harness/harness.js';
+import { mayRepeat } from '../model/inputs.js';
+import { CannotVerify, type Finding, type PoisonHandling } from '../model/result.js';
+import type { Schedule } from '../model/schedule.js';
+import type { State } from '../model/state.js';
+import { outageAttempts, timing } from '../model/timing.js';
+import type { InputOrder } from './control-run.js';
+import { FaultSequence } from './faults/faults.js';
+import { type Goal, type GoalResult, succeeded } from './goal.js';
+import { partialCommandQuestions } from './partial-command.js';
+import {
+  buildFinding,
+  detectDuplicatedWork,
+  type RecoveryWait,
+  restartAndWaitForRecovery,
+  type UnconfirmedFinding,
+  waitForRecovery,
+} from './recovery.js';
+import { reachWithRecoveryTimeout } from './without-fault.js';
+
+export interface DriverContext {
+  readonly baseline: Baseline;
+  /** Whether to also wait for the recovery timeout before restarting a service that missed its goal. */
+  readonly waitsBeforeRestart: boolean;
+  /** Returns the recovery wait hooks for the input whose goal the service missed. */
+  waitingAt(input: number): RecoveryWait;
+  /** Returns the final state of the control run with this order, or undefined if it has not run yet. */
+  finalStateFor(order: InputOrder): State | undefined;
+}
+
+type RecoveryResult = Exclude<GoalResult, 'stalled'> | UnconfirmedFinding;
+
+/** The base class for drivers, which send a schedule's inputs, arm its faults and check the resulting state. */
+export abstract class ScheduleDriver {
+  fixedByRestart: Finding | null = null;
+  fate: PoisonHandling | null = null;
+  readonly questions = new Map<string, Question>();
+  faults: FaultSequence | null = null;
+  onUnconfirmed: (candidate: UnconfirmedFinding) => void = () => {};
+  protected reordered: UnconfirmedFinding | null = null;
+  /** Set once the input has been sent differently than in the baseline. */
+  protected hasVariedInput = false;
+  protected isFeeding = false;
+
+  constructor(
+    readonly harness: Harness,
+    readonly schedule: Schedule,
+    readonly context: DriverContext,
+  ) {}
+
+  abstract run(): Promise<'same' | UnconfirmedFinding>;
+
+  get hasFired(): boolean {
+    return this.hasVariedInput || (this.faults?.firedCount ?? 0) > 0;
+  }
+
+  protected arm({ harness, baseline, stallTimeout }: Goal, onFired = () => {}): Promise<void> {
+    this.faults = new FaultSequence(this.schedule.faults, {
+      harness,
+      baseline,
+      stall: stallTimeout,
+      onFired,
+      isFeeding: () => this.isFeeding,
+    });
+    return this.faults.arm();
+  }
+
+  protected reach(goal: Goal, waitsForQuiet: boolean): Promise<GoalResult> {
+    const reach = () => goal.reach(waitsForQuiet ? goal.baseline.quietTime : 0, () => this.faults?.isBusy ?? false);
+    return reachWithRecoveryTimeout(goal, reach, () => this.hasFired);
+  }
+
+  /**
+   * After a server restart, a client reconnects with its own backoff, so the service gets the recovery timeout before
+   * we restart it.
+   */
+  protected get waitsBeforeRestart(): boolean {
+    return this.context.waitsBeforeRestart || this.schedule.kind === 'restart' || this.schedule.kind === 'process';
+  }
+
+  /**
+   * Gives a stalled service a last chance to recover. `failed` lists the failed inputs. If a partially completed
+   * command among them explains the difference, the result is `undone`.
+   */
+  protected async attemptRecovery(goal: Goal, before: State, failed: readonly number[]): Promise<RecoveryResult> {
+    const questionsOn = ({ finding }: UnconfirmedFinding) =>
+      this.hasFired ? partialCommandQuestions(this.harness, goal.baseline, failed, finding) : null;
+    const end = await this.#restartAndWait(goal, before, (each) => questionsOn(each) !== null);
+    const questions = typeof end === 'object' ? questionsOn(end) : null;
+    this.addQuestions(questions ?? []);
+    return questions ? 'undone' : end;
+  }
+
+  async #restartAndWait(
+    goal: Goal,
+    before: State,
+    isExcused: (each: UnconfirmedFinding) => boolean,
+  ): Promise<RecoveryResult> {
+    const { harness, context } = this;
+    const waiting = context.waitingAt(goal.input);
+    const duplicated = this.hasFired ? await detectDuplicatedWork(goal, before) : null;
+    if (duplicated) return this.refineDiagnosis(duplicated);
+    const withoutRestart = this.waitsBeforeRestart ? await waitForRecovery(goal, waiting) : 'stalled';
+    if (withoutRestart !== 'stalled') return withoutRestart;
+    const differs = this.hasFired && (await goal.match()) === 'stalled';
+    const finding = differs ? buildFinding(goal, before, await harness.state(), false) : null;
+    const end = await restartAndWaitForRecovery(
+      goal,
+      before,
+      waiting,
+      (each) => this.hasFired && !isExcused(each) && this.onUnconfirmed(this.refineDiagnosis(each)),
+    );
+    if (typeof end !== 'object') this.fixedByRestart ??= finding;
+    else if (
+      end.finding.diagnosis.name === 'stuck' &&
+      (await harness.notReady()) &&
+      (await harness.hasExposedTriggers())
+    )
+      throw new CannotVerify({ kind: 'sees-triggers' });
+    return typeof end === 'object' ? this.refineDiagnosis(end) : end;
+  }
+
+  /** A hook that lets a subclass provide a more specific diagnosis. */
+  protected refineDiagnosis(candidate: UnconfirmedFinding): UnconfirmedFinding {
+    return candidate;
+  }
+
+  /** Checks an otherwise correct state for questions and reordered events. */
+  protected async checkQuestionsAndOrder(goal: Goal, expected: State, checksOrder = true): Promise<void> {
+    const { harness } = this;
+    const { checker } = goal.baseline;
+    const state = await harness.state();
+    if (checker.compare(expected, state).length > 0) return;
+    this.addQuestions(checker.questions(expected, state));
+    const differences = this.reordered || !checksOrder ? [] : checker.reorderings(expected, state);
+    if (differences.length === 0) return;
+    const diagnosis = {
+      name: 'reordered',
+      isForbidden: differences.some(({ place }) => harness.service.ordered.includes(place.name)),
+    } as const;
+    const finding = { ...buildFinding(goal, goal.before.state, state, false), diagnosis, differences };
+    this.reordered = { finding, state, hasWaited: false, mayBeUndone: false };
+  }
+
+  protected addQuestions(questions: readonly Question[]): void {
+    for (const question of questions)
+      if (!this.questions.has(question.entry)) this.questions.set(question.entry, question);
+  }
+
+  /**
+   * Retries an idempotent request as a client would, and returns whether it succeeded. Other requests are not retried.
+   */
+  protected async retryIfIdempotent(goal: Goal): Promise<boolean> {
+    const input = this.harness.service.input[goal.input];
+    for (
+      let left = outageAttempts;
+      left > 0 && input && mayRepeat(input) && this.harness.client.canSend(input);
+      left--
+    ) {
+      await this.awaitService();
+      if (succeeded(await this.harness.feed(goal.input, true), goal)) return true;
+    }
+    return false;
+  }
+
+  /** Waits until the service is ready. It does not wait for an outage to end, because that takes further attempts. */
+  protected async awaitService(): Promise<void> {
+    const { harness } = this;
+    const isOutage = this.schedule.faults[0]?.kind === 'outage';
+    const isRestarting = async () => (!isOutage && this.faults?.isBusy) || (await harness.notReady()) !== null;
+    await harness.pause(100);
+    await harness.waitWhile(
+      async () => (await isRestarting()) && !harness.crashLoop(),
+      timing.hold + harness.service.startTimeout,
+    );
+  }
+}

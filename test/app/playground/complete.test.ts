@@ -1,0 +1,146 @@
+import { describe, expect, it } from 'vitest';
+import { isPair, isScalar, isSeq, parseDocument, type Scalar, visit } from 'yaml';
+import { catalog } from '../../../src/app/catalog.js';
+import { complete } from '../../../src/app/playground/complete.js';
+import { readScenario } from '../../../src/app/scenario-files.js';
+import type { Language } from '../../../src/common/model/text.js';
+
+const setup = `
+databases:
+  shop:
+    schema: |
+      CREATE TABLE orders (id int);
+topics: { tickets.v1: { partitions: 1 } }
+events:
+  "e1": { topic: tickets.v1, value: { topic: 1 } }
+processes:
+  история: { program: history }
+actors:
+  A: { sessions: { second: shop }, producer: { transactional.id: copier-1 } }
+`;
+
+/** `^` is the cursor. The names are declared below it. */
+async function at(marked: string, lang: Language = 'en') {
+  return complete({ text: marked.replace('^', '') + setup, offset: marked.indexOf('^') }, { lang });
+}
+
+describe('completion', () => {
+  it.each([
+    ['steps:\n  - crash: ^', ['история', 'A']],
+    ['steps:\n- crash: ис^ # why', ['история', 'A']],
+    ['title: "open\nsteps:\n  - { say: "😀, a: b", crash: ^', ['история', 'A']],
+    ['steps: [{ run: { process: ^', ['история']],
+    ['steps:\n  - run: {\n      process: история, # one\n      ^\n    }', ['until', 'request']],
+    ['steps:\n  - kill-session: ^', ['история', 'A', 'A.second']],
+    ['branches:\n  b:\n    steps:\n      - A: { produce: { event: ^ } }', ['e1']],
+    ['define:\n  send: { produce: { topic: ^ } }', ['tickets.v1']],
+    ['steps:\n  - A: { do: ^ }\ndefine: { send: COMMIT }', ['send']],
+    ['end:\n  tables:\n    ^', ['shop.orders']],
+    ['groups:\n  g:\n    ^\n    topic: t', ['topics', 'reset', 'committed', 'dead-letter']],
+    ['groups:\n  g: { topics: [^', ['tickets.v1']],
+    ['end:\n  last-stable-offset:\n    ^', ['tickets.v1']],
+    ['end:\n  paused:\n    ^', ['история', 'A']],
+    ['groups:\n  g: { topics: [a, b] }\nend:\n  paused: { A: { ^ } }', ['a', 'b']],
+    ['end:\n  transactions:\n    ^', ['copier-1']],
+    ['groups:\n  g:\n    dead-letter: ^', ['tickets.v1']],
+    ['actors:\n  B: { consumer: { enable.auto.commit: ^ } }', ['true', 'false']],
+    ['steps:\n  - crash: A # ^', []],
+    ['steps:\n  - A: SELECT ^', []],
+    ['steps:\n  - A: |\n      crash: ^', []],
+    ['steps:\n  - crash: "^"', []],
+    ['events:\n  e2: { value: { topic: ^ } }', []],
+    ['constructor: { __proto__: { ^', []],
+  ])('offers exactly what fits %j', async (marked, labels) => {
+    expect((await at(marked)).suggestions.map(({ label }) => label)).toEqual(labels);
+  });
+
+  it.each([
+    ['st^', 'steps', 'steps:\n  - ^'],
+    ['steps:\n  ru^', 'run', 'steps:\n  - run: ^'],
+    ['steps:\n  - ch^', 'check', 'steps:\n  - check:\n      ^'],
+    ['steps:\n  - r^um: история', 'run', 'steps:\n  - run^: история'],
+    ['steps:\n  - { ex^ }', 'expect', 'steps:\n  - { expect: { ^ } }'],
+    ['steps:\n  - fault: co^', 'commit', 'steps:\n  - fault: { commit: ^ }'],
+    ['invariants: dr^', 'drained', 'invariants: [drained^]'],
+  ])('completes %j with %s', async (marked, label, expected) => {
+    const { from, to, suggestions } = await at(marked);
+    const inserted = suggestions.find((each) => each.label === label)?.insert.join('^');
+    expect(marked.slice(0, from) + inserted + marked.slice(to + 1)).toBe(expected);
+  });
+
+  it.each([
+    ['steps:\n  - fault: { ^ }\n    run: история', 'tryInbox', 'saveOrder'],
+    ['processes:\n  p: { program: relay, ^ }', 'strategy', 'on-unknown'],
+    ['processes:\n  p: { program: relay, variant: ^ }', 'cdc', 'inbox'],
+  ])('offers only the words of the program in %j', async (marked, own, foreign) => {
+    const labels = (await at(marked)).suggestions.map(({ label }) => label);
+    expect([own, foreign].filter((word) => labels.includes(word))).toEqual([own]);
+  });
+
+  it.each([
+    ['^', 'broker', 'Настройки брокера. Называются так же, как в Kafka.'],
+    ['topics:\n  t: { ^', 'partitions', 'Сколько партиций у топика в начале.'],
+    ['databases: { d: { roles: { ^', 'effect', 'Таблица, в которую консьюмер пишет результат обработки события.'],
+    ['define: { d: { produce: { ^', 'topic', 'Топик записи.'],
+  ])('describes what a word means in %j', async (marked, label, description) => {
+    expect((await at(marked, 'ru')).suggestions.find((each) => each.label === label)?.description).toBe(description);
+  });
+
+  it("offers the steps of Kafka's transactions, and their faults", async () => {
+    const labels = async (marked: string) => (await at(marked)).suggestions.map(({ label }) => label);
+    const operations = ['init-transactions', 'commit-transaction', 'abort-transaction'];
+    expect(await labels('steps:\n  - A: ^')).toEqual(
+      expect.arrayContaining([...operations, 'begin-transaction', 'pause']),
+    );
+    expect(await labels('steps:\n  - A: { ^')).toEqual(expect.arrayContaining(['send-offsets', 'pause', 'resume']));
+    expect(await labels('steps:\n  - broker: { ^')).toEqual(
+      expect.arrayContaining(['stall', 'catch-up', 'stop', 'start']),
+    );
+    expect(await labels('steps:\n  - A: commit-transaction\n    fault: ^')).toContain('lost-reply');
+  });
+
+  it('offers each key of the lessons at its place, with a description in both languages', {
+    tags: 'slow',
+  }, async () => {
+    const seen = new Set<string>();
+    const lacking: string[] = [];
+    for (const { id } of catalog()) {
+      const { text } = readScenario(id);
+      for (const { path, key, start, end } of keysIn(text)) {
+        const isOwnRequest = text.includes('program: endpoint') && path.includes('/request/');
+        if (chosenByAuthor.test(path) || isOwnRequest || seen.has(path)) continue;
+        const lang = seen.add(path).size % 2 ? 'en' : 'ru';
+        const { suggestions } = await complete(
+          { text: text.slice(0, start) + text.slice(end), offset: start },
+          { lang },
+        );
+        if (!suggestions.some(({ label }) => label === key)) lacking.push(`${id} ${path}`);
+        for (const { label, declaredIn, description } of suggestions)
+          if (!declaredIn && !{ en: /[a-z]/, ru: /[а-я]/ }[lang].test(description)) lacking.push(`${lang} ${label}`);
+      }
+    }
+    expect([...new Set(lacking)]).toEqual([]);
+    expect(seen.size).toBeGreaterThan(300);
+  });
+});
+
+/** Declarations of names, partition numbers, and data. */
+const chosenByAuthor =
+  /^(databases|topics|events|groups|processes|actors|branches|define|variants|challenge\/solution\/\w+)\/[^/]+$|\/\d+$|\/(value|rows|headers|memory|sessions|pending|tables\/[^/]+)\//;
+
+function keysIn(text: string) {
+  const keys: { path: string; key: string; start: number; end: number }[] = [];
+  visit(parseDocument(text, { schema: 'failsafe', uniqueKeys: false }), {
+    Pair(_, { key }, ancestors) {
+      if (!isScalar(key) || !key.range) return;
+      const parents = ancestors.flatMap((each) =>
+        isPair(each) ? [(each.key as Scalar).value] : isSeq(each) ? ['-'] : [],
+      );
+      const path = [...parents, key.value]
+        .join('/')
+        .replace(/^(branches|databases|topics|events|groups|processes|actors)\/[^/]+/, '$1/*');
+      keys.push({ path, key: String(key), start: key.range[0], end: key.range[1] });
+    },
+  });
+  return keys;
+}

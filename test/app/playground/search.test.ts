@@ -1,0 +1,85 @@
+import { expect, test } from 'vitest';
+import { openEngine } from '../../../src/app/engine.js';
+import { defaultBudget, defaultFaults } from '../../../src/app/explore-defaults.js';
+import { type SearchProgress, search } from '../../../src/app/playground/search.js';
+import { cli } from '../../support/cli.js';
+import { historyWorld } from '../../support/explore.js';
+
+function searched(change: Partial<Parameters<typeof search>[0]>, stopsAt = (_: SearchProgress) => false) {
+  const stop = new AbortController();
+  const target = { source: { text: historyWorld([0]) }, variant: null, branch: null };
+  return search(
+    { ...target, faults: defaultFaults, maxFaults: 1, processes: 1, budget: defaultBudget.schedules, ...change },
+    {
+      lang: 'en',
+      signal: stop.signal,
+      engine: () => openEngine({}),
+      onProgress: (now) => stopsAt(now) && stop.abort(),
+    },
+  );
+}
+
+test('reports the same words and numbers as the command', async () => {
+  const lesson = 'split-transaction-bug';
+  const { report, ...result } = await searched({ source: { lesson }, faults: ['lost-reply'] });
+  const { heading, verdict, shortest, matrix, statistics } = report.en;
+  const steps = shortest?.steps.map((step, index) => [index + 1, step.heading, step.operations, step.faults]);
+  const parts = [
+    [heading, verdict, shortest?.title, steps, shortest?.findings],
+    [matrix.title, matrix.heading, matrix.rows.map(({ cells }) => cells), matrix.notes],
+    [statistics.title, statistics.coverage, statistics.heading, statistics.rows],
+  ];
+  const { out } = await cli(['explore', lesson, '--faults', 'lost-reply']);
+  expect(parts.flat(4).join(' ').match(/\S+/g)).toEqual(out.replace(/^Replay: .*/m, '').match(/\S+/g));
+  expect(result).toMatchObject({ verdict: 'breaks', endedBy: null, wrongVariant: null });
+});
+
+test("calls a lesson's own crash a crash, and gives its reader no advice on lines", async () => {
+  const { report } = await searched({ source: { lesson: 'kafka-from-zero' } });
+  expect(report.en.shortest?.title).toContain("the scenario's own crash");
+  expect(JSON.stringify(report.en)).not.toMatch(/\bline \d|without any fault/i);
+});
+
+test('offers a wrong variant if the program holds, and never says that a wrong one holds', async () => {
+  const variant = 'split-inbox-first';
+  expect(await searched({ faults: [] })).toMatchObject({ verdict: 'holds', wrongVariant: { name: variant } });
+  const missed = await searched({
+    faults: [],
+    variant: 'offset-first',
+    source: { text: historyWorld([0]).replace(/invariants: .*/, 'invariants: [one-row-per-event]') },
+  });
+  expect(missed).toMatchObject({ verdict: 'open', endedBy: null, wrongVariant: null });
+  expect(JSON.stringify(missed.report)).not.toContain('--');
+});
+
+test('offers a variant that breaks only under a fault in the first lesson', async () => {
+  const { wrongVariant } = await searched({ faults: [], source: { lesson: 'duplicate-900' } });
+  expect(wrongVariant?.name).toBe('split-inbox-first');
+});
+
+test('says that the budget or Stop ended the search', async () => {
+  expect(await searched({ budget: 2 })).toMatchObject({
+    verdict: 'open',
+    endedBy: 'budget',
+    report: { en: { verdict: 'No violations so far. The search is incomplete.' } },
+  });
+  expect(await searched({}, () => true)).toMatchObject({
+    verdict: 'open',
+    endedBy: 'stop',
+    report: { en: { verdict: 'Nothing was explored.' } },
+  });
+  expect(await searched({ variant: 'no-inbox', faults: [] }, (now) => now.isShortening === true)).toMatchObject({
+    verdict: 'breaks',
+    endedBy: 'stop',
+    counterexample: expect.stringContaining('violates:'),
+  });
+});
+
+test('says why a scenario cannot be explored', async () => {
+  await expect(searched({ source: { lesson: 'sticky-replica' } })).rejects.toThrow('is a replica');
+});
+
+test('blames the scenario for SQL that PostgreSQL rejects', async () => {
+  const text = 'id: a\ndatabases: { d: { schema: CREATE TABLE t (id intt) } }';
+  await expect(searched({ source: { text } })).rejects.toThrow(/^scenario.yaml:2: databases: d: PostgreSQL says/);
+});

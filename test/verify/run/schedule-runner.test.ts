@@ -1,0 +1,187 @@
+// What the runner makes of its plays. No service runs: the turns hand out prepared plays.
+
+import { expect, test } from 'vitest';
+import type { Baseline } from '../../../src/verify/baseline/baseline.js';
+import { CannotVerify, type Finding } from '../../../src/verify/model/result.js';
+import type { Schedule } from '../../../src/verify/model/schedule.js';
+import type { State } from '../../../src/verify/model/state.js';
+import { InstancePool } from '../../../src/verify/run/instance-pool.js';
+import type { UnconfirmedFinding } from '../../../src/verify/run/recovery.js';
+import { RunExecutor as Player } from '../../../src/verify/run/run-executor.js';
+import type { Priority, RunQueue } from '../../../src/verify/run/run-queue.js';
+import type { ScheduleRun } from '../../../src/verify/run/run-schedule.js';
+import { ScheduleRunner } from '../../../src/verify/run/schedule-runner.js';
+import type { KnownBug } from '../../../src/verify/service-file/service.js';
+import { judgeWith, state, table } from '../compare/states.js';
+import { shop } from '../shop.js';
+
+const stock = (reserved: number) => state(table('stock: product key, reserved int4', ['tea', reserved]));
+const [start, baselineSummary] = [stock(0), stock(2)];
+const checker = judgeWith({ runs: [[start, baselineSummary]] });
+
+const same: ScheduleRun = {
+  end: 'same',
+  hasFired: true,
+  faults: 0,
+  fixedByRestart: null,
+  fate: null,
+  questions: [],
+  start,
+  timeline: [],
+};
+
+function endingIn(found: State, diagnosis?: Finding['diagnosis'], mayBeUndone = false): ScheduleRun {
+  const finding: Finding = {
+    diagnosis: diagnosis ?? checker.diagnose({ before: start, expected: baselineSummary, found }),
+    input: 0,
+    differences: checker.compare(baselineSummary, found),
+    startsAtLatest: false,
+    hasReadAborted: false,
+    mayIgnore: [],
+    log: [],
+    news: [],
+  };
+  return { ...same, end: { finding, state: found, hasWaited: true, mayBeUndone } };
+}
+
+const doubled = endingIn(stock(4));
+const lost = endingIn(start);
+const noStart = endingIn(baselineSummary, { name: 'stuck', how: 'no-start' });
+const revived: ScheduleRun = { ...same, fixedByRestart: (endingIn(start).end as UnconfirmedFinding).finding };
+const asking = (play: ScheduleRun): ScheduleRun => ({
+  ...play,
+  end: { ...(play.end as UnconfirmedFinding), neededControlRuns: [{ inputs: [1, 0] }] },
+});
+const early = (play: ScheduleRun): ScheduleRun => ({ ...play, hasFired: false });
+
+interface Plays {
+  /** The first play of each schedule; their ids are 1, 2 and so on. */
+  readonly usual: readonly ScheduleRun[];
+  readonly alone?: readonly ScheduleRun[];
+  /** The second plays that need not be alone. */
+  readonly again?: readonly ScheduleRun[];
+  /** The states of the control run, which has no fault, and of the one that stops an input earlier. */
+  readonly control?: readonly State[];
+  readonly earlier?: readonly State[];
+  /** Where the other order of the inputs ends. */
+  readonly swapped?: State;
+  readonly known?: readonly KnownBug[];
+  readonly live?: number;
+}
+
+async function outcomesOf({
+  usual,
+  alone = [],
+  again = [],
+  control = [baselineSummary],
+  earlier = [],
+  swapped,
+  known = [],
+  live = 2,
+}: Plays): Promise<string[]> {
+  const queues = { usual: [...usual], alone: [...alone], first: [...again] };
+  const controls = [control, earlier];
+  const take = async (priority: Priority, use: () => unknown) =>
+    String(use).includes('playOrder')
+      ? swapped
+      : (String(use).includes('playControl') ? controls : queues[priority]).shift();
+  const outcomes: string[] = [];
+  const baseline = {
+    resources: { service: shop('right', { known }), signal: new AbortController().signal },
+    ...{ checker, plays: [{ checkpoints: [{ state: start }, { state: baselineSummary }] }] },
+  } as unknown as Baseline;
+  const turns = { limits: { live }, take } as unknown as RunQueue;
+  const runner = new ScheduleRunner(new Player(baseline, turns, new InstancePool(baseline, false)), {
+    onResult({ schedule, outcome }) {
+      const name = 'finding' in outcome ? [outcome.finding.diagnosis.name] : [];
+      outcomes.push([`${schedule.id}:`, outcome.kind, ...name].join(' '));
+    },
+    onSuspected() {},
+    fail: (error) => void outcomes.push(error instanceof CannotVerify ? error.setupError.kind : String(error)),
+  });
+  await runner.run(
+    usual.map((_, at): Schedule => ({ id: `${at + 1}`, kind: 'twice', feed: { way: 'twice' }, faults: [] })),
+  );
+  expect(queues).toEqual({ usual: [], alone: [], first: [] });
+  return outcomes.sort();
+}
+
+test.each<[string, Plays, string[]]>([
+  ['a difference counts once it has shown again', { usual: [doubled], alone: [doubled] }, ['1: finding doubled']],
+  ['one that does not show again is a warning', { usual: [doubled], alone: [same] }, ['1: not-confirmed doubled']],
+  [
+    'one that another order of the inputs explains is none',
+    { usual: [asking(doubled)], swapped: stock(4) },
+    ['1: same'],
+  ],
+  [
+    'one that no order explains is played again with the patience, and then confirmed',
+    { usual: [asking(doubled)], swapped: stock(3), again: [doubled], alone: [doubled] },
+    ['1: finding doubled'],
+  ],
+  [
+    'one that comes without a fault too is none',
+    { usual: [doubled], alone: [doubled], control: [baselineSummary, stock(4)] },
+    ['1: same'],
+  ],
+  [
+    'a failed request may leave the late work of the input before it',
+    { live: 1, usual: [endingIn(stock(1), undefined, true)], earlier: [start, stock(1)] },
+    ['1: same'],
+  ],
+  [
+    'any other input may not',
+    { usual: [endingIn(stock(1))], earlier: [start, stock(1)], alone: [endingIn(stock(1))] },
+    ['1: finding lost'],
+  ],
+  [
+    'an equal difference needs no second play of its own',
+    { usual: [doubled, doubled, doubled], alone: [doubled] },
+    ['1: finding doubled', '2: finding doubled', '3: finding doubled'],
+  ],
+  [
+    'but does if the first has not shown again',
+    { usual: [doubled, doubled], alone: [same, doubled] },
+    ['1: not-confirmed doubled', '2: finding doubled'],
+  ],
+  [
+    'once a failure has shown alone, another is played again beside others',
+    { usual: [doubled, lost], alone: [doubled], again: [lost] },
+    ['1: finding doubled', '2: finding lost'],
+  ],
+  [
+    'a play beside others does not count if none has shown alone',
+    { usual: [doubled, lost], alone: [same, same], again: [lost] },
+    ['1: not-confirmed doubled', '2: not-confirmed lost'],
+  ],
+  [
+    'with a known bug, each failure must show alone',
+    { usual: [doubled, lost], alone: [doubled, same], known: [{ is: ['doubled'], in: ['stock'], after: ['repeat'] }] },
+    ['1: finding doubled', '2: not-confirmed lost'],
+  ],
+  [
+    'a service that needs our restart again gets a warning',
+    { usual: [revived], again: [revived] },
+    ['1: needs-restart lost'],
+  ],
+  ['one that comes right without it passes', { usual: [revived], again: [same] }, ['1: same']],
+  [
+    'a second play that ends in another way confirms nothing for the others',
+    { usual: [noStart, noStart], alone: [doubled], again: [same] },
+    ['1: finding doubled', '2: not-confirmed stuck'],
+  ],
+  [
+    'a schedule that ends before its fault has not passed',
+    { usual: [early(doubled)], control: [baselineSummary, stock(4)] },
+    ['1: not-fired'],
+  ],
+  ['nor has one that is stuck before its fault', { usual: [early(noStart)] }, ['1: not-fired']],
+  [
+    'work that varies before the fault is a warning if it does so once',
+    { usual: [early(doubled)], alone: [same] },
+    ['1: not-confirmed doubled'],
+  ],
+  ['and is never put down to the fault', { usual: [early(doubled)], alone: [early(doubled)] }, ['work-varies']],
+])('%s', async (_, plays, outcomes) => {
+  expect(await outcomesOf(plays)).toEqual(outcomes);
+});
