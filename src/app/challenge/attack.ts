@@ -98,7 +98,7 @@ class Attacker {
     readonly options: AttackOptions,
   ) {
     const { challenge } = edited.scenario;
-    this.#challenge = present(challenge?.kind === 'mend' ? challenge : null, 'challenge to mend');
+    this.#challenge = present(challenge?.kind === 'mend' ? challenge : null, 'fix challenge');
   }
 
   /** A loss in a later branch counts even if an earlier one is undecided. */

@@ -69,7 +69,7 @@ function defaultVariantOf({ variants, defaultVariant }: Program): ProgramVariant
 }
 
 /**
- * Merges all variants that `knobs` select, for example into `before-send+id-cursor`. The last one's `sends` applies as
+ * Merges all variants that the options select, for example into `before-send+id-cursor`. The last one's `sends` applies as
  * a whole, because an entry that it omits means the program's count, not an earlier variant's.
  */
 function combineVariants(program: Program, programOptions: OptionValues): ProgramVariant {

@@ -7,8 +7,9 @@ import { multiDatabaseNames } from '../model/database-names.js';
 import { CannotVerify, type Progress } from '../model/result.js';
 import { timing } from '../model/timing.js';
 import { baselineMismatchError } from './baseline-checks.js';
-import { BackgroundWritesError, type BaselineRunOptions, quietTimeFor, runBaseline } from './baseline-run.js';
+import { type BaselineRunOptions, quietTimeFor, runBaseline } from './baseline-run.js';
 import { MissingTopics, mentionsUnknownTopic, UnnamedTopic } from './missing-topics.js';
+import { BackgroundWritesError } from './wait-until-idle.js';
 
 /** The expected behavior that schedules are compared with, taken from two fault-free runs that agree. */
 export interface Baseline {

@@ -146,7 +146,8 @@ async function loadReplay(original: LoadedScenario, token: string, flags: RunFla
 async function stepThrough({ loaded, server, flags, options, textOptions, output }: RunContext): Promise<number> {
   const { scenario, file, lang } = loaded;
   const { createPrompter } = await import('../../terminal/prompter.js');
-  const { chooseBranch, Stepper } = await import('./stepper.js');
+  const { chooseBranch } = await import('./choose-branch.js');
+  const { Stepper } = await import('./stepper.js');
   const { StepScreen } = await import('./step-screen.js');
   const prompter = createPrompter(flags.plain === true);
   let stepper: Stepper | null = null;

@@ -2,7 +2,6 @@ import { cliMessages } from '../../../app/cli-messages.js';
 import { explainStepFailure } from '../../../app/error-texts.js';
 import { assert, present } from '../../../common/base/assert.js';
 import { faultTexts } from '../../../common/model/fault-descriptions.js';
-import type { Language } from '../../../common/model/text.js';
 import { visible } from '../../../common/text/visible.js';
 import { stepText } from '../../../output/report/listing/step-text.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
@@ -11,7 +10,7 @@ import { selectedBranch } from '../../../simulator/explore/free-run/setup.js';
 import { listExternalHandlers } from '../../../simulator/scenario/external-handlers.js';
 import type { BaseScenario } from '../../../simulator/scenario/generate/scenario-yaml.js';
 import type { ScheduledStep } from '../../../simulator/scenario/generate/schedule.js';
-import type { BranchSpec, Scenario, Step } from '../../../simulator/scenario/scenario.js';
+import type { Step } from '../../../simulator/scenario/scenario.js';
 import {
   guestStep,
   insertBefore,
@@ -31,17 +30,6 @@ import { unlessDismissed } from '../../terminal/prompt-cancelled.js';
 import type { Choice, Prompter } from '../../terminal/prompter.js';
 import { armedFaults } from './step-notes.js';
 import type { StepScreen } from './step-screen.js';
-
-/** Prompts only if the scenario has several branches. @throws PromptCancelled */
-export async function chooseBranch({ branches }: Scenario, lang: Language, prompter: Prompter): Promise<BranchSpec> {
-  const [only, ...others] = branches;
-  if (only && others.length === 0) return only;
-  const choices = branches.map((branch) => ({
-    value: branch,
-    name: visible(branch.title?.[lang] ?? branch.name ?? ''),
-  }));
-  return prompter.choose(cliMessages().stepping.whichBranch, choices);
-}
 
 /** An undo record: the trace index of a change by the user, and the steps before that change. */
 interface UserChange {
@@ -283,7 +271,7 @@ export class Stepper {
     if (undone) {
       this.#changes = this.#changes.slice(0, this.#changes.indexOf(undone));
       const executed = await runManually(this.base, undone.before, this.server);
-      assert('run' in executed, 'previously played steps failed to replay');
+      assert('run' in executed, 'previously executed steps failed to replay');
       this.#setRun(undone.before, executed);
     }
     this.#stopIndex = this.#stops.findIndex(({ at }) => at === stop.at);

@@ -3,74 +3,34 @@
 
 import { isSuccess } from '../../../verify/harness/reply.js';
 import type { BaselineSummary, Finding, ScheduleResult, TimelineEvent } from '../../../verify/model/result.js';
+import { firstFaultPoint, overlaps, type Schedule, type SideEffect } from '../../../verify/model/schedule.js';
 import {
-  type Fault,
-  firstFaultPoint,
-  overlaps,
-  type Schedule,
-  type SideEffect,
-} from '../../../verify/model/schedule.js';
-import { toSideEffect } from '../../../verify/model/side-effect.js';
+  createFixContext,
+  differingBusinessTables,
+  type FixContext,
+  isCommit,
+  isOffset,
+  sideEffectsIn,
+  usesOutbox,
+  writesAny,
+  writesDifferingPlace,
+} from './fix-context.js';
 import type { SuggestedFix } from './fix-lessons.js';
-import { findDifferenceOrigin } from './origin.js';
-import { attributeToInput, commitsOffsetInHold, isSameSideEffect, splitAtFault } from './phrases.js';
+import { attributeToInput, commitsOffsetInHold } from './phrases.js';
 import type { ReportSubject } from './view.js';
-
-interface FixContext {
-  readonly finding: Finding;
-  readonly schedule: Schedule;
-  /** The kind of the first fault. Faults that look the same to the service count as one kind. */
-  readonly faultKind: Fault['kind'] | Schedule['feed']['way'];
-  readonly baselineSummary: BaselineSummary;
-  /** Whether the fault hit the handling of a request, rather than the consumer of that request's event. */
-  readonly isRequest: boolean;
-  /** The side effects of the faulted input in the baseline. */
-  readonly baselineEffects: readonly SideEffect[];
-  /** The side effects that were applied before the fault. */
-  readonly appliedEffects: readonly SideEffect[];
-  readonly before: readonly TimelineEvent[];
-  readonly after: readonly TimelineEvent[];
-}
 
 /** Returns null if the timeline matches no known bug pattern. */
 export function suggestFix(
-  { schedule, timeline, outcome }: ScheduleResult,
+  result: ScheduleResult,
   finding: Finding,
   fullBaseline: BaselineSummary,
-  { service }: ReportSubject,
+  subject: ReportSubject,
 ): SuggestedFix | null {
-  const origin = findDifferenceOrigin(finding, fullBaseline, service);
-  const baselineSummary = origin?.baselineSummary ?? fullBaseline;
-  const isOwn = (change: SideEffect | null) => !change || !origin?.isForeign(change);
-  const { input, ...around } = splitAtFault(schedule, timeline, finding.input);
-  const [before = [], after = []] = [around.before, around.after].map((some) =>
-    some.filter((each) => isOwn(toSideEffect(each))),
-  );
-  // The difference appeared before the fault, so the timeline says nothing about its cause.
-  if (before.length === 0 && after.length === 0) return null;
+  const { schedule, timeline, outcome } = result;
+  const context = createFixContext(result, finding, fullBaseline, subject);
+  if (!context) return null;
   if (outcome.kind === 'needs-restart') return fixForNeededRestart(schedule);
-  const baselineEffects = baselineSummary.sites.flatMap((site) =>
-    site.input === input && isOwn(site.change) ? site.change : [],
-  );
-  const isDownstream = origin?.isDownstream ?? differsDownstream(finding, baselineEffects, baselineSummary);
-  const isRequest = (service.input[input]?.kind ?? 'send') !== 'send' && !isDownstream;
-  const first = schedule.faults[0]?.kind ?? schedule.feed.way;
-  const faultKind =
-    first === 'statement' || first === 'server-restart' ? 'error' : first === 'kill-process' ? 'kill' : first;
-  const appliedEffects = overlaps(schedule.feed)
-    ? appliedEffectsInBacklog(schedule, baselineEffects, before)
-    : sideEffectsIn(before);
-  const context: FixContext = {
-    finding,
-    schedule,
-    faultKind,
-    baselineSummary,
-    isRequest,
-    baselineEffects,
-    appliedEffects,
-    before,
-    after,
-  };
+  const { faultKind, baselineSummary, isRequest, isDownstream, appliedEffects, after } = context;
   const { diagnosis } = finding;
   if (diagnosis.name === 'interleaved') return null;
   if (losesWithoutAcks(context)) return 'acks-0';
@@ -81,7 +41,7 @@ export function suggestFix(
   const { feed } = schedule;
   const owners =
     overlaps(feed) && feed.way === 'backlog'
-      ? timeline.flatMap((each) => attributeToInput(each, feed, service) ?? [])
+      ? timeline.flatMap((each) => attributeToInput(each, feed, subject.service) ?? [])
       : [];
   const firsts = [...new Set(owners)];
   if (diagnosis.name === 'different' && firsts.some((owner, at) => owner < (firsts[at - 1] ?? 0))) return 'unordered';
@@ -182,17 +142,6 @@ export function suggestPoisonFix({ schedule, outcome }: ScheduleResult): Suggest
   return schedule.kind === 'recovery' ? 'dead-letter-write' : 'poison-drops';
 }
 
-/** A backlog mixes the side effects of several inputs, so use the baseline to find those of the faulted input. */
-function appliedEffectsInBacklog(
-  schedule: Schedule,
-  baselineEffects: readonly SideEffect[],
-  before: readonly TimelineEvent[],
-): SideEffect[] {
-  const at = baselineEffects.findIndex((change) => isSameSideEffect(change, firstFaultPoint(schedule)?.change ?? null));
-  const own = baselineEffects.slice(0, Math.max(0, at + Number(schedule.faults[0]?.kind === 'kill')));
-  return own.filter((change) => sideEffectsIn(before).some((each) => isSameSideEffect(each, change)));
-}
-
 /** Suggests a fix for a finding caused by overlapping inputs alone, without any failure. */
 function fixForOverlap(context: FixContext): SuggestedFix | null {
   const { finding, baselineSummary, faultKind } = context;
@@ -216,48 +165,6 @@ function fixForRecovery({ schedule, finding: { diagnosis }, baselineSummary }: F
   if (!second || !('site' in second) || (diagnosis.name !== 'lost' && diagnosis.name !== 'half-done')) return null;
   if (writesAny(second.site.change, baselineSummary.outboxes)) return 'claim-stays';
   return second.kind === 'error' ? 'dead-letter-write' : null;
-}
-
-const isCommit = (change: SideEffect) => change.kind === 'commit';
-const isOffset = ({ kind }: SideEffect) => kind === 'offset-commit' || kind === 'commit-transaction';
-const sideEffectsIn = (timeline: readonly TimelineEvent[]): SideEffect[] =>
-  timeline.flatMap((each) => toSideEffect(each) ?? []);
-const writesAny = (change: SideEffect, tables: readonly string[]) =>
-  isCommit(change) && change.writes.some(({ table }) => tables.includes(table));
-const usesOutbox = ({ baselineEffects, baselineSummary }: FixContext) =>
-  baselineEffects.some((change) => writesAny(change, baselineSummary.outboxes));
-
-/** Returns the tables that differ, excluding inboxes. */
-function differingBusinessTables({ finding, baselineSummary }: FixContext): string[] {
-  return finding.differences.flatMap(({ place }) =>
-    place.kind === 'table' && !baselineSummary.inboxes.includes(place.name) ? place.name : [],
-  );
-}
-
-function writesDifferingPlace(change: SideEffect, context: FixContext): boolean {
-  const name = change.kind === 'call' ? change.stub : change.kind === 'produce' ? change.topic : null;
-  return (
-    writesAny(change, differingBusinessTables(context)) ||
-    context.finding.differences.some(({ place }) => place.name === name)
-  );
-}
-
-/**
- * Whether the difference arises where the service consumes its own event: the tables of the input's first commit are
- * correct.
- */
-function differsDownstream(
-  { differences }: Finding,
-  baselineEffects: readonly SideEffect[],
-  { groups }: BaselineSummary,
-): boolean {
-  const isRead = (change: SideEffect) =>
-    change.kind === 'produce' && groups.some(({ topics }) => topics.includes(change.topic));
-  const first = baselineEffects.find(isCommit)?.writes.map(({ table }) => table) ?? [];
-  return (
-    baselineEffects.some(isRead) &&
-    differences.every(({ place }) => place.kind === 'table' && !first.includes(place.name))
-  );
 }
 
 function fixForDuplicated(context: FixContext): SuggestedFix | null {

@@ -151,7 +151,7 @@ async function loadAndRun(
 /** Reruns a scenario that already ran successfully. */
 async function rerun(text: string, server: DatabaseServer): Promise<GeneratedRun> {
   const executed = await loadAndRun(text, () => server);
-  assert(executed !== null && executed !== 'refused', 'a counterexample cannot be played again');
+  assert(executed !== null && executed !== 'refused', 'a counterexample cannot be replayed');
   return executed;
 }
 

@@ -106,7 +106,7 @@ export class CachingServer implements DatabaseServer, StateTracker, SessionHost 
       initial,
       session: (session) => new CachingSession(session, name, this),
       driverSession: () => {
-        throw new Bug('the reply cache cannot serve an own program');
+        throw new Bug('the reply cache cannot serve an external handler');
       },
       tables: () => this.#readTables(name),
     };

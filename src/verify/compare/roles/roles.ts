@@ -3,13 +3,13 @@ import type { Place } from '../difference.js';
 import { type Entry, fieldKey, type Leaf, placeKey } from '../entries.js';
 import type { Fact, Part } from '../facts.js';
 import { isTrivialValue } from '../known-values.js';
-import type { BaselineAnalysis, NewRow } from './baseline-analysis.js';
+import type { BaselineAnalysis } from './baseline-analysis.js';
 import { callSignature, inferCallRole } from './call-roles.js';
 import { anyValue, ComparisonRules, duplicatesEntry, valueEntry } from './comparison-rules.js';
 import { isSentence, valueWithoutFault } from './fault-marks.js';
 import { inferFieldRole } from './field-roles.js';
 import { isSpringRetry, isToolTable, mayBeIdempotencyKey } from './libraries.js';
-import { isInputLink, payloadLeaves } from './messages.js';
+import { payloadLeaves } from './messages.js';
 import {
   isDeadLetterName,
   isDuplicateText,
@@ -19,6 +19,7 @@ import {
   isLogName,
   isToolTableName,
 } from './names.js';
+import { isRequestLog } from './request-log.js';
 import {
   type DuplicatesRole,
   type FieldRole,
@@ -294,7 +295,7 @@ export class Roles {
       !observed.written.has(placeKey(place))
     )
       return ['dead-letters', 'name'];
-    if (table && !isCompared && this.isRequestLog(table)) return ['note', 'likeness'];
+    if (table && !isCompared && isRequestLog(table, observed, evidence)) return ['note', 'likeness'];
     if (!table || isCompared || !isToolTableName(observed.unqualifiedName(place)))
       return ['work', isCompared ? 'user' : 'observation'];
     const hasInput = (entry: Entry) =>
@@ -304,22 +305,5 @@ export class Roles {
       observed.newRows.get(table.name)?.some(({ isDeleted }) => !isDeleted)
       ? ['work', 'observation']
       : ['tooling', 'name'];
-  }
-
-  /**
-   * Whether the table is a request log: it is append-only, and its rows contain the topic or path but no other input
-   * value or business data.
-   */
-  private isRequestLog(table: Table): boolean {
-    const { observed, evidence } = this;
-    const isRoute = ({ text }: Leaf) => observed.knownValues.isRoute(text);
-    const isDetached = (row: Entry, leaf: Leaf) =>
-      evidence.messages.leafLinks(row, leaf).every((link) => !isInputLink(link) && !evidence.isShared(link, row));
-    const hasOnlyRoute = ({ last, isMarked }: NewRow) =>
-      !isMarked &&
-      evidence.messages.hasWorkElsewhere(last) &&
-      last.leaves.some(isRoute) &&
-      last.leaves.every((leaf) => isRoute(leaf) || isDetached(last, leaf));
-    return !observed.isUpdated(table) && (observed.newRows.get(table.name)?.every(hasOnlyRoute) ?? false);
   }
 }

@@ -1,0 +1,16 @@
+import { cliMessages } from '../../../app/cli-messages.js';
+import type { Language } from '../../../common/model/text.js';
+import { visible } from '../../../common/text/visible.js';
+import type { BranchSpec, Scenario } from '../../../simulator/scenario/scenario.js';
+import type { Prompter } from '../../terminal/prompter.js';
+
+/** Prompts only if the scenario has several branches. @throws PromptCancelled */
+export async function chooseBranch({ branches }: Scenario, lang: Language, prompter: Prompter): Promise<BranchSpec> {
+  const [only, ...others] = branches;
+  if (only && others.length === 0) return only;
+  const choices = branches.map((branch) => ({
+    value: branch,
+    name: visible(branch.title?.[lang] ?? branch.name ?? ''),
+  }));
+  return prompter.choose(cliMessages().stepping.whichBranch, choices);
+}

@@ -1,0 +1,125 @@
+// The evidence from which a fix is suggested: what the service did before and after the fault.
+
+import type { BaselineSummary, Finding, ScheduleResult, TimelineEvent } from '../../../verify/model/result.js';
+import {
+  type Fault,
+  firstFaultPoint,
+  overlaps,
+  type Schedule,
+  type SideEffect,
+} from '../../../verify/model/schedule.js';
+import { toSideEffect } from '../../../verify/model/side-effect.js';
+import { findDifferenceOrigin } from './origin.js';
+import { isSameSideEffect, splitAtFault } from './phrases.js';
+import type { ReportSubject } from './view.js';
+
+export interface FixContext {
+  readonly finding: Finding;
+  readonly schedule: Schedule;
+  /** The kind of the first fault. Faults that look the same to the service count as one kind. */
+  readonly faultKind: Fault['kind'] | Schedule['feed']['way'];
+  readonly baselineSummary: BaselineSummary;
+  /** Whether the fault hit the handling of a request, rather than the consumer of that request's event. */
+  readonly isRequest: boolean;
+  /** Whether the difference arises in a consumer of the input's event. */
+  readonly isDownstream: boolean;
+  /** The side effects of the faulted input in the baseline. */
+  readonly baselineEffects: readonly SideEffect[];
+  /** The side effects that were applied before the fault. */
+  readonly appliedEffects: readonly SideEffect[];
+  readonly before: readonly TimelineEvent[];
+  readonly after: readonly TimelineEvent[];
+}
+
+export function createFixContext(
+  { schedule, timeline }: ScheduleResult,
+  finding: Finding,
+  fullBaseline: BaselineSummary,
+  { service }: ReportSubject,
+): FixContext | null {
+  const origin = findDifferenceOrigin(finding, fullBaseline, service);
+  const baselineSummary = origin?.baselineSummary ?? fullBaseline;
+  const isOwn = (change: SideEffect | null) => !change || !origin?.isForeign(change);
+  const { input, ...around } = splitAtFault(schedule, timeline, finding.input);
+  const [before = [], after = []] = [around.before, around.after].map((some) =>
+    some.filter((each) => isOwn(toSideEffect(each))),
+  );
+  // The difference appeared before the fault, so the timeline says nothing about its cause.
+  if (before.length === 0 && after.length === 0) return null;
+  const baselineEffects = baselineSummary.sites.flatMap((site) =>
+    site.input === input && isOwn(site.change) ? site.change : [],
+  );
+  const isDownstream = origin?.isDownstream ?? differsDownstream(finding, baselineEffects, baselineSummary);
+  const isRequest = (service.input[input]?.kind ?? 'send') !== 'send' && !isDownstream;
+  const first = schedule.faults[0]?.kind ?? schedule.feed.way;
+  const faultKind =
+    first === 'statement' || first === 'server-restart' ? 'error' : first === 'kill-process' ? 'kill' : first;
+  const appliedEffects = overlaps(schedule.feed)
+    ? appliedEffectsInBacklog(schedule, baselineEffects, before)
+    : sideEffectsIn(before);
+  return {
+    finding,
+    schedule,
+    faultKind,
+    baselineSummary,
+    isRequest,
+    isDownstream,
+    baselineEffects,
+    appliedEffects,
+    before,
+    after,
+  };
+}
+
+/** A backlog mixes the side effects of several inputs, so use the baseline to find those of the faulted input. */
+function appliedEffectsInBacklog(
+  schedule: Schedule,
+  baselineEffects: readonly SideEffect[],
+  before: readonly TimelineEvent[],
+): SideEffect[] {
+  const at = baselineEffects.findIndex((change) => isSameSideEffect(change, firstFaultPoint(schedule)?.change ?? null));
+  const own = baselineEffects.slice(0, Math.max(0, at + Number(schedule.faults[0]?.kind === 'kill')));
+  return own.filter((change) => sideEffectsIn(before).some((each) => isSameSideEffect(each, change)));
+}
+
+export const isCommit = (change: SideEffect) => change.kind === 'commit';
+export const isOffset = ({ kind }: SideEffect) => kind === 'offset-commit' || kind === 'commit-transaction';
+export const sideEffectsIn = (timeline: readonly TimelineEvent[]): SideEffect[] =>
+  timeline.flatMap((each) => toSideEffect(each) ?? []);
+export const writesAny = (change: SideEffect, tables: readonly string[]) =>
+  isCommit(change) && change.writes.some(({ table }) => tables.includes(table));
+export const usesOutbox = ({ baselineEffects, baselineSummary }: FixContext) =>
+  baselineEffects.some((change) => writesAny(change, baselineSummary.outboxes));
+
+/** Returns the tables that differ, excluding inboxes. */
+export function differingBusinessTables({ finding, baselineSummary }: FixContext): string[] {
+  return finding.differences.flatMap(({ place }) =>
+    place.kind === 'table' && !baselineSummary.inboxes.includes(place.name) ? place.name : [],
+  );
+}
+
+export function writesDifferingPlace(change: SideEffect, context: FixContext): boolean {
+  const name = change.kind === 'call' ? change.stub : change.kind === 'produce' ? change.topic : null;
+  return (
+    writesAny(change, differingBusinessTables(context)) ||
+    context.finding.differences.some(({ place }) => place.name === name)
+  );
+}
+
+/**
+ * Whether the difference arises where the service consumes its own event: the tables of the input's first commit are
+ * correct.
+ */
+function differsDownstream(
+  { differences }: Finding,
+  baselineEffects: readonly SideEffect[],
+  { groups }: BaselineSummary,
+): boolean {
+  const isRead = (change: SideEffect) =>
+    change.kind === 'produce' && groups.some(({ topics }) => topics.includes(change.topic));
+  const first = baselineEffects.find(isCommit)?.writes.map(({ table }) => table) ?? [];
+  return (
+    baselineEffects.some(isRead) &&
+    differences.every(({ place }) => place.kind === 'table' && !first.includes(place.name))
+  );
+}

@@ -1,0 +1,21 @@
+import type { Table } from '../../model/state.js';
+import type { Entry, Leaf } from '../entries.js';
+import type { BaselineAnalysis, NewRow } from './baseline-analysis.js';
+import { isInputLink } from './messages.js';
+import type { RoleEvidence } from './role-evidence.js';
+
+/**
+ * Whether the table is a request log: it is append-only, and its rows contain the topic or path but no other input
+ * value or business data.
+ */
+export function isRequestLog(table: Table, observed: BaselineAnalysis, evidence: RoleEvidence): boolean {
+  const isRoute = ({ text }: Leaf) => observed.knownValues.isRoute(text);
+  const isDetached = (row: Entry, leaf: Leaf) =>
+    evidence.messages.leafLinks(row, leaf).every((link) => !isInputLink(link) && !evidence.isShared(link, row));
+  const hasOnlyRoute = ({ last, isMarked }: NewRow) =>
+    !isMarked &&
+    evidence.messages.hasWorkElsewhere(last) &&
+    last.leaves.some(isRoute) &&
+    last.leaves.every((leaf) => isRoute(leaf) || isDetached(last, leaf));
+  return !observed.isUpdated(table) && (observed.newRows.get(table.name)?.every(hasOnlyRoute) ?? false);
+}
