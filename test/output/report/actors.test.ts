@@ -95,7 +95,7 @@ test('a COMMIT that answers ROLLBACK is told apart from one that commits', async
     fault: {error: 40P01}
   - C1: COMMIT`);
   expect(lines.join('\n')).toContain(
-    '   ✗ commit: the reply was ROLLBACK: the transaction had been aborted\n   ▶ the client sees no error; the server rolled back',
+    '   ✗ commit: the reply was ROLLBACK: the transaction had been aborted\n   ▶ the client sees no error; the server has rolled back',
   );
 });
 

@@ -7,7 +7,7 @@ import type { Schedule } from '../../../src/verify/model/schedule.js';
 import type { State } from '../../../src/verify/model/state.js';
 import { InstancePool } from '../../../src/verify/run/instance-pool.js';
 import type { UnconfirmedFinding } from '../../../src/verify/run/recovery.js';
-import { RunExecutor as Player } from '../../../src/verify/run/run-executor.js';
+import { RunExecutor } from '../../../src/verify/run/run-executor.js';
 import type { Priority, RunQueue } from '../../../src/verify/run/run-queue.js';
 import type { ScheduleRun } from '../../../src/verify/run/run-schedule.js';
 import { ScheduleRunner } from '../../../src/verify/run/schedule-runner.js';
@@ -16,8 +16,8 @@ import { judgeWith, state, table } from '../compare/states.js';
 import { shop } from '../shop.js';
 
 const stock = (reserved: number) => state(table('stock: product key, reserved int4', ['tea', reserved]));
-const [start, baselineSummary] = [stock(0), stock(2)];
-const checker = judgeWith({ runs: [[start, baselineSummary]] });
+const [start, baselineState] = [stock(0), stock(2)];
+const checker = judgeWith({ runs: [[start, baselineState]] });
 
 const same: ScheduleRun = {
   end: 'same',
@@ -32,9 +32,9 @@ const same: ScheduleRun = {
 
 function endingIn(found: State, diagnosis?: Finding['diagnosis'], mayBeUndone = false): ScheduleRun {
   const finding: Finding = {
-    diagnosis: diagnosis ?? checker.diagnose({ before: start, expected: baselineSummary, found }),
+    diagnosis: diagnosis ?? checker.diagnose({ before: start, expected: baselineState, found }),
     input: 0,
-    differences: checker.compare(baselineSummary, found),
+    differences: checker.compare(baselineState, found),
     startsAtLatest: false,
     hasReadAborted: false,
     mayIgnore: [],
@@ -46,7 +46,7 @@ function endingIn(found: State, diagnosis?: Finding['diagnosis'], mayBeUndone = 
 
 const doubled = endingIn(stock(4));
 const lost = endingIn(start);
-const noStart = endingIn(baselineSummary, { name: 'stuck', how: 'no-start' });
+const noStart = endingIn(baselineState, { name: 'stuck', how: 'no-start' });
 const revived: ScheduleRun = { ...same, fixedByRestart: (endingIn(start).end as UnconfirmedFinding).finding };
 const asking = (play: ScheduleRun): ScheduleRun => ({
   ...play,
@@ -54,7 +54,7 @@ const asking = (play: ScheduleRun): ScheduleRun => ({
 });
 const early = (play: ScheduleRun): ScheduleRun => ({ ...play, hasFired: false });
 
-interface Plays {
+interface PreparedRuns {
   /** The first play of each schedule; their ids are 1, 2 and so on. */
   readonly usual: readonly ScheduleRun[];
   readonly alone?: readonly ScheduleRun[];
@@ -73,25 +73,25 @@ async function outcomesOf({
   usual,
   alone = [],
   again = [],
-  control = [baselineSummary],
+  control = [baselineState],
   earlier = [],
   swapped,
   known = [],
   live = 2,
-}: Plays): Promise<string[]> {
+}: PreparedRuns): Promise<string[]> {
   const queues = { usual: [...usual], alone: [...alone], first: [...again] };
   const controls = [control, earlier];
   const take = async (priority: Priority, use: () => unknown) =>
-    String(use).includes('playOrder')
+    String(use).includes('runOrderControl')
       ? swapped
-      : (String(use).includes('playControl') ? controls : queues[priority]).shift();
+      : (String(use).includes('runIdleControl') ? controls : queues[priority]).shift();
   const outcomes: string[] = [];
   const baseline = {
     resources: { service: shop('right', { known }), signal: new AbortController().signal },
-    ...{ checker, plays: [{ checkpoints: [{ state: start }, { state: baselineSummary }] }] },
+    ...{ checker, runs: [{ checkpoints: [{ state: start }, { state: baselineState }] }] },
   } as unknown as Baseline;
-  const turns = { limits: { live }, take } as unknown as RunQueue;
-  const runner = new ScheduleRunner(new Player(baseline, turns, new InstancePool(baseline, false)), {
+  const turns = { limits: { live }, withPermit: take } as unknown as RunQueue;
+  const runner = new ScheduleRunner(new RunExecutor(baseline, turns, new InstancePool(baseline, false)), {
     onResult({ schedule, outcome }) {
       const name = 'finding' in outcome ? [outcome.finding.diagnosis.name] : [];
       outcomes.push([`${schedule.id}:`, outcome.kind, ...name].join(' '));
@@ -106,7 +106,7 @@ async function outcomesOf({
   return outcomes.sort();
 }
 
-test.each<[string, Plays, string[]]>([
+test.each<[string, PreparedRuns, string[]]>([
   ['a difference counts once it has shown again', { usual: [doubled], alone: [doubled] }, ['1: finding doubled']],
   ['one that does not show again is a warning', { usual: [doubled], alone: [same] }, ['1: not-confirmed doubled']],
   [
@@ -121,7 +121,7 @@ test.each<[string, Plays, string[]]>([
   ],
   [
     'one that comes without a fault too is none',
-    { usual: [doubled], alone: [doubled], control: [baselineSummary, stock(4)] },
+    { usual: [doubled], alone: [doubled], control: [baselineState, stock(4)] },
     ['1: same'],
   ],
   [
@@ -172,7 +172,7 @@ test.each<[string, Plays, string[]]>([
   ],
   [
     'a schedule that ends before its fault has not passed',
-    { usual: [early(doubled)], control: [baselineSummary, stock(4)] },
+    { usual: [early(doubled)], control: [baselineState, stock(4)] },
     ['1: not-fired'],
   ],
   ['nor has one that is stuck before its fault', { usual: [early(noStart)] }, ['1: not-fired']],
@@ -182,6 +182,6 @@ test.each<[string, Plays, string[]]>([
     ['1: not-confirmed doubled'],
   ],
   ['and is never put down to the fault', { usual: [early(doubled)], alone: [early(doubled)] }, ['work-varies']],
-])('%s', async (_, plays, outcomes) => {
-  expect(await outcomesOf(plays)).toEqual(outcomes);
+])('%s', async (_, runs, outcomes) => {
+  expect(await outcomesOf(runs)).toEqual(outcomes);
 });

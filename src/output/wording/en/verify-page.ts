@@ -17,7 +17,7 @@ export const verifyPage = {
   replayed: (ids: string) => `Only these schedules were run: ${ids}.`,
   contents: 'Contents',
   headings: {
-    setupError: 'Why verification stopped',
+    obstacle: 'Why verification stopped',
     bugs: 'Findings',
     map: 'Fault matrix',
     questions: 'Questions',

@@ -17,7 +17,7 @@ export const verifyPage: VerifyPageWording = {
   replayed: (ids) => `В этом прогоне выполнено только: ${ids}.`,
   contents: 'Содержание',
   headings: {
-    setupError: 'Почему проверка остановилась',
+    obstacle: 'Почему проверка остановилась',
     bugs: 'Что найдено',
     map: 'Матрица сбоев',
     questions: 'Вопросы',

@@ -15,7 +15,7 @@ export function reportMarkup(view: PageView): Markup {
   const { page, lang, title } = view;
   const { baselineSummary } = view.results.ending;
   const contents = {
-    setupError: setupErrorMarkup(view),
+    obstacle: setupErrorMarkup(view),
     bugs: baselineSummary ? bugCards(baselineSummary, view) : [],
     map: baselineSummary ? mapMarkup(baselineSummary, view) : [],
     questions: questionsMarkup(view),
