@@ -19,8 +19,17 @@ const enumKeys = /^(?:kind|name|how|what|why|fault|event|reason|stoppedBy|server
 const enumValue = /^[a-z]+(?:-[a-z]+)*$/;
 
 /** Masks the values of all `${env.NAME}` in the service file. */
-export function secretMask({ env, files, processes, setup }: Service, user = process.env): SecretMask {
-  const templates = JSON.stringify([env, files, processes, setup.filter(({ kind }) => kind === 'run')]);
+export function secretMask(service: Service, user = process.env): SecretMask {
+  const { env, files, processes, helpers, stubs, input, setup } = service;
+  const templates = JSON.stringify([
+    env,
+    files,
+    processes,
+    helpers,
+    stubs,
+    input,
+    setup.filter(({ kind }) => kind === 'run'),
+  ]);
   const labels = new Map<string, string>();
   for (const [, name = ''] of templates.matchAll(/\$\{\s*env\.([\w-]+)\s*\}/g))
     for (const form of secretVariants(user[name] ?? '')) labels.set(form, `\${env.${name}}`);

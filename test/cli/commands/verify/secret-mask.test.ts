@@ -101,3 +101,13 @@ processes: {api: "true"}\ninput: [{http: {get: /}}]\n`,
     }
   }),
 );
+
+const command = { run: `login ${label}`, cwd: '.', env: {} };
+
+test.each([
+  ['helpers', { helpers: [{ ...command, name: 'redis' }] }],
+  ['input', { input: [{ ...command, kind: 'run' }] }],
+  ['stubs', { stubs: [{ name: 'auth', routes: [{ body: label }] }] }],
+])('masks a secret that is used only in %s', (_, part: object) => {
+  expect(secretMask({ ...service, ...part }, { TOKEN: 's3cr3t-t0ken' })('key=s3cr3t-t0ken')).toBe(`key=${label}`);
+});
