@@ -11,7 +11,7 @@ import {
   packageRule,
   productRule,
   type Rule,
-  rankRule,
+  levelRule,
   storedRule,
 } from './tidy/rules.js';
 import { readSources, sourceOf } from './tidy/source.js';
@@ -19,14 +19,14 @@ import { readSources, sourceOf } from './tidy/source.js';
 const sources = readSources(fileURLToPath(new URL('../../src', import.meta.url)));
 
 const rules: readonly (readonly [name: string, rule: Rule])[] = [
-  ['imports go to lower ranks only', rankRule],
+  ['imports go to lower levels only', levelRule],
   ['the two products import nothing of each other', productRule],
   ["Kafka's clients only send requests", kafkaClientRule],
   ['only the roles of verify read names', namesRule],
-  ['output/stored output has its own words', storedRule],
+  ['stored output has its own messages', storedRule],
   ['the core is deterministic', determinismRule],
   ['packages stay in their folders', packageRule],
-  ['nothing only passes on', barrelRule],
+  ['no file only re-exports', barrelRule],
   ['names are kebab-case', nameRule],
 ];
 
@@ -66,18 +66,18 @@ describe('the sources', () => {
   });
 });
 
-describe('the rank rule', () => {
-  it('allows the same folder, lower ranks and packages', () => {
+describe('the level rule', () => {
+  it('allows the same folder, lower levels and packages', () => {
     const files = {
       'servers/kafka/a.ts': "import { b } from './b.js'; import { c } from '../../common/model/c.js'; import 'yaml';",
       'simulator/programs/history/a.ts':
         "import { b } from '../ports.js'; import { c } from '../../../servers/kafka/c.js';",
       'index.ts': "import { a } from './app/a.js';",
     };
-    expect(found(rankRule, files)).toEqual([]);
+    expect(found(levelRule, files)).toEqual([]);
   });
 
-  it('rejects a higher rank, another folder of the same rank and an unknown folder, also for types', () => {
+  it('rejects a higher level, another folder of the same level and an unknown folder, also for types', () => {
     const files = {
       'common/base/a.ts': "import type { B } from '../model/b.js';",
       'servers/kafka/a.ts': "\nexport { b } from '../postgres/b.js';",
@@ -87,20 +87,20 @@ describe('the rank rule', () => {
       'simulator/engine/a.ts': "const b = import('../../helpers/b.js');",
       'helpers/b.ts': '',
     };
-    const instead = 'move what both need to a lower rank, or hand it in as an argument';
-    expect(found(rankRule, files)).toEqual([
-      `src/common/base/a.ts:1: common/base (rank 0) imports src/common/model/b.ts; ${instead}`,
-      `src/servers/kafka/a.ts:2: servers/kafka (rank 3) imports src/servers/postgres/b.ts; ${instead}`,
-      `src/cli/a.ts:1: cli (rank 18) imports src/index.ts; ${instead}`,
-      `src/index.ts:1: index.ts (rank 18) imports src/cli/a.ts; ${instead}`,
-      `src/app/a.ts:1: app (rank 17) imports src/cli/a.ts; ${instead}`,
-      `src/simulator/engine/a.ts:1: simulator/engine (rank 8) imports src/helpers/b.ts; ${instead}`,
-      'src/helpers/b.ts: its folder has no rank; give it one in the table of docs/architecture.md and in test/project/tidy/rules.ts',
+    const instead = 'move what both need to a lower level, or hand it in as an argument';
+    expect(found(levelRule, files)).toEqual([
+      `src/common/base/a.ts:1: common/base (level 0) imports src/common/model/b.ts; ${instead}`,
+      `src/servers/kafka/a.ts:2: servers/kafka (level 3) imports src/servers/postgres/b.ts; ${instead}`,
+      `src/cli/a.ts:1: cli (level 18) imports src/index.ts; ${instead}`,
+      `src/index.ts:1: index.ts (level 18) imports src/cli/a.ts; ${instead}`,
+      `src/app/a.ts:1: app (level 17) imports src/cli/a.ts; ${instead}`,
+      `src/simulator/engine/a.ts:1: simulator/engine (level 8) imports src/helpers/b.ts; ${instead}`,
+      'src/helpers/b.ts: its folder has no level; give it one in the table of docs/architecture.md and in test/project/tidy/rules.ts',
     ]);
   });
 });
 
-it('the rule about products finds an import of the other one, also from a lower rank', () => {
+it('the rule about products finds an import of the other one, also from a lower level', () => {
   const files = {
     'verify/a.ts': "import type { T } from '../simulator/trace/t.js';\nimport { b } from './compare/b.js';",
     'output/report/a.ts': "import { a } from '../../verify/a.js';",
@@ -135,7 +135,7 @@ it('the rule about names finds an import from outside the roles', () => {
 });
 
 describe('the rule about stored output', () => {
-  it('finds the reports, their words and the texts of lower ranks, and allows the other direction', () => {
+  it('finds the reports, their words and the texts of lower levels, and allows the other direction', () => {
     const files = {
       'output/stored/a.ts': "import type { W } from '../wording/w.js';\nimport { r } from '../report/r.js';",
       'output/stored/b.ts': 'use(limits.report, variant.summary, storedLimits);',

@@ -155,7 +155,7 @@ export const serviceFile = mapping({
     oneOf('knob-value', ['blocks', 'drops']),
   ),
   known: key(
-    'Known bugs that should not fail verification. Copy each entry from the "To accept" line of the report.',
+    'Known bugs that should not fail verification. Copy each entry from the "Mark as known" line of the report.',
     list(knownBug),
   ),
   isolate: key(

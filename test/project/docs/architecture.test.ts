@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { ranks } from '../tidy/rules.js';
+import { levels } from '../tidy/rules.js';
 import { readText, root } from './pages.js';
 
 const contributorPages = [
@@ -18,7 +18,7 @@ test.each(contributorPages)('the paths in %s exist', (page) => {
   expect(paths?.filter((path) => !existsSync(join(root, path)))).toEqual([]);
 });
 
-test('the documented ranks are the enforced ones', () => {
+test('the documented levels are the enforced ones', () => {
   const rows = [...readText('docs/architecture.md').matchAll(/^\| (\d+) +\| `src\/(.+?)`/gm)];
-  expect(Object.fromEntries(rows.map(([, rank, folder]) => [folder, Number(rank)]))).toEqual(ranks);
+  expect(Object.fromEntries(rows.map(([, level, folder]) => [folder, Number(level)]))).toEqual(levels);
 });

@@ -4,8 +4,8 @@ import { lineOf, type Source } from './source.js';
 /** A house rule. Each finding is a sentence that names the place and says what to do instead. */
 export type Rule = (sources: readonly Source[]) => string[];
 
-/** The ranks of docs/architecture.md, wing by wing. A file directly in `src` counts as a folder. */
-export const ranks: Readonly<Record<string, number>> = {
+/** The levels of docs/architecture.md, wing by wing. A file directly in `src` counts as a folder. */
+export const levels: Readonly<Record<string, number>> = {
   'common/base': 0,
   'common/model': 1,
   'common/platform': 1,
@@ -35,7 +35,7 @@ export const ranks: Readonly<Record<string, number>> = {
   'output/explain': 16,
   app: 17,
   build: 17,
-  // The entry points have the same rank, so none can import another.
+  // The entry points have the same level, so none can import another.
   cli: 18,
   page: 18,
   'build.ts': 18,
@@ -46,38 +46,38 @@ function wingOf(path: string): string {
   return path.split('/')[0] ?? path;
 }
 
-/** The entry of `ranks` that holds the file, or the folder that needs one. */
+/** The entry of `levels` that holds the file, or the folder that needs one. */
 function folderOf(path: string): string {
   const inWing = path.split('/', 2).join('/');
-  return inWing in ranks || !(wingOf(path) in ranks) ? inWing : wingOf(path);
+  return inWing in levels || !(wingOf(path) in levels) ? inWing : wingOf(path);
 }
 
 function place(source: Source, line: number): string {
   return `src/${source.path}:${line}`;
 }
 
-/** A file imports only from its own folder or from a lower rank; `import type` is an import too. */
-export const rankRule: Rule = (sources) =>
+/** A file imports only from its own folder or from a lower level; `import type` is an import too. */
+export const levelRule: Rule = (sources) =>
   sources.flatMap((source) => {
     const own = folderOf(source.path);
-    const rank = ranks[own];
-    if (rank === undefined) {
+    const level = levels[own];
+    if (level === undefined) {
       return [
-        `src/${source.path}: its folder has no rank; give it one in the table of docs/architecture.md and in test/project/tidy/rules.ts`,
+        `src/${source.path}: its folder has no level; give it one in the table of docs/architecture.md and in test/project/tidy/rules.ts`,
       ];
     }
     return importsOf(source).flatMap(({ file, line }) => {
-      if (file === null || folderOf(file) === own || (ranks[folderOf(file)] ?? Infinity) < rank) return [];
+      if (file === null || folderOf(file) === own || (levels[folderOf(file)] ?? Infinity) < level) return [];
       return [
-        `${place(source, line)}: ${own} (rank ${rank}) imports src/${file}; ` +
-          'move what both need to a lower rank, or hand it in as an argument',
+        `${place(source, line)}: ${own} (level ${level}) imports src/${file}; ` +
+          'move what both need to a lower level, or hand it in as an argument',
       ];
     });
   });
 
 const products = ['simulator', 'verify'];
 
-/** The two products import nothing of each other, whatever their ranks. */
+/** The two products import nothing of each other, whatever their levels. */
 export const productRule: Rule = (sources) =>
   sources
     .filter(({ path }) => products.includes(wingOf(path)))
@@ -115,11 +115,11 @@ export const determinismRule: Rule = (sources) =>
       ),
     );
 
-/** Lower ranks also have texts and limits that a release may change. */
+/** Lower levels also have texts and limits that a release may change. */
 const changingTexts =
   /\b(?:limits|faultTexts|describeOperation|builtInOperations|statementKinds|stepWord|invariantTexts|[a-z]+Sentences)\b|\.summary\b/g;
 
-/** Stored output keeps its bytes, so it takes no words from the output for people, whatever the ranks become. */
+/** Stored output keeps its bytes, so it takes no words from the output for people, whatever the levels become. */
 export const storedRule: Rule = (sources) =>
   sources
     .filter(({ path }) => folderOf(path) === 'output/stored')

@@ -6,7 +6,7 @@ export const programFlag = {
   noCommand: "Expected a command in quotes, such as 'go run ./history'.",
   noConsumer: '--program has nothing to replace: no process here reads Kafka; try the lesson duplicate-900',
   noProcess: (name: string, consumers: string) =>
-    `--program: there is no process "${name}"; you can replace ${consumers}. To set a variable, write "env ${name}=..."`,
+    `--program: there is no process "${name}"; you can replace ${consumers}. To set an environment variable, write "env ${name}=..."`,
   notConsumer: (name: string, consumers: string) =>
     `--program: ${name} does not read Kafka, so it has no records for your handler; you can replace ${consumers}`,
   twice: (name: string | null) =>
@@ -15,7 +15,7 @@ export const programFlag = {
     `${consumers} run different programs; say which one to replace: --program 'process=command'`,
   variantReplaced: (process: string) =>
     `--variant and --program both choose the program of ${process}; keep one, or use "inbox-sim compare"`,
-  notInFile: 'Scenario files do not store the command: pass the same --program when you run this one.',
+  notInFile: '--program is not saved in the scenario file: pass it again when you run the file.',
   oneVariant: 'with --program, name one variant to compare with your handler',
   leftOut: (count: number) => `Scenarios skipped because they have no consumer to replace: ${count}`,
   waiting: (hasStarted: boolean, waited: string, limit: string) =>

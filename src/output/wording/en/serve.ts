@@ -124,14 +124,14 @@ export const serve = {
 
   refused: (client: string | null, why: string) => `${client ?? 'a client'} is rejected: ${why}`,
   refusals: {
-    tls: 'it uses TLS, which this port does not support. Set security.protocol=PLAINTEXT, or turn TLS off in the client.',
-    sasl: 'it authenticates with SASL, which this port does not support. Set security.protocol=PLAINTEXT, or turn SASL off in the client.',
+    tls: 'it uses TLS, which inbox-sim does not support. Set security.protocol=PLAINTEXT, or turn TLS off in the client.',
+    sasl: 'it authenticates with SASL, which inbox-sim does not support. Set security.protocol=PLAINTEXT, or turn SASL off in the client.',
     'consumer-protocol': 'it uses the new group protocol (KIP-848). Set group.protocol=classic.',
-    'share-groups': 'it uses a share group (KIP-932), which this port does not support. Use a consumer group.',
+    'share-groups': 'it uses a share group (KIP-932), which inbox-sim does not support. Use a consumer group.',
     'not-kafka':
       'it uses a different protocol, such as HTTP. Give this address to a Kafka client as its bootstrap server.',
     unsupported: (api: string, version: number) =>
-      `this port does not support ${api} v${version}. Turn off the feature that sends it, or let the client negotiate API versions.`,
+      `inbox-sim does not support ${api} v${version}. Turn off the feature that sends it, or let the client negotiate API versions.`,
     'broken-request': (detail: string) =>
       `its request cannot be parsed (${detail}), so the connection is closed. Check the Kafka version in the client's settings.`,
     'broken-batch': (detail: string) =>

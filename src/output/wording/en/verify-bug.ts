@@ -36,7 +36,7 @@ export const bug = {
     replay: 'Replay',
     harmless: 'If harmless',
     meant: 'If intended',
-    accept: 'To accept',
+    accept: 'Mark as known',
   },
   knownCount: (count: number) => pluralize(count, 'known bug'),
   cameRight: (id: string) => `Schedule ${id} matched the baseline after all.`,
@@ -47,6 +47,6 @@ export const bug = {
   exit: (code: number | null, output: string) =>
     code === null ? `was terminated (${output})` : `exited with code ${code}${output === '' ? '' : `: ${output}`}`,
   howToAccept: (file: string | null) =>
-    `To accept a bug as known, add its "To accept" line under "known:" in ${file ?? 'a service file'}.`,
+    `To keep a bug from failing the run, add its "Mark as known" line under "known:" in ${file ?? 'a service file'}.`,
   staleLine: (line: string) => `No finding matches the known bug ${line}. If the bug is fixed, remove this entry.`,
 };

@@ -56,7 +56,7 @@ export const verify = {
     question: 'Question',
     'not-confirmed': 'Not confirmed',
     'not-fired': 'Not injected',
-    impossible: 'Impossible',
+    impossible: 'Could not run',
     suspected: 'Suspected',
     'out-of-time': 'Not run',
   },
@@ -101,7 +101,7 @@ export const verify = {
 
   question: {
     heading: 'Is this difference from the baseline a bug?',
-    byName: 'The name suggests internal metadata, but verify could not confirm that.',
+    byName: 'Judging by its name, this is internal metadata, but verify could not confirm that.',
     byLikeness: 'It looks like a harmless duplicate or internal metadata, but it could be business data.',
     byGrouping: 'It may only mean that the service processed several inputs in one batch.',
     settle: (file: string | null) => `To answer, add one line to ${file ?? 'a service file'}.`,
@@ -173,9 +173,9 @@ export const verify = {
     recovery: 'fault during recovery',
   },
   notTried: (kinds: string) =>
-    `Not tested: ${kinds === '' ? '' : `${kinds}; `}two independent faults in one run; races of three inputs; faults in more than two similar inputs, or in more than three identical side effects per input.`,
+    `${kinds === '' ? '' : `Not tested in this run: ${kinds}. `}Never tested: two independent faults at once, and races of three inputs. If inputs are similar, only two of them get faults. If an input repeats a side effect, at most three repetitions get faults.`,
   noRoute: (stub: string, request: string) =>
-    `The stub ${stub} has no route for ${request} and returned 404. Add the route to its "routes".`,
+    `The HTTP stub "${stub}" has no route for ${request} and returned 404. Add the route to its "routes".`,
   helpers: (names: string) =>
     `No faults were injected into helper processes (${names}), and their data is not compared.`,
   notRepeated: 'Requests without "idempotent: true" were sent only once.',
@@ -190,10 +190,10 @@ export const verify = {
       `${warned} with a warning`,
       `${passed} passed`,
       ...(known > 0 ? [`${known} with a known bug`] : []),
-      ...(suspected > 0 ? [`${suspected} suspected`] : []),
+      ...(suspected > 0 ? [`${suspected} failed once but not rerun`] : []),
       ...(notRun > 0 ? [`${notRun} not run`] : []),
     ].join(', ')} (${schedules(all)}).`,
-  otherWarnings: (count: number) => `${pluralize(count, 'general warning')}.`,
+  otherWarnings: (count: number) => `${pluralize(count, 'other warning')}.`,
   strict: 'With --strict, warnings count as failures.',
   noFaultFired: 'No fault was injected, so nothing was verified.',
   emptyShard: 'This shard has no schedules, so nothing was verified. Use fewer shards.',

@@ -69,7 +69,7 @@ test(
       ]);
       const again = await verify('no-inbox', '', '--failed');
       expect(endOf(again)).toEqual([1, '✗ 1 bug. 2 failed, 0 with a warning, 0 passed (2 schedules).']);
-      const known = `known:\n  ${/To accept +(.*)/.exec(again.out)?.[1]}`;
+      const known = `known:\n  ${/Mark as known +(.*)/.exec(again.out)?.[1]}`;
       expect(endOf(await verify('no-inbox', known, '--replay', 'twice', '1b'))).toEqual([
         0,
         expect.stringMatching(/^! 1 known bug\. 0 failed, 0 with a warning, 1 passed, 1 with a known bug/),

@@ -1,4 +1,4 @@
-// The lines of ../README.md for three libraries. The first argument names the library.
+// The line protocol in ../README.md for three libraries. The first argument names the library.
 package main
 
 import (

@@ -11,7 +11,7 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
-/** The lines of ../README.md, and the settings and admin commands that the Java client and Spring share. */
+/** The line protocol in ../README.md, and the settings and admin commands that the Java client and Spring share. */
 abstract class Lines {
   final String clientId;
   final String feature;

@@ -1,4 +1,4 @@
-// The lines of ../README.md.
+// The line protocol in ../README.md.
 import { createInterface } from 'node:readline';
 
 export const [brokers, clientId, feature] = process.argv.slice(2);

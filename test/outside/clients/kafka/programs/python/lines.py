@@ -1,4 +1,4 @@
-"""The lines of ../README.md."""
+"""The line protocol in ../README.md."""
 
 import sys
 
