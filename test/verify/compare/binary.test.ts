@@ -72,7 +72,7 @@ describe('Avro', () => {
   const sent = (...values: Buffer[]) => state(...values.map((each) => event('orders', 'anna', bytesToText(each))));
 
   const hintsOf = ({ checker, expected }: ReturnType<typeof judgeOf>) =>
-    opaqueTopicHints({ checker, plays: [{ end: expected }, { end: expected }] } as unknown as Baseline);
+    opaqueTopicHints({ checker, runs: [{ end: expected }, { end: expected }] } as unknown as Baseline);
 
   it('gets a note that says how much is compared, which Protobuf does not', () => {
     const ends = [

@@ -209,7 +209,7 @@ test('serve loads no PostgreSQL for a lesson, and without one not even the engin
 
 test('run loads nothing of the Kafka port, and of serve only its options', async () => {
   const loaded = await loadedBy((nodeArg) => program(['run', 'duplicate-900'], { env: { NODE_OPTIONS: nodeArg } }));
-  expect(matching(loaded, /src\/output\/report\/story\/story\.ts/)).toHaveLength(1);
+  expect(matching(loaded, /src\/output\/report\/run-report\/run-report\.ts/)).toHaveLength(1);
   expect(matching(loaded, /src\/(?:servers\/wire\/kafka\/|.*\/serve[/.])/)).toEqual([
     expect.stringMatching(/serve-flags\.ts$/),
   ]);
