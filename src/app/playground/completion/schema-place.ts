@@ -1,3 +1,4 @@
+import { schemaAliases } from '../../../common/yaml/aliases.js';
 import type { JsonSchema } from '../../../common/yaml/rules.js';
 import { scenario } from '../../../simulator/scenario/grammar/scenario.js';
 import { ITEM } from './outline.js';
@@ -31,7 +32,7 @@ export function placeBelow(place: SchemaPlace, key: string): SchemaPlace {
 }
 
 export function allowedKeys({ forms }: Pick<SchemaPlace, 'forms'>): string[] {
-  return forms.flatMap((form) => Object.keys(propertiesOf(form)));
+  return forms.flatMap((form) => Object.keys(propertiesOf(form)).filter((key) => !schemaAliases(form).has(key)));
 }
 
 export function allowedValues({ forms }: SchemaPlace): string[] {
