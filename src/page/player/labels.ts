@@ -24,7 +24,7 @@ const en = {
   fork: (position: number, count: number) => `Branch ${position} of ${count}:`,
   forkSame: 'Up to here, this branch matches the previous one. They diverge at the next action.',
   variant: 'Variant',
-  wrongVariant: 'intentionally buggy',
+  wrongVariant: 'deliberate bug',
   playing: 'Running…',
   changed: 'Changed',
   unchanged: 'Original',

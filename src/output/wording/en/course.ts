@@ -11,7 +11,7 @@ export const en = {
     long: 'also show what each lesson teaches (reveals quiz answers)',
     noProgress: 'do not save this lesson or your answers in your progress',
     noCheckProgress: 'do not save the result in your progress',
-    results: 'show or export your course progress, or summarize a class's',
+    results: 'show or export course progress, yours or for a whole class',
     details:
       'Without a folder, results shows what you have read and answered in the terminal, and --save writes that to a file for your teacher. With a folder of such files, it builds a results table for the class.',
     paths: 'student results files, or folders that contain them',
