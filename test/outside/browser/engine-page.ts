@@ -18,10 +18,10 @@ import { courseFiles, tempFolder } from './files.js';
 
 const contents = `
 import { h, render } from 'preact';
-import { LabClient } from './client.js';
+import { PlaygroundClient } from './client.js';
 import { EngineStatus } from './status.js';
 const folder = document.querySelector('[data-lab]')?.dataset.lab ?? '.';
-const client = new LabClient(new URL(folder, location.href));
+const client = new PlaygroundClient(new URL(folder, location.href));
 const statuses = [];
 client.subscribe((status) => statuses.push(status));
 Object.assign(window, { client, statuses });

@@ -4,7 +4,7 @@ import { engineLabels } from './labels.js';
 
 /** Why a call failed. The message is ready to show. */
 export class PlaygroundError extends Error {
-  override readonly name = 'LabError';
+  override readonly name = 'PlaygroundError';
 
   constructor(
     readonly kind: FailureKind,
