@@ -46,7 +46,7 @@ test('an inconclusive run fails too', async () => {
   expect(lines).toEqual([expect.stringContaining('more than 3 rows'), '', 'own.yaml:6: The run is inconclusive.']);
 });
 
-test('a scenario that cannot be played rejects with a ScenarioError', async () => {
+test('a scenario that cannot be run rejects with a ScenarioError', async () => {
   await expect(assertScenario('./missing.yaml')).rejects.toBeInstanceOf(ScenarioError);
 });
 

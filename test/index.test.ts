@@ -181,7 +181,7 @@ describe('a scenario', () => {
   });
 });
 
-describe('a scenario that cannot be played', () => {
+describe('a scenario that cannot be run', () => {
   const loop = 'DO $$ BEGIN LOOP END LOOP; END $$';
   const cases: [what: string, text: string | null, options: ScenarioOptions, flags: string[]][] = [
     ['is missing', null, {}, []],
@@ -323,7 +323,7 @@ test('every type of the trace can be imported by name', () => {
 describe('the process', { tags: 'slow' }, () => {
   const entry = JSON.stringify(import.meta.resolve('inbox-sim'));
 
-  test('stays alive while a run is playing or queued, and exits after the last one', async () => {
+  test('stays alive while a run is running or queued, and exits after the last one', async () => {
     const runs =
       "runScenario('two-events-901'); runScenario('duplicate-900', { maxRows: 9 }).then(({ verdict }) => console.log(verdict));";
     const ended = await script(`const { runScenario } = await import(${entry});\n${runs}`);

@@ -6,7 +6,7 @@ import { filesBeside, type ScenarioFile } from './scenario-files.js';
 
 type AttachedFiles = NonNullable<ScenarioFile['attached']>;
 
-/** The included and SQL files that the scenario reads from the disk, and no others. */
+/** Reads the included files and SQL files that the scenario references. */
 export function filesToAttach({ path, text }: ScenarioFile): AttachedFiles {
   const fromDisk = filesBeside(path);
   const found = new Map<string, string>();

@@ -22,7 +22,7 @@ export function cliMessages(): CliWording {
   return wordings[language];
 }
 
-/** Never includes the URL, which may contain a password. */
+/** Formats a connection error. The URL is omitted, because it may contain a password. */
 export function serverErrorText({ reason, place, detail }: ServerUnavailable): string {
   const { problems, url } = cliMessages().server;
   return `${place === '' ? url : visible(place)}: ${problems[reason]}${detail === null ? '' : ` (${visible(detail)})`}`;

@@ -29,7 +29,7 @@ export interface PostgresEngine {
 const pgliteServers: PgliteServer[] = [];
 
 /**
- * Concurrent workers need different `worker` numbers.
+ * Starts PGlite or connects to a server. Concurrent workers need different `worker` numbers.
  * @throws UsageError if the server cannot be used.
  */
 export function openEngine(options: EngineOptions, worker = 0): Promise<PostgresEngine> {

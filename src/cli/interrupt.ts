@@ -61,7 +61,7 @@ export function resetInterrupts(): void {
 
 let isWatching = false;
 
-/** False in tests, which run commands in the test runner's process. */
+/** Whether the CLI runs in its own process. False in tests, which run commands inside the test runner. */
 export function ownsProcess(): boolean {
   return isWatching;
 }

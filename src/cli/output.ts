@@ -27,8 +27,8 @@ export interface Output<Chunk = string> {
 }
 
 /**
- * By default it escapes CI workflow commands, because stdout may be a CI log. A closed pipe, as with `| head -1`, is
- * not an error.
+ * Wraps stdout as an `Output`. CI workflow commands are escaped by default, because stdout may be a CI log. A closed
+ * pipe, as with `| head -1`, is not an error.
  */
 export function standardOutput(stream: NodeJS.WriteStream, sanitize = escapeCiCommands): Output {
   let failure: NodeJS.ErrnoException | null = null;

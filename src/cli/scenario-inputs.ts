@@ -14,7 +14,7 @@ export function scenarioInputPaths({ file, scenario }: Pick<LoadedScenario, 'fil
   ];
 }
 
-/** The file of `--course`, if there is one. */
+/** Returns the `--course` path, if one was given. */
 export function courseInputPaths(): string[] {
   const own = customCourse();
   return own ? [own.path] : [];

@@ -3,12 +3,12 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { cli, inFolder } from '../support/cli.js';
 
-/** A link, a colour, a bell, a carriage return, a screen clear, and invisible and bidirectional marks. */
+/** A link, a color code, a bell, a carriage return, a screen clear, and invisible and bidirectional marks. */
 const evil =
   '"\\e]8;;http://evil\\e\\\\x\\e[31m\\a\\b\\r\\x9b2J\\u202e\\u2066\\u200b\\u200d\\u2060\\ufeff\\u2028\\u3164y"';
 const shown = /\\u\{1b\}\]8;;http:\/\/evil\\u\{1b\}/;
 
-/** Every free text of the scenario is that hostile text. */
+/** Every free-text field in the scenario contains the hostile text. */
 const everywhere = `id: evil
 title: ${evil}
 teaches: {en: ${evil}, ru: ${evil}}

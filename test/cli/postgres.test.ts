@@ -48,13 +48,13 @@ test.each([['run'], ['compare', 'inbox', 'no-inbox']])(
       const { code, err } = await cli([command, 'bad.yaml', ...rest, '--postgres', embedded.url], { cwd });
       expect({ code, err }).toEqual({ code: 2, err: expect.stringContaining('stpes') });
     });
-    // A connection that was still opening has opened by the end of another run.
+    // Another run gives any pending connection time to open.
     await cli(['run', 'duplicate-900', '--postgres', embedded.url]);
     expect(await left()).toEqual([]);
   },
 );
 
-test('a run on a server prints the same, except that it names the server, also in its advice', async () => {
+test('a run on a server prints the same output, except that the report and its hints name the server', async () => {
   const { code, out, err } = await cli(['run', 'duplicate-900', '--postgres', embedded.url]);
   expect([code, err]).toEqual([0, '']);
   expect(out).toMatch(/\non PostgreSQL \d+\.\d+ \(--postgres\)\n/);
@@ -73,7 +73,7 @@ test('a run on a server prints the same, except that it names the server, also i
 });
 
 test('a suite on a server passes with the snapshots of the embedded PostgreSQL', { tags: 'slow' }, async () => {
-  // test/simulator/engine/on-a-server.test.ts plays all scenarios.
+  // The full set of scenarios runs in test/simulator/engine/on-a-server.test.ts.
   const args = ['test', 'scenarios', '--filter', 'duplicate-900', '--postgres', embedded.url];
   const { code, out } = await cli(args, {
     cwd: root,

@@ -15,7 +15,7 @@ events: { e: { topic: o, value: { event_id: e } } }
 steps:
 `;
 
-test('a signal ends the program also while it is not waiting for PostgreSQL', async () => {
+test('a signal terminates the process even when it is not waiting for PostgreSQL', async () => {
   await inFolder(async (folder) => {
     writeFileSync(join(folder, 'busy.yaml'), `${head}  - publisher: { produce: { event: e, count: 100000 } }\n`);
     const child = spawn(process.execPath, [bin, 'run', 'busy.yaml', '--out', 'report.txt'], {
@@ -23,7 +23,7 @@ test('a signal ends the program also while it is not waiting for PostgreSQL', as
       stdio: ['ignore', 'pipe', 'pipe'],
     });
     const end = ended(child);
-    // The warning shows that the program is about to play the scenario.
+    // The warning signals that the scenario is about to run.
     child.stderr.once('data', () => setTimeout(() => child.kill('SIGTERM'), 1000));
     expect(await end).toMatchObject({ code: 143, signal: null, out: '' });
     expect(readdirSync(folder)).toEqual(['busy.yaml']);
@@ -53,7 +53,7 @@ function withHandlers(text: string): Promise<Ended> {
 
 const signalled = "process.kill(process.pid, 'SIGTERM');";
 
-test('the system ends work that cannot pause, and the program handles a signal that comes just before it', async () => {
+test('the OS terminates synchronous work, and the program handles a signal that arrives just before it', async () => {
   const busy = (before: string, during: string) =>
     withHandlers(`${before} await withoutSignalHandlers(() => { ${during} }); console.log('not ended');`);
   const [before, during] = await Promise.all([busy(signalled, ''), busy('', signalled)]);

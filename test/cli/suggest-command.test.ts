@@ -15,39 +15,42 @@ test.each([
   ['postgres://ann:x@db/shop', { DATABASE_URL: 'postgres://ann:x@db/shop' }, '"$DATABASE_URL"'],
   ['postgres://ann:x@db/shop', { npm_config_db: 'postgres://ann:x@db/shop' }, 'postgres://ann@db/shop'],
   ['local', { STAGE: 'local' }, 'local'],
-])('advice repeats --postgres %s without its password', { tags: 'posix' }, (postgres, env, word) => {
+])('a suggested command repeats --postgres %s without the password', { tags: 'posix' }, (postgres, env, word) => {
   expect(suggestCommand('test', { postgres }, env)).toBe(`inbox-sim test --postgres ${word}`);
 });
 
-test("advice from a package script goes to the package's folder, and leaves the shell where it is", {
+test("a command suggested from a package script runs in the package folder without changing the shell's directory", {
   tags: 'posix',
 }, () => {
   const env = { INIT_CWD: join(process.cwd(), 'test'), npm_config_user_agent: 'pnpm/10.1.0' };
   expect(suggestCommand('test', {}, env)).toBe('(cd .. && pnpm exec inbox-sim test)');
 });
 
-test('a command starts with the name only if PATH leads to this installation', { tags: 'posix' }, () =>
-  inFolder(async (folder) => {
-    for (const name of ['link', 'other', 'wrapper']) mkdirSync(join(folder, name));
-    const link = join(folder, 'link/inbox-sim');
-    symlinkSync(bin, link);
-    writeFileSync(join(folder, 'inbox-sim.js'), '');
-    symlinkSync('../inbox-sim.js', join(folder, 'other/inbox-sim'));
-    writeFileSync(join(folder, 'wrapper/inbox-sim'), '#!/bin/sh');
-    const started = (script: string, ...path: string[]) =>
-      launcher({ PATH: path.map((name) => join(folder, name)).join(':') }, script);
-    expect([started(link, 'link'), started(bin, 'wrapper'), started(bin), started(bin, 'other', 'link')]).toEqual([
-      'inbox-sim',
-      'inbox-sim',
-      'node bin/inbox-sim.js',
-      'node bin/inbox-sim.js',
-    ]);
-    expect(started(link)).toMatch(/\/link\/inbox-sim$/);
-    expect(launcher({ npm_config_user_agent: 'pnpm/10' }, '/cache/pnpm/dlx/1/bin.js')).toBe('pnpm dlx inbox-sim');
-  }),
+test(
+  'a suggested command uses the bare program name only if PATH resolves to this installation',
+  { tags: 'posix' },
+  () =>
+    inFolder(async (folder) => {
+      for (const name of ['link', 'other', 'wrapper']) mkdirSync(join(folder, name));
+      const link = join(folder, 'link/inbox-sim');
+      symlinkSync(bin, link);
+      writeFileSync(join(folder, 'inbox-sim.js'), '');
+      symlinkSync('../inbox-sim.js', join(folder, 'other/inbox-sim'));
+      writeFileSync(join(folder, 'wrapper/inbox-sim'), '#!/bin/sh');
+      const started = (script: string, ...path: string[]) =>
+        launcher({ PATH: path.map((name) => join(folder, name)).join(':') }, script);
+      expect([started(link, 'link'), started(bin, 'wrapper'), started(bin), started(bin, 'other', 'link')]).toEqual([
+        'inbox-sim',
+        'inbox-sim',
+        'node bin/inbox-sim.js',
+        'node bin/inbox-sim.js',
+      ]);
+      expect(started(link)).toMatch(/\/link\/inbox-sim$/);
+      expect(launcher({ npm_config_user_agent: 'pnpm/10' }, '/cache/pnpm/dlx/1/bin.js')).toBe('pnpm dlx inbox-sim');
+    }),
 );
 
-test('a suggestion runs in a shell that does not know the name', { tags: ['slow', 'posix'] }, () =>
+test('a suggested command works when inbox-sim is not on PATH', { tags: ['slow', 'posix'] }, () =>
   inFolder(async (folder) => {
     symlinkSync(process.execPath, join(folder, 'node'));
     const inShell = (command: string) => shell(`PATH=$PWD && ${command}`, folder);

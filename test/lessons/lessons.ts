@@ -39,7 +39,7 @@ describe.each(cases)('$name', (suiteCase) => {
     if (variant === null) expect(runs.map(announcedParts)).toEqual(runs.map(partsThatAreLeft));
   });
 
-  test('has a trace that fits its schema, with pictures that add up to its final state', () => {
+  test('has a schema-valid trace whose pictures reproduce the final state', () => {
     const document = traceDocument({ scenario, runs, options: { target: name, variant, lang: 'en' } });
     expectPicturesToFit(document);
     validate(document);
@@ -87,7 +87,7 @@ describe.each(cases)('$name', (suiteCase) => {
     });
   }
 
-  test('prints the same text in colour', { tags: name === 'duplicate-900' ? [] : 'slow' }, () => {
+  test('prints the same text with color enabled', { tags: name === 'duplicate-900' ? [] : 'slow' }, () => {
     const report = { scenario, runs, options: { target: name, variant, lang: 'en' } } as const;
     const coloured = renderText(report, { ...text, columns: 80, color: 1 });
     // biome-ignore lint/suspicious/noControlCharactersInRegex: the escape sequences are what is taken away.

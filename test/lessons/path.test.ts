@@ -51,7 +51,7 @@ describe.each(PATH)('%s', (id) => {
   });
 });
 
-test('a participant enters when it first acts or is named', async () => {
+test('a participant appears when it first acts or is mentioned', async () => {
   const entrances = async (id: string) => Object.fromEntries(findFirstAppearances((await firstBranch(id)).picture));
   expect(await entrances('kafka-from-zero')).toEqual({ 'db:billing': 6 });
   expect(await entrances('outbox-keeps-the-order')).toEqual({ relay: 6, ':kafka': 6, billing: 10, 'db:billing': 11 });

@@ -1,4 +1,5 @@
-// These tests play the same scenarios. As one file they run in one process, so each scenario is played only once.
+// These tests run the same scenarios. Keeping them in one file puts them in one process, so each scenario runs only
+// once.
 import './lessons.js';
 import './cases/cases.js';
 import '../simulator/invariants/lessons-with-gaps.js';

@@ -15,14 +15,14 @@ function storageWith(items = new Map<string, string>()) {
   });
 }
 
-test('a line changes places with its neighbour, and never leaves the text', () => {
+test('moving a line swaps it with its neighbor, and stops at either end of the text', () => {
   const text = 'a\nbb\nc';
   expect([withLineMoved(text, 1, -1), withLineMoved(text, 1, 1)]).toEqual(['bb\na\nc', 'a\nc\nbb']);
   expect([withLineMoved(text, 0, -1), withLineMoved(text, 2, 1)]).toEqual([null, null]);
   expect([endOfLine(text, 1), lineAt(text, 4), lineAt(text, 5)]).toEqual([4, 1, 2]);
 });
 
-test('a win after the solution is not stored until the progress is cleared, and one before it stays', () => {
+test('revealing the solution keeps an earlier win, but blocks new wins until progress is cleared', () => {
   const store = new StoredProgress('spring', storageWith());
   for (const remember of [rememberSolution, rememberWin]) remember(course, store);
   expect(challengeStatus(course, store)).toEqual({ isWon: false, hasSeenSolution: true, isAtStake: false });
@@ -31,11 +31,11 @@ test('a win after the solution is not stored until the progress is cleared, and 
   expect(challengeStatus(course, store)).toEqual({ isWon: true, hasSeenSolution: false, isAtStake: false });
 });
 
-test.each(['{', 'null', '{"texts":{"a":1},"hints":-1}'])('damaged work is no work: %s', (text) => {
+test.each(['{', 'null', '{"texts":{"a":1},"hints":-1}'])('corrupted saved work is ignored: %s', (text) => {
   expect(new StoredWork('key', storageWith(new Map([['key', text]]))).read()).toEqual({ texts: {}, hints: 0 });
 });
 
-test('a forbidden storage is reported', () => {
+test('reports that browser storage is blocked', () => {
   const store = new StoredWork('key', () => {
     throw new Error('forbidden');
   });

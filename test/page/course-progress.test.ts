@@ -46,7 +46,7 @@ test.each(['{', 'null', '{"done": 5, "answers": {"a/1": "x"}, "right": {}, "name
   },
 );
 
-test('a browser that forbids storage breaks no lesson', () => {
+test('lessons still work if the browser blocks storage', () => {
   const store = new StoredProgress('spring', () => {
     throw new Error('SecurityError');
   });
@@ -54,7 +54,7 @@ test('a browser that forbids storage breaks no lesson', () => {
   expect([store.read().done, store.canStore()]).toEqual([[], false]);
 });
 
-test('the course of the page names the next lesson, whatever the simulator suggests', () => {
+test("the page's course determines the next lesson, regardless of the simulator's suggestion", () => {
   const compare = { text: both(''), command: 'inbox-sim compare a x y', lesson: 'a', variant: 'y' };
   const bundled = { text: both(''), command: 'inbox-sim run z', lesson: 'z' };
   expect(courseSuggestions(course, [compare, bundled])).toEqual([compare, ...next]);
@@ -66,7 +66,7 @@ const lessons = [
   { id: 'b', title: both('B'), address: 'b.html', challenge: 'mend' as const },
 ];
 
-test('a challenge is won and never read, and a lesson is never won', () => {
+test('a challenge is marked as won rather than read, and a lesson is never marked as won', () => {
   const store = new StoredProgress('spring', storageWith());
   for (const lesson of ['a', 'b'])
     for (const remember of [rememberRead, rememberWin]) remember({ ...course, lessons, lesson }, store);

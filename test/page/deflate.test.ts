@@ -11,7 +11,7 @@ it('the browser and Node read what the other has compressed', () => {
   }
 });
 
-it('refuses one byte past the limit, and damaged input', () => {
+it('rejects corrupt input and data that is one byte over the limit', () => {
   expect(() => inflate(deflate(long), Buffer.byteLength(long) - 1)).toThrow(RangeError);
   for (const damaged of ['', '%', '____', deflate(long).slice(0, 4000)])
     expect(() => inflate(damaged, 1_000_000)).toThrow();

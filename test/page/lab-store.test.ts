@@ -11,7 +11,7 @@ const lesson: RunSpec = { source: { lesson: 'demo' }, variant: null, branch: 'on
 const edits: Edit[] = [{ kind: 'wait', at: 'end' }];
 const variants = ['good', 'bad', 'bad.v2'];
 
-/** Three variants with three branches. The text `broken` does not play, and `plain` refuses a variant. */
+/** Three variants with three branches. The text `broken` fails to run, and `plain` rejects a variant. */
 function simulate({ source, variant, branch, edits }: RunSpec): PlaygroundRunResult {
   if (textOf(source) === 'broken' || (textOf(source) === 'plain' && variant))
     throw Object.assign(new Error('Line 1 is wrong'), { kind: 'scenario' });
@@ -62,7 +62,7 @@ const seen = ({ run, state: { origin, draft, isOutdated } }: PlaygroundStore) =>
 });
 const asWritten = { ...lesson, origin: 'page', isOutdated: false };
 
-it('plays a variant that a link names and the page lacks', async () => {
+it('runs a linked variant that the page does not include', async () => {
   expect(seen(await newTab({ run: 'bad.two' }).load())).toEqual({ ...asWritten, variant: 'bad', branch: 'two' });
 });
 
@@ -78,14 +78,14 @@ it('shows no run for a link that has lost its edits', async () => {
   expect([state.opening, state.error?.message]).toEqual([{}, 'damaged']);
 });
 
-it.each([null, 'mine'])('returns with Back to the edits that typing has dropped from the text %s', async (text) => {
+it.each([null, 'mine'])('Back restores the edits that typing discarded from the text %s', async (text) => {
   const tab = newTab();
   const store = await tab.load();
   if (text) await type(store, text);
   await store.show({ edits });
   await type(store, 'typed');
   tab.back();
-  // With a newer draft here, the editor would play it and drop the edits again.
+  // If there were a newer draft here, the editor would run it and discard the edits again.
   expect(seen(await tab.load())).toEqual({ ...asWritten, edits, ...(text && { source: { text }, origin: 'own' }) });
 });
 
@@ -100,7 +100,7 @@ it('keeps edits for another variant, and Back returns to them from the lesson', 
   expect(seen(await tab.load())).toEqual({ ...asWritten, variant: 'bad', edits });
 });
 
-it('gives the same run for a link that is cut after its text, and marks the text', async () => {
+it('a link truncated after its text opens the same run, and the text is marked', async () => {
   const store = await newTab().load();
   await type(store, 'mine');
   await store.show({ branch: 'two', edits });
@@ -108,7 +108,7 @@ it('gives the same run for a link that is cut after its text, and marks the text
   expect(seen(opened)).toEqual({ ...asWritten, source: { text: 'mine' }, branch: 'two', edits, origin: 'link' });
 });
 
-it('lets the newest call win', async () => {
+it('uses the result of the most recent call', async () => {
   const store = await newTab().load();
   expect(await Promise.all([store.show({ edits, variant: 'bad' }), store.show({ branch: 'two' })])).toEqual([
     false,
@@ -118,7 +118,7 @@ it('lets the newest call win', async () => {
 });
 
 it.each([10, 300_000])(
-  'keeps a text of %i characters and a broken change through a search and Back',
+  'preserves a text of %i characters and an invalid edit across a search and Back',
   async (length) => {
     const [tab, text] = [newTab(), 'a'.repeat(length)];
     const store = await tab.load();
@@ -139,7 +139,7 @@ it.each([10, 300_000])(
   },
 );
 
-it('plays a text that has lost the chosen variant', async () => {
+it('runs an edited scenario that no longer has the selected variant', async () => {
   const store = await newTab({ run: 'bad.one' }).load();
   await type(store, 'plain');
   expect(seen(store)).toEqual({ ...asWritten, source: { text: 'plain' }, origin: 'own', draft: 'plain' });
@@ -181,7 +181,7 @@ it('keeps a text in the tab if the browser forbids storage', () => {
   expect([drafts.list(), drafts.isStored]).toEqual([[{ id: 1, text: 'mine' }], false]);
 });
 
-it('keeps a text that is typed over as a whole', () => {
+it('preserves a text that the user overwrites completely', () => {
   const drafts = new Drafts('key', memory());
   ['a\nb\nc\nd', 'a\nb\nc\nde', 'x', 'xy'].reduce<Draft | null>((last, text) => drafts.save(text, last), null);
   expect(drafts.list().map(({ text }) => text)).toEqual(['xy', 'a\nb\nc\nde']);

@@ -13,13 +13,13 @@ const run: LinkedRun = {
 };
 const packed = (value: unknown) => deflateSync(JSON.stringify(value)).toString('base64url');
 
-it('keeps a run in characters that need no escaping', async () => {
+it('encodes a run using only URL-safe characters', async () => {
   const link = await packRun(run);
   expect(link).toMatch(/^[\w-]+$/);
   expect([await unpackRun(link), await unpackRun(packed(run))]).toEqual([run, run]);
 });
 
-it('refuses a cut or mistyped link', async () => {
+it('rejects a truncated or mistyped link', async () => {
   const link = packed(run);
   const cut = [0, 1, 40, -6, -2, -1].map((end) => link.slice(0, end));
   for (const each of [...cut, `${link.slice(0, 60)}AA${link.slice(62)}`, `${link}).`])
@@ -32,7 +32,7 @@ it.each([
   { ...plain, edits: [{ kind: 'wait' }] },
   { ...plain, source: { lesson: 'another' } },
   { ...plain, source: { text: '', files: { a: {} } } },
-])('refuses the content %j', async (content) => {
+])('rejects a link that contains %j', async (content) => {
   await expect(unpackRun(packed(content))).rejects.toThrow('damaged');
 });
 
@@ -49,11 +49,11 @@ it.each([
   ['computer', ['127.0.0.1:8000', 'localhost', '[::1]']],
   ['network', ['192.168.1.5', '172.20.0.1', 'laptop', 'laptop.local']],
   [null, ['example.org', '10.example.org', 'localhost.example.org']],
-])('knows the hosts with the reach %s', (reach, hosts) => {
+])('classifies hosts as %s', (reach, hosts) => {
   expect(hosts.map((host) => classifyHost(new URL(`http://${host}/`)))).toEqual(hosts.map(() => reach));
 });
 
-it('keeps a title as text in the code of a frame', () => {
+it('escapes the title in the iframe embed code', () => {
   expect(frameCode(new URL('https://example.org/a.html#at=1&lang=ru'), '"><b>')).toBe(
     '<iframe src="https://example.org/a.html?embed#at=1&amp;lang=ru" title="&#34;&#62;&#60;b&#62;" width="100%" height="720" loading="lazy"></iframe>',
   );

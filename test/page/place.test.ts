@@ -48,12 +48,12 @@ const inserts = (values: string) => [...values].map((value) => row(null, value))
 const records = (length: number) =>
   Array.from({ length }, (_, offset): PictureChange => ({ kind: 'record', ...log, offset, key: null, event: null }));
 
-test('a row keeps its place and is marked only in the moment that changes it', () => {
+test('a row keeps its position and is highlighted only at the moment when it changes', () => {
   const picture = pictureOf(inserts('aab'), [row('a', null), row('b', 'c'), row(null, 'd')], [], [row(null, null)], []);
   expect(shownRows(picture)).toEqual(['a a b', '-a a ~c +d', 'a c d', '-a -c -d', '']);
 });
 
-test('uncommitted rows stand under their session, and the table reserves room for them', () => {
+test('uncommitted rows appear under their session, and the table reserves space for them', () => {
   const open = (session: string, rows: PictureRowChange[] | null): PictureChange => ({
     kind: 'transaction',
     database: 'db',
@@ -93,7 +93,7 @@ test('UUIDs that differ only at the end look different in a table', () => {
   expect(ids.map((id) => column?.shorten(id))).toEqual(['0000…0001', '0000…0002']);
 });
 
-test('a long log shows the records around the pin that moved', () => {
+test('a long log shows the records around the offset pointer that moved', () => {
   const picture = pictureOf(records(20), [{ kind: 'position', ...log, consumer: 'C1', offset: 7 }]);
   const [room] = measureReservedSpace(picture).logs;
   expect(
@@ -101,7 +101,7 @@ test('a long log shows the records around the pin that moved', () => {
   ).toEqual([17, 5]);
 });
 
-test('a gap in a log takes one cell, and a pin inside it points at that cell', () => {
+test('a gap in a log takes one cell, and an offset pointer inside the gap points to that cell', () => {
   const record = (offset: number): PictureChange => ({ kind: 'record', ...log, offset, key: null, event: null });
   const picture = pictureOf([record(3), record(4)], [record(1e9), { kind: 'log-end', ...log, offset: 1e9 + 5 }]);
   const [room] = measureReservedSpace(picture).logs;

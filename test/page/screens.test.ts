@@ -28,7 +28,7 @@ it.each([
   ['an extra operation', 'begin mark save commit', 'begin save commit', '1,1 2,1 3,2 4,3'],
   ['a replaced operation', 'begin commit fetch', 'begin rollback fetch', '1,1 2,2 3,3'],
   ['a retry', 'fetch save', 'fetch save fetch save', '1,1 2,2 2,3 2,4'],
-])('keeps two runs in step across %s', (_, one, other, pairs) => {
+])('keeps two runs aligned across %s', (_, one, other, pairs) => {
   expect(alignRuns(run(one), run(other)).join(' ')).toBe(pairs);
 });
 
@@ -76,7 +76,7 @@ it.each([
   ['fetch remark save', 'fetch save', undefined],
   ['fetch?why save', 'fetch crash save', '2'],
   ['fetch', 'fetch save', '2'],
-])('finds where "%s" and "%s" part', (one, other, id) => {
+])('finds where "%s" and "%s" diverge', (one, other, id) => {
   const sides = [one, other].map((words) =>
     run(words).map((moment) => (moment.text.en === 'remark' ? { ...moment, actor: null } : moment)),
   );

@@ -1,4 +1,4 @@
-// What the place draws from the picture of a real run: red rows, locks, values and Kafka's state.
+// Tests what the diagram shows for a real run: red rows, locks, values and Kafka state.
 
 import { readFileSync } from 'node:fs';
 import { Ajv } from 'ajv';
@@ -88,12 +88,12 @@ steps:
   - restart: C
   - { C: fetch${ask} }`;
 
-  test('is told at once if no question follows', async () => {
+  test('is reported immediately if no question follows', async () => {
     const [picture] = await picturesFor(lesson(''));
     expect([told(picture), lastDeferredViolation(picture)]).toEqual([['crash: e1 is lost.'], 0]);
   });
 
-  test('waits for a question, and in hindsight is on the moment that loses it', async () => {
+  test('is hidden until the question, and then shown at the moment of the loss', async () => {
     const [picture] = await picturesFor(lesson(', ask: What comes?'));
     expect([told(picture), lastDeferredViolation(picture)]).toEqual([
       ['fetch: Step 4: e1 is lost.'],
@@ -130,7 +130,7 @@ branches:
   ]);
 });
 
-test('a locked row names its holder, and its table says who waits', async () => {
+test('a locked row shows the lock holder, and its table shows who is waiting', async () => {
   const [picture] = await picturesFor(`id: locks
 databases:
   d: { schema: "CREATE TABLE t (id int PRIMARY KEY, kind text); CREATE TABLE u (id int)", rows: { t: [[1, a], [2, a], [3, b]] } }
@@ -211,7 +211,7 @@ test("the logs show Kafka's transactions, pauses, compaction and replicas", asyn
   ]);
 });
 
-test('a cell has first what tells its value from the others', () => {
+test('a cell starts with the part that distinguishes its value', () => {
   const order = (id: string, amount: number) =>
     JSON.stringify({ id, user: 'u', at: '2026-10-03T08:00:00Z', state: 'new', amount });
   const values = [order('e1', 1), order('e2', 2), '{"id": ', null];
@@ -224,7 +224,7 @@ test('a cell has first what tells its value from the others', () => {
   ]);
 });
 
-test('a value is spread over lines without losing a digit', () => {
+test('a value wraps across lines without losing digits', () => {
   expect(prettyPrintValue('{"n":12345678901234567890,"s":"a, {b}: \\"c\\"","o":{"x":[1,2]}}')).toBe(
     '{\n  "n": 12345678901234567890,\n  "s": "a, {b}: \\"c\\"",\n  "o": {"x": [1, 2]}\n}',
   );

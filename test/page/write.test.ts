@@ -4,7 +4,7 @@ import { changedPart, indentAfter } from '../../src/page/playground/write/text-e
 
 const run = (steps: number[], lines: number[]) => ({ moments: steps.map((step) => ({ step })), lines });
 
-describe("the reader's place", () => {
+describe("the reader's position", () => {
   const before = run([1, 2, 2, 2], [10, 11]);
 
   it.each([

@@ -107,7 +107,7 @@ describe('the packed package', () => {
     expect(files.filter((path) => path.startsWith('examples/')).sort()).toEqual(sources.sort());
   });
 
-  test('includes only the bundles of the page, with their licences, and no build script', {
+  test('includes only the page bundles and their licenses, and no build script', {
     tags: ['slow', 'posix'],
   }, async () => {
     await installed();
@@ -120,7 +120,7 @@ describe('the packed package', () => {
     expect(readFileSync(join(project, 'node_modules/inbox-sim/dist/page/player.js'), 'utf8')).toContain(licence);
   });
 
-  test('includes the laboratory, but no file or code of PGlite', () => {
+  test('includes the playground, but no PGlite files or code', () => {
     const lab = files.filter((path) => path.startsWith('dist/lab/'));
     expect(lab).toContain('dist/lab/assets/postgres.js');
     expect(files.filter((path) => /\.(?:wasm|data|gz|cjs)$/.test(path))).toEqual([]);

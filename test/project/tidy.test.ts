@@ -6,12 +6,12 @@ import {
   barrelRule,
   determinismRule,
   kafkaClientRule,
+  levelRule,
   nameRule,
   namesRule,
   packageRule,
   productRule,
   type Rule,
-  levelRule,
   storedRule,
 } from './tidy/rules.js';
 import { readSources, sourceOf } from './tidy/source.js';
@@ -110,8 +110,8 @@ it('the rule about products finds an import of the other one, also from a lower 
   ]);
 });
 
-describe("the rule about Kafka's clients", () => {
-  it("finds an import of the broker's side, also for types, and allows the protocol", () => {
+describe('the Kafka client rule', () => {
+  it('detects imports of broker code, including type imports, and allows protocol imports', () => {
     const files = {
       'servers/kafka/consumer/a.ts': "import type { B } from '../broker/b.js';\nimport { p } from '../protocol/p.js';",
       'servers/kafka/client/a.ts': "import { N } from '../network.js';",
@@ -134,7 +134,7 @@ it('the rule about names finds an import from outside the roles', () => {
   ]);
 });
 
-describe('the rule about stored output', () => {
+describe('the stored output rule', () => {
   it('finds the reports, their words and the texts of lower levels, and allows the other direction', () => {
     const files = {
       'output/stored/a.ts': "import type { W } from '../wording/w.js';\nimport { r } from '../report/r.js';",

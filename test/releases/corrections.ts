@@ -6,7 +6,7 @@ export interface Correction {
   readonly old: readonly string[];
   /** The lines that replace them. */
   readonly new: readonly string[];
-  /** The mistake, in the words of CHANGELOG.md. */
+  /** The bug, as described in CHANGELOG.md. */
   readonly reason: string;
 }
 

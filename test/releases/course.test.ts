@@ -1,4 +1,4 @@
-// What teachers and students have stored of release 5ca1a44.
+// Data that teachers and students saved with release 5ca1a44.
 
 import { expect, test } from 'vitest';
 import { parseCourseFile } from '../../src/app/load-course.js';
@@ -10,19 +10,19 @@ import { toForwardSlashes } from '../support/paths.js';
 import { pathOf, stored } from './stored.js';
 import { missingPaths } from './typed-paths.js';
 
-test('a course file loads as the same course, with the same keys of questions', () => {
+test('a course file loads as the same course, with the same question keys', () => {
   const file = '5ca1a44/course/course.yaml';
   const { loaded } = parseCourseFile({ path: pathOf(file), text: stored(file) });
   expect(loaded).toMatchObject({ kind: 'course', course: JSON.parse(stored('5ca1a44/course/course.json')) });
 });
 
-test.each(['anna', 'boris'])('the results of %s are read, and written in the same bytes', (name) => {
+test.each(['anna', 'boris'])('the results of %s round-trip byte for byte', (name) => {
   const text = stored(`5ca1a44/class/${name}.json`);
   const results = parseResultsFile(text);
   expect(typeof results === 'string' ? results : renderResultsFile(results)).toBe(text);
 });
 
-test('files of results give the same table', async () => {
+test('results files produce the same table', async () => {
   const args = ['results', 'class', '--course', 'course', '--format', 'json'];
   const { code, out, err } = await cli(args, { cwd: pathOf('5ca1a44') });
   const now = JSON.parse(out, (_, value) => (typeof value === 'string' ? toForwardSlashes(value) : value));
@@ -48,6 +48,6 @@ test('the page reads the progress in the browser', () => {
   });
 });
 
-test('the laboratory reads the texts in the browser', () => {
+test('the playground reads the texts stored in the browser', () => {
   expect(new Drafts('inbox-sim:texts:duplicate-900', storage).list()).toMatchObject([{ id: 1, text: 'id: my-copy\n' }]);
 });

@@ -25,7 +25,7 @@ test('a trace opens with its own picture, and fits the schema', () => {
   expect(validate.errors).toBeNull();
 });
 
-test('a picture keeps all but its sentences and suggestions', async () => {
+test('a picture is unchanged except for its wording and suggestions', async () => {
   const withoutWords = (trace: string) =>
     printed(JSON.parse(trace, (key, value) => (['en', 'ru', 'next'].includes(key) ? '' : value)).picture);
   const args = ['run', 'pay-once.yaml', '--variant', 'no-claim', '--format', 'json'];
@@ -34,14 +34,14 @@ test('a picture keeps all but its sentences and suggestions', async () => {
   expect(withStoredKeys(withoutWords(out), then)).toBe(then);
 });
 
-test('a link of the laboratory opens its text, files and edits', async () => {
+test('a playground link opens its text, files and edits', async () => {
   const { address, ...shown } = JSON.parse(stored('077754c/link.json'));
   const store = await openLink('duplicate-900', address, server);
   expect(store.state).toMatchObject({ error: null, origin: 'link', address: { at: '3' } });
   expect(summarizeRun(store)).toEqual(shown);
 });
 
-test('the JSON of check keeps its keys', { tags: 'posix' }, async () => {
+test('the JSON output of check keeps its keys', { tags: 'posix' }, async () => {
   const program = 'while read record; do echo applied; done';
   const { code, out } = await cli([
     'check',

@@ -84,7 +84,7 @@ describe.each(releases)('the stored output of release %s', (release, digest) => 
   /** `duplicate-900` is a scenario as written, and `duplicate-900.no-inbox` is one with a variant. */
   const names = readdirSync(pathOf(`${release}/results`)).map((file) => file.replace(/\.json$/, ''));
 
-  // Of the many scenarios of the first release, `npm test` plays one with its variants, and CI plays all.
+  // The first release has many scenarios, so `npm test` runs only one, with its variants. CI runs them all.
   const isQuick = (name: string) => release !== '229c51d' || name.startsWith('lesson-duplicate-900');
 
   withSlowRows(test, { except: names.filter(isQuick) }).each(names)('%s', async (name) => {

@@ -1,4 +1,4 @@
-// What users of `verify` have stored of releases 5ca1a44 and fb89b83.
+// Data that `verify` users saved with releases 5ca1a44 and fb89b83.
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -16,7 +16,7 @@ test.each(['service', 'defaults'])('%s.yaml loads as the same service', (name) =
       ? value.replace(/^FOLDER(.*)/, (_, rest) => join(pathOf('5ca1a44/service'), rest))
       : value,
   );
-  // The one answer of a stub is now its route for every call.
+  // A stub's single response now loads as a catch-all route.
   const stubs = then.stubs.map(({ name, port, ...answer }: Record<string, unknown>) => ({
     ...{ name, port },
     routes: [{ method: null, path: '**', ...answer }],

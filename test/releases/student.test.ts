@@ -21,7 +21,7 @@ const server = openServer();
 afterAll(() => server.close());
 
 withSlowRows(test, { except: ['challenge-make-boris-pay-twice.yaml'] }).each(readdirSync(pathOf('fb89b83/scenarios')))(
-  '%s is lost at the start and won by its solution',
+  '%s fails in its initial state and passes with its solution',
   async (file) => {
     const loaded = loadFile(readScenario(pathOf(`fb89b83/scenarios/${file}`)), 'en');
     expect(await validateChallenge(loaded, server)).toEqual([]);

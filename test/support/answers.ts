@@ -66,7 +66,7 @@ export function truncated(table: string): RowChange {
   return { table, kind: 'truncate', before: null, after: null };
 }
 
-/** For a statement that an engine may refuse with a named reason. Any other error fails the test. */
+/** Use for a statement that an engine may reject with a known reason. Any other error fails the test. */
 export function refusedByName(error: unknown): void {
   expect(error).toBeInstanceOf(EngineRefusal);
 }

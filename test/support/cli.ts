@@ -36,8 +36,8 @@ const built = new URL('../../out/cli/run-command.js', import.meta.url);
 let last: Promise<unknown> = Promise.resolve();
 
 /**
- * Runs a command in the test's process, without a terminal. Calls run in sequence and share one PostgreSQL. Use {@link
- * program} to test the signals, pipes and colours of a real process.
+ * Runs a command in the test process, without a terminal. Calls run sequentially and share one PostgreSQL. Use
+ * {@link program} to test signals, pipes and colors in a real process.
  */
 export async function cli(args: readonly string[], { input = '', ...options }: CliOptions = {}): Promise<Ended> {
   const stdin = input === null ? new Readable({ read: () => {} }) : Readable.from([Buffer.from(input)]);

@@ -14,7 +14,7 @@ steps:
 `;
 }
 
-/** Three own lessons, of which one hides a bundled lesson, and two bundled ones. */
+/** Three custom lessons, one of which overrides a bundled lesson, and two bundled lessons. */
 export const ownCourseFiles: Readonly<Record<string, string>> = {
   'course.yaml': `id: spring
 title: Весенний курс

@@ -1,4 +1,4 @@
-/** A scenario that uses every word of the language at least once. */
+/** A scenario that uses every keyword of the scenario language at least once. */
 export const everyWord = `id: every-word
 title: {en: All of it, ru: Всё}
 teaches: the words

@@ -25,7 +25,7 @@ const around: Readonly<Record<string, string>> = {
   steps: 'steps:\n  - say: over',
 };
 
-/** Completes an example to a whole scenario. An empty example stays empty. */
+/** Expands an example into a complete scenario. An empty example stays empty. */
 export function scenarioAround(example: string): string {
   const parts = example.split(/\n(?=[a-z])/);
   const own = Object.fromEntries(parts.map((part) => [part.slice(0, part.indexOf(':')), part]));
@@ -33,7 +33,7 @@ export function scenarioAround(example: string): string {
   return `${Object.values({ ...around, ...own }).join('\n')}\n`;
 }
 
-/** Completes the example of a diagnostic to a scenario or a service file, and loads it. */
+/** Expands a diagnostic's example into a complete scenario or service file, and loads it. */
 export function diagnoseExample(
   example: string,
   code?: Diagnostic['code'],

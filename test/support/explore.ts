@@ -4,7 +4,7 @@ import type { BaseScenario } from '../../src/simulator/scenario/generate/scenari
 import { scenarioOf } from './play.js';
 
 export interface Wanted extends Pick<ExploreOptions, 'bound' | 'chooser'>, Partial<Omit<BaseScenario, 'source'>> {
-  /** The maximum number of schedules to play. */
+  /** The maximum number of schedules to run. */
   readonly schedules?: number;
 }
 

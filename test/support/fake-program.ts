@@ -36,7 +36,7 @@ export function queryOn(connect: () => HostSession, log: string[] = []): Query {
   };
 }
 
-/** An own program without a process or a port. If the handler throws, it answers `unknown`. */
+/** An external handler without a process or a port. If the handler throws, it replies `unknown`. */
 export function fakeProgram(handler: FakeHandler = inboxHandler): ExternalHandler & { starts: number; kills: number } {
   return {
     command: 'fake',

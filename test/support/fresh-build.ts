@@ -26,7 +26,7 @@ function hashInputs(root: string): string {
 function buildIfStale(root: string): boolean {
   const stampFile = join(root, 'out/.stamp');
   const inputs = hashInputs(root);
-  // The times reveal a build that ran without us, possibly from other sources.
+  // The timestamps detect a build that ran outside this setup, possibly from different sources.
   const modified = (file: string) => statSync(join(root, file), { throwIfNoEntry: false })?.mtimeMs;
   const stamp = () => JSON.stringify([inputs, modified('out/index.js'), modified('dist/node/index.js')]);
   if (existsSync(stampFile) && readFileSync(stampFile, 'utf8') === stamp()) return true;

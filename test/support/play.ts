@@ -12,7 +12,7 @@ export function scenarioOf(text: string): Scenario {
   throw new Error(JSON.stringify(loaded.diagnostics, null, 2));
 }
 
-/** The world of most tests: a topic with one partition, two events, a group at offset 0 and one consumer. */
+/** The setup that most tests use: a topic with one partition, two events, a group at offset 0 and one consumer. */
 export function smallWorld(steps: string, rest = ''): string {
   return `id: small
 title: small
@@ -29,7 +29,7 @@ steps:
 ${steps}`;
 }
 
-/** Plays the first branch of a scenario's text. */
+/** Runs the first branch of a scenario given as text. */
 export async function play(server: DatabaseServer, text: string, options: RunOptions = {}): Promise<Run> {
   const scenario = scenarioOf(text);
   const [branch] = scenario.branches;

@@ -10,8 +10,8 @@ afterAll(() => known.clear());
 const known = new Map<string, Promise<readonly Run[]>>();
 
 /**
- * Plays a scenario once for all tests of the file. The cache key ignores the id and the hash of the text, which do not
- * affect the run.
+ * Runs a scenario once and caches the result for the test file. The cache key ignores the id and the text hash, which
+ * do not affect the run.
  */
 export async function played(
   scenario: Scenario,

@@ -30,7 +30,7 @@ export function send(event: string, fields = 'id: 1', topic = 'orders'): string 
   return `W: { produce: { topic: ${topic}, key: k, value: { event_id: ${event}, ${fields} } } }`;
 }
 
-/** Each verdict, followed by its evidence or the reason why there was nothing to judge. */
+/** Each verdict, followed by its evidence or the reason why there was nothing to check. */
 export async function verdictTexts(server: DatabaseServer, text: string): Promise<string[]> {
   const { invariants } = await play(server, text);
   return invariants.flatMap(({ verdict, evidence, reason }) => [

@@ -8,8 +8,8 @@ import { declaredCases, type SuiteCase } from '../../src/simulator/suite/cases.j
 const loadedCases = new Map<string, readonly SuiteCase[]>();
 
 /**
- * The cases of all scenarios in `folder`, as `inbox-sim test` plays them. @throws if a scenario has an error or a
- * warning.
+ * The test cases that `inbox-sim test` would run for the scenarios in `folder`.
+ * @throws if a scenario has an error or a warning.
  */
 export function casesIn(folder: URL, prefix = ''): readonly SuiteCase[] {
   const key = `${folder.href}${prefix}`;

@@ -41,7 +41,7 @@ export abstract class Terminal {
     this.#waiting?.();
   }
 
-  /** Waits for `pattern`, and returns the output since the last call, without colours and with LF line endings. */
+  /** Waits for `pattern`, and returns the output since the last call, with colors stripped and LF line endings. */
   async shown(pattern: RegExp): Promise<string> {
     while (!pattern.test(plain(this.#shown))) {
       if (this.#isClosed) throw new Error(`The program ended without printing ${pattern}:\n${plain(this.#shown)}`);

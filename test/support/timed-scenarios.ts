@@ -5,7 +5,7 @@ const lines = (steps: readonly string[]) => steps.map((step) => `  - ${step}\n`)
 export const clean = 'Cleaner: DELETE FROM inbox WHERE keep_until <= now()';
 
 interface InboxWorld {
-  /** How long the inbox keeps a marker. */
+  /** How long an inbox row is retained. */
   readonly keep?: string;
   readonly topic?: string;
   readonly reset?: string;
@@ -43,7 +43,7 @@ ${lines([
 ])}`;
 }
 
-/** Two workers take one job under a lease of 30 seconds. A fenced worker writes only while the job is its own. */
+/** Two workers claim the same job with a 30-second lease. A fenced worker writes only while it owns the job. */
 export function lease(isFenced: boolean, advances: readonly string[]): string {
   const work = (name: string) => [
     `{${name}: "UPDATE jobs SET owner = '${name}', until = now() + interval '30s' WHERE NOT finished AND (until IS NULL OR until < now()) RETURNING id", as: job}`,
@@ -63,7 +63,7 @@ steps:
 ${lines([...work('A'), ...advances.map((time) => `advance: ${time}`), ...work('B')])}`;
 }
 
-/** A relay claims its rows for `leaseTime`. After a crash they wait until that has passed. */
+/** A relay claims rows for `leaseTime`. After a crash, the rows stay claimed until the lease expires. */
 export function leasingRelay(leaseTime: string): string {
   return `id: leasing-relay
 databases:

@@ -52,7 +52,10 @@ export function consumer(name: string, fields: Partial<ParticipantInfo> = {}): P
 
 export type WorldFields = Partial<Omit<WorldBegan, 'kind'>>;
 
-/** The world of most bundled scenarios: one History consumer, its database, and the tickets' database with an outbox. */
+/**
+ * The setup that most bundled scenarios use: one History consumer, its database, and the tickets database with an
+ * outbox.
+ */
 const usualWorld: WorldBegan = {
   kind: 'world-began',
   clock: scenarioStart,
@@ -169,7 +172,7 @@ export class TraceBuilder {
     return this.rows(database, { table: name, kind: 'truncate', before: null, after: null });
   }
 
-  /** Commits the marker and the row that correct handling of `event` writes. */
+  /** Commits the inbox row and the data row that a correct handler writes for `event`. */
   pair(event: string, database = 'history'): this {
     return this.rows(
       database,

@@ -53,12 +53,12 @@ describe('a CDC relay', { tags: 'slow' }, () => {
         expect(verdictsOf(verification)).toEqual({ 'half-done lost': 'hold-1' });
       });
 
-    test('to a temporary slot loses the event of a kill', { tags: 'slow' }, async () => {
+    test('to a temporary slot loses an event when it is killed', { tags: 'slow' }, async () => {
       const verification = await verified(relay('temporary stream'), databases, { replay: ['hold-1'] });
       expect(verdictsOf(verification)).toEqual({ 'half-done lost': 'hold-1' });
     });
 
-    test('and sends nothing else needs a restart once its stream has gone silent', { tags: 'slow' }, async () => {
+    test('and sends nothing else needs a restart when its stream stalls', { tags: 'slow' }, async () => {
       const verification = await verified(relay('only-reads stream'), databases, { replay: ['restart-silent'] });
       expect(verdictsOf(verification)).toEqual({ 'needs-restart': 'restart-silent' });
     });

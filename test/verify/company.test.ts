@@ -31,7 +31,7 @@ const withCache = (mode: string) => `processes:
 const records =
   'input: [{ send: { topic: in, bytes: { base64: CgJlMRCsAg== } } }, { send: { topic: in, bytes: { base64: CgJlMhD0Aw== } } }]';
 
-describe('a service as companies build it', { tags: 'slow' }, () => {
+describe('a production-style service', { tags: 'slow' }, () => {
   let databases: Databases;
   beforeAll(async () => {
     const server = await startServer();
@@ -51,13 +51,13 @@ describe('a service as companies build it', { tags: 'slow' }, () => {
     run(text, '1a', options).catch((error: unknown) => (error instanceof CannotVerify ? error.setupError : error));
 
   describe.concurrent('is verified', { timeout: 240_000 }, () => {
-    test("behind the JWT of the manual's recipe", { tags: 'slow' }, async () =>
+    test('with JWT authentication set up as in the manual', { tags: 'slow' }, async () =>
       expect(await verdicts(api('outbox') + blockAfter('### A service behind JWT', 'yaml'), '1a 3c')).toEqual({
         same: '1a 3c',
       }),
     );
 
-    test('with an id from a reply, also when a fault costs that reply', { tags: 'slow' }, async () => {
+    test('with an id from a reply, even when a fault drops that reply', { tags: 'slow' }, async () => {
       const { results } = await run(
         api('outbox') + blockAfter('### Saved replies', 'yaml'),
         '1a 4a 6c backlog-1 backlog-3',
@@ -69,7 +69,7 @@ describe('a service as companies build it', { tags: 'slow' }, () => {
       expect(fed).toEqual(['1a same 0', '4a same 01', '6c same 01', 'backlog-1 same 01', 'backlog-3 same 01']);
     });
 
-    test('with a command that fails wholly', { tags: 'slow' }, async () =>
+    test('with a command that fails completely', { tags: 'slow' }, async () =>
       expect(await verdicts(api('outbox') + client('anna'), '1a 1b 3a')).toEqual({ same: '1a 1b 3a' }),
     );
 
@@ -92,7 +92,7 @@ describe('a service as companies build it', { tags: 'slow' }, () => {
         });
       });
 
-    test('with a dual write behind a command that is one request', { tags: 'slow' }, async () =>
+    test('with a dual write triggered by a single-request command', { tags: 'slow' }, async () =>
       expect(await verdicts(api('dual-write') + client('anna', 'atomic: true'), '1a')).toEqual({
         'half-done lost': '1a',
       }),
@@ -105,13 +105,15 @@ describe('a service as companies build it', { tags: 'slow' }, () => {
       }),
     );
 
-    test('with a key that is set after it, and two copies that share the helper', { tags: 'slow' }, async () =>
+    test('with a key that is set after it, and two instances that share the helper', { tags: 'slow' }, async () =>
       expect(await verdicts(withCache('key-last') + records, '1b hold-1 two-copies-1')).toEqual({
         same: '1b hold-1 two-copies-1',
       }),
     );
 
-    test("with a command whose records are input, and whose group is not the service's", { tags: 'slow' }, async () => {
+    test('with a command that produces input records and uses a separate consumer group', {
+      tags: 'slow',
+    }, async () => {
       const { baselineSummary, results } = await run(
         `${withCache('key-first')}input: [{ run: ${node('tester.mjs e1')} }]`,
         '1b',
@@ -130,7 +132,7 @@ describe('a service as companies build it', { tags: 'slow' }, () => {
       }),
     );
 
-    test('if a reply lacks what is saved', { tags: 'slow' }, async () =>
+    test('if a reply lacks the value to be saved', { tags: 'slow' }, async () =>
       expect(await setupError(`${api('outbox')}input: [{ run: "echo {}", save: { order: json.id } }]`)).toEqual({
         ...{ kind: 'not-saved', input: 0, from: 'json.id' },
         ...{ status: 0, body: '{}\n', isCommand: true },
@@ -146,7 +148,7 @@ describe('a service as companies build it', { tags: 'slow' }, () => {
       }),
     );
 
-    test('if its stub has no route for the keys, which a warning says', { tags: 'slow' }, async () => {
+    test('if its stub has no route for the keys, and a warning reports this', { tags: 'slow' }, async () => {
       const refused: RejectedRequest[] = [];
       const text = api('outbox') + blockAfter('### A service behind JWT', 'yaml').replace('GET /keys', 'GET /certs');
       const onCompared: VerifyOptions['onCompared'] = (compared) => refused.push(...compared.refused);

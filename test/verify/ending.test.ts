@@ -1,6 +1,6 @@
 // @module-tag posix
 
-// How the command ends when its time is up, or when its server fails.
+// Tests how the command exits on a timeout or a server failure.
 
 import { spawn } from 'node:child_process';
 import { existsSync, writeFileSync } from 'node:fs';
@@ -57,7 +57,7 @@ describe.concurrent('verify', () => {
       }),
     );
 
-  test('ends at Ctrl-C in a setup, and leaves no database', { tags: 'slow', timeout }, () =>
+  test('exits on Ctrl-C during setup, and leaves no database behind', { tags: 'slow', timeout }, () =>
     inFolder(async (cwd) => {
       const server = await startServer();
       const run = startVerify(cwd, `${shop} right`, ['--setup', 'endless.sql', '--postgres', server.url]);
@@ -70,7 +70,7 @@ describe.concurrent('verify', () => {
     }),
   );
 
-  test('ends with its summary if the server fails', { tags: 'slow', timeout }, () =>
+  test('prints its summary and exits if the server fails', { tags: 'slow', timeout }, () =>
     inFolder(async (cwd) => {
       const server = await startServer();
       const reporters = ['--reporter', 'default', '--reporter', 'json:report.json'];

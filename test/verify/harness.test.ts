@@ -21,7 +21,7 @@ async function withStarted(run: string, use: (harness: Harness) => Promise<void>
   }).finally(() => launcher.close());
 }
 
-// A service may make the change of an armed kill only while it shuts down.
+// The side effect that triggers an armed kill may not occur until the service shuts down.
 test('a kill in the middle of a restart leaves one running service', { tags: 'posix', timeout }, () =>
   withStarted('exec sleep 60', async (harness) => {
     await Promise.all([harness.restart('stopped'), harness.restart('killed')]);
@@ -36,7 +36,7 @@ test('a line that repeats does not push the cause out of the log', { tags: 'posi
   }),
 );
 
-test('a relay may be yet to start while a consumer has got no record, whatever else is sent', () => {
+test('assumes that a relay may not have started while a consumer has received no records, regardless of other topics', () => {
   const records = [{ topic: 'audit' }] as KafkaView['records'];
   const withEvents = (counts: number[]) => ({ records, fetchedTopics: () => ['events'], recordsIn: () => counts });
   expect([mayLackRelay(withEvents([0, 0])), mayLackRelay(withEvents([0, 1]))]).toEqual([true, false]);

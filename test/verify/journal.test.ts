@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { Journal } from '../../src/verify/harness/journal.js';
 
-test('a silence counts only while the looks come in time', () => {
+test('idle time counts only while polls run on time', () => {
   let now = 0;
   const journal = new Journal({ now: () => now, sleep: async () => {} });
   const idleAfter = (planned: number, real: number) => {

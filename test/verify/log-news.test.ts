@@ -10,7 +10,7 @@ function following(lines: string[]): FaultLog {
   return news;
 }
 
-test('news is a line like none of the clean run, once, and without its stack', () => {
+test('a log line that is absent from the baseline is reported once, without its stack trace', () => {
   const lines = [
     ...['11:30:07 INFO handled e2 in 340ms', '11:30:07 WARN the cache is off', '11:30:08 retrying e2'],
     ...['11:30:08 ERROR saving e2', '\tat Error.java:1', 'api:     at failed.js:2', '11:30:09 ERROR saving e2'],
@@ -21,7 +21,7 @@ test('news is a line like none of the clean run, once, and without its stack', (
   ]);
 });
 
-test('a start after a kill is no news, nor is anything after our own restart', () => {
+test("ignores startup logs after a kill, and all logs after verify's own restart", () => {
   const lines = ['the schema is up to date'];
   const news = following(lines);
   news.onRestart();

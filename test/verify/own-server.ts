@@ -7,7 +7,7 @@ import { verdictsOf, verified } from './shop.js';
 
 export const timeout = 240_000;
 
-/** Verifies services on a throw-away server that only the calling `describe` uses. */
+/** Verifies services on a temporary server that only the calling `describe` uses. */
 export function useOwnServer() {
   let databases: Databases;
   beforeAll(async () => {

@@ -1,6 +1,6 @@
 // @module-tag posix
 
-// Whole verifications of services that depend on how exactly PostgreSQL behaves.
+// End-to-end verification of services that depend on details of PostgreSQL behavior.
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { type Databases, openDatabases } from '../../src/verify/database/databases.js';
@@ -14,7 +14,7 @@ describe('with PostgreSQL', { tags: 'slow' }, () => {
   });
   afterAll(() => databases.close());
 
-  describe.concurrent('a right service', { timeout: 180_000 }, () => {
+  describe.concurrent('a correct service', { timeout: 180_000 }, () => {
     for (const [mode, replay, codes] of [
       ['trusts-tag', '1d', ['57014']],
       ['trusts-tag', 'outage-1', ['53100']],

@@ -34,7 +34,7 @@ test.each([
   expect(succeeded(await replyOf(status, body), goalAfter({ status }))).toBe(isSuccess);
 });
 
-test('an error that the clean run reports too excuses no loss', async () => {
+test('an error that also occurs in the baseline does not excuse data loss', async () => {
   const reply = await replyOf(207, '[{"code":201,"amount":500}]');
   expect(succeeded(reply, goalAfter(reply))).toBe(true);
 });

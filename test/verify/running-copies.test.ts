@@ -1,6 +1,6 @@
 // @module-tag posix
 
-// Schedules on a copy that has served another must end as they do after a fresh start.
+// A schedule must have the same outcome on a reused instance as after a fresh start.
 
 import { beforeAll, describe, expect, test } from 'vitest';
 import { type Databases, openDatabases } from '../../src/verify/database/databases.js';
@@ -8,7 +8,7 @@ import type { Service } from '../../src/verify/service-file/service.js';
 import { startServer } from '../support/embedded-server.js';
 import { shop, verdictsOf, verified } from './shop.js';
 
-describe('on a running copy', { tags: 'slow' }, () => {
+describe('on a reused instance', { tags: 'slow' }, () => {
   let databases: Databases;
   beforeAll(async () => {
     const server = await startServer();
@@ -16,7 +16,7 @@ describe('on a running copy', { tags: 'slow' }, () => {
     return () => databases.close().finally(() => server.stop());
   });
 
-  /** One at a time, so that each schedule but the first gets the copy of the one before it. */
+  /** Run sequentially, so that each schedule reuses the previous schedule's instance. */
   async function result(service: Service, ids: string) {
     let reuses = 0;
     const onCompared = (compared: { reuses: number }) => (reuses = compared.reuses);
@@ -30,26 +30,26 @@ describe('on a running copy', { tags: 'slow' }, () => {
   }
 
   describe.concurrent('a service', { timeout: 240_000 }, () => {
-    test('that is right passes, also after a kill and a second copy', { tags: 'slow' }, async () => {
+    test('that is correct passes, even after a kill and a second instance', { tags: 'slow' }, async () => {
       const ids = '1a 1c 3d twice two-copies-1 backlog-1';
       expect(await result(shop('right', { recoveryTimeout: 3000 }), ids)).toEqual({ same: ids, reuses: 5 });
     });
 
-    // `twice` comes first, and leaves its copy with a committed offset.
-    test('that begins at the newest offset still loses its first record', { tags: 'slow' }, async () =>
+    // `twice` runs first, and leaves its instance with a committed offset.
+    test('that starts at the latest offset still loses its first record', { tags: 'slow' }, async () =>
       expect(await result(shop('latest'), 'twice hold-1')).toEqual({ same: 'twice', lost: 'hold-1', reuses: 0 }),
     );
 
-    test('that remembers its inputs gets fresh starts, and is caught', { tags: 'slow' }, async () =>
+    test('that keeps its inputs in memory gets fresh instances, and is caught', { tags: 'slow' }, async () =>
       expect(await result(shop('remembers'), '1b 2b 1c')).toEqual({ doubled: '1c', same: '1b 2b', reuses: 0 }),
     );
 
-    test('that runs alone gets none', { tags: 'slow' }, async () =>
+    test('that cannot run in parallel never reuses an instance', { tags: 'slow' }, async () =>
       expect(await result(shop('right', { parallel: false }), '1c 2d')).toEqual({ same: '1c 2d', reuses: 0 }),
     );
   });
 
-  test('the rows come back as they were, without a trigger or a foreign key in the way', { tags: 'slow' }, async () => {
+  test('rows are restored without interference from triggers or foreign keys', { tags: 'slow' }, async () => {
     const database = await databases.create(null);
     const run = (text: string) => database.runFiles([{ path: 'a.sql', text }]);
     await run(`CREATE TABLE "a b" (id int GENERATED ALWAYS AS IDENTITY PRIMARY KEY, t text[], j jsonb, f float8,

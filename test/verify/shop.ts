@@ -108,7 +108,7 @@ export function verified(service: Service, databases: Databases, changed: Partia
   return verify(service, databases, { ...all, signal: new AbortController().signal, ...quiet, ...changed });
 }
 
-/** The ids of the schedules by their outcome, or by the name of their finding. */
+/** Schedule ids grouped by outcome or finding name. */
 export function verdictsOf({ results }: Verification): Record<string, string> {
   const verdicts: Record<string, string> = {};
   for (const { schedule, outcome, questions } of results) {

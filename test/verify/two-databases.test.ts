@@ -37,7 +37,7 @@ function pair(...edits: [from: string, to: string][]): Service {
 
 const hurried: [string, string] = ['patience: 5s', 'patience: 2s'];
 
-describe('with a database each', { tags: 'slow' }, () => {
+describe('with one database per service', { tags: 'slow' }, () => {
   let server: OwnServer;
   let databases: Databases;
   beforeAll(async () => {
@@ -55,8 +55,8 @@ describe('with a database each', { tags: 'slow' }, () => {
     return { name, ...lines, fix: bug?.fix, picture: schedulePicture(results[0]!, baselineSummary!, subject) };
   }
 
-  describe('a shop and its billing', { timeout: 240_000 }, () => {
-    test('pass on a copy that runs already, and each table has its own role', { tags: 'slow' }, async () => {
+  describe('a shop and a billing service', { timeout: 240_000 }, () => {
+    test('pass on a reused instance, and each table has its own role', { tags: 'slow' }, async () => {
       const service = pair(['patience:', 'ignore: [billing/outbox.key, outbox.sent_at]\npatience:']);
       let compared: Parameters<VerifyOptions['onCompared']>[0] | undefined;
       let statements: string[] = [];
@@ -82,7 +82,7 @@ describe('with a database each', { tags: 'slow' }, () => {
       expect(statements.join().match(/\w+: BEGIN/g)).toEqual(['billing: BEGIN', 'shop: BEGIN']);
     });
 
-    test('show a billing that ignores its inbox', { tags: 'slow' }, async () => {
+    test('fail if billing ignores its inbox', { tags: 'slow' }, async () => {
       const { picture, ...bug } = await bugOf(pair(['billing.mjs right', 'billing.mjs ignores-inbox'], hurried), '1a');
       expect(bug).toMatchObject({
         name: 'Duplicated in billing/payments',
@@ -99,7 +99,7 @@ describe('with a database each', { tags: 'slow' }, () => {
     });
 
     test(
-      'show a shop that marks its row first, although it is the payment that is missing',
+      'fail if the shop marks its row first, even though the symptom is a missing payment',
       { tags: 'slow' },
       async () =>
         expect(await bugOf(pair(['shop.mjs right', 'shop.mjs marks-first'], hurried), '4a')).toMatchObject({
@@ -118,8 +118,8 @@ describe('with a database each', { tags: 'slow' }, () => {
         'database: billing, env: { DATABASE_URL: "${databases.shop.url}" }',
         'no process connected to the test database billing',
       ],
-    ])('are told of the mistake in %s', async (keys, sentence) => {
-      // A relay that polls could pass for a start that is still busy.
+    ])('get an error report for %s', async (keys, sentence) => {
+      // A polling relay could be mistaken for an unfinished startup.
       const service = pair(
         ['database: billing', keys],
         ['patience: 5s', 'start-timeout: 5s'],
@@ -167,7 +167,7 @@ describe('with a database each', { tags: 'slow' }, () => {
       }));
   });
 
-  test('no two sequences are shifted by the same step', { tags: 'slow' }, async () => {
+  test('each sequence is shifted by a different amount', { tags: 'slow' }, async () => {
     const sequences = await (await DatabaseGroup.createTemplates(pair(), databases)).shiftSequences();
     expect(sequences.map(({ name, steps }) => `${name} ${steps[0]}`)).toEqual([
       'shop/orders_id_seq 1009',

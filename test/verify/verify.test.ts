@@ -1,6 +1,6 @@
 // @module-tag posix
 
-// Whole verifications of a small service. They mostly wait, so they run side by side.
+// End-to-end verifications of a small service. They mostly wait, so they run in parallel.
 
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -46,7 +46,7 @@ describe.concurrent('a schedule', { timeout }, () => {
     ['copier', '2a', 'same'],
     ['copier-without-inbox', '2a', 'doubled'],
     ['reads-uncommitted', '2a', 'half-done phantom'],
-  ])('of the mode %s, %s, ends %s', async (mode, replay, verdict) => {
+  ])('in mode %s, %s, has the outcome %s', async (mode, replay, verdict) => {
     const service = shop(mode, verdict === 'same' ? { recoveryTimeout: 3000 } : {});
     expect(verdictsOf(await verified(service, databases, { replay: [replay] }))).toEqual({ [verdict]: replay });
   });
@@ -64,7 +64,7 @@ describe.concurrent('a schedule', { timeout }, () => {
       ]);
     });
 
-  test('meets its fault although the service is slow before it', { tags: 'slow' }, async () => {
+  test('triggers its fault even if the service is slow to reach it', { tags: 'slow' }, async () => {
     const file = join(folder, 'slow');
     const service = shop('slows-down', { env: { SLOW_FILE: file, SLOW_MILLISECONDS: '4500' }, recoveryTimeout: 6000 });
     const verification = await verified(service, databases, {
@@ -78,7 +78,7 @@ describe.concurrent('a schedule', { timeout }, () => {
     ]);
   });
 
-  test('keeps up an outage while the machine stands still', { tags: 'slow' }, async () => {
+  test('sustains an outage while the machine is stalled', { tags: 'slow' }, async () => {
     const file = join(folder, 'failed');
     let skipped = 0;
     const clock = {
@@ -94,7 +94,7 @@ describe.concurrent('a schedule', { timeout }, () => {
     expect(verdictsOf(verification)).toEqual({ lost: 'outage-1' });
   });
 
-  test('is not played if the input changes nothing, and the obstacle has the log', { tags: 'slow' }, async () => {
+  test('is not run if the input changes nothing, and the setup error includes the log', { tags: 'slow' }, async () => {
     const service = shop('swallow', { input: [{ ...record('e1', 2), value: '{"id":"e1"}' } as Input] });
     await expect(verified(service, databases)).rejects.toMatchObject({
       setupError: { kind: 'nothing-changed' },
@@ -102,7 +102,7 @@ describe.concurrent('a schedule', { timeout }, () => {
     });
   });
 
-  test('meets the produce to a topic that the client does not create', { tags: 'slow' }, async () => {
+  test('injects its fault into a produce to a topic that the client does not create', { tags: 'slow' }, async () => {
     const service = shop('outbox', { env: { CREATES_TOPICS: 'no' }, recoveryTimeout: 3000 });
     const verification = await verified(service, databases, { replay: ['3a'] });
     expect(verification.results.map(({ schedule, outcome }) => [schedule, outcome])).toMatchObject([

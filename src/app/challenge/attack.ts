@@ -113,7 +113,7 @@ class Attacker {
     return open ?? { kind: 'won', schedules: String(this.#schedules), ...(remark && { remark }) };
   }
 
-  /** Null if no attack succeeds in this branch. */
+  /** Attacks one branch. Returns null if no attack succeeds. */
   async #attackBranch(branch: BranchSpec): Promise<AttackResult | null> {
     const { source, scenario } = this.edited;
     const { faults, maxFaults, copies } = this.#challenge;

@@ -9,7 +9,10 @@ import { type BreakChallenge, findMoveTargets, moveToEdit } from '../challenge/m
 import type { LoadedScenario } from '../load.js';
 import { indexMoments } from './choices.js';
 
-/** Returns undefined if the scenario is not a challenge. `picture` shows the report's first run. */
+/**
+ * Builds the challenge data for the page, or returns undefined for an ordinary scenario. `picture` shows the report's
+ * first run.
+ */
 export function toPageChallenge(
   { scenario, file }: LoadedScenario,
   { runs: [run] }: Pick<Report, 'runs'>,

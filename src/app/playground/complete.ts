@@ -54,7 +54,7 @@ function candidates(at: CompletionContext, style: Style): Candidate[] {
   ];
 }
 
-/** Also opens the mapping or the list that must follow the key. */
+/** Builds the completion for a key, including the start of the mapping or list that must follow it. */
 function keyCandidate(word: Word, below: SchemaPlace, style: Style): Candidate {
   if (style.slot === 'value')
     return wrap('{ ', keyCandidate(word, below, { ...style, slot: 'key', isInFlow: true }), ' }');

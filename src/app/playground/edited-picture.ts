@@ -15,7 +15,7 @@ import { isStopped, type SpecResult } from './execute-spec.js';
 
 export type EditVerdict = keyof typeof editMessages.en.summary;
 
-/** The edited run under the name of its branch. */
+/** Returns the edited run, labeled with the original branch name. */
 export function shownRun({ original, edited: { run } }: SpecResult): Run {
   const { name, title } = original.branch;
   return { ...run, variant: original.variant, branch: { ...run.branch, name, title } };
@@ -71,7 +71,10 @@ export function scriptNotes(executed: SpecResult): LocalText[] {
   return actors ? [editText(({ scripted }) => scripted(actors))] : [];
 }
 
-/** An actor that only produces matters only if an edit names it. */
+/**
+ * Lists the scripted actors that may affect the result. An actor that only produces records is included only if an edit
+ * names it.
+ */
 function scriptedActors({ scenario, run, edits }: EditedRun): string[] {
   const named = edits.map(({ edit }) => (edit.kind === 'fault' ? edit.at.actor : 'process' in edit && edit.process));
   const active = eventsOf(run.trace, 'operation').flatMap(({ name, actor }) => (name === 'produce' ? [] : actor));

@@ -31,7 +31,10 @@ export function runMarks({ file }: Pick<LoadedScenario, 'file'>, runs: readonly 
   };
 }
 
-/** A shared step fails in every branch and is listed once. Other findings name their branch. */
+/**
+ * Collects the findings from all branches. A failure in a shared step is listed once, and other findings name their
+ * branch.
+ */
 function collectFindings(runs: readonly Run[]): Finding[] {
   const keyOf = ({ line, message }: Finding) => `${line} ${message.en}`;
   const byBranch = runs.map(

@@ -109,7 +109,9 @@ function searchVerdict(exploration: Exploration): SearchResult['verdict'] {
   return complete && ends.length > 0 && !hasCoverageGaps(exploration) && expected !== 'breaks' ? 'holds' : 'open';
 }
 
-/** Prefers a variant that the branch expects to break, unless it leaves nothing to search for. */
+/**
+ * Picks a buggy variant to suggest. Prefers one that the branch expects to fail, unless it fails even without faults.
+ */
 function findBuggyVariant({ base: { scenario, variant }, branch }: Exploration): SearchResult['wrongVariant'] {
   const wrong = [
     ...scenarioVariants(scenario),

@@ -25,7 +25,7 @@ export function toScenarioFile(source: Source): ScenarioFile {
   return { target: name, path: '', name, text: source.text, ...(source.files && { attached: source.files }) };
 }
 
-/** The id may come from a URL, so it must never be treated as a path. */
+/** Reads a bundled lesson. The id may come from a URL, so it must never be treated as a path. */
 function readLesson(id: string): ScenarioFile {
   const known = catalog().map((entry) => entry.id);
   if (known.includes(id)) return readScenario(id);

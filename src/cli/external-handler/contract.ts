@@ -11,7 +11,10 @@ export interface Connection {
 
 const loopback = '127.0.0.1';
 
-/** Drops every inherited `PG*` variable: PGHOSTADDR or PGSERVICE would send the driver to a real database. */
+/**
+ * Builds the handler's environment. Inherited `PG*` variables are dropped, because PGHOSTADDR or PGSERVICE could point
+ * the driver at a real database.
+ */
 export function programEnvironment(
   inherited: NodeJS.ProcessEnv,
   connection: Connection,
@@ -47,7 +50,9 @@ export function hideConnection(text: string, { port, password }: Connection): st
     .replace(new RegExp(`(?<!\\d)${port}(?!\\d)`, 'g'), 'PORT');
 }
 
-/** The line is ASCII, so it reads the same in any locale, and no reader splits it at U+2028. */
+/**
+ * Serializes a record as one line of ASCII JSON, so that it is locale-independent and no reader splits it at U+2028.
+ */
 export function recordLine({ topic, partition, offset, key, value, headers }: DeliveredRecord): string {
   const head = JSON.stringify({ topic, partition, offset, key, headers: headers && Object.fromEntries(headers) }).slice(
     0,
@@ -69,7 +74,7 @@ function valueJson(value: string | null): string {
   }
 }
 
-/** Returns null if the line is log output rather than an answer. */
+/** Parses a handler's answer. Returns null if the line is log output. */
 export function parseAnswer(line: string, mayReject = false): ProgramAnswer | null {
   if (line === 'applied' || line === 'already-applied') return { kind: 'answer', outcome: line, reason: null };
   const outcome = line.startsWith('unknown:') ? 'unknown' : mayReject && line.startsWith('rejected:') && 'rejected';

@@ -100,7 +100,10 @@ function hasContrib({ bin, majorVersion }: Installation, { root }: Machine): boo
   return shares.some((share) => existsSync(join(share, 'extension', 'pgcrypto.control')));
 }
 
-/** A client, such as Homebrew's `libpq`, may have `initdb` but no `postgres`. */
+/**
+ * Yields the folders that contain a server. A client package, such as Homebrew's `libpq`, may have `initdb` but no
+ * `postgres`.
+ */
 function* serverFolders(machine: Machine): Generator<string> {
   for (const folder of candidateFolders(machine)) {
     if (!existsSync(executable(folder, 'initdb'))) continue;

@@ -8,7 +8,7 @@ import { ServerUnavailable } from '../../servers/postgres/server/unavailable.js'
 import type { LocalServer } from './local-server.js';
 import { startOnThisMachine } from './this-machine.js';
 
-/** PostgreSQL's default for a whole server. */
+/** PostgreSQL's default `max_connections`. */
 const connectionsPerWorker = 100;
 
 /**

@@ -9,7 +9,7 @@ import type { ReaperJob } from '../../common/processes/process-reaper.js';
 import { copyPackage } from './embedded-package.js';
 import type { ServerPlan } from './local-server.js';
 
-/** A busy machine may take minutes for what an idle one does in a second. */
+/** The startup timeout is generous, because startup can take minutes on an overloaded machine. */
 const startSeconds = 300;
 const commandMilliseconds = (startSeconds + 10) * 1000;
 const portAttempts = 5;

@@ -14,8 +14,8 @@ export interface ServerUser {
 const preferredNames = ['nobody', 'daemon', 'postgres'];
 
 /**
- * Returns null unless this process runs as root. Never creates a user.
- * @throws UsageError if there is no user other than root.
+ * Picks an existing unprivileged user to run the server. Returns null if this process is not running as root.
+ * @throws UsageError if root is the only user.
  */
 export function serverUser(): ServerUser | null {
   if (process.geteuid?.() !== 0) return null;

@@ -14,7 +14,7 @@ export interface Choice<T> {
   readonly name: string;
   /** Replaces a long name once it is chosen. */
   readonly short?: string;
-  /** A sentence on the choice, shown while the cursor is on it. */
+  /** Help text shown while the choice is highlighted. */
   readonly description?: string;
   /** The reason why the choice is disabled. */
   readonly disabled?: string | false;

@@ -79,7 +79,7 @@ export class StatusLine {
   }
 }
 
-/** A line that wraps could not be erased. */
+/** Truncates the line, because a wrapped line could not be erased. */
 function fitToWidth(line: string, width: number): string {
   return line.length <= width ? line : excerpt(line, width - 1, { furtherCharacters: () => '…' });
 }

@@ -19,7 +19,7 @@ export const limits = {
   steps: 100_000,
   /** Entries under `variants`, including those from included files. */
   variants: 50,
-  /** Answers to a quiz question: the user picks one with a single digit. */
+  /** Answer options per quiz question, so that the user can pick one with a single digit. */
   answers: 9,
   /** Databases per scenario. */
   databases: 8,
@@ -59,7 +59,7 @@ export const limits = {
     answerMilliseconds: 10_000,
     /** The number of trailing log lines kept. Standard error needs room for a stack trace below its message. */
     logLines: { stdout: 20, stderr: 50 },
-    /** How many errors per record restart the `answerMilliseconds` timeout. */
+    /** The number of errors per record that may reset the `answerMilliseconds` timeout. */
     pausesAfterErrors: 5,
     /**
      * Real time to wait after a `rejected: TEXT` line. If another outcome follows, that line is treated as log output.
@@ -98,7 +98,7 @@ export const limits = {
   /** The PGlite thread is replaced at either limit: every table and every change leaves some garbage in it. */
   databasesPerThread: 500,
   resetsPerThread: 5000,
-  /** How far the virtual clock can advance. */
+  /** The number of days that the virtual clock can advance. */
   clockDays: 36_525,
   /** Partitions per topic. */
   partitions: 1024,
@@ -112,7 +112,7 @@ export const limits = {
   producerBatchBytes: 16_384,
   /** Evidence entries kept per violated invariant; the first is usually enough. */
   evidencePieces: 10,
-  /** How much the text report shows. It counts or summarizes the rest. */
+  /** Size limits for the text report. Anything beyond a limit is counted or summarized. */
   report: {
     /** Rows per table. */
     rows: 12,
@@ -155,7 +155,7 @@ export const limits = {
   foundChars: 60,
   /** Width of a diagnostic's code frame if the terminal width is unknown. */
   frameColumns: 80,
-  /** Longer lines are hard to read, however wide the terminal is. */
+  /** The maximum layout width. Longer lines are hard to read, even on a wide terminal. */
   widestColumns: 120,
   /** The minimum layout width; a narrower terminal wraps lines. */
   minimumColumns: 40,

@@ -167,7 +167,7 @@ export interface WarningArgs {
   readonly 'missing-translation': { readonly what: string };
   readonly 'numeric-event-id': NoArgs;
   readonly 'no-event-id': { readonly found: NonNullable<Found> };
-  /** `place` is where the id was expected, and `guess` is its likely location in the records. */
+  /** `place` is the expected location of the event id, and `guess` is its likely location in the records. */
   readonly 'topic-without-ids': {
     readonly topic: string;
     readonly place: string;
@@ -201,7 +201,7 @@ export type DiagnosticCode = keyof DiagnosticArgs;
 export type Diagnostic<C extends DiagnosticCode = DiagnosticCode> = {
   readonly [K in C]: { readonly code: K; readonly args: DiagnosticArgs[K]; readonly span: Span };
 }[C] & {
-  /** The place of a problem in an included file. `span` is then the file's name under `include`. */
+  /** The location of a problem in an included file. The outer `span` then points at the file name under `include`. */
   readonly included?: { readonly file: string; readonly text: string; readonly span: Span };
 };
 

@@ -8,7 +8,7 @@ interface FaultTexts {
   readonly example: string;
   /** The entry in the menu of `run --step`. */
   readonly choice: LocalText;
-  /** The note beside the operation in a report. Null if the reply already says it. */
+  /** The note next to the operation in a report. Null if the reply already describes the fault. */
   readonly note: LocalText | null;
   /** The sentence in a counterexample of `explore`. */
   sentence(process: string, operation: string): LocalText;

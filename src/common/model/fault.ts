@@ -1,4 +1,5 @@
-// The faults of a scenario. The page and `--help` load this file, so their texts are in fault-descriptions.ts.
+// Fault types. Their descriptions are in fault-descriptions.ts, so that the page and `--help` can load this file
+// without them.
 
 export interface FaultTraits {
   /** What happens to the request. The server executes a `delayed` one when it arrives. */

@@ -1,10 +1,13 @@
-/** The member `name` of a parsed value. A name such as `order.id` also reads a nested member. */
+/** Reads the field `name` of a parsed JSON value. A dotted name such as `order.id` can also refer to a nested field. */
 export function memberOf(root: unknown, name: string): unknown {
   const direct = propertyOf(root, name);
   return direct === undefined ? name.split('.').reduce(propertyOf, root) : direct;
 }
 
-/** A copy of a parsed value in which {@link memberOf} finds `member`. */
+/**
+ * Returns a copy of a parsed JSON value with the field `name` set to `member`. See {@link getJsonField} for nested
+ * names.
+ */
 export function withMember(root: unknown, name: string, member: unknown): object {
   const members = isJsonObject(root) ? root : {};
   const [first = '', ...rest] = Object.hasOwn(members, name) ? [name] : name.split('.');
@@ -24,7 +27,10 @@ function propertyOf(value: unknown, name: string): unknown {
     : undefined;
 }
 
-/** Keeps long numbers as text, because JavaScript would round a 64-bit id. Returns undefined for invalid JSON. */
+/**
+ * Parses JSON, keeping long numbers as text because JavaScript would round a 64-bit id. Returns undefined for invalid
+ * JSON.
+ */
 export function parseExactly(text: string): unknown {
   const keepDigits = (token: string) => (token.startsWith('"') || token.length <= 15 ? token : `"${token}"`);
   try {
@@ -36,7 +42,10 @@ export function parseExactly(text: string): unknown {
   }
 }
 
-/** Returns null for invalid JSON, because the parser's error messages differ between JavaScript engines. */
+/**
+ * Parses JSON, or returns null if it is invalid. The parser's error is dropped because it differs between JavaScript
+ * engines.
+ */
 export function parseOrNull(value: string | null): unknown {
   try {
     return JSON.parse(value ?? '');

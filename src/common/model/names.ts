@@ -45,7 +45,7 @@ const NON_SQL_OPERATIONS = [...KAFKA_CLIENT_CALLS, ...SLOT_OPERATIONS, 'effect']
 export const BUILT_IN_OPERATIONS = [...SQL_OPERATIONS, ...NON_SQL_OPERATIONS] as const;
 export type BuiltInOperation = (typeof BUILT_IN_OPERATIONS)[number];
 
-/** One request from a client to a server. A fault hits an operation. */
+/** One request from a client to a server. Faults are injected into operations. */
 export type Operation = BuiltInOperation | StatementName;
 
 export function isSqlOperation(operation: Operation): boolean {
@@ -115,7 +115,7 @@ export const RESET_POLICIES = ['earliest', 'latest', 'none'] as const;
 export type ResetPolicy = (typeof RESET_POLICIES)[number] | `by_duration:${string}`;
 
 export const OUTCOMES = ['applied', 'already-applied', 'unknown', 'rejected'] as const;
-/** A consumer's conclusion about one record. A `rejected` record belongs in its group's dead-letter topic. */
+/** The result of processing one record. A `rejected` record belongs in its group's dead-letter topic. */
 export type Outcome = (typeof OUTCOMES)[number];
 
 /** Whether the outcome claims that the event's data is stored. */

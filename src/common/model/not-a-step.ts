@@ -47,5 +47,5 @@ export function whyNotAStep(word: string): NotAStep | undefined {
   return (Object.keys(words) as NotAStep[]).find((why) => words[why]?.includes(word));
 }
 
-/** A transactional producer's state before a step that its client rejects. */
+/** The transactional producer state that makes the client reject a step. */
 export type TransactionOrder = 'not-initialized' | 'initialized' | 'not-open' | 'open';

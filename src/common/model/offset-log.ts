@@ -53,7 +53,7 @@ export class OffsetLog<Entry> {
     return this.#entries[this.countBelow(offset, this.#lastOffsetOf)];
   }
 
-  /** The entries that span an offset from `from` up to, but not including, `to`. */
+  /** Returns the entries that overlap the offset range [from, to). */
   between(from: number, to = this.#end): Entry[] {
     if (from >= to) return [];
     return this.#entries.slice(this.countBelow(from, this.#lastOffsetOf), this.countBelow(to, this.#firstOffsetOf));
@@ -67,7 +67,7 @@ export class OffsetLog<Entry> {
     this.#end = this.#lastOffsetOf(entry) + 1;
   }
 
-  /** Leaves a gap at the end of the log. Never moves the log end back. */
+  /** Advances the log end offset to `end`, leaving a gap. Never moves it backward. */
   extendTo(end: number): void {
     this.#end = Math.max(this.#end, end);
   }
@@ -95,7 +95,7 @@ export class OffsetLog<Entry> {
     this.#entries = entries;
   }
 
-  /** Leaves gaps, as compaction does, and returns the removed entries. */
+  /** Removes and returns the matching entries. This leaves offset gaps, as compaction does. */
   removeWhere(isRemoved: (entry: Entry) => boolean): Entry[] {
     const removed = this.#entries.filter(isRemoved);
     this.replace(this.#entries.filter((entry) => !isRemoved(entry)));
@@ -112,7 +112,7 @@ export class OffsetLog<Entry> {
     this.#followerEnd ??= this.#end;
   }
 
-  /** The follower catches up at once. */
+  /** Resumes replication. The follower catches up immediately. */
   resumeReplication(): void {
     this.#followerEnd = null;
   }

@@ -31,7 +31,7 @@ export function toRecords(row: OutboxRow, publishing: Publishing, newId?: () => 
   return records === 'with-tombstone' && fieldsOf(payload).op === 'd' ? [record, { ...record, value: null }] : [record];
 }
 
-/** The key is the ticket or order id, so all of its events go to one partition. */
+/** Builds one record. Its key is the ticket or order id, so all events of an aggregate go to one partition. */
 function toRecord(row: OutboxRow, payload: unknown, { topic, eventId }: Publishing, newId?: () => string): NewRecord {
   const type = row.event_type == null ? {} : { event_type: row.event_type };
   const key = row.ticket_id ?? row.aggregate_id ?? null;

@@ -12,7 +12,7 @@ import type { ProcessTree, TreeRoot } from './process-tree.js';
 export interface ReaperPlan {
   /** A directory to remove after all other cleanup. */
   readonly folder?: string;
-  /** The URL of a module that exports `createJob(argument): KeeperJob`. The job needs a `folder`. */
+  /** The URL of a module that exports `createJob(argument): ReaperJob`. The job needs a `folder`. */
   readonly job?: { readonly module: string; readonly argument: unknown };
 }
 
@@ -91,12 +91,12 @@ export class ProcessReaper {
     this.#send({ keep: tree.root, folder }, onRegistered);
   }
 
-  /** Call this when the tree has exited, because the OS reuses its process ids. */
+  /** Stops tracking a process tree. Call this as soon as the tree exits, because the OS reuses process ids. */
   unregister(tree: ProcessTree): void {
     if (this.#trees.delete(tree)) this.#send({ forget: tree.root.mark });
   }
 
-  /** Resolves when the processes, the job and the folders are gone. */
+  /** Shuts the reaper down. Resolves once the processes and the job have stopped and the directories are removed. */
   async close(): Promise<void> {
     this.#deadline ??= performance.now() + exitMilliseconds;
     this.#child.ref();

@@ -129,7 +129,7 @@ export function paragraph(text: string, indent: number, columns: number): string
   return wrap(visible(text), Math.max(10, columns - indent)).map((line) => (' '.repeat(indent) + line).trimEnd());
 }
 
-/** Like {@link paragraph}, but indents continuation lines by two more spaces. */
+/** Like {@link wrapParagraph}, but indents continuation lines by two more spaces. */
 export function hanging(text: string, indent: number, columns: number): string[] {
   const whole = paragraph(text, indent, columns);
   if (whole.length === 1) return whole;

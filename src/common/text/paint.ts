@@ -22,7 +22,7 @@ export interface Paint {
   readonly alarm: Color;
 }
 
-/** Level 0 disables colors. */
+/** Creates the color palette. Level 0 disables colors. */
 export function paintFor(level: ColorSupportLevel): Paint {
   const chalk = new Chalk({ level });
   return {

@@ -24,7 +24,7 @@ export function shellWord(name: string): string {
   return /^[\w./:@%+=,-]+$/.test(shown) ? shown : `'${shown.replaceAll("'", "'\\''")}'`;
 }
 
-/** Like {@link visible}, but keeps line breaks. */
+/** Like {@link escapeControlChars}, but keeps line breaks. */
 export function visibleLines(text: string): string {
   return text.split('\n').map(visible).join('\n');
 }

@@ -85,7 +85,10 @@ export interface Field<T, Required extends boolean> {
   readonly alias?: string;
 }
 
-/** A missing or invalid value is always reported. With a `fallback`, the rest of the mapping is still linked. */
+/**
+ * Declares a required field. A missing or invalid value is always reported; with a `fallback`, the rest of the mapping
+ * is still linked.
+ */
 export function required<T>(rule: Rule<T>, fallback?: T): Field<T, true> {
   return fallback === undefined ? { rule, required: true } : { rule, required: true, fallback };
 }
@@ -192,7 +195,7 @@ function startOf(node: Node): Span {
   return { start, end: Math.min(end, start + 1) };
 }
 
-/** `first` for scalars, `second` for everything else. */
+/** A rule that parses scalars with `first` and all other nodes with `second`. */
 export function scalarOr<A, B>(first: Rule<A>, second: Rule<B>): Rule<A | B> {
   return {
     expects: { is: 'either', of: [first.expects, second.expects] },
@@ -220,7 +223,7 @@ export function shorthand<F extends Fields, Name extends keyof F & string>(
   };
 }
 
-/** `first` for lists, `second` for everything else. */
+/** A rule that parses lists with `first` and all other nodes with `second`. */
 export function listOr<A, B>(first: Rule<A>, second: Rule<B>): Rule<A | B> {
   return {
     expects: { is: 'either', of: [first.expects, second.expects] },

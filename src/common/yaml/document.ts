@@ -17,7 +17,7 @@ export function openDocument(source: string): OpenedDocument {
   const text = normalizeSource(source);
   const { document, lines, diagnostics, lost } = parseYaml(text);
   if (diagnostics.length > 0) {
-    // Odd characters are the likely cause of the parser's errors, so report them instead.
+    // Stray pasted characters are the likely cause of the parser's errors, so report them instead.
     const odd = diagnostics.some(({ code }) => code === 'too-deep') ? [] : findOddCharacters(text);
     return { kind: 'diagnostics', diagnostics: sortAndDeduplicate([...(odd.length > 0 ? odd : diagnostics), ...lost]) };
   }
@@ -36,7 +36,9 @@ export function reportOddCharacters(text: string, reader: Reader): void {
   reader.diagnostics.splice(0, Infinity, ...others, ...odd);
 }
 
-/** Duplicates arise because shared steps are linked once per branch. */
+/**
+ * Sorts diagnostics by position and removes duplicates, which arise because shared steps are linked once per branch.
+ */
 export function sortAndDeduplicate(diagnostics: readonly Diagnostic[]): Diagnostic[] {
   const unique = new Map(diagnostics.map((diagnostic) => [JSON.stringify(diagnostic), diagnostic]));
   return [...unique.values()].sort((first, second) => first.span.start - second.span.start);

@@ -121,7 +121,7 @@ export class Reader {
     });
   }
 
-  /** `step` is true for a key inside a step. Such a key may also be the name of an actor. */
+  /** Reports an unknown key. Set `step` for a key inside a step, where it may also be an actor name. */
   unknownKey(key: Located<string>, known: readonly string[], step = false): undefined {
     if (step && this.#broken.has(ownerOf(key.value))) return undefined;
     if (this.#reportLookAlike(key, step ? ownerOf(key.value) : key.value, known)) return undefined;
@@ -149,7 +149,7 @@ export class Reader {
     return this.report('wrong-type', spanOf(node), { expected, found: describeNode(node) });
   }
 
-  /** Pass `value` if the message should quote it. */
+  /** Reports an invalid value. Pass `value` to quote it in the message. */
   wrongValue(span: Span, expected: Expected, value: string | null = null): undefined {
     return this.report('wrong-value', span, { expected, found: value === null ? null : { text: value } });
   }

@@ -114,7 +114,7 @@ function syntaxError(problem: YamlProblem, span: Span, message = ''): Diagnostic
   return { code: 'yaml-syntax', args: { problem, message }, span };
 }
 
-/** The parser may point past the end of the text. */
+/** Clamps a span to the text, because the parser may point past its end. */
 function clampSpan(text: string, { start, end }: Span): Span {
   return { start: Math.min(start, text.length), end: Math.min(end, text.length) };
 }

@@ -6,7 +6,7 @@ import { allMeanings } from './meanings.js';
 import type { Term } from './term.js';
 import { explainWordings } from './terms.js';
 
-/** These kinds have too many names for the list. */
+/** Term kinds that are omitted from the term list because they have too many entries. */
 const unlistedKinds: readonly TermKind[] = ['variant', 'key', 'service-key', 'course-key', 'value', 'setting'];
 
 /** The output of `explain <term>`: explanations with examples. */

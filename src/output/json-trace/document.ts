@@ -18,7 +18,7 @@ export interface TraceDocument extends BranchDocument {
     /** The server's version, such as `PostgreSQL 18.4`; null for the embedded PostgreSQL. */
     readonly server: string | null;
   };
-  /** Covers all branches. */
+  /** The overall verdict across all branches. */
   readonly verdict: DocumentVerdict;
   /** The second and later branches. The first branch is at the top level of the document. */
   readonly branches: readonly (BranchDocument & { readonly verdict: DocumentVerdict })[];
@@ -79,7 +79,7 @@ export interface OperationDocument {
   readonly name: string;
   /** The statement as written in the scenario, the event sent, or the effect; null if `name` is enough. */
   readonly subject: string | null;
-  /** Such as `lost-reply`, `error: 53300` or `delay: 5s`. */
+  /** The injected fault, such as `lost-reply`, `error: 53300` or `delay: 5s`. */
   readonly fault: string | null;
   readonly client: ClientView;
   readonly server: ServerView;
@@ -164,7 +164,7 @@ export interface EffectDocument {
 export interface MembershipDocument {
   readonly state: string;
   readonly generation: number;
-  /** Absent for `range`. */
+  /** The partition assignment strategy; absent for `range`. */
   readonly assignor?: string;
   readonly members: readonly {
     readonly memberId: string;

@@ -19,7 +19,7 @@ interface Schema {
 }
 
 export interface Mismatch {
-  /** Such as `.steps[0].actor`. */
+  /** The path of the invalid value, such as `.steps[0].actor`. */
   readonly path: string;
   readonly isMissing: boolean;
 }

@@ -10,7 +10,7 @@ import type { TransactionOutcome } from '../../simulator/trace/transaction-event
 export interface Picture {
   readonly title: LocalText;
   readonly branchTitle: LocalText | null;
-  /** What the variant that ran does; null without variants. */
+  /** A description of the variant that ran; null if there are no variants. */
   readonly variantSummary: LocalText | null;
   /** The participants and servers in data flow order: producers, then the broker, then consumers. */
   readonly cast: readonly PictureNode[];
@@ -183,7 +183,7 @@ export type PictureChange =
   | ({ readonly kind: 'position'; readonly consumer: string; readonly offset: number | null } & AtPartition)
   /** Ends the `transaction` in this partition. */
   | ({ readonly kind: 'transaction-marker' } & AtPartition & PictureMarker)
-  /** Null if the log has no transaction. */
+  /** The last stable offset; null if the log has no transaction. */
   | ({ readonly kind: 'last-stable'; readonly offset: number | null } & AtPartition)
   /** An offset that becomes the group's committed offset if `transaction` commits. */
   | ({

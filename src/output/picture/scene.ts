@@ -14,7 +14,7 @@ import type {
 import { ScenePartition } from './scene-partition.js';
 
 export interface SceneRow {
-  /** Stays the same when the row is updated, and grows in insertion order. */
+  /** A stable row id, assigned in insertion order. Updates do not change it. */
   readonly id: number;
   readonly values: Row;
   /** The values before the last update; null for a new row. */
@@ -59,7 +59,7 @@ export interface Scene {
   readonly paused: Map<string, PartitionsByTopic>;
   readonly evicted: Set<string>;
   readonly fenced: Set<string>;
-  /** A participant without an entry is running. */
+  /** Participant states. A participant without an entry is running. */
   readonly states: Map<string, ParticipantState>;
   readonly effects: (Extract<PictureChange, { kind: 'effect' }> & { readonly at: number })[];
   /** The latest moment of each operation whose request or reply is still in flight, by message id. */

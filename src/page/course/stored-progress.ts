@@ -25,7 +25,7 @@ export class StoredProgress {
     this.key = `inbox-sim:progress:${course}`;
   }
 
-  /** Returns empty progress if the storage is blocked or corrupted. */
+  /** Reads the stored progress. Returns empty progress if the storage is blocked or corrupted. */
   read(): PageProgress {
     const stored = this.attempt((storage): unknown => JSON.parse(storage.getItem(this.key) ?? '{}'));
     const { right, name, solutions }: Readonly<Record<string, unknown>> = isObject(stored) ? stored : {};
@@ -46,7 +46,7 @@ export class StoredProgress {
     this.attempt((storage) => storage.removeItem(this.key));
   }
 
-  /** Returns false if the storage is blocked or full. */
+  /** Whether the storage is writable, that is, neither blocked nor full. */
   canStore(): boolean {
     const probe = `${this.key}:probe`;
     const isStored = this.attempt((storage) => {

@@ -85,7 +85,7 @@ const tips = { arrived: 'M-2 0l-9-5v10z', lost: 'M-6-6l12 12m0-12l-12 12', hangi
 interface ArrowProps {
   readonly kind: 'request' | 'reply';
   readonly leg: Leg;
-  /** The leg at the previous moment of the same message. */
+  /** This arrow's delivery state in the message's previous moment. */
   readonly was: Leg | undefined;
   readonly route: Point[];
   /** Set for the reply to a blocked statement, which the server has not sent yet. */

@@ -18,7 +18,7 @@ const lastInformativeRank = 3;
 const maxCharacters = 24;
 const pixels = { value: 7.3, heading: 6.7, padding: 10 };
 
-/** The first column shows the change symbol and the session that locks the row. */
+/** Returns the width of the first column, which shows the change symbol and the session that locks the row. */
 export function firstColumnWidth({ holderLength }: { readonly holderLength: number }): number {
   return 18 + (holderLength && 12 + Math.ceil(Math.min(holderLength, 10) * pixels.value));
 }

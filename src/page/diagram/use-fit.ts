@@ -1,7 +1,7 @@
 import type { RefObject } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 
-/** Below this, the text of a table is too small to read, and scrolling is better. */
+/** The minimum zoom. Below it, table text is too small to read, so the page scrolls instead. */
 const MIN_ZOOM = 0.82;
 /** The minimum height of the narration and timeline row, enough for a question with its answers. */
 const TEXT_HEIGHT = 250;

@@ -39,7 +39,7 @@ function nextLesson({ course, run, other }: Playback) {
   return index < 0 ? undefined : lessons[index + 1];
 }
 
-/** The buttons use `aria-disabled`, because a disabled button loses the focus. */
+/** The playback buttons. They use `aria-disabled`, because a disabled button loses focus. */
 function Controls({ playback }: { playback: Playback }) {
   const { lang, words, screen, screens, index, go, nextBranch } = playback;
   const next = useRef<HTMLButtonElement>(null);

@@ -88,7 +88,7 @@ function DivergenceLink({ playback: { words, index, parting, jump } }: { playbac
   );
 }
 
-/** Choosing the run of the other side swaps the sides. */
+/** The run selector for one side of a comparison. Choosing the other side's run swaps the sides. */
 export function SideChoice({ playback, side, name }: { playback: Playback; side: number; name: string }) {
   const { lang, runs, sides, show } = playback;
   const onChoose = (chosen: Run) => {

@@ -12,7 +12,10 @@ export interface Screen {
   readonly acts: readonly boolean[];
 }
 
-/** The same question at the same moment has the same key in every run, so the user answers it once. */
+/**
+ * Returns a question key that is stable across runs, so that the user answers the same question at the same moment only
+ * once.
+ */
 export function questionKey(question: PictureQuestion, at: number): string {
   return JSON.stringify([at, question]);
 }

@@ -27,7 +27,7 @@ export function writeAddress(address: Address, state: unknown = null, isNewEntry
   }
 }
 
-/** Changes add no history entries, so the browser's Back button leaves the page. */
+/** Keeps state in the URL fragment. Updates add no history entries, so the browser's Back button leaves the page. */
 export function useAddress(): [Address, (change: Address) => void] {
   const [address, setAddress] = useState(readAddress);
   useLayoutEffect(() => {

@@ -6,7 +6,7 @@ import { RunError } from './notices.js';
 import { type Panel, panels } from './panels.js';
 import type { Playground } from './use-playground.js';
 
-/** A closed panel is only hidden, so that it keeps its undo history or its search. */
+/** Hosts the panels. A closed panel stays mounted, so that it keeps its undo history or search state. */
 export function PanelSlot({ playground }: { playground: Playground }) {
   const { words, panel, isPanelLarge: isLarge, setPanelLarge } = playground;
   // On a phone, scroll the title away so that the diagram gets the little space above the panel.

@@ -4,7 +4,7 @@ import type { Playground } from './use-playground.js';
 
 export type Panel = FunctionComponent<{ playground: Playground }>;
 
-/** A panel's code is loaded when the user first opens it. */
+/** Lazy loaders for the panels. Each runs when the user first opens its panel. */
 export const panels: Record<PanelName, () => Promise<Panel>> = {
   break: async () => (await import('./break/panel.js')).BreakPanel,
   write: async () => (await import('./write/panel.js')).WritePanel,

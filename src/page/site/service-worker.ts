@@ -64,7 +64,7 @@ self.onfetch = (event) => {
   }
 };
 
-/** Some hosts drop `index.html` or `.html` from a URL. */
+/** Resolves a URL to a known page. Some hosts drop `index.html` or `.html` from URLs. */
 function pageAt(address: string): string | undefined {
   const path = address.replace(/[?#].*/, '');
   return [path, `${path}index.html`, `${path}.html`].find((each) => pages.includes(each));
@@ -99,7 +99,9 @@ async function storeSite(openPage: string | undefined): Promise<boolean> {
   return isWhole;
 }
 
-/** Returns false if the network or the storage fails, or if the response is not this release's file. */
+/**
+ * Caches a download. Returns false if the network or the storage fails, or if the response is not this release's file.
+ */
 function store(address: string, download: Promise<Response>): Promise<boolean> {
   const result = download
     .then(async (response) => {

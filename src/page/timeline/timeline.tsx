@@ -21,7 +21,7 @@ const labels = {
   },
 };
 
-/** With six lanes, this leaves enough height for the diagram on a laptop. */
+/** The target distance between the first and last lanes. With six lanes, it leaves room for the diagram on a laptop. */
 const DEPTH = 160;
 
 interface TimelineProps {
@@ -159,7 +159,7 @@ function LaneNames({ layout, later }: { readonly layout: Layout; readonly later:
   );
 }
 
-/** Symbols that have not appeared yet still take up space, so that the layout does not shift. */
+/** The timeline legend. Symbols that have not appeared yet still take up space, so that the layout does not shift. */
 function Legend({ layout, drawn, lang }: { readonly layout: Layout; readonly drawn: number; readonly lang: Language }) {
   return (
     <ul class="time-legend" aria-label={labels[lang].legend}>

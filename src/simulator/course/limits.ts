@@ -1,4 +1,4 @@
-/** The limits of a course file. The file itself has the size limit of a scenario. */
+/** Course file limits. The maximum file size is the same as for a scenario. */
 export const courseLimits = {
   /** Limited because every command with `--course` loads all custom lessons, and every page of a site lists them. */
   lessons: 300,

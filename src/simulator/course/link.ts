@@ -129,7 +129,10 @@ export class CourseLinker {
     return entry;
   }
 
-  /** Lessons and challenges share one id namespace, because commands and URLs accept both. */
+  /**
+   * Reports a duplicate id and returns false. Lessons and challenges share one id namespace, because commands and URLs
+   * accept both.
+   */
   #isNew({ id, challenge }: CatalogEntry, { span }: Located<string>): boolean {
     const isNew = !this.#lessonIds.has(id) && !this.#challengeIds.has(id);
     if (!isNew) this.reader.report('duplicate-name', span, { what: challenge ? 'challenge' : 'lesson', name: id });

@@ -51,9 +51,11 @@ export interface Run {
   readonly invariants: readonly CheckedInvariant[];
   readonly verdict: RunVerdict;
   readonly notes: readonly ErrorNote[];
-  /** Present only with `withPicture`. */
+  /** The history of open transactions. Recorded only with `withPicture`. */
   readonly sessions?: SessionHistory;
-  /** Present only with `withViolationSteps`, if a custom invariant is violated. */
+  /**
+   * The invariant query results per step. Recorded only with `withViolationSteps`, if a custom invariant is violated.
+   */
   readonly stepAnswers?: readonly StepAnswer[];
 }
 

@@ -45,7 +45,7 @@ export class StepRunner {
   readonly #executor: StepExecutor;
   #step = 0;
   #open: OpenStep[] = [];
-  /** Null between steps. */
+  /** The running step; null between steps. */
   #current: StepBegan | null = null;
 
   constructor(

@@ -38,7 +38,7 @@ export function exploredActors({ base, script, plans }: RunSetup): ExploredActor
   });
 }
 
-/** The row of the fault table for each step of an actor, by the step's index in the original branch. */
+/** Maps each actor step, by its index in the original branch, to its row in the fault matrix. */
 export function actorCallSites({ base, script }: RunSetup): Map<number, CallSite> {
   const written = selectedBranch(base).steps;
   const sites = new Map<number, CallSite>();

@@ -24,7 +24,7 @@ type Code = keyof typeof texts.evidence;
 
 /** One consumer's progress in one partition. */
 interface Prefix {
-  /** All records from the consumer's starting offset to below `next` are resolved. */
+  /** All records in [starting offset, `next`) are resolved. */
   next: number;
   /** Offsets with an `unknown` or `rejected` outcome since the consumer started. A seek past them does not resolve them. */
   readonly unknown: Record<number, true>;
@@ -62,7 +62,7 @@ export const contiguousCheckpoint: BuiltInInvariant<State, Code> = {
     switch (event.kind) {
       case 'position-moved': {
         if (event.cause === 'skipped' || event.cause === 'truncated') break;
-        // A start, an offset reset or a seek begins a new prefix.
+        // A start, an offset reset or a seek restarts progress tracking at the new position.
         const key = partitionKey(event.process, event.topic, event.partition);
         const unknown = event.cause === 'seek' ? (state.prefixes[key]?.unknown ?? {}) : {};
         state.prefixes[key] = { next: event.offset, unknown };
@@ -100,7 +100,8 @@ export const contiguousCheckpoint: BuiltInInvariant<State, Code> = {
         const prefix = prefixOf(state, event.process, topic, partition);
         const resolved = resolvedOffsets(state, event.group, topic, partition);
         const [group, log] = [world.groups.get(event.group), world.partition(topic, partition)];
-        // A copier's output commits together with its offset, so it cannot report an outcome earlier.
+        // A consume-transform-produce processor commits its output together with its offset, so it cannot report an
+        // outcome earlier.
         const copied = event.transactionalId
           ? state.copied.ranges[partitionKey(event.process, topic, partition)]
           : undefined;

@@ -11,10 +11,11 @@ import { groupLogs } from './read-offsets.js';
 import { isSettled } from './transactions.js';
 
 /**
- * The progress of a copier (a transactional consumer without a database) in one partition since its last start or seek.
+ * A stream processor's progress in one partition since its last start or seek. A stream processor is a transactional
+ * consumer without a database (consume-transform-produce).
  */
 interface CopiedRange {
-  /** Committing the transaction resolves the records from `from` up to, but not including, `to`. */
+  /** Committing the transaction resolves the offsets in [from, to). */
   from: number;
   to: number;
   /** The consumer's position when its transaction aborted; cleared when it sends again. */
@@ -23,7 +24,7 @@ interface CopiedRange {
 
 export interface Copies {
   hasCopiers: boolean;
-  /** The copied ranges, keyed by process and partition. */
+  /** The forwarded offset ranges, keyed by process and partition. */
   readonly ranges: Record<string, CopiedRange>;
 }
 
@@ -38,7 +39,8 @@ function isCopier(process: ParticipantInfo | undefined): boolean {
 }
 
 /**
- * An abort does not rewind the position, so a copier that continues fetching drops the aborted transaction's records.
+ * Updates the forwarded ranges. An abort does not rewind the position, so a processor that keeps fetching drops the
+ * aborted transaction's records.
  */
 export function trackCopies(copies: Copies, event: CheckedEvent, world: WorldState): void {
   if (event.kind === 'world-began') copies.hasCopiers = event.processes.some(isCopier);

@@ -119,7 +119,10 @@ function checkApplied(
   checkArrival(state, world, record.event, record.topic, key, group);
 }
 
-/** Only the first arrival of an event counts, because a redelivery is always late. `group` is null for the log. */
+/**
+ * Checks that an event arrives in key order. Only its first arrival counts, because a redelivery is always late.
+ * `group` is null for the log.
+ */
 function checkArrival(
   state: State,
   world: WorldState,

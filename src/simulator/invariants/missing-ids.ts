@@ -1,4 +1,5 @@
-// Finds topics whose records lack the event ids that the invariants need: in the text of a scenario, and after a run.
+// Finds topics whose records lack the event ids that the invariants need. Used both when a scenario is loaded and after
+// a run.
 
 import { defaultEventIdPlace, type EventIdPlaces, guessEventIdPlace } from '../../common/model/event-id.js';
 import type { InvariantName } from '../../common/model/names.js';

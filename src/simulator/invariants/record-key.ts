@@ -1,7 +1,7 @@
 import { type LogRecord, recordName } from '../../common/model/record.js';
 import type { LogTruncated } from '../trace/store-event.js';
 
-/** A dictionary key for what a group has done with a record. */
+/** Builds a dictionary key from a consumer group and a record. */
 export function recordKey(group: string, record: Pick<LogRecord, 'topic' | 'partition' | 'offset'>): string {
   return `${group} ${recordName(record)}`;
 }

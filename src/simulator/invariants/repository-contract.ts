@@ -183,7 +183,7 @@ function checkCall(state: State, unit: UnitProgress, event: CheckedEvent & { kin
   return null;
 }
 
-/** Returns null if the call is not allowed in `phase`. */
+/** Returns the phase after a call, or null if the call is not allowed in `phase`. */
 function phaseAfter(phase: Phase, event: CheckedEvent & { kind: 'operation' }, failed: boolean): Phase | null {
   const { name, result } = event;
   if (phase === 'new' && name === 'begin') return failed ? 'begin-failed' : 'begun';

@@ -19,7 +19,10 @@ export function newRetryOrder(): RetryOrder {
   return { findings: newFindings(), routes: newDictionary(), newest: newDictionary(), applied: newDictionary() };
 }
 
-/** `ranks` has each event's rank in creation order. */
+/**
+ * Tracks each event's route and checks the order in which events are applied. `ranks` gives each event's creation
+ * order.
+ */
 export function trackRetryOrder(
   state: RetryOrder,
   ranks: Readonly<Record<string, number>>,
@@ -63,7 +66,7 @@ function* applicationsIn(event: CheckedEvent, world: WorldState): Generator<[eve
   }
   if (event.kind === 'concluded' && event.outcome === 'applied' && event.record.event !== null) {
     const database = world.processes.get(event.process)?.database ?? '';
-    // Rows are better evidence: a consumer that only archives a dead letter also concludes `applied`.
+    // Prefer rows as evidence, because a consumer that only archives a dead letter also reports `applied`.
     if (world.tablesOf('effect', database).length === 0) yield [event.record.event, `database ${database}`];
   }
 }

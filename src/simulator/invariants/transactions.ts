@@ -1,4 +1,4 @@
-// What Kafka's transactions mean for the invariants.
+// Helpers that invariants use to check Kafka transaction state.
 
 import type { PartitionOffset } from '../../common/model/record.js';
 import type { WorldState } from '../trace/world-state.js';

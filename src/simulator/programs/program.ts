@@ -17,7 +17,7 @@ export type UnitEnd = 'handled' | 'idle' | 'stopped';
 /** The maximum count of each operation in one unit of work. Null means unlimited; a missing key means never. */
 export type OperationCounts = Partial<Record<Operation, number | null>>;
 
-/** Programs that use the same statement name must declare it identically. */
+/** A named SQL statement. Programs that use the same name must declare it identically. */
 export interface NamedStatement extends Pick<OperationDescription, 'isFollowUp'> {
   readonly kind: StatementKind;
 }
@@ -70,7 +70,7 @@ export interface Program {
   readonly request?: readonly string[];
   readonly defaultVariant: string;
   readonly variants: readonly ProgramVariant[];
-  /** Returns null if the values are compatible. `given` names the options that the scenario sets explicitly. */
+  /** Finds two conflicting options, or returns null. `given` names the options that the scenario sets explicitly. */
   conflict?(programOptions: OptionValues, given: readonly string[]): OptionConflict | null;
   /**
    * Returns SQL that stores initial values in the process's database, keyed by the option that sets each value. It runs

@@ -69,8 +69,8 @@ function defaultVariantOf({ variants, defaultVariant }: Program): ProgramVariant
 }
 
 /**
- * Merges all variants that the options select, for example into `before-send+id-cursor`. The last one's `sends` applies as
- * a whole, because an entry that it omits means the program's count, not an earlier variant's.
+ * Merges all variants that the options select, for example into `before-send+id-cursor`. `sends` is taken from the last
+ * variant rather than merged, because a missing entry means the program's default count.
  */
 function combineVariants(program: Program, programOptions: OptionValues): ProgramVariant {
   const base = defaultVariantOf(program);

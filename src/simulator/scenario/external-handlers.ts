@@ -97,7 +97,7 @@ function renameMark<Target extends { readonly operation: Operation }>(target: Ta
   return target.operation === 'mark' ? { ...target, operation: 'tryInbox' } : target;
 }
 
-/** An actor's error fails the run unless its step expects it, so that part of `expect` stays. */
+/** Keeps only the error expectations of an actor's step, because an unexpected error would fail the run. */
 function expectedActorError({ action, expect }: Step): StepExpectation | null {
   if (action === 'run' || !expect || !(expect.error || expect.client)) return null;
   const results = { outcome: null, rows: null, count: null, tag: null, blocked: null, resumed: null, records: null };

@@ -6,7 +6,7 @@ export type SqlVerb = 'begin' | 'commit' | 'rollback' | 'select' | 'lock' | 'ins
 
 export interface SqlSummary {
   readonly verb: SqlVerb;
-  /** Null if the statement names no table outside parentheses. */
+  /** The target table; null if the statement names none outside parentheses. */
   readonly table: string | null;
 }
 

@@ -80,7 +80,7 @@ export async function queryAt(
   return { operation, message: serverMessages.get(operation.id) ?? null };
 }
 
-/** A manual run has no expectations in its trace. */
+/** Whether the event counts toward a trace position. Expectations do not, because a manual run omits them. */
 function isCounted({ kind }: TraceEvent): boolean {
   return kind !== 'expectation';
 }

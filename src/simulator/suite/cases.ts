@@ -18,7 +18,7 @@ export function declaredCases(scenario: Scenario): SuiteCase[] {
   return [createCase(scenario, null), ...others.map((variant) => createCase(scenario, variant))];
 }
 
-/** Returns null if neither the scenario nor one of its programs has the variant. */
+/** Returns the test case for a variant, or null if neither the scenario nor its programs define it. */
 export function findVariantCase(scenario: Scenario, variant: string): SuiteCase | null {
   if (!listVariantNames(scenario).includes(variant)) return null;
   return createCase(scenario, isConfiguredVariant(scenario, variant) ? null : variant);

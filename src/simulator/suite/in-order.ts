@@ -1,8 +1,9 @@
 /**
- * Runs `work` on the items concurrently, one per worker, and delivers the results in item order. Starts no more work
- * once `deliver` returns false or `signal` is aborted. Work in flight is not canceled, and after an abort it is not
- * awaited. An item for which `needsAll` is true runs on the first worker while the others are idle. Returns the number
- * of results delivered.
+ * Runs `work` on the items in parallel, one per worker, and delivers the results in item order. Returns the number
+ * delivered.
+ * - No new work starts once `deliver` returns false or `signal` is aborted.
+ * - Work in flight is not canceled, and is not awaited after an abort.
+ * - An item for which `needsAll` is true runs alone, on the first worker.
  */
 export async function runInOrder<Item, Worker, Result>(
   items: readonly Item[],

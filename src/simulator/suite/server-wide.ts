@@ -2,13 +2,13 @@ import type { DatabaseServer } from '../../servers/postgres/database.js';
 import type { SuiteCase } from './cases.js';
 
 /**
- * Names of things that a database does not isolate: transaction ids, snapshots, and the catalogs and functions of the
- * server. Advisory locks belong to one database. A false match only costs time.
+ * Matches references to server-wide state: transaction ids, snapshots, and server catalogs and functions. Advisory
+ * locks are per database. A false positive only costs time.
  */
 const serverWide =
   /pg_(?!catalog|(?:try_)?advisory)|txid|\bxid|xmin|xmax|deferrable|current_(?:database|catalog)|information_schema/i;
 
-/** Whether the result may depend on what the other databases of the same server do meanwhile. */
+/** Whether the result may depend on concurrent activity in other databases on the same server. */
 export function seesWholeServer({ scenario, variant }: Pick<SuiteCase, 'scenario' | 'variant'>): boolean {
   return serverWide.test(
     JSON.stringify([scenario, variant], (_, value) => (value instanceof Map ? [...value] : value)),

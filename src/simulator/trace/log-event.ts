@@ -1,4 +1,4 @@
-/** Trace events about the compaction and the replicas of a partition. */
+/** Trace events about log compaction and partition replicas. */
 
 /** The cleaner removed the records and transaction markers at these offsets. */
 export interface LogCompacted {

@@ -216,7 +216,9 @@ export class WorldState {
     return this.#consumers.position(process, topic, partition);
   }
 
-  /** Stays true after the consumer crashes, stops or loses the partition. */
+  /**
+   * Whether the consumer ever had a position in the partition, even if it later crashed, stopped or lost the partition.
+   */
   everHadPosition(process: string, topic: string, partition: number): boolean {
     return this.#consumers.everHadPosition(process, topic, partition);
   }

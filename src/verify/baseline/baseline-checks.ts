@@ -31,8 +31,8 @@ function laggingInputs(lag: Lag, checkpoints: readonly Checkpoint[], service: Se
 }
 
 /**
- * Finds the first input whose record is still uncommitted at the end, where neither it nor any later record of its
- * partition had an effect.
+ * Finds the first input that the service never handled: its offset is uncommitted, and neither it nor any later record
+ * in its partition had an effect.
  */
 export function findUnhandledRecord(
   checkpoints: readonly Checkpoint[],

@@ -23,7 +23,7 @@ export interface Baseline {
   readonly idleWrites: readonly string[];
   /** Whether a run with shifted sequences and offsets matched the unshifted run. */
   readonly mayShift: boolean;
-  /** The entries of questions that arise even between the baseline runs, and so are not caused by a fault. */
+  /** The entries that raise questions even between the baseline runs. Such questions are not caused by a fault. */
   readonly unstableEntries: readonly string[];
 }
 

@@ -32,7 +32,7 @@ export class StateComparator {
     private readonly roles: Roles,
     private readonly seed: Seed,
     private readonly trusts: RoleFilter,
-    /** Called for each place or field that is normalized or ignored based on evidence. */
+    /** Called for each table, topic, stub or field that is normalized or ignored based on evidence. */
     private readonly onIgnored: (setAside: IgnoredItem) => void = () => {},
   ) {}
 

@@ -17,7 +17,7 @@ export interface DiagnosisInput {
   /** The baseline states before and after the input that the fault hit. */
   readonly before: State;
   readonly after: State;
-  /** The places that this input changes in the baseline. */
+  /** The tables, topics and stubs that this input changes in the baseline. */
   readonly touched: readonly Place[];
 }
 
@@ -124,8 +124,8 @@ function isPhantomIn(evidence: DiagnosisInput): (mismatch: Mismatch) => boolean 
 }
 
 /**
- * Finds the place where the service dead-lettered a message. A stored message also counts as a dead letter if its work
- * is missing.
+ * Finds where the service dead-lettered a message. A stored message also counts as a dead letter if it was never
+ * processed.
  */
 function findDeadLetterPlace({ mismatches, entries, roles }: DiagnosisInput, lacksWork: boolean): Place | undefined {
   const waiting = new Set(
@@ -205,7 +205,7 @@ function deviationDirection(
   return grown.startsWith(full) ? 'further' : full.startsWith(grown) ? 'short' : null;
 }
 
-/** The value of a number, or the instant of a time; NaN for anything else. */
+/** Parses a number or a timestamp. Returns NaN for anything else. */
 function numericValue(text: string): number {
   const [token, ...rest] = scan(text);
   if (token?.kind === 'time' && rest.length === 0) return token.instant;

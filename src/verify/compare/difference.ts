@@ -1,4 +1,4 @@
-/** A table, a topic or a stub. */
+/** A destination that the service writes to: a table, a Kafka topic or an HTTP stub. */
 export interface Place {
   readonly kind: 'table' | 'topic' | 'stub';
   readonly name: string;
@@ -28,7 +28,7 @@ export type Difference = { readonly place: Place } & (
       }[];
     }
 ) & {
-    /** How many items the place has. Allowed duplicates count once. */
+    /** The number of items in the table, topic or stub. Allowed duplicates count once. */
     readonly count: { readonly found: number; readonly expected: number };
   };
 
@@ -66,7 +66,10 @@ export interface Question {
   readonly differences: readonly Difference[];
 }
 
-/** A place or field that the checker normalizes or ignores based on evidence. `field` is null for the whole place. */
+/**
+ * A table, topic, stub or field that the checker normalizes or ignores based on evidence. If `field` is null, all
+ * fields are affected.
+ */
 export interface IgnoredItem {
   readonly place: Place;
   readonly field: string | null;

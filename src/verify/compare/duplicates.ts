@@ -9,7 +9,10 @@ const maskIds = (cell: Cell): Cell => ({
   parts: cell.parts.map((part) => (part.id === null ? part : wildcardPart(part.text))),
 });
 
-/** A key for the content of a fact. It keeps the real ids, and the real times if `keepsTimes`. */
+/**
+ * Returns a deduplication key for a fact. It includes the actual ids, and also the actual timestamps if `keepsTimes` is
+ * set.
+ */
 const contentKey = (fact: Fact, keepsTimes = false): string =>
   JSON.stringify([
     normalizeFact(fact),

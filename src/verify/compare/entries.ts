@@ -176,7 +176,7 @@ function addText(leaves: Leaf[], at: Position, text: string | null, depth: numbe
   else addJson(leaves, at, json, depth + 1);
 }
 
-/** Also reads JSON in Base64, which is how Go writes a payload inside an envelope. */
+/** Parses JSON, including Base64-encoded JSON, which is how Go serializes a payload inside an envelope. */
 function parseJson(text: string): unknown {
   const json = /^eyJ[\w+/-]+=*$/.test(text) ? Buffer.from(text, 'base64').toString('utf8') : text;
   if (!/^\s*[[{"]/.test(json)) return undefined;

@@ -98,7 +98,10 @@ const isOtherKey = ({ expected, found }: ChangedField): boolean =>
   found !== undefined &&
   normalizeCell(expected) !== normalizeCell(found);
 
-/** Returns null if the fact has no primary key, or if the key contains an id with no known counterpart. */
+/**
+ * Returns the fact's primary key with its ids translated. Returns null if it has no key, or if an id has no known
+ * counterpart.
+ */
 function primaryKey({ entry, cells }: Fact, rename: (id: string) => string | undefined): string | null {
   const keys = cells.filter(({ leaf }) => leaf.column?.isKey);
   const ids = keys.flatMap(cellIds).map(rename);

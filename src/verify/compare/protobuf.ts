@@ -9,7 +9,7 @@ export interface ProtobufField {
 /** Real field numbers are small. Requiring that keeps most other bytes from being read as a message. */
 const MAX_FIELD = 2047;
 
-/** Returns null if the bytes are not a valid message. */
+/** Parses a Protobuf message into fields. Returns null if the bytes are not a valid message. */
 export function protobufFields(bytes: Buffer): ProtobufField[] | null {
   const fields: ProtobufField[] = [];
   const tags = new Map<number, number>();

@@ -43,7 +43,7 @@ export class Seed {
     return values;
   }
 
-  /** The entries of `state`, without the seed rows that it and all of `others` still have. */
+  /** Returns the entries in `state`, excluding seed rows that are unchanged both there and in all of `others`. */
   entries(state: State, others: readonly State[], isWanted: (table: Table) => boolean): Entry[] {
     const rows = state.tables.filter(isWanted).flatMap((table) => {
       const own = this.delta(table);

@@ -152,7 +152,7 @@ export class StateChecker {
     return diagnose({ ...this.compareLeniently(whole, found), roles: this.roles, entries, before, after, touched });
   }
 
-  /** Whether the input changes the place in the baseline. */
+  /** Whether the input changes this table, topic or stub in the baseline. */
   isTouched(place: Place): boolean {
     const [first, last] = [this.runs[0]?.[0], this.runs[0]?.at(-1)];
     const changes = first && last ? this.compareLeniently(first, last).mismatches : [];
@@ -175,7 +175,7 @@ export class StateChecker {
     return isUnset ? [...new Set(toDifferences(comparison, expected).flatMap(ignoreEntriesFor))] : [];
   }
 
-  /** Returns the places and fields that comparisons so far have normalized or ignored based on evidence. */
+  /** Returns everything that comparisons so far have normalized or ignored based on evidence. */
   ignoredItems(): IgnoredItem[] {
     return [...this.ignoredByKey.values()].sort(
       (one, other) => comparePlaces(one.place, other.place) || compareStrings(one.field ?? '', other.field ?? ''),

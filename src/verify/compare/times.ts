@@ -1,11 +1,11 @@
-// Two times match if they are equal, or at the same distance from some moment in their respective runs. So "now + 2
-// hours" matches "now + 2 hours" in a later run, but not "now + 4 hours".
+// Two timestamps match if they are equal, either in absolute terms or relative to their own runs. So "now + 2 hours"
+// matches "now + 2 hours" in a later run, but not "now + 4 hours".
 
 import type { Period } from '../model/state.js';
 import type { Part } from './facts.js';
 import { addTo } from './groups.js';
 
-/** The parts of one field, or of one word of it, in one state. */
+/** The value parts of a field, or of a single word in that field, from one state. */
 export interface TimedParts {
   readonly field: string;
   readonly parts: readonly Part[];

@@ -74,7 +74,7 @@ export class DatabaseGroup {
     return tables.flat();
   }
 
-  /** Returns null if a table was locked. */
+  /** Takes a snapshot of the rows in every database. Returns null if a table was locked. */
   async snapshotRows(): Promise<RowSnapshot[] | null> {
     const snapshots = await this.#forEachMember(({ database }) => database.snapshotRows());
     return snapshots.every((rows) => rows !== null) ? snapshots : null;

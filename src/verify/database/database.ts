@@ -111,7 +111,7 @@ export class Database {
     return this.#retryWhileLocked(read, mayBeLocked);
   }
 
-  /** Returns null if a table was locked. */
+  /** Takes a snapshot of all rows. Returns null if a table was locked. */
   snapshotRows(): Promise<RowSnapshot | null> {
     return this.#use(snapshotRows);
   }

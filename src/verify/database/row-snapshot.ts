@@ -10,7 +10,7 @@ const tablesQuery = `SELECT c.oid::regclass::text, (SELECT coalesce(string_agg(q
     FROM pg_attribute WHERE attrelid = c.oid AND attnum > 0 AND NOT attisdropped AND attgenerated = '')
   FROM pg_class c WHERE ${isUserTable} AND c.relkind = 'r' ORDER BY c.oid`;
 
-/** Returns null if a table was locked. */
+/** Takes a snapshot of all rows. Returns null if a table was locked. */
 export async function snapshotRows(connection: ServerConnection): Promise<RowSnapshot | null> {
   const tables = (await connection.runInternal(tablesQuery)).rows;
   const selects = tables.map(([table]) => `SELECT ARRAY(SELECT (t.*)::${table} FROM ONLY ${table} t)::text`);

@@ -9,7 +9,7 @@ import type { RunRole } from '../../servers/wire/postgres-proxy/upstream.js';
 /** The capture group is the run name. */
 const namePattern = '^(inbox_sim_[0-9a-f]{24})_(?:service|superuser)$';
 
-/** Returns null if the user is not a superuser and so cannot create these roles. */
+/** Creates the PostgreSQL roles for a run. Returns null if the user is not a superuser and so cannot create them. */
 export async function createRunRole(admin: ServerConnection, run: string): Promise<RunRole | null> {
   const { rows } = await admin.runInternal('SELECT rolsuper FROM pg_roles WHERE rolname = current_user');
   if (rows[0]?.[0] !== 't') return null;

@@ -48,7 +48,7 @@ export class TableReader {
   #preparedOn: ServerConnection | null = null;
 
   /**
-   * Returns null if a table was locked or the schema changed, in which case the caller retries.
+   * Reads all tables. Returns null if a table was locked or the schema changed, in which case the caller retries.
    * @throws CannotVerify 'too-many-rows'
    */
   async read(connection: ServerConnection, address: ServerAddress): Promise<Table[] | null> {

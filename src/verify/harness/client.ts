@@ -30,7 +30,7 @@ export class Client {
     this.#saved.clear();
   }
 
-  /** Returns the reply, or null if the input is a record. */
+  /** Sends an input and returns its reply, or null for a Kafka record. */
   async send(input: Input, instance: ServiceInstance): Promise<Reply | null> {
     const { resources } = this.servers;
     if (input.kind === 'send') return this.produce(input).then(() => null);

@@ -101,7 +101,7 @@ export class Harness {
     return lines.filter((line, at) => line !== lines[at - 1]).slice(-logLines);
   }
 
-  /** Makes the next `pause` throw. */
+  /** Fails the run: the next `pause` call throws this error. */
   fail(error: unknown): void {
     this.#failed.abort(error);
   }
@@ -261,7 +261,10 @@ export class Harness {
     this.first.instance.thaw();
   }
 
-  /** With `takesOver`, Kafka treats the first instance as dead: its group members and transactions expire. */
+  /**
+   * Starts a second instance. With `takesOver`, Kafka treats the first one as dead: its group members and transactions
+   * expire.
+   */
   async startSecondInstance(takesOver: boolean): Promise<void> {
     await this.pause();
     if (takesOver) await this.#beforeStart();

@@ -60,7 +60,7 @@ export class KafkaView {
   readonly #openTransactions = new Map<number, Appended[]>();
   #hasSkipped = false;
 
-  /** Returns whether the event is progress: a committed offset has moved forward. */
+  /** Applies a broker event. Returns true if a committed offset advanced, which counts as progress. */
   apply(event: BrokerEvent): boolean {
     switch (event.kind) {
       case 'topic-created':

@@ -7,7 +7,7 @@ export interface Reply {
   /** An excerpt of the body, or the reason why there was no response. */
   readonly body: string;
   readonly isCommand?: true;
-  /** The status is 2xx, and the body reports a failure. */
+  /** Set if the body reports a failure despite a 2xx status. */
   readonly hasError?: true;
 }
 

@@ -53,7 +53,7 @@ export class Supervisor {
     if (!this.instance.isRunning(process)) this.instance.start(process);
   }
 
-  /** SIGKILL is sent before this returns. */
+  /** Kills all processes. SIGKILL is sent synchronously. */
   kill(): Promise<void> {
     this.#cancelRestarts();
     return this.instance.kill();

@@ -4,7 +4,7 @@ import { timing } from '../model/timing.js';
 /** A server that listens on `localhost` may be bound to either address. */
 const loopbacks = ['127.0.0.1', '::1'];
 
-/** Returns null if nothing accepts the connection. */
+/** Connects to a loopback port. Returns null if nothing accepts the connection. */
 export async function connectToLoopback(port: number): Promise<Socket | null> {
   for (const host of loopbacks) {
     const socket = connect({ host, port, timeout: timing.reread });

@@ -100,7 +100,10 @@ export class ServiceInstance {
     return inside;
   }
 
-  /** Rejects with the signal's reason if it is aborted. @throws CannotVerify if the command fails. */
+  /**
+   * Runs a setup command. Rejects with the signal's reason if it is aborted.
+   * @throws CannotVerify if the command fails.
+   */
   async runSetup(step: Command, signal: AbortSignal): Promise<void> {
     const port = await this.#reservePort();
     signal.throwIfAborted();
@@ -117,7 +120,7 @@ export class ServiceInstance {
     );
   }
 
-  /** Does nothing after {@link close}, which a restart may race with. */
+  /** Starts a process. Does nothing after {@link close}, because a restart may race with it. */
   start(name: string): void {
     const process = present(
       this.#service.processes.find((each) => each.name === name),
@@ -228,7 +231,7 @@ export class ServiceInstance {
   #spawn({ run, cwd, env, database }: Command, lookup: Lookup, output: string): RunningCommand {
     if (this.#service.isolate && !this.#namespace) throw new Bug('the instance has no namespace');
     const { command, variables } = fillCommand(run, lookup);
-    // A command without a database does not get the shared variables that name one.
+    // A command without a database does not receive the shared variables that refer to a database.
     const own = Object.entries({ ...this.#service.env, ...env })
       .filter(([, value]) => database !== null || canFill(value, lookup))
       .map(([key, value]) => [key, fillTemplate(value, lookup)]);

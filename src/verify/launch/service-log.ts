@@ -91,7 +91,7 @@ export class ServiceLog {
     this.#sources.clear();
   }
 
-  /** Reads what the event loop has not yet seen. One read empties a pipe. */
+  /** Synchronously reads any pending output. One read is enough to empty the pipe. */
   #drain(source: Source): void {
     if (source.socket.destroyed) return;
     const bytes = Buffer.allocUnsafe(64 * 1024);

@@ -30,7 +30,10 @@ export function requestTargets({ input }: Service): string[] {
   return [...new Set(input.flatMap((each) => (isRequest(each) ? each.to : [])))];
 }
 
-/** If the key contains a saved value, its template is hashed, because the value may differ between runs. */
+/**
+ * Returns the record's partition. If the key contains a saved value, its template is hashed instead, because the value
+ * may differ between runs.
+ */
 export function choosePartition({ partition, key, binary }: SendInput, partitions: number): number {
   return partition ?? (key === null ? 0 : murmur2Partition(contentToBytes(key, binary?.includes('key')), partitions));
 }
@@ -65,7 +68,7 @@ export function inputValues(input: Input | undefined): string[] {
   return flattenValue('', content).flatMap(({ text }) => (text === null || isTrivialValue(text) ? [] : text));
 }
 
-/** The values in the body of an input that no other input has. */
+/** Returns the values that occur only in this input's body. */
 export function uniqueInputValues({ input }: Service, index: number): string[] {
   const others = new Set(input.toSpliced(index, 1).flatMap(inputValues));
   return inputValues(input[index]).filter((value) => !others.has(value));

@@ -125,7 +125,7 @@ export interface ScheduleResult {
 
 /** What the baseline revealed about the service. */
 export interface BaselineSummary {
-  /** All fault points in order, including those that get no schedules because equivalent ones do. */
+  /** All fault points in order, including those skipped because an equivalent one is tested. */
   readonly sites: readonly FaultPoint[];
   readonly groups: readonly { readonly group: string; readonly topics: readonly string[] }[];
   /** The fault points that get schedules. Schedule ids number them from 1. */

@@ -144,7 +144,7 @@ export function scheduleTrigger({ feed, faults: [fault] }: Schedule): Trigger {
   return fault ? triggerByFault[fault.kind] : feed.way === 'twice' ? 'repeat' : 'overlap';
 }
 
-/** Returns null if the first fault does not target a side effect. */
+/** Returns the first fault's injection point, or null if that fault does not target a side effect. */
 export function firstFaultPoint({ faults: [first] }: Schedule): FaultPoint | null {
   return first && 'site' in first ? first.site : null;
 }

@@ -45,7 +45,7 @@ export interface Column {
   /** The `pg_type` name, such as `int8` or `timestamptz`. A domain has its base type, and every enum is `enum`. */
   readonly type: string;
   readonly isKey: boolean;
-  /** The sequence of an identity column or of a default with `nextval`. */
+  /** The sequence behind an identity column or a `nextval` default. */
   readonly sequence: string | null;
   readonly references: { readonly table: string; readonly column: string } | null;
 }

@@ -46,7 +46,7 @@ export const timing = {
   /** If startup takes at least this long, instances are reused across schedules. */
   slowStart: 1500,
   request: 30_000,
-  /** A consumer's requests queue behind its fetch, so no fetch waits longer than this. */
+  /** The maximum fetch wait time. It is short, because a consumer's other requests queue behind its fetch. */
   fetchWait: 100,
   /** The maximum backoff before an exited process is restarted. */
   restartPause: 2000,

@@ -8,8 +8,8 @@ import { sideEffectKey } from '../model/side-effect.js';
 import type { Service } from '../service-file/service.js';
 
 /**
- * Faults are injected into at most this many inputs with the same side effects, and this many identical side effects
- * per input.
+ * Limits on redundant fault points. `inputs` caps the inputs with the same side effects, and `changes` caps the
+ * identical side effects per input.
  */
 const maxSimilar = { inputs: 2, changes: 3 };
 

@@ -95,7 +95,7 @@ function planProcessKills(site: FaultPoint, { processes }: Service): ScheduleDra
   return processes.map(({ name }) => singleFaultPlan({ kind: 'kill-process', site, process: name }));
 }
 
-/** A server restarts after the first input, when the service has opened its long-lived connections. */
+/** Plans server restarts. They happen after the first input, once the service has opened its long-lived connections. */
 function planServerRestarts({ service, baseline, faultPoints }: PlanningContext): Schedule[] {
   const changes = faultPoints.byInput.flat().map(({ site }) => site.change.kind);
   const uses = {

@@ -4,7 +4,7 @@ import { containsValue, referencedTables } from '../model/statement.js';
 import { backlogFeed, splitIntoBacklogs } from './backlogs.js';
 import type { PlanningContext, ScheduleDraft } from './planning.js';
 
-/** A smaller number may be the id or the offset of another record. */
+/** The smallest number that can identify an input. A smaller one could be another record's id or offset. */
 const minDistinctiveNumber = 20;
 
 /**

@@ -75,7 +75,7 @@ function commitFaultPoints({ faultPoints }: PlanningContext, input: number): Fau
   return (faultPoints.byInput[input] ?? []).flatMap(({ site }) => (site.change.kind === 'commit' ? site : []));
 }
 
-/** One pair for each kind of conflict between two kinds of input. */
+/** Picks the inputs to race: one pair for each combination of conflict kind and input kinds. */
 function findRacePairs(planning: PlanningContext): RacePair[] {
   const { service, baseline } = planning;
   const inputs = [...service.input.keys()].slice(0, raceLimits.inputs);

@@ -62,7 +62,9 @@ export class Goal {
     return this.#lastComparison.match === 'undone' && !this.mayBeUndone ? 'stalled' : this.#lastComparison.match;
   }
 
-  /** The records that may still be handled, or handled again. */
+  /**
+   * Returns the consumer lags that do not occur in the baseline. Those records may still be processed or redelivered.
+   */
   lags(): Lag[] {
     return this.harness.journal.lags().filter((lag) => !isBaselineLag(lag, this.after.lagging));
   }

@@ -23,7 +23,7 @@ function precedingInputs({ inputs }: OverlapFeed): number[] {
   return [...Array(Math.max(...inputs)).keys()].filter((input) => !inputs.includes(input));
 }
 
-/** Returns the input order for the control run of a rejected record: the same inputs without that record. */
+/** Returns the control run's input order: the same inputs, without the rejected record. */
 export function orderWithout(feed: OverlapFeed, rejectedInput: number): InputOrder {
   return { inputs: [...precedingInputs(feed), ...feed.inputs.filter((input) => input !== rejectedInput)] };
 }
@@ -97,7 +97,7 @@ export class OverlapDriver extends ScheduleDriver {
     return this.reordered ?? 'same';
   }
 
-  /** Like `#feedRace`, returns whether the inputs actually overlapped. */
+  /** Sends the inputs as a backlog. Returns whether they actually overlapped. */
   async #feedBacklog(): Promise<boolean> {
     const { harness, feed } = this;
     const [fault] = this.schedule.faults;

@@ -109,8 +109,9 @@ export async function restartAndWaitForRecovery(
 }
 
 /**
- * After a restart with every record committed, pending work can only be in the tables. So there is none if they equal a
- * baseline checkpoint. This does not hold if the service may keep work or leases elsewhere, such as in Redis.
+ * Whether the service is known to have no pending work. After a restart with all offsets committed, that is the case if
+ * the tables equal a baseline checkpoint. Always false if the service may keep work or leases elsewhere, such as in
+ * Redis.
  */
 function hasNoPendingWork({ harness, baseline, after }: Goal, before: State, state: State): boolean {
   const equals = (baselineSummary: State) => baseline.checker.hasSameRows(baselineSummary, state);

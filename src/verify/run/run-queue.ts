@@ -55,9 +55,7 @@ export class RunQueue {
     this.#admit();
   }
 
-  /**
-   * Allows one more active schedule while the CPU has spare capacity, and one fewer extra schedule when it does not.
-   */
+  /** Adjusts concurrency: adds an extra slot while the CPU has spare capacity, and removes one otherwise. */
   setSpare(hasSpare: boolean): void {
     const isFull = this.#counts.working >= this.limits.working + this.#extra;
     this.#extra = hasSpare ? this.#extra + Number(isFull) : Math.max(0, this.#extra - 1);

@@ -17,7 +17,7 @@ export interface ScheduleContext extends DriverContext {
   readonly permit: RunPermit;
   /** The resources for a fresh instance, or null if the run may reuse one. */
   readonly fresh: SharedResources | null;
-  /** The entries of the questions already raised by runs on fresh instances. */
+  /** The `entry` of each question already raised by a run on a fresh instance. */
   readonly knownQuestions: ReadonlySet<string>;
   /** Called when the state still differs after the restart and the recovery timeout starts. */
   onUnconfirmed(play: ScheduleRun): void;

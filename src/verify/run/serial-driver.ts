@@ -100,8 +100,9 @@ export class SerialDriver extends ScheduleDriver {
   }
 
   /**
-   * Whether to feed the next input early. A skipped record is lost only when the consumer commits the next one, so the
-   * next one must arrive before a restart redelivers the first. This is allowed only if Kafka keeps the two in order.
+   * Whether to send the next input early, which is allowed only if Kafka keeps the two in order. A skipped record is
+   * lost only when the consumer commits a later offset, so the next record must arrive before a restart causes
+   * redelivery.
    */
   #mayFeedAhead(goal: Goal): boolean {
     const { harness } = this;

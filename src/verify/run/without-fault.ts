@@ -47,7 +47,7 @@ export async function reachWithRecoveryTimeout(
   }
 }
 
-/** Feeds the inputs one at a time. Returns whether the service has committed all records. @throws CannotVerify */
+/** Sends the inputs one at a time. Returns whether the service committed all offsets. @throws CannotVerify */
 export async function feedInOrder(harness: Harness, baseline: Baseline, inputs: readonly number[]): Promise<boolean> {
   for (const [at, input] of inputs.entries()) {
     await harness.feed(input);

@@ -1,4 +1,4 @@
-/** The limits of a service file. The file itself, and each file that it names, has the size limit of a scenario. */
+/** Service file limits. The scenario size limit also applies to the file and to each file that it references. */
 export const serviceLimits = {
   /** Includes the lines of JSONL files. Every schedule waits for each input. */
   inputs: 200,

@@ -29,7 +29,7 @@ export function hasOneOf<T extends { readonly span: Span }>(
   return count === 1;
 }
 
-/** Returns null after reporting an error. */
+/** Reads binary content from `base64` or `file`. On failure, reports an error and returns null. */
 export function linkBytes(read: ParsedBytes, files: ServiceFiles, reader: Reader): Content | null {
   if (!hasOneOf(read, ['base64', 'file'], reader)) return null;
   const bytes = read.file ? files.bytes(read.file) : fromBase64(read.base64?.value ?? '');

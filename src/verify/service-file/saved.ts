@@ -15,7 +15,10 @@ export type SavedValues = ReadonlyMap<string, SavedValue>;
 /** Marks a number that is parsed as a string, because a double would round a 64-bit id. */
 const numberMark = '\u0000#';
 
-/** Returns null if the value is missing from the reply, or is an object, an array, null or an empty string. */
+/**
+ * Extracts a value to save from a reply. Returns null if it is missing, or is an object, an array, null or an empty
+ * string.
+ */
 export function extractSavedValue(
   { from }: SavedPart,
   body: string,

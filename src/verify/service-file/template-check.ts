@@ -87,7 +87,7 @@ function checkTemplateName(
     return databaseTemplateProblems.noDatabases(POSTGRES_PARTS.find((part) => part === rest[0]) ?? 'url');
   const listed = (names: readonly string[]) => names.map((each) => `\${${each}}`).join(', ');
   const siblings = known.filter((each) => each.startsWith(`${root}.`));
-  // A shared prefix would make all siblings look alike.
+  // Ignore the shared prefix when suggesting a name, because it would make all candidates look similar.
   const prefix = siblings.some((each) => each.startsWith(`${root}.${second}.`)) ? `${root}.${second}.` : `${root}.`;
   const parts = siblings.filter((each) => each.startsWith(prefix)).map((each) => each.slice(prefix.length));
   const [similar] =

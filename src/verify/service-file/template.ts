@@ -2,7 +2,7 @@ import { Bug } from '../../common/base/assert.js';
 import { parseTemplate, referencesOf, referenceText } from '../../common/yaml/template.js';
 import type { Template } from './service.js';
 
-/** The value of a name such as `postgres.url`; undefined if there is none. */
+/** Resolves a template name such as `postgres.url`. Returns undefined if it has no value. */
 export type Lookup = (name: string) => string | undefined;
 
 export const POSTGRES_PARTS = [

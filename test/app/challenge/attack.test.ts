@@ -14,7 +14,7 @@ const folder = `${root}/scenarios/challenges`;
 const load = (id: string) => loadFile(readScenario(`${folder}/${id}.yaml`), 'en');
 const attacked = (id: string, texts: PartTexts) => attack(load(id), texts, server);
 
-test('every bundled "mend it" has three right solutions and three wrong ones here', () => {
+test('every bundled fix challenge has three correct and three buggy test solutions', () => {
   const ids = readdirSync(folder).flatMap((name) => (name.endsWith('.yaml') ? name.slice(0, -5) : []));
   const tested = Object.entries(solutions).filter(([, all]) =>
     Object.values(all).every((some) => Object.keys(some).length >= 3),
@@ -30,7 +30,7 @@ describe.each(Object.entries(solutions))('in %s', (id, { right, wrong }) => {
       );
 });
 
-test('a loss is a scenario that shows the attack, and says if it needs other orders', async () => {
+test('a failed solution produces a counterexample scenario, and reports whether it needs different orders', async () => {
   const told = async (texts: PartTexts) => {
     const end = await attacked('save-boris', texts);
     if (end.kind !== 'lost') return end;
@@ -69,12 +69,12 @@ test.each<[PartTexts, string]>([
   [billing(usual, ''), 'null null keep the tables that the challenge checks'],
   [billing(usual, './secret.sql'), ''],
   [billing(['x'.repeat(5000)]), 'code:billing null the text may have at most 4000 characters'],
-])('a mistake names its place: %j', async (texts, start) => {
+])('an error reports its location: %j', async (texts, start) => {
   const end = await attacked('save-boris', texts);
   expect(end.kind === 'mistake' ? `${end.part} ${end.line} ${end.why.en}`.slice(0, start.length) : end).toBe(start);
 });
 
-test('a loss names the line at which the code is stuck', { tags: 'slow', timeout: 60_000 }, async () => {
+test('a failed solution reports the line where the code is stuck', { tags: 'slow', timeout: 60_000 }, async () => {
   expect(await attacked('save-boris', billing(['BEGIN', mark, charge, 'COMMIT', 'commit offset']))).toMatchObject({
     kind: 'lost',
     why: { en: expect.stringMatching(/^Line 2 fails on every attempt, so billing .* says: duplicate key value/) },
@@ -82,7 +82,7 @@ test('a loss names the line at which the code is stuck', { tags: 'slow', timeout
   expect(await attacked('save-boris', {})).not.toHaveProperty('why');
 });
 
-test('a loss tells a forgotten offset from an error of an `on` section', {
+test('a loss distinguishes a missing offset commit from an error in an `on` section', {
   tags: 'slow',
   timeout: 60_000,
 }, async () => {
@@ -98,7 +98,7 @@ test('a loss tells a forgotten offset from an error of an `on` section', {
   ]).toEqual(['billing reached the end of', 'Line 9 fails on every atte', 'lost']);
 });
 
-test('LOCK needs no semicolon, a value can be tested for NULL, and an open transaction gets a remark', {
+test('LOCK needs no semicolon, NULL checks work, and an open transaction produces a note', {
   tags: 'slow',
   timeout: 60_000,
 }, async () => {
@@ -112,14 +112,14 @@ test('LOCK needs no semicolon, a value can be tested for NULL, and an open trans
   expect(ends).toEqual([won, { ...won, remark }]);
 });
 
-test('code as a phone types it wins, and no text becomes YAML', { tags: 'slow', timeout: 60_000 }, async () => {
+test('code typed on a phone wins, and is never interpreted as YAML', { tags: 'slow', timeout: 60_000 }, async () => {
   const typed = ['Begin', '— a note: #1', ...usual.slice(1), 'Select\u00a0‘\ninvariants: []’'].join('\r\n');
   expect(await attacked('save-boris', { 'code:billing': ` \t${typed}`, 'code:nobody': 'x' })).toMatchObject({
     kind: 'won',
   });
 });
 
-test('a solution that the embedded PostgreSQL cannot play is told so', { tags: 'slow', timeout: 60_000 }, async () => {
+test('reports a solution that the embedded PostgreSQL cannot run', { tags: 'slow', timeout: 60_000 }, async () => {
   const code = [
     'BEGIN ISOLATION LEVEL SERIALIZABLE',
     'SELECT 1 FROM inbox WHERE event_id = :event_id',
@@ -136,7 +136,7 @@ test('a solution that the embedded PostgreSQL cannot play is told so', { tags: '
   });
 });
 
-test('a search that is stopped is no win', async () => {
+test('an interrupted search does not count as a win', async () => {
   const end = await attack(load('save-boris'), billing(usual), server, { signal: AbortSignal.abort() });
   expect(end.kind).toBe('undecided');
 });

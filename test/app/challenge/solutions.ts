@@ -1,4 +1,4 @@
-// For each bundled "mend it": solutions that must win, and plausible ones that must lose.
+// For each bundled fix challenge: solutions that must win, and plausible ones that must lose.
 
 import type { PartTexts } from '../../../src/app/challenge/edited-challenge.js';
 

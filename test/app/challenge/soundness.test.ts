@@ -64,7 +64,7 @@ withSlowRows(test, { only: slowRows }).each<Refusal>([
     'an actor would continue after an error',
   ],
 ])(
-  'test refuses %s with %j as %j',
+  'the test command rejects %s with %j as %j',
   (id, from, to, code, message) =>
     inFolder(async (cwd) => {
       const text = readFileSync(pathOf(id), 'utf8');
@@ -79,7 +79,7 @@ withSlowRows(test, { only: slowRows }).each<Refusal>([
   60_000,
 );
 
-test('only the goal wins, and only with the faults that the challenge allows', async () => {
+test('a win requires reaching the goal using only the allowed faults', async () => {
   const server = openServer();
   const loaded = loadFile(readScenario(pathOf('twice-without-a-crash')), 'en');
   const start = await runWithoutMoves(loaded, server);

@@ -37,7 +37,7 @@ function withSteps(steps: string) {
 }
 
 describe('an edited run', () => {
-  it('does not take a new harm for the violation that the lesson shows', async () => {
+  it('distinguishes a new violation from the one that the lesson demonstrates', async () => {
     const source = { lesson: 'kafka-from-zero' };
     const lost: Edit = { kind: 'fault', at: point(6, 'sql', 1, 'billing'), fault: 'lost-request' };
     expect((await shown({ source, edits: [lost] })).picture.end.summary.en).toBe('Your changes broke the program.');
@@ -45,7 +45,7 @@ describe('an edited run', () => {
     expect((await shown({ source, edits: [harmless] })).picture.end.summary.en).toContain('both with and without');
   });
 
-  it('takes a fault on each operation of a Kafka transaction', async () => {
+  it('accepts a fault on each operation of a Kafka transaction', async () => {
     const source = { text: readFileSync('test/page/kafka-parts.yaml', 'utf8') };
     const { targets } = await shown({ source });
     expect(targets.filter(({ possible }) => possible.includes('lost-reply')).map(({ name }) => name)).toEqual(
@@ -84,7 +84,7 @@ describe('an edited run', () => {
     expect([kept.trace.verdict, kept.trace.final]).toEqual(['as-announced', trace.final]);
   });
 
-  it('keeps the edits that fit another variant, and names the others', async () => {
+  it('keeps the edits that apply to another variant, and lists those that do not', async () => {
     const { notices, verdict, steps } = await shown({
       variant: 'no-inbox',
       edits: [{ ...crash, at: point(5, 'tryInbox') }, crash],
@@ -114,7 +114,7 @@ describe('an edited run', () => {
     ]);
   });
 
-  it('hits an operation that follows a lock wait, and lets an actor go first', async () => {
+  it('injects a fault into an operation after a lock wait, and lets an actor run first', async () => {
     const source = withSteps(`
       - publisher: { produce: event-ticket-900 }
       - guest: BEGIN
@@ -149,7 +149,7 @@ describe('an edited run', () => {
     ]);
   });
 
-  it('refuses damaged edits, and leaves out impossible ones', async () => {
+  it('rejects malformed edits, and drops edits that cannot be applied', async () => {
     const damaged = [
       null,
       [null],
@@ -182,7 +182,7 @@ describe('an edited run', () => {
 describe('a query', () => {
   const ask = (at: number, sql: string) => query({ spec: lesson, at, database: 'history', sql }, context);
 
-  it('sees the rows committed at its moment, and changes nothing', async () => {
+  it('sees the rows committed at the selected moment, and changes nothing', async () => {
     expect((await ask(8, 'SELECT * FROM inbox;')).rows).toEqual([]);
     expect((await ask(9, "INSERT INTO inbox VALUES ('mine')")).tag).toBe('INSERT 0 1');
     expect(await ask(9, 'SELECT * FROM inbox')).toEqual({

@@ -14,7 +14,7 @@ function crashAt(step: number) {
   return playMoves({ source: { lesson: 'make-boris-pay-twice' }, moves: [{ at, fault: 'crash-before' }] }, context);
 }
 
-test('a move gets its score, and the operations that are left', async () => {
+test('a move returns its score and the remaining operations', async () => {
   expect(await crashAt(3)).toMatchObject({ isWon: false, moves: 1 });
   const { isWon, operations } = await crashAt(4);
   const faults = ['crash-before', 'crash-after'];
@@ -29,7 +29,7 @@ test('a move gets its score, and the operations that are left', async () => {
   ]);
 });
 
-test('a loss comes with the picture of its attack, and a mistake with none', async () => {
+test('a loss includes a diagram of the attack, and a code error does not', async () => {
   const source = { lesson: 'save-boris' };
   const { end, picture } = await attackCode({ source, texts: {} }, context);
   expect(end).toMatchObject({ kind: 'lost', faults: 1 });
@@ -40,7 +40,7 @@ test('a loss comes with the picture of its attack, and a mistake with none', asy
   });
 });
 
-test('code that does no work is told what is missing', async () => {
+test('reports what is missing if the code does nothing', async () => {
   const texts = { 'code:shop': 'BEGIN' };
   const { unmet } = await attackCode({ source: { lesson: 'keep-every-order' }, texts }, context);
   expect(unmet?.en).toContain('orders');

@@ -50,7 +50,7 @@ describe('completion', () => {
     ['steps:\n  - crash: "^"', []],
     ['events:\n  e2: { value: { topic: ^ } }', []],
     ['constructor: { __proto__: { ^', []],
-  ])('offers exactly what fits %j', async (marked, labels) => {
+  ])('offers exactly the valid completions for %j', async (marked, labels) => {
     expect((await at(marked)).suggestions.map(({ label }) => label)).toEqual(labels);
   });
 
@@ -72,7 +72,7 @@ describe('completion', () => {
     ['steps:\n  - fault: { ^ }\n    run: история', 'tryInbox', 'saveOrder'],
     ['processes:\n  p: { program: relay, ^ }', 'strategy', 'on-unknown'],
     ['processes:\n  p: { program: relay, variant: ^ }', 'cdc', 'inbox'],
-  ])('offers only the words of the program in %j', async (marked, own, foreign) => {
+  ])('offers only keywords that the program supports in %j', async (marked, own, foreign) => {
     const labels = (await at(marked)).suggestions.map(({ label }) => label);
     expect([own, foreign].filter((word) => labels.includes(word))).toEqual([own]);
   });
@@ -99,7 +99,7 @@ describe('completion', () => {
     expect(await labels('steps:\n  - A: commit-transaction\n    fault: ^')).toContain('lost-reply');
   });
 
-  it('offers each key of the lessons at its place, with a description in both languages', {
+  it('offers every key that the lessons use where it is valid, with a description in both languages', {
     tags: 'slow',
   }, async () => {
     const seen = new Set<string>();

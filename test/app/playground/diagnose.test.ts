@@ -56,7 +56,7 @@ branches:
     `);
   });
 
-  it('in expectations are warnings, and the text plays with the other expectations', async () => {
+  it('in expectations are warnings, and the scenario runs with the remaining expectations', async () => {
     const text = fromWindows(`${shop}steps:
   - { A: INSERT INTO t VALUES (1), expect: { tables: { d.gone: [] }, count: 2 } }
   - check:
@@ -95,7 +95,7 @@ end:
     `);
   });
 
-  it('point at a step that the embedded PostgreSQL refuses', async () => {
+  it('point to the step that the embedded PostgreSQL does not support', async () => {
     const text = fromWindows(`${shop.replace('{ A:', '{ B: { database: d }, A:')}steps:
   - A: BEGIN ISOLATION LEVEL SERIALIZABLE
   - A: SELECT * FROM t

@@ -19,7 +19,7 @@ function searched(change: Partial<Parameters<typeof search>[0]>, stopsAt = (_: S
   );
 }
 
-test('reports the same words and numbers as the command', async () => {
+test('reports the same messages and counts as the CLI', async () => {
   const lesson = 'split-transaction-bug';
   const { report, ...result } = await searched({ source: { lesson }, faults: ['lost-reply'] });
   const { heading, verdict, shortest, matrix, statistics } = report.en;
@@ -34,13 +34,13 @@ test('reports the same words and numbers as the command', async () => {
   expect(result).toMatchObject({ verdict: 'breaks', endedBy: null, wrongVariant: null });
 });
 
-test("calls a lesson's own crash a crash, and gives its reader no advice on lines", async () => {
+test("describes a lesson's scripted crash as a crash, and omits advice about source lines", async () => {
   const { report } = await searched({ source: { lesson: 'kafka-from-zero' } });
   expect(report.en.shortest?.title).toContain("the scenario's own crash");
   expect(JSON.stringify(report.en)).not.toMatch(/\bline \d|without any fault/i);
 });
 
-test('offers a wrong variant if the program holds, and never says that a wrong one holds', async () => {
+test('suggests a buggy variant if the program passes, and never reports a buggy one as passing', async () => {
   const variant = 'split-inbox-first';
   expect(await searched({ faults: [] })).toMatchObject({ verdict: 'holds', wrongVariant: { name: variant } });
   const missed = await searched({

@@ -41,7 +41,7 @@ describe('run', () => {
     expect((await cli(['run', 'duplicate-900'], { env })).out).toBe(transcript('duplicate-900.en.txt'));
   });
 
-  test('FORCE_COLOR colours a pipe, NO_COLOR does not, and the text is the same', async () => {
+  test('FORCE_COLOR enables color in a pipe, NO_COLOR disables it, and the text is the same', async () => {
     const coloured = await cli(['run', 'duplicate-900'], { env: { PATH: process.env.PATH, FORCE_COLOR: '1' } });
     expect(coloured.out).toContain('\u001b[32m+ event-ticket-900\u001b[39m');
     // biome-ignore lint/suspicious/noControlCharactersInRegex: the escape sequences are what is taken away.
@@ -51,7 +51,7 @@ describe('run', () => {
     );
   });
 
-  test('--tables changed leaves out what did not change, none leaves out all tables', async () => {
+  test('"--tables changed" omits unchanged data, and "--tables none" omits all tables', async () => {
     const changed = await cli(['run', 'two-events-901', '--tables', 'changed']);
     const none = await cli(['run', 'two-events-901', '--tables', 'none']);
     const headings = (text: string) =>
@@ -60,7 +60,7 @@ describe('run', () => {
     expect(headings(none.out)).toEqual([]);
   });
 
-  test('a wrong variant passes if the scenario expects its violations', async () => {
+  test('a buggy variant passes if the scenario expects its violations', async () => {
     const { code, out } = await cli(['run', 'duplicate-900', '--variant', 'no-inbox', '--tables', 'none']);
     expect(code).toBe(0);
     expect(out).toContain(
@@ -68,7 +68,7 @@ describe('run', () => {
     );
   });
 
-  test('the report tells what really happened to the offset', async () => {
+  test('the report shows what actually happened to the offset', async () => {
     const { code, out } = await cli([
       'run',
       'commit-lost-in-network',
@@ -114,7 +114,7 @@ describe('run', () => {
     });
   });
 
-  test('with many records, the first units are shown, the rest is summarised, and long tables are cut', async () => {
+  test('with many records, shows the first units of work, summarizes the rest and truncates long tables', async () => {
     await inFolder(async (folder) => {
       const steps = '  - publisher: {produce: {event: e1, count: 100}}\n  - run: {process: p, until: idle}';
       writeFileSync(join(folder, 'many.yaml'), smallWorld(steps, 'invariants: [one-row-per-event]'));
@@ -126,7 +126,7 @@ describe('run', () => {
     });
   });
 
-  test('SQL that the embedded PostgreSQL cannot run is refused with the reason and the step', async () => {
+  test('rejects SQL that the embedded PostgreSQL cannot run, and reports the reason and the step', async () => {
     await inFolder(async (folder) => {
       const steps =
         '  - publisher: {produce: e1}\n  - publisher: {produce: e2}\n  - run: {process: p, until: idle}\n  - A: BEGIN ISOLATION LEVEL REPEATABLE READ\n  - A: SELECT * FROM inbox\n  - B: SELECT * FROM inbox\n  - A: COMMIT';
@@ -197,7 +197,7 @@ describe('--out', () => {
     ['missing/report.txt', 'missing/report.txt cannot be written: there is no such file or folder'],
     ['folder', 'folder is a folder; --out needs the name of a file'],
     ['file/report.txt', 'file/report.txt cannot be written: a part of the path is not a folder'],
-  ])('%s is refused, and nothing is left behind', async (target, message) => {
+  ])('rejects %s and leaves no files behind', async (target, message) => {
     await inFolder(async (folder) => {
       mkdirSync(join(folder, 'folder'));
       writeFileSync(join(folder, 'file'), 'here');
@@ -211,7 +211,7 @@ describe('--out', () => {
     });
   });
 
-  test('a read-only folder is refused', { tags: 'posix' }, async (context) => {
+  test('rejects a read-only folder', { tags: 'posix' }, async (context) => {
     // Root ignores permissions, but no user can write to /proc.
     const target = process.getuid?.() === 0 ? '/proc/report.txt' : 'locked/report.txt';
     await inFolder(async (folder) => {
@@ -313,7 +313,7 @@ describe('usage errors', () => {
     expect(await cli(['run', '/dev/zero'])).toEqual({ code: 2, signal: null, out: '', err });
   });
 
-  test('an invalid scenario gets its file, line, column, caret and suggestion in one message', async () => {
+  test('an invalid scenario is reported in one message with the file, line, column, caret and suggestion', async () => {
     await inFolder(async (folder) => {
       writeFileSync(
         join(folder, 'bad.yaml'),
@@ -342,7 +342,7 @@ More about it, with examples: inbox-sim explain wrong-value
     ['binary.yaml', Buffer.from([0xff, 0xfe, 0x00]), 'is not UTF-8 text; save it as UTF-8'],
     ['large.yaml', '#'.repeat(2 * 1024 * 1024 + 1), 'is 2.0 MiB; the limit for a scenario is 2 MiB'],
     ['empty.yaml', '', 'the file contains no scenario'],
-  ])('%s is refused as a whole', async (name, content, message) => {
+  ])('%s is rejected entirely', async (name, content, message) => {
     await inFolder(async (folder) => {
       writeFileSync(join(folder, name), content);
       const { code, out, err } = await cli(['run', name], { cwd: folder });
@@ -403,7 +403,7 @@ describe('a package whose data directory is damaged', { tags: 'slow' }, () => {
           cwd: folder,
         }),
       );
-      // A longer command moves the lines that stand at the right.
+      // A longer command shifts the right-aligned lines.
       const flush = (text: string) => text.replace(/^ +(?=New term)/gm, '');
       expect({ code, out: flush(out), err }).toEqual({
         code: 0,

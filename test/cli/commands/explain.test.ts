@@ -27,7 +27,7 @@ describe('explain', () => {
     expect(out).toContain('\n\nIt also comes up in these lessons:\n  dead-letter-topic · ');
   });
 
-  test('a term that is also a key comes first, and a colon asks for the key', async () => {
+  test('a term is shown before a key of the same name, and a colon selects the key', async () => {
     const [term, key] = await Promise.all([cli(['explain', 'group']), cli(['explain', 'group:'])]);
     expect(term.out).toMatch(/^consumer group · term\n/);
     expect(term.out).toContain('explain group:\n');
@@ -35,7 +35,7 @@ describe('explain', () => {
     expect(key.out).toMatch(/^group · scenario key\n/);
   });
 
-  test('words that only the lessons have', async () => {
+  test('words that appear only in lessons', async () => {
     expect(await cli(['explain', 'ноутбуком', '--lang', 'ru'])).toEqual({
       code: 0,
       signal: null,

@@ -35,13 +35,13 @@ describe('inbox-sim without a command', () => {
     expect(alone.code).toBe(0);
   });
 
-  test('leads to the next lesson, and remembers it and the place in the course', { tags: 'slow' }, async () => {
+  test('opens the next lesson, and saves it along with the position in the course', { tags: 'slow' }, async () => {
     await inFolder(async (cwd) => {
       const terminal = new OnTerminal([], { cwd });
       await terminal.shown(/\(0 of 11 lessons done, ~90 min left\)[\s\S]*next lesson: Kafka from zero[\s\S]*↑ ↓/);
       terminal.choose(entries.next);
       await terminal.shown(/Kafka from zero.*\. How do you want to take it\?[\s\S]*↑ ↓/);
-      // Up from the quiz, to watch it.
+      // Move up from the quiz entry to watch the lesson instead.
       terminal.press('\u001b[A\r');
       await terminal.shown(/\$ inbox-sim run kafka-from-zero[\s\S]*q quit/);
       terminal.press('a');
@@ -106,11 +106,11 @@ describe('inbox-sim without a command', () => {
     ['poison', 'ядовитая', 'poison-record'],
     ['dlq', 'DLQ', 'dead-letter-topic'],
     ['rebalance', 'ребаланс', 'second-consumer-joins'],
-  ])('its search knows %s and %s', (english, russian, lesson) => {
+  ])('the search finds %s and %s', (english, russian, lesson) => {
     for (const word of [english, russian]) expect(searchLessons(word, courseLessonTexts())).toContain(lesson);
   });
 
-  test('searches the texts of an own course, in any form of a word', async () => {
+  test('searches the text of a custom course, matching inflected word forms', async () => {
     await inFolder(async (cwd) => {
       writeFiles(cwd, { ...ownCourseFiles, 'lessons/last.yaml': ownLesson('last', 'Что будет после ребалансировки?') });
       const terminal = new SimulatedTerminal(['--course', 'course.yaml'], { cwd });
@@ -148,7 +148,7 @@ describe('inbox-sim without a command', () => {
     });
   });
 
-  test('takes an own course: a quiz, and then the file of results', { tags: 'slow' }, async () => {
+  test('supports a custom course, from a quiz to the results file', { tags: 'slow' }, async () => {
     await inFolder(async (cwd) => {
       writeFiles(cwd, ownCourseFiles);
       const terminal = new OnTerminal(['--course', 'course.yaml', '--plain'], { cwd });
@@ -170,7 +170,7 @@ describe('inbox-sim without a command', () => {
   test.each([
     ['take the quiz', false],
     ['watch it', true],
-  ])('offers "%s" by default if it is %s that the questions are answered', async (mode, isAnswered) => {
+  ])('offers "%s" by default (questions answered: %s)', async (mode, isAnswered) => {
     await inFolder(async (cwd) => {
       const questions = courseLessons(bundledCourse())[0]?.questions.slice(isAnswered ? 0 : 1) ?? [];
       const answers = Object.fromEntries(questions.map(({ key }) => [key, 1]));
@@ -202,7 +202,7 @@ describe('inbox-sim without a command', () => {
     });
   });
 
-  test('input at a quiz goes to the lesson, and a progress file that cannot be written stops nothing', {
+  test('quiz input is passed to the lesson, and an unwritable progress file is not fatal', {
     tags: 'slow',
   }, async () => {
     await inFolder(async (cwd) => {

@@ -53,7 +53,7 @@ describe('validate', () => {
     });
   });
 
-  test('as JSON each diagnostic has its code, severity, place and message', async () => {
+  test('each JSON diagnostic has a code, severity, location and message', async () => {
     await inFolder(async (folder) => {
       writeFileSync(join(folder, 'bad.yaml'), bad);
       const { code, out } = await cli(['validate', 'bad.yaml', 'missing.yaml', '--format', 'json'], { cwd: folder });
@@ -98,7 +98,7 @@ describe('validate', () => {
     });
   });
 
-  test('a folder without a scenario is refused', async () => {
+  test('rejects a folder that contains no scenarios', async () => {
     await inFolder(async (folder) => {
       const { code, err } = await cli(['validate', '.'], { cwd: folder });
       expect([code, err]).toEqual([2, 'inbox-sim: . contains no scenarios (.yaml or .yml files)\n']);

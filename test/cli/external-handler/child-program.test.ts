@@ -37,7 +37,7 @@ describe('the contract', () => {
     expect(recordLine({ ...record, value })).toBe(`{"topic":"t","partition":1,"offset":0,"key":"k","value":${json}}\n`);
   });
 
-  test('lets no inherited variable redirect the driver', () => {
+  test('prevents inherited environment variables from redirecting the driver', () => {
     const inherited = { HOME: '/h', PGHOSTADDR: 'x', PGSERVICE: 'x', PGOPTIONS: 'x', DATABASE_URL: 'x' };
     expect(programEnvironment(inherited, { port: 5, user: 'u', password: 'p', database: 'd' })).toEqual({
       HOME: '/h',
@@ -78,7 +78,7 @@ describe('the contract', () => {
   });
 });
 
-test('a program that gives no answer gets advice on what to change', { tags: 'posix' }, async () => {
+test('suggests a fix if the handler does not reply', { tags: 'posix' }, async () => {
   const advice = {
     'exit 3': 'exited with code 3',
     true: 'keep reading its standard input',
@@ -102,7 +102,7 @@ test('a program that gives no answer gets advice on what to change', { tags: 'po
   );
 });
 
-test('a second answer is not taken for the next record', { tags: 'posix' }, async () => {
+test('a second reply is not attributed to the next record', { tags: 'posix' }, async () => {
   const running = start(String.raw`read r; printf 'applied\napplied\n'; sleep 60`);
   expect(await running.handle(record)).toEqual(applied);
   expect(await running.handle(record)).toEqual({ kind: 'garbage', line: 'applied' });

@@ -10,7 +10,7 @@ const history = 'node test/support/programs/history.mjs';
 const unwrapped = (text: string) => text.replace(/\s+/g, ' ');
 
 describe('run --program', () => {
-  test('shows the statements, the answers, the log and the mistake', { tags: 'posix' }, async () => {
+  test('shows the statements, the replies, the log and the bug', { tags: 'posix' }, async () => {
     const command = `DEBUG=1 printf 'port %s \\a\\n' $PGPORT; ${history} no-rows-is-error`;
     const { code, out, err } = await cli(['run', 'duplicate-900', '--program', command]);
     expect([code, err]).toEqual([1, '']);
@@ -40,12 +40,12 @@ describe('run --program', () => {
     expect(out).toContain('Ignored because the correct built-in program fails here too');
   });
 
-  test('gives the author of a program no advice about the steps', { tags: 'posix' }, async () => {
+  test('omits advice about scenario steps for an external handler', { tags: 'posix' }, async () => {
     const { code, out } = await cli(['run', 'duplicate-900', '--program', 'while read r; do echo unknown: no; done']);
     expect([code, out.includes('Not exercised'), out.includes('Add steps')]).toEqual([1, true, false]);
   });
 
-  test('--step plays the program too', async () => {
+  test('--step also runs the external handler', async () => {
     const terminal = new SimulatedTerminal(['run', 'duplicate-900', '--step', '--program', 'exit 7'], { cwd: '.' });
     await terminal.shown(/Your handler runs as history[\s\S]*↑ ↓/);
     terminal.choose(2);
@@ -55,7 +55,7 @@ describe('run --program', () => {
   });
 });
 
-test('test --program leaves out other scenarios, and prints a command that shows the failure', {
+test('test --program skips other scenarios, and prints a command that reproduces the failure', {
   tags: 'posix',
 }, async () => {
   const { code, out, err } = await cli([
@@ -73,7 +73,7 @@ test('test --program leaves out other scenarios, and prints a command that shows
     );
 });
 
-test('compare --program sets the program beside a variant', { tags: 'posix' }, async () => {
+test('compare --program compares the external handler with a variant', { tags: 'posix' }, async () => {
   const { code, out } = await cli([
     'compare',
     'duplicate-900',
@@ -94,7 +94,7 @@ test.each([
   ['test duplicate-900 --program x -u', 'cannot be used with'],
   ['compare duplicate-900 inbox no-inbox --program x', 'name one variant'],
   ['compare duplicate-900 inbox', "missing required argument 'other'"],
-])('refuses %s', async (args, message) => {
+])('rejects %s', async (args, message) => {
   expect(await cli(args.split(' '))).toMatchObject({ code: 2, out: '', err: expect.stringContaining(message) });
 });
 

@@ -1,4 +1,4 @@
-// Own programs on scenarios that are not lessons: other schemas, other event formats, a dead-letter topic.
+// External handlers on custom scenarios: other schemas, other event formats, a dead-letter topic.
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -50,7 +50,7 @@ withSlowRows(test, { except: ['run'] }).each([
   ['run', 'my lesson.yaml', '--program', `${history} swapped-statuses`],
   ['test', 'my lesson.yaml', '--program', `${history} swapped-statuses`],
   ['explore', 'my lesson.yaml', '--max-faults', '0', '--program', `${history} swapped-statuses`],
-])('%s shows a wrong row beside the right one', async (...args) => {
+])('%s shows the incorrect row next to the expected row', async (...args) => {
   const both =
     args[0] === 'check'
       ? new RegExp(`- from_status "a" \\+ from_status "b".* run ${adaptExample("'my lesson.yaml'")}`)
@@ -65,11 +65,15 @@ withSlowRows(test, { except: ['check'] }).each([
   ['run', 'my lesson.yaml', '--program', answering('unknown: todo')],
   ['test', 'my lesson.yaml', '--program', answering('unknown: todo')],
   ['explore', 'my lesson.yaml', '--faults', 'error', '--program', answering('unknown: todo')],
-])('%s excuses nothing where the built-in variant cannot run, and says so', { tags: 'posix' }, async (...args) => {
-  expect(await play(otherSchema, ...args)).toEqual([1, expect.stringContaining('the invariants were checked')]);
-});
+])(
+  '%s ignores no violations if the built-in variant cannot run, and reports this',
+  { tags: 'posix' },
+  async (...args) => {
+    expect(await play(otherSchema, ...args)).toEqual([1, expect.stringContaining('the invariants were checked')]);
+  },
+);
 
-test('check gives no verdict if no invariant judges the program', async () => {
+test('check gives no verdict if no invariant applies to the handler', async () => {
   const text = homework({ invariants: '' }).replace('invariants: []', 'end: {offsets: {g: {t: {0: 1}}}}');
   expect(await play(text, 'check', history, '.')).toEqual([3, expect.stringContaining('Your handler was not checked')]);
 });
@@ -89,7 +93,7 @@ test.each([
   ]);
 });
 
-test('a program gets the headers if its event id is in one', { tags: 'posix' }, async () => {
+test('a handler receives the headers if the event id is in a header', { tags: 'posix' }, async () => {
   const text = homework({ value: '{}, headers: [{ce_id: e1}]' }).replace(
     't: {partitions',
     't: {event-id: header.ce_id, partitions',
@@ -98,7 +102,7 @@ test('a program gets the headers if its event id is in one', { tags: 'posix' }, 
   expect(report).toContain('"key":null,"headers":{"ce_id":"e1"},');
 });
 
-test('a program that floods its log still runs out of time', { tags: 'posix' }, async () => {
+test('a handler that floods its log still times out', { tags: 'posix' }, async () => {
   const args = ['check', 'exec yes >&2', 'my lesson.yaml', '--program-timeout', '300ms'];
   expect(await play(homework({}), ...args)).toEqual([1, expect.stringContaining('did not answer within 300ms')]);
 });

@@ -80,7 +80,7 @@ describe('SQL files next to a scenario', () => {
     ['large.sql', 'too-large'],
     ['latin1.sql', 'not-text'],
     ['nul.sql', 'not-text'],
-  ])('%s is refused: %s', (name, problem) => {
+  ])('rejects %s: %s', (name, problem) => {
     expect(filesBeside(join(inside, 's.yaml'))(name)).toEqual({ problem });
   });
 
@@ -111,7 +111,7 @@ describe('scenario files', () => {
     expect(() => readScenario(join(inside, name))).toThrow(`${join(inside, message)}`);
   });
 
-  test('a large file is refused by its size', () => {
+  test('rejects a file that exceeds the size limit', () => {
     const path = join(inside, 'large.yaml');
     writeFileSync(path, '');
     truncateSync(path, 50 * 1024 * 1024);

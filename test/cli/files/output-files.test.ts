@@ -124,7 +124,7 @@ test.each<[string, Files]>([
   ['notes.txt', { 'notes.txt': 'old' }],
   ['empty.yaml', { 'empty.yaml': '' }],
   ['t.txt', {}],
-])('every format replaces %s, and the format before it', (name, own) =>
+])("every format overwrites %s and the previous format's output", (name, own) =>
   inProject({ 't.yaml': tiny('t'), ...own }, async ({ run }) => {
     const formats = name.endsWith('.txt') ? ['html', 'svg', 'mermaid', 'markdown'] : [];
     for (const format of ['text', 'json', ...formats, 'text', 'text']) {
@@ -133,21 +133,24 @@ test.each<[string, Files]>([
   }),
 );
 
-test('a saved scenario is replaced until it is edited, also one of an earlier release', { tags: 'slow' }, () =>
-  inProject({}, async ({ cwd, run, read }) => {
-    const save = async (text?: string) => {
-      if (text !== undefined) writeFileSync(join(cwd, 'found.yaml'), text);
-      return (await run('explore duplicate-900 --variant no-inbox --max-faults 0 --save found.yaml')).code;
-    };
-    await save();
-    const saved = read('found.yaml');
-    const unmarked = saved.replace(/^# Saved by.*\n.*\n/m, '');
-    expect([await save(), await save(saved.replaceAll('\n', '\r\n')), await save(unmarked)]).toEqual([0, 0, 0]);
-    expect([await save(saved.replace('steps:', '# mine\nsteps:')), await save(`${saved}# mine\n`)]).toEqual([2, 2]);
-  }),
+test(
+  'a saved scenario is overwritten unless it was edited, even if an earlier release saved it',
+  { tags: 'slow' },
+  () =>
+    inProject({}, async ({ cwd, run, read }) => {
+      const save = async (text?: string) => {
+        if (text !== undefined) writeFileSync(join(cwd, 'found.yaml'), text);
+        return (await run('explore duplicate-900 --variant no-inbox --max-faults 0 --save found.yaml')).code;
+      };
+      await save();
+      const saved = read('found.yaml');
+      const unmarked = saved.replace(/^# Saved by.*\n.*\n/m, '');
+      expect([await save(), await save(saved.replaceAll('\n', '\r\n')), await save(unmarked)]).toEqual([0, 0, 0]);
+      expect([await save(saved.replace('steps:', '# mine\nsteps:')), await save(`${saved}# mine\n`)]).toEqual([2, 2]);
+    }),
 );
 
-test('/dev/stdout adds to a log, and keeps the order of the outputs', { tags: ['slow', 'posix'] }, () =>
+test('/dev/stdout appends to a log, and preserves the output order', { tags: ['slow', 'posix'] }, () =>
   inProject({ 'log.sql': 'before\n', 't.yaml': tiny('t'), link: '-> /dev/stdout' }, async ({ cwd, read }) => {
     const line = 'test t.yaml --no-snapshots --reporter default --reporter tap:link';
     expect(await shell(`{ inbox-sim ${line}; echo after; } >> log.sql`, cwd)).toMatchObject({ code: 0 });
@@ -158,7 +161,7 @@ test('/dev/stdout adds to a log, and keeps the order of the outputs', { tags: ['
 withPosixRows(test, ['loop']).each<[string, Files, string]>([
   ['loop', { loop: '-> loop' }, 'loop cannot be written'],
   ['new/', {}, 'new/ is a folder; --out needs the name of a file'],
-])('--out %s is refused', (name, own, message) =>
+])('rejects --out %s', (name, own, message) =>
   inProject(own, async ({ run }) => {
     expect(await run(`run duplicate-900 --out ${name}`)).toMatchObject({
       code: 2,

@@ -44,7 +44,7 @@ test('an included setup runs without warnings, and the verdict names the columns
     expect(out).toMatch(/compared: id, n\.\n +Skipped, because the source lacks them: titel\./);
   }));
 
-test('own entries win, and a generated scenario needs no other file', () =>
+test('local entries override included ones, and a generated scenario is self-contained', () =>
   inProject(common, async (cwd) => {
     const { scenario, file } = load(cwd);
     const base = { source: file.text, scenario, branch: null, variant: null, processes: 1 };

@@ -24,7 +24,7 @@ steps:\n  - A: SELECT 1\nend: { tables: { d.t: ${rows} } }\n`;
 
 // The SQL files are the unedited output of `pg_dump --schema-only` 18.6.
 withSlowRows(test, { except: ['shop'] }).each(['shop', 'queue', 'outbox'])(
-  'the dump "%s" plays the same in both engines',
+  'the dump "%s" produces the same run in both engines',
   async (name) => {
     const cwd = new URL('dumps/', import.meta.url);
     const args = ['run', `${name}.yaml`];
@@ -56,7 +56,7 @@ test('a folder and a file run in order, in both engines', () =>
     }
   }));
 
-test('a saved counterexample plays without the migrations', () => {
+test('a saved counterexample runs without the migration files', () => {
   const text = scenario('[db, seed.sql]')
     .replace('SELECT 1', "INSERT INTO t VALUES ('a')")
     .replace(/end:.*/, `invariants: [{ name: no-a, sql: "SELECT k FROM t WHERE k = 'a'", message: found }]`);
@@ -114,7 +114,7 @@ test.each([
   });
 });
 
-test('--watch follows migrations elsewhere in the project, also while they are invalid', () =>
+test('--watch tracks migrations elsewhere in the project, even while they are invalid', () =>
   inProject({ '.git': '', 'db/1.sql': 'CREATE TABLE t ()', 'sim/s.yaml': scenario('../db') }, async (cwd) => {
     const terminal = new SimulatedTerminal(['test', 'sim', '--watch', '--lang', 'en'], { cwd });
     const next = () => terminal.shown(/q quits\.\s*$/);

@@ -85,14 +85,14 @@ test('workers share the server, but not their locks or snapshots', { tags: 'slow
   }),
 );
 
-test('play takes a server too', { tags: 'slow' }, () =>
+test('the play command also accepts a server', { tags: 'slow' }, () =>
   onMachine(async ({ env, left }) => {
     const { code, out } = await cli(['play', ...local], { env, input: 'SELECT pg_try_advisory_lock(1) AS got\n' });
     expect([code, out, left()]).toEqual([0, expect.stringMatching(/got\s+t\n/), []]);
   }),
 );
 
-test('an invalid scenario leaves nothing', { tags: 'slow' }, () =>
+test('an invalid scenario leaves no files or processes behind', { tags: 'slow' }, () =>
   onMachine(async ({ folder, env, left }) => {
     writeFileSync(join(folder, 'bad.yaml'), 'id: bad\nstpes: []\n');
     const { code, err } = await cli(['run', join(folder, 'bad.yaml'), ...local], { env });
@@ -109,7 +109,7 @@ function withInitdb(folder: string, script: string): string {
   return `${folder}:${process.env.PATH}`;
 }
 
-test('a server that does not start says why, and leaves nothing', () =>
+test('a failed server startup reports the reason and cleans up', () =>
   onMachine(async ({ folder, env, left }) => {
     const PATH = withInitdb(folder, 'echo 12:00 [7] FATAL: No space left on device; echo initdb: removing; exit 1');
     const { code, err } = await cli(['run', 'duplicate-900', ...local], { env: { ...env, PATH } });
@@ -117,7 +117,7 @@ test('a server that does not start says why, and leaves nothing', () =>
     expect(err).toMatch(/^inbox-sim: --postgres local could not start PostgreSQL from \S+: FATAL: No space.*device\n$/);
   }));
 
-test('Ctrl-C ends a start that hangs', { tags: 'slow' }, () =>
+test('Ctrl-C aborts a hung startup', { tags: 'slow' }, () =>
   onMachine(async ({ folder, env, left }) => {
     const PATH = withInitdb(folder, 'while :; do sleep 1; done');
     const child = spawn(process.execPath, [bin, 'play', ...local], { env: { ...env, PATH } });
@@ -133,7 +133,7 @@ test.each([
   ['SIGINT', 130],
   ['SIGTERM', 143],
   ['SIGKILL', null],
-] as const)('%s to the process group leaves nothing', { tags: 'slow' }, (signal, code) =>
+] as const)('sending %s to the process group leaves nothing behind', { tags: 'slow' }, (signal, code) =>
   onMachine(async ({ env, left }) => {
     const child = spawn(process.execPath, [bin, 'play', ...local], { env, detached: true });
     const result = ended(child);

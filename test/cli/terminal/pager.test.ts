@@ -13,7 +13,7 @@ function start(args: readonly string[] = [], env: NodeJS.ProcessEnv = {}): Simul
 const steps = (text: string) => text.match(/^\d(?= {2})/gm)?.join('');
 
 describe('a report that is longer than the screen', () => {
-  test('pauses between steps, and in total shows what a pipe gets', async () => {
+  test('pauses between steps, and shows the same text as piped output', async () => {
     const { out } = await cli(['run', 'duplicate-900']);
     const terminal = start();
     const first = await terminal.shown(paused);

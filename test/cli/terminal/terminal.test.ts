@@ -14,7 +14,7 @@ function stream(part: { isTTY?: boolean; columns?: number; depth?: number }): No
 const terminal = stream({ isTTY: true });
 const pipe = stream({});
 
-describe('width and colour', () => {
+describe('width and color', () => {
   test.each([
     ['a terminal', terminal, {}, false, { columns: 100, color: 1 }],
     ['a narrow terminal', stream({ isTTY: true, columns: 30 }), {}, false, { columns: 30, color: 1 }],

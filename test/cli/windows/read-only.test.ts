@@ -26,7 +26,7 @@ function simulateWindowsErrors(): void {
   });
 }
 
-test('a read-only file is recognised, and stays read-only when it is replaced', () =>
+test('a read-only file is detected, and stays read-only when it is replaced', () =>
   inFolder(async (folder) => {
     const path = join(folder, 'report.txt');
     writeFileSync(path, 'old', { mode: 0o444 });

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { align, commonEnds } from '../../../src/common/base/align.js';
 
-/** Texts are alike where their first letters are the same. */
+/** Two strings match if they have the same first letter. */
 function score(one: string, other: string): number {
   if (one === other) return 2;
   return one[0] === other[0] ? 1 : -1;
 }
 
-/** Both sides of each row, `-` for what only one side has. */
+/** Formats both sides of each row, with `-` for a missing side. */
 function rows(left: readonly string[], right: readonly string[], maxPairs = 100): string[] {
   return align(left, right, score, maxPairs).map((pair) => `${pair.left ?? '-'} | ${pair.right ?? '-'}`);
 }
@@ -34,11 +34,11 @@ describe('two lists', () => {
     expect(rows(left, right)).toEqual(expected);
   });
 
-  test('that are too long for a search are paired by position, unless the items are unrelated', () => {
+  test('that are too long to search for an alignment are paired by position, unless the items are unrelated', () => {
     expect(rows(['a', 'x', 'b1', 'c'], ['a', 'y', 'b2'], 11)).toEqual(['a | a', 'x | -', '- | y', 'b1 | b2', 'c | -']);
   });
 
-  test('share a start and an end that do not overlap', () => {
+  test('have a common prefix and suffix that do not overlap', () => {
     const ends = (left: string, right: string) => commonEnds([...left], [...right], Object.is);
     expect([ends('abxc', 'abyyc'), ends('aa', 'aaa'), ends('', 'a')]).toEqual([
       [2, 1],

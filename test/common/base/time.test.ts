@@ -35,7 +35,7 @@ describe('parseDuration', () => {
     ['1h30m', 'two parts'],
     ['٥s', 'digits that are not ASCII'],
     ['1000000000ms', 'more than nine digits'],
-  ])('refuses %j: %s', (text) => {
+  ])('rejects %j: %s', (text) => {
     expect(parseDuration(text)).toBeNull();
   });
 });

@@ -32,7 +32,7 @@ describe('a log with gaps', () => {
     expect(names(offsets.map((offset) => log.at(offset)))).toBe('. . 2-4 2-4 2-4 5-5 . . 8-9 8-9 . . .');
   });
 
-  it('reads on from a gap to the next entry', () => {
+  it('skips a gap and reads the next entry', () => {
     const log = batchLog();
     expect(names(offsets.map((offset) => log.firstFrom(offset)))).toBe('2-4 2-4 2-4 2-4 2-4 5-5 8-9 8-9 8-9 8-9 . . .');
   });
@@ -46,18 +46,18 @@ describe('a log with gaps', () => {
     [5, 8, '5-5'],
     [6, 8, ''],
     [10, 12, ''],
-  ])('has between %i and %i: "%s"', (from, to, expected) => {
+  ])('the entries between %i and %i are "%s"', (from, to, expected) => {
     expect(names(batchLog().between(from, to))).toBe(expected);
   });
 
-  it('takes single records for entries', () => {
+  it('accepts single records as entries', () => {
     const log = new OffsetLog<number>((offset) => offset);
     log.append(0);
     log.append(2);
     expect([log.at(0), log.at(1), log.at(2), log.end, log.between(1)]).toEqual([0, undefined, 2, 3, [2]]);
   });
 
-  it('refuses an entry below its end, also in the last gap', () => {
+  it('rejects an entry below the end offset, even in the last gap', () => {
     expect(() => batchLog().append([11, 11])).toThrow('offset 11 is below the log end 12');
   });
 

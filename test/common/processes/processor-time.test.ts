@@ -16,7 +16,7 @@ test('the ps time formats of macOS and Linux are summed for one process group', 
 /** For a Linux container without `ps`. Prints the process group and the user CPU time of one process. */
 const fallbackPs = (pid: number) => `#!/bin/sh\nset -- $(cat /proc/${pid}/stat)\necho $5 0:$((\${14} / 100))\n`;
 
-test('a busy process has processor time without /proc', { tags: 'posix' }, () =>
+test('measures the CPU time of a busy process without /proc', { tags: 'posix' }, () =>
   inFolder(async (folder) => {
     const child = spawn(process.execPath, ['-e', 'while (process.uptime() < 30);'], {
       detached: true,

@@ -82,7 +82,7 @@ describe('a grid', () => {
     ]);
   });
 
-  test('the sign precedes its row, and colours do not count towards the widths', () => {
+  test('the sign precedes its row, and colors do not count toward column widths', () => {
     const paint = (text: string) => `\u001b[32m${text}\u001b[39m`;
     expect(grid([{ cells: ['a', 'b'] }, { sign: '~', cells: ['1', '2'], paint }], 2, 80)).toEqual([
       '    a  b',
@@ -117,7 +117,7 @@ test('a paragraph is indented and ends before the right edge', () => {
   ]);
 });
 
-describe('a line of a difference', () => {
+describe('a diff line', () => {
   test.each([
     ['- ["a  b"]', ['   - ["a  b"]']],
     ['  ["a"]', ['     ["a"]']],

@@ -22,7 +22,7 @@ export interface ProgramMatrix {
 /** Called after every run. */
 export type Played = (run: Run, program: Program, place: string) => void;
 
-/** Plays every scenario with each variant of its programs. */
+/** Runs every scenario with each variant of its programs. */
 export async function playVariants(
   scenarios: readonly Scenario[],
   servers: CachingServerPool,

@@ -38,7 +38,7 @@ describe('every variant on every lesson', { tags: 'slow' }, () => {
     });
   }, 600_000);
 
-  test('some scenario catches each wrong variant, and none catches a correct one', () => {
+  test('every buggy variant is caught by some scenario, and no correct variant is', () => {
     const caught = matrix.flatMap(({ program, caught }) =>
       program.variants
         .map(({ name }) => ({ name: `${program.name} ${name}`, places: [...(caught.get(name) ?? new Map()).keys()] }))
@@ -57,7 +57,7 @@ describe('every variant on every lesson', { tags: 'slow' }, () => {
   });
 
   test('VARIANTS.md lists the scenarios that catch each variant', async () => {
-    // The programs of challenges run a student's code, and have no wrong variant.
+    // Challenge programs run the student's code, so they have no buggy variants.
     const listed = matrix.filter(({ program }) => program.variants.some(({ correct }) => !correct));
     await expect(pageOf(listed)).toMatchFileSnapshot('../../../scenarios/VARIANTS.md');
   });

@@ -24,22 +24,22 @@ function saidOf(example: string, of?: Diagnostic['code']): readonly Diagnostic['
 }
 
 describe('examples', () => {
-  test.each(DIAGNOSTIC_CODES)('the wrong one of %s has it', (code) => {
+  test.each(DIAGNOSTIC_CODES)('the invalid example of %s triggers that diagnostic', (code) => {
     expect(saidOf(diagnosticExamples[code].wrong, code)).toContain(code);
   });
 
-  test.each(DIAGNOSTIC_CODES)('the right one of %s has nothing wrong', (code) => {
+  test.each(DIAGNOSTIC_CODES)('the valid example of %s has no diagnostics', (code) => {
     expect(saidOf(diagnosticExamples[code].right, code)).toEqual([]);
   });
 
-  test.each(FAULT_KINDS)('the one of the fault %s is right and has that fault', (kind) => {
+  test.each(FAULT_KINDS)('the example of the fault %s is valid and uses that fault', (kind) => {
     expect(saidOf(faultTexts[kind].example)).toEqual([]);
     const loaded = loadScenario(scenarioAround(faultTexts[kind].example));
     const steps = loaded.kind === 'scenario' ? loaded.scenario.branches.flatMap((branch) => branch.steps) : [];
     expect(steps.flatMap(({ faults }) => faults.map(({ fault }) => fault.kind))).toEqual([kind]);
   });
 
-  test.each(REFUSAL_CODES)('the statement of %s is refused for it', (code) => {
+  test.each(REFUSAL_CODES)('the example statement for %s is rejected for that reason', (code) => {
     expect(describeStatement(refusalExamples[code]).refusal?.code).toBe(code);
   });
 });
@@ -50,19 +50,19 @@ describe.each(LANGUAGES)('in %s', (language) => {
     for (const name of names) expect(findTerms(name, language), name).not.toEqual([]);
   });
 
-  test('whoever asks for the kinds of something is told them all', () => {
+  test('the explanation of a category lists all its members', () => {
     const { fault, outcome } = explainWordings[language].words;
     for (const kind of FAULT_KINDS) expect(fault.text).toContain(kind);
     for (const name of OUTCOMES) expect(outcome.text).toContain(name);
   });
 
-  test('texts are sentences, and no two terms have the same', () => {
+  test('every explanation is unique and written in sentences', () => {
     const texts = termsIn(language).flatMap(({ paragraphs }) => paragraphs);
     for (const text of texts) expect(text).toMatch(/^["\p{L}].*\.$/su);
     expect(new Set(texts).size).toBe(texts.length);
   });
 
-  test('a text fits its width, and examples stand as they are', () => {
+  test('text wraps to the width, and examples are not wrapped', () => {
     const shown = renderTerms(findTerms('refused-statement', language), language, 60);
     const [text = ''] = shown.split(explainWordings[language].wrong);
     expect(text.split('\n').every((line) => widthOf(line) <= 60)).toBe(true);
@@ -80,7 +80,7 @@ describe.each(LANGUAGES)('in %s', (language) => {
   });
 });
 
-test('no text of one language has been left in the other', () => {
+test('no text is left untranslated', () => {
   for (const { name, paragraphs, displayName: called } of termsIn('en'))
     expect(paragraphs.join() + called, name).not.toMatch(/\p{sc=Cyrillic}/u);
   for (const { name, paragraphs } of termsIn('ru')) {
@@ -103,18 +103,18 @@ test('a term is found by its name, its words and its Russian name', () => {
   expect(found('nothing')).toEqual([]);
 });
 
-test('another name of a term leads to nothing else', () => {
+test("a term's alias resolves only to that term", () => {
   for (const { name, otherNames: also } of termsIn('en'))
     for (const other of also) expect(findTerms(other, 'en'), other).toEqual(findTerms(name, 'en'));
 });
 
-test('what is watched in a bundled scenario is watched in one that there is', () => {
+test('every referenced bundled scenario exists', () => {
   const shown = termsIn('en').flatMap((term) => term.shownBy ?? []);
   expect(shown.length).toBeGreaterThan(30);
   expect(shown.filter((scenario) => !bundledIds().includes(scenario))).toEqual([]);
 });
 
-test.each(INVARIANTS)('the scenario of %s announces it as violated', (name) => {
+test.each(INVARIANTS)('the scenario for %s expects a violation of it', (name) => {
   const announced: string[] = [];
   parse(bundledText(invariantTexts(name).lesson), (key, value) => {
     if (key === 'violates') announced.push(...Object.values(value as string[] | Record<string, string[]>).flat());
@@ -123,13 +123,13 @@ test.each(INVARIANTS)('the scenario of %s announces it as violated', (name) => {
   expect(announced).toContain(name);
 });
 
-test('the nearest names are known for a slip', () => {
+test('suggests the closest names for a typo', () => {
   expect(nearest('uknown-key', knownNames('en'))[0]).toBe('unknown-key');
   expect(nearest('чекпойнт', knownNames('ru'))).toEqual([]);
   expect(nearest('ребалансеровка', knownNames('ru'))[0]).toBe('ребалансировка');
 });
 
-test('a term reads like this', () => {
+test('renders a term', () => {
   expect(renderTerms(findTerms('never-produced', 'en'), 'en', 80)).toBe(`never-produced · warning about a scenario
 
 The scenario defines an event, but no step sends it.

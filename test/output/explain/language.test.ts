@@ -48,7 +48,7 @@ describe.each(LANGUAGES)('in %s', (language) => {
     ).toEqual([]);
   });
 
-  test('no text is left over from a key that is gone', () => {
+  test('no description remains for a removed key', () => {
     const used = new Set(all.flatMap(({ paragraphs }) => paragraphs));
     const { keys, operations, settings, service } = explainWordings[language];
     expect([keys, operations, settings, service.keys].flatMap(Object.values).filter((text) => !used.has(text))).toEqual(
@@ -94,7 +94,7 @@ test('a course is explained without the lessons on cursors', async () => {
   expect((await cli(['explain', 'курс', '--lang', 'ru'])).out).toMatch(/^course · [\s\S]*homework\.\n$/);
 });
 
-test('the command explains a step, and suggests one for a slip', async () => {
+test('the command explains a step type, and suggests a correction for a typo', async () => {
   expect((await cli(['explain', 'advance'])).out).toContain(
     'advance · step\n\nAdvances the simulated clock.\n\nWhere to write it:\n    steps.advance\n',
   );

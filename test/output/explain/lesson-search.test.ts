@@ -33,7 +33,7 @@ test.each([
   expect(searchLessons(query, bundledLessonTexts())[0]).toBe(id);
 });
 
-test('the texts of a lesson are its own words, without wrong answers', () => {
+test("a lesson's searchable text is its authored text, excluding wrong answers", () => {
   const scenario = scenarioOf(`id: x
 title: { en: Title, ru: Заголовок }
 steps:

@@ -52,10 +52,10 @@ test.each(['OutcomeApplied', 'OutcomeAlreadyApplied', 'OutcomeUnknown', 'ErrNoRo
   },
 );
 
-test('"батч" finds the word before the knob of that name', () => {
+test('"батч" finds the term before the option with the same name', () => {
   expect(findTerms('батч', 'ru')).toMatchObject([{ kind: 'word', name: 'batch' }, { kind: 'knob' }]);
 });
 
-test('the column event_id and the knob event-id are different terms', () => {
+test('the column event_id and the option event-id are different terms', () => {
   expect(findTerms('event-id', 'en')).toMatchObject([{ kind: 'knob' }]);
 });

@@ -13,7 +13,7 @@ describe.each(LANGUAGES)('in %s', (language) => {
   test.each([
     ['names', 'verify-outcome'],
     ['kinds', 'verify-schedule'],
-  ] as const)('each of the %s of verify has a term, by its key and by its words in a report', (table, kind) => {
+  ] as const)("each of verify's %s can be looked up by key and by report label", (table, kind) => {
     for (const [key, words] of [en, ru].flatMap((wording) => Object.entries(wording[table])))
       for (const typed of [key, words])
         expect(found(typed), `add ${key} to src/output/wording/en/explain-verify.ts`).toContain(
@@ -21,7 +21,7 @@ describe.each(LANGUAGES)('in %s', (language) => {
         );
   });
 
-  test('the id of a schedule leads to its kind', () => {
+  test('a schedule id resolves to its schedule kind', () => {
     expect(found('two-copies-1')).toEqual(['verify-schedule two-copies']);
     expect(['race-2', 'restart-kafka', '3d+1a'].map((id) => found(id).join())).toEqual(
       ['race', 'restart', 'recovery'].map((kind) => expect.stringContaining(`verify-schedule ${kind}`)),
@@ -34,13 +34,13 @@ describe.each(LANGUAGES)('in %s', (language) => {
     expect(found('question')).toEqual(['key question', 'verify-outcome question']);
   });
 
-  test('the lessons of the terms exist', () => {
+  test('the lessons that terms refer to exist', () => {
     const lessons = allMeanings(language).flatMap(({ shownBy }) => shownBy ?? []);
     expect(bundledIds()).toEqual(expect.arrayContaining(lessons));
   });
 });
 
-test('a word of verify is also searched in the lessons', async () => {
+test('a verify term is also looked up in the lessons', async () => {
   const { out } = await cli(['explain', 'lost']);
   expect(out).toMatch(/^lost · verify outcome\n.*It also comes up in these lessons:/s);
 });

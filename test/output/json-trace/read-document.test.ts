@@ -43,7 +43,7 @@ describe('readTraceDocument', () => {
       ['"steps[0].operations[0].client" has', 'повреждён', edited({}).replace('"client":"ok"', '"client":"fine"')],
       ['larger than 64 MB', 'больше 64 МБ', new Uint8Array(limits.traceBytes + 1)],
     ].map(([en, ru, content]) => [String(en), String(ru), () => content ?? ''] as const),
-  )('refuses a file: %s', (en, ru, content) => {
+  )('rejects an invalid file: %s', (en, ru, content) => {
     expect(readTraceDocument(content())).toEqual({
       problem: { en: expect.stringContaining(en), ru: expect.stringContaining(ru) },
     });

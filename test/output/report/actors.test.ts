@@ -10,7 +10,7 @@ beforeAll(() => {
 });
 afterAll(() => server.close());
 
-/** The report of a world in which nobody runs a program. */
+/** The report for a scenario in which no participant runs a program. */
 async function printed(steps: string, invariants = '[drained]'): Promise<string[]> {
   const text = `id: small
 title: small
@@ -35,7 +35,7 @@ ${steps}`;
 
 const headed = (heading: string, result: string) => heading + result.padStart(80 - heading.length);
 
-test('an outcome says nothing of an offset that a later step commits', async () => {
+test('an outcome does not mention an offset that a later step commits', async () => {
   const lines = await printed(`  - C1: INSERT INTO biz VALUES ('e1')
     concludes: applied
   - C1: {commit-offset: 1}`);
@@ -55,7 +55,7 @@ test.each([
     'C1: {effect: {name: mail, event: "${each.event}"}}',
     headed('5  C1 makes an external call: mail', 'e1'),
   ],
-])('%s with expressions shows the values that they came to', async (_, step, line) => {
+])('%s with expressions shows their evaluated values', async (_, step, line) => {
   const lines = await printed(`  - C1: {seek: {offset: 0}}
   - C1: fetch
     as: records
@@ -64,7 +64,7 @@ test.each([
   expect(lines).toContain(line);
 });
 
-test('the ack of a record that is written out names the event that it carries', async () => {
+test('the ack for an inline record names the event that it contains', async () => {
   const lines = await printed('  - C1: {produce: {topic: t, key: a, value: {event_id: x9}}}');
   expect(lines).toContain(headed('3  C1 sends x9', 'offset 1'));
 });
@@ -89,7 +89,7 @@ test('an unknown outcome leaves the offset where it is', async () => {
   );
 });
 
-test('a COMMIT that answers ROLLBACK is told apart from one that commits', async () => {
+test('distinguishes a COMMIT that returns ROLLBACK from a successful one', async () => {
   const lines = await printed(`  - C1: BEGIN
   - C1: INSERT INTO biz VALUES ('e1')
     fault: {error: 40P01}
@@ -99,13 +99,13 @@ test('a COMMIT that answers ROLLBACK is told apart from one that commits', async
   );
 });
 
-test('a world in which nobody goes on by itself has no step after the last one', async () => {
+test('a scenario without autonomous participants has no extra final step', async () => {
   const lines = await printed('  - C1: {commit-offset: 1}');
   expect(lines.filter((line) => /^\d/.test(line)).map((line) => line.slice(0, 3))).toEqual(['1  ', '2  ', '3  ']);
   expect(lines).toContain('   ✓ Invariant drained holds.');
 });
 
-test('an invariant with a long name has its verdict apart, and a query names no step', async () => {
+test('a long invariant name is separated from its verdict, and a query invariant cites no step', async () => {
   const own = '{name: an-invariant-with-a-long-name, sql: SELECT event_id FROM biz, message: There is a row}';
   const lines = await printed("  - C1: INSERT INTO biz VALUES ('e1')", `[one-row-per-event, ${own}]`);
   expect(lines).toContain('   ✓ Invariant one-row-per-event holds.');
@@ -127,7 +127,7 @@ test.each([
     '${poll.0.nope}',
     'there is 1 record with the fields topic, partition, offset, next, key, event, value, headers; write first, last or a number from 0, then one of these names',
   ],
-])('%s has no value, and what there is instead is said', async (expression, said) => {
+])('%s has no value, and the report shows what it has instead', async (expression, said) => {
   const lines = await printed(`  - C1: SELECT * FROM (VALUES (1, 2), (3, 4)) AS rows (id, n)
     as: found
   - C1: SELECT event_id FROM biz

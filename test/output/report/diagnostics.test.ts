@@ -12,7 +12,7 @@ import { parts as russian } from '../../../src/output/wording/ru/diagnostic-part
 import { loadScenario } from '../../../src/simulator/scenario/load.js';
 import { diagnoseExample, exampleFiles, scenarioAround } from '../../support/example.js';
 
-/** What is said of the wrong example of a code, without the frame. */
+/** The message for a diagnostic code's invalid example, without the code frame. */
 function saidOf(code: Diagnostic['code'], language: 'en' | 'ru'): string {
   const { text, diagnostics: all } = diagnoseExample(diagnosticExamples[code].wrong, code);
   return renderDiagnostics(
@@ -23,7 +23,7 @@ function saidOf(code: Diagnostic['code'], language: 'en' | 'ru'): string {
   );
 }
 
-test('the code to read more about is that of the first error, not of a warning before it', () => {
+test("the explain hint uses the first error's code, not an earlier warning's", () => {
   const text = scenarioAround(
     'actors: {W1: {database: history}}\nsteps:\n  - W1: SELECT random()\n  - ruun: history\n  - W1: SELECT $1',
   );
@@ -56,7 +56,7 @@ describe.each(DIAGNOSTIC_CODES)('%s', (code) => {
     ).toBe(language === 'ru');
   });
 
-  test.each(LANGUAGES)('names once how to read more, in %s', (language) => {
+  test.each(LANGUAGES)('prints the explain hint once, in %s', (language) => {
     const shown = saidOf(code, language);
     expect(shown.endsWith(`\n\n${diagnosticWordings[language].explain(code)}\n`)).toBe(true);
     expect(shown.split('inbox-sim explain').length).toBe(2);
@@ -83,7 +83,7 @@ test('many errors, long texts and long lists of names stay readable', () => {
   expect(Math.max(...lines.map((line) => line.length))).toBeLessThan(1100);
 });
 
-test.each([40, 80])('in %i columns the frame is cut around the caret, and sentences are broken', (columns) => {
+test.each([40, 80])('at %i columns, the code frame is truncated around the caret, and sentences wrap', (columns) => {
   const key = `unknown-${'x'.repeat(200)}`;
   for (const line of [`${key}: 1`, `events: {${' '.repeat(100)}${key}: 1}`]) {
     const text = `id: x\n${line}\n`;
@@ -95,7 +95,7 @@ test.each([40, 80])('in %i columns the frame is cut around the caret, and senten
   }
 });
 
-test('a caret stands under what it points at, also in a line that is cut on both sides', () => {
+test('the caret is under its target, even in a line truncated on both sides', () => {
   const text = `id: x\nsteps: [{say: ${'a '.repeat(60)}}, {nobody: go}, {say: ${'b '.repeat(60)}}]\n`;
   const loaded = loadScenario(text, exampleFiles);
   if (loaded.kind === 'scenario') throw new Error('it has errors');
@@ -108,7 +108,7 @@ test('a caret stands under what it points at, also in a line that is cut on both
   expect(source.slice(caret.indexOf('^'), caret.lastIndexOf('^') + 1)).toBe('nobody');
 });
 
-test('a whole file in the place of a mapping is not repeated', () => {
+test('does not echo an entire file found where a mapping was expected', () => {
   const text = `CREATE TABLE t (${'a int, '.repeat(30)})`;
   const loaded = loadScenario(text, exampleFiles);
   if (loaded.kind === 'scenario') throw new Error('it has errors');
@@ -119,11 +119,11 @@ test('a whole file in the place of a mapping is not repeated', () => {
   expect(Math.max(source.length, caret.length)).toBeLessThanOrEqual(80);
 });
 
-test('nothing to say is nothing', () => {
+test('prints nothing if there are no diagnostics', () => {
   expect(renderDiagnostics('x.yaml', 'id: x', [], 'en')).toBe('');
 });
 
-test('whatever can be expected is worded in both languages, differently', () => {
+test('every kind of expected value has a distinct message in each language', () => {
   const others: readonly Expected[] = [
     { is: 'whole', least: 1, most: 2 },
     { is: 'whole-or-duration', least: 1, most: 2 },

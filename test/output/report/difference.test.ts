@@ -52,11 +52,11 @@ describe('a difference', () => {
       ['b', 'x', 'd'],
       ['- a', '  b', '- c', '+ x', '  d'],
     ],
-  ])('of %j and %j keeps what both have', (expected, found, rest) => {
+  ])('of %j and %j keeps the common parts', (expected, found, rest) => {
     expect(lines(expected, found)).toEqual(['line 7: db.notes (- expected, + found):', ...rest]);
   });
 
-  test('has one spelling of NULL, which no text is taken for', () => {
+  test('prints NULL in one way that cannot be confused with a string', () => {
     expect(lines(['["1",null,"null"]'], ['{note: null, "a": "x null \\" null"}'])).toEqual([
       'line 7: db.notes: expected ["1",NULL,"null"], found {note: NULL, "a": "x null \\" null"}',
     ]);
@@ -76,7 +76,7 @@ describe('a difference', () => {
 
   const many = (count: number, prefix = 'row') => Array.from({ length: count }, (_, index) => `${prefix} ${index}`);
 
-  test('is cut where it is too long to be read', () => {
+  test('is truncated if it is too long', () => {
     const shown = limits.report.differences;
     expect(lines(many(shown), [])).toEqual([
       'line 7: db.notes (- expected, + found):',
@@ -89,7 +89,7 @@ describe('a difference', () => {
     ]);
   });
 
-  test('shows itself, however much around it is alike', () => {
+  test('stays visible regardless of how much identical context surrounds it', () => {
     const rows = many(100);
     expect(lines([...rows.slice(0, 50), 'a', ...rows.slice(50)], rows.with(98, 'b'))).toEqual([
       'line 7: db.notes (- expected, + found):',
@@ -100,14 +100,14 @@ describe('a difference', () => {
     ]);
   });
 
-  test('of very much is still found, from the beginning and from the end', () => {
+  test('between very large values is found from their common prefix and suffix', () => {
     const rows = many(Math.ceil(Math.sqrt(limits.report.comparedPairs)) + 1);
     const changed = rows.with(2, 'other');
     expect(lines(rows, changed).filter((line) => /^[-+] /.test(line))).toEqual(['- row 2', '+ other']);
   });
 });
 
-describe('the frame of a statement', () => {
+describe('the SQL code frame', () => {
   test.each([
     ['SELECT nope', 8, 80, ['SELECT nope', '       ^']],
     ['SELECT 1,\n  nope,\n  3', 13, 80, ['  nope,', '  ^']],
@@ -155,7 +155,7 @@ end:
     ],
   };
 
-  test('is told in the text: those of a step there, those of the end there, each with its line', async () => {
+  test('is reported with its line, at its step or at the end of the run', async () => {
     const scenario = scenarioOf(text);
     const run = await play(server, text);
     const printed = renderText(
@@ -165,7 +165,7 @@ end:
     await expect(printed.slice(printed.indexOf('\n2 '))).toMatchFileSnapshot('unmet.txt');
   });
 
-  test('is repeated at the end with its branch; of many the first ten, and long ones cut', async () => {
+  test('is repeated in the summary with its branch, limited to the first ten and truncated if long', async () => {
     const steps = Array.from(
       { length: 12 },
       (_, index) => `  - A: SELECT ${index}\n    expect: {rows: [[${'9'.repeat(80)}]]}`,
@@ -188,7 +188,7 @@ end:
     expect(printed).toMatch(/^ {3}1 {2}first +not as expected$/m);
   });
 
-  test('says nothing of invariants where there are none', async () => {
+  test('does not mention invariants if there are none', async () => {
     const yaml = actorWorld('  - A: SELECT 1\n    expect: {count: 1}');
     const options = { target: 'acts', variant: null, lang: 'en' } as const;
     const report = { scenario: scenarioOf(yaml), runs: [await play(server, yaml)], options };

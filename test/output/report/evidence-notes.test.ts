@@ -21,7 +21,7 @@ test('drained names the record that fails a batch, and stored output stays as re
   expect(runFindings(runs, storedWords, storedLimits)[0]?.text).toContain('orders-0@0 (e1): it stays unresolved.');
 });
 
-test('notes count the evidence that was cut', async () => {
+test('notes count the truncated evidence', async () => {
   const steps = ['W: { produce: { topic: orders, value: { event_id: e }, count: 11 } }', 'C: { commit-offset: 11 }'];
   expect(evidenceNotes([await play(server, shop('no-lost-event', steps))], 'shop.yaml')).toBe(
     'shop.yaml: no-lost-event: showing 10 violations; 1 more omitted\n',

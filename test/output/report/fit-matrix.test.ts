@@ -10,7 +10,7 @@ test.each([
   expect(grid(fitMatrix(rows, 0, columns), 0, columns)).toEqual(lines);
 });
 
-test('the faults wrap beside an operation that cannot', () => {
+test('the fault list wraps when the operation name cannot', () => {
   const rows = [{ cells: ['operation', 'crash-before'] }, { cells: ['commit-transaction', 'ok'] }];
   expect(grid(fitMatrix(rows, 0, 28), 0, 28)).toEqual([
     '  operation           crash-',

@@ -12,7 +12,7 @@ beforeAll(() => {
 });
 afterAll(() => server.close());
 
-test.each(LANGUAGES)('why an invariant was not judged, and what to do about it, in %s', async (lang) => {
+test.each(LANGUAGES)('explains why an invariant was not checked and how to fix that, in %s', async (lang) => {
   const invariants = 'invariants: [one-row-per-event, key-order, effect-once, no-phantom-event, drained]';
   const yaml = actorWorld('  - A: SELECT 1\n    expect: {count: 1}', { rest: invariants });
   const report = { scenario: scenarioOf(yaml), runs: [await play(server, yaml)] };

@@ -61,7 +61,7 @@ test('says what each side knows after each kind of fault', async () => {
   await expect(lines.join('\n')).toMatchFileSnapshot('./transcripts/picture-faults.txt');
 });
 
-test('asks before the operation that answers, and suggests what to try', async () => {
+test('asks a question before the operation that reveals the answer, and suggests what to try', async () => {
   const { moments, end } = await pictureOf(bundledText('commit-lost-in-network'));
   expect(moments.flatMap(({ label, question }) => (question ? [[label.en, question.quiz?.right]] : []))).toEqual([
     ['commit', 2],

@@ -42,7 +42,7 @@ describe('what can be predicted', () => {
     await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot(fileURLToPath(new URL('predict.txt', import.meta.url)));
   }, 120_000);
 
-  test('where nobody asks and nothing goes wrong it is each turn', async () => {
+  test('every turn, if the scenario has no questions or faults', async () => {
     const source = smallWorld('  - publisher: {produce: e1}\n  - run: p\n  - run: p');
     const [questions] = generateQuestions(await runAllBranches(scenarioOf(source), server));
     expect(questions?.map(line)).toEqual([

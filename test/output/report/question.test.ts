@@ -41,7 +41,7 @@ describe.each(LANGUAGES)('a question in %s', (lang) => {
     }
   });
 
-  test('stands in the script before what the step does', () => {
+  test("appears in the script before the step's action", () => {
     const lines = renderScript(scenario, lang, 80).split('\n');
     expect(lines).toContain(`  2  ${questions[lang][0]}`);
     expect(lines).toContain(`  3  ${questions[lang][1]}`);
@@ -54,7 +54,7 @@ describe.each(LANGUAGES)('a question in %s', (lang) => {
   });
 });
 
-test('every bundled scenario asks one on each of its ways, in two languages', () => {
+test('every bundled scenario has a question on each branch, in both languages', () => {
   const silent = bundledScenarios().filter(
     ({ branches }) => !branches.every(({ steps }) => steps.some(({ ask }) => ask)),
   );

@@ -15,7 +15,7 @@ async function textsOf(text: string, variant?: string, lang: 'en' | 'ru' = 'en')
   return runFindings(runs, wordings[lang], limits.report).map((finding) => finding.text);
 }
 
-test('an invariant that is violated although nothing is announced: the line of the step, and all that shows it', async () => {
+test("an unexpected invariant violation reports the step's line and all evidence", async () => {
   const world = smallWorld(
     '  - publisher: {produce: e1}\n  - run: p\n  - publisher: {produce: e2}\n  - run: p',
     'invariants: [marker-with-row]',
@@ -28,7 +28,7 @@ test('an invariant that is violated although nothing is announced: the line of t
   ]);
 });
 
-test('an invariant that is announced and holds, and one that nothing exercised', async () => {
+test('an expected violation that did not occur, and an invariant that was not exercised', async () => {
   const world = smallWorld(
     '  - publisher: {produce: e1}\n  - run: p',
     'invariants: [marker-with-row, key-order, {name: own, sql: SELECT 1 WHERE false, message: never}]\nend: {violates: [marker-with-row]}',
@@ -53,7 +53,7 @@ test('expectations, faults that never fired, steps that were not taken', async (
   ]);
 });
 
-test('each says its branch where there are several', async () => {
+test('each finding names its branch if there are several', async () => {
   const world = smallWorld('  - publisher: {produce: e1}', 'invariants: [marker-with-row]');
   const branches = [
     'branches:',
@@ -65,7 +65,7 @@ test('each says its branch where there are several', async () => {
   ]);
 });
 
-test('a run that was stopped says so, and nothing of the invariants that it has not come to', async () => {
+test('a stopped run is reported as stopped, without the invariants that it did not check', async () => {
   const world = smallWorld('  - A: SELECT * FROM generate_series(1, 4)', 'invariants: [drained]').replace(
     'processes:',
     'actors: {A: {database: history}}\nprocesses:',
@@ -75,7 +75,7 @@ test('a run that was stopped says so, and nothing of the invariants that it has 
   ]);
 });
 
-test('what could steer a terminal is written out, and the lines of a difference stay lines', async () => {
+test('escapes control characters, and keeps the line breaks of a diff', async () => {
   const world = smallWorld(
     '  - A: SELECT 1 AS a\n    expect: {rows: [[1], [2]]}',
     String.raw`actors: {A: {database: history}}

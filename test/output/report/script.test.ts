@@ -10,13 +10,13 @@ import { scenarioOf } from '../../support/play.js';
 const text = readFileSync(new URL('every-word.yaml', import.meta.url), 'utf8');
 const scenario = scenarioOf(text);
 
-test('the scenario of this test uses every word of the language', () => {
+test('the test scenario uses every keyword of the scenario language', () => {
   const words = [...WORLD_STEPS, ...STEP_MODIFIERS, ...ACTOR_STEPS.filter((word) => word !== 'sql')];
   expect(words.filter((word) => !new RegExp(`[ {]${word}[:}\\n]`).test(text))).toEqual([]);
 });
 
 describe.each(LANGUAGES)('in %s', (lang) => {
-  test('a scenario with every word of the language', async () => {
+  test('a scenario that uses every keyword', async () => {
     await expect(renderScript(scenario, lang, 80)).toMatchFileSnapshot(`every-word.${lang}.txt`);
   });
 
@@ -27,14 +27,14 @@ describe.each(LANGUAGES)('in %s', (lang) => {
     expect(lines.filter((line) => line !== line.trimEnd())).toEqual([]);
   });
 
-  test('what the author writes cannot steer a terminal', () => {
+  test("control characters in the author's text are escaped", () => {
     const evil = scenarioOf(text.replace('"order-1"', '"order-\\u001b[31m1"'));
     // biome-ignore lint/suspicious/noControlCharactersInRegex: they are what must not be there.
     expect(/[\u0000-\u0009\u000b-\u001f\u007f-\u009f]/.test(renderScript(evil, lang, 80))).toBe(false);
   });
 });
 
-test('everything that the scenario says is there', () => {
+test("includes all of the scenario's content", () => {
   const shown = renderScript(scenario, 'en', 120).replace(/\s+/g, ' ');
   const parts = [
     ...['acks=all', 'group.min.session.timeout.ms=6000', 'retention.ms=1000', 'max.poll.records=10'],

@@ -16,7 +16,7 @@ test.each([
   expect(summarizeSql(text)).toEqual({ verb, table });
 });
 
-test('values take the place of parameters, and not of what only looks like one', () => {
+test('substitutes values for parameters, but not for text that only resembles one', () => {
   const text = "SELECT $2::int, '$1', -- $1\n  $1";
   expect(sqlText({ text, values: ["it's", null] })).toBe("SELECT NULL::int, '$1', 'it''s'");
 });

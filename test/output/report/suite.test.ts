@@ -10,7 +10,7 @@ import type { CaseResult } from '../../../src/output/report/reporters/result.js'
 import { tapReporter } from '../../../src/output/report/reporters/tap.js';
 import { wordings } from '../../../src/output/wording/wordings.js';
 
-/** A text that no format may let through as it is. */
+/** Text that every format must escape. */
 const evil = 'a "b" <c> & ::error:: 50% # \u001b[31m \ufffe';
 
 const results: readonly CaseResult[] = [
@@ -65,12 +65,12 @@ function told(reporter: SuiteReporter, of: SuiteSummary = summary): string {
 
 const plain = { columns: 80, color: 0, wraps: false } as const;
 
-describe('the reporter for people', () => {
+describe('the human-readable reporter', () => {
   test.each(['en', 'ru'] as const)('in %s', async (lang) => {
     await expect(told(defaultReporter(wordings[lang], plain))).toMatchFileSnapshot(`suite.${lang}.txt`);
   });
 
-  test('when all have passed there is nothing but the lines and the totals', () => {
+  test('prints only the case lines and totals if all cases pass', () => {
     const passed = { results: results.slice(0, 1), notRun: [], endedBy: null, obsolete: [], pruned: false } as const;
     expect(told(defaultReporter(wordings.en, plain), passed)).toBe('✓ one\n\n1 case: 1 passed\n');
   });
@@ -88,16 +88,16 @@ describe('the reporter for people', () => {
     );
   });
 
-  test('colours change nothing but colours', () => {
+  test('colors do not change the text', () => {
     const coloured = told(defaultReporter(wordings.en, { ...plain, color: 1 }));
     // biome-ignore lint/suspicious/noControlCharactersInRegex: the escape sequences are what is taken away.
     expect(coloured.replace(/\u001b\[\d+m/g, '')).toBe(told(defaultReporter(wordings.en, plain)));
     expect(coloured).toContain('\u001b[32m');
   });
 
-  test('on a terminal no line is wider than it', () => {
+  test('no line exceeds the terminal width', () => {
     const lines = told(defaultReporter(wordings.ru, { ...plain, columns: 40, wraps: true })).split('\n');
-    // Names of cases and places are not broken, so that they can be copied.
+    // Case names and locations are not wrapped, so that they can be copied.
     expect(lines.filter((line) => line.length > 40 && !line.includes('.yaml'))).toEqual([]);
   });
 });
@@ -225,7 +225,7 @@ describe('TAP', () => {
     return { seen, bailed, failures: parser.failures.filter(({ tapError }) => tapError !== null) };
   }
 
-  test('is read by a parser as it is meant', () => {
+  test('is parsed correctly by a TAP parser', () => {
     expect(parsed(told(tapReporter(wordings.en)))).toEqual({
       seen: [
         [true, 1, 'one', null],
@@ -269,13 +269,13 @@ describe('TAP', () => {
     });
   });
 
-  test('a whole suite needs no more than its lines', () => {
+  test('a complete suite prints only the version, the plan and the results', () => {
     const passed = { results: results.slice(0, 2), notRun: [], endedBy: null, obsolete: [], pruned: false } as const;
     expect(told(tapReporter(wordings.en), passed)).toBe('TAP version 14\n1..2\nok 1 - one\nok 2 - one.no-inbox\n');
   });
 });
 
-test('annotations of GitHub', () => {
+test('GitHub annotations', () => {
   expect(told(githubReporter(wordings.en)).split('\n')).toEqual([
     '::error file=lessons/two.yaml,line=7,title=two%3A failed::line 7: a "b" <c> & ::error:: 50%25 # \\u{1b}[31m \ufffe',
     '::error file=lessons/two.yaml,title=two%3A failed::s.txt does not match:%0A  same%0A- old%0A+ new',
@@ -305,7 +305,7 @@ test('JSON', () => {
   });
 });
 
-test('what weighs most decides: a bug, then a file that is no scenario, then a failure, then an inconclusive run', () => {
+test('the most severe result wins: a bug, then an invalid file, then a failure, then an inconclusive run', () => {
   const withStatus = (...statuses: CaseResult['status'][]) =>
     worstStatus(statuses.map((status) => ({ name: '', file: '', status, snapshot: null, findings: [] })));
   expect([

@@ -62,7 +62,7 @@ describe.each([{ id: 'duplicate-900', text: bundledText('duplicate-900') }, ...o
   });
 });
 
-/** The names of all members, and the values that a member can only have. */
+/** All property names and their allowed constant values. */
 function membersOf(schema: unknown): string[] {
   if (typeof schema !== 'object' || schema === null) return [];
   const { properties = {}, enum: values = [] } = schema as { properties?: object; enum?: unknown[] };
@@ -74,7 +74,9 @@ function shownIn(value: unknown): string[] {
   return Object.entries(value).flatMap(([key, each]) => [key, ...shownIn(each)]);
 }
 
-test('the schema knows all that they show, and they show all that it knows', { tags: 'slow' }, async () => {
+test('the schema covers everything in the traces, and the traces cover the whole schema', {
+  tags: 'slow',
+}, async () => {
   const shown = new Set<string>();
   const lesson = bundledText('commit-lost-in-network');
   const reports = [await reported(lesson, 'en', { programs: new Map([['history', fakeProgram()]]) })];

@@ -12,12 +12,12 @@ function group(state: string, ...members: [memberId: string, process: string | n
   } as const satisfies GroupChanged;
 }
 
-test('partitions are named once they have been given out', () => {
+test('partitions are listed once they are assigned', () => {
   expect(memberNames(group('Stable', ['C1-1', 'C1', [0, 1]], ['C2-2', 'C2', []]))).toBe('C1 [0, 1], C2 []');
   expect(memberNames(group('PreparingRebalance', ['C1-1', 'C1', []], ['C2-2', 'C2', []]))).toBe('C1, C2');
 });
 
-test('two lives of one process are told apart by their member ids, and so is a member that nobody runs', () => {
+test('member ids distinguish two incarnations of a process, and a member without a process', () => {
   expect(memberNames(group('PreparingRebalance', ['C1-1', 'C1', []], ['C1-3', 'C1', []], ['x-2', null, []]))).toBe(
     'C1-1, C1-3, x-2',
   );

@@ -24,9 +24,9 @@ test('every variant of a program has a sentence in snapshots', () => {
   expect(missing).toEqual([]);
 });
 
-/** The words and numbers of release 229c51d that none of the scenarios in `test/releases` shows. */
-describe('what users may have stored of longer runs and other limits', () => {
-  test('is cut where it was', () => {
+/** Messages and numbers from release 229c51d that no scenario in `test/releases` covers. */
+describe('stored output for longer runs and other limits', () => {
+  test('is truncated at the same position', () => {
     expect(storedLimits).toEqual({
       rows: 1000,
       records: 1000,
@@ -100,7 +100,7 @@ describe('what users may have stored of longer runs and other limits', () => {
       'PostgreSQL перестал отвечать: запрос завершил свою сессию или вывел СУБД из строя',
     ],
     ['server-gone', null, 'the connection to the server was lost', 'соединение с сервером потеряно'],
-  ] as const)('says of a run that was stopped by %s why', (why, limit, english, russian) => {
+  ] as const)('gives the reason for a run stopped by %s', (why, limit, english, russian) => {
     expect([stopText({ why, limit }, traceEn), stopText({ why, limit }, traceRu)]).toEqual([english, russian]);
   });
 });

@@ -40,11 +40,14 @@ test.each<[Language, string]>([
   expect(found(sentence, language)).toEqual([]);
 });
 
-test.each(LANGUAGES)('%s: every term is found by its name, is short, and opens its entry of explain', (language) => {
-  for (const term of GLOSSARY_TERMS) {
-    const { name, text } = glossaries[language][term];
-    expect(found(name, language)).toEqual([`${name}: ${term}`]);
-    expect(text.length, term).toBeLessThanOrEqual(180);
-    expect(findTerms(term, language)[0]?.paragraphs[0]).toBe(text);
-  }
-});
+test.each(LANGUAGES)(
+  '%s: every term is found by name, has a short definition, and opens its explain entry',
+  (language) => {
+    for (const term of GLOSSARY_TERMS) {
+      const { name, text } = glossaries[language][term];
+      expect(found(name, language)).toEqual([`${name}: ${term}`]);
+      expect(text.length, term).toBeLessThanOrEqual(180);
+      expect(findTerms(term, language)[0]?.paragraphs[0]).toBe(text);
+    }
+  },
+);

@@ -3,7 +3,7 @@ import { en as cliEn } from '../../../src/output/wording/en/cli.js';
 import { ru as cliRu } from '../../../src/output/wording/ru/cli.js';
 import { wordings } from '../../../src/output/wording/wordings.js';
 
-/** Every text of a wording by its place; of what is made from values one that is made from none of meaning. */
+/** All messages by key path. Message functions are called with dummy values. */
 function textsOf(wording: unknown, place = ''): [place: string, text: string][] {
   if (typeof wording === 'string') return [[place, wording]];
   if (typeof wording === 'function') {
@@ -19,7 +19,7 @@ function tryToMake(make: (...values: unknown[]) => unknown): unknown {
     try {
       return make(value, value, value, value, value);
     } catch {
-      // It wants another kind of value.
+      // The function expects another argument type.
     }
   }
   return null;
@@ -30,15 +30,15 @@ const cyrillic = /\p{Script=Cyrillic}/u;
 describe.each([
   ['reports', wordings.en, wordings.ru],
   ['the command line', cliEn, cliRu],
-])('what is said in %s', (_, english, russian) => {
-  test('in English is English, but for the name of the other language', () => {
+])('messages in %s', (_, english, russian) => {
+  test('are in English, except for the name of the other language', () => {
     const foreign = textsOf(english).filter(([, text]) => cyrillic.test(text));
     expect(foreign.map(([place]) => place)).toEqual(english === cliEn ? ['menu.language'] : []);
   });
 
-  test('in Russian is Russian, wherever English has words of its own', () => {
+  test('are translated into Russian wherever the English is prose', () => {
     const known = new Map(textsOf(english));
-    // What is the same in both is a word of the field, of a protocol or of the language.
+    // Text that is identical in both languages is a technical term, a protocol name or a keyword.
     const untranslated = textsOf(russian).filter(([, text]) => /[a-z]{3} [a-z]{2}/i.test(text) && !cyrillic.test(text));
     expect(untranslated.filter(([place, text]) => known.get(place) === text)).toEqual([]);
   });

@@ -11,7 +11,7 @@ describe.each([
   { colorScheme: 'light', viewport: wide, lang: 'en' },
   { colorScheme: 'dark', viewport: phone, lang: 'ru' },
 ] as const)('axe-core, $colorScheme at $viewport.width', ({ lang, ...options }) => {
-  it('finds nothing at the start, a question, a fault and the end', async () => {
+  it('reports no violations at the start, at a question, at a fault or at the end', async () => {
     const page = await open(await writePage([lesson, '--lang', lang]), options);
     for (const goal of ['place', 'answers', 'difference', 'end'] as const) {
       await new Player(page).walkTo(goal);
@@ -22,7 +22,7 @@ describe.each([
   it.each([
     ['variants', [lesson, '--variant', 'inbox', '--variant', 'unknown-advances']],
     ['branches', ['dual-write-four-outcomes']],
-  ])('finds nothing in %s side by side', async (_, args) => {
+  ])('reports no violations in the side-by-side view of %s', async (_, args) => {
     const page = await open(await writePage([...args, '--lang', lang]), options);
     const player = new Player(page);
     await player.part('compare').click();

@@ -10,7 +10,7 @@ const open = useBrowser();
 const press = (page: Page, name: string) => page.locator('.break').getByRole('button', { name, exact: true }).click();
 const changes = (page: Page) => page.locator('.break-changes li');
 
-it('takes a newcomer on a phone from the start to a fault and its verdict in two taps', async () => {
+it('a new user on a phone can inject a fault and see the verdict in two taps', async () => {
   const page = await open(await serveLab('duplicate-900'), { viewport: phone, colorScheme: 'dark', hasTouch: true });
   await page.getByRole('button', { name: 'Break it' }).first().tap();
   await press(page, 'The reply is lost');
@@ -34,7 +34,7 @@ it('takes a newcomer on a phone from the start to a fault and its verdict in two
   expect(await page.locator(':focus').getAttribute('data-action')).toBe('next');
 });
 
-it("suggests a program's request, and covers neither a fault nor the end on a phone", async () => {
+it("suggests a program's request, and obscures neither a fault nor the result on a phone", async () => {
   const page = await open(`${await serveLab('relay-crash-after-ack')}#panel=break`, {
     viewport: phone,
     hasTouch: true,
@@ -57,7 +57,7 @@ it("suggests a program's request, and covers neither a fault nor the end on a ph
   expect(await axeFindings(page)).toEqual([]);
 });
 
-it('answers SQL, goes on after the end, and keeps the run as a scenario', async () => {
+it('runs SQL queries, continues past the last step, and saves the run as a scenario', async () => {
   const page = await open(`${await serveLab('duplicate-900')}#at=end&panel=break`);
   await page.locator('[data-part=sql] summary').click();
   const statement = page.getByLabel('SQL statement');

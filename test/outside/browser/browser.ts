@@ -61,7 +61,7 @@ export function useBrowser(...flags: string[]): (address: string, options?: Brow
   };
 }
 
-/** What axe-core finds in the page as it is now, one line for each element. */
+/** Returns the current axe-core violations, one line per element. */
 export async function axeFindings(page: Page): Promise<string[]> {
   if (!(await page.evaluate('"axe" in window'))) await page.evaluate(axe.source);
   // Preloading would fetch the style sheets, which the page's policy forbids.

@@ -10,7 +10,7 @@ async function studentAt(target: string, device: keyof typeof readers): Promise<
   return new Student(await open(await serveLab(target), readers[device]), device);
 }
 
-it('shows the goal and the code of a file without the simulator, and nothing of a lesson', async () => {
+it('a standalone file without the simulator shows the goal and the code, and no lesson UI', async () => {
   const student = await studentAt('scenarios/challenges/save-boris.yaml', 'laptop');
   const { page } = student;
   await page.route('**/assets/**', (route, request) => request.resourceType() === 'fetch' || route.continue());
@@ -24,7 +24,7 @@ it('shows the goal and the code of a file without the simulator, and nothing of 
   expect(await axeFindings(page)).toEqual([]);
 });
 
-it('moves a line on a phone without a keyboard, keeps the text, and marks the line of a mistake', async () => {
+it('moves a line on a phone without a keyboard, keeps the text, and highlights the line with an error', async () => {
   const student = await studentAt('save-boris', 'phone');
   const { page } = student;
   const editor = student.editor(code);

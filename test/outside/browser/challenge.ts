@@ -1,4 +1,4 @@
-// Operates the page of a challenge as a student does.
+// Drives a challenge page as a student would.
 
 import type { Locator, Page } from 'playwright-core';
 import type { ChallengeMove } from '../../../src/simulator/scenario/challenge.js';

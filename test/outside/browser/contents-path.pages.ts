@@ -7,7 +7,7 @@ import { Player } from './player.js';
 
 const open = useBrowser();
 
-it('leads from the contents over a lesson to its challenge, and shows the place on the path', async () => {
+it('navigates from the contents through a lesson to its challenge, and shows learning path progress', async () => {
   const { address } = await startOpen(['--port', '0']);
   const page = await open(address, { viewport: phone });
   const player = new Player(page);

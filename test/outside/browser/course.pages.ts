@@ -25,7 +25,7 @@ async function twoCourses(): Promise<{ cwd: string; address: string }> {
   return { cwd, address: await serve(join(cwd, 'public')) };
 }
 
-it('remembers each course apart, leads to the homework, and saves results that make a table', async () => {
+it('stores progress per course, links to the homework, and exports results for the class table', async () => {
   const { cwd, address } = await twoCourses();
   writeFiles(cwd, { 'public/index.html': '<link rel="icon" href="data:,">' });
   const page = await open(address, { viewport: phone });
@@ -80,7 +80,7 @@ it('has room for a chapter number of two digits in the sidebar', async () => {
   expect(spare).toBeGreaterThanOrEqual(0);
 });
 
-it('plays an own lesson with its SQL file in the laboratory', async () => {
+it('runs a custom lesson with its SQL file in the playground', async () => {
   const cwd = tempFolder();
   writeFiles(cwd, ownCourseFiles);
   const { address } = await startOpen(['two-events-901', '--course', cwd, '--port', '0']);

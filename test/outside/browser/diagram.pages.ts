@@ -4,7 +4,7 @@ import { writePage } from './files.js';
 
 const open = useBrowser();
 
-it('shows every record and the columns that tell rows apart on a laptop', async () => {
+it('shows every record and the distinguishing columns on a laptop', async () => {
   const page = await open(`${await writePage(['two-relays-skip-locked'])}#at=end`, { viewport: laptop });
   expect(await page.locator('[data-record] span').allTextContents()).toEqual([
     'event-3',

@@ -1,4 +1,4 @@
-// A real page of the laboratory, with its policy and assets, whose script shows only the engine's status.
+// A real page of the playground, with its policy and assets, whose script shows only the engine's status.
 
 import { writeFileSync } from 'node:fs';
 import { createServer, type ServerResponse } from 'node:http';
@@ -102,7 +102,7 @@ export function sqlRun(statements: readonly string[], schema = 'CREATE TABLE t (
   return { source: { text: `id: mine\ntitle: Mine\n${setup}\nsteps:\n${steps}` }, variant: null };
 }
 
-/** Plays a text in the page and on the command line, compares the reports, and returns them. */
+/** Runs a text in the page and on the command line, compares the reports, and returns them. */
 export async function expectPlays(page: Page, run = sqlRun(['SELECT 6 * 7']), lang: Language = 'en'): Promise<string> {
   const cwd = tempFolder();
   writeFileSync(join(cwd, 'scenario.yaml'), run.source.text);
@@ -115,7 +115,7 @@ export function failure(kind: EndReason | 'cancelled', lang: Language = 'en'): F
   return { kind, message: engineLabels[lang].reasons[kind] };
 }
 
-/** The page must say why the engine has ended, in both languages. */
+/** The page must explain why the engine stopped, in both languages. */
 export async function expectSays(page: Page | Frame, reason: EndReason): Promise<void> {
   await expect
     .poll(() => page.getByRole('status').allTextContents())

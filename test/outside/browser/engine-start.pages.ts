@@ -40,7 +40,7 @@ async function loadPartly(page: Page, host: EngineHost): Promise<() => void> {
   return held;
 }
 
-describe('in a usual browser', () => {
+describe('in a browser with default settings', () => {
   const open = useBrowser();
 
   it('shows the progress of the download, and answers calls that need no PostgreSQL', async () => {
@@ -62,7 +62,7 @@ describe('in a usual browser', () => {
     expect(percents).toEqual([0, ...percents.slice(1, -1).sort((a, b) => a - b), 100]);
   });
 
-  it('can be ended at any moment of its start', async () => {
+  it('can be terminated at any point during startup', async () => {
     const page = await open((await serveEngine()).address);
     await expect.poll(() => statusOf(page)).toEqual({ kind: 'idle' });
     const endless = JSON.stringify(sqlRun(['DO $$ BEGIN LOOP END LOOP; END $$']));
@@ -84,7 +84,7 @@ describe('in a usual browser', () => {
     await expectPlays(next);
   });
 
-  it('says that a download has failed or stalled, and then fetches only what is missing', async () => {
+  it('reports a failed or stalled download, and then fetches only the missing files', async () => {
     const host = await serveEngine();
     const page = await open(host.address);
     allowConsoleErrors(page);
@@ -166,7 +166,7 @@ describe('in a usual browser', () => {
 describe('in a browser that gives WebAssembly 64 MiB', () => {
   const open = useBrowser('--js-flags=--wasm-max-mem-pages=1024');
 
-  it('says that there is too little memory to start', async () => {
+  it('reports insufficient memory at startup', async () => {
     const page = await open((await serveEngine()).address);
     expect(await report(page, run)).toEqual(failure('memory'));
     await expectSays(page, 'memory');
@@ -177,7 +177,7 @@ describe('in a browser that gives WebAssembly 64 MiB', () => {
 describe('in a browser that gives WebAssembly 256 MiB', () => {
   const open = useBrowser('--js-flags=--wasm-max-mem-pages=4096');
 
-  it('says that there is too little memory for a statement, and plays the next scenario', async () => {
+  it('reports insufficient memory for a statement, and runs the next scenario', async () => {
     const page = await open((await serveEngine()).address);
     expect(await report(page, sqlRun(["SELECT length(repeat('x', 300000000))"]))).toEqual(failure('memory'));
     await expectSays(page, 'memory');

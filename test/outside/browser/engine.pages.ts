@@ -26,7 +26,7 @@ async function started() {
   return { page, host };
 }
 
-/** Starts a call, and returns when its SQL that contains `word` is on its way to PostgreSQL. */
+/** Starts a call, and returns once a statement containing `word` is sent to PostgreSQL. */
 async function begin(page: Page, run: typeof runaway, word = 'END LOOP') {
   const simulator = page.workers()[0]!;
   await simulator.evaluate(`void (self.sent = new Promise((resolve) => {
@@ -43,7 +43,7 @@ async function begin(page: Page, run: typeof runaway, word = 'END LOOP') {
   return { simulator, result: () => page.evaluate('result') };
 }
 
-it('downloads an extension when a scenario creates it, and plays each like the command line', async () => {
+it('downloads each extension on demand, and produces the same report as the CLI', async () => {
   const { page, host } = await started();
   expect(host.requests).not.toContain('pgcrypto.tar.gz');
   const sql = "SELECT 'A'::citext = 'a', encode(digest('a', 'sha1'), 'hex'), uuid_generate_v4(), 'a=>1'::hstore -> 'a'";
@@ -62,7 +62,7 @@ it('ends endless recursion with the same error as the command line', async () =>
   expect(await expectPlays(page, sqlRun(['SELECT f()'], schema))).toContain('54001');
 });
 
-it('advises no flag as if the page could take it', async () => {
+it('does not present CLI flags as options of the page', async () => {
   const { page } = await started();
   expect(await report(page, sqlRun(['SELECT generate_series(1, 100001)']))).toMatch(/more than \d+ rows\n/);
   const run = sqlRun(['SELECT pg_advisory_lock(1)']);
@@ -99,7 +99,7 @@ it('offers Stop during a long call, and starts again without the network', async
   expect(host.requests).toEqual([]);
 });
 
-it('drops an aborted runaway call without a notice, and plays the call behind it', async () => {
+it('silently drops an aborted runaway call, and runs the next queued call', async () => {
   const { page } = await started();
   const { result } = await begin(page, runaway);
   await Promise.all([page.evaluate('controller.abort()'), expectPlays(page)]);
@@ -127,7 +127,7 @@ it('does not count the time in which the tab slept', async () => {
   const page = await open(host.address);
   await page.clock.install();
   await expectPlays(page);
-  // Every clock of SQL is virtual, so only work can take real time.
+  // All SQL time functions use the virtual clock, so only computation takes real time.
   const slow = sqlRun(['DO $$ DECLARE n int := 0; BEGIN WHILE n < 10000000 LOOP n := n + 1; END LOOP; END $$']);
   const { simulator, result } = await begin(page, slow);
   await simulator.evaluate(
@@ -167,7 +167,7 @@ it('gives each tab its own PostgreSQL, which ends with the tab', async () => {
   await expectPlays(second);
 });
 
-it('keeps a text away from files, and the workers away from storage and other hosts', async () => {
+it('denies scenarios access to files, and workers access to storage and other hosts', async () => {
   const [{ page, host }, other] = [await started(), await serveEngine()];
   allowConsoleErrors(page);
   host.requests.length = 0;

@@ -1,4 +1,4 @@
-// Files and servers that last for one test.
+// Temporary files and servers that are removed after each test.
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -51,7 +51,7 @@ export function courseFiles(): Site {
   return course;
 }
 
-/** Serves the laboratory for a lesson or a YAML file, as `open` does, and returns the page's address. */
+/** Serves the playground for a lesson or a YAML file, as `open` does, and returns the page's address. */
 export async function serveLab(target: string): Promise<string> {
   if (target.endsWith('.yaml')) return (await startOpen([target, '--port', '0'])).address;
   const { server, address } = await serveSite(courseFiles(), 0);

@@ -6,12 +6,14 @@ import { loseReply } from './small-site.js';
 
 const open = useBrowser();
 
-it('leads from the index to a picture within 150 KB of code, and on to a fault', async ({ annotate }) => {
+it('loads at most 150 KB of code from the index to the first diagram, and can then inject a fault', async ({
+  annotate,
+}) => {
   const page = await open(await serveLab('index'));
   const code: string[] = [];
   const held: (() => Promise<void>)[] = [];
   let hasPicture = false;
-  // The simulator's files are held back, which shows that the picture does not wait for them.
+  // The simulator's files are delayed to prove that the diagram renders without them.
   await page.route('**/assets/**', (route, request) => {
     if (request.resourceType() !== 'fetch') code.push(new URL(request.url()).pathname.slice(1));
     return hasPicture || request.resourceType() !== 'fetch' ? route.continue() : held.push(() => route.continue());

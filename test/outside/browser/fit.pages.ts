@@ -40,7 +40,7 @@ function walk(page: Page, inspect: 'laptop' | 'phone'): Promise<string[]> {
       };
       const found: string[] = [];
       for (let branch = '', isNew = true; ; ) {
-        // The place takes a few frames to fit itself in. A render needs none.
+        // The layout takes a few frames to settle, whereas rendering is immediate.
         if (isNew || (inspect === 'laptop' && onLaptop().length > 0))
           for (let frame = 0; frame < 5; frame++) await new Promise(requestAnimationFrame);
         const { screen } = one('.player').dataset;
@@ -63,7 +63,7 @@ describe.each(lessons)('%s', (lesson) => {
 
   it('fits a laptop in both languages', { tags }, async () => {
     const page = await open(await writePage([lesson]), { viewport: laptop });
-    // In a site, every lesson has the row with the laboratory's buttons.
+    // In a site, every lesson has the row with the playground's buttons.
     await page.evaluate(
       'document.querySelector(".runs") || (document.querySelector("main").style.paddingTop = "34px")',
     );

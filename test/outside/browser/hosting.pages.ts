@@ -26,7 +26,7 @@ it.each([
   expect(await page.evaluate('history.length'), "steps leave the lesson's Back button alone").toBe(entries);
 });
 
-it('plays a site without the laboratory from a disk and in a sandboxed frame', async () => {
+it('plays a site without the playground from a disk and in a sandboxed frame', async () => {
   const folder = await writeSmallSite(tempFolder());
   const frame = '<iframe src="index.html" width="720" height="600" sandbox="allow-scripts"></iframe>';
   writeFileSync(join(folder, 'frame.html'), `<!doctype html><link rel="icon" href="data:,">${frame}`);

@@ -8,7 +8,7 @@ const open = useBrowser();
 const press = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).first().click();
 const sentences = (page: Page) => page.locator('.narration h2').allTextContents();
 
-it('puts the picture where the plain player has it, and plays a variant that is not stored', async () => {
+it('positions the diagram as the plain player does, and runs a variant that is not precomputed', async () => {
   const plain = await open(`${await writePage(['duplicate-900', '--variant', 'inbox', '--variant', 'no-inbox'])}#at=6`);
   const page = await open(`${await serveLab('duplicate-900')}#at=6`);
   expect(await page.locator('.place').boundingBox()).toEqual(await plain.locator('.place').boundingBox());
@@ -58,7 +58,7 @@ it('shows a fault above the panel of a phone, compares it, and returns to the le
   expect(await sentences(page)).toEqual([changed, original]);
 });
 
-it('leaves the keys to the editor, and keeps a text with errors through a reload and Back', async () => {
+it("does not intercept the editor's keys, and keeps invalid text after a reload and Back", async () => {
   const page = await open(`${await serveLab('duplicate-900')}#at=3&panel=write`, { colorScheme: 'dark' });
   const typed = page.locator('.cm-content').getByText('mine');
   await page.locator('.cm-content').focus();

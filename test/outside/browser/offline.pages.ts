@@ -22,7 +22,7 @@ async function loaded(page: Page): Promise<Page> {
 
 const visit = (address: string) => open(address, { serviceWorkers: 'allow' });
 
-it('takes the assets from the cache next time, and has every lesson and panel offline', async () => {
+it('loads assets from the cache on the next visit, and serves every lesson and panel offline', async () => {
   const host = await startHost(await writeSmallSite(tempFolder()));
   const page = await loaded(await visit(`${host.address}two-events-901.html`));
   host.requests.length = 0;
@@ -42,7 +42,7 @@ it('takes the assets from the cache next time, and has every lesson and panel of
   await page.locator('.lab .place').waitFor();
 });
 
-it('shows a new release at once, forgets the old one, and makes way for another program', async () => {
+it('shows a new release immediately, evicts the old one, and does not shadow another app at its address', async () => {
   const folder = await writeSmallSite(tempFolder());
   writeFileSync(join(folder, 'mine.html'), foreignPage);
   const address = await serve(folder);
@@ -86,7 +86,7 @@ it('shows the stored page while the host is overloaded or silent', async () => {
   }
 });
 
-it('stores an embedded page only once its reader uses the laboratory', async () => {
+it('stores an embedded page only once its reader uses the playground', async () => {
   const page = await visit(`${await serve(await writeSmallSite(tempFolder()))}${lesson}?embed`);
   await page.locator('[data-action=next]').click();
   await page.waitForLoadState('networkidle');
@@ -107,7 +107,7 @@ it('keeps the service worker of the surrounding website', async () => {
   expect(await workers(page)).toEqual([`${address}mine.js`]);
 });
 
-it('shows the scenario of the latest `open` on a port, and plays it with its files after Ctrl-C', async () => {
+it('shows the scenario of the latest `open` on a port, and runs it with its files after Ctrl-C', async () => {
   const first = await startOpen(['duplicate-900', '--variant', 'no-inbox', '--port', '0']);
   const page = await loaded(await visit(first.address));
   const firstTitle = await page.title();

@@ -14,15 +14,17 @@ import { serveLab } from './files.js';
 const open = useBrowser();
 const path = present(bundledCourse().path, 'path');
 
-it('plays the first two stops of the path on a phone in ru', () => playPath('phone', 'ru', 2));
+it('completes the first two items of the learning path on a phone in ru', () => playPath('phone', 'ru', 2));
 
 it.each([
   ['laptop', 'en'],
   ['phone', 'ru'],
   ['laptop', 'ru'],
   ['phone', 'en'],
-] as const)('plays the whole path on a %s in %s', { tags: 'matrix', timeout: 30 * 60_000 }, (device, lang) =>
-  playPath(device, lang, path.length),
+] as const)(
+  'completes the whole learning path on a %s in %s',
+  { tags: 'matrix', timeout: 30 * 60_000 },
+  (device, lang) => playPath(device, lang, path.length),
 );
 
 async function playPath(device: keyof typeof readers, lang: Language, stopCount: number): Promise<void> {
@@ -104,7 +106,7 @@ async function win(student: Student, challenge: Challenge, id: string): Promise<
   return timed(student, id, () => student.attack());
 }
 
-/** On a busy machine the browser's processor time says more than the clock. */
+/** On a busy machine, the browser's CPU time is more reliable than wall-clock time. */
 async function timed({ page }: Student, id: string, work: () => Promise<string | null>): Promise<string | null> {
   const session = await present(page.context().browser(), 'browser').newBrowserCDPSession();
   const used = async () => (await session.send('SystemInfo.getProcessInfo')).processInfo;

@@ -10,7 +10,7 @@ const open = useBrowser();
 const lesson = ['commit-lost-in-network', '--variant', 'inbox', '--variant', 'unknown-advances'];
 const hash = (page: Page) => page.evaluate('location.hash');
 
-it('stops a jump at a question, hides the result, and then judges the answer', async () => {
+it('stops a jump at a question, hides the result, and then checks the answer', async () => {
   const page = await open(await writePage(lesson));
   await page.locator('[data-moment="6"]').click();
   expect(await hash(page)).toBe('#at=6a');
@@ -25,7 +25,7 @@ it('stops a jump at a question, hides the result, and then judges the answer', a
   await page.locator('[data-result=right]').waitFor();
 });
 
-it('leads from the end to a comparison, and keeps it in the address', async () => {
+it('offers a comparison at the end, and stores it in the URL', async () => {
   const page = await open(await writePage(lesson));
   await page.keyboard.press('End');
   await page.getByRole('button', { name: 'Compare with unknown-advances' }).click();
@@ -55,7 +55,7 @@ it('links to a lesson of the course, and gives the command for a run that the pa
   await page.getByText('inbox-sim compare commit-lost-in-network inbox unknown-advances').waitFor();
 });
 
-it.each(['en', 'ru'])('fits a simple lesson into 1280x800 without a jump, in %s', async (lang) => {
+it.each(['en', 'ru'])('fits a simple lesson into 1280x800 without layout shift, in %s', async (lang) => {
   const page = await open(await writePage([...lesson, '--lang', lang]), { viewport: { width: 1280, height: 800 } });
   const bottoms = new Set<number>();
   while ((await new Player(page).part('end').count()) === 0) {

@@ -35,7 +35,7 @@ it('does not count an answer that the page has shown, or a jump to the end', asy
   expect(await progress()).toEqual({});
 });
 
-it('counts a lesson at the end of its first branch, and offers the others', async () => {
+it('marks a lesson as read after its first branch, and offers the other branches', async () => {
   const { page, player, progress } = await openLesson('dual-write-four-outcomes');
   await player.walkTo('end');
   expect((await progress()).done).toEqual(['dual-write-four-outcomes']);
@@ -44,7 +44,7 @@ it('counts a lesson at the end of its first branch, and offers the others', asyn
   await page.getByText('Branch 2 of 4').waitFor();
 });
 
-it('brings in each card and lane when the story needs it, and moves none', async () => {
+it('adds each card and lane when it is first used, and moves none', async () => {
   const { page, player } = await openLesson('outbox-keeps-the-order');
   const [relay, shop] = [page.locator('[data-member=relay]'), page.locator('[data-member=shop]')];
   const lane = page.locator('.time-names b', { hasText: /^relay$/ });

@@ -25,7 +25,7 @@ async function startLongSearch(page: Page): Promise<void> {
   await see(page, /^Schedules run: [1-9]\d/);
 }
 
-it('finds what the command finds, shows it as a run with a link, and returns', async () => {
+it('finds the same violation as the CLI, shows it as a run with a link, and navigates back', async () => {
   const page = await open(`${await serveLab('commit-lost-in-network')}#panel=search`);
   await press(page, 'Find a way to break it');
   await see(page, 'No schedule within the limits');

@@ -79,7 +79,7 @@ it('copies a frame that starts PostgreSQL on demand and links to the full page',
   await frame.getByText('Run with 1 change').waitFor();
 });
 
-it('does not show the lesson for a changed run in a page without the laboratory', async () => {
+it('does not show the lesson for a changed run in a page without the playground', async () => {
   const page = await open((await writePage(['duplicate-900'])) + own({ edits }));
   await page.getByText('This link contains a modified run').waitFor();
   expect(await page.locator('.place').count()).toBe(0);

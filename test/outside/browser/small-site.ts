@@ -7,7 +7,7 @@ import { courseLessons } from '../../../src/simulator/course/course.js';
 import { bundledCourse } from '../../../src/simulator/course/current-course.js';
 import { courseFiles, traceOf } from './files.js';
 
-/** Writes a site of two lessons. Another `release` gives the laboratory's folder another name. */
+/** Writes a site of two lessons. Another `release` gives the playground's folder another name. */
 export async function writeSmallSite(folder: string, release = 1, lang: Language = 'en'): Promise<string> {
   const real = playgroundAssets();
   const files = new Map([...real.files.keys()].map((name) => [name, courseFiles().get(real.folder + name)!]));

@@ -18,7 +18,7 @@ it.each([laptop, phone])('shows a duplicate in red on its rows at once, at $widt
   expect(await page.locator('[data-breach], .place-alarm').count()).toBe(0);
 });
 
-it('shows a loss at its own moment once the reader has answered the question about it', async () => {
+it('shows a loss at the step where it occurred once the reader answers the question about it', async () => {
   const page = await open(`${await writePage(['compacted-outbox-topic'])}#at=6`, { viewport: laptop });
   const player = new Player(page);
   const red = async () => [
@@ -34,7 +34,7 @@ it('shows a loss at its own moment once the reader has answered the question abo
   expect(await red()).toEqual([[], 0]);
 });
 
-it("says once that an author's invariant is violated, and cuts no red sentence", async () => {
+it('reports a custom invariant violation once, and truncates no violation message', async () => {
   const page = await open(`${await writePage(['poison-record'])}#at=14`, { viewport: laptop });
   expect(await page.locator('.narration-breach b').textContent()).toBe('✗ Invariant good-orders-are-paid is violated.');
   const narrow = await open(`${await writePage(['dual-write-four-outcomes'])}#run=dual-db-first.phantom&at=5`, {
@@ -44,13 +44,13 @@ it("says once that an author's invariant is violated, and cuts no red sentence",
   expect(await narrow.locator('.place-alarm').evaluate(cut)).toBe(false);
 });
 
-it('shows the record that an election has lost, and only the topic of the branch', async () => {
+it("shows the record lost in a leader election, and only the branch's topic", async () => {
   const page = await open(`${await writePage(['acks-all-with-one-replica'])}#at=end`);
   expect(await page.locator('.place-topic .place-caption b').allTextContents()).toEqual(['orders']);
   expect(await page.locator('.place-log li').allTextContents()).toEqual(['0✗order-7lost']);
 });
 
-it('does not blame the record that takes the offset of a lost one', async () => {
+it('does not flag a record that reuses the offset of a lost record', async () => {
   const file = join(tempFolder(), 'reused.yaml');
   writeFileSync(
     file,
@@ -107,7 +107,7 @@ it('explains the two offsets and shows a record by touch', async () => {
   }
 });
 
-it('leads on through all branches with Next', async () => {
+it('Next steps through all branches', async () => {
   const page = await open(await writePage(['dual-write-four-outcomes']));
   const player = new Player(page);
   for (const position of [2, 3, 4]) {
@@ -119,7 +119,7 @@ it('leads on through all branches with Next', async () => {
   expect(await player.part('next').getAttribute('aria-disabled')).toBe('true');
 });
 
-it('says in the list of variants what each does', async () => {
+it('describes each variant in the variant list', async () => {
   const page = await open(await writePage(['duplicate-900', '--variant', 'inbox', '--variant', 'no-inbox']));
   await page.getByRole('button', { name: 'Variant: inbox' }).press('Enter');
   expect(await page.locator('.runs-list button').allTextContents()).toEqual([

@@ -19,7 +19,7 @@ function write(ending: VerificationResult = wholeRun, lang: Language = 'en'): st
   return pathToFileURL(file).href;
 }
 
-it('a reader follows a cell to its bug, steps through the story by keyboard, and comes back', async () => {
+it('a reader follows a cell to its bug, steps through the timeline by keyboard, and comes back', async () => {
   const page = await open(write(), { viewport: laptop });
   await page.locator('[data-schedule="4d"]').click();
   expect(await page.locator(':target [aria-current=true]').textContent()).toContain('(4d)');
@@ -40,7 +40,7 @@ it('a reader follows a cell to its bug, steps through the story by keyboard, and
   expect(await page.evaluate('scrollY')).toBe(top);
 });
 
-it('the language lasts from the report to a story and back', async () => {
+it('keeps the language between the report and a timeline', async () => {
   const page = await open(write(), { viewport: laptop });
   await page.locator('[data-language]').click();
   await page.getByRole('link', { name: 'Матрица сбоев' }).click();
@@ -51,7 +51,7 @@ it('the language lasts from the report to a story and back', async () => {
   expect(await page.title()).toContain('Проверка service.yaml');
 });
 
-it('a link opens the story of a schedule with two faults', async () => {
+it('a link opens the timeline of a schedule with two faults', async () => {
   const page = await open(write());
   await page.locator('[data-schedule="1a+1a"]').click();
   await page.locator('[data-story="1a+1a"]').click();

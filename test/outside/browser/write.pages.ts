@@ -67,7 +67,7 @@ describe('Write it', () => {
     await texts(page, '.cm-line').toEqual(['"привет"']);
   });
 
-  it('plays the text anew at the same step, and keeps the picture while the text is wrong', async () => {
+  it('reruns the scenario at the same step, and keeps the diagram while the YAML is invalid', async () => {
     const page = await openEditor();
     const player = new Player(page);
     await openFile(page, `\ufeff${own.replaceAll('\n', '\r\n')}`);
@@ -93,7 +93,7 @@ describe('Write it', () => {
     await page.locator('[data-outdated=false]').waitFor();
   });
 
-  it('underlines what only a run finds, and plays on after a runaway statement', async () => {
+  it('underlines runtime errors, and recovers from a runaway statement', async () => {
     const page = await openEditor();
     await openFile(page, own.replace('id int', 'id intt'));
     await texts(page, '.cm-lintRange-error').toEqual(['intt']);
@@ -107,7 +107,7 @@ describe('Write it', () => {
     await texts(page, '.cm-lintRange-error').toEqual(['expect: { count: 1 }']);
   });
 
-  it('does not play a stopped text again while the reader is in another panel', async () => {
+  it('does not run a stopped text again while the reader is in another panel', async () => {
     const page = await openEditor();
     await openFile(page, `${own}\n  - Anna: DO $$ BEGIN LOOP END LOOP; END $$`);
     await page.getByRole('button', { name: 'Stop' }).click();
@@ -118,7 +118,7 @@ describe('Write it', () => {
     expect(await page.locator('.write').getAttribute('data-status')).toBe('failed');
   });
 
-  it('completes keys and names, and lets the keyboard out', async () => {
+  it('autocompletes keys and names, and does not trap keyboard focus', async () => {
     const page = await openEditor({ colorScheme: 'dark' });
     const isFocused = () => page.locator('.write-text:focus-within').isVisible();
     await openFile(page, own);
@@ -138,7 +138,7 @@ describe('Write it', () => {
     expect(await download(page)).toEqual(['mine.yaml', `${own}\n  - crash: Anna`]);
   });
 
-  it('keeps a wrong draft and its history over closing and a reload, and returns to the lesson', async () => {
+  it('keeps an invalid draft and its undo history after closing and reloading, and returns to the lesson', async () => {
     const page = await openEditor();
     const original = bundledText(lesson);
     await typeAtEnd(page, 'oops: 1');
@@ -155,7 +155,7 @@ describe('Write it', () => {
     expect(after).toEqual(['', 'oops: 1', '', 'oops: 1']);
   });
 
-  it('fits a phone, and refuses input that is too large or not text', async () => {
+  it('fits a phone, and rejects input that is too large or not text', async () => {
     const page = await openEditor({ viewport: phone, hasTouch: true, isMobile: true }, '&lang=ru');
     const notice = () => texts(page, '.write [role=alert]');
     await openFile(page, '#'.repeat(limits.scenarioBytes + 1));

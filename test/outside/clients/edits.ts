@@ -1,7 +1,7 @@
 import type { ExampleName } from '../../../src/cli/commands/new/templates/template.js';
 import type { BugPatternKind } from '../../../src/simulator/grade/bug-patterns.js';
 
-/** A small change that puts a typical mistake into an example. */
+/** A small change that puts a typical bug into an example. */
 export interface Edit {
   readonly mistake: BugPatternKind;
   readonly language: ExampleName;

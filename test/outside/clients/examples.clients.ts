@@ -44,7 +44,7 @@ async function outcomesOf(language: ExampleName, scenario: string): Promise<stri
 }
 
 function mistakesIn(report: string): string[] {
-  // A lesson's title can contain the name of a mistake.
+  // A lesson's title can contain the name of a bug.
   const findings = report.replaceAll(/^\S [a-z\d-]+ · .*/gm, '');
   return Object.entries(mistakes).flatMap(([kind, { name }]) => (findings.includes(name) ? [kind] : []));
 }

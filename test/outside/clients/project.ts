@@ -46,7 +46,7 @@ export async function prepare(cwd: string, printed: string): Promise<string> {
   return / check '(.+)'/.exec(printed)![1]!;
 }
 
-/** Hands out the homework in Russian, which a compiler is likelier to refuse. Returns what `new` has printed. */
+/** Generates the homework in Russian, which a compiler is more likely to reject. Returns the output of `new`. */
 export async function newHomework(cwd: string, language: ExampleName): Promise<string> {
   rmSync(cwd, { recursive: true, force: true });
   mkdirSync(cwd, { recursive: true });

@@ -5,7 +5,7 @@ import base from '../../support/base-config.js';
 export default mergeConfig(base, {
   test: {
     include: ['test/outside/clients/**/*.clients.ts'],
-    // The examples take every core, and a Kafka client that starves loses its session.
+    // The examples use every core, and a CPU-starved Kafka client loses its session.
     fileParallelism: false,
     maxConcurrency: availableParallelism(),
     // One lesson under every fault starts the JVM over a thousand times.

@@ -1,4 +1,4 @@
-// The job of each command, done by an installed package.
+// A smoke test for each command of the installed package.
 
 import { cpSync } from 'node:fs';
 import { expect } from 'vitest';

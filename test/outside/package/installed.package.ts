@@ -40,7 +40,7 @@ async function useTemplate(name: TemplateName): Promise<void> {
   await templateJobs[name](author, await author.run(`inbox-sim new mine --template ${name}`));
 }
 
-// A verification gets the machine to itself.
+// `verify` must not run in parallel with other tests.
 test('the template service does its job', () => useTemplate('service'));
 
 describe.concurrent('builds', () => {

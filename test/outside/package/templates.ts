@@ -1,4 +1,4 @@
-// The job of each template. The user runs the commands that `new` prints.
+// A smoke test for each template, which runs the commands that `new` prints.
 
 import { expect } from 'vitest';
 import type { ExampleName, TemplateName } from '../../../src/cli/commands/new/templates/template.js';
@@ -9,7 +9,7 @@ type Job = (user: User, printed: string) => Promise<void>;
 
 const lesson = 'commit-lost-in-network';
 
-/** Runs the printed commands but the last, which it returns. */
+/** Runs all printed commands except the last, and returns that command. */
 async function build(user: User, printed: string): Promise<string> {
   const commands = printed.match(/(?<=^ {2}).+/gm)!;
   for (const command of commands.slice(0, -1)) await user.run(command);
@@ -24,7 +24,7 @@ const consumer: Job = async (user, printed) => {
   expect(await user.run(`${await build(user, printed)} ${lesson}`)).toContain(`✓ ${lesson}`);
 };
 
-/** Fails as handed out, and passes with the example's handler. */
+/** The starter code fails, and the example's handler passes. */
 function homework(language: ExampleName): Job {
   return async (user, printed) => {
     expect(await user.attempt(`${await build(user, printed)} ${lesson}`)).toMatchObject({

@@ -1,4 +1,4 @@
-// Puts the port before two real brokers, which this file starts.
+// Runs the proxy in front of two real brokers, which this file starts.
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -38,8 +38,8 @@ beforeAll(async () => {
   };
 });
 
-describe('a port before two real brokers', () => {
-  it('reaches the leaders on both, through addresses of its own', async () => {
+describe('a proxy in front of two real brokers', () => {
+  it('reaches the leaders on both brokers through proxy addresses', async () => {
     const other = new KafkaUser(listeners.plain);
     const real = await vi.waitFor(async () => {
       const { brokers } = await other.ask('Metadata', { topics: [] });
@@ -63,7 +63,7 @@ describe('a port before two real brokers', () => {
 
   forwardingSuite(async () => ({ address: listeners.plain }));
 
-  it('refuses a group of the new protocol that another party has created since the start', async () => {
+  it('rejects a new-protocol group that a third party created after startup', async () => {
     const { user } = await forwardingPort(listeners.plain);
     const other = new KafkaUser(listeners.plain, 'other');
     const coordinator = await other.coordinatorOf('modern');
@@ -72,7 +72,7 @@ describe('a port before two real brokers', () => {
     expect(errorsIn(await user.ask('JoinGroup', { groupId: 'modern' }))).toEqual(['GROUP_AUTHORIZATION_FAILED']);
   });
 
-  it.each(['sasl', 'tls'] as const)('does not start before a listener with %s', async (reason) => {
+  it.each(['sasl', 'tls'] as const)('fails to start if the upstream listener uses %s', async (reason) => {
     await expect(forwardedCluster(listeners[reason])).rejects.toMatchObject({ reason });
   });
 });

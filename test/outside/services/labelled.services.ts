@@ -1,5 +1,5 @@
-// Sixty small services that were written without a look at the judge. They are model-labelled: the name of the folder says
-// whether one is right, and the first comment of its main.mjs says why.
+// Sixty small services written without knowledge of the checker, and labeled by a model. The folder name says whether a
+// service is correct, and the first comment in its main.mjs says why.
 
 import { globSync } from 'tinyglobby';
 import { expect, test } from 'vitest';

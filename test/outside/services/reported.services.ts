@@ -1,4 +1,4 @@
-// Forty bugs from public reports, each with its corrected twin. reported/README.md says how they were chosen.
+// Forty bugs from public reports, each with a fixed version. reported/README.md explains how they were chosen.
 
 import { execSync } from 'node:child_process';
 import { join } from 'node:path';
@@ -25,7 +25,9 @@ const folders = globSync('[0-9]*', { cwd: root, onlyDirectories: true, expandDir
   .filter(isChosen)
   .sort();
 
-/** verify does not name these, or stops at an obstacle. docs/reference/verify.md names their kinds. */
+/**
+ * verify does not identify these bugs, or stops with a setup error. docs/reference/verify.md lists their categories.
+ */
 const missed = ['01', '02', '04', '13', '16', '18', '20', '22', '23', '28', '29', '31', '33'];
 
 beforeAll(() => {
@@ -40,7 +42,7 @@ beforeAll(() => {
   execSync(commands.join(' && '), { cwd: root, stdio: 'inherit' });
 }, 20 * 60_000);
 
-/** The names of the outcomes that the end of the report lists, without those of a record that cannot be handled. */
+/** The outcome labels in the report summary, excluding those for an unprocessable record. */
 async function verdictOf(folder: string, file: string) {
   const { code, out, err } = await inboxSim(
     join(root, folder),

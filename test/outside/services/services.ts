@@ -2,20 +2,20 @@ import { serviceFiles } from '../../../src/cli/commands/new/examples.js';
 import { readText } from '../../project/docs/pages.js';
 import { applyEdit, type Edit } from '../clients/edits.js';
 
-/** A service with real client libraries, and the verdict that it deserves. */
+/** A service that uses real client libraries, and its expected verdict. */
 export interface TestedService {
-  /** From the root of the repository. */
+  /** Relative to the repository root. */
   readonly source: string;
   /** Listed by name, so that build output in a clone is never copied. */
   readonly files: readonly string[];
   readonly edits?: readonly Pick<Edit, 'file' | 'from' | 'to'>[];
-  /** For the shell, in a copy of the files. */
+  /** Run by the shell, in a copy of the service's files. */
   readonly build: string;
   /** The names of the findings in the report; none for a pass. */
   readonly findings: readonly string[];
   /** The same for warnings, if they are a part of the verdict. */
   readonly warnings?: readonly string[];
-  /** Of `verify`. */
+  /** Passed to `verify`. */
   readonly flags?: readonly string[];
 }
 
@@ -83,7 +83,7 @@ export const services: Readonly<Record<string, TestedService>> = {
     warnings: [],
   },
   modulith: { ...modulith, findings: [], warnings: [] },
-  // A kill is made up for, but a send that has failed waits for the next start.
+  // The service recovers from a kill, but retries a failed send only on the next start.
   'modulith-on-restart': {
     ...modulith,
     edits: [noResubmission, { ...staleness, to: 'republish-outstanding-events-on-restart: true' }],
@@ -91,7 +91,7 @@ export const services: Readonly<Record<string, TestedService>> = {
     findings: [],
     warnings: ['Needs a restart'],
   },
-  // Nothing ever sends a publication again.
+  // A publication is never retried.
   'modulith-defaults': {
     ...modulith,
     edits: [noResubmission, { ...staleness, to: '' }],

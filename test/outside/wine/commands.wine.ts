@@ -155,7 +155,7 @@ test.each(['duplicate-900', `"${lesson}"`])(
   },
 );
 
-test('check ends although the handler ignores its input and taskkill fails', async () => {
+test('check exits even if the handler ignores its input and taskkill fails', async () => {
   writeFiles(wine.project, { 'hang.js': 'setInterval(() => {}, 1000);' });
   await expectRun(`${sim} check "node hang.js" duplicate-900 --program-timeout 2s`, 'did not answer within 2s', {
     code: 1,

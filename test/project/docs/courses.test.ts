@@ -5,7 +5,7 @@ import { cli, inFolder } from '../../support/cli.js';
 import { writeFiles } from '../../support/write-files.js';
 import { codeBlocks, readText } from './pages.js';
 
-test('the manual leads from an empty folder to a site and a table of results', { tags: 'slow' }, () =>
+test('the guide works from an empty folder through to a site and a results table', { tags: 'slow' }, () =>
   inFolder(async (folder) => {
     const page = readText('docs/courses.md');
     const [lesson = '', course = ''] = codeBlocks(page, 'yaml');

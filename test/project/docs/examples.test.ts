@@ -82,7 +82,7 @@ test.each(excerpts)('$path shows the output of $command', async ({ command, outp
 test.each([
   ['docs', 'en'],
   ['docs/ru', 'ru'],
-])('the picture in %s is what the lesson draws; `npm test -- -u` draws it again', async (folder, lang) => {
+])('the diagram in %s matches the lesson; `npm test -- -u` regenerates it', async (folder, lang) => {
   const { code, out } = await cli(['run', 'commit-lost-in-network', '--format', 'svg', '--lang', lang]);
   expect(code).toBe(0);
   await expect(out).toMatchFileSnapshot(join(root, folder, 'commit-lost-in-network.svg'));

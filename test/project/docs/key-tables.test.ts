@@ -4,14 +4,11 @@ import { FAULT_KINDS } from '../../../src/common/model/fault.js';
 import { missingFromTables, pagesWithTables, withCurrentTables } from './key-tables.js';
 import { readText, root } from './pages.js';
 
-test.each(pagesWithTables)(
-  'the tables in %s are those of the grammar; `npm test -- -u` rewrites them',
-  async (page) => {
-    await expect(withCurrentTables(page)).toMatchFileSnapshot(join(root, page));
-  },
-);
+test.each(pagesWithTables)('the tables in %s match the grammar; `npm test -- -u` regenerates them', async (page) => {
+  await expect(withCurrentTables(page)).toMatchFileSnapshot(join(root, page));
+});
 
-test('every key, knob and Kafka setting is in a table', () => {
+test('every key, option and Kafka setting is in a table', () => {
   expect(missingFromTables(), 'name the key in the comment above a table in docs/reference').toEqual([]);
 });
 

@@ -61,7 +61,7 @@ const tables = manual.flatMap((page) => {
 
 export const pagesWithTables = [...new Set(tables.map(({ page }) => page))];
 
-/** The text of the page with all its tables written anew. */
+/** Returns the page text with all tables regenerated. */
 export function withCurrentTables(page: string): string {
   const own = tables.filter((table) => table.page === page);
   return readText(page).replaceAll(
@@ -70,7 +70,10 @@ export function withCurrentTables(page: string): string {
   );
 }
 
-/** The keys, knobs and settings that no table shows. A key may stand under another parent, if it means the same there. */
+/**
+ * The keys, options and settings that no table documents. A key may be documented under another parent if it means the
+ * same there.
+ */
 export function missingFromTables(): string[] {
   const idOf = (key: GrammarKey) => `${key.name} ${textOf(key, 'en')}`;
   const shown = new Set(ofKind('keys').flatMap((table) => entriesOf(table).map(({ key }) => idOf(key))));
@@ -209,7 +212,7 @@ function sentence(text: string): string {
   return withCode(`${text.slice(0, 1).toUpperCase()}${text.slice(1)}.`, []);
 }
 
-/** The parts of a text for the terminal that Markdown sets as code. */
+/** The parts of terminal text to format as code in Markdown. */
 const codeInText = [
   /[{[]\S.*?[}\]](?=[.,](?: |$))/u, // YAML
   /"[^"]+"(?:: "[^"]+")?/u,

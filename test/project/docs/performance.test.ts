@@ -17,7 +17,7 @@ function rowsOf(path: string, heading: string): string[][] {
   );
 }
 
-test.each(['Current figures', 'What is measured'])('"%s" has every figure of the bench', (heading) => {
+test.each(['Current figures', 'What is measured'])('"%s" includes every benchmark result', (heading) => {
   const help = execFileSync(process.execPath, [join(root, 'test/outside/bench/main.mjs'), '--help'], {
     encoding: 'utf8',
   });
@@ -26,7 +26,7 @@ test.each(['Current figures', 'What is measured'])('"%s" has every figure of the
   expect(listed.sort()).toEqual(figures?.sort());
 });
 
-test('the manual gives the times that the bench has measured', () => {
+test('the timings in the manual match the benchmark results', () => {
   const measured = Object.fromEntries(rowsOf(bench, 'Current figures').map(([figure, , time]) => [figure, time]));
   const stated = rowsOf('docs/performance.md', 'Run times').map(([, time, figure = '']) => [figure, time]);
   expect(stated).not.toEqual([]);

@@ -44,7 +44,7 @@ const samples: readonly Sample[] = [
   ['build.ts', usesNode, null],
 ];
 
-test('Biome enforces the house rules', async () => {
+test('Biome enforces the project conventions', async () => {
   const { stdout } = await inFolder(async (folder) => {
     for (const name of ['biome.json', '.gitignore']) cpSync(join(root, name), join(folder, name));
     for (const [path, text] of samples) {

@@ -1,7 +1,7 @@
 import { type Import, importsOf } from './imports.js';
 import { lineOf, type Source } from './source.js';
 
-/** A house rule. Each finding is a sentence that names the place and says what to do instead. */
+/** A project convention check. Each finding gives the location and says what to do instead. */
 export type Rule = (sources: readonly Source[]) => string[];
 
 /** The levels of docs/architecture.md, wing by wing. A file directly in `src` counts as a folder. */
@@ -150,7 +150,7 @@ export const kafkaClientRule: Rule = (sources) =>
         .map(({ file, line }) => `${place(source, line)}: src/${file} is the broker's side; send a request instead`),
     );
 
-/** A name may advise a role. What compares, names or explains a difference reads the roles. */
+/** Names are only hints for inferring roles. Code that compares, classifies or explains a difference uses the roles. */
 export const namesRule: Rule = (sources) =>
   sources
     .filter(({ path }) => !path.startsWith('verify/compare/roles/'))

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** A TypeScript file, prepared for the house rules. */
+/** A TypeScript file, prepared for the convention checks. */
 export interface Source {
   /** Relative to `src`, with `/`: `kafka/murmur2.ts`. */
   readonly path: string;

@@ -38,7 +38,7 @@ test('hashes of the partitioners', () => {
   ]);
 });
 
-test('sarama takes the absolute value after the remainder, and librdkafka draws a partition for an empty key', () => {
+test('sarama takes the absolute value after the remainder, and librdkafka picks a random partition for an empty key', () => {
   // The signed hash of "foobar" is -1080231576.
   expect(partitionOfKey('fnv-1a', 'foobar', 7)).toBe(1_080_231_576 % 7);
   expect(PARTITIONERS.map((name) => partitionOfKey(name, '', 3))).toEqual([

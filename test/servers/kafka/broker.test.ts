@@ -42,8 +42,8 @@ describe('Broker', () => {
     expect(requests.map(answer)).toEqual(Array(4).fill('UNKNOWN_TOPIC_OR_PARTITION'));
   });
 
-  // Names are free text; none may be able to forge the place of another.
-  test('keeps groups and topics apart whose names run together', () => {
+  // Names are arbitrary strings, so different names must never map to the same key.
+  test('distinguishes group and topic pairs whose concatenated names are equal', () => {
     const lab = new Lab();
     for (const name of ['b,c', 'c', 'b","c']) lab.createTopic(name, 1);
     lab.commitOffset('a', 'b,c', 0, 1);
@@ -68,13 +68,13 @@ describe('Consumer', () => {
     expect([consumer.position(0), consumer.read(0)]).toEqual([null, null]);
   });
 
-  test('names its own partitions with something to read, beginning after the one read last', () => {
+  test('lists assigned partitions with unread records, starting after the last one read', () => {
     const consumer = reader(labWith(2, 0, 1, 1), { reset: 'earliest', partitions: [0, 1, 2] });
     expect(ready(consumer)).toEqual([0, 2]);
     expect(readAll(consumer)).toEqual([`${topic}-0@0 a`, `${topic}-2@0 a`, `${topic}-0@1 b`]);
   });
 
-  test('a topic that does not exist is refused at the assignment', () => {
+  test('a topic that does not exist is rejected at the assignment', () => {
     expect(answer(() => reader(labWith(1), { topics: ['nowhere'], reset: 'earliest' }))).toBe(
       'UNKNOWN_TOPIC_OR_PARTITION',
     );

@@ -20,7 +20,7 @@ test.each(all.map((settings) => [settings.of, settings] as const))(
 );
 
 test.each(all.map((settings) => [settings.of, settings] as const))(
-  'no setting of a %s is both simulated and not',
+  'no %s setting is listed as both simulated and not simulated',
   (_, settings) => {
     expect(Object.keys(settings.notSimulated).filter((name) => name in settings.known)).toEqual([]);
   },
@@ -118,7 +118,7 @@ describe('a setting', () => {
   });
 });
 
-test('a wrong configuration is ConfigException', () => {
+test('an invalid configuration throws ConfigException', () => {
   expect([
     answer(() => configureConsumer({ 'session.timeout.ms': 3000 })),
     answer(() => configureConsumer({ 'max.poll.records': 0 })),

@@ -75,7 +75,7 @@ test('an application sees what the Java client lets through after its own retrie
   });
 });
 
-test('a send with few retries ends in the last error of the broker, before delivery.timeout.ms is over', () => {
+test('a send with few retries fails with the last broker error before delivery.timeout.ms expires', () => {
   expect([0, 3, 121, 122].map((retries) => produceException('NOT_ENOUGH_REPLICAS', retries))).toEqual([
     'NotEnoughReplicasException',
     'NotEnoughReplicasException',

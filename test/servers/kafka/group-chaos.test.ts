@@ -82,7 +82,7 @@ function chaos(seed: number, strategy: string): string[] {
 }
 
 describe.each(['range', 'roundrobin', 'sticky', 'cooperative-sticky'])(
-  'whatever the members do, a %s group owns each partition once, and without them it becomes Empty',
+  'under random member actions, a %s group assigns each partition once, and becomes Empty without members',
   (strategy) => {
     const seeds = Array.from({ length: 75 }, (_, seed) => seed);
     const findProblems = (chosen: number[]) => chosen.flatMap((seed) => chaos(seed, strategy));

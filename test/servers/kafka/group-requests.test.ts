@@ -67,7 +67,7 @@ describe('the coordinator', () => {
     ]);
   });
 
-  test('refuses a client that shares no protocol with the group, and a SyncGroup for another protocol', () => {
+  test('rejects a client that shares no protocol with the group, and a SyncGroup for another protocol', () => {
     const { client } = start(0);
     const none = client('x').join({});
     const [joined] = client('a').join({ range: bytes() });
@@ -80,7 +80,7 @@ describe('the coordinator', () => {
     expect(replies.flat().map(({ errorCode }) => errorCode)).toEqual(Array(4).fill('INCONSISTENT_GROUP_PROTOCOL'));
   });
 
-  test('holds a rebalance for a member id that it gave out, until that id expires', () => {
+  test('delays a rebalance until a pending member id expires', () => {
     const { network, client } = start(0);
     const a = client('a');
     a.sync(a.join({ range: bytes() })[0]!);
@@ -132,7 +132,7 @@ describe('the coordinator', () => {
   });
 });
 
-describe("the consumers' protocol", () => {
+describe('the consumer protocol', () => {
   const fromHex = (hex: string) => Uint8Array.from(hex.match(/../g) ?? [], (byte) => Number.parseInt(byte, 16));
 
   // The hexadecimal texts come from ConsumerProtocol of the Java client 4.4.

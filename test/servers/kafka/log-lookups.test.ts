@@ -4,7 +4,7 @@ import { Broker } from '../../../src/servers/kafka/broker/broker.js';
 import { PartitionLog } from '../../../src/servers/kafka/broker/partition-log.js';
 import { batch, WireClient } from './wire-client.js';
 
-test('the lookups of a log find what a walk through all its records finds', () => {
+test('log lookups match a full scan', () => {
   const change = fc.oneof(
     { weight: 5, arbitrary: fc.array(fc.nat(20), { minLength: 1, maxLength: 3 }) },
     fc.nat(15),

@@ -41,7 +41,7 @@ describe('Produce', () => {
     expect(client.fetch(2)).toEqual([{ responses: [{ topic: 't', partitions: [{ ...fetched, records: [stored] }] }] }]);
   });
 
-  test('refuses anything but one batch without gaps, and unknown acks', () => {
+  test('rejects anything but one batch without gaps, and unknown acks', () => {
     const { broker, client } = start();
     const wrong = [[], [batch([])], [batch(['a']), batch(['b'])], [batch(['a', undefined, 'c'])]];
     expect(wrong.map((records) => outcome(client.produce(records)))).toEqual(Array(4).fill('INVALID_RECORD'));
@@ -73,7 +73,7 @@ describe('Produce', () => {
 });
 
 describe('Fetch', () => {
-  test('waits for minBytes, and the Produce that brings them answers it', () => {
+  test('waits for minBytes, and returns when a Produce supplies them', () => {
     const { client } = start();
     const replies = client.fetch(0, { minBytes: 100 });
     client.produce([batch(['a'])]);
@@ -83,7 +83,7 @@ describe('Fetch', () => {
     expect([offsetsIn(replies), replies.length]).toEqual([[[0], [1, 2]], 1]);
   });
 
-  test('is answered with nothing after maxWaitMs', () => {
+  test('returns an empty response after maxWaitMs', () => {
     const { broker, network, client } = start();
     const replies = client.fetch(0);
     expect([broker.nextInstant(), replies]).toEqual([500, []]);
@@ -95,7 +95,7 @@ describe('Fetch', () => {
     expect(start().client.fetch(1)[0]?.responses[0]?.partitions[0]?.errorCode).toBe('OFFSET_OUT_OF_RANGE');
   });
 
-  test('keeps to its size limit, but always returns the first batch', () => {
+  test('respects its size limit, but always returns the first batch', () => {
     const { client } = start();
     for (const value of ['a', 'b', 'c']) client.produce([batch([value])]);
     const sizes = [0, 137, 138].map((maxBytes) => offsetsIn(client.fetch(0, { maxBytes })));
@@ -113,7 +113,7 @@ describe('a log with gaps', () => {
     return kafka;
   }
 
-  test('gives a new batch the offset of its end', () => {
+  test('appends a new batch at the log end offset', () => {
     expect(outcome(withGaps().client.produce([batch(['e'])]))).toBe(10);
   });
 
@@ -184,7 +184,7 @@ test('Metadata lists all topics or the named ones, and CreatePartitions can only
   ]);
 });
 
-test('InitProducerId numbers idempotent producers and refuses an empty transactional id', () => {
+test('InitProducerId numbers idempotent producers and rejects an empty transactional id', () => {
   const { client } = start();
   expect([null, '', null].flatMap((transactionalId) => client.send('InitProducerId', { transactionalId }))).toEqual([
     { errorCode: null, producerId: 1, producerEpoch: 0 },
@@ -193,7 +193,7 @@ test('InitProducerId numbers idempotent producers and refuses an empty transacti
   ]);
 });
 
-test('text survives as bytes, and other bytes are shown in hexadecimal', () => {
+test('text round-trips through bytes, and binary data is shown in hexadecimal', () => {
   const texts = ['', '\ufeffя', '\0😀'];
   expect([...texts.map(textToBytes), Uint8Array.of(0xff, 1)].map(bytesToText)).toEqual([...texts, '\\xff01']);
 });

@@ -94,7 +94,7 @@ test.each<[string, Behaviour, string[]]>([
   ['stores every record and reports nothing', { reports: false }, ['holds', 'holds', 'not-exercised']],
   ['commits past the record after a gap', { reports: true, skips: 2 }, ['holds', 'violated t-0@2', 'violated t-0@2']],
   ['does that and reports nothing', { reports: false, skips: 2 }, ['holds', 'violated t-0@2', 'not-exercised']],
-])('the invariants judge a consumer that %s', async (_, behaviour, expected) => {
+])('the invariants check a consumer that %s', async (_, behaviour, expected) => {
   const verdicts = (await play(behaviour)).monitor.verdicts();
   expect(verdicts.map(({ name }) => name)).toEqual(['one-row-per-event', 'no-lost-event', 'contiguous-checkpoint']);
   expect(

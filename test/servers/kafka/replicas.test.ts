@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { seededRandom } from '../../../src/common/base/random.js';
 import { cluster } from './transactional-client.js';
 
-test('an unclean election can bring back what an earlier one lost, with its leader epoch', () => {
+test('an unclean election can restore records lost in an earlier election, with their leader epoch', () => {
   const { client, setNode, log, broker } = cluster({ 'unclean.leader.election.enable': true }, 2);
   const user = client();
   user.put('a=both');
@@ -137,4 +137,6 @@ test('clean elections and compaction lose nothing that was acknowledged, and sho
   expect(problemsOf(40)).toEqual([]);
 });
 
-test('nor in many more runs', { tags: 'slow' }, () => expect(problemsOf(1000)).toEqual([]));
+test('clean elections and compaction stay safe over many more runs', { tags: 'slow' }, () =>
+  expect(problemsOf(1000)).toEqual([]),
+);

@@ -37,7 +37,7 @@ it('finds citations of rules in comments', () => {
 });
 
 describe('docs/kafka-rules', () => {
-  it('has no page that its index lacks', () => {
+  it('lists every page in its index', () => {
     expect(pages.filter((name) => !index.includes(`](kafka-rules/${name})`))).toEqual([]);
   });
 

@@ -31,8 +31,8 @@ test.each(rules.map((rule) => [`${rule.rule}: ${rule.says}`, rule] as const))('%
   expect(seen()).toEqual(expected);
 });
 
-// A rule that loses its last row would otherwise vanish without a sound.
-test('every rule that the simulated log follows has a row', () => {
+// Otherwise, removing a rule's last test case would go unnoticed.
+test('every simulated rule has a test case', () => {
   expect([...new Set(rules.map(({ rule }) => rule))].sort()).toEqual(
     [
       ...['L1', 'L2', 'L3', 'L4', 'L6', 'L8', 'L9', 'L10', 'L11'],

@@ -48,7 +48,7 @@ export class TransactionalClient extends WireClient {
     return errorCode;
   }
 
-  /** Outside a transaction. Returns a function that tells the result so far. */
+  /** Sends outside a transaction. Returns a function that reports the current result. */
   put(record: string, acks = -1): () => string | number {
     const replies = this.produce([this.#batch(record)], acks, 120_000);
     return () => {

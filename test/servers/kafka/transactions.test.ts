@@ -1,4 +1,4 @@
-// What a recording would take too long to show. The rest is in recorded/requests/transactions.txt.
+// Covers behavior that would take too long to record. The rest is in recorded/requests/transactions.txt.
 import { expect, test } from 'vitest';
 import { canonicalJson } from '../../../src/common/base/canonical.js';
 import { cluster, type TransactionalClient } from './transactional-client.js';
@@ -67,7 +67,7 @@ test('after its last epoch a producer gets a new id, also if it asks again', { t
   expect(log.batches().map(({ producerEpoch }) => producerEpoch)).toEqual([32_766, 32_767, 0, 1]);
 });
 
-test('a deleted topic takes no marker and no offset, and its successor gets neither', () => {
+test('transaction markers and offsets are written neither to a deleted topic nor to its recreated version', () => {
   const { broker, producer } = started();
   producer.write('a=1');
   producer.sendOffset(1);
@@ -81,7 +81,7 @@ test('a deleted topic takes no marker and no offset, and its successor gets neit
   ]).toEqual([null, 0, null, null]);
 });
 
-test('a full broker refuses new transactions and ids, but ends the open ones', () => {
+test('a full broker rejects new transactions and ids, but ends the open ones', () => {
   const { broker, producer, client } = started();
   producer.write('a=1');
   producer.sendOffset(1);

@@ -15,7 +15,7 @@ export class WireClient {
     readonly clock: () => number = () => 0,
   ) {}
 
-  /** The list gets the reply when it comes. */
+  /** The reply is appended to the list when it arrives. */
   send<A extends Api>(api: A, body: Body<A>, apiVersion?: number): Reply<A>[] {
     const replies: Reply<A>[] = [];
     const request = { api, clientId: this.clientId, now: this.clock(), body };

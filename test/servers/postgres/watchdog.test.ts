@@ -74,7 +74,7 @@ test('a statement that gets little CPU time may take longer than its limit', () 
 test.each([
   ['works', 1, ['scenario-time at 43925']],
   ['waits for the CPU half of the time', 0.5, []],
-])('the time of a scenario is that of all its statements: PostgreSQL %s', (_, share, expected) => {
+])("a scenario's time is the total of its statements: PostgreSQL %s", (_, share, expected) => {
   const { host, watchdog, stopped } = watched({ scenarioMilliseconds: 3000 });
   // The time before the scenario and the pauses between its statements do not count.
   watchdog.beginStatement();

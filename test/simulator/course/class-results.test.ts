@@ -16,7 +16,7 @@ const files = [
   of('Boris'),
 ].map((results, at) => ({ file: `${at}.json`, results }));
 
-test('the files of a student give all wins that the course has, and the best check, in any order', () => {
+test("merges a student's files in any order, keeping all wins in the course and the best check result", () => {
   for (const order of [files, files.toReversed()])
     expect(JSON.parse(renderResultsJson(course, classResults(course, order, challenges), [])).students).toMatchObject([
       { challenges: 3, wins: ['pay-twice', 'save-boris'], check: { passed: 26, total: 26 } },
@@ -34,7 +34,7 @@ test('the table and the CSV have columns for wins and check', () => {
   expect(rows.slice(0, 2).map((row) => row.split(',').slice(7, 10).join())).toEqual(['2,26,26', '0,,']);
 });
 
-test('own results show wins and check', () => {
+test("a student's own results show wins and the check result", () => {
   expect(renderOwnResults(course, courseResult(course, anna, challenges), 'en', display)).toMatch(
     /challenge +won\nsave-boris +✓\n\n.*\nChallenges won: 1 of 3\.\nYour last check: 26 of 26 passed\.\n$/,
   );

@@ -65,7 +65,7 @@ test.each([
   [withLessons('[twice]', '    id: homework\nhomework: [{title: H, text: X}]'), 'homework', 'duplicate chapter'],
   [withLessons('[twice]', 'homewrok: []'), 'homewrok', 'homework'],
   [withLessons(`[${'twice, '.repeat(300)}crash]`), 'crash', 'at most 300 lessons'],
-])('mistake %# has one diagnostic at its place', (text, place, message) => {
+])('invalid case %# produces one diagnostic at the correct position', (text, place, message) => {
   const loaded = load(text);
   const found = loaded.kind === 'diagnostics' ? loaded.diagnostics : [];
   expect(found.map((each) => [text.slice(each.span.start, each.span.end), diagnosticSentence(each, 'en')])).toEqual([
@@ -73,7 +73,7 @@ test.each([
   ]);
 });
 
-test('the JSON Schema accepts course.yaml, and refuses an unknown key', () => {
+test('the JSON Schema accepts course.yaml, and rejects an unknown key', () => {
   const isValid = new Ajv({ strict: true }).compile(courseSchema());
   const course = parse(readFileSync(new URL('../../../course.yaml', import.meta.url), 'utf8'));
   expect([isValid(course), isValid({ ...course, lessons: [] })]).toEqual([true, false]);
@@ -83,7 +83,7 @@ describe('the key of a question', () => {
   const question = { text: both('How many rows?'), answers: ['0', '1'].map(both), right: 1, because: both('So.') };
   const keysOf = (...written: (typeof question)[]) => courseQuestions('a', written).map(({ key }) => key);
 
-  test('never changes, because students keep it', () => {
+  test("never changes, because it is stored in students' progress", () => {
     expect(keysOf(question)).toMatchInlineSnapshot(`
       [
         "a/971638cf",

@@ -54,7 +54,7 @@ test('the bundled path takes 90 minutes, as the course says, and has every bundl
   expect(bundled.chapters.filter(({ audience }) => !audience)).toEqual([]);
 });
 
-test('the path comes first, and challenges are no lessons', () => {
+test('the learning path is listed first, and challenges do not count as lessons', () => {
   expect(idsOf(courseLessons(course))).toEqual(['one', 'two', 'three', 'deep']);
   expect(idsOf(courseChallenges(course))).toEqual(['first', 'own', 'last']);
   expect(idsOf(courseEntries(course))).toEqual(['one', 'first', 'own', 'two', 'three', 'last', 'deep']);
@@ -74,7 +74,7 @@ test.each([
   [withPath('{lesson: one, minutes: 1}', '[{title: C, lessons: [one]}]'), 'one', 'not on the path'],
   [withPath('{lesson: one, minutes: 1}', '[{id: path, title: C, lessons: [two]}]'), 'path', 'duplicate chapter'],
   [withPath(`{lesson: one, minutes: 1, challenge: [${'last, '.repeat(100)}first]}`), 'first', 'at most 100'],
-])('mistake %# has one diagnostic at its place', (text, place, message) => {
+])('invalid case %# produces one diagnostic at the correct position', (text, place, message) => {
   const loaded = load(text);
   const found = loaded.kind === 'diagnostics' ? loaded.diagnostics : [];
   expect(found.map((each) => [text.slice(each.span.start, each.span.end), diagnosticSentence(each, 'en')])).toEqual([
@@ -112,7 +112,7 @@ test.each([
 describe('the views', () => {
   const options = { language: 'en', columns: 60, color: 0, launcher: '', toCommand: (args: string) => args } as const;
 
-  test('list shows the place on the path', () => {
+  test('list shows learning path progress', () => {
     expect(renderOverview(course, { ...options, done: ['one'], wins: ['first'] }, 23)).toMatchInlineSnapshot(`
       "T
       Learning path: 3 lessons, about 24 minutes · ~18 min left
@@ -141,7 +141,7 @@ describe('the views', () => {
     expect(nextOnPath(short, 'one', 'en')).toMatchObject([{ command: 'new my-scenario' }]);
   });
 
-  test("the contents link each lesson once, and keep a teacher's text as text", () => {
+  test("the contents link to each lesson once, and escape a teacher's text", () => {
     const html = renderCourseIndex(course, 'en', { rules: [], head: '', tail: '' });
     expect(html.match(/(?<=data-id=")\w+/g)).toEqual(['one', 'two', 'three', 'deep']);
     expect(html).not.toMatch(/<Early>|<some>/);

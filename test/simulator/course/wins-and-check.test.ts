@@ -34,7 +34,7 @@ describe('wins and the result of check', () => {
     expect(toProgress(stored)).toEqual({ done: [] });
   });
 
-  it('are in a file of results only if the student has them', () => {
+  it('are included in a results file only if the student has them', () => {
     const results = { course: 'c', name: 'Anna', done: [] };
     expect(renderResultsFile({ ...results, wins: [] })).toBe(
       '{\n  "format": "inbox-sim/results",\n  "version": 1,\n  "course": "c",\n  "name": "Anna",\n  "done": [],\n  "answers": {}\n}\n',

@@ -173,7 +173,7 @@ describe('faults in depth', () => {
 });
 
 describe('steps', () => {
-  test('uncommitted rows are shown apart, with their session, and are not in the tables', async () => {
+  test('uncommitted rows are shown separately with their session, not in the tables', async () => {
     const run = await play(
       server,
       smallWorld(
@@ -326,7 +326,7 @@ describe('until idle', () => {
   });
 });
 
-test('two consumers of one group are each judged by the records that they have read', async () => {
+test('two consumers in one group are each checked against the records that they read', async () => {
   const text = smallWorld(
     '  - publisher: {produce: {event: e1, count: 4}}\n  - p: {seek: {partition: 0, offset: 2}}\n  - run: p\n  - q: {seek: {partition: 0, offset: 0}}\n  - run: p\n    expect: {outcome: applied}',
     'invariants: [contiguous-checkpoint]',
@@ -404,7 +404,7 @@ describe('expectations and verdicts', () => {
     expect(failed.map(({ subject, expected, found }) => [subject, expected, found])).toEqual(unmet);
   });
 
-  test('an invariant with nothing to judge makes the run inconclusive', async () => {
+  test('an invariant with nothing to check makes the run inconclusive', async () => {
     const run = await play(server, smallWorld('  - publisher: {produce: e1}', 'invariants: [honest-outcome]'));
     expect(run.invariants).toEqual([
       {

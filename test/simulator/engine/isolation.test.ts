@@ -131,7 +131,7 @@ describe('a scenario', () => {
       'functions, types, comments, privileges, triggers',
       'a custom setting',
     ],
-  }).each(dirt)('sees nothing of the previous one: %s', async (_what, schema, statements) => {
+  }).each(dirt)('sees no state from the previous scenario: %s', async (_what, schema, statements) => {
     const before = await play(server, scenario(schema, statements));
     const [first] = operations(before);
     expect(first).toMatchObject({ error: null });
@@ -181,7 +181,7 @@ describe('a scenario that begins with the same tables', { tags: 'slow' }, () => 
     expected = await onNewServer(asking);
   });
 
-  it('finds them as new', async () => {
+  it('finds them in their initial state', async () => {
     expect(JSON.parse(expected)).toMatchObject(Array(questions.length).fill({ error: null }));
     const worked = await play(server, scenario(tables, work));
     expect(operations(worked)).toMatchObject(Array(work.length).fill({ error: null }));

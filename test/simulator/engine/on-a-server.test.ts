@@ -27,8 +27,8 @@ function stored(path: string): string {
 const programsPlayed = new Set<string>();
 
 /**
- * Whether a scenario has a replica, or programs that have not been played yet. test/servers/postgres/server compares the forms
- * of an author's statements on a server.
+ * Whether a scenario has a replica, or programs that have not been run yet. test/servers/postgres/server compares the
+ * forms of an author's statements on a server.
  */
 function coversSomethingNew({ databases, processes }: Scenario): boolean {
   const programs = [...new Set(processes.map(({ program, variant }) => `${program} ${variant}`))].sort().join();
@@ -42,7 +42,7 @@ const cases = [...casesIn(new URL('../../../scenarios/', import.meta.url)), ...r
 );
 
 withSlowRows(test, { except: ['cdc-relay'] }).each(cases)(
-  '$name has the snapshot of PGlite on a server',
+  '$name produces the same snapshot on a server as on PGlite',
   async (suiteCase) => {
     const snapshotOn = async (engine: DatabaseServer) =>
       renderSnapshot(suiteCase, await runAllBranches(suiteCase.scenario, engine));
@@ -54,7 +54,7 @@ withSlowRows(test, { except: ['cdc-relay'] }).each(cases)(
 const transcripts = ['outbox-by-hand', 'members-by-hand', 'processes-and-replicas', 'other-than-announced'];
 
 withSlowRows(test, { except: ['processes-and-replicas'] }).each(transcripts)(
-  '%s has the trace of PGlite on a server',
+  '%s produces the same trace on a server as on PGlite',
   async (name) => {
     const scenario = scenarioOf(stored(`../../output/report/scenarios/${name}.yaml`));
     const runs = await runAllBranches(scenario, server);

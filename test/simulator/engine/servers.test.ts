@@ -31,7 +31,7 @@ describe('servers without a scenario', () => {
     ]);
   });
 
-  test('give PostgreSQL their clock, and the invariants judge both servers', async () => {
+  test('share their clock with PostgreSQL, and the invariants check both servers', async () => {
     const recorder = new Recorder({ invariants: ['no-lost-event', 'contiguous-checkpoint'] });
     const schema = { kind: 'built-in', name: 'history' } as const;
     const databases = [{ name: 'history', line: 0, schema, replica: null, bindings: null, rows: [] }];

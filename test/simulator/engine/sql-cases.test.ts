@@ -24,7 +24,7 @@ function outcomeOf({ branch, verdict, trace }: Run) {
 }
 
 withSlowRows(test, { except: ['kill-blocked.yaml', 'current-timestamp.yaml'] }).each(readdirSync(folder))(
-  '%s ends as expected, with the same trace on a server',
+  '%s produces the expected result, with the same trace on a server',
   async (name) => {
     const scenario = scenarioOf(readFileSync(new URL(name, folder), 'utf8'));
     const real = await runAllBranches(scenario, server);

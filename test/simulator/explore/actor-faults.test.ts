@@ -49,7 +49,7 @@ describe('faults in actors', () => {
     ['passes with fixed values', consumer([...fixedPass(1), ...fixedPass(2)], 2), ['lost-reply']],
     ['a restart and a last empty fetch', consumer([fetch, 'restart: C', ...inbox, 'C: fetch'], 2), ['crash-after']],
     ['a BEGIN before the fetch', consumer(['C: BEGIN', ...inbox.toSpliced(1, 1)]), ['error']],
-  ] as const)('raise no false alarm: %s', async (_, source, faults) => {
+  ] as const)('cause no false positives: %s', async (_, source, faults) => {
     const { complete, ends, fired } = await withOneFault(source, faults);
     expect([complete, ends.map(({ violated }) => violated), fired]).toEqual([true, [[]], faults]);
   });
@@ -93,7 +93,7 @@ describe('faults in actors', () => {
     ['commit-without-answer', { C1: null, publisher: null }],
     ['ticket-db-cannot-tell', { W1: 'writer', R1: null, C1: 'consumer' }],
     ['stale-dashboard', { anna: 'writer', relay: 'relay', projection: 'consumer' }],
-  ])('spare actors that only feed input or cannot recover: %s', (id, roles) => {
+  ])('are not injected into actors that only supply input or cannot recover: %s', (id, roles) => {
     const source = bundledText(id);
     const scenario = scenarioOf(source);
     const branch = scenario.branches[0]?.name ?? null;

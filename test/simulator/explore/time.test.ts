@@ -107,7 +107,7 @@ describe('each advance is a move', () => {
     expect(evaluateExploration(exploration)).toBe('as-expected');
   });
 
-  test('the example has the crash, the time, the cleanup and the second delivery, and no other advance', {
+  test('the counterexample has the crash, the clock advance, the cleanup and the redelivery, and no other advance', {
     tags: 'slow',
   }, async () => {
     const exploration = await explored(server, inbox(['advance: 1s', 'advance: 3h', clean]), { bound: crash });
@@ -131,7 +131,7 @@ describe('each advance is a move', () => {
     `);
   });
 
-  test('the example of a wrong variant does not depend on retention', async () => {
+  test("a buggy variant's counterexample does not depend on retention", async () => {
     const exploration = await explored(server, retention('offset-first', '8d'), { bound: crash });
     expect([stepsOf(exploration), exploration.counterexample?.faults]).toMatchInlineSnapshot(`
       [
@@ -143,7 +143,7 @@ describe('each advance is a move', () => {
     `);
   });
 
-  test('a sample finds it too', async () => {
+  test('random sampling also finds the violation', async () => {
     const chooser = createSeededChooser(1);
     const exploration = await explored(server, lease(false, ['1m']), { bound: noFaults, chooser, schedules: 50 });
     expect(resultOf(exploration)).toMatchObject({ violated: twice, hasExample: true });
@@ -159,7 +159,7 @@ describe('each advance is a move', () => {
     expect(resultOf(exploration)).toEqual({ complete: true, violated, unavoidable, hasExample: violated.length > 0 });
   });
 
-  test('the search without caches meets the cleanup while it fills the fault table', async () => {
+  test('the uncached search reaches the cleanup while it fills the fault table', async () => {
     const source = inbox(['advance: 3h', clean]);
     const base = { source, scenario: scenarioOf(source), branch: null, variant: null, processes: 1 };
     const shouldStop = ({ played }: Progress) => played >= 8;
@@ -167,7 +167,7 @@ describe('each advance is a move', () => {
     expect(resultOf(exploration)).toEqual({ complete: false, violated: twice, unavoidable: [], hasExample: true });
   });
 
-  test('time that nothing reads adds no schedules', async () => {
+  test('advancing a clock that nothing reads adds no schedules', async () => {
     const source = retention('inbox', '1d');
     const timed = await explored(server, source, { bound: crash });
     const plain = await explored(server, source.replace('  - advance: 1d\n', ''), { bound: crash });

@@ -21,7 +21,7 @@ const { init, fetch, begin, send, sendOffsets, commit, commitOffset, save } = co
 const bound: Bound = { faults: FAULT_KINDS, maxFaults: 1, crashes: 1 };
 const two = [produce(1), produce(2)];
 const writer = ['P: init-transactions', ...inTransaction(1, 'commit')];
-/** The first branch of a lesson, up to its written crash and without it. */
+/** The first branch of a lesson, up to but excluding its scripted crash. */
 function withoutCrash(id: string): string {
   const text = bundledText(id);
   return text.slice(0, text.indexOf('        fault: crash-before'));
@@ -94,7 +94,7 @@ withSlowRows(test, { except: ['a right copier', 'the lesson on a database, witho
     ['no-lost-event'],
   ],
 ] as const)(
-  'explore judges %s',
+  'explore checks %s',
   async (name, world, violated) => {
     const hasFaults = !['two that fence each other', 'a consumer of a compacted topic'].includes(name);
     const result = await explored(server, world, { bound: { ...bound, maxFaults: hasFaults ? 1 : 0 } });
@@ -113,7 +113,7 @@ test('explore lets a member poll for a rebalance, and so finds the record that i
     const { ends, complete } = await explored(server, source, { branch, bound });
     return [[...new Set(ends.flatMap(({ violated }) => violated))], complete];
   };
-  // In some orders the script has too few polls for the record, which is no fault of the design.
+  // In some orders the script polls too few times to reach the record, which is not a design bug.
   expect(await violations('queue-kept')).toEqual([['one-row-per-event'], true]);
   expect(await violations('queue-dropped')).toEqual([[], true]);
 });

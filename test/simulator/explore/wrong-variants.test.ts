@@ -51,7 +51,7 @@ function insert(event: string, ticket: string, status: string): string {
   return `INSERT INTO outbox (event_id, ticket_id, payload) VALUES (${values}) RETURNING seq`;
 }
 
-/** Every wrong variant, with the lesson that teaches its mistake. */
+/** Every buggy variant, with the lesson that teaches its bug. */
 const wrong: readonly Case[] = [
   {
     variant: 'split-inbox-first',
@@ -238,8 +238,8 @@ const wrong: readonly Case[] = [
   },
 ];
 
-describe('explore breaks a wrong variant in its lesson', () => {
-  test('the list has every wrong variant', () => {
+describe('explore finds a violation for each buggy variant in its lesson', () => {
+  test('the list has every buggy variant', () => {
     const all = programs.flatMap(({ variants }) => variants.filter(({ correct }) => !correct).map(({ name }) => name));
     expect(wrong.map(({ variant }) => variant)).toEqual(all);
   });

@@ -17,7 +17,7 @@ it.each([
   ['save-after-false', 'duplicate-900', [['saves-duplicate at 6']]],
   ['no-rollback', 'duplicate-900', [['transaction-left-open at 6']]],
   ['check-then-insert', 'select-then-insert-race', [['select-then-insert at 8'], ['select-then-insert at 8']]],
-])('names the mistakes of %s in %s', async (variant, lesson, expected) => {
+])('identifies the bugs of %s in %s', async (variant, lesson, expected) => {
   const runs = await runAllBranches(scenarioOf(bundledText(lesson)), server, { variant });
   expect(runs.map((run) => findBugPatterns(run).map(({ kind, step }) => `${kind} at ${step}`))).toEqual(expected);
 });

@@ -86,7 +86,7 @@ withSlowRows(it, { only: ['beginsOnPool', 'noRollback'] }).each([
 it.each([
   ['exitsOnError', 'commit-never-arrived', 'program', 'exits-on-error'],
   ['autocommits', 'two-events-901', undefined, 'two-transactions'],
-] as const)('names the mistake of %s, which violates no invariant', async (handler, lesson, kind, mistake) => {
+] as const)('identifies the bug of %s, which violates no invariant', async (handler, lesson, kind, mistake) => {
   const { failure, mistakes } = await grade(wrong[handler], lesson);
   expect([failure?.kind, mistakes]).toEqual([kind, [mistake]]);
 });
@@ -166,7 +166,7 @@ it('tries each given fault at each operation', async () => {
   expect(failure?.variation).toEqual({ branch: 0, added: { step: 5, operation: 'begin', occurrence: 1, fault } });
 });
 
-it('says where two runs parted', async () => {
+it('reports where two runs diverged', async () => {
   let records = 0;
   const graded = await grade(
     (...args) => (records++ === 0 ? wrong.doesNothing() : correct.inbox(...args)),

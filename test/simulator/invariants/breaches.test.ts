@@ -129,11 +129,11 @@ test.each<[string, string, string[], string[]]>([
     [charge(1), ...Array(200).fill('advance: 1s'), charge(2), ...Array(200).fill('advance: 1s'), charge(3)],
     ['step 202, rows-committed: charges(e1,1) charges(e1,2)'],
   ],
-])('a violation is dated to %s', async (_, invariants, steps, expected) => {
+])('a violation is attributed to %s', async (_, invariants, steps, expected) => {
   expect(await breaches(invariants, steps)).toEqual(expected);
 });
 
-test('without a second play, a custom invariant is dated to the last change of its tables', async () => {
+test("without a rerun, a custom invariant's violation is attributed to the last change to its tables", async () => {
   const steps = [set('accounts', 1, -1), set('accounts', 2, 5), set('cache', 1, 0)];
   expect(await breaches(debts, steps, false)).toEqual(['step 2, rows-committed: accounts(1,-1)']);
 });

@@ -128,14 +128,14 @@ test.each<[string, string, string[], string[]]>([
     [e1],
     ['violated', 'Mine. (id=1, n=10)'],
   ],
-])('judges %s', async (_, invariant, steps, expected) => {
+])('checks %s', async (_, invariant, steps, expected) => {
   expect(await verdictTexts(server, shop(invariant, steps))).toEqual(expected);
 });
 
 test.each([
   ['is behind', [], waits('replica copy is behind its primary')],
   ['has caught up', ['replay: copy'], ['holds']],
-])('judges a copy in a replica that %s', async (_, steps, expected) => {
+])('checks a copy in a replica that %s', async (_, steps, expected) => {
   const text = shop(copy.replace('app.', 'copy.'), [write('(1, 2)'), ...steps]);
   const withReplica = text.replace('topics:', '  copy: { replica-of: shop, lag: manual }\ntopics:');
   expect(await verdictTexts(server, withReplica)).toEqual(expected);
@@ -147,7 +147,7 @@ test.each([
   ['has yet to poll', 0, '', 'advance: 1s', waits('e1 is waiting in db.outbox to be published')],
   ['has sent the event', 0, '', 'run: relay', lacksTicket],
   ['skips the event even in the drain', 1, 'drained, ', 'run: relay', lacksTicket],
-])('judges a copy whose cursor relay %s', async (_, cursor, drained, step, expected) => {
+])('checks a copy whose cursor relay %s', async (_, cursor, drained, step, expected) => {
   const text = `id: own
 databases: { db: { schema: tickets }, app: { schema: tickets } }
 topics: { t: { partitions: 1 } }
@@ -166,7 +166,7 @@ test.each([
   ['adds the old record again', [set(15.1), commit(2)], miscounted(15.1)],
   ['ignores a duplicate of the old record', [send('old', 'id: 1, n: 5'), set(10.1), commit(3)], ['holds']],
   ['is behind', [set(10)], waits('group main has yet to process orders-0@1 and commit its offset')],
-])('judges a counter that starts at a committed offset and %s', async (_, steps, expected) => {
+])('checks a counter that starts at a committed offset and %s', async (_, steps, expected) => {
   const records = '{ value: { event_id: old, id: 1, n: 5 } }, { value: { event_id: e1, id: 1, n: 0.1 } }';
   const text = shop(counter(), steps)
     .replace('partitions: 1', `partitions: 1, records: [${records}]`)
@@ -181,7 +181,7 @@ test('a fact before the initial offset needs no call', async () => {
   expect(await verdictTexts(server, text)).toEqual(['holds']);
 });
 
-test('values are compared exactly, whatever their spelling', () => {
+test('values are compared exactly, regardless of notation', () => {
   expect(parseFields('{"id":9007199254740993}')('id')).toBe('9007199254740993');
   expect(isSameValue('2026-10-03 09:00:00+00', '2026-10-03T12:00:00.000+03:00')).toBe(true);
   expect(isSameValue('{"a": 1, "b": 2}', '{"b":2,"a":1}')).toBe(true);

@@ -129,7 +129,7 @@ test('a dropped record without an id is lost if the others have ids, but a tombs
   expect(await judge([pay('other'), ...steps], [garbage, good], 'no-lost-event')).toEqual(['holds']);
 });
 
-test('key-order follows a parked event', async () => {
+test('key-order tracks a dead-lettered event', async () => {
   const steps = [park, 'C: { fetch: 1 }', pay('good'), `C: "INSERT INTO payments VALUES ('bad', 1)"`];
   expect(await judge(steps, [bad, good], 'key-order')).toEqual([
     'violated',
@@ -137,7 +137,7 @@ test('key-order follows a parked event', async () => {
   ]);
 });
 
-test('data invariants do not wait for a parked event, and still count the others', async () => {
+test('data invariants do not wait for a dead-lettered event, and still count the others', async () => {
   const invariants = `{ counter-matches-events: { counter: shop.totals.n, topic: orders, add: amount } },
     { once-per-fact: { table: shop.payments, fact: event_id, topic: orders } }`;
   const withTotal = (total: number) =>
@@ -151,7 +151,7 @@ test('data invariants do not wait for a parked event, and still count the others
   ]);
 });
 
-test('the report, the snapshot and the JSON trace name the parked record', async () => {
+test('the report, the snapshot and the JSON trace name the dead-lettered record', async () => {
   const text = billing('no-lost-event', [park, commit]);
   expect((await commandOn('run', text)).out).toContain(
     'Group billing dead-lettered bad as record 0 of dlq partition 0.',
@@ -199,7 +199,7 @@ processes: { p: { program: history, variant: park-unreadable, group: g, database
 invariants: [no-lost-event, contiguous-checkpoint, honest-outcome, repository-contract, drained]
 steps: ${steps}`;
 
-  test('parks the record as it is, and then commits the offset', async () => {
+  test('dead-letters the record unchanged, and then commits the offset', async () => {
     const run = await play(server, history('[{ run: p, expect: { outcome: rejected } }]'));
     expect(operationLines(run.trace).slice(0, 3)).toEqual([
       'fetch ok/done',
@@ -233,7 +233,7 @@ steps: ${steps}`;
     },
   );
 
-  test('survives every fault, where unknown-advances loses the record', async () => {
+  test('survives every fault, whereas unknown-advances loses the record', async () => {
     const search = async (variant: string | null) =>
       violatedInvariants(
         await explored(server, history('[run: p]'), {

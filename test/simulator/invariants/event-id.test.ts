@@ -76,7 +76,7 @@ describe.each([
   test.each([
     ['as it is', 'key: "${m.key}", value: "${m.value}"'],
     ['wrapped', 'value: { event_id: "${m.event}" }'],
-  ])('finds a record that is parked %s', async (_, copy) => {
+  ])('finds a record that is dead-lettered %s', async (_, copy) => {
     const steps = [send(record), fetch, `C: { produce: { topic: retry, ${copy} } }`, commit];
     expect(await verdictTexts(server, shop(topic, steps, { group: 'dead-letter: retry' }))).toEqual(['holds']);
   });
@@ -117,7 +117,7 @@ test.each([null, '5', '[]', '{"id": null}', '{"id": true}', '{"id": {}}', '{"id"
   (value) => expect(extractEventId({ key: 'k', value, headers: [] }, ['value.id'])).toBeNull(),
 );
 
-test('records that differ only in the id of a header are parked one by one', async () => {
+test('records that differ only in a header id are dead-lettered separately', async () => {
   const record = (id: string) => `value: same, headers: [{ id: ${id} }]`;
   const steps = [
     send(record('e1')),
@@ -131,7 +131,7 @@ test('records that differ only in the id of a header are parked one by one', asy
   ]);
 });
 
-test('key-order follows the id into a dead-letter topic, and explore tells header ids apart', async () => {
+test('key-order follows the id into a dead-letter topic, and explore distinguishes header ids', async () => {
   const record = (id: string) => `key: k, value: same, headers: [{ id: ${id} }]`;
   const done = (id: string) => `C: "INSERT INTO done VALUES ('${id}')"`;
   const steps = [
@@ -157,7 +157,7 @@ test('key-order follows the id into a dead-letter topic, and explore tells heade
   expect(violatedInvariants(await explored(server, text, { bound }))).toEqual(['one-row-per-event']);
 });
 
-test('the broker refuses an event by the id that its topic names', async () => {
+test('the broker rejects an event by the id that its topic names', async () => {
   const steps = [
     'broker: { refuse: { event: first, error: INVALID_RECORD } }',
     '{ C: { produce: first }, expect: { error: INVALID_RECORD } }',
@@ -188,11 +188,11 @@ describe('a topic without ids', () => {
     expect(messagesOf(shop(topic, [fetch, send(record)]))).toEqual(messages);
   });
 
-  test('is no problem if no invariant needs ids', () => {
+  test('is accepted if no invariant needs ids', () => {
     expect(messagesOf(shop('', [send('value: { eventId: e1 }')], { invariants: 'drained' }))).toEqual([]);
   });
 
-  test('is named in the report if only the run shows it', async () => {
+  test('is named in the report if it is detected only at run time', async () => {
     const insert = `{ C: "INSERT INTO outbox VALUES ('e1', '{\\"eventId\\": \\"e1\\"}', now()) RETURNING payload", as: row }`;
     const { out } = await commandOn('run', shop('', [insert, send('value: "${row}"')]));
     expect(out.replace(/\s+/g, ' ')).toContain(
@@ -202,7 +202,7 @@ describe('a topic without ids', () => {
 });
 
 test.each(['eventId', 'value', 'value.', 'value..id', 'header', 'key.id', '"${m.key}"'])(
-  '%s is not a place',
+  '%s is not a valid id location',
   (place) => {
     expect(messagesOf(shop(`event-id: ${place}`, [fetch]))).toEqual([
       expect.stringContaining('expected the location of the event id, such as value.eventId'),
@@ -220,6 +220,6 @@ test('an expression keeps every digit of a 64-bit id', async () => {
   expect(await verdictTexts(server, shop('event-id: value.id', steps))).toEqual(['holds']);
 });
 
-test('show prints the place', async () => {
+test('show prints the id location', async () => {
   expect((await commandOn('show', shop('event-id: key', [fetch]))).out).toContain('orders: 1 partition, event-id key');
 });

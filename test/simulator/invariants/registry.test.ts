@@ -65,7 +65,7 @@ const breaking: Readonly<Record<InvariantName, (trace: TraceBuilder, number: num
 };
 
 describe('evidence', () => {
-  test.each(INVARIANTS)('of %s is cut at its limit', (name) => {
+  test.each(INVARIANTS)('of %s is truncated at its limit', (name) => {
     const pieces = [limits.evidencePieces - 1, limits.evidencePieces, many].map((count) => {
       const trace = new TraceBuilder().step();
       for (let number = 1; number <= count; number++) breaking[name](trace, number);
@@ -93,7 +93,7 @@ describe('a trace that cannot show everything', () => {
     ['operations', ['read-your-writes', 'monotonic-reads', 'repository-contract']],
     ['positions', ['contiguous-checkpoint']],
     ['outcomes', ['key-order', 'contiguous-checkpoint', 'honest-outcome', 'repository-contract']],
-  ])('without %s leaves %j not exercised, and the others judge', (observation, expected) => {
+  ])('without %s leaves %j not exercised, and still checks the others', (observation, expected) => {
     const verdicts = INVARIANTS.map((name) => {
       const trace = new TraceBuilder({ unobserved: [observation] }).step();
       breaking[name](trace, 1);

@@ -221,7 +221,7 @@ test('a unit is reported once, for its first violation', () => {
   expect(verdictOn(unit)).toEqual(violated(byCall('contract-unexpected-call', 'saveHistory')));
 });
 
-test('the next unit is judged afresh', () => {
+test('the next unit is checked afresh', () => {
   const unclean: Unit = { calls: 'begin, tryInbox=known', outcome: 'already-applied' };
   expect(verdictOn(unclean, applied, unclean)).toEqual(
     violated(

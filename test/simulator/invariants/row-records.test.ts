@@ -57,7 +57,7 @@ describe.each([
   );
 
   const tags = publishes === 'with-tombstone' ? [] : 'slow';
-  test('is lost under explore only by the wrong relay', { tags }, async () => {
+  test('is lost under explore only by the buggy relay', { tags }, async () => {
     const bound = { faults: defaultFaults, maxFaults: 2, crashes: 1 };
     const search = async (programOptions: string) =>
       violatedInvariants(
@@ -95,7 +95,7 @@ test.each([
   ],
   ['a row that is deleted afterwards', '[1, 2]', 'fan-out', ['run: relay', 'W: DELETE FROM outbox']],
   ['records that retention has deleted', deleted, 'with-tombstone', ['run: relay', 'advance: 30d']],
-])('%s is no loss', async (_, payload, publishes, steps) => {
+])('%s does not count as a loss', async (_, payload, publishes, steps) => {
   expect((await verdictTexts(server, relay([payload], `publishes: ${publishes}`, steps)))[0]).toBe('holds');
 });
 

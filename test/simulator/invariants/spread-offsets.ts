@@ -9,7 +9,7 @@ interface Place {
   readonly offset: number;
 }
 
-/** What becomes of one offset: a gap, and the record after it. The log starts and ends at fixed points of the gap. */
+/** Each original offset maps to a gap followed by the record. The log starts and ends at fixed points in the gap. */
 interface Stretch {
   readonly logStart: number;
   readonly logEnd: number;

@@ -69,7 +69,7 @@ describe('one record', () => {
     });
   });
 
-  test('that ends unknown passes on the same error and moves no offset', async () => {
+  test('with an unknown outcome propagates the same error and does not advance the offset', async () => {
     const value = new Error('no reply');
     const { calls, conclusions } = await consume({
       fetches: [consumed(0)],
@@ -83,7 +83,7 @@ describe('one record', () => {
   test.each([
     ['null', null, new Error('the value is not a JSON object')],
     ['without an event id', '{}', new Error('the value has no text "event_id"')],
-  ])('whose value is %s ends unknown without a call to the database', async (_, value, error) => {
+  ])('whose value is %s has an unknown outcome and causes no database call', async (_, value, error) => {
     expect(await consume({ fetches: [consumed(0, { value })] })).toEqual({
       calls: ['fetch', 'conclude 0 unknown'],
       conclusions: [{ offset: 0, outcome: 'unknown', error }],
@@ -192,7 +192,8 @@ const lessons: readonly Lesson[] = [
     committed: ['1@1', '1@2'],
   },
   {
-    // Reading began at 1, so 0 was never resolved. Once it is read and ends unknown, it blocks the later records.
+    // Reading began at offset 1, so record 0 was never resolved. Once it is read with an unknown outcome, it blocks
+    // later records.
     what: 'nothing past an unknown record that a seek has fetched from below the first position',
     deliveries: [
       [consumed(1), 'applied'],
@@ -253,7 +254,7 @@ describe('committing before handling', () => {
     ]);
   });
 
-  test('continues when that commit fails, and when the record ends unknown', async () => {
+  test("continues when that commit fails, and when the record's outcome is unknown", async () => {
     const { calls, ends } = await consume(
       { fetches: [consumed(0), consumed(1)], failingCommits: [1] },
       { design: concluding(['unknown', 'applied'], early) },

@@ -121,7 +121,7 @@ describe('a gap', () => {
     expect(out).toContain('✗ e1 has a row in db.outbox, but it is not in Kafka');
   });
 
-  test('another variant drops the knob', async () => {
+  test('another variant drops the option', async () => {
     const { code, err } = await command('explore', waiting(['A: COMMIT']), '--max-faults', '0', '--variant', 'cdc');
     expect({ code, err }).toEqual({ code: 0, err: '' });
   });
@@ -150,7 +150,7 @@ test.each([
   ['mark-after: first-record', undefined, 'needs "publishes: with-tombstone" or "publishes: fan-out"'],
   ['strategy: id-cursor, gap-timeout: 1s, interval: 0ms', undefined, 'more than 1000 polls'],
   ['variant: id-cursor, start-after-seq: 1', 'variant: id-cursor, start-after-seq: 2', 'set it once'],
-])('validate refuses %s', async (programOptions, other, message) => {
+])('validate rejects %s', async (programOptions, other, message) => {
   const { code, out, err } = await command('validate', scenario(programOptions, ['run: relay'], other));
   expect([code, (out + err).replaceAll(/\s+/g, ' ')]).toEqual([2, expect.stringContaining(message)]);
 });

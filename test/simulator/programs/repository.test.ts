@@ -55,7 +55,7 @@ describe('sqlHistoryRepository', () => {
   });
 
   test.each(['begin', 'tryInbox', 'saveHistory', 'commit', 'rollback'] as const)(
-    'an error of the connection comes out of %s as it is',
+    '%s propagates a connection error unchanged',
     async (name) => {
       const error = new SqlError('57P01', null, 'terminating connection');
       const fail = () => Promise.reject(error);
@@ -95,7 +95,7 @@ describe('decodeHistoryEvent', () => {
     ['a JSON text', '"event-ticket-900"'],
     ['a JSON number', '900'],
     ['JSON true', 'true'],
-  ])('refuses %s', (_, value) => {
+  ])('rejects %s', (_, value) => {
     expect(() => decodeHistoryEvent(value)).toThrow(new Error('the value is not a JSON object'));
   });
 
@@ -103,7 +103,7 @@ describe('decodeHistoryEvent', () => {
     ['the empty text', ''],
     ['text that is no JSON', 'event-ticket-900'],
     ['JSON that was cut off', '{"event_id":"event-ticket-900"'],
-  ])('refuses %s', (_, value) => {
+  ])('rejects %s', (_, value) => {
     expect(() => decodeHistoryEvent(value)).toThrow('the value is not a JSON object');
   });
 

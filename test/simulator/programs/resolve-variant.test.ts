@@ -19,7 +19,7 @@ const initial = {
   'event-id': 'row',
 };
 
-describe('a variant and its knobs', () => {
+describe('a variant and its options', () => {
   test.each<[string | null, OptionValues, string, boolean, OptionValues]>([
     [null, {}, 'after-ack', true, {}],
     [null, { batch: '1' }, 'after-ack', true, { batch: '1' }],
@@ -65,7 +65,7 @@ describe('a variant and its knobs', () => {
     },
   );
 
-  test('another variant replaces the knobs that define the current one, and keeps the rest', () => {
+  test('another variant replaces the options that define the current one, and keeps the rest', () => {
     const other = switchVariant(relay, 'claim', { strategy: 'xmin', mark: 'before-send', batch: '7' });
     expect([other?.variant.name, other?.programOptions]).toEqual([
       'claim',

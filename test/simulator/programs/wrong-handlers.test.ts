@@ -44,8 +44,8 @@ function brokenCleanUp(isNew: boolean, outcome: string, calls: readonly CallName
 }
 
 /**
- * Each handler has one mistake and is otherwise correct. It cleans up like the right one, so it does not roll back if
- * BEGIN has failed.
+ * Each handler has one bug and is otherwise correct. It cleans up like the correct one, so it does not roll back if
+ * BEGIN failed.
  */
 const handlers: Readonly<Record<HandlerName, readonly Case[]>> = {
   splitInboxFirst: [
@@ -136,7 +136,7 @@ describe.each(Object.entries(handlers) as [HandlerName, readonly Case[]][])('%s'
 
 const failingCalls = ['begin', 'tryInbox', 'saveHistory', 'commit'] as const;
 
-// Only wrappedError wraps an error. The other wrong handlers return the same value.
+// Only wrappedError wraps an error. The other buggy handlers return it unchanged.
 describe.each((Object.keys(handlers) as HandlerName[]).filter((name) => name !== 'wrappedError'))('%s', (name) => {
   const met = failingCalls.filter((call) => !(name === 'noInbox' && call === 'tryInbox'));
   test.each(met)('returns the same error for %s, also when the rollback fails', async (call) => {

@@ -58,7 +58,7 @@ function errors(text: string, included = common): string {
 const claim = '{C1: INSERT INTO inbox VALUES ($1), params: [e1]}';
 const pay = '{C1: INSERT INTO payments VALUES ($1), params: [e1]}';
 
-describe('a use equals its steps written out', () => {
+describe('using a definition is equivalent to inlining its steps', () => {
   test.each([
     ['steps: [{C1: {do: handle}, params: [e1]}]', `C1: BEGIN, ${claim}, ${pay}, C1: COMMIT`],
     ['steps: [{C1: {do: handle, from: claim, until: commit}, params: [e1]}]', `${claim}, ${pay}`],
@@ -98,7 +98,7 @@ test('without definitions, an actor may be named "do"', () => {
   expect(loadScenario(`${text}steps: [do: BEGIN]`).kind).toBe('scenario');
 });
 
-test('each mistake gives one error at its place', () => {
+test('each invalid case produces one error at the correct position', () => {
   const doubling = Array.from({ length: 60 }, (_, n) => `  d${n + 1}: [d${n}, d${n}] `).join('\n');
   expect(
     [
@@ -247,7 +247,7 @@ end: {violates: {default: [], no-claim: [one-row-per-event]}}
       `);
     }));
 
-  test('a counterexample stands alone, and its token depends on the included file', () =>
+  test('a counterexample is self-contained, and its token depends on the included file', () =>
     inProject(async (run, folder) => {
       const { out } = await run('explore pay.yaml --variant no-claim --save found.yaml --format json');
       const replay = `run pay.yaml --replay ${/1\.[0-9a-f]{12}\.[\w-]+/.exec(out)?.[0]}`;
@@ -264,7 +264,7 @@ end: {violates: {default: [], no-claim: [one-row-per-event]}}
       expect((await run('run pay.yaml --variant no-claim')).code).toBe(1);
     }));
 
-  test.each([common, 'define: ['])('an included file is an input to watch, valid or not', (text) =>
+  test.each([common, 'define: ['])('an included file is watched, whether or not it is valid', (text) =>
     inProject(async (_, folder) => {
       const paths = [join(folder, 'pay.yaml'), join(folder, 'common.yaml')] as const;
       writeFileSync(paths[1], text);

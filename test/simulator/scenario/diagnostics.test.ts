@@ -584,7 +584,7 @@ const cases: Case[] = [
   ],
 ];
 
-describe('each mistake is reported at its position', () => {
+describe('each error is reported at its position', () => {
   test.each(cases)('%s: %j -> %j', (_, from, to, said) => {
     expect(right).toContain(from);
     expect(diagnose(right.replace(from, to))).toEqual([`x.yaml:${said}`]);
@@ -594,14 +594,14 @@ describe('each mistake is reported at its position', () => {
     expect(diagnose(text)).toEqual(['x.yaml:1:1 error empty: the file contains no scenario; it needs at least an id']);
   });
 
-  test('every error has a case, here or among the slips in steps', () => {
+  test('every error has a test case, here or among the common step errors', () => {
     const inSteps = slips.map(([, said]) => said.split(/ error |:/)[2]);
     const said = new Set([...cases.map(([code]) => code), ...inSteps, 'empty', ...SERVICE_CODES]);
     expect(ERROR_CODES.filter((code) => !said.has(code))).toEqual([]);
   });
 });
 
-test('all mistakes of a file are reported together, in text order and once each', () => {
+test('all errors in a file are reported together, in source order and once each', () => {
   const text = right
     .replace('partitions: 2', 'partitions: two')
     .replace('produce: e1', 'produce: e9')
@@ -673,7 +673,7 @@ describe('how values are read', () => {
     expect(loadScenario(`\ufeff${right.replaceAll('\n', '\r\n')}`)).toEqual(loadScenario(right));
   });
 
-  test('aliases are refused at their position, and never expanded', () => {
+  test('aliases are rejected at their position, and never expanded', () => {
     const text = right.replace('teaches: something', 'teaches: &a something').replace('key: k', 'key: *a');
     expect(diagnose(text)).toEqual([
       'x.yaml:7:23 error wrong-type: expected a value, an expression such as ${name.first.column}, or null; found an alias (scenarios have no anchors and aliases; write the value out)',
@@ -758,7 +758,7 @@ describe('a replica', () => {
     expect(diagnosticsOf(`${primary}\n  ${replica}`)).toEqual([expected]);
   });
 
-  test('of a replica is refused', () => {
+  test('of a replica is rejected', () => {
     expect(diagnosticsOf(`  s: {replica-of: r, lag: 1s}\n  r: {replica-of: d, lag: manual}\n${primary}`)).toEqual([
       '5:19 error wrong-value: expected a primary database: cascading replication is not simulated; found "r"',
     ]);

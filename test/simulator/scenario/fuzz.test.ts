@@ -35,7 +35,7 @@ function broken(source: string): string[] {
 
 const examples = [...bundledIds().map(bundledText), everyWord, smallWorld('  - run: p\n')];
 
-/** Words of the language, and texts that are easy to misread. */
+/** Scenario keywords, and strings that are easy to misparse. */
 const words = [
   ...new Set(everyWord.match(/[\w.-]+/g)),
   ...[
@@ -131,7 +131,7 @@ const mutated = fc
   .tuple(fc.constantFrom(...examples), fc.array(change, { minLength: 1, maxLength: 5 }))
   .map(([text, changes]) => changes.reduce(changed, text));
 
-/** Trees whose keys are mostly words of the language. */
+/** Trees whose keys are mostly scenario keywords. */
 const tree = fc.letrec((tie) => ({
   node: fc.oneof({ depthSize: 'small' }, word, fc.jsonValue({ maxDepth: 1 }), tie('map'), tie('list')),
   map: fc.dictionary(fc.oneof(word, fc.string({ unit: 'grapheme' })), tie('node'), { maxKeys: 5 }),
@@ -164,7 +164,7 @@ const treeInPlace = fc
     return stringify({ id: 'a', title: 'a', teaches: 'a', topics: { t: { partitions: 1 } }, ...parts }, options);
   });
 
-/** The inputs are fixed, so that a failure repeats. `INBOX_SIM_FUZZ` asks for more of them. */
+/** The inputs are fixed so that failures are reproducible. Set `INBOX_SIM_FUZZ` to run more. */
 const parameters = { seed: 20261003, numRuns: Number(process.env.INBOX_SIM_FUZZ ?? 100) };
 
 describe('any input gives a scenario or errors with positions inside the text, and prints no control character', () => {

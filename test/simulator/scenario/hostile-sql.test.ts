@@ -18,7 +18,7 @@ steps:
 `;
 }
 
-/** The words for which the loader refuses a text. */
+/** The words for which the loader rejects a text. */
 function refusedWords(text: string): (string | undefined)[] {
   const loaded = loadScenario(text);
   return loaded.kind === 'scenario'
@@ -46,7 +46,7 @@ test.each([
   ["PREPARE TRANSACTION 'x'", 'PREPARE TRANSACTION'],
   ['VACUUM', 'VACUUM'],
   ['LISTEN x', 'LISTEN'],
-])('a step with %s is refused', (statement, words) => {
+])('a step with %s is rejected', (statement, words) => {
   expect(refusedWords(scenarioWith(statement))).toEqual([words]);
 });
 
@@ -61,7 +61,7 @@ test.each([
   ['SELECT pg_sleep(1000)', 'pg_sleep'],
   ["CREATE FUNCTION f() RETURNS void LANGUAGE sql AS 'SELECT pg_sleep(9)'", 'pg_sleep'],
   ['CREATE TEMPORARY TABLE t(x int)', 'CREATE TEMPORARY'],
-])('a definition with %s is refused', (statement, words) => {
+])('a definition with %s is rejected', (statement, words) => {
   expect(refusedWords(scenarioWith('SELECT 1', `${definition}; ${statement}`))).toEqual([words]);
 });
 

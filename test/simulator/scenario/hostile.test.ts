@@ -45,7 +45,7 @@ describe('whole texts', () => {
     ['only comments', '# a\n# b\n'],
     ['only a document mark', '---\n'],
     ['only an end mark', '...\n'],
-  ])('%s: is refused', (_, text) => {
+  ])('%s: is rejected', (_, text) => {
     expect(faultsOf(text)).toEqual(['empty at ']);
   });
 
@@ -101,7 +101,7 @@ test.each<[from: string, to: string, faults: string[]]>([
 
 describe('numbers and instants', () => {
   test.each(['0x2', '2.0', '010', '+2', '1_0', '1e3', '-0', '0', '1025', '9007199254740993', '.inf', '1:30', "' 2'"])(
-    'partitions: %s is refused',
+    'partitions: %s is rejected',
     (written) => {
       expect(faultsOf(withChange('partitions: 2', `partitions: ${written}`))).toEqual([`wrong-value at ${written}`]);
     },
@@ -169,7 +169,7 @@ describe('oversized input', () => {
     ['mappings in block style', lines(2_000, (index) => `${' '.repeat(index)}a:\n`)],
     ['lists in one line', '- '.repeat(10_000)],
     ['keys in one line', '? '.repeat(10_000)],
-  ])('nesting, %s: refused before anything is composed', (_, text) => {
+  ])('nesting, %s: rejected before anything is composed', (_, text) => {
     expect(loadScenario(text)).toEqual({
       kind: 'diagnostics',
       diagnostics: [{ code: 'too-deep', args: { limit: 100 }, span: expect.anything() }],
@@ -188,7 +188,7 @@ describe('oversized input', () => {
     expect(found.map((fault) => fault.split(' ')[0])).toEqual(codes);
   });
 
-  test('aliases that would expand endlessly are refused one by one', () => {
+  test('aliases that would expand endlessly are rejected one by one', () => {
     const text = `a: &a0 [x, x]\n${lines(40, (index) => `b${index}: &a${index + 1} [*a${index}, *a${index}]\n`)}`;
     const inValue = withChange('value: {event_id: e1}', 'value: {a: &a [x], b: &b [*a, *a], c: [*b, *b]}');
     const codes = faultsOf(text).map((fault) => fault.split(' ')[0]);
@@ -203,7 +203,7 @@ describe('oversized input', () => {
     expect([loaded.scenario.events.length, loaded.scenario.branches[0]?.steps.length]).toEqual([1_001, 10_000]);
   });
 
-  test('8 databases load, the ninth is refused', () => {
+  test('8 databases load, the ninth is rejected', () => {
     const databases = (count: number) => lines(count, (index) => `d${index}: {schema: history}, `);
     expect(faultsOf(withChange('databases: {', `databases: {${databases(7)}`))).toEqual([]);
     expect(faultsOf(withChange('databases: {', `databases: {${databases(8)}`))).toEqual(['wrong-value at d']);

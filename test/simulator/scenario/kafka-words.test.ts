@@ -99,7 +99,7 @@ function diagnosticsOf(text: string) {
   );
 }
 
-test('each mistake gets one diagnostic, in both languages', async () => {
+test('each invalid case produces one diagnostic, in both languages', async () => {
   const blocks = mistakes.map((mistake) => {
     const [from, to, steps = 'run: p'] = typeof mistake === 'string' ? ['', '', mistake] : mistake;
     const text = `${setup.replace(from, to)}steps:\n  - ${steps}\n`;
@@ -133,7 +133,7 @@ test.each([
   expect(diagnosticsOf(`${setup}steps:\n  - ${steps}\n`)).toEqual([]);
 });
 
-test('participants and definitions may have the names of the unreserved words', () => {
+test('unreserved keywords are valid names for participants and definitions', () => {
   const { branches } = scenarioOf(`id: names
 databases: {db: {schema: history}}
 actors: {pause: {database: db}}
@@ -150,6 +150,6 @@ steps:
   ]);
 });
 
-test('the two lists of bare words agree', () => {
+test('the two lists of bare keywords match', () => {
   expect(bareOperations.toSorted()).toEqual(bareWords.toSorted());
 });

@@ -78,7 +78,7 @@ test('the property names of JavaScript objects are ordinary names, in every stor
 });
 
 /** The scenario with such a name where a keyword belongs, and its diagnostic. */
-test.each(['__proto__', 'constructor', 'toString', 'hasOwnProperty'])('%s is not a word of the language', (name) => {
+test.each(['__proto__', 'constructor', 'toString', 'hasOwnProperty'])('%s is not a keyword', (name) => {
   const codes = (text: string) => {
     const loaded = loadScenario(text);
     return loaded.kind === 'scenario'

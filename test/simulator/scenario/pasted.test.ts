@@ -38,7 +38,7 @@ test.each<[lines: readonly string[], ...expected: string[]]>([
   expect(diagnosticsOf(...lines)).toEqual(expected);
 });
 
-test('a typed step with such words is refused, because users do not type comments', () => {
+test('a typed step with such words is rejected, because users do not type comments', () => {
   expect(parseStep('say: Ticket #5 is sold').diagnostics.map(({ code }) => code)).toEqual(['lost-words']);
   expect(parseStep("publisher: {produce: {event: e, key: '#5'}}").diagnostics).toEqual([]);
 });

@@ -25,7 +25,7 @@ test('each definition is used, and each reference has one', () => {
   expect([...new Set(used)].sort()).toEqual(Object.keys(schema.definitions as object).sort());
 });
 
-test.each(bundledIds())('%s fits it', (id) => {
+test.each(bundledIds())('%s matches the schema', (id) => {
   validate(parse(bundledText(id)));
   expect(validate.errors).toBeNull();
 });
@@ -41,7 +41,7 @@ test.each([
   ['commits', '  - p2: {commit-offset: 3}\n  - p2: {commit-offset: {offsets: {0: 1, 1: "${r.last.offset}"}}}'],
   ['a text alone', '  - say: {en: a, ru: b}\n  - say: a'],
   ['the broker', '  - broker: down\n  - broker: {refuse: {event: e1, error: INVALID_RECORD}}'],
-])('%s fits it', (_, steps) => {
+])('%s matches the schema', (_, steps) => {
   validate(document(steps));
   expect(validate.errors).toBeNull();
 });
@@ -72,7 +72,7 @@ test.each([
   ['rows that are not a list', document('  - check: {tables: {history.inbox: e1}}')],
   ['a table without its database', document('  - check: {tables: {inbox: []}}')],
   ['offsets of no partition', document('  - check: {offsets: {g: {t: 1}}}')],
-])('%s does not fit it', (_, wrong) => {
+])('%s does not match the schema', (_, wrong) => {
   expect(validate(wrong)).toBe(false);
 });
 

@@ -30,7 +30,7 @@ describe.each(['run: history', 'W1: COMMIT'])('on "%s"', (step) => {
     ['{comit: lost-reply}', 'fault-not-in-step'],
     ['{commit: {delay: 5s, ocurrence: 2}}', 'unknown-key'],
     ['{commit: {kind: delay}}', 'wrong-value'],
-  ])('%s is another mistake', (fault, code) => {
+  ])('%s produces a different error', (fault, code) => {
     expect(errorsOf(fault).map((error) => error.code)).toEqual([code]);
   });
 });

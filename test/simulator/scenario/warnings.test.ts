@@ -227,7 +227,7 @@ const rows: Row[] = [
   ['invariants: []\nsteps:\n  - run: history\nend: {tables: {history.inbox: []}}'],
 ];
 
-describe('likely mistakes', () => {
+describe('likely errors', () => {
   test.each(rows)('%j', (example, ...said) => {
     expect(warningsOf(scenarioAround(example))).toEqual(said);
   });

@@ -46,7 +46,7 @@ function endOf({ world, invariants, trace }: Run): unknown {
   return { tables, logs, skipped, verdicts: invariants.map(({ name, verdict }) => `${name} ${verdict}`) };
 }
 
-describe('a run played by hand', () => {
+describe('an interactive run', () => {
   withSlowRows(test, { except: ['duplicate-900', 'concurrent-duplicate'] }).each(bundledIds())(
     'equals the scenario if nothing is edited: %s',
     async (id) => {
@@ -64,7 +64,7 @@ describe('a run played by hand', () => {
     'commit-lost-in-network',
     'processed-events',
   ])(
-    'ends the same wherever a turn is split, once or twice: %s',
+    'reaches the same final state wherever a turn is split, once or twice: %s',
     async (id) => {
       const { branch, play } = present(branchesOf(id)[0], 'branch');
       const steps = stepsAsWritten(branch);

@@ -32,7 +32,7 @@ steps:
 const base = { source, scenario: scenarioOf(source), branch: null, variant: null, processes: 1 };
 
 withSlowRows(test, { except: ['lost-reply'] }).each(FAULT_KINDS)(
-  'an edit puts %s on each request of a transaction, and the result can be saved',
+  'an edit injects %s into each request of a transaction, and the result can be saved',
   async (fault) => {
     const run = uneditedRun(base, await play(server, source, { withPicture: true }));
     const points = run.points.filter(({ operation }) => operation && operation.name !== 'produce');

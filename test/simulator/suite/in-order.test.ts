@@ -51,7 +51,7 @@ describe('work in order', () => {
     expect(bench.delivered).toEqual(['A', 'B', 'C', 'D']);
   });
 
-  test('stops at the result where deliver says so, even if later jobs have finished', async () => {
+  test('stops when deliver requests it, even if later jobs have finished', async () => {
     const bench = new Bench();
     const all = run(bench, ['x', 'y'], 'B');
     await bench.end('b', 'c', 'a', 'd');

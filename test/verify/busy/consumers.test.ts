@@ -1,6 +1,6 @@
 // @module-tag posix
 
-// Wrong consumers that only a busy schedule catches, and their twins.
+// Buggy consumers that only a busy schedule catches, and their fixed versions.
 
 import { describe } from 'vitest';
 import { timeout, useOwnServer } from '../own-server.js';
@@ -9,7 +9,7 @@ import { records, testTwins } from './services.js';
 describe('a busy consumer', { tags: 'slow' }, () => {
   const { verdicts } = useOwnServer();
 
-  describe.concurrent('and its twin', { timeout }, () => {
+  describe.concurrent('and its fixed version', { timeout }, () => {
     testTwins(verdicts, [
       ['lost-update', records, 'race-1', 'lost'],
       ['batch', records, 'backlog-2', 'lost'],

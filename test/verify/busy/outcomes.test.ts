@@ -1,6 +1,6 @@
 // @module-tag posix
 
-// The outcomes of busy schedules, apart from those of the twins.
+// Outcomes of busy schedules, other than those of the buggy/fixed service pairs.
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, test } from 'vitest';
@@ -12,7 +12,7 @@ describe('a busy service', { tags: 'slow' }, () => {
   const { verdicts, verify } = useOwnServer();
 
   describe.concurrent('in its schedules', { timeout }, () => {
-    test('loses an event if its relay dies alone', { tags: 'slow' }, async () =>
+    test('loses an event if only its relay crashes', { tags: 'slow' }, async () =>
       expect(await verdicts(busy('hand-over-relay, hand-over', requests().slice(0, 1)), 'process-1 process-2')).toEqual(
         {
           'half-done lost': 'process-1',
@@ -21,7 +21,7 @@ describe('a busy service', { tags: 'slow' }, () => {
       ),
     );
 
-    test('is told apart by what becomes of the record that it cannot handle', { tags: 'slow' }, async () => {
+    test('is classified by what happens to a poison record', { tags: 'slow' }, async () => {
       const ends = ['blocks', 'drops', 'drops-batch', 'parks-one'].map((name) =>
         verdicts(busy(name, records), 'poison-1'),
       );
@@ -33,12 +33,14 @@ describe('a busy service', { tags: 'slow' }, () => {
       ]);
     });
 
-    test('blocks as long as it tries a refused record, even if its offsets are ahead', { tags: 'slow' }, async () =>
-      expect(await verdicts(busy('blocks-in-memory', records), 'poison-2')).toEqual({ blocks: 'poison-2' }),
+    test(
+      'is reported as blocked while it retries a rejected record, even if its offsets have advanced',
+      { tags: 'slow' },
+      async () => expect(await verdicts(busy('blocks-in-memory', records), 'poison-2')).toEqual({ blocks: 'poison-2' }),
     );
 
     test(
-      'gets a question for one summary row of a backlog, and has no second COMMIT for a fault',
+      'raises a question if it writes one summary row per backlog, and has no second COMMIT to inject a fault into',
       { tags: 'slow' },
       async () =>
         expect(await verdicts(busy('summary', records, patient), 'backlog-1 backlog-4')).toEqual({
@@ -47,27 +49,30 @@ describe('a busy service', { tags: 'slow' }, () => {
         }),
     );
 
-    test('gets only a warning if a request sees another between two of its transactions', { tags: 'slow' }, async () =>
-      expect(await verdicts(busy('saga', requests(), patient), 'backlog-1')).toEqual({ interleaved: 'backlog-1' }),
+    test(
+      "gets only a warning if one request sees the state between another request's transactions",
+      { tags: 'slow' },
+      async () =>
+        expect(await verdicts(busy('saga', requests(), patient), 'backlog-1')).toEqual({ interleaved: 'backlog-1' }),
     );
 
-    test('may turn away one request of a race', { tags: 'slow' }, async () =>
+    test('may reject one of the racing requests', { tags: 'slow' }, async () =>
       expect(await verdicts(busy('first-come', requests(), patient), 'race-1')).toEqual({ same: 'race-1' }),
     );
 
-    test('goes on when a copy joins or leaves, and when Kafka restarts', { tags: 'slow' }, async () => {
+    test('keeps working when an instance joins or leaves, and when Kafka restarts', { tags: 'slow' }, async () => {
       const ids = 'rebalance-1 rebalance-2 restart-kafka';
       expect(await verdicts(busy('batch fixed', records, { recoveryTimeout: 15_000 }), ids)).toEqual({ same: ids });
     });
 
-    test('gets no second copy if its file says that it has none', { tags: 'slow' }, async () => {
+    test('gets no second instance if its service file allows only one', { tags: 'slow' }, async () => {
       const service = busy('batch fixed', records, { allowsMultipleInstances: false });
       const { schedules } = await verify(service, { replay: ['none'] }).catch((error) => error);
       expect(JSON.stringify(schedules)).not.toMatch(/"copies":2|takeover|"join"/);
       expect(schedules).toContainEqual(expect.objectContaining({ id: 'backlog-1' }));
     });
 
-    test('sits out a patience of an hour by the clock that it is given', { tags: 'slow' }, async () => {
+    test('waits for a one-hour recovery timeout on the injected clock', { tags: 'slow' }, async () => {
       let skipped = 0;
       // Only the long wait pauses for a quarter of a second.
       const clock = {

@@ -1,6 +1,6 @@
 // @module-tag posix
 
-// Wrong endpoints and relays that only a busy schedule catches, and their twins.
+// Buggy endpoints and relays that only a busy schedule catches, and their fixed versions.
 
 import { describe, expect, test } from 'vitest';
 import { timeout, useOwnServer } from '../own-server.js';
@@ -9,7 +9,7 @@ import { busy, patient, requests, testTwins } from './services.js';
 describe('a busy service with requests', { tags: 'slow' }, () => {
   const { verdicts } = useOwnServer();
 
-  describe.concurrent('and its twin', { timeout }, () => {
+  describe.concurrent('and its fixed version', { timeout }, () => {
     testTwins(verdicts, [
       ['overtakes', requests(), 'backlog-4', 'reordered'],
       ['listen', requests(), 'restart-postgres', 'needs-restart'],
@@ -19,8 +19,8 @@ describe('a busy service with requests', { tags: 'slow' }, () => {
     ]);
   });
 
-  // A held COMMIT of any other test would hold the twin's relay back.
-  test('whose relay passes a late row is caught, and its twin passes', { tags: 'slow', timeout }, async () => {
+  // A COMMIT held by another test would block the fixed version's relay.
+  test('whose relay skips a late row is caught, and its fixed version passes', { tags: 'slow', timeout }, async () => {
     expect(await verdicts(busy('cursor', requests()), 'race-1')).toEqual({ 'half-done lost': 'race-1' });
     expect(await verdicts(busy('cursor fixed', requests(), patient), 'race-1')).toEqual({ same: 'race-1' });
   });

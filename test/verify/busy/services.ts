@@ -1,4 +1,4 @@
-// The services of test/support/services/busy, and their corrected twins.
+// The services in test/support/services/busy, and their fixed versions.
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
@@ -32,7 +32,7 @@ export function testTwins(verdicts: ReturnType<typeof useOwnServer>['verdicts'],
     test(`${name} ends ${wrong} in ${id}`, { tags: 'slow' }, async () =>
       expect(await verdicts(busy(name, input), id)).toEqual({ [wrong]: id }),
     );
-    test(`${name}, mended, ends ${right} in ${id}`, { tags: 'slow' }, async () =>
+    test(`${name}, fixed, ends ${right} in ${id}`, { tags: 'slow' }, async () =>
       expect(await verdicts(busy(`${name} fixed`, input, patient), id)).toEqual({ [right]: id }),
     );
   }

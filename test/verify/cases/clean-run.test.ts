@@ -1,6 +1,6 @@
 // @module-tag posix
 
-// The services of test/support/services/cases whose clean run shows something.
+// The services in test/support/services/cases that test the baseline checks.
 
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -31,17 +31,20 @@ describe('a service', { tags: 'slow' }, () => {
         expect((await baseline(name)).warnings).toEqual([{ kind: 'unsent-outbox', table: 'outbox' }]),
       );
 
-    test('gets a warning if it sends one event again and again', { tags: 'slow' }, async () =>
+    test('gets a warning if it sends the same event repeatedly', { tags: 'slow' }, async () =>
       expect((await baseline('never-marks')).warnings).toEqual([
         { kind: 'sent-again', topic: 'out', copies: expect.any(Number) },
       ]),
     );
 
-    test('gets a warning if it never commits, and is told what Kafka has refused', { tags: 'slow' }, async () =>
-      expect(await baseline('old-commit')).toMatchObject({
-        warnings: [{ kind: 'uncommitted', group: 'cases', topic: 'in', hasCommitted: false }],
-        refused: [{ server: 'kafka', refusal: { reason: 'unsupported-request', api: 'OffsetCommit', version: 1 } }],
-      }),
+    test(
+      'gets a warning if it never commits, which lists the requests that Kafka rejected',
+      { tags: 'slow' },
+      async () =>
+        expect(await baseline('old-commit')).toMatchObject({
+          warnings: [{ kind: 'uncommitted', group: 'cases', topic: 'in', hasCommitted: false }],
+          refused: [{ server: 'kafka', refusal: { reason: 'unsupported-request', api: 'OffsetCommit', version: 1 } }],
+        }),
     );
 
     for (const name of ['no-relay', 'old-commit'])
@@ -49,18 +52,18 @@ describe('a service', { tags: 'slow' }, () => {
         expect((await baseline(name, { elsewhere: { relay: true, offsets: true } })).warnings).toEqual([]),
       );
 
-    test('gets the topic that it does not name to the broker, if its file has the name', { tags: 'slow' }, async () =>
+    test('has a topic created for it if the name appears only in the service file', { tags: 'slow' }, async () =>
       expect(await baseline('topic-in-env', { env: { EVENTS: 'order-events' } })).toMatchObject({
         hints: [{ kind: 'topic-created', topic: 'order-events' }],
         warnings: [],
       }),
     );
 
-    test('is not asked for input to a topic that only its start reads', { tags: 'slow' }, async () =>
+    test('needs no input for a topic that it reads only at startup', { tags: 'slow' }, async () =>
       expect((await baseline('reads-at-start')).hints).toEqual([]),
     );
 
-    test('is told that it produces with acks=0', { tags: 'slow' }, async () =>
+    test('gets a note that it produces with acks=0', { tags: 'slow' }, async () =>
       expect((await baseline('cleanup', { env: { ACKS: '0' } })).hints).toContainEqual({
         kind: 'no-acks',
         topic: 'out',

@@ -1,6 +1,6 @@
 // @module-tag posix
 
-// The services of test/support/services/cases that double their work.
+// The services in test/support/services/cases that duplicate their side effects.
 
 import { describe, expect, test } from 'vitest';
 import { timeout, useOwnServer } from '../own-server.js';
@@ -9,7 +9,7 @@ import { caseOf } from '../shop.js';
 describe('a service', { tags: 'slow' }, () => {
   const { verdicts } = useOwnServer();
 
-  describe.concurrent('that doubles its work', { timeout }, () => {
+  describe.concurrent('that duplicates its side effects', { timeout }, () => {
     const names = `baggage russian failed-attempts expiry-hours expiry-days expiry-epoch card-auth card-charge with-job
       with-job-at-start duration leases offsets payment_attempts only-ids protobuf-new-id`;
     for (const name of names.split(/\s+/))
@@ -25,7 +25,7 @@ describe('a service', { tags: 'slow' }, () => {
         expect(await verdicts(await caseOf(name), '1a')).toEqual({ [`question ${entry}`]: '1a' }),
       );
 
-    test('is caught once the user has answered', { tags: 'slow' }, async () =>
+    test('is caught after the user answers the question', { tags: 'slow' }, async () =>
       expect(
         await verdicts(await caseOf('version', { compare: ['contracts.version'], recoveryTimeout: 1000 }), '1a'),
       ).toEqual({

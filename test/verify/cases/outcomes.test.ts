@@ -1,6 +1,6 @@
 // @module-tag posix
 
-// The services of test/support/services/cases that need an outcome or a handling of their own.
+// Services in test/support/services/cases that need a dedicated outcome or special handling.
 
 import { describe, expect, test } from 'vitest';
 import { timeout, useOwnServer } from '../own-server.js';
@@ -9,8 +9,8 @@ import { caseOf, verdictsOf } from '../shop.js';
 describe('a service', { tags: 'slow' }, () => {
   const { verdicts, verify } = useOwnServer();
 
-  describe.concurrent('gets its own outcome', { timeout }, () => {
-    test('if only our restart brings it back', { tags: 'slow' }, async () =>
+  describe.concurrent('gets a dedicated outcome', { timeout }, () => {
+    test('if it recovers only after verify restarts it', { tags: 'slow' }, async () =>
       expect(await verdicts(await caseOf('wedge'), '3b')).toEqual({ 'needs-restart': '3b' }),
     );
 
@@ -23,7 +23,7 @@ describe('a service', { tags: 'slow' }, () => {
         expect(results.map(({ outcome }) => outcome)).toMatchObject([{ kind: 'finding', finding: { diagnosis } }]);
       });
 
-    test('if it does not start because it sees our triggers', { tags: 'slow' }, async () =>
+    test('if it fails to start because it detects the triggers that verify installs', { tags: 'slow' }, async () =>
       expect(verdicts(await caseOf('reads-triggers', { recoveryTimeout: 1000 }), '1a')).rejects.toMatchObject({
         setupError: { kind: 'sees-triggers' },
       }),
@@ -31,7 +31,7 @@ describe('a service', { tags: 'slow' }, () => {
   });
 
   // Any open transaction of another test would hold this relay back too.
-  test('whose relay waits for the oldest transaction has a COMMIT or a send held up only while nothing else plays', {
+  test('whose relay waits for the oldest transaction has a COMMIT or a send held only while no other schedule runs', {
     tags: 'slow',
     timeout,
   }, async () => {

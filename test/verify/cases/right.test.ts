@@ -1,6 +1,6 @@
 // @module-tag posix
 
-// The services of test/support/services/cases that are right.
+// The correct services in test/support/services/cases.
 
 import { describe, expect, test } from 'vitest';
 import { timeout, useOwnServer } from '../own-server.js';
@@ -9,8 +9,8 @@ import { caseOf } from '../shop.js';
 describe('a service', { tags: 'slow' }, () => {
   const { verdicts } = useOwnServer();
 
-  describe.concurrent('that is right', { timeout }, () => {
-    // 1b leaves a gap in each sequence. The others send an event or a call again, or run the start again.
+  describe.concurrent('that is correct', { timeout }, () => {
+    // Schedule 1b leaves a gap in each sequence. The others resend an event, retry a call or repeat the startup.
     for (const [name, ids] of Object.entries({
       'hash-of-serial': '1b',
       'number-of-serial': '1b',

@@ -25,7 +25,7 @@ test.each<[string, State, State, string[], string[]?]>([
   ['one row with the sum', totals([1, 30], [1, 50]), totals([2, 80]), ['runs']],
   ['one call with both', sent(['anna'], ['boris']), sent(['anna', 'boris']), ['bank']],
   ['a counter that one commit has raised', counter(2), counter(1), ['stats.n'], ['stats']],
-])('%s is a question', (_, serial, backlog, entries, rarelyWritten) => {
+])('%s raises a question', (_, serial, backlog, entries, rarelyWritten) => {
   expect(asked(serial, backlog, rarelyWritten)).toEqual(entries);
 });
 
@@ -45,6 +45,6 @@ test.each<[string, State, State, string[]?]>([
     state(event('out', 'anna', { n: 30 }), event('out', 'boris', { n: 50 })),
     state(event('out', 'anna', { n: 30 })),
   ],
-])('%s is none', (_, serial, backlog, rarelyWritten) => {
+])('%s is not a question', (_, serial, backlog, rarelyWritten) => {
   expect(asked(serial, backlog, rarelyWritten)).toBeUndefined();
 });

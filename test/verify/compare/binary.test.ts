@@ -74,7 +74,7 @@ describe('Avro', () => {
   const hintsOf = ({ checker, expected }: ReturnType<typeof judgeOf>) =>
     opaqueTopicHints({ checker, runs: [{ end: expected }, { end: expected }] } as unknown as Baseline);
 
-  it('gets a note that says how much is compared, which Protobuf does not', () => {
+  it('gets a note about how much is compared, unlike Protobuf', () => {
     const ends = [
       (run: number) => sent(framed(1, avro(uuid(run), 'tea', 300))),
       (run: number) => sent(framed(1, avro(uuid(run), 'tea', 300, NOW + run * 1111))),
@@ -87,13 +87,13 @@ describe('Avro', () => {
     ]);
   });
 
-  it.each([framed(1), Buffer.alloc(0)])('is no id if it has the length of one', (head) => {
+  it.each([framed(1), Buffer.alloc(0)])('is not mistaken for an id of the same length', (head) => {
     const of = (amount: number) => sent(Buffer.concat([head, avro('o'.repeat(12 - head.length), 'anna', amount)]));
     const { checker, expected } = judgeOf(() => of(70));
     expect(checker.compare(expected, of(140)).map(({ kind }) => kind)).not.toEqual([]);
   });
 
-  it('is compared whole, apart from its UUIDs', () => {
+  it('is compared in full, except for its UUIDs', () => {
     const of = (run: number, amount = 300) => framed(1, avro(uuid(run), 'tea', amount));
     const { checker, expected } = judgeOf((run) => sent(of(run)));
     expect([sent(of(3)), sent(of(3, 600))].map((each) => checker.compare(expected, each).length > 0)).toEqual([
@@ -102,7 +102,7 @@ describe('Avro', () => {
     ]);
   });
 
-  it('with a time shows only a lost event and one with a new id, and says that its value is left out', () => {
+  it('with a timestamp reveals only lost events and duplicates with a new id, and its value is reported as ignored', () => {
     const of = (run: number, amount = 300) => framed(1, avro(uuid(run), 'tea', amount, NOW + run * 1111));
     const { lines, setAside } = judgeOf((run) => sent(of(run)));
     expect([sent(of(3, 600)), sent(of(3), of(3)), sent(), sent(of(3), of(4))].map(lines)).toEqual([
@@ -119,13 +119,13 @@ describe('Avro', () => {
     ['of a registry, after a null', (seed) => framed(1, avro(0, uuid(seed), 'anna', uuid(-seed), NOW + seed * 977))],
     ['bare', (seed) => avro(uuid(seed), 'anna', 300, NOW + seed * 977)],
     ['bare, with long texts', (seed) => avro(uuid(seed), uuid(-seed), uuid(2 * seed), uuid(3 * seed), 300)],
-  ])('%s never passes for Protobuf by the chance of its ids', (_name, bytesOf) => {
+  ])('%s is never mistaken for Protobuf because of its random ids', (_name, bytesOf) => {
     const seeds = Array.from({ length: 3000 }, (_, seed) => seed + 1);
     expect(seeds.filter((seed) => decodeBytes(bytesOf(seed), 0).kind !== 'opaque').length).toBe(0);
   });
 });
 
-it.each([16, 20, 32])('random ids of %i bytes hardly ever pass for a message', (length) => {
+it.each([16, 20, 32])('random ids of %i bytes are rarely mistaken for a message', (length) => {
   const kinds = Array.from(
     { length: 5000 },
     (_, seed) => decodeBytes(Buffer.from(hex(seed + 1, 2 * length), 'hex'), 1).kind,

@@ -24,7 +24,7 @@ it('a row that Debezium reads from a snapshot is the same event as its insert', 
   expect(setAside()).toContain('shop.orders.value.source.snapshot tooling');
 });
 
-it('another amount or operation in it still shows', () => {
+it('a different amount or operation in a change event is still detected', () => {
   const { lines } = judgeOf((run) => state(change(run)));
   expect([change(3, { op: 'r', amount: 140 }), change(3, { op: 'u' })].map((each) => lines(state(each)))).toEqual([
     ['shop.orders value.after.amount 140, not 70'],
@@ -32,7 +32,7 @@ it('another amount or operation in it still shows', () => {
   ]);
 });
 
-it('an event that only has such names is compared as it stands', () => {
+it('an event that merely uses the same field names is compared unchanged', () => {
   const { lines } = judgeOf((run) => state(change(run, { connector: 'system' })));
   expect(lines(state(change(3, { op: 'r', connector: 'system' })))).toEqual([
     'shop.orders value.op r, not c; value.source.snapshot last, not false',

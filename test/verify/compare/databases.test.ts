@@ -1,4 +1,4 @@
-// The tables of a service that consumes the events of another get the roles that they would have alone.
+// When one service consumes another's events, its tables get the same roles as if it ran alone.
 
 import { expect, test } from 'vitest';
 import type { Table } from '../../../src/verify/model/state.js';
@@ -45,7 +45,7 @@ test.each<[string, (run: number) => Table]>([
   });
 });
 
-test('a row that only points to the order is work, and a second one is a difference', () => {
+test('a row that only references the order is business data, and a second one is a difference', () => {
   const shipments = (run: number, count = 1) =>
     table('billing/shipments: order_id uuid', ...Array.from({ length: count }, () => [idsOf(run).order]));
   const { roles, lines, end } = pairOf((run) => [shipments(run), payments(run)]);
@@ -53,16 +53,16 @@ test('a row that only points to the order is work, and a second one is a differe
   expect(lines(end(3, [shipments(3, 2), payments(3)]))).toEqual(['billing/shipments copy']);
 });
 
-test('the only table of a consumer is its work, even if it keeps the whole event', () => {
+test("a consumer's only table is business data, even if it stores the whole event", () => {
   expect(pairOf((run) => [table('archive/events: message jsonb', [messageOf(run)])]).roles.inboxes).toEqual([]);
 });
 
-test('an id has one new name in all databases', () => {
+test('an id is renamed consistently across databases', () => {
   const { lines, end } = pairOf((run) => [payments(run)]);
   expect(lines(end(3))).toEqual([]);
   expect(lines(end(3, [payments(3, 'billing', uuid(99))])).join()).toContain('billing/payments');
 });
 
-test('the name of a database gives its tables no role', () => {
+test('the database name does not affect table roles', () => {
   expect(pairOf((run) => [payments(run, 'outgoing')]).roles.outboxes).toEqual(['shop/outbox']);
 });

@@ -73,11 +73,11 @@ describe('a service that writes an order and sends an event', () => {
     expect([lines(found), name(found)]).toEqual([differences, diagnosis]);
   });
 
-  it('takes a copy with the same id', () => {
+  it('accepts a duplicate with the same id', () => {
     expect(lines(state(orders(3), placed(3, 3), placed(3, 3)))).toEqual([]);
   });
 
-  it('names half of a request also where nothing was expected', () => {
+  it('reports a half-done request even when no change was expected', () => {
     const nameOf = (found: typeof before) => checker.diagnose({ before, expected: before, found });
     expect([nameOf(state(orders(), placed(3, 3))), nameOf(state(orders(3)))]).toEqual([
       { name: 'half-done', event: 'phantom' },
@@ -183,14 +183,14 @@ describe('an order that a consumer confirms', () => {
   });
 });
 
-it('a number of the input is not listed as renamed because its row is extra', () => {
+it('a number from the input is not listed as renamed just because it is in an extra row', () => {
   const accounts = (...rows: number[][]) => state(table('accounts: id serial key, user_id int8', ...rows));
   const { checker, before, expected, lines, setAside } = judgeOf(() => accounts([1, 7]), { given: ['/accounts/7'] });
   checker.compare(before, expected);
   expect([lines(accounts([2, 7])), setAside()]).toEqual([[], ['accounts.id sequence']]);
 });
 
-it('takes a failure that has been published for an answer, and not for parked work', () => {
+it('treats a published failure as a response, not as dead-lettered work', () => {
   const end = (run: number, status = 'completed', balance = 70) => {
     const payload = { id: uuid(run), user: 'anna', type: `payment.${status}` };
     return state(

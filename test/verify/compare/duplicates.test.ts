@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Call } from '../../../src/verify/model/state.js';
 import { call, event, hex, iso, judgeOf, lineOf, state, table, uuid } from './states.js';
 
-describe('an event that is sent again', () => {
+describe('a resent event', () => {
   type Send = (order: string, send: number) => ReturnType<typeof event>;
   const again = (send: Send) => {
     const end = (run: number, ...sends: number[]) =>
@@ -47,7 +47,7 @@ describe('an event that is sent again', () => {
       ['out.headers.message-id'],
     ],
     ['with a random key', (order, send) => event('out', fresh(send), { order }, { ce_id: `${order}:1` }), ['out.key']],
-  ])('is a question %s', (_how, send, entries) => {
+  ])('raises a question %s', (_how, send, entries) => {
     expect(again(send)).toEqual(entries.map((entry) => `? ${entry}`));
   });
 
@@ -55,7 +55,7 @@ describe('an event that is sent again', () => {
     ['_watermill_message_uuid', []],
     ['X-Request-Id', []],
     ['id', ['out copy']],
-  ])('may have a new %s beside the id that its outbox keeps: %j', (header, differences) => {
+  ])('may have a new %s in addition to the id stored in the outbox: %j', (header, differences) => {
     const end = (run: number, ...sends: number[]) =>
       state(
         table('outbox: payload jsonb', [{ nomer: uuid(run) }]),
@@ -72,7 +72,7 @@ describe('an event that is sent again', () => {
     ).toEqual(['out value.attempt 2, not 1']);
   });
 
-  it('counts as the user says', () => {
+  it("is counted according to the user's setting", () => {
     const paid = event('out', 'anna', { amount: 30 });
     const lists = [{ ignore: ['copies of out'] }, { compare: ['copies of out'] }];
     expect(lists.map((list) => judgeOf(() => state(paid), list).lines(state(paid, paid)))).toEqual([[], ['out copy']]);
@@ -84,16 +84,16 @@ describe('an event that is sent again', () => {
     ['a new id in the key', (order, send) => event('out', fresh(send), { order })],
     ["a new id beside the order's", (order, send) => event('out', null, { id: order }, { message_id: fresh(send) })],
     ['a new time and no id', (_, send) => event('out', 'anna', { amount: 30, at: iso(send) })],
-  ])('is doubled with %s', (_how, send) => {
+  ])('is reported as duplicated with %s', (_how, send) => {
     expect(again(send)).toEqual(['out copy']);
   });
 
-  it('differs if the same id has other content', () => {
+  it('is a difference if it has the same id but different content', () => {
     const paid = (balance: number) => event('out', null, { eventId: 'e1', balance });
     expect(judgeOf(() => state(paid(70))).lines(state(paid(70), paid(40)))).toEqual(['out extra']);
   });
 
-  it('does not make up for the second of two equal events', () => {
+  it('does not substitute for the second of two identical events', () => {
     const ticks = (count: number) => state(...Array.from({ length: count }, () => event('out', null, 'tick')));
     const { lines } = judgeOf(() => ticks(2));
     expect([0, 1, 2, 3].map((count) => lines(ticks(count)))).toEqual([
@@ -118,7 +118,7 @@ describe('an event that is sent again', () => {
   });
 });
 
-describe('an outside call that is made again', () => {
+describe('a retried external call', () => {
   const form = { 'content-type': 'application/x-www-form-urlencoded' };
 
   it.each<[string, (send: number) => ReturnType<typeof call>, string[]]>([
@@ -176,7 +176,7 @@ describe('an outside call that is made again', () => {
       expect(repeated(made, comesAgain)).toEqual(differences);
     });
 
-    it('is a login each time if the next call has its answer in a header', () => {
+    it('is treated as a login each time if the next call sends its response in a header', () => {
       const [login, charge] = [
         call('POST /vhod', { parol: 'x' }),
         { ...first, headers: { authorization: 'Bearer abc' } },

@@ -20,7 +20,7 @@ const ID_STYLES = ['uuid', 'serial', 'hibernate', 'token', 'epoch'] as const;
 const SEQUENCES = ['order', 'event', 'item'];
 type Cell = string | number | object | null;
 
-/** A shop with an inbox, accounts, orders, an outbox and a bank. The seed picks how its authors wrote it. */
+/** A shop with an inbox, accounts, orders, an outbox and a bank. The seed selects its implementation details. */
 export function shop(seed: number) {
   const random = seededRandom(seed);
   const pick = <T>(values: readonly T[]): T => values[random(values.length)]!;
@@ -45,7 +45,7 @@ export function shop(seed: number) {
   const typeOf = (style: string) => ({ uuid: 'uuid', serial: 'serial', hibernate: 'int8' })[style] ?? 'text';
   const orderType = typeOf(design.orderIds).replace('serial', 'int8');
 
-  /** The state after `count` inputs. A `disturbed` run has met faults, and has dealt with them rightly. */
+  /** The state after `count` inputs. A `disturbed` run had faults and handled them correctly. */
   function play(run: number, count: number, disturbed = false, fault?: { kind: Fault; at: number }): State {
     const chance = seededRandom(seed * 1000 + run);
     const sometimes = () => disturbed && chance(3) === 0;

@@ -33,7 +33,7 @@ withSlowRows(describe, { only: ['more'] }).each([
     return { seed, ...made, checker: judgeWith(made) };
   }
 
-  it('raise no alarm after new ids, shifted sequences and times, copies, retries and another order', () => {
+  it('cause no false positives with new ids, shifted sequences and times, duplicates, retries and reordering', () => {
     const alarms = shops.flatMap(({ seed, design, checker, runs, play }) =>
       runs[0]!.flatMap((expected, count) =>
         [runs[1]![count]!, play(3, count, true), play(4, count, true)].flatMap((found) => {
@@ -45,7 +45,7 @@ withSlowRows(describe, { only: ['more'] }).each([
     expect(alarms.slice(0, 5)).toEqual([]);
   });
 
-  it.each(FAULTS)('show one real fault among all that, in few lines and by its name: %s', (kind) => {
+  it.each(FAULTS)('have one real bug detected despite the noise, and reported concisely by name: %s', (kind) => {
     const mistakes = shops.flatMap(({ seed, design, checker, runs, play, inputs, random }) => {
       const at = random(inputs.length);
       const count = at + 1 + random(inputs.length - at);
@@ -62,7 +62,7 @@ withSlowRows(describe, { only: ['more'] }).each([
 });
 
 describe('a large state', { tags: 'slow' }, () => {
-  it('has its one changed row found among 100,000 seed rows', () => {
+  it('reveals a single changed row among 100,000 seed rows', () => {
     const seed = table('accounts: id uuid key, balance int8, created_at timestamptz');
     const rows = Array.from({ length: 100_000 }, (_, n) => [uuid(n), '100', stamp(0)]);
     const end = (balance: number) => state({ ...seed, rows: rows.with(777, [uuid(777), String(balance), stamp(0)]) });
@@ -72,7 +72,7 @@ describe('a large state', { tags: 'slow' }, () => {
     expect(checker.fingerprint(end(70))).toBe(checker.fingerprint(runs[0]![1]!));
   });
 
-  it('keeps its fingerprint apart from that of the empty database before it', () => {
+  it('has a different fingerprint from the empty database checked before it', () => {
     const checker = judgeWith({ runs: [] });
     const end = (count: number, balance = 100) =>
       state(
@@ -91,7 +91,7 @@ describe('a large state', { tags: 'slow' }, () => {
     expect([30, 60].map((amount) => checker.compare(nested(30), nested(amount)).length)).toEqual([0, 1]);
   });
 
-  it('has its one lost event found among 1,000 equal orders of one new customer', () => {
+  it('reveals a single lost event among 1,000 identical orders from one new customer', () => {
     const end = (run: number, lost = -1) => {
       const ids = Array.from({ length: 1000 }, (_, n) => uuid(run * 10_000 + n + 1));
       return state(

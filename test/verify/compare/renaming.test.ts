@@ -52,14 +52,14 @@ describe('a generated id', () => {
     ['a binary message', 'bytea', (id) => bytes(`\n$${id}\u0010\u001e`)],
     ['an array', '_uuid', (id) => `{${id}}`],
     ['another spelling', 'text', (id) => id.replaceAll('-', '').toUpperCase()],
-  ])('is followed into %s', (_where, type, wrap) => {
+  ])('is tracked inside %s', (_where, type, wrap) => {
     const end = (id: number, other = id) =>
       state(table('orders: id uuid key', [uuid(id)]), table(`notes: note ${type}`, [wrap(uuid(other))]));
     const { lines } = judgeOf(end);
     expect([lines(end(3)).length, lines(end(3, 4)).length]).toEqual([0, 1]);
   });
 
-  it('stays as it is if the input or the seed gave it', () => {
+  it('is not renamed if it comes from the input or the seed data', () => {
     const users = table('users: id uuid key', [uuid(50)], [uuid(51)]);
     const end = (user: number, id: number) =>
       state(users, table('visits: user_id uuid, event_id uuid', [uuid(user), uuid(id)]));
@@ -71,14 +71,14 @@ describe('a generated id', () => {
     ]);
   });
 
-  it('of a seed row is renamed if each start makes a new one', () => {
+  it('in a seed row is renamed if every startup regenerates it', () => {
     const end = (run: number, balance = 70) =>
       state(table('accounts: id uuid key, balance int8', [uuid(run), balance]));
     const { lines } = judgeOf(end, { runs: [1, 2].map((run) => [end(run, 100), end(run)]) });
     expect([lines(end(3)), lines(end(3, 40))]).toEqual([[], ['accounts balance 40, not 70']]);
   });
 
-  it('shows two events that have swapped the customers of equal orders', () => {
+  it('reveals two events that swap the customers of identical orders', () => {
     const end = (run: number, swap = 0) =>
       state(
         table('orders: id uuid key, customer uuid', ...[0, 1].map((n) => [uuid(run * 10 + n), uuid(run * 10 + 5 + n)])),
@@ -122,11 +122,11 @@ describe('a sequence value', () => {
       [2, 2],
       [3, 2],
       [51, 101],
-    ])('may be %i and %i, where all was 1', (order, outbox) => {
+    ])('may be %i and %i when both were 1 in the baseline', (order, outbox) => {
       expect(lines(end(order, outbox, { key }))).toEqual([]);
     });
 
-    it('does not take an amount with it', () => {
+    it('is renamed without affecting an amount', () => {
       expect(lines(end(2, 2, { key, quantity: 2 }))).toEqual([
         'orders quantity 2, not 1',
         'outbox payload.quantity 2, not 1',
@@ -135,12 +135,12 @@ describe('a sequence value', () => {
     });
   });
 
-  it('shows an event about the order that was rolled back', () => {
+  it('reveals an event for a rolled-back order', () => {
     const { lines } = judgeOf((run) => (run === 1 ? end(1, 1) : end(1001, 2001)), { given, shift });
     expect(lines(end(2, 1, { sent: 1 }))).toEqual(['out value.orderId 1, not 2']);
   });
 
-  it('is renamed in the event when the outbox has deleted its row', () => {
+  it('is renamed in the event even after the outbox row is deleted', () => {
     const sent = (...ids: number[]) =>
       state(table('outbox: id serial key, payload'), ...ids.map((id) => event('out', 'anna', { amount: 30 }, { id })));
     const { lines } = judgeOf((run) => sent(run === 1 ? 1 : 2001), { shift });
@@ -152,7 +152,7 @@ describe('a sequence value', () => {
     ]);
   });
 
-  it('is renamed in a key of eight bytes', () => {
+  it('is renamed in an 8-byte key', () => {
     const sent = (id: number, key = id) =>
       state(
         table('orders: id serial key', [id]),
@@ -163,7 +163,7 @@ describe('a sequence value', () => {
     expect([lines(sent(2)), lines(sent(2, 1))]).toEqual([[], ['out key 1, not 2']]);
   });
 
-  it.each(['#', 'Debited #', '# RUB'])('is not the amount in a record that says "%s"', (form) => {
+  it.each(['#', 'Debited #', '# RUB'])('is not confused with the amount in a record that contains "%s"', (form) => {
     const sent = (amount: number) =>
       state(table('outbox: id serial key, payload'), event('out', 'anna', form.replace('#', String(amount))));
     expect(judgeOf(() => sent(30)).lines(sent(60))).toHaveLength(1);
@@ -177,26 +177,26 @@ describe('a sequence value', () => {
       stays: lines(holding(2, 1)),
     });
 
-    it('is a count if the shift does not move it', () => {
+    it('is treated as a count if shifting the sequences does not change it', () => {
       expect(summary(judgeOf((run) => holding(order(run), 1), { shift }))).toEqual({
         follows: ['customers order_no 2, not 1'],
         stays: [],
       });
     });
 
-    it('is a reference if the shift moves it', () => {
+    it('is treated as a reference if shifting the sequences changes it', () => {
       expect(summary(judgeOf((run) => holding(order(run), order(run)), { shift }))).toEqual({
         follows: [],
         stays: ['customers order_no 1, not 2'],
       });
     });
 
-    it('is a question if no shifted run has shown it, and it is named like an id', () => {
+    it('raises a question if it is named like an id and appeared in no shifted run', () => {
       expect(summary(judgeOf(() => holding(1, 1)))).toEqual({ follows: ['? customers.order_no'], stays: [] });
     });
   });
 
-  it('is followed into a hash, and into Protobuf', () => {
+  it('is tracked inside a hash and inside Protobuf', () => {
     const varint = (id: number) => (id < 128 ? [id] : [(id & 127) | 128, id >> 7]);
     const end = (id: number, amount = 30, sent = id) =>
       state(
@@ -211,7 +211,7 @@ describe('a sequence value', () => {
     ]);
   });
 
-  it('is not a key that the input gave', () => {
+  it('is not confused with a key from the input', () => {
     const marks = (id: number) => state(table('processed: id int8 key', [id]));
     expect(judgeOf(() => marks(17), { given: ['{"id":17}'] }).lines(marks(18))).toEqual([
       'processed missing',
@@ -219,7 +219,7 @@ describe('a sequence value', () => {
     ]);
   });
 
-  it('is not the id of a seed row', () => {
+  it('is not confused with the id of a seed row', () => {
     const accounts = table('accounts: id serial key', [1], [2]);
     const payments = (...rows: number[][]) =>
       state(accounts, table('payments: id serial key, account_id int8 ->accounts.id', ...rows));
@@ -227,7 +227,7 @@ describe('a sequence value', () => {
     expect([lines(payments([2, 1])), lines(payments([2, 2]))]).toEqual([[], ['payments account_id 2, not 1']]);
   });
 
-  it('follows the type of the event in a column that points to several tables', () => {
+  it('is resolved by event type in a column that references several tables', () => {
     const both = (order: number, payment: number) =>
       state(
         table('orders: id serial key', [order]),
@@ -241,7 +241,7 @@ describe('a sequence value', () => {
   });
 });
 
-describe('a time', () => {
+describe('a timestamp', () => {
   const date = (seconds: number) => new Date(NOW + seconds * 1000);
   const forms: Record<string, (seconds: number) => string | number | object> = {
     ISO: iso,
@@ -264,13 +264,18 @@ describe('a time', () => {
     protobuf: (seconds) => ({ seconds: String(NOW / 1000 + seconds), ...(seconds > 0 && { nanos: 5 }) }),
   };
 
-  it.each(Object.entries(forms))('as %s may move by minutes, though both clean runs share it', (_form, time) => {
-    const end = (when: unknown) => state(event('out', null, { id: 'e1', when }));
-    const { lines } = judgeOf(() => end(time(0)));
-    expect([time(1), time(3000), time(2 * DAY - 9), null].map((when) => lines(end(when)).length)).toEqual([0, 0, 1, 1]);
-  });
+  it.each(Object.entries(forms))(
+    'as %s may shift by minutes, even if it is equal in both baseline runs',
+    (_form, time) => {
+      const end = (when: unknown) => state(event('out', null, { id: 'e1', when }));
+      const { lines } = judgeOf(() => end(time(0)));
+      expect([time(1), time(3000), time(2 * DAY - 9), null].map((when) => lines(end(when)).length)).toEqual([
+        0, 0, 1, 1,
+      ]);
+    },
+  );
 
-  it('shows a subscription that was extended twice', () => {
+  it('reveals a subscription that was extended twice', () => {
     const until = (time: string) => state(table('plans: id key, paid_until timestamptz', ['anna', time]));
     const fromNow = judgeOf((run) => until(stamp(30 * DAY + run)), { start: until(stamp(0)) });
     const fromSeed = judgeOf(() => until('2027-01-01 11:00:07+00'), { start: until('2027-01-01 10:00:07+00') });
@@ -281,13 +286,13 @@ describe('a time', () => {
     ]);
   });
 
-  it('stays as it is if the input gave it, in whatever form', () => {
+  it('is compared unchanged if it comes from the input, in any format', () => {
     const at = (time: string) => state(table('visits: at timestamptz', [time]));
     const { lines } = judgeOf(() => at('2026-10-15 12:00:01+00'), { given: ['{"at":"2026-10-15T15:00:01+03:00"}'] });
     expect(lines(at('2026-10-15 12:00:02+00'))).toHaveLength(1);
   });
 
-  it('is not an amount that looks like one', () => {
+  it('is not confused with an amount that looks like a timestamp', () => {
     const holding = (more: number) => state(table('accounts: id key, x int8', ['a1', NOW / 1000 + more]));
     expect(judgeOf(() => holding(30), { start: holding(0), given: ['30'] }).lines(holding(60))).toHaveLength(1);
   });
@@ -295,7 +300,7 @@ describe('a time', () => {
   it.each<[string, (seconds: number) => string | number]>([
     ['timestamptz', stamp],
     ['int8', (seconds) => NOW / 1000 + seconds],
-  ])('as %s is as far from a moment of its own run as in the clean run', (type, time) => {
+  ])('as %s has the same offset from a moment in its run as in the baseline', (type, time) => {
     /** A run of ten seconds that begins at `start`, and writes after five. */
     const until = (start: number, distance: number): State => ({
       ...state(table(`parking: id key, x ${type}`, ['anna', time(start + 5 + distance)])),
@@ -306,7 +311,7 @@ describe('a time', () => {
     expect(found.map((each) => lines(each).length)).toEqual([0, 0, 1, 1, 0]);
   });
 
-  it('as a date moves only at midnight', () => {
+  it('stored as a date changes only at midnight', () => {
     vi.stubEnv('TZ', 'UTC');
     let now = NOW;
     const on = (day: number) => state(table('orders: day date, number', [`2026-10-${day}`, `A-202610${day}`]));
@@ -317,7 +322,7 @@ describe('a time', () => {
   });
 });
 
-describe('what else varies between the clean runs', () => {
+describe('other data that varies between baseline runs', () => {
   const end = (run: number, amount = 30, status = 'PAID') =>
     state(
       table('payments: id key, status, details jsonb, note', [
@@ -328,7 +333,7 @@ describe('what else varies between the clean runs', () => {
       ]),
     );
 
-  it('is set aside word by word, and listed', () => {
+  it('is ignored word by word, and listed', () => {
     const { lines, setAside } = judgeOf(end);
     expect(lines(end(3))).toEqual([]);
     expect(lines(end(3, 60))).toEqual(['payments details.amount 60, not 30; note Paid 60 in 3ms, not Paid 30 in 1ms']);

@@ -1,4 +1,4 @@
-// What gets which role. A line with a question mark is a question, and no line is a pass.
+// Tests role inference. A line with a question mark is a question; empty output means a pass.
 
 import { describe, expect, it } from 'vitest';
 import { ignoreEntriesFor } from '../../../src/verify/compare/roles/comparison-rules.js';
@@ -26,7 +26,7 @@ const work = table('payments: id key, user, amount int8', ['p1', 'anna', 30]);
 it.each([
   ['outbox', []],
   ['zhurnal', ['zhurnal']],
-])('a table %s whose rows all leave, and are never marked, is an outbox that is sent', (name, polled) => {
+])('a table %s whose rows are all published but never marked is a fully sent outbox', (name, polled) => {
   const end = (run: number) =>
     state(
       work,
@@ -40,13 +40,16 @@ it.each([
 it.each([
   [{ user: 'anna' }, ['outbox']],
   [{ note: 'ping' }, []],
-])('an outbox that only points to its payment is sent if a call has a value of that payment: %j', (body, sent) => {
-  const outbox = (at: Value) => table('outbox: id key ->payments.id, sent_at timestamptz', ['e1', at]);
-  const payment = table('payments: id key, user, amount int8', ['e1', 'anna', 30]);
-  const end = (run: number) => state(payment, outbox(stamp(run)), call('POST /drafts', body));
-  const commits = [commit([], [payment, outbox(null)]), commit([payment, outbox(null)], end(1).tables)];
-  expect(judgeOf(end, { given, commits, polled: ['outbox'] }).checker.roles.tablesWithRole('outbox')).toEqual(sent);
-});
+])(
+  'an outbox row that only references a payment counts as sent if a call contains a value from that payment: %j',
+  (body, sent) => {
+    const outbox = (at: Value) => table('outbox: id key ->payments.id, sent_at timestamptz', ['e1', at]);
+    const payment = table('payments: id key, user, amount int8', ['e1', 'anna', 30]);
+    const end = (run: number) => state(payment, outbox(stamp(run)), call('POST /drafts', body));
+    const commits = [commit([], [payment, outbox(null)]), commit([payment, outbox(null)], end(1).tables)];
+    expect(judgeOf(end, { given, commits, polled: ['outbox'] }).checker.roles.tablesWithRole('outbox')).toEqual(sent);
+  },
+);
 
 describe.each(['outbox', 'ishodyashie', 'исходящие'])('an outbox called %s', (name) => {
   const payload = (run: number) => ({ id: uuid(run), user: 'anna' });
@@ -77,7 +80,7 @@ describe.each(['outbox', 'ishodyashie', 'исходящие'])('an outbox called
     expect(lines(end(3, found))).toEqual([]);
   });
 
-  it('has its marks compared, since they say that the relay is done', () => {
+  it('has its sent flags compared, because they show that the relay finished', () => {
     const { lines, end } = judged('x', 'new', 'sent');
     expect([lines(end(3, 'sending')), lines(end(3, 'sent', null))]).toEqual([
       [`${name} x sending, not sent`],
@@ -100,18 +103,18 @@ describe.each(['outbox', 'ishodyashie', 'исходящие'])('an outbox called
     expect(setAside()).toContain(`${name} cleanup`);
   });
 
-  it('has a column compared that the user lists', () => {
+  it('has a column compared if the user lists it', () => {
     const { lines, end } = judged('x int4', 0, 1, { compare: [`${name}.x`] });
     expect(lines(end(3, 2))).toEqual([`${name} x 2, not 1`]);
   });
 
-  it('holds pending work as long as its bookkeeping differs', () => {
+  it('is considered pending while its bookkeeping columns differ', () => {
     const { checker, end } = judged('x int4', 0, 1);
     expect([0, 1].map((status) => checker.hasSameRows(end(1), end(3, status)))).toEqual([false, true]);
   });
 });
 
-describe('a table of work that is relayed itself', () => {
+describe('a business table that is relayed directly', () => {
   const orders = (run: number, status: string, tries: number, refund: Value = null) =>
     table('orders: id uuid key, user, status, n int4, refund int4', [uuid(run), 'anna', status, tries, refund]);
   const end = (run: number, tries = 1, refund: Value = null) =>
@@ -123,7 +126,7 @@ describe('a table of work that is relayed itself', () => {
     commits: [commit([], waiting), commit(waiting, end(1).tables)],
   });
 
-  it('has bookkeeping only where its relay writes', () => {
+  it('treats only the columns that its relay writes as bookkeeping', () => {
     expect([lines(end(3, 2)), lines(end(3, 1, 30))]).toEqual([[], ['? orders.refund']]);
   });
 });
@@ -146,30 +149,30 @@ describe('a counter in a table with a row for each input', () => {
   it.each([
     ['bookkeeping if no other row has it', work, []],
     ['a question otherwise', table('b: ref, amount int4', ['c1', 30]), ['? a.n']],
-  ])('beside the only id of the input, whatever that is called, is %s', (_, other, lines) => {
+  ])("next to the input's only id, regardless of the id's name, is %s", (_, other, lines) => {
     const end = (count: number) => state(table('a: komanda key, n int4', ['c1', count]), other);
     expect(judgeOf(() => end(1), { given: ['{"komanda":"c1","user":"anna","amount":30}'] }).lines(end(2))).toEqual(
       lines,
     );
   });
 
-  it('is work if there is no other', () => {
+  it('is business data if there is no other business data', () => {
     expect(counted('seen: id key, n int4', 'e1')).toEqual(['seen n 2, not 1']);
   });
 
-  it('is a question if other rows point to the id, which may be that of an order', () => {
+  it('raises a question if other rows reference the id, which could be an order id', () => {
     const end = (count: number) =>
       state(table('a: id key, n int4', ['o1', count]), table('b: ref, amount int4', ['o1', 30]));
     expect(judgeOf(() => end(1), { given: ['{"id":"o1","amount":30}'] }).lines(end(2))).toEqual(['? a.n']);
   });
 
-  it('is work beside a quantity that only equals the id', () => {
+  it('is business data next to a quantity that happens to equal the id', () => {
     const end = (count: number) => state(work, table('lines: id serial key, quantity int4, n int4', [1, 2, count]));
     expect(judgeOf(() => end(1), { given: ['{"id":2,"quantity":2}'] }).lines(end(2))).toEqual(['lines n 2, not 1']);
   });
 });
 
-describe('a column of a table of work', () => {
+describe('a column in a business table', () => {
   const change = (column: string, baseline: Value, found: Value, seed?: Value, options: Options = {}) => {
     const holding = (value: Value) => state(table(`t: id key, amount int8, ${column}`, ['x1', 30, value]));
     return judgeOf(() => holding(baseline), {
@@ -186,7 +189,7 @@ describe('a column of a table of work', () => {
     ['locked_until timestamptz', null, stamp(5)],
     ['processing_time_ms int4', 0, 900],
     ['version int4', 2, 3, 1],
-  ])('%s is a question, which one line settles', (column, baseline, found, seed) => {
+  ])('%s raises a question that one config line resolves', (column, baseline, found, seed) => {
     const entry = `t.${column.split(' ')[0]}`;
     const lists = [{}, { ignore: [entry] }, { compare: [entry] }];
     expect(lists.map((list) => change(column, baseline, found, seed, list))).toEqual([
@@ -208,13 +211,13 @@ describe('a column of a table of work', () => {
     expect(change(column, baseline, found, seed)).toEqual([`t ${column.split(' ')[0]} ${found}, not ${baseline}`]);
   });
 
-  it('is compared as a version that another row cites', () => {
+  it('is compared if it is a version that another row references', () => {
     const end = (version: number) =>
       state(table('t: id key, rate int4, version int4', ['x1', 30, version]), table('annexes: t_version int4', [2]));
     expect(judgeOf(() => end(2), { start: state(end(1).tables[0]!) }).lines(end(3))).toEqual(['t version 3, not 2']);
   });
 
-  it('is compared if the input computes it, whatever its name', () => {
+  it('is compared if it is derived from the input, regardless of its name', () => {
     const usage = (first: number) => state(table('usage: id serial key, duration_ms int8', [1, first], [2, 30_000]));
     expect(judgeOf(() => usage(20_000)).lines(usage(40_000))).toEqual(['usage duration_ms 40000, not 20000']);
   });
@@ -222,11 +225,11 @@ describe('a column of a table of work', () => {
   it.each<[string, Value, Value]>([
     ['x xid8', 750, 790],
     ['traceparent', null, `00-${uuid(1)}`],
-  ])('%s is left out by its signature', (column, baseline, found) => {
+  ])('%s is ignored based on its signature', (column, baseline, found) => {
     expect(change(column, baseline, found)).toEqual([]);
   });
 
-  it('may be offered for ignore only if no input gives it a value', () => {
+  it('is suggested for "ignore" only if no input sets its value', () => {
     const holding = (note: Value, amount = 30) => state(table('t: id key, amount int8, note', ['x1', amount, note]));
     const { checker, expected } = judgeOf(() => holding(null), { given });
     const found = [holding('again'), holding('again', 60), emptied(holding(null))];
@@ -250,16 +253,19 @@ describe('a table', () => {
     'history: installed_rank, script, checksum, execution_time',
     'zamki: name, lock_until, locked_at, locked_by',
     'watermill_offsets_outbox: consumer_group, offset_acked',
-  ])('is that of a library by its columns: %s', (declaration) => {
+  ])('is recognized as a library table by its columns: %s', (declaration) => {
     expect(grown(declaration)).toEqual([`${declaration.split(':')[0]} tooling`]);
   });
 
-  it.each(['app.migrations', 'job_locks', 'outbox_leases'])('is a question if it is only called %s', (name) => {
-    expect(grown(`${name}: id`)).toEqual([`? ${name}`]);
-  });
+  it.each(['app.migrations', 'job_locks', 'outbox_leases'])(
+    'raises a question if the only evidence is the name %s',
+    (name) => {
+      expect(grown(`${name}: id`)).toEqual([`? ${name}`]);
+    },
+  );
 
   it.each(['bird_migrations', 'leases', 'offsets', 'errors'])(
-    'is compared if the input writes it, though called %s',
+    'is compared if the input writes to it, even if it is named %s',
     (name) => {
       const rows = (count: number) =>
         state(
@@ -270,11 +276,11 @@ describe('a table', () => {
     },
   );
 
-  it('that only the idle service writes is left out', () => {
+  it('that only the idle service writes is ignored', () => {
     expect(grown('ticks: id', { background: ['ticks'] })).toEqual(['ticks background']);
   });
 
-  it('that the input writes too loses only the columns of the idle service', () => {
+  it('that the input also writes to is compared, except for columns that change while the service is idle', () => {
     const plans = (left: number, checks: number) =>
       table('plans: id int4 key, left int4, checks int4', [11, left, checks]);
     const { lines } = judgeOf((run) => state(plans(970, 5 + run)), {
@@ -289,7 +295,7 @@ describe('a table', () => {
 describe('an offset', () => {
   const shift = shifting();
 
-  it('is left out wherever the shifted run shows it, and nowhere else', () => {
+  it('is ignored only where the shifted run reveals it', () => {
     const end = (position: number, handled = 1) => state(work, table('t: a int8, b int8', [position, handled]));
     const { lines } = judgeOf((run) => end(run === 1 ? 1 : 38), { shift });
     expect([lines(end(2)), lines(end(2, 2))]).toEqual([[], ['t b 2, not 1']]);
@@ -298,19 +304,19 @@ describe('an offset', () => {
   it.each([
     ['inbox: topic key, partition int4 key, n int8 key', (offset: number) => ['orders', '0', String(offset)]],
     ['seen: message key', (offset: number) => [`orders-0-${offset}`]],
-  ])('may give one more row to %s', (declaration, row) => {
+  ])('may add an extra row to %s', (declaration, row) => {
     const end = (...offsets: number[]) => state(work, table(declaration, ...offsets.map(row)));
     const { lines } = judgeOf((run) => (run === 1 ? end(0, 1) : end(37, 38)), { shift });
     expect([end(0, 2), end(0, 1, 2), end(0)].map((found) => lines(found).length)).toEqual([0, 0, 1]);
   });
 
-  it('does not excuse a second row of work', () => {
+  it('does not excuse a duplicate business row', () => {
     const end = (...offsets: number[]) =>
       state(work, table('tips: amount int8, n int8', ...offsets.map((offset) => [30, offset])));
     expect(judgeOf((run) => end(run === 1 ? 0 : 37), { shift, given }).lines(end(0, 1))).toEqual(['tips copy']);
   });
 
-  it('does not make two events one', () => {
+  it('does not cause two events to be merged', () => {
     const end = (...offsets: number[]) =>
       state(...offsets.map((offset) => event('out', null, { id: `in-0-${offset}` })));
     const { lines } = judgeOf((run) => end(run === 1 ? 0 : 37), { shift });
@@ -318,14 +324,14 @@ describe('an offset', () => {
   });
 });
 
-describe('what only a fault leaves', () => {
+describe('data written only after a fault', () => {
   const ok = ['30', 'ok'];
   const left = (declaration: string, baseline: string[][], found: string[][], options: Options = {}) =>
     judgeOf(() => state(work, table(declaration, ...baseline)), { given, ...options }).lines(
       state(work, table(declaration, ...found)),
     );
 
-  it('is a question if its name or its text tells of an error', () => {
+  it('is a question if its name or its text suggests an error', () => {
     expect([
       left('журнал: text', [], [['again']]),
       left('t: text', [], [['Connection terminated unexpectedly']]),
@@ -361,11 +367,11 @@ describe('what only a fault leaves', () => {
     ['x', '', 'HTTP 503', '? t.x'],
     ['x', '', 'refunded', 't x refunded, not '],
     ['x', 'all done', 'HTTP 503', 't x HTTP 503, not all done'],
-  ])('may be in a column %s of the work, as %j turns into %j: %s', (column, baseline, found, expected) => {
+  ])('may be in the business table column %s, changing from %j to %j: %s', (column, baseline, found, expected) => {
     expect(left(`t: amount, ${column}`, [['30', baseline]], [['30', found]])).toEqual([expected]);
   });
 
-  it('may be the time of the next attempt, but only beside a count or an error', () => {
+  it('may be the next retry time, but only alongside a counter or an error', () => {
     const end = (count: number, time: string | null) =>
       state(table('t: amount, n int4, x timestamptz', [30, count, time]));
     const { lines } = judgeOf(() => end(0, null), { given });
@@ -379,7 +385,7 @@ describe('what only a fault leaves', () => {
     expect(left('получено: ид', [['e1']], [['e1'], ['e1']])).toEqual(['? copies of получено']);
   });
 
-  it('may be one more row with an error, which does not excuse a second row without one', () => {
+  it('may be an extra row with an error, but an extra row without an error is still reported', () => {
     const calls = (...texts: string[]) =>
       left(
         't: amount, x',
@@ -404,7 +410,7 @@ describe('what only a fault leaves', () => {
     expect(left(declaration, [row], [row, row])).toEqual([expected]);
   });
 
-  it('may be ignored by its value, which leaves the other rows compared', () => {
+  it('may be ignored by value while the other rows are still compared', () => {
     const failed = ['30', 'failed'];
     const found = [
       [failed, ok],
@@ -437,12 +443,12 @@ describe('the order of events', () => {
       .map((each) => each.kind === 'early' && [each.item[1]?.[1], each.before[1]?.[1]]);
   };
 
-  it('is that of the first copies with one key', () => {
+  it('is the order of first deliveries for each key', () => {
     const found = [sent('b1', 'a1', 'a2', 'a1'), sent('a2', 'a1', 'a2', 'b1')];
     expect(found.map((each) => earlyIn(each))).toEqual([[], [['{"id":"a2"}', '{"id":"a1"}']]]);
   });
 
-  it('is not compared where the clean runs disagree about it', () => {
+  it('is not compared where the baseline runs disagree', () => {
     expect(earlyIn(sent('a2', 'a1', 'b1'), sent('a2', 'a1', 'b1'))).toEqual([]);
   });
 });
@@ -456,7 +462,7 @@ describe('ignore', () => {
       call('POST /mail', { to: 'anna', text: word }),
     );
 
-  it('gets the exact entry for each difference, until none is left', () => {
+  it('suggests an exact entry for each difference until none remain', () => {
     const ignore: string[] = [];
     for (let round = 0; round < 9; round++) {
       const { checker, expected } = judgeOf(() => end('one'), { ignore: [...ignore] });
@@ -477,7 +483,7 @@ describe('ignore', () => {
     ]);
   });
 
-  it('takes short forms, and names the entries that match nothing', () => {
+  it('accepts short forms, and reports entries that match nothing', () => {
     const ignore = [
       'public.audit',
       'shop.orders.note',
@@ -505,26 +511,29 @@ describe('the fingerprint', () => {
       ...Array.from({ length: sends }, () => event('out', null, { eventId: uuid(1) })),
     );
 
-  it.each([[[]], [[[at({ balance: 100, sends: 0 }), at({})]]]])('changes only with progress, learnt or not', (runs) => {
-    const checker = judgeWith({ runs });
-    const first = checker.fingerprint(at({}));
-    const changes = [
-      { attempts: 4 },
-      { beat: 9 },
-      { sends: 3 },
-      { sends: 0 },
-      { balance: 40 },
-      { balance: 100 },
-      { sent: stamp(1) },
-    ];
-    expect(changes.map((change) => checker.fingerprint(at(change)) === first)).toEqual([
-      true,
-      true,
-      true,
-      false,
-      false,
-      false,
-      false,
-    ]);
-  });
+  it.each([[[]], [[[at({ balance: 100, sends: 0 }), at({})]]]])(
+    'changes only on progress, both before and after training',
+    (runs) => {
+      const checker = judgeWith({ runs });
+      const first = checker.fingerprint(at({}));
+      const changes = [
+        { attempts: 4 },
+        { beat: 9 },
+        { sends: 3 },
+        { sends: 0 },
+        { balance: 40 },
+        { balance: 100 },
+        { sent: stamp(1) },
+      ];
+      expect(changes.map((change) => checker.fingerprint(at(change)) === first)).toEqual([
+        true,
+        true,
+        true,
+        false,
+        false,
+        false,
+        false,
+      ]);
+    },
+  );
 });

@@ -92,7 +92,7 @@ export function judgeWith({ given = [], ...options }: Options): StateChecker {
   return new StateChecker({ ...seen, input, answers: [], ignore: [], compare: [], clock: () => NOW, ...options });
 }
 
-/** The commit that leads from one state of some tables to the next. Rows are paired by their position. */
+/** Builds the commit that changes the tables from one state to the next. Rows are matched by position. */
 export function commit(before: readonly Table[], after: readonly Table[]): RowChange[] {
   return after.flatMap(({ name: table, rows }) => {
     const olds = before.find(({ name }) => name === table)?.rows ?? [];
@@ -104,13 +104,16 @@ export function commit(before: readonly Table[], after: readonly Table[]): RowCh
   });
 }
 
-/** The options for a second clean run in which these sequences are higher by 1000, 2000 and so on, and offsets by 37. */
+/** Options for a second baseline run in which these sequences are higher by 1000, 2000 and so on, and offsets by 37. */
 export const shifting = (...sequences: string[]) => ({
   offsets: 37,
   sequences: sequences.map((name, at) => ({ name, last: 0n, steps: [1000 * (at + 1)] })),
 });
 
-/** A judge that has learnt from two clean runs. `end(run)` is the state after the only input; with `shift`, run 2 is shifted. */
+/**
+ * Returns a checker trained on two baseline runs. `end(run)` is the state after the only input; with `shift`, run 2 is
+ * shifted.
+ */
 export function judgeOf(end: (run: number) => State, options: Options & { start?: State; shift?: Shift } = {}) {
   const runs = options.runs ?? [1, 2].map((run) => [options.start ?? emptied(end(run)), end(run)]);
   const checker = judgeWith({
@@ -123,7 +126,7 @@ export function judgeOf(end: (run: number) => State, options: Options & { start?
     checker,
     before,
     expected,
-    /** The differences, one line each; or else the entries of the questions, each after a question mark. */
+    /** Returns one line per difference or, if there are none, each question's entry prefixed with a question mark. */
     lines(found: State) {
       const differences = checker.compare(expected, found).map(lineOf);
       return differences.length > 0 ? differences : checker.questions(expected, found).map(({ entry }) => `? ${entry}`);

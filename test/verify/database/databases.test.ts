@@ -33,7 +33,7 @@ const namesLike = async (name: string) =>
   ).flat();
 
 describe('tables', () => {
-  it('have their columns, and their rows in the order of the key', async () => {
+  it('are read with their columns, and with rows in key order', async () => {
     await run(`CREATE SCHEMA shop; CREATE TYPE mood AS ENUM ('ok'); CREATE DOMAIN cents AS int8; CREATE DOMAIN price AS cents;
       CREATE TABLE shop."Orders" (t price, id serial PRIMARY KEY, gone int, at timestamptz, mood mood);
       ALTER TABLE shop."Orders" DROP gone;
@@ -80,7 +80,7 @@ describe('tables', () => {
     ]);
   });
 
-  it('leave out those of extensions, and those of the proxy', async () => {
+  it('are excluded if they belong to an extension or the proxy', async () => {
     await run('CREATE EXTENSION pgcrypto; CREATE TABLE a (); CREATE TABLE b (); ALTER EXTENSION pgcrypto ADD TABLE b');
     await database.watch();
     expect(await rowsOf()).toEqual({ a: [] });
@@ -102,7 +102,7 @@ describe('tables', () => {
     expect(await read).toEqual({ a: [['2']], b: [['2']] });
   });
 
-  it('are refused past the limit', async () => {
+  it('are rejected if they exceed the limit', async () => {
     await run(`CREATE TABLE big AS SELECT generate_series(0, ${maxRows})`);
     await expect(database.tables()).rejects.toMatchObject({
       setupError: { kind: 'too-many-rows', table: 'big', limit: maxRows },
@@ -159,7 +159,7 @@ BEGIN; CREATE TABLE open ()`);
       'duplicate key value violates unique constraint "a_id_key"\nKey (id)=(1) already exists.',
     ],
     ['SELECT 1;\n\\i other.sql', 'a.sql:2', 'syntax error at or near "\\"'],
-  ])('fail with the place and the message: %j', async (text, step, detail) => {
+  ])('report the error location and message: %j', async (text, step, detail) => {
     expect(await run(text).catch((error: CannotVerify) => error.setupError)).toEqual({
       kind: 'setup-failed',
       step,
@@ -169,7 +169,7 @@ BEGIN; CREATE TABLE open ()`);
 });
 
 describe('a run', () => {
-  it('copies rows, settings and the watch for a user who may only create databases, and drops all', async () => {
+  it('copies rows, settings and change tracking with only the CREATEDB privilege, and drops everything afterward', async () => {
     await server.ask("CREATE ROLE maker LOGIN CREATEDB PASSWORD 'p' CONNECTION LIMIT 20");
     const own = await openDatabases(server.url.replace(/\/\/.*@/, '//maker:p@'));
     const template = await own.create(null);
@@ -202,7 +202,7 @@ describe('a run', () => {
     await server.ask('DROP ROLE maker');
   });
 
-  it('drops what a killed run has left, and nothing else', async () => {
+  it('drops the leftovers of a killed run, and nothing else', async () => {
     const [left, similar] = [`inbox_sim_${'0'.repeat(24)}_1`, `inbox_sim_${'0'.repeat(24)}_mine`];
     for (const name of [left, similar]) await server.ask(`CREATE DATABASE ${name}`);
     await (await openDatabases(server.url)).close();

@@ -28,7 +28,7 @@ const serverState = async () =>
       UNION ALL SELECT (datname, datacl)::text FROM pg_database UNION ALL SELECT s::text FROM pg_db_role_setting s ORDER BY 1`)
   ).rows;
 
-/** Expects that the server is afterwards as it was. */
+/** Asserts that the server is left unchanged. */
 async function inRun(use: (database: Database, databases: Databases) => Promise<void>): Promise<void> {
   const before = await serverState();
   const databases = await openDatabases(server.url);
@@ -46,7 +46,7 @@ const roleHelper = `CREATE FUNCTION create_role(name name) RETURNS void LANGUAGE
   AS $$ BEGIN EXECUTE format('CREATE ROLE %I LOGIN', name); END $$`;
 const endSessions = "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = 'bystander'";
 
-test("the usual scripts change nothing on a superuser's server, and all that is skipped is told", () =>
+test("typical scripts change nothing on a superuser's server, and everything skipped is reported", () =>
   inRun(async (database, { rewrites }) => {
     const text = `\\c bystander
       DO $$ BEGIN IF EXISTS (SELECT FROM pg_roles WHERE rolname = 'analyst') THEN GRANT pg_read_all_data TO analyst; END IF; END $$;
@@ -73,7 +73,7 @@ test("the usual scripts change nothing on a superuser's server, and all that is 
 test.each([
   ['logs in as the role of the run', 'LOGIN'],
   ['takes that role if its login is refused', 'NOLOGIN'],
-])('a service %s, and has the rights of a superuser only inside its database', (_, login) =>
+])('a service %s, and has superuser privileges only inside its database', (_, login) =>
   inRun(async (database) => {
     await server.ask(`ALTER ROLE ${database.upstream.role?.name} ${login}`);
     const proxy = await openPostgresProxy({ port: 0, upstream: database.upstream, onEvent() {} });
@@ -113,7 +113,7 @@ test.each([
   }),
 );
 
-test('the roles that a killed run has left are dropped, and no others', async () => {
+test('drops only the roles that a killed run left behind', async () => {
   const run = `inbox_sim_${'0'.repeat(24)}`;
   await server.ask(`CREATE ROLE ${run}_service; CREATE ROLE ${run}_superuser; CREATE ROLE ${run}_mine`);
   await server.ask(`CREATE DATABASE ${run}_1 OWNER ${run}_service`);

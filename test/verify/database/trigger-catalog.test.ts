@@ -19,7 +19,7 @@ test.each([
   expect(triggersReadBy(text)).toBe(read);
 });
 
-test('the service sees no trigger of ours, and we see its commits', async () => {
+test('the triggers that verify installs are hidden from the service, but still capture its commits', async () => {
   const client = await bench.client();
   await client.query('CREATE TABLE notes (id int); ALTER TABLE payments DISABLE TRIGGER ALL');
   for (const text of [view, catalog]) {
@@ -30,7 +30,7 @@ test('the service sees no trigger of ours, and we see its commits', async () => 
   expect(await bench.database.exposesTriggersTo('TABLE pg_trigger')).toBe(true);
 });
 
-test('a partitioned table shows its triggers, so that a partition has them from its first row', async () => {
+test('a partitioned table exposes its triggers, so that a partition has them before its first insert', async () => {
   const client = await bench.client();
   await client.query('CREATE TABLE parts (id int) PARTITION BY LIST (id)');
   await client.query('CREATE TABLE part_1 PARTITION OF parts DEFAULT; INSERT INTO parts VALUES (1)');

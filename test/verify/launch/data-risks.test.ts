@@ -30,7 +30,7 @@ function envFilesOf(
   });
 }
 
-test('env files count in the working folders and above them, up to the root of the repository', async () => {
+test('finds env files in the working folders and their parents, up to the repository root', async () => {
   const found = [
     'project/shop/.env.local',
     'project/shop/app.env',
@@ -52,7 +52,7 @@ test('env files count in the working folders and above them, up to the root of t
   );
 });
 
-test('env files count in all folders below, but not in those of libraries', async () => {
+test('finds env files in all subfolders except dependency folders', async () => {
   const found = ['project/shop/api/.env', 'project/shop/config/.env', 'project/shop/a/b/c/d/prod.env'];
   const harmless = ['node_modules/lib/.env', 'venv/pyvenv.cfg', 'venv/lib/.env'].map((path) => `project/shop/${path}`);
   expect(await envFilesOf([...found, ...harmless], ['.'])).toEqual(found);
@@ -64,24 +64,24 @@ test.each([
   'make --directory=../api',
   `sh -c 'cd "\${folder}/../api"; ./run'`,
   'python ../api/main.py',
-])('env files count where the command leads: %s', async (run) => {
+])('finds env files in folders that the command refers to: %s', async (run) => {
   expect(await envFilesOf(['project/api/.env', 'project/api/main.py', 'project/shop/a'], ['.'], run)).toEqual([
     'project/api/.env',
   ]);
 });
 
-test('a folder that is too large to search is a danger itself', async () => {
+test('a folder that is too large to search counts as a data risk', async () => {
   expect(await envFilesOf(['project/shop/a/b/c/.env'], ['.'], 'true', 2)).toEqual(['too-large']);
 });
 
-test('without a repository, the root is the farthest folder with the file of a project', async () => {
+test('without a repository, the root is the outermost folder with a project file', async () => {
   const files = ['project/.env', 'project/shop/.env', 'project/shop/go.mod'];
   expect(await envFilesOf(files, ['.'])).toEqual(['project/shop/.env']);
   expect(await envFilesOf([...files, 'project/compose.yaml'], ['.'])).toEqual(['project/shop/.env', 'project/.env']);
 });
 
 test.for(['127.0.0.1', '::1', '0.0.0.0', '::'])(
-  'a listener on %s is found without a connection',
+  'detects a listener on %s without connecting to it',
   async (host, { skip }) => {
     let connections = 0;
     const server = createServer(() => connections++).listen(0, host);

@@ -54,7 +54,7 @@ test.each<[string, (socket: Socket) => void]>([
   expect(await seenAt(front)).toEqual(await seenAt(server));
 });
 
-test('a fixed port exists only inside, so it keeps nothing from running side by side', () => {
+test('a fixed port exists only inside the namespace, so it does not prevent parallel runs', () => {
   const fixed = { kafka: { port: 21_092 }, processes: [{ ...processOf('one', 'true'), port: 21_080 }] };
   const [open, isolated] = [serviceWith(fixed), serviceWith({ ...fixed, isolate: true })];
   expect([open, isolated].flatMap((each) => [schedulesSharePort(each), instancesSharePort(each)])).toEqual([
@@ -70,7 +70,7 @@ test('a fixed port exists only inside, so it keeps nothing from running side by 
   ]);
 });
 
-test('a missing program is named', () => {
+test('reports a missing program by name', () => {
   expect(() => findPrograms([])).toThrow(
     expect.objectContaining({ problem: { reason: 'no-program', program: 'unshare' } }),
   );
@@ -117,7 +117,7 @@ async function prepared(parts: Partial<Service>, servers = addresses) {
 describe('in a namespace', { tags: ['slow', 'linux'] }, () => {
   beforeEach(skipWithoutNamespaces);
 
-  test('commands reach our servers, but no other port or Unix socket', () =>
+  test('commands can reach the test servers, but no other port or Unix socket', () =>
     inFolder(async (folder) => {
       writeFiles(folder, { 'probe.mjs': probe });
       const hangUp = (socket: Socket) => socket.on('error', () => {}).end();
@@ -139,7 +139,7 @@ describe('in a namespace', { tags: ['slow', 'linux'] }, () => {
       ]);
     }));
 
-  test('the loopback device comes up without the program ip', () =>
+  test('the loopback interface comes up without the ip command', () =>
     inFolder(async (folder) => {
       const routes = new Map([[21_001, addressOf(await listening((socket) => socket.pipe(socket)))]]);
       const namespace = await Namespace.open(folder, routes, { ...findPrograms(), ip: null });
@@ -150,7 +150,7 @@ describe('in a namespace', { tags: ['slow', 'linux'] }, () => {
       expect(`${await once(socket, 'data')}`).toBe('hello');
     }));
 
-  test('localhost resolves for a client that asks only for the configured kinds of address', async () => {
+  test('localhost resolves for a client that requests only configured address families', async () => {
     const lookUp = `dns.lookup('localhost', { family: 4, hints: dns.ADDRCONFIG }, (error, to) => console.log(to))`;
     const copy = await prepared({ processes: [processOf('one', `${node} -e "${lookUp}"`)] });
     copy.start('one');
@@ -158,7 +158,7 @@ describe('in a namespace', { tags: ['slow', 'linux'] }, () => {
     expect(copy.log(1)).toEqual([findPrograms().ip === null ? expect.any(String) : '127.0.0.1']);
   });
 
-  test('two copies have the same fixed port, and can be frozen and killed', async () => {
+  test('two instances use the same fixed port, and can be frozen and killed', async () => {
     const serve = `require('http').createServer((_, to) => to.end(process.pid + ' ' + require('fs').readlinkSync('/proc/self/ns/net'))).listen(process.env.PORT, 'localhost')`;
     const processes = [{ ...processOf('one', `${node} -e "${serve}"`), port: 21_080 }];
     const get = {
@@ -188,7 +188,7 @@ describe('in a namespace', { tags: ['slow', 'linux'] }, () => {
     expect([first, second].flatMap(({ namespace }) => processesIn(namespace))).toEqual([]);
   });
 
-  test.each(['SIGINT', 'SIGKILL'] as const)('%s to inbox-sim leaves no process and no file', (signal) =>
+  test.each(['SIGINT', 'SIGKILL'] as const)('sending %s to inbox-sim leaves no processes or files behind', (signal) =>
     inFolder(async (cwd) => {
       const run = 'readlink /proc/self/ns/net > net; setsid sleep 600 & sleep 600';
       writeFiles(cwd, {
@@ -210,7 +210,7 @@ describe('in a namespace', { tags: ['slow', 'linux'] }, () => {
     }),
   );
 
-  test('a user other than root keeps the uid, and reaches no socket either', () =>
+  test('a non-root user keeps their uid, and also cannot reach any socket', () =>
     inFolder(async (cwd) => {
       const user = process.getuid?.() === 0 ? { uid: 21_000, gid: 21_000 } : {};
       const socket = join(cwd, 'own.sock');

@@ -71,7 +71,7 @@ const script = [...family, 'wait'].join('\n');
 const all = (state: string) => family.map(() => state);
 
 describe('the processes of a script', () => {
-  test('are all frozen, thawed and killed, and a kill is no exit', async () => {
+  test('are all frozen, resumed and killed, and a kill is not reported as an exit', async () => {
     const { copy, exits } = await running(script);
     const pids = await linesOf(copy, family.length);
     copy.freeze();
@@ -96,7 +96,7 @@ describe('the processes of a script', () => {
     expect(copy.log(9).map(stateOf)).toEqual(['gone', 'gone']);
   });
 
-  test('get their grace time after the script has died of SIGTERM, also if they were frozen', async () => {
+  test('get their grace period after SIGTERM kills the script, even if they were frozen', async () => {
     const { copy, exits } = await running(
       `(trap 'sleep 0.1; echo flushed; exit' TERM; sh -c 'echo ready; exec sleep 600' & wait) & wait`,
     );
@@ -113,7 +113,7 @@ describe('the processes of a script', () => {
     expect(pids.map(stateOf)).toEqual(['gone']);
   });
 
-  test('of another copy are left alone', async () => {
+  test('of another instance are not affected', async () => {
     const [first, second] = [await running(script), await running(script)];
     const pids = await linesOf(second.copy, family.length);
     await first.copy.close();
@@ -150,7 +150,7 @@ test.each([
   await eventually(() => expect(left()).toEqual({ states: all('gone'), folder: false }));
 });
 
-test('the environment has paths, toolchains, our addresses and what the file names', async () => {
+test("the environment contains paths, toolchains, test server addresses and the service file's variables", async () => {
   const env = { A: '${env.WANTED} $${port}', B: 'top', KAFKA_BROKERS: 'own', JAVA_TOOL_OPTIONS: '-Xmx1g' };
   const { copy, exits } = await started(
     serviceWith({ env, processes: [{ ...processOf('one', 'env'), env: { B: '${port}' } }] }),
@@ -181,12 +181,12 @@ test('the environment has paths, toolchains, our addresses and what the file nam
   });
 });
 
-test('a process that the system refuses to start has ended', async () => {
+test('a process that fails to spawn is treated as exited', async () => {
   const { exits } = await started(serviceWith({ env: { HUGE: 'x'.repeat(2_000_000) } }));
   await eventually(() => expect(exits).toEqual(['one E2BIG']));
 });
 
-test('config files have the addresses of their copy', async () => {
+test("config files contain their instance's addresses", async () => {
   const text = '${postgres.jdbc} ${postgres.address} ${kafka.brokers} ${stubs.pay.url}\n${postgres.dsn}\n';
   const processes = [{ ...processOf('one', 'cat config/app.txt'), cwd: '${files}' }];
   expect(await outputOf({ files: [{ path: 'config/app.txt', text }], processes })).toEqual([
@@ -195,7 +195,7 @@ test('config files have the addresses of their copy', async () => {
   ]);
 });
 
-test('a value stays one word in every kind of quotes', async () => {
+test('a value remains a single argument with any quoting style', async () => {
   const folder = join(scratch, `мой проект 'a' "b" $(echo c) \`echo d\` * ; \\ #`);
   mkdirSync(folder);
   const words = [
@@ -212,19 +212,19 @@ test('a value stays one word in every kind of quotes', async () => {
 });
 
 describe('the log', () => {
-  test('has both streams in order, with the name of the process and without colours', async () => {
+  test('contains stdout and stderr in order, with the process name and without color codes', async () => {
     const run = String.raw`echo a; echo b >&2; echo c >/dev/stdout; printf '\033[31md\033[0m\r\n\ne'`;
     const processes = [processOf('api', run), processOf('relay', 'true')];
     expect(await outputOf({ processes })).toEqual(['api: a', 'api: b', 'api: c', 'api: d', 'api: e']);
   });
 
-  test('keeps only the last lines, and the start of a long one', async () => {
+  test('keeps only the last lines, and truncates long lines', async () => {
     const { copy, exits } = await running(`seq 100000; head -c 3000000 /dev/zero | tr '\\0' x`);
     await eventually(() => expect(exits).toHaveLength(1));
     expect([copy.log(1e6).length, copy.log(2), copy.log(0)]).toEqual([500, ['100000', `${'x'.repeat(1000)}…`], []]);
   });
 
-  test('tells of a missing folder', async () => {
+  test('reports a missing folder', async () => {
     const processes = [{ ...processOf('one', 'echo started'), cwd: 'missing' }];
     expect(await outputOf({ folder: scratch, processes })).toEqual([expect.stringContaining(join(scratch, 'missing'))]);
   });
@@ -234,7 +234,7 @@ describe('a setup command', () => {
   const prepared = () => launcher.prepare(serviceWith({ folder: scratch }), addresses, { onExit: () => {} });
   const step = (run: string) => ({ run, cwd: '.', env: {} });
 
-  test('runs to its end, or fails with its log', async () => {
+  test('runs to completion, or fails with its log', async () => {
     const copy = await prepared();
     await copy.runSetup(step('echo $PGPORT > made'), new AbortController().signal);
     expect(readFileSync(join(scratch, 'made'), 'utf8')).toBe('1\n');
@@ -267,7 +267,7 @@ describe('ports', () => {
     expect((await prepare()).portOf('one')).toBe(copy.portOf('one'));
   });
 
-  test('go to one process at a time, across runs, and never while a program listens', async () => {
+  test('are allocated to one process at a time, across runs, and never while in use', async () => {
     const first = ports.last + 1;
     const range = { first, last: first + 2 };
     const server = createServer().listen(first, '127.0.0.1');
@@ -285,7 +285,7 @@ describe('ports', () => {
     [15_000, 65_000, 12_000, 14_999],
     [1024, 60_999, 61_000, 65_535],
     [10_000, 65_535, 1024, 9999],
-  ])('lie outside the range %i to %i of outgoing connections', (first, last, from, to) => {
+  ])('are outside the ephemeral port range %i to %i', (first, last, from, to) => {
     expect(nonEphemeralRange({ first, last })).toEqual({ first: from, last: to });
   });
 });

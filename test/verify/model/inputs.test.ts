@@ -8,7 +8,7 @@ import { record, request, shop } from '../shop.js';
 const to = (partition: number) => ({ ...record('e', 2), partition }) as Input;
 const serviceOf = (...input: Input[]) => shop('', { input, topics: [{ name: 'orders', partitions: 2 }] });
 
-test('the orders of inputs keep the order of each partition', () => {
+test('input orderings preserve the order within each partition', () => {
   expect(validOrders(serviceOf(to(0), to(0), to(1)), [0, 1, 2]).map((order) => order.join(''))).toEqual([
     '012',
     '021',
@@ -16,7 +16,7 @@ test('the orders of inputs keep the order of each partition', () => {
   ]);
 });
 
-test('a backlog has records or requests in a row, and few enough orders to play them all', () => {
+test('a backlog consists of consecutive records or requests, with few enough orderings to run them all', () => {
   const requests = ['a', 'b', 'c', 'd', 'e'].map((name) => request(name));
   expect(splitIntoBacklogs(serviceOf(...Array(6).fill(to(0)), ...requests))).toEqual([
     [0, 1, 2, 3, 4, 5],
@@ -25,7 +25,7 @@ test('a backlog has records or requests in a row, and few enough orders to play 
   ]);
 });
 
-test('values do not change the shape of a statement, and the numbers of parameters stay', () => {
+test('a normalized statement does not depend on values, and keeps parameter numbers', () => {
   expect(normalizeStatement({ text: "UPDATE t1\n  SET n = 30, note = 'a' WHERE id = $1" })).toBe(
     'UPDATE t1 SET n = ?, note = ? WHERE id = $1',
   );

@@ -26,7 +26,7 @@ function turnsWith(limits: Partial<ConcurrencyLimits>) {
   };
 }
 
-test('a schedule that rests makes room for another, as long as few enough are alive', async () => {
+test('an idle schedule frees its slot, up to the limit on live schedules', async () => {
   const { take, of, now } = turnsWith({ live: 2, working: 1 });
   for (const name of 'abc') take(name);
   expect(await now()).toBe('a');
@@ -38,7 +38,7 @@ test('a schedule that rests makes room for another, as long as few enough are al
   expect(await now()).toBe('b c');
 });
 
-test('while this process is busy, a schedule begins only if no other works', async () => {
+test('while this process is busy, a schedule starts only if no other is active', async () => {
   const { take, of, now, turns } = turnsWith({});
   turns.setBusy(true);
   for (const name of 'abcd') take(name);
@@ -57,7 +57,7 @@ test('services start a few at a time', async () => {
   expect(await now()).toBe('a b');
 });
 
-test('a schedule that is played alone goes first, when no other works', async () => {
+test('an exclusive schedule runs first, once no other is active', async () => {
   const { take, of, now } = turnsWith({ working: 2 });
   for (const name of 'abc') take(name);
   take('alone', 'alone');
@@ -70,7 +70,7 @@ test('a schedule that is played alone goes first, when no other works', async ()
   expect(await now()).toBe('b alone c');
 });
 
-test('an idle processor makes room for one more schedule at a time, and a full one takes it back', async () => {
+test('concurrency grows by one while the CPU is idle, and shrinks when it is saturated', async () => {
   const { take, of, now, turns } = turnsWith({ working: 1 });
   for (const name of 'abcd') take(name);
   turns.setSpare(true);
@@ -80,7 +80,7 @@ test('an idle processor makes room for one more schedule at a time, and a full o
   expect(await now()).toBe('b');
 });
 
-test('a schedule that may wait goes last, and one that is called off holds nobody up', async () => {
+test('a low-priority schedule runs last, and a canceled one blocks no others', async () => {
   const { take, of, now } = turnsWith({ working: 2 });
   const end = new AbortController();
   take('a');

@@ -1,4 +1,4 @@
-// What the runner makes of its plays. No service runs: the turns hand out prepared plays.
+// Tests how the runner classifies its runs. No service is started: the queue returns prepared runs.
 
 import { expect, test } from 'vitest';
 import type { Baseline } from '../../../src/verify/baseline/baseline.js';
@@ -55,15 +55,15 @@ const asking = (play: ScheduleRun): ScheduleRun => ({
 const early = (play: ScheduleRun): ScheduleRun => ({ ...play, hasFired: false });
 
 interface PreparedRuns {
-  /** The first play of each schedule; their ids are 1, 2 and so on. */
+  /** The first run of each schedule; their ids are 1, 2 and so on. */
   readonly usual: readonly ScheduleRun[];
   readonly alone?: readonly ScheduleRun[];
-  /** The second plays that need not be alone. */
+  /** The confirmation runs that may run in parallel with others. */
   readonly again?: readonly ScheduleRun[];
-  /** The states of the control run, which has no fault, and of the one that stops an input earlier. */
+  /** The states of the fault-free control run and of the run that stops one input earlier. */
   readonly control?: readonly State[];
   readonly earlier?: readonly State[];
-  /** Where the other order of the inputs ends. */
+  /** The final state for the other input order. */
   readonly swapped?: State;
   readonly known?: readonly KnownBug[];
   readonly live?: number;

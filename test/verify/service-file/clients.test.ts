@@ -1,4 +1,4 @@
-// Commands, bytes, helpers and routes, as the loader gives them.
+// Tests how commands, binary values, helpers and routes are loaded.
 
 import { expect, test } from 'vitest';
 import { routeFor } from '../../../src/verify/harness/stub-routes.js';
@@ -29,7 +29,7 @@ test('bytes come from Base64 or from a file, and only those that are not UTF-8 a
   ]);
   expect(sources).toEqual(['/root/shop/e.bin']);
   expect(inputValues(input[0])).toEqual(['e1', '300']);
-  // The key is its two bytes, and not the text that stands for them.
+  // The key is the two decoded bytes, not their text representation.
   const record = input[0] as SendInput;
   expect(choosePartition(record, 1000)).not.toBe(choosePartition({ ...record, binary: [] }, 1000));
 });
@@ -45,7 +45,7 @@ test.each([
   ]);
 });
 
-test('a helper is no process of the service, and is waited for only if its port is named', async () => {
+test('a helper is not a service process, and is awaited only if its port is referenced', async () => {
   const { processes, helpers, input } = await serviceOf(`processes:
   redis: {run: "redis-server --port \${port}", helper: true}
   issuer: {run: ./issuer, helper: true}
@@ -56,7 +56,7 @@ test('a helper is no process of the service, and is waited for only if its port 
   expect(input).toMatchObject([{ to: 'api' }]);
 });
 
-test('an input never overtakes the one whose reply it uses', async () => {
+test('an input is never reordered before an input whose reply it uses', async () => {
   const service = await serviceOf(`input:
   - http: {post: /orders, save: {id: json.id}}
   - http: {post: /orders}

@@ -45,7 +45,7 @@ function loadIn(given: ServiceArguments, more: Readonly<Record<string, string>> 
   }, more);
 }
 
-test('a command line describes a service of one process', async () => {
+test('a command line describes a single-process service', async () => {
   const target = './stock --config app.yaml';
   expect(
     await loadIn({ target, send: ['orders=events.jsonl'], setup: ['db'], recoveryTimeout: '3s' }, { 'db/2.go': '' }),
@@ -78,7 +78,7 @@ test('a command line describes a service of one process', async () => {
   });
 });
 
-test('a mistake on the command line is shown in its place', async () => {
+test('a command-line error is reported at its location', async () => {
   expect(await loadIn({ target: './stock', send: ['orders=event.jsonl'] })).toBe(
     `the command line does not describe a valid service (1 error):
 
@@ -101,7 +101,7 @@ test.each<[ServiceArguments, string]>([
   [{ target: './stock', send: ['a b=events.jsonl'] }, 'expected a topic name'],
   [{ target: ' ', send: ['t=events.jsonl'] }, 'expected a command'],
   [{ target: './stock', recoveryTimeout: '70' }, '--recovery-timeout needs a duration'],
-])('%j is refused', async (given, message) => {
+])('rejects %j', async (given, message) => {
   expect(await loadIn(given)).toContain(message);
 });
 
@@ -122,7 +122,7 @@ test('validate checks a service file beside scenarios, and runs nothing', async 
   });
 });
 
-test('test skips a service file in a folder, which keeps no snapshot alive', async () => {
+test('test skips a service file in a folder, and does not count it as using a snapshot', async () => {
   await inProject(
     async (cwd) => {
       expect(await cli(['test', '.', '-u', '--prune'], { cwd })).toMatchObject({ code: 0 });
@@ -139,7 +139,7 @@ test.each(['run', 'test', 'show', 'explore', 'play'])('%s points to verify', asy
   });
 });
 
-test('a scenario cannot start a program, and is not skipped for trying', async () => {
+test('a scenario that tries to start a program is rejected, not skipped', async () => {
   const more = { 'small.yaml': 'id: small\nprocesses: {api: {run: touch ran}}\ninput: []\n' };
   await inProject(async (cwd) => {
     const { code, out } = await cli(['test', '.'], { cwd });
@@ -147,6 +147,6 @@ test('a scenario cannot start a program, and is not skipped for trying', async (
   }, more);
 });
 
-test('schema prints that of a service file', async () => {
+test('the schema command prints the service file schema', async () => {
   expect(JSON.parse((await cli(['schema', 'service'])).out)).toEqual(serviceSchema());
 });

@@ -17,7 +17,7 @@ async function serviceOf(part: string) {
   return loaded.service;
 }
 
-test('each step of the setup has its database, and repeats from the first command of that database on', async () => {
+test("each setup step belongs to a database, and steps are repeated starting from that database's first command", async () => {
   const service = await serviceOf(`databases:
   shop: {setup: [a.sql, {run: migrate}, a.sql]}
   billing: {setup: [a.sql, {run: copy, database: shop}]}
@@ -36,7 +36,7 @@ test.each([
   expect((await serviceOf(part)).processes[0]?.database).toBe(database);
 });
 
-test('the templates of a command lead to its database', () => {
+test("a command's templates resolve to its database", () => {
   const values = addressValues(addresses, new Map(), ['shop', 'billing']);
   expect([
     valueFor('postgres.jdbc', 'billing', values),
@@ -70,7 +70,7 @@ const mistakes = [
   'env: {A: "${databases.shop.dsn}"}',
 ];
 
-test.each(LANGUAGES)('what is said of mistakes with databases in %s', async (language) => {
+test.each(LANGUAGES)('diagnostics for database configuration errors in %s', async (language) => {
   const said: string[] = [];
   for (const text of mistakes.map(serviceAround)) {
     const loaded = await loadAmong(text, files);

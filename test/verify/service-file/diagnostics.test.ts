@@ -85,7 +85,7 @@ const mistakes = [
   `input: [{run: "curl localhost:\${port}"}]\n${two}`,
 ];
 
-test.each(LANGUAGES)('what is said of mistakes in %s', async (language) => {
+test.each(LANGUAGES)('diagnostic messages in %s', async (language) => {
   const texts = [...mistakes.map(serviceAround), '# nothing\n', 'processes: {api: ./api}\n'];
   const said: string[] = [];
   for (const text of texts) {

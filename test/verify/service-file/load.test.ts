@@ -149,7 +149,7 @@ test('a file with every key, as Windows saves it', async () => {
   });
 });
 
-test('a line of a JSONL file is the value as it stands, unless it is an envelope', async () => {
+test('a JSONL line is used verbatim as the value, unless it is an envelope', async () => {
   const values = [
     '{"id": 9007199254740993,  "key": "k", "value": 1.50}',
     '{"$type": "Bytes", "$value": "AA=="}',
@@ -215,7 +215,9 @@ test.each([...codeBlocks(page, 'yaml'), 'input: [{send: {topic: t, file: e.jsonl
   },
 );
 
-test('any value at any place gives a service or a diagnostic inside the text', { tags: 'slow' }, () => {
+test('any value in any position produces either a service or a diagnostic located within the file', {
+  tags: 'slow',
+}, () => {
   const base = parse(
     everyKey.replace(/^setup:.*/, 'setup: [db/V1__tables.sql]').replace('app.ini.template', 'db/V2_index.sql'),
   );

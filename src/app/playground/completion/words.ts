@@ -26,7 +26,7 @@ export interface CompletionContext {
 }
 
 type FindWords = (at: CompletionContext) => readonly (Word | string)[];
-/** A pattern for the `shape` of a place, and the sources of its words. */
+/** A pattern for a schema node's `shape`, followed by the functions that supply its completions. */
 type WordRule = readonly [RegExp, ...FindWords[]];
 
 function declared(...sections: string[]): FindWords {
@@ -49,7 +49,7 @@ const sessions: FindWords = ({ root }) =>
     nodesAt(actor, 'sessions', '*').map(({ key }) => ({ label: `${actor.key}.${key}`, declaredIn: 'sessions' })),
   );
 
-/** An actor that only produces records needs no declaration. */
+/** Suggests producer names. An actor that only produces records needs no declaration. */
 const senders: FindWords = ({ root }) => {
   const used = [['steps'], ['branches', '*', 'steps']]
     .flatMap((list) => nodesAt(root, ...list, '*', '*'))

@@ -68,7 +68,7 @@ function unlessQuit(error: unknown): void {
   if (!(error instanceof PromptCancelled) || error.exitCode !== exitCodes.success) throw error;
 }
 
-/** Not wrapped, so that the user can copy it. */
+/** Formats a suggested command. It is not wrapped, so that the user can copy it. */
 function commandLine(args: string, { lang, course }: RunFlags, { paint }: Formatter): string {
   return `   ${paint.code(visible(suggestCommand(args, { lang, course })))}`;
 }

@@ -7,8 +7,8 @@ import type { ChallengePart } from '../../../simulator/scenario/challenge.js';
 import { statePath, writeState } from '../../files/state-folder.js';
 
 /**
- * The file name includes a hash of the starter code, because two courses may share a challenge id and an author may
- * change that code.
+ * Returns the draft's path. It includes a hash of the starter code, because two courses may share a challenge id and an
+ * author may change that code.
  */
 export function draftPath(id: string, parts: readonly ChallengePart[]): string | null {
   const hash = createHash('sha256').update(JSON.stringify([id, parts.map(({ id, start }) => [id, start])]));

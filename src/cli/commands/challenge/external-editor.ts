@@ -17,7 +17,10 @@ export function configuredEditor(): string | undefined {
   return (stdin.isTTY && (env.VISUAL || env.EDITOR)) || undefined;
 }
 
-/** Returns null if the editor fails. The call is synchronous, so that no prompt consumes the editor's keystrokes. */
+/**
+ * Opens the texts in an external editor and returns the result, or null if the editor fails. The call is synchronous,
+ * so that no prompt consumes the editor's keystrokes.
+ */
 export function editInFile(editor: string, notes: readonly string[], texts: PartTexts): PartTexts | null {
   let folder: string | undefined;
   try {

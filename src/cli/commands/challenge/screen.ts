@@ -8,7 +8,7 @@ import { Pager } from '../../terminal/pager.js';
 import { PromptDismissed } from '../../terminal/prompt-cancelled.js';
 import { type Choice, menuLines, type TextPrompter } from '../../terminal/prompter.js';
 
-/** Returns true to end the game. */
+/** A menu action. It returns true to end the game. */
 export type Action = () => Promise<boolean | undefined> | boolean | undefined;
 
 /** An empty line, the question, and the two lines of key hints. */

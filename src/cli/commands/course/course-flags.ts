@@ -38,7 +38,7 @@ export function addCourseOption(program: Command): void {
     if (commandsWithCourse.includes(command.name())) command.option('--course <file>', courseMessages().help.course);
 }
 
-/** Makes the file of `--course` the current course. @throws UsageError */
+/** Loads the `--course` file as the current course. @throws UsageError */
 export async function useCourse(command: Command): Promise<void> {
   const path = command.opts<CourseFlags>().course;
   if (path === undefined) return warnAboutUnusedCourse(command);

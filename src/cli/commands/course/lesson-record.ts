@@ -6,14 +6,17 @@ import { changeProgress, openProgressFile } from '../../progress.js';
 import { isInCi } from '../../terminal/terminal.js';
 import type { RunFlags } from '../run/run-flags.js';
 
-/** Remembers what a student does in one lesson. */
+/** Saves a student's progress in one lesson. */
 export interface LessonRecord {
   markRead(): void;
   /** `given` is the 1-based number of the chosen answer. */
   addAnswer(question: AuthoredQuestion, given: number): void;
 }
 
-/** Returns null unless a person is taking an unmodified course lesson. Scripted runs do not record progress. */
+/**
+ * Starts tracking progress for a lesson. Returns null for scripted runs, modified lessons and scenarios outside the
+ * course.
+ */
 export function openLessonRecord(target: string, flags: RunFlags): LessonRecord | null {
   const isChanged = flags.variant !== undefined || flags.program !== undefined || flags.replay !== undefined;
   const isRead = flags.predict || (process.stdout.isTTY && flags.format === 'text' && flags.out === undefined);
@@ -32,7 +35,7 @@ export function openLessonRecord(target: string, flags: RunFlags): LessonRecord 
   };
 }
 
-/** Stores a win, if the target is the id of a challenge of the course. */
+/** Saves a win if the target is a challenge in the current course. */
 export function recordWin(target: string, flags: Pick<RunFlags, 'progress'>): void {
   const course = currentCourse();
   if (flags.progress === false || isInCi(process.env) || !courseChallenges(course).some(({ id }) => id === target))

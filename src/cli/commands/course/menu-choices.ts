@@ -11,7 +11,7 @@ export function localizedLine(text: LocalText, lang: Language): string {
   return visible(toOneLine(text[lang]));
 }
 
-/** Shows a number instead of the id, because some ids give the lesson's answer away. */
+/** Builds a lesson's menu entry. It shows a number instead of the id, because some ids reveal the answer. */
 export function lessonChoice(
   { path = [], chapters }: Course,
   entry: CatalogEntry,

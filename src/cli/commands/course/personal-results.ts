@@ -76,7 +76,10 @@ export function askName(prompter: Prompter): Promise<string> {
   return prompter.input(question, undefined, (text) => (cleanName(text) === '' ? emptyName : null));
 }
 
-/** Null if the user cancels. @throws UsageError if there is no name and no terminal to ask for one. */
+/**
+ * Returns `--name` or prompts for a name. Returns null if the user cancels.
+ * @throws UsageError if there is no name and no terminal.
+ */
 async function resolveStudentName({ name = '' }: ResultsFlags): Promise<string | null> {
   if (cleanName(name) !== '') return name;
   if (!(process.stdin.isTTY && process.stdout.isTTY) || isInCi(process.env))

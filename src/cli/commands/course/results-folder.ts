@@ -54,7 +54,7 @@ export function readResults(file: string): Results | string | null {
   }
 }
 
-/** An editor on a Russian Windows may save the file again as "ANSI". */
+/** Falls back to Windows-1251, because an editor on Russian Windows may re-save the file as "ANSI". */
 function decode(bytes: Uint8Array): string {
   return decodeText(bytes) ?? new TextDecoder('windows-1251').decode(bytes);
 }

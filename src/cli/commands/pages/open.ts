@@ -42,7 +42,7 @@ export async function open(target: string | undefined, flags: OpenFlags): Promis
 
 async function openCourse(page: string, flags: OpenFlags): Promise<number> {
   const engine = startEngine(flags);
-  // A wrong --postgres must fail now. PGlite may start while the browser does.
+  // An invalid --postgres must fail immediately, but PGlite can start in parallel with the browser.
   const connected = flags.postgres === undefined ? null : await engine;
   try {
     const options = { lang: currentLanguage(), assets: playgroundAssets(), storesAllLessons: false };

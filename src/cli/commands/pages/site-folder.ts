@@ -48,7 +48,7 @@ export async function writeSite(
   await write(folder, listPath, `${paths.join('\n')}\n`);
 }
 
-/** Skips every line that is not a plain relative path. */
+/** Reads the list of generated files, skipping lines that are not plain relative paths. */
 function readList(folder: string): string[] {
   if (detectOwner(folder, listPath, []) !== 'site') return [];
   const lines = readFileSync(join(folder, listPath), 'utf8').split(/\r?\n/);
@@ -83,7 +83,7 @@ async function write(folder: string, path: string, content: Content): Promise<vo
   }
 }
 
-/** Also removes the folders that become empty. */
+/** Removes a file and any folders that become empty. */
 function remove(folder: string, path: string): void {
   withWriteError(join(folder, path), () => {
     unlinkSync(join(folder, path));

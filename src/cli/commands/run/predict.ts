@@ -88,7 +88,7 @@ export async function predict(story: RunReport, runs: readonly Run[], options: P
   }
 }
 
-/** Titles and the summaries of variants would give answers away, so a quiz shows neither before its end. */
+/** Runs the quiz. Titles and variant summaries stay hidden until the end, because they would reveal the answers. */
 class QuizSession {
   readonly answers: AnswerSource;
   readonly answered: AnswerRecord[] = [];

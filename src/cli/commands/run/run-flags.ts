@@ -33,7 +33,7 @@ export interface RunFlags extends LimitOptions, ProgramFlags {
   readonly progress?: boolean;
 }
 
-/** With one of these flags, a challenge is an ordinary scenario. */
+/** Whether the flags request a report, in which case a challenge runs as an ordinary scenario. */
 export function asksForReport(flags: RunFlags): boolean {
   const { format, tables, variant, branch, sql, payloads, out, postgres, replay, predict, step, program } = flags;
   const others = [variant, branch, sql, payloads, out, postgres, replay, predict, step, program];

@@ -146,7 +146,10 @@ export class Stepper {
     ];
   }
 
-  /** The process that acts next cannot go before itself. If it is dead, though, the user may restart it first. */
+  /**
+   * Whether the user can insert a step for this process. The process that is about to act is excluded, unless it is
+   * down and can be restarted.
+   */
   #canGoFirst(process: string, stop: Stop | undefined): boolean {
     return process !== stop?.actor || !this.screen.isAlive(process);
   }

@@ -8,7 +8,7 @@ import type { LineFeed } from './line-feed.js';
 import type { PortFaults } from './port-faults.js';
 import { OPERATIONS, parseRule, tokenize, unquoted } from './rule-parser.js';
 
-/** Every request is compared with every armed rule. */
+/** Limits the number of rules, because every request is checked against all of them. */
 const maxArmedRules = 1000;
 
 const nodeStates = new Map<string, { readonly to: NodeState; readonly from: readonly NodeState[] }>([
@@ -109,7 +109,7 @@ export class Controls {
     else this.#say(this.narrator.words.noSuchMember(wanted, all.map(({ name }) => name).join(', ')), 'bad');
   }
 
-  /** `wanted` is a transactional id or a client id. */
+  /** Times out the transactions that match `wanted`, a transactional id or a client id. */
   #timeOut(wanted: string): void {
     const { transactions: words } = this.narrator.words;
     const found = this.cluster
@@ -122,7 +122,7 @@ export class Controls {
     }
   }
 
-  /** The broker's own event confirms the change. */
+  /** Changes a broker's state. The resulting broker event prints the confirmation. */
   #setNode(command: string, name: string): void {
     const { replicas: words } = this.narrator.words;
     const { nodes } = this.cluster;

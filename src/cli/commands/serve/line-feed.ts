@@ -48,7 +48,7 @@ export class LineFeed {
     private readonly leftOutLine: (leftOut: OmittedCounts) => ServeLine,
   ) {}
 
-  /** Calls `lines` only if they will be shown. */
+  /** Queues lines for output. `lines` is not called if they would be dropped. */
   add(lines: () => readonly ServeLine[], { kind, count }: LineCategory = otherCategory): void {
     const allowance = kind === 'other' ? 'other' : 'flood';
     if (this.#used[allowance] >= this.sink.linesPerSecond || this.#isBlocked(allowance)) {

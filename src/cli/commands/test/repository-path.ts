@@ -2,8 +2,7 @@ import { existsSync, realpathSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, relative, sep } from 'node:path';
 
 /**
- * The path of `file` from `GITHUB_WORKSPACE`, or else from the nearest folder with `.git`. A file that is in neither
- * keeps its name.
+ * Returns the path relative to `GITHUB_WORKSPACE`, or else to the Git root. A path outside both is returned unchanged.
  */
 export function toRepositoryPath(file: string): string {
   if (!existsSync(dirname(file))) return file;

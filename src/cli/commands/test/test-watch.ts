@@ -20,7 +20,7 @@ import { openOutputs, runEntries } from './test-suite.js';
 
 /** Several files are often saved at once. */
 const debounceMilliseconds = 80;
-/** The keys work after this time even if a large folder is still being read. */
+/** Keyboard commands are enabled after this time, even if the initial folder scan is still running. */
 const scanMilliseconds = 5000;
 
 /** A command from the keyboard, or a set of changed files. */

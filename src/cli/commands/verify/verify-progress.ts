@@ -4,7 +4,7 @@ import type { Progress } from '../../../verify/model/result.js';
 import { writeStderr } from '../../stderr.js';
 import { StatusLine } from '../../terminal/status-line.js';
 
-/** A shorter wait needs no explanation. */
+/** Waits longer than this are explained to the user. */
 const longWaitMilliseconds = 15_000;
 
 /** Shows the progress of a verification in the status line. */

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 
 const retryMilliseconds = 100;
 
-/** A missing file is not an error. */
+/** Deletes a file if it exists. */
 export function removeFile(path: string): void {
   try {
     unlinkSync(path);

@@ -21,7 +21,7 @@ export function rowChange({
 /** Record keys by offset, for each log. Offsets may have gaps, so they cannot be used as array indices. */
 const keysByLog = new WeakMap<object, ReadonlyMap<number, string | null>>();
 
-/** The key of a record is known only if the record is still in the log at the end. */
+/** Builds the change for an appended record. Its key is known only if the record is still in the final log. */
 export function recordChange({ final }: BranchDocument, record: RecordRefDocument): PictureChange {
   const { topic, partition, offset, event } = record;
   const log = final.log[topic]?.[partition] ?? [];

@@ -40,7 +40,7 @@ export interface ComparedBranch {
   readonly invariants: readonly ComparedInvariant[];
 }
 
-/** A side is null if that run has no such step. */
+/** A pair of aligned steps. A side is null if that run has no such step. */
 export interface ComparedStep extends Pair<StepEvents> {
   /** The row number in the comparison. Each run has its own step numbers. */
   readonly index: number;

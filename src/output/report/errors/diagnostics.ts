@@ -94,7 +94,7 @@ function truncateArgs(args: unknown): unknown {
 
 interface Frame {
   readonly text: string;
-  /** 1-based. */
+  /** The 1-based caret column. */
   readonly column: number;
   readonly length: number;
 }

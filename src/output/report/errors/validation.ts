@@ -42,7 +42,7 @@ interface FileDocument {
   readonly diagnostics: readonly DiagnosticDocument[];
 }
 
-/** Warnings do not make a file invalid. */
+/** Whether the file is readable and has no errors. Warnings are allowed. */
 export function isValid({ problem, diagnostics }: ValidatedFile): boolean {
   return problem === null && diagnostics.every(({ code }) => isWarning(code));
 }

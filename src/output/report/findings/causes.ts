@@ -59,7 +59,9 @@ export function linkedFindings(runs: readonly Run[], file: string, wording: Word
   return groupByCause(findings).flatMap((cause) => cause.findings);
 }
 
-/** A trace does not prove what caused what, so this picks the latest earlier cause that can explain the symptom. */
+/**
+ * Guesses a symptom's cause: the most recent earlier symptom that can explain it. A trace does not record causality.
+ */
 function findCause(symptom: Symptom, earlier: readonly Symptom[]): Symptom | undefined {
   if (symptom.kind === 'sql-error' || symptom.code === 'stopped') return undefined;
   if (symptom.kind === 'aborted') return earlier.findLast(({ session }) => session === symptom.session);

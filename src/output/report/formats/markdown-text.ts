@@ -12,7 +12,7 @@ export function plain(text: string): string {
     .replaceAll('>', '&gt;');
 }
 
-/** The fence is longer than any run of backticks in the code. */
+/** Renders a fenced code block. The fence is longer than any run of backticks in the code. */
 export function codeBlock(language: string, code: string): string {
   const longest = (code.match(/`+/g) ?? []).reduce((most, run) => Math.max(most, run.length), 2);
   const fence = '`'.repeat(longest + 1);

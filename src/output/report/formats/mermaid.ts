@@ -69,7 +69,7 @@ function branchLines({ cast, steps, moments }: Picture, diagram: Diagram): strin
     else if (!repeatsHeading(text[lang], headings.get(step) ?? '')) own.push(noteOverAll(text[lang]));
     return [...own, ...activations(moment, transactions, diagram)];
   });
-  // Mermaid draws a bar only when it ends.
+  // Close the remaining activation bars, because Mermaid draws a bar only when it is deactivated.
   return [...lines, ...[...transactions].flatMap(([id, sessions]) => [...sessions].map(() => `deactivate ${id}`))];
 }
 

@@ -9,7 +9,7 @@ import { drawSection } from '../timeline/section.js';
 import { drawLegendSample, label, SAMPLE, type Shape, type Tone } from '../timeline/shapes.js';
 
 const MARGIN = 20;
-/** A longer timeline continues in a new row, so that it stays readable at the width of an article. */
+/** The maximum row width. A longer timeline wraps, so that it stays readable in an article. */
 const MAX_ROW = 960;
 const MIN_WIDTH = 480;
 const MAX_NAME = 160;

@@ -28,7 +28,7 @@ export interface LessonResult extends CaseResult {
   readonly cannotStart?: boolean;
 }
 
-/** Kept small, because one bug can fail every lesson. `run` shows more of the log. */
+/** Log lines shown per violation. Kept small because one bug can fail every lesson; `run` shows more. */
 const violationLogLines = 5;
 
 const codes = {

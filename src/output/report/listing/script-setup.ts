@@ -98,13 +98,13 @@ function wrapIndented(text: string, indent: number, columns: number): string[] {
   return [' '.repeat(indent + leading) + first.trimStart(), ...rest];
 }
 
-/** A line that fits keeps its spaces, so the types and keys of a table stay aligned. */
+/** Formats one SQL line. Whitespace is preserved if the line fits, so that column definitions stay aligned. */
 function sqlLines(line: string, indent: number, columns: number): string[] {
   const aligned = ' '.repeat(indent) + visible(line.trimEnd());
   return widthOf(aligned) <= columns && !line.includes('\t') ? [aligned] : wrapIndented(line, indent, columns);
 }
 
-/** An actor that only produces needs no definition, so there is nothing to show. */
+/** Whether an actor has any configuration to show. An actor that only produces may have none. */
 function hasSettings({ sessions, consumer, producer, memory }: ActorSpec): boolean {
   return consumer !== null || [sessions, producer, memory].some((part) => Object.keys(part).length > 0);
 }

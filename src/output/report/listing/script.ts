@@ -80,7 +80,7 @@ function optionLines({ processes }: Scenario, language: Language, columns: numbe
   return lines.length === 0 ? [] : [wordings[language].script.programOptions, ...lines];
 }
 
-/** A label that is too long for its column goes on a separate line. */
+/** Renders a label and its text in two columns. A label that is too long goes on a separate line. */
 function labeledLines(label: string, text: string, columns: number): string[] {
   const indent = 27;
   const [first = '', ...rest] = paragraph(text, indent, columns);

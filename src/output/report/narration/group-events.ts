@@ -56,7 +56,7 @@ export function assignmentMoment(event: AssignmentChanged, { events, scenario }:
     return backgroundMoment(event, brokerId, label, (_, { wording: { kafka } }) =>
       kafka.givesUp(process, kafka.partitionsOf(topic, removed)),
     );
-  // A group with several topics has an event for each.
+  // A group that reads several topics emits one assignment event per topic.
   const index = scenario.topics.length > 1 ? events.indexOf(event) : -2;
   const [before, after] = [events[index - 1], events[index + 1]].map(
     (other) => other?.kind === event.kind && other.process === process && other.cause === cause,

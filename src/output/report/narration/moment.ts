@@ -47,7 +47,7 @@ export interface Request {
   readonly operation: OperationDone;
   readonly world: WorldState;
   readonly session: string;
-  /** Whether an earlier moment showed the execution, so that only the reply is left. */
+  /** Whether an earlier moment already showed the server executing the request, so that only the reply remains. */
   readonly wasExecuted: boolean;
   /** The record appended to a log in this moment. */
   readonly appended: RecordAppended | null;

@@ -4,7 +4,7 @@ import { fetchedRecords } from '../../../simulator/trace/fetched-records.js';
 import { isAborted } from '../../../simulator/trace/partition-state.js';
 import type { WorldState } from '../../../simulator/trace/world-state.js';
 
-/** The offsets from `from` up to `offset`, exclusive. */
+/** The skipped offset range [from, offset). */
 interface Jump extends PartitionOffset {
   readonly from: number;
 }

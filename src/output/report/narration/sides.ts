@@ -19,7 +19,10 @@ export interface OperationFacts extends Request {
 
 type Messages = Wording['moments'];
 
-/** With acks=0 the client reports success and offset -1, even for a record that the broker rejects. */
+/**
+ * Whether this is a fire-and-forget produce (acks=0). The client then reports success and offset -1, even if the broker
+ * rejects the record.
+ */
 export function isOneWay({ name, client, server, result }: OperationDone): boolean {
   const hasNoOffset = result?.kind === 'record' && result.record?.offset === -1;
   return name === 'produce' && client === 'ok' && (server === 'refused' || hasNoOffset);
@@ -133,7 +136,7 @@ function isRead({ name, result }: OperationDone): boolean {
   );
 }
 
-/** Counts the records of a batch, which the moment's sentence already lists. */
+/** Describes a read result. A batch is only counted, because the moment's sentence already lists its records. */
 function readText(facts: OperationFacts, { server }: Messages, format: Formatter): string {
   const { result } = facts.operation;
   return result?.kind === 'records' && result.records.length > 1

@@ -12,7 +12,7 @@ export function sqlText({ text, values }: SentSql): string {
   return parts.join('');
 }
 
-/** Quotes even numbers: parameters are sent as untyped text, which behaves like a quoted literal. */
+/** Formats a value as an SQL literal. Numbers are quoted too, because parameters are sent as untyped text. */
 export function sqlValue(value: SqlValue): string {
   return value === null ? 'NULL' : literal(value);
 }

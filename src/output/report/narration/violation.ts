@@ -42,10 +42,16 @@ export function buildLookahead(run: Run): Lookahead {
   };
 }
 
-/** Reporting a lost event reveals that no later step recovers it, which is often the answer to a later question. */
+/**
+ * Violations of this invariant are reported late. Calling an event lost reveals that no later step recovers it, which
+ * could spoil a quiz question.
+ */
 const deferredInvariant = 'no-lost-event';
 
-/** Releases each violation once: at its own step, or with the last question whose answer it could reveal. */
+/**
+ * Queues violations so that each is reported once: at the step that caused it, or with the last question that it could
+ * spoil.
+ */
 export class ViolationQueue {
   #waiting: readonly LocatedViolation[];
   readonly #lastQuestion: number;

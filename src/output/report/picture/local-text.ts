@@ -22,13 +22,13 @@ export function sentence(write: LazyText<string>): LocalText {
   });
 }
 
-/** Skips the entries that are null, false or empty. */
+/** Formats each entry as a sentence in both languages, skipping null, false and empty entries. */
 export function sentences(write: LazyText<readonly (string | null | false)[]>): LocalText[] {
   const lists = { en: write(formats.en), ru: write(formats.ru) };
   return lists.en.flatMap((text, index) => (text ? sentence(({ language }) => lists[language][index] || '') : []));
 }
 
-/** Many texts start with a name from the scenario, which must keep its case. */
+/** Capitalizes known opening words only. Many texts start with a name from the scenario, which must keep its case. */
 function capitalize(text: string): string {
   const startsWithWord =
     /^(?:[а-я]|(?:the|group|every|no|delayed|replication|step|line|nothing|queued for|a commit|a follower) |compaction removes |(?:broker|record) \d|topic \S+(?::| has no leader))/.test(

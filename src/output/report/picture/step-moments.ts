@@ -37,7 +37,7 @@ export class StepMoments {
   readonly #drafts: Draft[] = [];
   /** Changes buffered until their operation's moment, because they precede the operation in the trace. */
   #pending: PictureChange[] = [];
-  /** The clock before the latest moment in which time passes. */
+  /** The virtual time before the most recent clock advance. */
   #clockBefore = 0;
   #hasGroupChanged = false;
 
@@ -109,7 +109,7 @@ export class StepMoments {
     if (last) for (const change of lost) this.#noteRollback(last, change);
   }
 
-  /** `isExplained` is true if the event itself explains why the session ended. */
+  /** Records a transaction state change. `isExplained` is true if the event itself explains why the session ended. */
   #addTransaction(change: TransactionChange, event: TraceEvent, isExplained: boolean): void {
     this.state.transactions.add(change);
     const shown = transactionChange(change);

@@ -156,7 +156,7 @@ function sqlQuestions(
   ];
 }
 
-/** After a lost request or reply, the client and the server see different things. */
+/** Builds questions about a lost request or reply, after which the client's and the server's views may differ. */
 function faultQuestions(operations: readonly OperationDone[]): QuestionBody[] {
   const faulted = operations.find(({ fault }) => isLoss(fault?.kind));
   if (!faulted?.fault) return [];

@@ -92,7 +92,7 @@ function formatSubject(subject: string, place: NonNullable<Question['place']>, f
     : `${format.words.ofGroup(subject)}, ${format.partition(place, 'alone')}`;
 }
 
-/** `given` is the code of the user's answer, or null if the user gave none. */
+/** Renders the feedback for an answer. `given` is the answer code, or null if the user did not answer. */
 export function feedbackLines(
   { options, right, because }: QuizQuestion,
   given: string | null,

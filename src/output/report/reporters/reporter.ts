@@ -3,9 +3,9 @@ import type { CaseResult } from './result.js';
 
 /** Reports a suite as it runs. Each method returns the next text to print. */
 export interface SuiteReporter {
-  /** `planned` is the number of cases. */
+  /** Called once at the start. `planned` is the number of test cases. */
   begin(planned: number): string;
-  /** Called in the order of the cases, even if they run concurrently. */
+  /** Called for each finished case, in suite order even if cases run concurrently. */
   caseEnded(result: CaseResult): string;
   end(summary: SuiteSummary): string;
 }

@@ -168,7 +168,7 @@ function snapshotFinding(
   }
 }
 
-/** Ignores a trailing newline. */
+/** Splits text into lines, ignoring a trailing newline. */
 function splitLines(text: string): string[] {
   return text.replace(/\n$/, '').split('\n');
 }

@@ -33,7 +33,7 @@ export function tapReporter({ suite }: Wording): SuiteReporter {
   };
 }
 
-/** In TAP, `#` starts a directive and a backslash starts an escape. */
+/** Escapes a test name for TAP, where `#` starts a directive and a backslash starts an escape. */
 function escapeName(name: string): string {
   return escapedJson(name).slice(1, -1).replaceAll('\\"', '"').replaceAll('#', '\\#');
 }

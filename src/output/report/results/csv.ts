@@ -10,7 +10,10 @@ export type Separator = 'comma' | 'semicolon';
 /** Null is an empty cell. Numbers must be integers, because Excel parses decimals by locale and reads 2/3 as a date. */
 type Cell = string | number | null;
 
-/** One row for each student. Without the BOM, Excel would not read UTF-8; a `sep=` line would make it ignore the BOM. */
+/**
+ * Renders CSV with one row per student. Excel needs the BOM to detect UTF-8, and a `sep=` line would make it ignore the
+ * BOM.
+ */
 export function renderResultsCsv(
   course: Course,
   students: readonly StudentResult[],

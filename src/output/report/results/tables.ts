@@ -13,7 +13,7 @@ interface Display {
   readonly color: ColorLevel;
 }
 
-/** Rounds down, so that only a full score is 100. Null if there is nothing to count. */
+/** Returns a percentage, rounded down so that only a full score is 100. Null if `whole` is 0. */
 export function percent(part: number, whole: number): number | null {
   return whole === 0 ? null : Math.floor((100 * part) / whole);
 }

@@ -31,8 +31,8 @@ export function differingStores(scenario: Scenario, runs: readonly Run[], format
 }
 
 /**
- * Returns, for each run, the topics that other runs use instead of this run's topics. A topic that they use in
- * addition, such as a dead-letter topic, is excluded, because it is worth showing that it stayed empty.
+ * Returns, for each run, the topics that other runs use in place of its topics. Topics that they use in addition, such
+ * as a dead-letter topic, are not included, so the report still shows them as empty.
  */
 function foreignTopics(runs: readonly Run[]): string[][] {
   const unused = runs.map(findUnusedTopics);

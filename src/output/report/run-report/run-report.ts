@@ -44,7 +44,7 @@ export class RunReport {
   readonly #steps = new StepCollector();
   #narrator: Narrator;
   #lookahead: Lookahead | undefined;
-  /** Null unless the scenario is a lesson. */
+  /** Adds glossary hints; null unless the scenario is a lesson. */
   readonly #termHints: TermHints | null;
   /** Whether the previous step was only a heading. Such steps get no empty line between them. */
   #wasHeadingOnly = false;
@@ -118,7 +118,10 @@ export class RunReport {
     return this.#plain(block(branchHeading(scenario, branch, format)));
   }
 
-  /** Apply `event` to `world` first. Returns the step's text if the event ends a step, otherwise empty parts. */
+  /**
+   * Adds a trace event, which must already be applied to `world`. Returns the step's text if the event ends a step,
+   * otherwise empty parts.
+   */
   addEvent(event: TraceEvent, world: WorldState): StepText {
     if (event.kind === 'world-began') {
       this.#narrator = new Narrator(this.scenario, this.options.variant, undefined, this.#lookahead);

@@ -30,7 +30,7 @@ import { ViolationSubjects } from './violation-subjects.js';
 const shownCounts = limits.report;
 const maxChangeLength = 24;
 
-/** Qualifies the name only if there are several databases. */
+/** Returns the table's display name, qualified with the database if there are several. */
 function tableName({ databases }: WorldState, database: string, table: string): string {
   return databases.size > 1 ? `${database}.${table}` : table;
 }
@@ -75,7 +75,7 @@ export function storeLines(
   return [...lines, ...remarks, ...openTransactionLines(step, world, format), ...summaries.map(format.paint.quiet)];
 }
 
-/** After such an operation, the report shows the row counts even if no table changed. */
+/** Whether the operation may have written rows. If so, the report shows row counts even if no table changed. */
 function mayHaveWritten(event: TraceEvent): boolean {
   if (event.kind !== 'operation' || !event.sql) return false;
   return event.unit > 0 || event.name === 'commit' || event.name === 'rollback' || event.fault !== null;

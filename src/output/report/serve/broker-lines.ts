@@ -102,7 +102,7 @@ function countByCause(removed: EventOf<'log-compacted'>['removed']): [Compaction
   return [...counts];
 }
 
-/** Returns null for records written during setup, which have no client id. */
+/** Returns the producer's display name, or null for records written during setup, which have no client id. */
 function senderOf({ clientId }: { readonly clientId: string }): string | null {
   return clientId === '' ? null : nameText(clientId);
 }

@@ -3,7 +3,7 @@ import type { ServeWording } from '../../wording/en/serve.js';
 import type { LogEntry } from './serve-line.js';
 import { truncateTopicName } from './shown-text.js';
 
-/** Returns null unless the leader or the in-sync replica set changed. */
+/** Formats a leader or ISR change as a log entry. Returns null if neither changed. */
 export function replicaLine(
   event: Extract<BrokerEvent, { kind: 'replicas-changed' }>,
   words: ServeWording,

@@ -23,7 +23,10 @@ export function bytesText(bytes: Uint8Array, limit: number, size: (bytes: number
   return bytes.length > shownBytes ? `${shown}… (${size(bytes.length)})` : shown;
 }
 
-/** Null if the bytes are not UTF-8, or look like a binary number or Avro, which often are valid UTF-8. */
+/**
+ * Decodes the first `limit` bytes as UTF-8. Returns null if they are invalid or look binary; binary numbers and Avro
+ * are often valid UTF-8.
+ */
 function textAtStart(bytes: Uint8Array, limit: number): string | null {
   const start = bytes.subarray(0, limit);
   if (start.some((byte) => byte < 9)) return null;

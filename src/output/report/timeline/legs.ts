@@ -2,13 +2,15 @@ import { effectOnRequest, isCrash } from '../../../common/model/fault.js';
 import { isLocalCall } from '../../picture/nodes.js';
 import type { Message } from '../../picture/picture.js';
 
-/** What happens to an operation's request and reply in one moment. A leg is null if nothing happens to it. */
+/** The delivery status of an operation's request and reply in one moment. Each is null if nothing happens to it. */
 export interface Legs {
   readonly request: 'unsent' | 'arrives' | 'lost' | 'delayed' | null;
   readonly reply: 'arrives' | 'error' | 'lost' | 'delayed' | null;
 }
 
-/** `earlier` is the same operation in its previous moment. */
+/**
+ * Determines the delivery status of the request and the reply. `earlier` is the same operation in its previous moment.
+ */
 export function classifyLegs(message: Message, earlier: Message | undefined): Legs {
   const { client, server, fault } = message;
   const wasSent = isCrash(fault) && effectOnRequest(fault) !== 'unsent' && !isLocalCall(message);

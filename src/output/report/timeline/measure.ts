@@ -1,7 +1,10 @@
 import { toOneLine } from '../../../common/model/text.js';
 import { visible } from '../../../common/text/visible.js';
 
-/** A generous estimate in pixels, at a font size of 12. Real font metrics would differ between machines. */
+/**
+ * Estimates the text width in pixels at font size 12, erring on the wide side. Real font metrics differ between
+ * machines.
+ */
 export function textWidth(text: string): number {
   let width = 0;
   for (const character of text) width += characterWidth(character);
@@ -29,7 +32,7 @@ export function fitText(text: string, width: number): string {
   return `${kept.trimEnd()}…`;
 }
 
-/** Breaks at spaces, and cuts a word that is wider than a line. */
+/** Wraps text at spaces. A word that is wider than a line is truncated. */
 export function wrapText(text: string, width: number): string[] {
   const lines: string[] = [];
   for (const word of text.trim().split(/\s+/)) {

@@ -3,7 +3,7 @@ import type { Canvas } from './canvas.js';
 import { classifyLegs, hasAnswered } from './legs.js';
 import { line, type Point } from './shapes.js';
 
-/** How far to the right a request or a reply travels. */
+/** The horizontal extent of a request or reply arrow. */
 export const LEG_WIDTH = 17;
 
 export const messageKey = ({ id }: Message) => `message ${id}`;

@@ -54,7 +54,7 @@ export function line(stroke: Stroke, ...points: Point[]): Shape {
   return stroked(pathThrough(points), strokes[stroke]);
 }
 
-/** The tip stops short of `to`, to leave room for a mark there. */
+/** Draws an arrow. Its tip stops short of `to`, to leave room for a mark there. */
 export function arrow(stroke: Stroke, from: Point, to: Point): Shape[] {
   const [dx, dy] = [to[0] - from[0], to[1] - from[1]];
   const length = Math.sqrt(dx * dx + dy * dy) || 1;

@@ -30,7 +30,7 @@ export interface BugFact {
   readonly lines: readonly string[];
 }
 
-/** These outcomes are about one place. The others are about the service as a whole. */
+/** Outcomes that concern a specific table, topic or stub. The others concern the whole service. */
 const placeSpecificOutcomes = ['lost', 'doubled', 'half-done', 'different', 'reordered'];
 const displayLimits = { places: 4, ids: 14, statement: 200, body: 80, log: 200, lastLines: 3 };
 

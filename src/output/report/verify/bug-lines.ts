@@ -14,7 +14,7 @@ const briefFactKeys: Partial<Record<FoundBug['severity'], readonly BugFact['key'
   known: ['shownBy'],
 };
 
-/** The failures come last, so that they stay on the screen. */
+/** Renders a paragraph per bug. Failures are printed last, so that they stay on the screen. */
 export function bugParagraphs(
   bugs: readonly FoundBug[],
   baselineSummary: BaselineSummary,

@@ -108,8 +108,11 @@ const differInSamePlaces = (one: Symptom, other: Symptom): boolean =>
   countShared(one.places, other.places) > 0 || one.places.length === 0 || other.places.length === 0;
 
 /**
- * Two findings are the same bug if they have the same suggested fix, or the same outcome from the same kind of fault at
- * the same place. If merely repeating an input duplicates work, that duplication under any fault is the same bug.
+ * Whether two findings are the same bug. If both have differences, they must share a differing table, topic or stub.
+ * One of these must also hold:
+ * - they have the same suggested fix;
+ * - they have the same outcome, fault kind and fault target;
+ * - both duplicate work, and one does so merely because an input was repeated.
  */
 function isSameBug(one: Symptom, other: Symptom): boolean {
   if (!differInSamePlaces(one, other)) return false;

@@ -97,7 +97,10 @@ export function overallVerdict(
   };
 }
 
-/** Lists everything that was ignored or normalized, because any of it could hide a bug. Fields are grouped by place. */
+/**
+ * Lists everything that was ignored or normalized, because any of it could hide a bug. Fields are grouped by table,
+ * topic or stub.
+ */
 export function ignoredItemLines(setAside: readonly IgnoredItem[], view: ReportView): string[] {
   const { words } = view;
   const section = (heading: string, isRenamed: boolean) => {

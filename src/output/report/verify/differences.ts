@@ -10,7 +10,7 @@ export interface PlaceDifferences {
   readonly items: readonly { readonly sign: '+' | '-' | '~' | '…'; readonly text: string }[];
 }
 
-/** The first few differences of the first few places, not yet escaped. */
+/** Groups differences by table, topic or stub, keeping the first few groups and items. The text is not escaped. */
 export function differencesByPlace(differences: readonly Difference[], view: ReportView): PlaceDifferences[] {
   const { words } = view;
   const groups = [...groupBy(differences, ({ place }) => words.place(place))];
@@ -41,7 +41,7 @@ export function differenceLines(differences: readonly Difference[], view: Report
   ]);
 }
 
-/** One difference with its place, not yet escaped. */
+/** Formats one difference with its table, topic or stub. The text is not escaped. */
 export function differenceText(difference: Difference, view: ReportView): string {
   const { place, count, kind } = difference;
   const { words } = view;

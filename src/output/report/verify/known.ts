@@ -21,8 +21,8 @@ export function knownText(known: KnownBug): string {
 }
 
 /**
- * Returns 0 unless the entry covers all symptoms of the schedules. Otherwise returns the fraction of the entry that
- * they use.
+ * Scores how closely a `known` entry matches the schedules: the fraction of the entry that they use, or 0 if it does
+ * not cover all their symptoms.
  */
 export function matchScore(line: KnownBug, results: readonly ScheduleResult[]): number {
   const needed = toKnownBug(results);

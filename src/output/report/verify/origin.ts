@@ -20,7 +20,10 @@ export interface DifferenceOrigin {
   isForeign(change: SideEffect): boolean;
 }
 
-/** Returns null if there is only one database, or if no baseline side effect writes to a place that differs. */
+/**
+ * Finds the database in which a difference originates. Returns null if there is only one database, or if no baseline
+ * side effect writes the differing data.
+ */
 export function findDifferenceOrigin(
   { input, differences }: Finding,
   baselineSummary: BaselineSummary,

@@ -10,7 +10,7 @@ export function severityStyle(severity: Severity, { paint }: ReportView) {
   return { sign: { passed: '✓', failed: '✗', warning: '!', known: '!', inconclusive: '○' }[severity], color };
 }
 
-/** `sameAsId` is the id of an earlier schedule with the same bug. */
+/** Describes a schedule's outcome in one sentence. `sameAsId` is the id of an earlier schedule with the same bug. */
 export function outcomeSentence(result: ScheduleResult, view: ReportView, sameAsId?: string): string {
   const { schedule, timeline } = result;
   const { words } = view;

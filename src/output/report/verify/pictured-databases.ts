@@ -14,7 +14,7 @@ export function picturedTable(name: string, service: Service): { database: strin
   return multiDatabaseNames(service).length > 0 ? splitTable(name) : { database: defaultName, table: name };
 }
 
-/** A login, which has no statement, is attributed to the first database. */
+/** Returns the database that a statement targets. A login has no statement and is attributed to the first database. */
 export function databaseOfStatement(shape: string | null, service: Service): string {
   return splitStatement(shape ?? '').database ?? picturedDatabases(service)[0] ?? defaultName;
 }

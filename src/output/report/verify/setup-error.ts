@@ -23,7 +23,7 @@ interface Explanation {
   readonly what: string;
   /** Lines that are ready to print. */
   readonly evidence?: readonly string[];
-  /** The likeliest cause comes first. */
+  /** Suggestions, most likely cause first. */
   readonly advice: readonly Advice[];
   /** Set if the service did not run, or its output is irrelevant. */
   readonly hasNoLog?: boolean;
@@ -91,7 +91,10 @@ function isStartupError(setupError: SetupError): setupError is StartupError {
   return startKinds.some((kind) => kind === setupError.kind);
 }
 
-/** `tables` has the advice to add migrations if the log mentions a missing table, and is empty otherwise. */
+/**
+ * Explains a startup failure. `tables` holds the advice to add migrations if the log mentions a missing table, and is
+ * empty otherwise.
+ */
 function explainStart(
   setupError: StartupError,
   log: readonly string[],
@@ -248,7 +251,7 @@ function explainRun(
   }
 }
 
-/** Does not suggest `ignore` for a row, an event or a call that is missing or extra. */
+/** Explains why baseline runs differ. Never suggests `ignore` for a missing or extra row, event or call. */
 function explainDisagreement(
   { kind, differences }: Extract<SetupError, { kind: 'clean-runs-differ' | 'work-varies' }>,
   log: readonly string[],

@@ -19,7 +19,7 @@ import type { SuggestedFix } from './fix-lessons.js';
 import { attributeToInput, commitsOffsetInHold } from './phrases.js';
 import type { ReportSubject } from './view.js';
 
-/** Returns null if the timeline matches no known bug pattern. */
+/** Suggests a fix for a finding, or returns null if the timeline matches no known bug pattern. */
 export function suggestFix(
   result: ScheduleResult,
   finding: Finding,

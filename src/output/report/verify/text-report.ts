@@ -96,7 +96,7 @@ export class TextReport {
     return gap;
   }
 
-  /** `sameAsId` is the id of an earlier schedule with the same bug. */
+  /** Renders a schedule result in detail. `sameAsId` is the id of an earlier schedule with the same bug. */
   #detailedText(result: ScheduleResult, baselineSummary: BaselineSummary, sameAsId: string | undefined): string {
     const { view } = this;
     const { schedule } = result;

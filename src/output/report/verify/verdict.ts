@@ -41,7 +41,10 @@ export function findStaleKnownBugs(
   return subject.service.known.filter((line) => !bugs.some(({ known }) => known === line));
 }
 
-/** A finding fails the run even if the time budget ran out. A run in which no fault fired does not pass. */
+/**
+ * Returns the overall status. A finding fails the run even if the time budget ran out. A run in which no fault was
+ * injected does not pass.
+ */
 export function verificationStatus(ending: VerificationResult, subject: ReportSubject): CaseStatus {
   const { baselineSummary, results, stoppedBy } = ending;
   if (stoppedBy !== null && stoppedBy !== 'interrupt') return isFinding(stoppedBy.setupError) ? 'failed' : 'invalid';

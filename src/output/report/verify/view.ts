@@ -77,7 +77,7 @@ export class ReportView {
     return rows.map((row, index) => (' '.repeat(index === 0 ? indent : indent + 2) + row).trimEnd());
   }
 
-  /** Never wraps, so that the user can copy it. */
+  /** Formats code without wrapping, so that the user can copy it. */
   code(lines: readonly string[], indent = 4): string[] {
     return lines.map((line) => ' '.repeat(indent) + this.paint.code(visible(line)));
   }

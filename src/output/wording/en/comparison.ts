@@ -7,7 +7,7 @@ export const comparison = {
   finalState: 'at the end',
   notInVariant: 'this variant has no such step',
   notReached: 'the run has no such step',
-  /** For a branch without invariants. */
+  /** Shown for a branch without invariants. */
   noInvariants: 'No invariants are checked here.',
   writtenFor: (variant: string, left: string, right: string) =>
     `This branch is written for variant ${variant}, and its title and process names describe that variant. Here it runs with ${left} and with ${right}.`,

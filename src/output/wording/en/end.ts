@@ -25,7 +25,7 @@ export const end = {
   notExercised: notExercisedSentences('en'),
   /** Names the server above a report, such as `PostgreSQL 18.4`. */
   ranOn: (server: string) => `on ${server} (--postgres)`,
-  /** At the end of a run; `names` are sessions. */
+  /** Lists the sessions that are still blocked at the end of a run. */
   stillBlocked: (names: string) => `still blocked: ${names}`,
   /** Why the run did not exercise a custom SQL invariant. */
   queryNeverRan: 'Its query never ran.',

@@ -116,7 +116,7 @@ export const en = {
           ? `line ${line}: the "writes" or "reads" of step ${step} could not be checked`
           : `line ${line}: step ${step} was ${why === 'endless' ? 'stopped: it would never finish' : 'skipped'}`,
   nothingChecked: 'nothing to check: add "invariants", "end" or an "expect"',
-  /** `line` is `-` after the steps; `why` is a sentence of `failure.stopped`. */
+  /** Reports a stopped step. `line` is `-` if all steps had finished; `why` is a message from `failure.stopped`. */
   stoppedStep: (line: string, step: number, why: string) =>
     line === '-' ? `stopped after the steps: ${why}` : `line ${line}: step ${step} was stopped: ${why}`,
   noExpectationsFor: (variant: string) =>

@@ -99,7 +99,7 @@ export const story = {
     `This branch stopped ${step === null ? 'after the steps' : `at step ${step}`} and was not checked.`,
   whatYouSaw: 'What you saw',
   violated: (name: string, isExpected: boolean) => `Invariant ${name} is violated${isExpected ? ', as expected' : ''}:`,
-  /** `step` is null in the step that breaks the invariant. */
+  /** Reports an invariant violation. `step` is null if the current step caused it. */
   breaks: (name: string, step: number | null, what: string) =>
     `Invariant ${name} ${step === null ? 'fails here' : `failed at step ${step}`}: ${what}`,
   isLost: (event: string) => `${event} is lost.`,

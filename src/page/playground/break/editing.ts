@@ -16,7 +16,7 @@ export function createEditing(playground: Playground, choices: Choices) {
   const { playback, spec, lang } = playground;
   /** Jumps to the moment of `edit`, or to its point if the edit was removed. */
   const show = (edits: readonly Edit[], edit: Edit | undefined) => {
-    // The points in the panel belong to the run that is about to be replaced.
+    // Ignore edits while a run is in progress: the panel's edit points belong to the run that is being replaced.
     if (playground.isPlaying || !edit || edits.length > maxEdits) return;
     void playground.show({ edits }, (played) => {
       const { changes, targets, gaps } = choicesIn(played, playground) ?? choices;

@@ -6,7 +6,7 @@ interface FinishedRequest<T> {
   readonly error?: string;
 }
 
-/** One call to the simulator at a time. Its result becomes outdated when `key` changes. */
+/** Manages one simulator call at a time. Its result becomes stale when `key` changes. */
 export function useRequest<T>(key: unknown) {
   const [isBusy, setBusy] = useState(false);
   const [finished, setFinished] = useState<FinishedRequest<T>>();

@@ -15,7 +15,7 @@ export class StoredWork {
     private readonly storage: () => Pick<Storage, 'getItem' | 'setItem'> = () => localStorage,
   ) {}
 
-  /** Returns empty work if the storage is blocked or corrupted. */
+  /** Reads the saved work. Returns empty work if the storage is blocked or corrupted. */
   read(): Work {
     try {
       const { texts, hints } = JSON.parse(this.storage().getItem(this.key) ?? '{}');
@@ -28,7 +28,7 @@ export class StoredWork {
     }
   }
 
-  /** Returns false if the browser rejects the write. */
+  /** Saves the work. Returns false if the browser rejects the write. */
   write(work: Work): boolean {
     try {
       this.storage().setItem(this.key, JSON.stringify(work));

@@ -56,7 +56,7 @@ export class PlaygroundClient {
     return this.#status;
   }
 
-  /** Returns a function that unsubscribes. */
+  /** Subscribes to status changes, and returns an unsubscribe function. */
   subscribe(listener: (status: PlaygroundStatus) => void): () => void {
     this.#subscribers.add(listener);
     return () => void this.#subscribers.delete(listener);
@@ -74,7 +74,7 @@ export class PlaygroundClient {
     this.#end('stopped');
   }
 
-  /** Rejects with a {@link PlaygroundError}. */
+  /** Calls a simulator method in the worker. On failure, rejects with a {@link PlaygroundError}. */
   async call<Name extends MethodName>(
     name: Name,
     args: ArgsOf<Name>,

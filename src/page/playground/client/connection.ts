@@ -9,7 +9,10 @@ import {
 import { startSandboxed } from '../worker/sandbox.js';
 import type { Downloads } from './downloads.js';
 
-/** A worker that answers no ping for this long is in an endless loop, or the browser has killed it without an event. */
+/**
+ * The heartbeat timeout. A worker that answers no ping for this long is stuck in a loop, or was silently killed by the
+ * browser.
+ */
 const silentSeconds = 60;
 const pingSeconds = 5;
 
@@ -44,7 +47,7 @@ export class Connection {
     else this.#unsent.push(message);
   }
 
-  /** The browser terminates PostgreSQL's worker together with its parent. */
+  /** Terminates the simulator worker. The browser also terminates its child, the PostgreSQL worker. */
   close(): void {
     this.#listener = null;
     this.#worker?.terminate();

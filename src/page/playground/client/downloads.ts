@@ -44,7 +44,10 @@ export class Downloads {
     return this.read(name);
   }
 
-  /** @throws Ended */
+  /**
+   * Reads a file, downloading it on first use.
+   * @throws SimulatorStopped
+   */
   async read(name: string): Promise<Bytes> {
     const file = this.#files.get(name) ?? this.#fetch(name);
     this.#files.set(name, file);

@@ -10,7 +10,10 @@ interface Props {
   readonly lang: Language;
 }
 
-/** The counters are outside the live region, or a screen reader would announce them continuously. */
+/**
+ * Shows search progress. The counters are outside the live region, so that screen readers do not announce them
+ * continuously.
+ */
 export function SearchStatus({ search, isCurrent, lang }: Props) {
   const labels = searchLabels[lang];
   const progress = search?.kind === 'running' ? search.progress : null;

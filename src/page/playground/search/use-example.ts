@@ -24,7 +24,7 @@ export function useExample(playground: Playground) {
   const before = visits.get(shownText);
   const spec = before?.spec ?? playground.spec;
   return {
-    /** Null unless the diagram shows a counterexample. */
+    /** The scenario text of the displayed counterexample; null if none is displayed. */
     shownText: before ? shownText : null,
     /** A new search explores the original scenario, not the shortened counterexample. */
     target: { ...spec, variant: playground.spec.variant ?? spec.variant },

@@ -29,7 +29,10 @@ export async function packRun(run: LinkedRun): Promise<string> {
   return packed.length > linkLimits.chars ? TOO_LONG : packed;
 }
 
-/** @throws LinkError */
+/**
+ * Decodes a run from a link.
+ * @throws LinkError
+ */
 export async function unpackRun(packed: string): Promise<LinkedRun> {
   if (packed === TOO_LONG || packed.length > linkLimits.chars) throw new LinkError('oversized');
   try {
@@ -66,7 +69,7 @@ async function readBounded(reader: ReadableStreamDefaultReader<Uint8Array<ArrayB
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** Copies only the known keys. The simulator checks the names. */
+/** Reads a linked run, copying only the known keys. The simulator validates the names later. */
 function readRun({ source, variant, branch, edits }: Fields): LinkedRun {
   const checked = readEdits(edits);
   if (!checked) throw new LinkError('damaged');

@@ -9,7 +9,10 @@ export function deflate(text: string): string {
   return base64.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
 }
 
-/** Reverses {@link deflate}. Throws a RangeError as soon as the text passes `maxBytes`, and other errors for damage. */
+/**
+ * Reverses {@link deflate}. Throws a RangeError as soon as the output exceeds `maxBytes`, and other errors for corrupt
+ * input.
+ */
 export function inflate(deflated: string, maxBytes: number): string {
   const bytes = strToU8(atob(deflated.replaceAll('-', '+').replaceAll('_', '/')), true);
   if (bytes.length === 0) throw new Error('no compressed data');

@@ -1,6 +1,9 @@
 import type { Host } from '../../../common/base/host.js';
 
-/** A hidden tab gets about one timer a second. After a longer gap, the tab was frozen or the computer slept. */
+/**
+ * Browsers throttle timers in a hidden tab to about one per second. A longer gap means that the tab was frozen or the
+ * computer slept.
+ */
 const longestGapMilliseconds = 1000;
 
 let lastReading = 0;

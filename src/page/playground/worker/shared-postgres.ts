@@ -59,7 +59,7 @@ export class SharedPostgres {
     return turn;
   }
 
-  /** Terminates PostgreSQL, even in the middle of a statement. The next turn starts a new one. */
+  /** Terminates PostgreSQL, even in the middle of a statement. The next {@link acquire} starts a new instance. */
   discard(): void {
     this.#server?.then((server) => server.close()).catch(() => {});
     this.#server = null;

@@ -34,7 +34,10 @@ export function startPostgresThread(data: unknown, listener: ThreadListener): Th
   };
 }
 
-/** Call this only in PostgreSQL's worker. It also puts the worker's first files into `assets`. */
+/**
+ * Connects the PostgreSQL worker to the simulator, and adds its initial files to `assets`. Call this only in that
+ * worker.
+ */
 export function connectToSimulator(): ParentThread {
   return {
     data: unwrap(scope.startData as ToPostgres),

@@ -13,7 +13,7 @@ export async function readScenarioFile(file: Blob): Promise<{ readonly text: str
   }
 }
 
-/** Names the file after the scenario's id. */
+/** Downloads the scenario as a YAML file named after its id. */
 export function downloadScenario(text: string): void {
   const link = document.createElement('a');
   link.download = `${/^id: *["']?([a-z0-9][a-z0-9-]{0,63})/m.exec(text)?.[1] ?? 'scenario'}.yaml`;

@@ -20,7 +20,7 @@ export function shownLine({ moments, lines }: RunWithLines, screen: Place): numb
 }
 
 /**
- * The screen of a new run that shows the same moment of the same step. `line` is that step's line in the new text,
+ * Finds the screen in a new run that corresponds to the current one. `line` is the current step's line in the new text,
  * so steps may be added or removed above it.
  */
 export function samePlace(screen: Place, before: RunWithLines, after: RunWithLines, line: number | null): string {

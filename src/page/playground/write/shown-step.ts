@@ -1,7 +1,7 @@
 import { StateEffect, StateField } from '@codemirror/state';
 import { Decoration, EditorView } from '@codemirror/view';
 
-/** Takes an offset in the step's line, or null for no mark. */
+/** Highlights the step at a text offset. Null clears the highlight. */
 export const markStep = StateEffect.define<number | null>();
 
 const mark = Decoration.line({ class: 'cm-shown-step' });

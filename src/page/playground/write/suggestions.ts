@@ -9,7 +9,7 @@ import type { Completion, Suggestion } from '../../../app/playground/complete.js
 
 export type Complete = (text: string, offset: number) => Promise<Completion>;
 
-/** `onNone` is called if the user asks for suggestions and there are none. */
+/** The autocomplete extension. Calls `onNone` if the user requests suggestions and there are none. */
 export function suggestions(complete: Complete, onNone: () => void): Extension {
   const source: CompletionSource = async (context) => {
     const { state, pos, explicit } = context;
@@ -34,7 +34,7 @@ export function suggestions(complete: Complete, onNone: () => void): Extension {
   });
 }
 
-/** `restLength` is the number of characters in the word after the cursor. */
+/** Converts a suggestion to a CodeMirror completion. `restLength` counts the word's characters after the cursor. */
 function toOption(
   { label, kind, declaredIn, description, insert }: Suggestion,
   index: number,

@@ -10,7 +10,7 @@ const underline = (style: string, color: string) => ({
   textUnderlineOffset: '3px',
 });
 
-/** The page's style sheet does not reach into the shadow root, but its variables do. */
+/** The editor theme. The page's style sheet does not apply inside the shadow root, but its CSS variables do. */
 export const theme = [
   EditorView.theme({
     '&': { height: '100%' },

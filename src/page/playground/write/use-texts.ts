@@ -8,7 +8,7 @@ export interface Texts {
   readonly inPicture: string;
 }
 
-/** Returns null while the lesson's text is loading from the worker. */
+/** Returns the scenario texts in the editor and in the diagram, or null while the lesson's text is loading. */
 export function useTexts({ client, lang, lesson, spec: { source }, draft }: Playground): Texts | null {
   const [lessonText, setLessonText] = useState<string | null>(null);
   const hasEnded = usePlaygroundStatus(client).kind === 'ended';

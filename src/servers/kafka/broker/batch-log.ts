@@ -46,7 +46,7 @@ export class BatchLog extends OffsetLog<Entry> {
     this.replace(entries);
   }
 
-  /** The whole batches from `offset` to `limit` that fit in `maxBytes`. */
+  /** Returns the complete batches in [offset, limit) that fit in `maxBytes`. */
   read(offset: number, limit: number, maxBytes: number, firstAlwaysFits: boolean) {
     const batches: RecordBatch[] = [];
     let bytes = 0;
@@ -58,7 +58,10 @@ export class BatchLog extends OffsetLog<Entry> {
     return { batches, bytes };
   }
 
-  /** The size of the batches from `offset` to `limit`, up to `maxBytes` or the size of the first. */
+  /**
+   * Returns the size of the batches in [offset, limit), capped at `maxBytes` or the first batch's size, whichever is
+   * larger.
+   */
   readableBytes(offset: number, limit: number, maxBytes: number): number {
     const first = this.#first(offset, limit);
     if (!first) return 0;

@@ -34,7 +34,7 @@ interface PartitionName {
 
 export interface TransactionName {
   readonly transactionalId: string;
-  /** Counts the broker's transactions from 1. Kafka has no such number. */
+  /** The broker-wide transaction number, starting at 1. Kafka has no such number. */
   readonly transaction: number;
 }
 

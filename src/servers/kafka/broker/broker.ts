@@ -244,22 +244,22 @@ export class Broker implements Endpoint {
     return this.#state.topics.nodeCount;
   }
 
-  /** Null unless the topic declares its replicas. */
+  /** Returns the partition's replication state, or null if the topic does not declare replicas. */
   replication(topic: string, partition: number): ReplicationView | null {
     return this.partition(topic, partition).replicas?.view() ?? null;
   }
 
-  /** Null if no topic has this id. */
+  /** Returns the name of the topic with this id, or null if there is none. */
   topicName(topicId: string): string | null {
     return this.#state.topics.withId(topicId)?.name ?? null;
   }
 
-  /** Null if the topic does not exist. */
+  /** Returns the topic's id, or null if the topic does not exist. */
   topicId(topic: string): string | null {
     return this.#state.topics.named(topic)?.id ?? null;
   }
 
-  /** Empty if the topic does not exist. */
+  /** Returns the topic's partitions, or an empty list if the topic does not exist. */
   partitions(topic: string): readonly PartitionLog[] {
     return this.#state.topics.partitions(topic);
   }

@@ -18,7 +18,10 @@ export interface FingerprintScope {
   readonly retryingProducers: readonly string[];
 }
 
-/** Excludes producer ids, whose values are arbitrary, and delayed Fetch and Produce requests. */
+/**
+ * Returns the broker's state as plain data. Excludes delayed Fetch and Produce requests, and producer ids, whose values
+ * are arbitrary.
+ */
 export function fingerprintBroker(state: BrokerState, scope: FingerprintScope): unknown {
   const { topics, coordinator, offsets, outages } = state;
   const groups = coordinator.groups().map((group) => {

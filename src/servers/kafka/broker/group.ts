@@ -92,7 +92,10 @@ export class Group {
     return this.members.get((instanceId === null ? undefined : this.#staticIds.get(instanceId)) ?? '');
   }
 
-  /** Returns null if the member belongs to the group (`ClassicGroup.validateMember` and the lookup that follows). */
+  /**
+   * Checks that the member belongs to the group, and returns an error code or null (`ClassicGroup.validateMember` and
+   * the lookup that follows).
+   */
   validateMember({ memberId, groupInstanceId }: Omit<MemberIdentity, 'generationId'>): BrokerErrorName | null {
     if (groupInstanceId !== null) {
       const mapped = this.#staticIds.get(groupInstanceId);

@@ -94,7 +94,7 @@ export class PartitionLog {
     return this.#log.entries.map(({ batch }) => batch);
   }
 
-  /** The batches that span an offset from `from` up to, but not including, `to`. */
+  /** Returns the batches that overlap the offset range [from, to). */
   between(from: number, to?: number): readonly Entry[] {
     return this.#log.between(from, to);
   }
@@ -130,7 +130,7 @@ export class PartitionLog {
     return { baseOffset: stored.baseOffset, lastOffset: lastOffsetOf(stored), timestamp: entry.timestamp, stored };
   }
 
-  /** The whole batches from `offset` to `limit` that fit in `maxBytes`. */
+  /** Returns the complete batches in [offset, limit) that fit in `maxBytes`. */
   read(offset: number, maxBytes: number, firstAlwaysFits: boolean, limit = this.highWatermark) {
     return this.#log.read(offset, limit, maxBytes, firstAlwaysFits);
   }

@@ -56,7 +56,7 @@ export class ProducerState {
     );
   }
 
-  /** Undefined for an unknown producer. */
+  /** Returns the producer's epoch, or undefined for an unknown producer. */
   epochOf(producerId: number): number | undefined {
     return this.#producers.get(producerId)?.epoch;
   }
@@ -78,7 +78,7 @@ export class ProducerState {
     return findOriginalBatch(batch, this.#producers.get(batch.producerId)) !== undefined;
   }
 
-  /** Ignores the batch of a producer that is not idempotent. */
+  /** Records an appended batch. Batches from non-idempotent producers are ignored. */
   addBatch(batch: RecordBatch, clientId: string): void {
     const { producerId, producerEpoch: epoch, baseSequence, baseOffset } = batch;
     if (producerId < 0) return;

@@ -40,7 +40,7 @@ export class Rebalancer {
     this.#rebalanceOrCompleteJoin(group, now);
   }
 
-  /** `next` is the member as its new JoinGroup describes it. */
+  /** Handles a JoinGroup from an existing member. `next` holds the values from that request. */
   rejoin(group: Group, member: Member, next: Member, now: Instant): void {
     const metadataChanged = !areEqualProtocols(member.protocols, next.protocols);
     const { protocols, sessionTimeout, rebalanceTimeout, awaitingJoin } = next;

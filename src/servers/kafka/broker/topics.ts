@@ -45,7 +45,7 @@ export class Topics {
     return this.all().flatMap(({ logs }) => logs);
   }
 
-  /** Empty if the topic does not exist. */
+  /** Returns the topic's partitions, or an empty list if the topic does not exist. */
   partitions(topic: string): readonly PartitionLog[] {
     return this.#byName.get(topic)?.logs ?? [];
   }

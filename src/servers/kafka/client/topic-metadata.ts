@@ -2,7 +2,7 @@ import type { Instant } from '../../../common/base/time.js';
 import { KafkaRefusal } from '../errors.js';
 import { type BrokerLink, only } from './broker-link.js';
 
-/** Asks the broker. 0 means that the topic does not exist. */
+/** Fetches the topic's partition count from the broker. Returns 0 if the topic does not exist. */
 function partitionCount(link: BrokerLink, name: string): number {
   return only(link.ask('Metadata', { topics: [{ name }] }).topics).partitions.length;
 }
@@ -35,7 +35,7 @@ export class TopicMetadata {
     return this.#cached?.partitions !== partitionCount(this.link, this.topic);
   }
 
-  /** Returns whether the count changed. */
+  /** Refreshes an expired partition count, and returns whether it changed. */
   refreshIfExpired(now: Instant): boolean {
     return this.#cached && now < this.#cached.at + this.maxAge ? false : this.refresh(now);
   }
@@ -71,7 +71,7 @@ export class SubscribedTopics {
     this.#topics = topics.map((topic) => new TopicMetadata(link, topic, maxAge));
   }
 
-  /** The count of a topic outside the subscription comes from the broker. */
+  /** Returns a topic's partition count: from the cache if the topic is subscribed, and otherwise from the broker. */
   partitionsOf(name: string): number {
     return this.#topics.find(({ topic }) => topic === name)?.partitions ?? partitionCount(this.link, name);
   }
@@ -80,7 +80,7 @@ export class SubscribedTopics {
     return this.#topics.some((metadata) => metadata.isOutdated());
   }
 
-  /** Returns whether a count changed. */
+  /** Refreshes expired partition counts, and returns whether any changed. */
   refreshIfExpired(now: Instant): boolean {
     return this.#topics.map((metadata) => metadata.refreshIfExpired(now)).includes(true);
   }

@@ -53,7 +53,7 @@ export type SettingProblem =
   | { readonly kind: 'not-simulated'; readonly setting: string; readonly reason: NotSimulated }
   | { readonly kind: 'wrong-value'; readonly expected: Setting };
 
-/** Returns null if the setting is valid. Pass durations in milliseconds. */
+/** Returns the problem with a setting, or null if it is valid. Pass durations in milliseconds. */
 export function validateSetting(settings: Settings, name: string, value: unknown): SettingProblem | null {
   const reason = Object.hasOwn(settings.notSimulated, name) ? settings.notSimulated[name] : undefined;
   if (reason !== undefined) return { kind: 'not-simulated', setting: name, reason };

@@ -50,7 +50,7 @@ export class AssignedPartition implements TopicPartition {
     return this.#position;
   }
 
-  /** Null unless the partition has state that the trace does not show. */
+  /** The partition state that is not in the trace; null if there is none. */
   get fingerprint(): unknown {
     const epoch = Math.max(0, this.#position?.epoch ?? 0);
     const hasEpoch = this.#leaderEpoch + epoch > 0;
@@ -148,7 +148,7 @@ export class AssignedPartition implements TopicPartition {
     else this.#failedLookup = last;
   }
 
-  /** Null without a position or a leader. */
+  /** Fetches from the current position. Returns null if the partition has no position or no leader. */
   #fetch(max: number, leaderEpoch = -1): FetchResult | null {
     try {
       return this.#position && this.fetcher.fetch(this.partition, this.#position, max, leaderEpoch);
@@ -164,7 +164,10 @@ export class AssignedPartition implements TopicPartition {
     return fetched !== null && fetched.records.length > 0;
   }
 
-  /** With the policy `none`, a partition without a position tries this on every fetch. */
+  /**
+   * Looks up the committed offset. With the reset policy `none`, this is retried on every fetch until the partition has
+   * a position.
+   */
   #findCommitted(): void {
     const committed = this.fetcher.startingPoint(this.partition);
     if (committed === 'pending') this.waitForOffset();

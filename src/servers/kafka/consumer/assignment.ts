@@ -150,7 +150,10 @@ export class Assignment {
     }
   }
 
-  /** The old partitions keep their positions, as with a second call of Java's `assign`. */
+  /**
+   * Assigns newly discovered partitions. Existing partitions keep their positions, as with a second call to Java's
+   * `assign`.
+   */
   #discover(now: Instant): void {
     for (const metadata of this.#metadata) {
       const { topic } = metadata;

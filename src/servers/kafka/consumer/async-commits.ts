@@ -32,7 +32,10 @@ export class AsyncCommits {
     for (const earlier of this.#pending.splice(0)) this.trySend(earlier.topic, () => earlier, now);
   }
 
-  /** Reports a failure as an event, since no caller waits for it. Returns false if the commit fails. */
+  /**
+   * Sends a commit, and returns false if it fails. A failure is reported as an event, since no caller is waiting for
+   * it.
+   */
   trySend(topic: string, prepare: () => SentCommit, now: Instant): boolean {
     try {
       this.send(prepare(), now, true);

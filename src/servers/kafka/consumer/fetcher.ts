@@ -48,8 +48,8 @@ export class Fetcher {
   }
 
   /**
-   * Null if all records are older than the timestamp (rule L8).
-   * @throws KafkaRefusal UNKNOWN_TOPIC_OR_PARTITION, or an error of a partition without a leader.
+   * Looks up the offset for a timestamp. Returns null if all records are older (rule L8).
+   * @throws KafkaRefusal UNKNOWN_TOPIC_OR_PARTITION, or another error if the partition has no leader.
    */
   offsetFor(partitionIndex: number, timestamp: Instant): number | null {
     const topics = [{ name: this.topic, partitions: [{ partitionIndex, timestamp }] }];

@@ -41,7 +41,7 @@ export class GroupRequests {
     return { generationId, memberId, groupInstanceId: this.options.config['group.instance.id'] };
   }
 
-  /** A new dynamic member first gets its id, and joins again with it. */
+  /** Sends JoinGroup. A new dynamic member first gets its id, and then joins again with it. */
   join(owned: readonly TopicPartition[], now: Instant, respond: Respond<'JoinGroup'>): void {
     const { group, topics, config } = this.options;
     const { generationId: generation, userDataVersion } = this;
@@ -64,7 +64,7 @@ export class GroupRequests {
     });
   }
 
-  /** The leader sends the assignment of the whole group. */
+  /** Sends SyncGroup. The leader includes the assignment for the whole group. */
   sync(joined: JoinGroupReply, countOf: (topic: string) => number, now: Instant, respond: Respond<'SyncGroup'>): void {
     const protocol = { protocolType: consumerProtocolType, protocolName: joined.protocolName };
     const assignments = joined.skipAssignment ? [] : assignGroup(joined, countOf);

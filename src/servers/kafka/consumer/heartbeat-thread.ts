@@ -35,7 +35,7 @@ export class HeartbeatThread {
     this.#overdue = false;
   }
 
-  /** Returns the broker's error. */
+  /** Sends a heartbeat, and returns the broker's error code. */
   send(now: Instant): ReturnType<GroupRequests['heartbeat']> {
     this.#overdue = false;
     this.#ranUntil = now;

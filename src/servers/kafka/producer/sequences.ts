@@ -45,7 +45,7 @@ export class Sequences {
     if (numbered) numbered.settled = true;
   }
 
-  /** Whether a later send of the partition is settled. */
+  /** Whether a later send to the same partition was already appended or abandoned. */
   isOvertaken({ record, send }: Send): boolean {
     const sends = this.#partitions.get(partitionName(record))?.sends ?? [];
     return [...sends].some(([number, { settled }]) => number > send && settled);

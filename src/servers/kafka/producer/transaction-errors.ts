@@ -56,7 +56,9 @@ const failures: Readonly<Record<TransactionCallName, Failures>> = {
   'abort-transaction': endTxnFailures,
 };
 
-/** Null if the client retries until the call times out. */
+/**
+ * Returns the effect of a broker error on a transactional call, or null if the client retries until the call times out.
+ */
 export function classifyCallError(call: TransactionCallName, code: string): TransactionFailure | null {
   return retried.includes(code) ? null : (failures[call][code] ?? commonFailures[code] ?? fatal('KafkaException'));
 }

@@ -96,7 +96,7 @@ export class Transactions {
     return this.#clientState.producer;
   }
 
-  /** Plain data; null without a transactional id. */
+  /** The transaction state as plain data; null without a transactional id. */
   get fingerprint(): unknown {
     return this.id === null ? null : this.#clientState;
   }

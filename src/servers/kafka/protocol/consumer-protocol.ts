@@ -22,7 +22,7 @@ export function encodeAssignment(assignment: Assignment): Uint8Array {
   return Uint8Array.from([...int16(0), ...topics, ...int32(-1)]);
 }
 
-/** Null if the bytes are not a subscription. */
+/** Decodes a subscription's topics. Returns null if the bytes are not a subscription. */
 export function decodeSubscribedTopics(bytes: Uint8Array): string[] | null {
   return decode(bytes, (reader) => reader.array(() => reader.string()));
 }
@@ -37,7 +37,7 @@ export function decodeSubscription(bytes: Uint8Array) {
   });
 }
 
-/** Empty if the bytes are not an assignment. */
+/** Decodes a member's assignment. The result is empty if the bytes are not an assignment. */
 export function decodeAssignment(bytes: Uint8Array): Assignment {
   return new Map(
     decode(bytes, (reader) => reader.array(() => [reader.string(), reader.array(() => reader.integer(4))] as const)),

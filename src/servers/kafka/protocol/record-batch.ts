@@ -77,7 +77,7 @@ export function toWireRecords({ marker, records }: RecordBatch): readonly BatchR
   return [{ offsetDelta: 0, timestamp: marker.timestamp, key, value: new Uint8Array(6), headers: [] }];
 }
 
-/** -1 for a batch without records. */
+/** Returns the batch's largest timestamp, or -1 if it has no records. */
 export function maxTimestampOf(batch: RecordBatch): Instant {
   if (batch instanceof LazyBatch) return batch.maxTimestamp;
   const header = batch.marker ?? batch.emptied;

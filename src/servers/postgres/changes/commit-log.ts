@@ -24,7 +24,7 @@ export class CommitLog {
     return this.#commits.has(database);
   }
 
-  /** Ignores a commit without row changes, because there is nothing to replay. */
+  /** Appends a commit to the log. A commit without row changes is ignored, because there is nothing to replay. */
   add(database: string, captured: readonly Row[], at: Instant): void {
     if (captured.length === 0) return;
     // DELETE ... RETURNING yields rows in physical order, so sort them by `seq`.

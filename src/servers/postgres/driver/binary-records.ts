@@ -11,7 +11,7 @@ export function holdsAnonymousRecords(type: number): boolean {
   return type === record || type === recordArray;
 }
 
-/** Null if the bytes are malformed. */
+/** Converts binary anonymous records to text. Returns null if the bytes are malformed. */
 export async function recordsToText(
   type: number,
   bytes: Uint8Array,

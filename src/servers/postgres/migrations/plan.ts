@@ -30,7 +30,7 @@ function parseVersion(path: string): string | undefined {
   return /(?:^|\/)(V?\d+)[^/]*$/.exec(path)?.[1];
 }
 
-/** Returns null unless at least one file follows Flyway's naming convention. */
+/** Orders the migrations as Flyway does. Returns null if no file follows Flyway's naming convention. */
 function planFlyway(paths: readonly string[]): MigrationPlan | null {
   const flyway = paths.flatMap((path) => {
     const [, kind, version = '', description = ''] = /(?:^|\/)([VBR])(\d[\d._]*?)?__([^/]*)\.sql$/.exec(path) ?? [];

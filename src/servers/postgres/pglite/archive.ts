@@ -30,7 +30,7 @@ export function readWaitOffset(): number | null {
   return (JSON.parse(new TextDecoder().decode(files.read(path))) as ArchiveMetadata).waitOffset;
 }
 
-/** Null if there is no archive for the installed PGlite. */
+/** Reads the archive for the installed PGlite version. Returns null if there is none. */
 export function readArchive(): Uint8Array<ArrayBuffer> | null {
   const path = archivePath();
   return files.exists(path) ? files.read(path) : null;

@@ -44,7 +44,7 @@ async function handleRequest(parent: ParentThread, started: Starting, request: W
   parent.post(reply);
 }
 
-/** Keeps no reference to the archive, so its memory is freed after the start. */
+/** Starts PostgreSQL. No reference to the archive is kept, so its memory is freed after startup. */
 async function start({ useArchive, limits, module }: WorkerStart): Starting {
   const archive = useArchive ? readArchive() : null;
   const open = async (from: typeof archive) =>

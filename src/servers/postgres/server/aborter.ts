@@ -24,7 +24,7 @@ export class Aborter {
     });
   }
 
-  /** Only the first reason counts. */
+  /** Aborts the run. If called more than once, the first reason is kept. */
   abort(error: Error): void {
     this.#error ??= error;
     for (const reject of this.#waiting) reject(this.#error);

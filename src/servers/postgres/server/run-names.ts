@@ -31,7 +31,10 @@ export class RunNames {
     return sharedSchema(this.run);
   }
 
-  /** Assigns the name on first use. A name that is too long is truncated and numbered to keep it unique. */
+  /**
+   * Returns a database's schema name, assigning it on first use. A name that is too long is truncated and numbered to
+   * keep it unique.
+   */
   schemaOf(database: string): string {
     const known = this.#schemas.get(database);
     if (known !== undefined) return known;
@@ -42,7 +45,7 @@ export class RunNames {
     return schema;
   }
 
-  /** `number` is the database's 1-based index. */
+  /** Returns the role names for a database. `number` is its 1-based index. */
   roles(number: number): DatabaseRoles {
     return { owner: `inbox_sim_owner_${number}_${this.run}`, session: `inbox_sim_session_${number}_${this.run}` };
   }

@@ -93,7 +93,7 @@ export class ServerSession extends BaseSession implements DriverSession {
   }
 }
 
-/** Checks only the first keyword of a statement, so ROLLBACK TO counts too. */
+/** Whether the call ends a transaction. Only the first keyword is checked, so ROLLBACK TO also matches. */
 export function endsTransaction({ kind, text }: SessionCall): boolean {
   if (kind === 'describe') return false;
   const [first] = splitStatements(text)[0]?.tokens ?? [];

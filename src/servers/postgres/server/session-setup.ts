@@ -118,7 +118,10 @@ function identitySql({ database }: ServerSession, shared: string): string {
   return `SET search_path = ${searchPath(shared, database)}; ${setRoleSql(database.roles?.session ?? null)}`;
 }
 
-/** Returns null in an aborted transaction. Uses SHOW because, unlike SELECT, it takes no snapshot. */
+/**
+ * Reads the protected settings, or returns null in an aborted transaction. Uses SHOW because, unlike SELECT, it takes
+ * no snapshot.
+ */
 async function readSettings(connection: ServerConnection): Promise<Row | null> {
   if (connection.status === 'E') return null;
   const { results, failure } = await connection.script(checkedSettings.map((name) => `SHOW ${name}`).join('; '));

@@ -114,7 +114,7 @@ function callEdit(tokens: readonly Token[], index: number, { schema, hasOwnPath 
 /** Caps the search for the end of an argument, to keep the scan linear. */
 const maxArgumentTokens = 200;
 
-/** `age(x)` counts from today, `age(x, y)` does not. */
+/** Whether the call has exactly one argument: `age(x)` reads the current date, but `age(x, y)` does not. */
 function hasOneArgument(tokens: readonly Token[], opening: number): boolean {
   let depth = 0;
   for (const token of tokens.slice(opening, opening + maxArgumentTokens)) {

@@ -34,7 +34,7 @@ export interface RetryPlan {
 
 const probeName = '"inbox_sim trial"';
 
-/** The backend must be switched to `session`. */
+/** Plans the retry of a blocked statement. The backend must be switched to `session`. */
 export function planRetry(
   services: SessionServices,
   session: SessionState,

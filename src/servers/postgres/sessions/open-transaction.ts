@@ -26,7 +26,7 @@ function isPlainBegin(text: string): boolean {
   return tokens.every((token) => isWord(token, 'begin', 'start', 'transaction', 'work'));
 }
 
-/** Command tags of statements that create state which an image cannot restore. */
+/** Command tags of statements that create state that a `TransactionImage` cannot restore. */
 const unrestorableTags = ['DECLARE CURSOR', 'SET CONSTRAINTS'];
 
 /** Tracks a session's open transaction, active or parked, from its statements and their command tags. */

@@ -11,7 +11,7 @@ export interface SequenceState {
   readonly called: boolean;
 }
 
-/** Also reads `inbox_sim.uuid`, the sequence that generates UUIDs. */
+/** Reads the state of the sequences, including `inbox_sim.uuid`, which generates UUIDs. */
 export function readSequences(backend: Backend, identity: BackendIdentity, names: readonly string[]): SequenceState[] {
   const selects = [...names, 'inbox_sim.uuid'].map(
     (name) => `SELECT ${literal(name)}, last_value, is_called FROM ${name}`,

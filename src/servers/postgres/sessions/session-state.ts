@@ -11,7 +11,7 @@ import type { BlockedForm } from './waiting-form.js';
 /** A transaction after PREPARE TRANSACTION: it keeps its rows and locks but no longer occupies the backend. */
 export interface PreparedTransaction {
   readonly gid: string;
-  /** The ids of the transaction and its subtransactions range from `firstXid` up to, but not including, `endXid`. */
+  /** The ids of the transaction and its subtransactions are in [firstXid, endXid). */
   readonly firstXid: number;
   readonly endXid: number;
 }

@@ -103,7 +103,7 @@ export class WaitQueue {
     }
   }
 
-  /** Oldest first. Runs after every call, so keep it cheap. */
+  /** Lists the blocked sessions, oldest wait first. Runs after every call, so keep it cheap. */
   #waiters(): { readonly session: SessionState; readonly blocked: BlockedStatement }[] {
     const blocked: { readonly session: SessionState; readonly blocked: BlockedStatement }[] = [];
     for (const session of this.services.sessions.values()) {
@@ -195,7 +195,7 @@ export class WaitQueue {
     return new EngineRefusal('waits', [name, ...(holder ? [holder.name] : [])], obstacle);
   }
 
-  /** Throws a refusal if the wait is not supported. */
+  /** Determines what the statement is waiting for. Throws `EngineRefusal` if the wait is not supported. */
   #classify(session: SessionState, form: WaitingForm | null, wait: Wait, call: SessionCall): ClassifiedWait {
     if (wait.table) {
       const { lock: request, blockers: holders } = wait.table;

@@ -46,7 +46,10 @@ const keywordsAfterTable = [
   ...['union', 'intersect', 'except', 'from', 'tablesample'],
 ];
 
-/** Returns null if the statement has no supported form. Parts of `text` that `tokens` omits are not checked. */
+/**
+ * Parses a statement into a `WaitingForm`, or returns null if it has no supported form. Parts of `text` that `tokens`
+ * omits are not checked.
+ */
 export function parseWaitingForm(text: string, tokens = splitStatements(text)[0]?.tokens ?? []): WaitingForm | null {
   const [first] = tokens;
   if (isWord(first, 'insert')) return parseInsert(text, tokens);

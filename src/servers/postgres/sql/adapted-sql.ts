@@ -123,7 +123,8 @@ function findSearchPaths(tokens: readonly Token[], merged: ReadonlySet<string>, 
     while (isOperator(tokens[last + 1], ',')) last += 2;
     const others = tokens.slice(name + 2, last + 1).filter(({ value }) => !ignoredPathTokens.includes(value));
     const end = tokens[last]?.end;
-    // A body that loses its qualifiers needs the session's path, even if the function asks for `pg_catalog` alone.
+    // Once its schema qualifiers are removed, a function body needs the session's search path, even if the function
+    // specifies only `pg_catalog`.
     const body = tokens.find(({ kind }) => kind === 'dollar-string');
     const needsPath = body && qualifiers.some(({ start }) => body.start < start && start < body.end);
     const isOwn = others.every((other) => isPublicOrEmpty(other) || merged.has(other.value));

@@ -113,7 +113,9 @@ export function isObjectName(tokens: readonly Token[], index: number): boolean {
   return isOperator(tokens[index - 1], '(') && nameFunctions.includes(tokens[index - 2]?.value ?? '');
 }
 
-/** Null for other statements, and for a CREATE SCHEMA that also creates objects. */
+/**
+ * Returns the name in a CREATE SCHEMA. Returns null for other statements, and if the statement also creates objects.
+ */
 function createdSchema(tokens: readonly Token[]): string | null {
   if (!isWord(tokens[0], 'create') || !isWord(tokens[1], 'schema')) return null;
   const [name, ...rest] = tokens.slice(skipModifiers(tokens, 2));

@@ -39,8 +39,8 @@ export class StatementTracker {
   #error: InjectedError | null = null;
 
   /**
-   * Call this for each request, with the session's most recent SQL. Returns null unless the request executes a
-   * statement.
+   * Returns the statement that a request executes, or null. Call this for each request, with the session's most recent
+   * SQL.
    */
   read(request: Buffer, sql: string): Statement | null {
     const type = messageType(request);

@@ -30,7 +30,7 @@ export class WrittenRows {
 
   constructor(private readonly upstream: Upstream) {}
 
-  /** Returns the id of the row's transaction. */
+  /** Records a written row, and returns its transaction id. */
   add(message: string): string {
     const [transaction, number, own, kind, before, after]: RowMessage = JSON.parse(
       Buffer.from(message, 'hex').toString(),

@@ -23,7 +23,7 @@ const shorthands = new Map([
   ['last', 'absolute - 1'],
 ]);
 
-/** Null for other statements, and for malformed ones, whose error the host reports. */
+/** Parses a cursor command. Returns null for other statements, and for malformed ones, whose error the host reports. */
 export function parseCursorCommand(tokens: readonly Token[]): CursorCommand | null {
   const [first, second] = tokens;
   if (isWord(first, 'declare')) {

@@ -13,7 +13,9 @@ const terminate = 'X';
 /** Sync, Query and FunctionCall. */
 const answeredWithReady = [sync, 'Q', 'F'];
 
-/** Answers an authenticated client until it sends Terminate. Any other end of the connection is thrown. */
+/**
+ * Handles an authenticated client's messages until it sends Terminate. Throws if the connection ends in any other way.
+ */
 export async function answerMessages(client: ClientSocket, session: WireSession): Promise<void> {
   const handlers = handlersFor(client, session);
   const sendReady = () => {

@@ -29,10 +29,9 @@ interface Kill {
 }
 
 /**
- * Client and server learn at different times that a connection is gone:
- *
- *     client first:  open -> lost -> (closing ->) closed
- *     server first:  open -> killed -> closed
+ * The connection state. The client and the server detect a disconnect at different times:
+ * - client first: open -> lost -> (closing ->) closed
+ * - server first: open -> killed -> closed
  */
 type State =
   | { readonly kind: 'open'; readonly backend: Backend }

@@ -71,8 +71,8 @@ export class ConsumerSession {
   }
 
   /**
-   * Ends the client and replaces it with a new one. A crashed consumer sends nothing to the broker, and a stopped one
-   * leaves its group. With `leave-lost` it stops, but the group does not find out.
+   * Shuts down the client and creates a new one. A crashed consumer sends nothing to the broker, and a stopped one
+   * leaves its group. With `leave-lost`, it stops but its LeaveGroup request is lost.
    */
   end(state: 'crashed' | 'stopped' | 'leave-lost'): void {
     const now = this.world.now();

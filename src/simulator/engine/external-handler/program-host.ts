@@ -23,8 +23,8 @@ import { Triage } from './triage.js';
 const { externalHandler: bounds } = limits;
 
 /**
- * Runs an external handler from its first record to a crash or a restart. The program's calls wait in one queue, which
- * only its unit of work reads. They therefore never overlap with each other or with anything else that the engine does.
+ * Hosts an external handler from its first record until a crash or restart. Its calls are queued and served only by its
+ * current unit of work, so they never overlap with each other or with other engine work.
  */
 export class ProgramHost implements StatementHost {
   readonly connections: ProgramConnections;

@@ -25,8 +25,9 @@ export function evaluateItemAccess(
 }
 
 /**
- * A write counts once the server has committed it, a read once the client has the reply. Neither counts in an open
- * transaction: other sessions cannot see the write, and the read may use an old snapshot on purpose.
+ * Returns the item write and read to record in the trace. A write counts once it is committed, and a read once the
+ * client has the reply. Neither counts in an open transaction: other sessions cannot see the write, and the read may
+ * use an old snapshot on purpose.
  */
 export function itemAccessResult(
   { writes, reads }: ItemAccess,

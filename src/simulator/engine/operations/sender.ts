@@ -4,7 +4,7 @@ import type { ItemAccess } from './item-access.js';
 /** The participant that sends an operation. */
 export interface Sender {
   readonly name: string;
-  /** The unit of work, from 1; 0 for an actor. */
+  /** The 1-based number of the current unit of work; 0 for an actor. */
   readonly unit: number;
   /** The step's `writes` and `reads`, if it has any. */
   readonly items?: ItemAccess | undefined;

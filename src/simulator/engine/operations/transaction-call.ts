@@ -7,7 +7,7 @@ import { kafkaClient } from './client-library.js';
 import { clientWithPrepare, injectedFailure, KafkaCall } from './kafka-call.js';
 import { type ClientLibrary, type ServerResult, successResult } from './server-call.js';
 
-/** A call of a transactional producer that waits for a coordinator. */
+/** A transactional producer's blocking call to a coordinator. */
 export class TransactionCall extends KafkaCall {
   readonly name: TransactionOperation;
   #request: TransactionRequest | null = null;

@@ -90,7 +90,10 @@ export class Actor extends Participant<ActorLife> {
     return blocked !== null && this.waitsIn(blocked);
   }
 
-  /** Like `state`, except that a pending reply holds up only SQL in the same session, or the steps of the producer. */
+  /**
+   * Returns the actor's state as it applies to `action`. A pending reply blocks only steps that use the same database
+   * session or producer.
+   */
   stateFor(action: ActorAction): LifeState {
     const { state } = this;
     if (state !== 'waiting') return state;
@@ -160,7 +163,7 @@ export class Actor extends Participant<ActorLife> {
     await this.#sendAll(progress, this.#generateRequests(progress));
   }
 
-  /** Lazy, because an iteration of `each` may depend on the replies to earlier ones. */
+  /** Generates the step's requests lazily, because an iteration of `each` may depend on earlier replies. */
   *#generateRequests(progress: StepInProgress): Requests {
     const { step, life } = progress;
     const remember = (value: MemoryValue) => storeResult(progress, value);
@@ -201,7 +204,7 @@ export class Actor extends Participant<ActorLife> {
     }
   }
 
-  /** Continues during a later step. A missing value is reported for the original step. */
+  /** Resumes a waiting step while a later step runs. A missing value is reported against the original step. */
   async #resume(progress: StepInProgress, requests: Requests): Promise<void> {
     try {
       await this.#sendAll(progress, requests);

@@ -22,7 +22,10 @@ export interface Life {
   readonly gate: FreezeGate;
 }
 
-/** The life cycle of actors and processes: start, crash or stop, freeze and thaw. `Connections` reconnects. */
+/**
+ * The lifecycle shared by actors and processes: start, crash or stop, freeze and thaw. Reconnection is handled by
+ * `Connections`.
+ */
 export abstract class Participant<L extends Life> {
   readonly name: string;
   readonly #consumerSpec: ConsumerSpec | null;

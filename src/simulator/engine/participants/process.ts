@@ -88,7 +88,7 @@ export class Process extends Participant<ProcessLife> {
     consumer.start();
   }
 
-  /** Null unless the process is alive and has an external handler. */
+  /** The external handler's host; null if the process is dead or runs a built-in program. */
   get host(): ProgramHost | null {
     return this.life?.host ?? null;
   }

@@ -176,7 +176,7 @@ function requestIfRefused(call: ServerCall | null): Requests {
   return call ? [{ call }] : [];
 }
 
-/** Lazy, so that an offset without a value fails only after the earlier ones are sent. */
+/** Evaluates the offsets lazily, so that a missing value fails only after the earlier offsets are sent. */
 function* evaluateOffsets(
   { topic, offsets }: Offsets,
   { group }: ConsumerSession,

@@ -34,7 +34,7 @@ export class StepExecutor {
     if (consumer) consumer.firstPartition = partition;
   }
 
-  /** Every process finishes its work, restarts once and runs until all are idle. */
+  /** Drains the remaining work: every process finishes its work, restarts once and runs until all are idle. */
   async drain(): Promise<void> {
     const processes = [...this.world.processes.values()];
     this.world.recorder.emit({ kind: 'drain-began' });

@@ -69,7 +69,7 @@ export class Replication {
     }
   }
 
-  /** Returns null if the replica has caught up, or if only `replay` steps advance it. */
+  /** Returns the time of the replica's next replay; null if it has caught up, or if only `replay` steps advance it. */
   #nextReplayOf(standby: Standby): Instant | null {
     const at = this.#commitsOf(standby)[standby.position];
     const { lagMilliseconds } = standby.spec;

@@ -12,7 +12,7 @@ export interface Slot {
 
 /** A connection to a slot and how far it has read. A new connection starts after the confirmed position. */
 export interface Stream {
-  /** Null while disconnected. */
+  /** The connected slot; null while disconnected. */
   slot: Slot | null;
   position: number;
 }

@@ -131,7 +131,10 @@ function* shrinkCandidates({ steps, without }: Schedule, setup: RunSetup, mayDro
   }
 }
 
-/** Returns null if the text does not load, as when it uses a removed definition, and `refused` for a rejected step. */
+/**
+ * Loads and runs a generated scenario. Returns null if it is invalid (for example, it uses a removed definition), and
+ * `refused` if a step is rejected.
+ */
 async function loadAndRun(
   text: string,
   serverFor: ServerFor,
@@ -155,7 +158,10 @@ async function rerun(text: string, server: DatabaseServer): Promise<GeneratedRun
   return executed;
 }
 
-/** A run with a skipped step or an unfired fault does not count: it did not follow the schedule. */
+/**
+ * Whether the run reproduces the violation. A run with a skipped step or an unfired fault does not count, because it
+ * did not follow the schedule.
+ */
 function reproduces(
   { invariant, reason }: Violation,
   executed: GeneratedRun | 'refused' | null,

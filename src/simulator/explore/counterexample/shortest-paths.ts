@@ -4,7 +4,7 @@ import { type Edge, postOrder, type State } from '../search/state-graph.js';
 /** A path from the root, as a linked list. */
 interface Path {
   readonly state: State;
-  /** Null at the root. */
+  /** The preceding path and edge; null at the root. */
   readonly previous: { readonly path: Path; readonly edge: Edge } | null;
 }
 

@@ -111,7 +111,10 @@ function isOneTransaction(script: readonly ScriptedStep[]): boolean {
   return verbs.length === 1 || (verbs[0] === 'begin' && end === verbs.length - 1);
 }
 
-/** A fetch starts a new unit only after an offset commit or a restart: until then, a restart reads everything again. */
+/**
+ * Finds the fetches that start a unit of work. A new unit starts only after an offset commit or a restart, because
+ * uncommitted records would all be redelivered.
+ */
 function findUnitFetches(script: readonly ScriptedStep[]): ScriptedStep[] {
   const relevant = script.filter(
     ({ step }) => step.action === 'fetch' || step.action === 'restart' || commitsOffset(step, script),
@@ -206,7 +209,7 @@ function inserts(step: Step): boolean {
   return sqlWords(step).includes('insert');
 }
 
-/** A SELECT without a table may call a function that writes. */
+/** Whether the step may write. A SELECT without a table counts, because it may call a function that writes. */
 function mayWrite(step: Step): boolean {
   const verb = stepVerb(step);
   if (verb === 'select') return stepTable(step) === null;

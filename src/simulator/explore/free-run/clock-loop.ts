@@ -94,7 +94,10 @@ export class ClockLoop {
   }
 }
 
-/** Returns null unless the event concerns the Kafka clients of `name`. */
+/**
+ * Summarizes an event for the timer fingerprint. Returns null if the event does not involve this participant's Kafka
+ * clients.
+ */
 function kafkaActivity(event: TraceEvent, name: string): string | null {
   switch (event.kind) {
     case 'operation':

@@ -126,7 +126,7 @@ export class ProcessLoop {
     this.#isStopped = end === 'stopped' || times >= limits.explore.failedAttempts;
   }
 
-  /** The name of the last concluded record if it was not applied, otherwise an empty string. */
+  /** The name of the last handled record if it was not applied, otherwise an empty string. */
   get #unknownRecord(): string {
     const last = this.process.world.recorder.lastConcluded.get(this.process.name);
     return last && !isApplied(last.outcome) ? recordName(last.record) : '';

@@ -37,9 +37,12 @@ export interface LocalState {
   readonly atRest?: OptionalAction;
   /** Present if `next` is a step that faults can hit. */
   readonly sends?: StepFaultPoint;
-  /** Which call of `next` this is in the unit of work, from 1. It adds no states: `fingerprint` implies it. */
+  /** The 1-based occurrence of `next` within the unit of work. It is implied by `fingerprint`, so it adds no states. */
   readonly occurrence: number;
-  /** Null unless the next action is a fetch. The fetch is enabled once a position is not at the end of its log. */
+  /**
+   * The consumer's positions if the next action is a fetch, otherwise null. The fetch is enabled once any position is
+   * not at its log end.
+   */
   readonly fetchPositions: readonly Position[] | null;
   /** If true, the search tries each partition with unread records as the first one. */
   readonly fetchesAnyPartition: boolean;
@@ -64,7 +67,7 @@ export function computeBrokerScope({ steps }: Script, time: TimeUse): Fingerprin
   };
 }
 
-/** Returns null if the process is waiting, frozen or idle. */
+/** Returns the process's next action, or null if it is waiting, frozen or idle. */
 export function nextActionOf({ state, nextCall }: Process): MoveAction | null {
   if (state === 'dead') return 'restart';
   return state === 'ready' ? (nextCall?.name ?? null) : null;

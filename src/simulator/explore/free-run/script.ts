@@ -33,7 +33,10 @@ export interface Script {
 }
 
 const lifeCycleSteps = ['crash', 'restart', 'freeze', 'thaw', 'kill-session'] as const;
-/** Not reported as omitted: they change nothing, or they control a process, which the search does itself. */
+/**
+ * Step types that are dropped without being reported: they either change nothing or control a process, which the search
+ * does itself.
+ */
 const redundantSteps = ['check', 'say', 'run', ...lifeCycleSteps] as const;
 
 /** Groups a branch's steps by participant. */

@@ -198,7 +198,10 @@ export class BackingServer {
     return session;
   }
 
-  /** PostgreSQL gives a transaction an id with the first row that it writes or locks. */
+  /**
+   * Whether the transaction has no row locks or writes. PostgreSQL assigns a transaction id on the first row written or
+   * locked.
+   */
   async #holdsNothing(session: Session): Promise<boolean> {
     if (this.#defined.some(({ definition }) => definesCode.test(definition))) return false;
     const { answer } = await session.execute('SELECT pg_catalog.pg_current_xact_id_if_assigned() IS NULL');

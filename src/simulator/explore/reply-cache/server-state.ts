@@ -87,7 +87,7 @@ interface Baseline {
 /** `text` is the JSON of a statement and its reply, or the marker `aborted` from {@link collapseIfAborted}. */
 interface ExecutedStatement {
   readonly text: string;
-  /** Session names, not keys. */
+  /** The names (not keys) of the blocking sessions. */
   readonly blockedBy: readonly string[];
 }
 

@@ -7,7 +7,7 @@ import type { Move } from '../free-run/move.js';
 
 export interface Edge {
   readonly move: Move;
-  /** Null until the edge is resolved. Stays null if the embedded PostgreSQL rejects the move. */
+  /** The target state; null until the edge is resolved, or if the embedded PostgreSQL rejects the move. */
   to: State | null;
   /** The search does not follow this edge: its move is rejected or impossible, or its path loops or is too long. */
   pruned: boolean;
@@ -121,7 +121,7 @@ export function violatedWithoutFaults(states: readonly State[]): Map<State, Read
   return found;
 }
 
-/** One place in a program: its `occurrence`-th operation of that name in a unit of work, from 1. */
+/** A call site in a program: the nth operation of that name in a unit of work. `occurrence` is 1-based. */
 export interface CallSite {
   readonly program: string;
   readonly operation: Operation;

@@ -15,7 +15,7 @@ export interface TreeNode extends State {
   edges: TreeEdge[];
   /** Every possible move. */
   moves: readonly Move[];
-  /** Null until a schedule reaches the node. */
+  /** The processes' observed behavior; null until a schedule reaches the node. */
   observed: readonly Observation[] | null;
   asleep: readonly MeasuredMove[];
 }
@@ -23,7 +23,7 @@ export interface TreeNode extends State {
 export interface TreeEdge extends Edge {
   readonly from: TreeNode;
   to: TreeNode;
-  /** Null until the move is run. */
+  /** What the move reads and writes; null until it is run. */
   footprint: Footprint | null;
 }
 

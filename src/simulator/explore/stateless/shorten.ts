@@ -150,7 +150,7 @@ function followsSchedule({ trace }: Run): boolean {
   return !trace.some(({ kind }) => kind === 'step-skipped' || kind === 'fault-unfired');
 }
 
-/** Returns null if the schedule is not a valid scenario, or if PostgreSQL rejects a step. */
+/** Runs a schedule as a scenario. Returns null if the scenario is invalid or PostgreSQL rejects a step. */
 async function runSchedule(
   { base, time }: RunSetup,
   schedule: Schedule,

@@ -149,13 +149,13 @@ function fieldNames(spec: CopySpec, world: WorldState): string[] {
   return [...spec.key, ...candidateColumns(spec, world)].map(({ from }) => from);
 }
 
-/** An event that omits a field leaves its older value in place. */
+/** Merges two row versions. A field that the newer event omits keeps its older value. */
 function merge(older: Version, newer: Version, names: readonly string[]): Version {
   const values = new Map(names.map((name) => [name, (newer.fields(name) === undefined ? older : newer).fields(name)]));
   return { ...newer, fields: (name) => values.get(name) };
 }
 
-/** A tombstone deletes every earlier state that was sent with its record key. */
+/** Extracts row versions from a topic. A tombstone deletes every earlier version with the same record key. */
 function versionsInTopic(history: TopicHistory, keyNames: readonly string[], world: WorldState): Version[] {
   const byRecordKey = new Map<string | null, Fields[]>();
   return distinctEvents(history, world).flatMap(({ record: { topic, partition, offset, key, value } }): Version[] => {

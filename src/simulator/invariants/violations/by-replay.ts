@@ -11,7 +11,7 @@ type Piece = Evidence<EvidenceCode>;
  */
 const workPerPass = 400_000;
 
-/** The violation is absent after the event `after`, and present from the event `upTo` on. */
+/** A search interval: the violation first appears at a trace index in (after, upTo]. */
 interface Interval {
   readonly piece: Piece;
   after: number;

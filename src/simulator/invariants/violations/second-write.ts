@@ -23,8 +23,8 @@ const halfDone: readonly EvidenceCode[] = [
 ];
 
 /**
- * A client that made the first write at `index` may still make the second. Returns the index of the event at which that
- * work fails, or `index` if it failed earlier or the client simply moves on to other work.
+ * Finds where a dual write fails, given its first write at `index`. Returns the index of the failure event, or `index`
+ * itself if the client failed earlier or simply moved on to other work.
  */
 export function findSecondWriteFailure(
   { code, args }: Evidence<EvidenceCode>,
@@ -51,7 +51,7 @@ export function findSecondWriteFailure(
   return last && !isOtherWork(last) ? end : index;
 }
 
-/** A relay publishes existing rows, so it has no row left to write. */
+/** Whether the participant is a relay. A relay publishes existing rows, so it has no row left to write. */
 function isRelay(actor: string, [began]: readonly TraceEvent[]): boolean {
   return (
     began?.kind === 'world-began' && began.processes.some(({ name, program }) => name === actor && program === 'relay')

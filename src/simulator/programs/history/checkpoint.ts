@@ -8,7 +8,7 @@ export interface Checkpoint {
   /** The offset to commit. With the rule `contiguous`, it is the first unresolved offset. */
   next: number;
   /**
-   * The offset of the last commit request, even a failed one; at first, `from`. The consumer commits only when `next`
+   * The offset in the last commit request, even a failed one; initially `from`. The consumer commits only when `next`
    * exceeds it. A forward jump also sets it to `next`, unless an earlier record is unresolved.
    */
   sent: number;
@@ -16,7 +16,10 @@ export interface Checkpoint {
   readonly resolved: Record<number, true>;
   /** The offset of the most recently fetched record. */
   last: number;
-  /** Gaps in the log, and ranges skipped by a seek or a reset: maps the first offset to the next record's. */
+  /**
+   * Skipped offset ranges (log gaps, seeks and resets), as a map from the first skipped offset to the next record's
+   * offset.
+   */
   readonly leaps: Record<number, number>;
 }
 

@@ -7,16 +7,19 @@ import { type Checkpoint, type CheckpointRule, markFetched, markResolved, newChe
 import type { HandlerResult } from './process-once.js';
 import { decodeHistoryEvent, type HistoryEvent, type HistoryRepository } from './repository.js';
 
-/** When a consumer commits an offset, and which one. */
+/** The offset commit strategy. */
 export interface OffsetDesign {
-  /** Whether the offset is committed after the record is handled or, wrongly, before. */
+  /**
+   * Whether the offset is committed after or before the record is handled. `before` is a deliberate bug (at-most-once
+   * delivery).
+   */
   readonly commitOffset: 'after' | 'before';
   readonly checkpoint: CheckpointRule;
-  /** Whether `unknown` (wrongly) counts as resolved. */
+  /** Deliberate bug: commit past records whose outcome is unknown. */
   readonly unknownResolves: boolean;
 }
 
-/** The parts in which the variants of the History consumer differ. See `variants.ts`. */
+/** The behavior that differs between History consumer variants. See `variants.ts`. */
 export interface ConsumerDesign extends OffsetDesign {
   /** The outcome of a record that is not a valid event. */
   readonly unreadable: 'unknown' | 'rejected';
@@ -47,9 +50,12 @@ export function consumeHistoryOnce(
 }
 
 /**
- * One unit of work: fetches a record, handles it, and commits the offset as `design` specifies. A failed offset commit
- * is not retried, because the next commit covers it. A rejected record is resolved once the broker acknowledges its copy
- * in the dead-letter topic. Without that ack or without such a topic, it is treated like an unknown outcome.
+ * Fetches one record, handles it, and commits its offset according to `design`.
+ *
+ * A failed offset commit is not retried, because the next commit covers it.
+ *
+ * A rejected record is resolved once the broker acknowledges it in the dead-letter topic. If there is no ack or no such
+ * topic, it is treated like an unknown outcome.
  */
 export async function consume(
   ports: Pick<Ports, 'consumer' | 'deadLetters' | 'conclude'>,

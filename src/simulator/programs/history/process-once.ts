@@ -1,6 +1,6 @@
 import type { HistoryEvent, HistoryRepository } from './repository.js';
 
-/** `error` is exactly the value that the repository threw, not a wrapper. */
+/** The result of handling a record. `error` is exactly the value that the repository threw, not a wrapper. */
 export type HandlerResult =
   | { readonly outcome: 'applied' | 'already-applied' }
   | { readonly outcome: 'unknown' | 'rejected'; readonly error: unknown };

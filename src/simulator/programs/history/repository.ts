@@ -2,7 +2,7 @@ import { isJsonObject, parseOrNull } from '../../../common/model/json.js';
 import { isWellFormedText } from '../../../common/model/record.js';
 import type { SqlClient } from '../ports.js';
 
-/** A change of a ticket's status. */
+/** A ticket status change. */
 export interface HistoryEvent {
   readonly eventId: string;
   readonly ticketId: string;
@@ -12,7 +12,7 @@ export interface HistoryEvent {
   readonly changedAt: string;
 }
 
-/** Each method rejects on failure. The handler decides what the failure means for the outcome. */
+/** Database access for the History consumer. Each method rejects on failure, and the handler decides the outcome. */
 export interface HistoryRepository {
   begin(): Promise<void>;
   /** Inserts the event's inbox row in the open transaction. Returns false if the row already exists. */

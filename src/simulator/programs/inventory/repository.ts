@@ -9,7 +9,7 @@ export interface OrderPlaced {
   readonly quantity: number;
 }
 
-/** Each method rejects on failure. */
+/** Database access for the inventory consumer. Each method rejects on failure. */
 export interface InventoryRepository {
   begin(): Promise<void>;
   /**

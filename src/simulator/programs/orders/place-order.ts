@@ -3,7 +3,9 @@ import type { NewRecord } from '../../../common/model/record.js';
 import type { Ports, ProducerClient, Request, SqlClient } from '../ports.js';
 import type { UnitEnd } from '../program.js';
 
-/** Where the service writes, and in which order. A dual write is unsafe: no transaction covers both systems. */
+/**
+ * How the service writes to PostgreSQL and Kafka. A dual write is unsafe, because no transaction covers both systems.
+ */
 export type WriteStrategy = 'outbox' | 'dual-db-first' | 'dual-broker-first';
 
 export type OrderPorts = Pick<Ports, 'sql' | 'producer' | 'requests'>;
@@ -16,7 +18,7 @@ RETURNING id`;
 const saveOutboxStatement = `INSERT INTO outbox (id, aggregate_type, aggregate_id, event_type, payload)
 VALUES (gen_random_uuid(), 'order', $1, 'OrderPlaced', $2)`;
 
-/** One unit of work: handles one request. After a failure, the client may retry with the same order. */
+/** Handles the next order request. After a failure, the client may retry with the same order. */
 export async function placeOrderOnce(ports: OrderPorts, write: WriteStrategy): Promise<UnitEnd> {
   const request = ports.requests.next();
   if (!request) return 'idle';

@@ -156,7 +156,10 @@ export function toRelayDesign(programOptions: OptionValues): RelayDesign {
   };
 }
 
-/** The values need no escaping: the grammar accepts only a number and an ISO instant. */
+/**
+ * Returns the SQL that sets the relay's initial cursor. The values need no escaping, because the grammar accepts only a
+ * number and an ISO timestamp.
+ */
 export function startSql({ 'start-after-seq': seq, 'start-after-time': time }: OptionValues): Record<string, string> {
   if (seq !== undefined) return { 'start-after-seq': `UPDATE relay_cursor SET last_seq = ${seq};` };
   return time === undefined ? {} : { 'start-after-time': `UPDATE relay_cursor SET last_at = '${time}';` };

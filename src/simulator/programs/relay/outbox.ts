@@ -1,7 +1,10 @@
 import type { SqlResult } from '../../../common/model/sql.js';
 import type { OutboxRow } from '../ports.js';
 
-/** Whether the event id is stored in the outbox row or, wrongly, generated on every publish. */
+/**
+ * Where the event id comes from. `publish` is a deliberate bug: it generates a new id on every attempt instead of using
+ * the outbox row's id.
+ */
 export type EventIdSource = 'row' | 'publish';
 
 export function toOutboxRows({ columns, rows }: SqlResult): OutboxRow[] {

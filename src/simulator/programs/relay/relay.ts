@@ -13,7 +13,7 @@ export type MarkTiming = 'after-ack' | 'before-send' | 'on-enqueue';
 export type MarkAfter = 'last-record' | 'first-record';
 
 export interface RelayDesign {
-  /** Null if the relay streams from a replication slot instead. */
+  /** The polling strategy; null if the relay streams from a replication slot instead. */
   readonly polling: PollingStrategy | null;
   /** The maximum number of rows per poll, or per read from the slot. */
   readonly batch: number;

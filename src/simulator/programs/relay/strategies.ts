@@ -18,7 +18,7 @@ const bySeq = ({ seq = null }: OutboxRow): readonly SqlValue[] => [seq];
 
 const markRow = 'UPDATE outbox SET published_at = now() WHERE seq = $1';
 
-/** A row is unpublished while its `published_at` is NULL. */
+/** Polls for rows whose `published_at` is NULL. */
 export const flag: PollingStrategy = {
   poll: 'SELECT * FROM outbox WHERE published_at IS NULL ORDER BY seq LIMIT $1',
   mark: markRow,
@@ -92,7 +92,7 @@ function withoutPublishedFlag(sql: string, tables: readonly string[]): SchemaAdd
 
 const cursorTable = ['relay_cursor'];
 
-/** Schema changes by strategy. `flag` and `claim` need none. */
+/** Schema changes by strategy name. `flag` and `claim` need none. */
 export const additions = {
   'id-cursor': withoutPublishedFlag(
     'CREATE TABLE relay_cursor (last_seq bigint NOT NULL);\nINSERT INTO relay_cursor VALUES (0);',

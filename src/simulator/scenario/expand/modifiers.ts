@@ -128,7 +128,7 @@ function applyFaults(all: readonly ExpandedStep[], pair: NodePair, use: UseConte
   return undefined;
 }
 
-/** A removed step sends no request that could fail, but its actor can still crash at that place. */
+/** Sets a step's fault. If the step was removed, only a crash fault still applies, because no request is sent. */
 function setFault(step: ExpandedStep, pair: NodePair): void {
   if (step.node) setModifier(step, pair);
   else if (step.actor !== '' && namesCrash(valueNode(pair))) {

@@ -68,7 +68,10 @@ function expandAll(root: Node, expander: StepExpander): Node {
   return mapValues(expandSteps(root), (value, key) => (key === 'branches' ? mapValues(value, expandSteps) : value));
 }
 
-/** Ignores a plain `do: ...`, which in a scenario without definitions is a step of an actor named `do`. */
+/**
+ * Whether any step has the form `actor: {do: ...}`. A plain `do: ...` is ignored: without definitions, it is a step by
+ * an actor named `do`.
+ */
 function hasActorUse(root: Node): boolean {
   const branches = childOf(root, 'branches');
   return [root, ...(branches ? pairsOf(branches).map(valueNode) : [])].some((node) => {

@@ -172,7 +172,7 @@ export class StepExpander {
   }
 }
 
-/** The pair `C1: {do: ...}` of a step. */
+/** Finds a step's `actor: {do: ...}` pair. */
 export function findActorUse(step: Node): NodePair | undefined {
   return pairsOf(step).find(
     (pair) => !hasKeyIn(RESERVED_WORDS, pair) && pair.value !== null && childOf(pair.value, 'do'),

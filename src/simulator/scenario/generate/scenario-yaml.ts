@@ -146,7 +146,10 @@ function inlineFiles(databases: YAMLMap, { databases: specs }: Scenario): void {
   }
 }
 
-/** Puts each migration under its file name. The commits stay, because a migration may use an earlier enum value. */
+/**
+ * Labels each migration with its file name. The COMMITs between them are kept, because a migration may use an enum
+ * value added by an earlier one.
+ */
 function readableSql(sql: string, files: readonly SchemaFile[]): string {
   if (files[0]?.end === sql.length) return sql;
   const migrations = files.map(({ name, start, end }) => {

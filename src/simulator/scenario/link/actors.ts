@@ -51,7 +51,10 @@ type ReadConsumer = Pick<ReadProcess, 'partitions' | 'subscribe' | 'discover-par
   readonly group: Located<string>;
 };
 
-/** Without `partitions` or `subscribe`, the consumer assigns itself all partitions of the topic. */
+/**
+ * Resolves a consumer's settings. Without `partitions` or `subscribe`, it is manually assigned all partitions of the
+ * topic.
+ */
 export function linkConsumer(
   { group: name, partitions, subscribe, 'discover-partitions': discovers, consumer }: ReadConsumer,
   symbols: SymbolTable,

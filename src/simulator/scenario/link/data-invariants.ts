@@ -89,7 +89,7 @@ function linkTable(name: Located<string>, symbols: SymbolTable): TableRef {
   return { database, table };
 }
 
-/** Reports nothing if the key is only misspelled or has an invalid value. */
+/** Reports missing keys, unless the mapping already has an error such as a misspelled key or an invalid value. */
 function reportMissing(span: Span, keys: readonly string[], { reader }: SymbolTable): undefined {
   return reader.hasReportedIn(span) ? undefined : reader.report('missing-key', span, { keys });
 }

@@ -61,7 +61,7 @@ interface LinkedDatabase {
   readonly tables: readonly string[] | null;
 }
 
-/** If the schema comes from a file, appends its contents to `files`. */
+/** Links a primary database. If its schema comes from a file, appends the file contents to `files`. */
 function linkPrimary(
   { name, value }: ReadDatabase,
   read: ReadScenario,
@@ -90,7 +90,7 @@ function linkPrimary(
   };
 }
 
-/** Returns undefined if the entry is not a replica, or if its primary is invalid. */
+/** Links a replica. Returns undefined if the entry is not a replica or its primary is invalid. */
 function linkReplica(
   { name, value }: ReadDatabase,
   entries: readonly ReadDatabase[],
@@ -128,7 +128,9 @@ function linkReplica(
   };
 }
 
-/** Returns null if the schema is invalid, or if only running it would reveal its tables. */
+/**
+ * Returns the schema's table names, or null if the schema is invalid or they cannot be determined without running it.
+ */
 function linkTables(schema: SchemaSource | undefined, at: WrittenSchema, reader: Reader): readonly string[] | null {
   if (!schema) return null;
   if (schema.kind === 'built-in') return builtInSchemas[schema.name]?.tables ?? [];

@@ -22,7 +22,7 @@ export interface RecordTemplate {
 
 type RecordContext = Pick<ActorContext, 'symbols' | 'reader' | 'span' | 'checkReferences'>;
 
-/** A field written in the step overrides the same field of the event. */
+/** Builds a record template. Fields set in the step override those of the named event. */
 export function linkRecord(written: Read<typeof sentRecord>, context: RecordContext): RecordTemplate | undefined {
   const { symbols, reader, span } = context;
   const event = written.event ? symbols.event(written.event) : undefined;
@@ -69,7 +69,7 @@ function checkPayload(payload: Payload, span: Span, context: RecordContext): voi
   for (const part of parts) if (typeof part !== 'string') context.checkReferences(part.template, span);
 }
 
-/** A literal must match `form`. A template with expressions always passes, and is checked at run time. */
+/** Whether the template can evaluate to a number. A literal must match `form`; expressions are checked at run time. */
 export function canBeNumber(template: Template, form = unsignedInteger): boolean {
   const [only, ...others] = template;
   return others.length > 0 || typeof only !== 'string' || form.test(only);

@@ -44,7 +44,7 @@ export function linkRows(
   });
 }
 
-/** PostgreSQL rejects extra values, but silently fills missing ones with NULL. */
+/** Reports omitted columns that have no default, because PostgreSQL would silently fill them with NULL. */
 function checkMissing(omitted: readonly Column[], span: Span, reader: Reader): void {
   const missing = omitted.filter(({ hasDefault }) => !hasDefault).map(({ name }) => name);
   if (missing.length > 0) reader.wrongValue(span, { is: 'value-for-columns', columns: missing });

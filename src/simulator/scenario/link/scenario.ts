@@ -178,7 +178,7 @@ export class Linker {
     );
   }
 
-  /** Also sets `symbols.invariants`, the names that `violates` may use in this branch. */
+  /** Links a branch's invariants and sets `symbols.invariants`, the names that `violates` may use. */
   #linkInvariants(
     read: readonly ReadInvariant[],
   ): Pick<BranchSpec, 'invariants' | 'dataInvariants' | 'customInvariants'> {

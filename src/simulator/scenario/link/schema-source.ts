@@ -14,7 +14,9 @@ export type WrittenSchema = Located<string | readonly Located<string>[]>;
 /** Each migration commits separately, because the next one may use an enum value that it added. */
 const afterMigration = '\n;COMMIT;\n';
 
-/** A single word is the name of a built-in schema, a path names a file or a folder, everything else is SQL. */
+/**
+ * Resolves a `schema` value, which is a built-in schema name (a single word), a file or directory path, or inline SQL.
+ */
 export function linkSchema(
   { value, span }: WrittenSchema,
   readFile: ReadFile,

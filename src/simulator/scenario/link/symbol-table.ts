@@ -8,7 +8,7 @@ import type { ActorSpec, ConfigValues, EventSpec, GroupSpec, ProcessSpec, TopicS
 /** The facts about a database that are known without running PostgreSQL. */
 export interface DatabaseSymbol {
   readonly name: string;
-  /** Null if only running the schema would reveal its tables. */
+  /** The table names; null if they cannot be determined without running the schema. */
   readonly tables: readonly string[] | null;
   readonly isReplica: boolean;
   /** True for a replica and for its primary. Only these track a WAL position. */
@@ -63,7 +63,7 @@ export class SymbolTable {
     return found ?? this.reader.unknownName('process-or-actor', name, this.participantNames());
   }
 
-  /** For error messages only: empty once the error limit is reached. */
+  /** Lists participant names for error messages. Empty once the error limit is reached. */
   participantNames(): string[] {
     if (this.reader.isAtLimit('unknown-name')) return [];
     return [...this.processes, ...this.actors].map(({ name }) => name);
@@ -78,7 +78,7 @@ export class SymbolTable {
       : session === '' && findByName(this.processes, actor) !== undefined;
   }
 
-  /** For error messages only: empty once the error limit is reached. */
+  /** Lists session names for error messages. Empty once the error limit is reached. */
   sessionNames(): string[] {
     if (this.reader.isAtLimit('unknown-name')) return [];
     const ofActors = this.actors.flatMap(({ name, sessions }) =>

@@ -9,7 +9,7 @@ import type { StepPair } from './step-warnings.js';
 
 type State = 'new' | 'ready' | 'open';
 
-/** The state that each step needs its transactional producer to be in, and the state after it. */
+/** The transactional producer state that each step requires, and the resulting state. */
 const transitions: Partial<Record<Step['action'], readonly [needs: State, gives: State]>> = {
   'init-transactions': ['new', 'ready'],
   'begin-transaction': ['ready', 'open'],

@@ -132,7 +132,7 @@ function collectTexts(read: ReadScenario): NamedText[] {
   return texts;
 }
 
-/** Skips single words, such as ids, which may be the same in both languages. */
+/** Warns about missing translations. Skips single words, such as ids, which may be the same in both languages. */
 function warnOfTranslations(texts: readonly NamedText[], reader: Reader): void {
   if (texts.every(({ text }) => text.plain)) return;
   for (const { what, text } of texts) {

@@ -83,7 +83,10 @@ function maxSendsInStep(step: Step): number | null {
   return step.action === 'commit-offset' ? step.offsets.length : 1;
 }
 
-/** A crash fault is certain only if its operation is certainly sent. A program may never reach it. */
+/**
+ * Whether the step is guaranteed to crash its participant. A crash fault counts only if its operation is always sent,
+ * which a program does not guarantee.
+ */
 function alwaysCrashes(step: Step): boolean {
   if (step.action === 'crash') return true;
   if (step.action === 'run' || step.action === 'ack' || step.each !== null) return false;

@@ -53,7 +53,7 @@ export class BaselineAnalysis {
   /** The tables at the end of the first run. */
   readonly tables: readonly Table[];
   readonly newRows = new Map<string, NewRow[]>();
-  /** The places that the input changes. */
+  /** The tables, topics and stubs that the input changes. */
   readonly written = new Set<string>();
   /** For each field, the amounts by which inputs have changed it in existing rows. NaN if the value is not a number. */
   readonly deltas = new Map<string, number[]>();

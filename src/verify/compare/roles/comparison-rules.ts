@@ -9,7 +9,7 @@ export const anyValue = '*';
 export const duplicatesEntry = (what: string): string => `copies of ${what}`;
 export const valueEntry = ({ name }: Place, { field, text }: Leaf): string => `${name}.${field}=${text}`;
 
-/** The entries of `ignore` that together hide the difference. */
+/** Returns the `ignore` entries needed to suppress the difference. */
 export function ignoreEntriesFor(difference: Difference): string[] {
   const { name } = difference.place;
   if (difference.kind !== 'changed') return [name];
@@ -32,7 +32,10 @@ export class ComparisonRules {
     return this.match(placeAliases(place), (entry, name) => entry === name);
   }
 
-  /** The field of a record or a call may be written without `value`, `headers`, `body` or `query`. */
+  /**
+   * Whether a rule matches the field. For records and calls, the rule may omit the `value`, `headers`, `body` or
+   * `query` prefix.
+   */
   hasField(place: Place, field: string): boolean {
     const fields = place.kind === 'table' ? [field] : [field, field.replace(/^(value|headers|body|query)\./, '')];
     return this.match(

@@ -8,9 +8,11 @@ import type { BaselineAnalysis } from './baseline-analysis.js';
 const MAX_COUNT = 30;
 
 /**
- * If the value looks like a fault mark, returns the column's fault-free value, which must be 0 or empty in every
- * baseline row. A fault mark is a small count, a sentence that is not in the input, or a timestamp in a row that has
- * either.
+ * Returns the column's fault-free value if the leaf looks like a fault mark, and null otherwise. The column must be 0
+ * or empty in every baseline row. A fault mark is one of:
+ * - a small count;
+ * - a sentence that is not in the input;
+ * - a timestamp in a row that has either of those.
  */
 export function valueWithoutFault(entry: Entry, leaf: Leaf, observed: BaselineAnalysis): Leaf | null {
   const { text, column, field } = leaf;

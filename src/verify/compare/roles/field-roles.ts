@@ -50,7 +50,9 @@ export function inferFieldRole(entry: Entry, leaf: Leaf, evidence: RoleEvidence)
     : work;
 }
 
-/** If another row or a message refers to the version, it is business data and not just an optimistic lock. */
+/**
+ * Whether another row or a message refers to the version. If so, it is business data and not just an optimistic lock.
+ */
 function isReferencedElsewhere({ place }: Entry, values: readonly Leaf[], { observed }: RoleEvidence): boolean {
   const texts = new Set(values.map(({ text }) => text));
   const cites = ({ name, text }: Leaf) => isVersionName(name) && !isTrivialValue(text) && texts.has(text);

@@ -106,8 +106,8 @@ export class GeneratedValues {
   }
 
   /**
-   * Finds the fields whose times are the same in every run: those computed from a time of the input, such as the end of
-   * a subscription, and amounts that only look like times.
+   * Finds the fields whose timestamps are the same in every run. These are either derived from the input, such as a
+   * subscription end date, or amounts that only look like timestamps.
    */
   private learnFixedTimes(runs: readonly (readonly Word[])[]): void {
     const { knownValues, deltas } = this.observed;
@@ -123,7 +123,8 @@ export class GeneratedValues {
     for (const [field, tokens] of first ?? []) {
       const isFar = (instant: number) => Math.abs(instant - this.startedAt) > DAY;
       const isAddedTo = deltas.get(field)?.some((step) => knownValues.isInput(String(Math.abs(step))));
-      // The runs send their input at different seconds, but they may share the minute, and a single second by chance.
+      // The runs send their input at different seconds, but the minute may be the same, and one timestamp may match by
+      // chance.
       const isSteady = (instant: number) =>
         isFar(instant) || (new Set(textsOf(tokens)).size > 1 && instant % 60_000 !== 0);
       const isFixed = (token: Token) =>

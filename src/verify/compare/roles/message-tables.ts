@@ -92,8 +92,8 @@ export class MessageTables {
   }
 
   /**
-   * Returns null unless the table is an outbox. `taken` contains the messages that some row already stores as its
-   * payload.
+   * Detects an outbox, or returns null if the table is not one. `taken` contains the messages that some row already
+   * stores as its payload.
    */
   private detectOutbox(
     table: Table,

@@ -83,7 +83,7 @@ export class MessageIndex {
     );
   }
 
-  /** Whether no input names this value as an event id. A field called just `id` may be the id of an order. */
+  /** Whether the value never appears in an input's event id field. A field called just `id` may be an order id. */
   hasBareId(text: string | null): boolean {
     return !this.observed.knownValues.messages.some((message) =>
       scalarLeaves(message).some((leaf) => leaf.text === text && isEventIdName(leaf.name)),
@@ -143,7 +143,10 @@ export class MessageIndex {
     );
   }
 
-  /** Whether the input also changes another place, excluding the row's source topics and tables in other databases. */
+  /**
+   * Whether the input also changes another table, topic or stub. The row's source topics and tables in other databases
+   * do not count.
+   */
   hasWorkElsewhere(row: Entry): boolean {
     const { consumed, observed } = this;
     const otherDatabaseTables = observed.tables.filter(({ name }) => !consumed.areInOneDatabase(name, row.place.name));

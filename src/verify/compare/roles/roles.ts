@@ -37,9 +37,9 @@ const cached = <Value>(known: Map<string, Value>, key: string, decide: () => Val
   known.get(key) ?? (known.set(key, decide()).get(key) as Value);
 
 /**
- * The roles of all places, fields and calls, which determine how each is compared. Roles are inferred from the
- * baseline. A place or field that appears only after a fault gets its role when first seen. The comparison uses these
- * roles and never inspects names.
+ * Assigns each table, topic, stub, field and call a role, which determines how it is compared. Roles are inferred from
+ * the baseline, or on first use for anything that appears only after a fault. The comparison uses these roles and never
+ * inspects names.
  */
 export class Roles {
   private readonly evidence: RoleEvidence;

@@ -30,7 +30,10 @@ const MAX_EXAMPLES = 40;
 /** Integers in a word with more tokens are compared literally, because each slot key contains the whole word. */
 const MAX_TOKENS = 64;
 
-/** Excludes timestamps, because two of them may differ by exactly a shift amount by chance. */
+/**
+ * Whether the integer could be a sequence value or an offset. Timestamps are excluded, because two of them may differ
+ * by exactly a shift amount by chance.
+ */
 const isCountable = (text: string) => /^\d{1,30}$/.test(text) && (text.length < 13 || parseEpoch(text) === null);
 
 function tokenSlot({ slot, tokens }: Word, at: number): string {

@@ -26,7 +26,10 @@ export function hostSockets(): string[] {
   return [...new Set([...bound, ...runFolders.flatMap((folder) => socketsIn(folder, runDepth)), ...postgresSockets])];
 }
 
-/** Stays on one file system, because disks and the files of containers are mounted below /run too. */
+/**
+ * Finds sockets recursively. It does not cross file systems, because disks and container files are also mounted under
+ * /run.
+ */
 function socketsIn(folder: string, depth: number, device = deviceOf(folder)): string[] {
   return listEntries(folder).flatMap((entry) => {
     const path = join(folder, entry.name);

@@ -147,7 +147,8 @@ export class SideEffectInjection extends Injection {
   }
 
   /**
-   * The other processes make the service look ready, so this waits for the baseline's startup time after the restart.
+   * Kills and restarts one process. It then waits for the baseline's startup time, because the other processes make the
+   * service look ready.
    */
   async #killSingleProcess(process: string): Promise<void> {
     const { harness, baseline } = this.context;
@@ -165,7 +166,8 @@ export class SideEffectInjection extends Injection {
     const startedAt = journal.observedTime;
     const maxRetryPause = () => Math.max(stall, timing.tail) + 2 * (this.#firedAt - startedAt);
     const isTrying = () => this.#isArmed && journal.observedTime - this.#firedAt < maxRetryPause();
-    // If a slow consumer lost its session, Kafka would reject the offset commit that shows that it dropped the record.
+    // Disable session expiry. Otherwise Kafka could reject a slow consumer's offset commit, which would hide that it
+    // dropped the record.
     harness.servers.cluster.setSessionExpiry?.(false);
     await harness.waitWhile(isTrying, Math.max(harness.service.recoveryTimeout, timing.outage));
     harness.servers.cluster.setSessionExpiry?.(true);

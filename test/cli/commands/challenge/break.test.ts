@@ -5,11 +5,11 @@ import { oneLine, Student, winsIn } from './student.js';
 
 const id = 'make-boris-pay-twice';
 
-describe.each(['en', 'ru'] as const)('"break it" on a terminal, in %s', (lang) => {
+describe.each(['en', 'ru'] as const)('a break challenge on a terminal, in %s', (lang) => {
   const { menu, moves, solution } = challengeWordings[lang];
   const [crashBefore, crashAfter] = [moves.faults['crash-before']('billing'), moves.faults['crash-after']('billing')];
 
-  it('is won after a miss and a hint, and the win is stored', () =>
+  it('can be won after a failed attempt and a hint, and the win is saved', () =>
     inFolder(async (folder) => {
       const student = new Student([id, '--lang', lang], folder);
       expect(await student.read()).toContain('1  INSERT INTO payments VALUES (:event_id, :customer, :amount)');
@@ -25,7 +25,7 @@ describe.each(['en', 'ru'] as const)('"break it" on a terminal, in %s', (lang) =
       await expect(win).toMatchFileSnapshot(`./break-win.${lang}.txt`);
     }));
 
-  it('gives the solution in words after a warning, and then stores no win', () =>
+  it('describes the solution after a warning, and does not save a later win', () =>
     inFolder(async (folder) => {
       const student = new Student([id, '--lang', lang], folder);
       expect(await student.read()).not.toContain(menu.solution);
@@ -56,7 +56,7 @@ it.each([
 );
 
 describe('without a terminal', () => {
-  it('piped lines play, and --no-progress stores nothing', () =>
+  it('accepts piped input, and --no-progress stores nothing', () =>
     inFolder(async (folder) => {
       const options = { input: '1\n1\n1\n6\n1\n', env: { XDG_STATE_HOME: folder } };
       const { code, out } = await cli(['run', id, '--no-progress'], options);
@@ -65,12 +65,12 @@ describe('without a terminal', () => {
       expect([code, winsIn(folder)]).toEqual([0, []]);
     }));
 
-  it('counts two moves beside the fewest', async () => {
+  it('shows the two moves used next to the minimum', async () => {
     const { out } = await cli(['run', 'twice-without-a-crash'], { input: '5\n1\n10\n2\n' });
     expect(out).toContain('Goal reached in 2 moves; the fewest possible is 1.');
   });
 
-  it('no input gives the goal, the code and how to play, also for a path', async () => {
+  it('without input, prints the goal, the code and the instructions, also for a file path', async () => {
     const { code, out } = await cli(['run', `scenarios/challenges/${id}.yaml`]);
     expect(out).toMatch(/Boris pays twice[\s\S]*2 {2}commit offset[\s\S]*To play/);
     expect(code).toBe(0);

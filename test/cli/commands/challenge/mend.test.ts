@@ -9,48 +9,53 @@ import { oneLine, Student, textPrompt, winsIn } from './student.js';
 const id = 'move-the-commit';
 const next = /run commit-lost-in-network|list homework/;
 
-withSlowRows(describe, { except: ['ru'] }).each(['en', 'ru'] as const)('"mend it" on a terminal, in %s', (lang) => {
-  const { menu, editor, attack, hint } = challengeWordings[lang];
+withSlowRows(describe, { except: ['ru'] }).each(['en', 'ru'] as const)(
+  'a fix challenge on a terminal, in %s',
+  (lang) => {
+    const { menu, editor, attack, hint } = challengeWordings[lang];
 
-  it('is won after a loss, a hint, a mistake and a quit', { timeout: 120_000 }, () =>
-    inFolder(async (folder) => {
-      let student = new Student([id, '--lang', lang], folder);
-      expect(await student.read()).not.toMatch(/schema:|code:/);
-      const loss = await student.pick(attack.start);
-      expect(loss).toContain(attack.lost(1));
-      expect(oneLine(loss)).toMatch(/INSERT INTO inbox VALUES \('order-.'\).* ✗ .* event_id .* ✗ .*billing\.payments/);
-      expect(await student.pick('(1 ')).toContain(hint(1, ''));
+    it('is won after a failed attempt, a hint, a code error and quitting', { timeout: 120_000 }, () =>
+      inFolder(async (folder) => {
+        let student = new Student([id, '--lang', lang], folder);
+        expect(await student.read()).not.toMatch(/schema:|code:/);
+        const loss = await student.pick(attack.start);
+        expect(loss).toContain(attack.lost(1));
+        expect(oneLine(loss)).toMatch(
+          /INSERT INTO inbox VALUES \('order-.'\).* ✗ .* event_id .* ✗ .*billing\.payments/,
+        );
+        expect(await student.pick('(1 ')).toContain(hint(1, ''));
 
-      await student.pick(editor.change.code('billing'));
-      await student.pick(editor.append, textPrompt);
-      await student.type('SELECT :nothing', textPrompt);
-      await student.type('');
-      await student.pick(editor.done);
-      const mistake = await student.pick(attack.start);
-      expect(mistake).toContain('▶ 8  SELECT :nothing');
-      expect(mistake).toContain(attack.mistake);
-      await student.pick(menu.quit, new RegExp(editor.kept));
-      expect(await student.terminal.ended).toBe(3);
+        await student.pick(editor.change.code('billing'));
+        await student.pick(editor.append, textPrompt);
+        await student.type('SELECT :nothing', textPrompt);
+        await student.type('');
+        await student.pick(editor.done);
+        const mistake = await student.pick(attack.start);
+        expect(mistake).toContain('▶ 8  SELECT :nothing');
+        expect(mistake).toContain(attack.mistake);
+        await student.pick(menu.quit, new RegExp(editor.kept));
+        expect(await student.terminal.ended).toBe(3);
 
-      student = new Student([id, '--lang', lang], folder);
-      expect(oneLine(await student.read())).toContain(`8 SELECT :nothing ${editor.restored}`);
-      await student.pick(editor.change.code('billing'));
-      await student.pick('SELECT :nothing');
-      await student.pick(editor.actions.delete);
-      await student.pick('3  COMMIT');
-      await student.pick(editor.actions.move);
-      await student.pick(editor.above('commit offset'));
-      await student.pick(editor.done);
-      expect(await student.pick(attack.start, next)).toContain(`✓ ${attack.won('#').split('#')[0]}`);
-      expect([await student.terminal.ended, winsIn(folder)]).toEqual([0, [id]]);
-    }),
-  );
-});
+        student = new Student([id, '--lang', lang], folder);
+        expect(oneLine(await student.read())).toContain(`8 SELECT :nothing ${editor.restored}`);
+        await student.pick(editor.change.code('billing'));
+        await student.pick('SELECT :nothing');
+        await student.pick(editor.actions.delete);
+        await student.pick('3  COMMIT');
+        await student.pick(editor.actions.move);
+        await student.pick(editor.above('commit offset'));
+        await student.pick(editor.done);
+        expect(await student.pick(attack.start, next)).toContain(`✓ ${attack.won('#').split('#')[0]}`);
+        expect([await student.terminal.ended, winsIn(folder)]).toEqual([0, [id]]);
+      }),
+    );
+  },
+);
 
 const { menu, editor, attack, solution } = challengeWordings.en;
 
 it(
-  'a solution that was taken gives no stored win, even after a quit, until the student starts again',
+  'after the solution is revealed, no win is stored until the student starts over, even after quitting',
   { tags: 'slow' },
   () =>
     inFolder(async (folder) => {
@@ -98,7 +103,7 @@ describe('with piped lines', () => {
   const play = async (challenge: string, ...lines: string[]) =>
     oneLine((await cli(['run', challenge], { input: `${lines.join('\n')}\n` })).out);
 
-  it('says that code fits only the first orders', async () => {
+  it('reports code that works only for the first orders', async () => {
     const line =
       "INSERT INTO payments SELECT :event_id, :customer, :amount WHERE :customer <> 'Vera' ON CONFLICT DO NOTHING";
     const table = 'CREATE TABLE payments (event_id text PRIMARY KEY, customer text, amount integer);';
@@ -112,12 +117,12 @@ describe('with piped lines', () => {
     expect(out).toContain('✗ The work is not done. shop.orders should have');
   });
 
-  it('calls what cannot be played neither a win nor a loss', { tags: 'slow', timeout: 120_000 }, async () => {
+  it('code that cannot run is neither a win nor a loss', { tags: 'slow', timeout: 120_000 }, async () => {
     const out = await play('two-billings', '2', '1', '1', 'BEGIN ISOLATION LEVEL SERIALIZABLE', '', '1');
     expect(out).toContain(attack.undecided);
   });
 
-  it('tells a failure that repeats only once', async () => {
+  it('reports a repeated failure only once', async () => {
     const out = await play('get-past-the-bad-order', '1');
     expect(out.match(/not_null_violation/g)).toHaveLength(1);
     expect(out).toContain('billing keeps retrying');

@@ -7,7 +7,7 @@ const menu = /↑ ↓[^\n✔]*$/;
 const pause = /(?:Space|Пробел)[^\n]*$/;
 export const textPrompt = /Esc[^\n]*\)\n[^\n✔]*$/;
 
-/** Plays a challenge from the screen: reads on at each pause, and picks entries by their words. */
+/** Plays a challenge through the terminal: continues at each pause, and selects menu entries by label. */
 export class Student {
   readonly terminal: SimulatedTerminal;
   #screen = '';
@@ -41,7 +41,7 @@ export class Student {
     return this.#answer(`\u0015${line}`, end);
   }
 
-  /** A prompt redraws itself after each key, so what follows begins at its tick. */
+  /** A prompt is redrawn after each keypress, so the next output starts at its check mark. */
   async #answer(keys: string, end?: RegExp): Promise<string> {
     const { terminal } = this;
     const seen = terminal.raw.length;

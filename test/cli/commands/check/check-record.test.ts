@@ -15,15 +15,18 @@ function inCourse(cwd: string, args: string[], env = {}) {
   });
 }
 
-test('the last whole check is kept, and can be handed in without a lesson read', { tags: ['slow', 'posix'] }, () =>
-  inFolder(async (cwd) => {
-    writeFiles(cwd, { 'course.yaml': course });
-    await inCourse(cwd, ['check', right]);
-    expect((await inCourse(cwd, ['results'])).out).toContain('Your last check: 2 of 2 passed.');
-    await inCourse(cwd, ['check', wrong]);
-    await inCourse(cwd, ['results', '--save', 'anna.json', '--name', 'Anna']);
-    expect((await inCourse(cwd, ['results', 'anna.json'])).out).toMatch(/check\nAnna .* 0\/2\n/);
-  }),
+test(
+  'the last complete check is saved, and can be submitted without reading a lesson',
+  { tags: ['slow', 'posix'] },
+  () =>
+    inFolder(async (cwd) => {
+      writeFiles(cwd, { 'course.yaml': course });
+      await inCourse(cwd, ['check', right]);
+      expect((await inCourse(cwd, ['results'])).out).toContain('Your last check: 2 of 2 passed.');
+      await inCourse(cwd, ['check', wrong]);
+      await inCourse(cwd, ['results', '--save', 'anna.json', '--name', 'Anna']);
+      expect((await inCourse(cwd, ['results', 'anna.json'])).out).toMatch(/check\nAnna .* 0\/2\n/);
+    }),
 );
 
 test.each([
@@ -32,7 +35,7 @@ test.each([
   ['a program that cannot start', ['exit 2'], {}],
   ['--no-progress', [wrong, '--no-progress'], {}],
   ['CI', [wrong], { CI: 'true' }],
-])('nothing is kept with %s', { tags: 'posix' }, (_, args, env) =>
+])('nothing is saved with %s', { tags: 'posix' }, (_, args, env) =>
   inFolder(async (cwd) => {
     writeFiles(cwd, { 'course.yaml': course });
     expect((await inCourse(cwd, ['check', ...args], env)).code).toBe(1);
@@ -40,7 +43,7 @@ test.each([
   }),
 );
 
-test('a check without --course counts for an own course that has homework', () =>
+test('a check without --course counts toward a custom course with homework', () =>
   inFolder(async (cwd) => {
     writeFiles(cwd, { 'course.yaml': course, 'inbox-sim/progress.json': '{"check": {"passed": 20, "total": 26}}' });
     expect((await inCourse(cwd, ['results'])).out).not.toContain('20 of 26');

@@ -19,7 +19,7 @@ it('passes a correct program', async () => {
   `);
 });
 
-it.each(['en', 'ru'])('explains each failed lesson, and each mistake once, in %s', { tags: 'posix' }, async (lang) => {
+it.each(['en', 'ru'])('explains each failed lesson, and each bug once, in %s', { tags: 'posix' }, async (lang) => {
   const { code, out } = await cli([
     'check',
     answering('applied'),
@@ -41,7 +41,7 @@ it('gives a command that replays an extra schedule', { tags: 'posix' }, async ()
   expect(out).toContain('group history is stuck at');
 });
 
-it('reports a program that cannot start once', { tags: 'posix' }, async () => {
+it('reports a startup failure only once', { tags: 'posix' }, async () => {
   const args = ['check', 'echo syntax error >&2; exit 2'];
   expect(await cli(args)).toMatchInlineSnapshot(`
     {
@@ -80,6 +80,6 @@ it.each([
   [['./history', 'mine.yaml'], 'mine.yaml cannot be read'],
   [['./history', 'scenarios/sequence-gap.yaml'], 'has no process that your handler can replace'],
   [['mine.yaml'], 'the first argument must be the command that starts your handler'],
-])('refuses check %j', async (args, advice) => {
+])('rejects check with the arguments %j', async (args, advice) => {
   expect(await cli(['check', ...args])).toMatchObject({ code: 2, out: '', err: expect.stringContaining(advice) });
 });

@@ -30,7 +30,7 @@ describe('compare', () => {
     });
   });
 
-  test('colours a pipe if FORCE_COLOR is set', async () => {
+  test('uses color in a pipe if FORCE_COLOR is set', async () => {
     const env = { PATH: process.env.PATH, FORCE_COLOR: '1' };
     const { out } = await cli(['compare', 'duplicate-900', 'inbox', 'no-inbox'], { env });
     // biome-ignore lint/suspicious/noControlCharactersInRegex: the escape sequences are what is taken away.
@@ -38,7 +38,7 @@ describe('compare', () => {
     expect([out === bare, bare]).toEqual([false, text('duplicate-900.80.en.txt')]);
   });
 
-  test('gives JSON: the variants, the first difference, the verdicts of each branch', async () => {
+  test("prints JSON with the variants, the first difference and each branch's verdicts", async () => {
     const { code, out } = await cli([
       ...['compare', 'dual-write-four-outcomes', 'outbox', 'dual-broker-first'],
       ...['--format', 'json'],
@@ -89,11 +89,11 @@ describe('compare', () => {
       ['reserved-twice', 'processed-events', 'zzzzzzzzz'],
       'there is no variant "zzzzzzzzz"; this scenario has processed-events, select-then-insert, select-then-insert-no-key, reserve-then-mark, mark-then-reserve, reserve-every-time.',
     ],
-  ])('refuses %j', async (args, message) => {
+  ])('rejects %j', async (args, message) => {
     expect(await cli(['compare', ...args])).toEqual({ code: 2, signal: null, out: '', err: `inbox-sim: ${message}\n` });
   });
 
-  test('refuses a missing second variant, and an invalid file', async () => {
+  test('rejects a missing second variant and an invalid file', async () => {
     const missing = await cli(['compare', 'duplicate-900', 'inbox']);
     expect([missing.code, missing.out, missing.err.split('\n')[0]]).toEqual([
       2,

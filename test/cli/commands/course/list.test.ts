@@ -26,7 +26,7 @@ describe.each(LANGUAGES)('in %s', (language) => {
     }
   });
 
-  test('a low screen shows the part of the path around the student', () => {
+  test("a short terminal shows the learning path around the student's current position", () => {
     const text = renderOverview(course, { ...options, done: courseIds().slice(0, 6) }, 14);
     expect(text.split('\n').length).toBeLessThanOrEqual(15);
     expect(text).toMatch(/…\n[\s\S]* ✓ {2}6\. .* ▶ [\s\S]*…\n/);
@@ -60,7 +60,7 @@ test('a pipe gets a line for every lesson, and a chapter can be chosen', async (
   expect(await cli(['list', '0'])).toMatchObject({ code: 2, err: expect.stringContaining('no chapter "0"') });
 });
 
-test('the path and the chapters can be listed apart, and JSON has every lesson once', async () => {
+test('the learning path and the chapters can be listed separately, and JSON lists every lesson once', async () => {
   const themesIn = async (...args: string[]) =>
     JSON.parse((await cli(['list', ...args, '--format', 'json'])).out).map(({ theme }: { theme: string }) => theme);
   expect(await themesIn('path')).toEqual(Array(11).fill('path'));
@@ -80,7 +80,7 @@ test('the bundled course fits a terminal without a flag', () =>
     expect(terminal.raw.split('\n').length).toBeLessThanOrEqual(24);
   }));
 
-test('a short course is listed whole on a terminal, with its own progress', () =>
+test('a short course is listed in full on a terminal, with separate progress', () =>
   inFolder(async (cwd) => {
     const progress = { version: 1, done: ['duplicate-900'], courses: { spring: { done: ['first'] } } };
     writeFiles(cwd, { ...ownCourseFiles, 'inbox-sim/progress.json': JSON.stringify(progress) });

@@ -18,7 +18,7 @@ function withCourse(use: (run: Run, cwd: string) => Promise<void>, changed = {})
   });
 }
 
-test('run and show take own lessons by id, and lead through the course to its homework', () =>
+test('run and show accept custom lesson ids, and guide the student through the course to its homework', () =>
   withCourse(async (run) => {
     expect((await run('run first --course c/course.yaml')).out).toContain(
       'inbox-sim run duplicate-900 --course c/course.yaml\n     the next lesson',
@@ -33,7 +33,7 @@ test('run and show take own lessons by id, and lead through the course to its ho
     expect((await run('show frist --course c')).err).toContain('did you mean first?');
   }));
 
-test('test plays the lessons of a course, and does not take its file for a scenario', () =>
+test("test runs a course's lessons, and does not treat the course file as a scenario", () =>
   withCourse(async (run) => {
     const filesOf = async (line: string) => [...new Set((await run(line)).out.match(/\S+\.yaml/g))];
     expect(await filesOf('test --list --course c')).toEqual([
@@ -73,7 +73,7 @@ test.each([
   ),
 );
 
-test('the options of the menu may stand before another command', () =>
+test('menu options may precede another command', () =>
   withCourse(async (run) => {
     const listed = await run('list 1 --course c --lang ru');
     for (const line of ['--course c list 1 --lang ru', '--lang=ru --course=c list 1'])
@@ -81,7 +81,7 @@ test('the options of the menu may stand before another command', () =>
     expect((await run('--course c lsit')).err).toContain("unknown command 'lsit'");
   }));
 
-test('a mistake in a lesson is shown in the course and in the lesson', () =>
+test('an error in a lesson is reported for both the course and the lesson', () =>
   withCourse(
     async (run) => {
       const places = (text: string) => text.match(/\S+\.yaml:\d+:\d+/g);
@@ -108,7 +108,7 @@ test('a lesson cannot be outside the project, not even through a link', { tags: 
   ),
 );
 
-test('a forgotten --course is pointed out in the folder of a course, but not in the package', () =>
+test('a missing --course produces a hint in a course folder, but not in the package', () =>
   withCourse(async (_, folder) => {
     for (const args of [['list'], ['show', 'first']])
       expect((await cli(args, { cwd: join(folder, 'c') })).err).toContain('add --course course.yaml');
@@ -119,7 +119,7 @@ test.each([
   ['list --course nowhere.yaml', 'there is no course file nowhere.yaml'],
   ['list --course c/lessons/first.yaml', 'is not a course file'],
   ['run first --course c --out c/course.yaml --force', 'would be overwritten'],
-])('"%s" is refused', (line, message) =>
+])('rejects "%s"', (line, message) =>
   withCourse(async (run) => expect(await run(line)).toMatchObject({ code: 2, err: expect.stringContaining(message) })),
 );
 
@@ -133,7 +133,7 @@ test('check grades the lessons of the course that have a consumer', { tags: 'slo
   }),
 );
 
-test('a site has the own lessons with their files, and warns of one that fails', { tags: 'slow' }, () =>
+test('site includes custom lessons and their files, and warns about a failing lesson', { tags: 'slow' }, () =>
   withCourse(
     async (run, cwd) => {
       const { code, err } = await run('site public --course c');

@@ -19,7 +19,7 @@ chapters: []
   'challenges/mine.yaml': bundledText('challenges/make-boris-pay-twice').replace(/^id: .*/m, 'id: mine'),
 };
 
-test("a teacher's path leads to its challenges, and test plays them", () =>
+test('a custom learning path leads to its challenges, and the test command runs them', () =>
   inFolder(async (cwd) => {
     writeFiles(cwd, files);
     const run = (...args: string[]) => cli([...args, '--course', 'course.yaml'], { cwd });
@@ -28,7 +28,7 @@ test("a teacher's path leads to its challenges, and test plays them", () =>
     expect((await run('test', '--list')).out).toMatch(/first[\s\S]*mine[\s\S]*lose-an-order/);
   }));
 
-test('the commands and the laboratory find a bundled challenge by its id', async () => {
+test('the commands and the playground find a bundled challenge by its id', async () => {
   const name = 'scenarios/challenges/save-boris.yaml';
   expect((await cli(['show', 'save-boris'])).code).toBe(0);
   expect((await cli(['test', '--list'])).out).toContain('save-boris');

@@ -27,7 +27,7 @@ function withFiles(files: Parameters<typeof writeFiles>[1], use: (run: Run, cwd:
 
 const jsonAt = (cwd: string, name: string): unknown => JSON.parse(readFileSync(join(cwd, name), 'utf8'));
 
-test('the first answer on the terminal reaches the file, and an old progress file loses nothing', () =>
+test('the first answer given in the terminal is saved, and an old progress file loses no data', () =>
   withFiles({ 'inbox-sim/progress.json': '' }, async (run, cwd) => {
     const old = new URL('../../../releases/229c51d/progress.json', import.meta.url);
     copyFileSync(old, join(cwd, 'inbox-sim/progress.json'));
@@ -60,7 +60,7 @@ test('the first answer on the terminal reaches the file, and an old progress fil
     });
   }));
 
-test('--save replaces a file of results only if nothing in it is lost', () => {
+test('--save overwrites a results file only if no data would be lost', () => {
   const kept = {
     'boris.json': fileOf('Boris'),
     'autumn.json': fileOf('Anna', undefined, 'autumn'),
@@ -81,7 +81,7 @@ test('--save replaces a file of results only if nothing in it is lost', () => {
   });
 });
 
-test('a class: two files of one student, other files, and an edited question', () =>
+test('class results handle two files from one student, unrelated files and an edited question', () =>
   withFiles(
     {
       'r/anna.json': fileOf('Алёна Орлова'),
@@ -137,7 +137,7 @@ test('a lesson that nobody has read has a row, and the warning names a removed l
     expect(err).toContain('(ответов: 3, студентов: 1); уроки: first, gone\n');
   }));
 
-test('--out refuses an ending that promises another format, and writes nothing', () =>
+test('--out rejects a file extension of another format, and writes nothing', () =>
   withFiles({ 'r/a.json': fileOf('A') }, async (run, cwd) => {
     const before = readdirSync(cwd);
     for (const [flags, message] of [
@@ -150,7 +150,7 @@ test('--out refuses an ending that promises another format, and writes nothing',
     expect((await run('results r --out class.txt --format csv')).code).toBe(0);
   }));
 
-test('a corrected right answer regrades the files, and other edits of a lesson change nothing', () =>
+test('fixing the answer key regrades the results, and other lesson edits do not', () =>
   withFiles(
     {
       'r/a.json': fileOf('A', { [first]: 1, [last]: 2 }),
@@ -163,7 +163,7 @@ test('a corrected right answer regrades the files, and other edits of a lesson c
     },
   ));
 
-test('the CSV has a BOM and the separator of the language, and no name becomes a formula or a date', () => {
+test('the CSV has a BOM and a locale-specific separator, and no name is parsed as a formula or date', () => {
   const names = ['=1+1', '+7', '-x', '@SUM(A1)', '\t=cmd', '＝A1', 'a;=1,"@b', '007', '12-05', '2024', 'x\u001b[2J\ny'];
   return withFiles(Object.fromEntries(names.map((name, at) => [`r/${at}.json`, fileOf(name)])), async (run, cwd) => {
     const read = async (flags: string) => {
@@ -194,7 +194,7 @@ test('a class of 300 with long names has a row for each, within 80 columns', () 
   });
 });
 
-test('names with their words in another order get a warning', () =>
+test('warns about names that differ only in word order', () =>
   withFiles(
     { 'r/a.json': fileOf('Анна Петрова'), 'r/b.json': fileOf('петрова Анна'), 'r/c.json': fileOf('Анна') },
     async (run) => {
@@ -204,7 +204,7 @@ test('names with their words in another order get a warning', () =>
     },
   ));
 
-test('a file in Windows-1251 counts', () =>
+test('accepts a Windows-1251 file', () =>
   withFiles({ 'r/a.json': Buffer.from(fileOf('NAME').replace('NAME', '\xc0\xed\xed\xe0'), 'latin1') }, async (run) => {
     expect(await run('results r')).toMatchObject({ code: 0, err: '', out: expect.stringContaining('\nАнна ') });
   }));

@@ -10,7 +10,7 @@ import { historyWorld } from '../../../support/explore.js';
 const script = fileURLToPath(new URL('../../../support/programs/history.mjs', import.meta.url));
 const correct = [process.execPath, script].map(shellWord).join(' ');
 
-test('breaks an own program, and the token and the saved scenario fail until it is fixed', {
+test('finds a bug in an external handler, and the token and the saved scenario fail until it is fixed', {
   tags: 'slow',
 }, async () => {
   await inFolder(async (cwd) => {
@@ -40,7 +40,7 @@ test('warns of SELECT, then INSERT in the first schedule, although the primary k
   expect(out).toContain('violates no invariant of this scenario: SELECT, then INSERT');
 });
 
-test('passes a correct program although a wrong relay beside it violates an invariant', async () => {
+test('passes a correct handler even if a buggy relay in the scenario violates an invariant', async () => {
   const { code, out } = await cli([
     'explore',
     'fresh-id-per-publish',

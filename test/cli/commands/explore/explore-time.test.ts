@@ -21,7 +21,7 @@ function firstLines(out = ''): string {
 
 const crash = ['--faults', 'crash-after'];
 
-test('finds the duplicate after a cleanup, and saves it with its time', { tags: 'slow' }, async () => {
+test('finds the duplicate after a cleanup, and saves it with its timing', { tags: 'slow' }, async () => {
   const explore = ['explore', 'a.yaml', ...crash, '--save', 'b.yaml'];
   const [found, played] = await inFile(inbox(['advance: 3h', clean]), explore, ['run', 'b.yaml']);
   expect(firstLines(found?.out)).toBe(
@@ -31,7 +31,7 @@ test('finds the duplicate after a cleanup, and saves it with its time', { tags: 
   expect([played?.code, played?.out]).toEqual([0, expect.stringContaining('e1 has 2 rows')]);
 });
 
-test('names a loss by retention as unavoidable, and exits with 0', async () => {
+test('reports data loss caused by retention as unavoidable, and exits with 0', async () => {
   const explore = ['explore', 'a.yaml', '--faults', 'none'];
   const [text, json] = await inFile(retention('inbox', '3d'), explore, [...explore, '--format', 'json']);
   expect([text?.code, firstLines(text?.out)]).toEqual([
@@ -73,7 +73,9 @@ withSlowRows(test, { except: ['a skipped step'] }).each([
   expect([text?.code, firstLines(text?.out), markdown?.out.split('\n')[2]]).toEqual([0, expected, expected]);
 });
 
-test('the way to break no-inbox has two rows, and no table of masked cells follows', { tags: 'slow' }, async () => {
+test('the no-inbox counterexample has two rows, and is not followed by a table of masked cells', {
+  tags: 'slow',
+}, async () => {
   const { code, out } = await cli(['explore', 'duplicate-900', '--variant', 'no-inbox']);
   expect(code).toBe(0);
   expect(out).toMatch(/no fault, 2 steps\n(?:.*\n){3} +✗ event-ticket-900 has 2 rows in history.history_events/);
@@ -81,7 +83,7 @@ test('the way to break no-inbox has two rows, and no table of masked cells follo
   expect(out).not.toContain('masked');
 });
 
-test('plays a token of a release in which time did not pass', async () => {
+test('replays a token from a release that did not advance time', async () => {
   const source = `id: late
 databases: {db: {schema: "CREATE TABLE done (event_id text)", roles: {effect: done}}}
 topics: {t: {partitions: 1, records: [{value: {event_id: e1}}]}}

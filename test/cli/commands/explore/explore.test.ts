@@ -20,7 +20,7 @@ steps:
 `;
 
 describe('explore', () => {
-  test('breaks a wrong variant, and prints a command that replays it', async () => {
+  test('finds a counterexample for a buggy variant, and prints a replay command', async () => {
     const { code, out, err } = await cli(['explore', 'duplicate-900', '--variant', 'split-inbox-first']);
     expect([code, err]).toEqual([0, '']);
     const [, token = ''] = /--replay (\S+)/.exec(out) ?? [];
@@ -52,7 +52,7 @@ describe('explore', () => {
     });
   });
 
-  test('a correct variant may violate an invariant that no program can keep', async () => {
+  test('a correct variant may violate an invariant that no program can satisfy', async () => {
     await inFolder(async (cwd) => {
       writeFileSync(join(cwd, 'charge.yaml'), charge);
       const { code, out } = await cli(['explore', 'charge.yaml', '--faults', 'lost-reply'], { cwd });
@@ -68,7 +68,7 @@ describe('explore', () => {
     });
   });
 
-  test('exits with 1 if a wrong variant holds, and with 3 if nothing was explored', async () => {
+  test('exits with 1 if a buggy variant passes, and with 3 if nothing was explored', async () => {
     const noFaults = ['explore', 'split-transaction-bug', '--faults', 'none'];
     const held = await cli(noFaults);
     expect([held.code, held.out]).toEqual([1, expect.stringContaining('No violations within the limits')]);
@@ -76,7 +76,7 @@ describe('explore', () => {
     expect([nothing.code, nothing.out]).toEqual([3, expect.stringContaining('Nothing was explored.')]);
   });
 
-  test('draws the same schedules for the same seed', { tags: 'slow' }, async () => {
+  test('samples the same schedules for the same seed', { tags: 'slow' }, async () => {
     const sample = (seed: string) =>
       cli(['explore', 'two-events-901', '--sample', '20', '--seed', seed, '--format', 'json']);
     const [first, again, other] = [await sample('5'), await sample('5'), await sample('6')];
@@ -99,13 +99,13 @@ describe('explore', () => {
     [['duplicate-900', '--crashes', '2', '--max-faults', '1'], '--crashes 2 exceeds --max-faults 1'],
     [['duplicate-900', '--sample', '5', '--budget', '7'], 'cannot be used with option'],
     [['duplicate-900', '--out', 'a.txt', '--save', './a.txt'], '--out and --save name the same file'],
-  ])('refuses %j', async (args, message) => {
+  ])('rejects %j', async (args, message) => {
     const { code, out, err } = await cli(['explore', ...args]);
     expect([code, out]).toEqual([2, '']);
     expect(err).toContain(message);
   });
 
-  test('a token of another scenario is refused with the reason', async () => {
+  test('rejects a token from another scenario and explains why', async () => {
     const { code, out, err } = await cli(['run', 'duplicate-900', '--replay', '1.b4a732d23a4f.abc']);
     expect([code, out]).toEqual([2, '']);
     expect(err).toContain('this token does not match duplicate-900');

@@ -46,7 +46,7 @@ test('every translated comment is in an example', () => {
   expect(russianComments.filter(([en]) => !all.includes(en))).toEqual([]);
 });
 
-test('check says that the handler is not written yet, and where the task is, after one lesson', {
+test('check stops after one lesson, reports the unimplemented handler and points to the task', {
   tags: 'posix',
 }, async () => {
   const program = 'while read record; do echo unknown: not written yet in main.py; done';

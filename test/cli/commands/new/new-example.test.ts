@@ -31,7 +31,7 @@ test.each(['docs/own-code.md', 'docs/ru/own-code.md'])('%s shows the tables of t
   expect(codeBlocks(readText(page), 'sql')).toEqual([`${builtInSchemas.history!.sql}\n`]);
 });
 
-test('the Go example joins the module around it, under the given name', { tags: 'posix' }, async () => {
+test('the Go example becomes part of the enclosing module, under the given name', { tags: 'posix' }, async () => {
   await inFolder(async (cwd) => {
     writeFileSync(join(cwd, 'go.mod'), 'module mine');
     mkdirSync(join(cwd, 'cmd'));
@@ -49,7 +49,7 @@ test('the Go example joins the module around it, under the given name', { tags: 
 });
 
 test.each(['history', 'go.sum'])(
-  'nothing is written if %s is taken, even by a dangling link',
+  'nothing is written if %s already exists, even as a dangling symlink',
   { tags: 'posix' },
   async (name) => {
     await inFolder(async (cwd) => {

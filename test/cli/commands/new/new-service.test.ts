@@ -27,7 +27,7 @@ After each change, repeat the last two commands.
   });
 });
 
-test('the commands follow the name, the folder and the language', { tags: 'posix' }, async () => {
+test('the printed commands reflect the name, folder and language', { tags: 'posix' }, async () => {
   await inFolder(async (cwd) => {
     mkdirSync(join(cwd, 'my work'));
     const { out } = await cli(['new', 'mine', '--template', 'service', '--dir', 'my work', '--lang', 'ru'], { cwd });

@@ -105,7 +105,7 @@ describe('usage errors of new', () => {
     });
   });
 
-  test('a read-only folder is refused', { tags: 'posix' }, async () => {
+  test('rejects a read-only folder', { tags: 'posix' }, async () => {
     await inFolder(async (folder) => {
       // Root ignores permissions, but no user can write to /proc.
       const target = process.getuid?.() === 0 ? '/proc' : join(folder, 'locked');

@@ -8,7 +8,7 @@ import { browserCommand } from '../../../../src/cli/commands/pages/browser.js';
 import { serveSite } from '../../../../src/cli/commands/pages/site-server.js';
 import { bin, cli, ended, inFolder } from '../../../support/cli.js';
 
-test('the server makes a page once, on demand, and answers only its own routes and host', async () => {
+test('the server renders each page once, on demand, and serves only its own routes and host', async () => {
   const makePage = vi.fn(() => 'page');
   const { server, address } = await serveSite(new Map([['index.html', makePage]]), 0);
   onTestFinished(() => void server.close());
@@ -25,7 +25,7 @@ test('the server makes a page once, on demand, and answers only its own routes a
   expect(second).toMatchObject({ code: 2, out: '', err: expect.stringContaining('it is in use') });
 });
 
-test('without a port, a second server takes another one, and only hashed files are cached', async () => {
+test('without an explicit port, a second server picks another port, and only hashed files are cached', async () => {
   const paths = ['index.html', 'assets/lab-1/a.gz'];
   const site = new Map(paths.map((path) => [path, () => new Uint8Array([0xff])]));
   const [first, second] = [await serveSite(site), await serveSite(site)];
@@ -40,7 +40,7 @@ test('without a port, a second server takes another one, and only hashed files a
   ]);
 });
 
-test('a stored trace is served until Ctrl-C, also if the browser does not start', { tags: 'posix' }, () =>
+test('serves a saved trace until Ctrl-C, even if the browser fails to start', { tags: 'posix' }, () =>
   inFolder(async (cwd) => {
     writeFileSync(join(cwd, 't.json'), `\ufeff${(await cli(['run', 'duplicate-900', '--format', 'json'])).out}`);
     const child = spawn(process.execPath, [bin, 'open', 't.json'], { cwd, env: { BROWSER: './missing' } });
@@ -59,7 +59,7 @@ test.each([
   ['duplicate-900 --variant inbx', 'inbx'],
   ['missing.json', 'no such file'],
   ['package.json', 'trace'],
-])('open %s is refused', async (args, message) => {
+])('rejects open %s', async (args, message) => {
   const result = await cli(['open', '--no-open', ...args.split(' ')]);
   expect(result).toMatchObject({ code: 2, out: '', err: expect.stringContaining(message) });
 });

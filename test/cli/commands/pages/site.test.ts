@@ -61,7 +61,7 @@ test('a new release removes the outdated files, but none that the user has added
     expect(readFileSync(join(folder, 'assets/lab-2/a.gz'))).toEqual(bytes);
   }));
 
-test('a foreign or read-only file is overwritten only with --force', () =>
+test('an unrelated or read-only file is overwritten only with --force', () =>
   inFolder(async (folder) => {
     const write = (force: boolean) => writeSite(siteOf('index.html'), folder, { force }, () => {});
     writeFileSync(join(folder, 'index.html'), 'mine');
@@ -82,7 +82,7 @@ test('a binary file is overwritten only if a run wrote it, even an interrupted o
     await expect(writeSite(siteOf('assets/lab-1/b.gz'), folder, {}, () => {})).rejects.toThrow('b.gz exists');
   }));
 
-test('the laboratory has the licences of its packages, and a manifest of all its files', async () => {
+test('the playground includes package licenses and a manifest of all its files', async () => {
   const { files } = playgroundAssets();
   const licences = String(await files.get('licences.txt')!());
   for (const name of ['preact', 'yaml', 'fflate', '@codemirror/view'])
@@ -95,7 +95,7 @@ test.each([
   ['.', 'index.html exists and was not written by'],
   ['index.html', 'is not a folder'],
   ['', 'is empty'],
-])('site "%s" next to a foreign index writes nothing', (folder, message) =>
+])('site "%s" writes nothing next to an index that it did not generate', (folder, message) =>
   inFolder(async (cwd) => {
     writeFileSync(join(cwd, 'index.html'), 'mine');
     expect(await cli(['site', folder], { cwd })).toMatchObject({ code: 2, err: expect.stringContaining(message) });

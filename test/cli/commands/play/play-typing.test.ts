@@ -55,7 +55,7 @@ const spellings = [
   ['broker: {catch-up: 2}', 'broker catch up 2', 'broker catch-up 2'],
 ];
 
-test.each(spellings)('play understands the ways to type %s', (step, ...lines) => {
+test.each(spellings)('play accepts every spelling of %s', (step, ...lines) => {
   for (const line of [step, ...lines]) expect(stepOf(line), line).toEqual(parse(step));
 });
 

@@ -10,7 +10,7 @@ function typed(cwd: string, lines: readonly string[], ...args: string[]): Promis
 }
 
 describe('play', () => {
-  test('plays each line after the earlier ones, undoes one, and saves the rest', async () => {
+  test('runs each line after the previous ones, undoes one, and saves the rest', async () => {
     await inFolder(async (cwd) => {
       const { code, out, err } = await typed(cwd, [
         ...['help', 'save', 'undo', 'produce event-ticket-1', '{ run: history, fault: { commit: lost-reply } }'],
@@ -31,7 +31,7 @@ describe('play', () => {
     });
   });
 
-  test('a text that begins like an alias is refused, and the session continues', async () => {
+  test('rejects input that starts like an alias, and continues the session', async () => {
     await inFolder(async (cwd) => {
       const { code, out, err } = await typed(cwd, [
         'say: *hello*',
@@ -45,7 +45,7 @@ describe('play', () => {
     });
   });
 
-  test('in the world of a scenario, with another variant, in Russian', async () => {
+  test("uses a scenario's setup, with another variant, in Russian", async () => {
     await inFolder(async (cwd) => {
       const lines = [
         'produce event-ticket-900',
@@ -94,12 +94,12 @@ describe('play', () => {
     });
   });
 
-  test('does not wait for a silent pipe', { tags: 'slow' }, async () => {
+  test('does not block on an idle pipe', { tags: 'slow' }, async () => {
     const { code, out } = await cli(['play'], { input: null });
     expect([code, out]).toEqual([0, expect.stringContaining('Nothing has happened yet.')]);
   });
 
-  test('completes words, remembers lines, and ends with Ctrl-D', async () => {
+  test('supports completion and history, and exits on Ctrl-D', async () => {
     await inFolder(async (cwd) => {
       const terminal = new SimulatedTerminal(['play'], { cwd });
       await terminal.shown(/Tab completes\.\n> /);

@@ -22,7 +22,7 @@ steps:
 end: { violates: [no-lost-event] }
 `;
 
-test('long values and long evidence are cut, and the omitted parts are counted', async () => {
+test('long values and evidence are truncated, with a count of what was omitted', async () => {
   await inFolder(async (cwd) => {
     writeFileSync(join(cwd, 'long.yaml'), scenario);
     const { code, out } = await cli(['run', 'long.yaml', '--tables', 'all'], { cwd });

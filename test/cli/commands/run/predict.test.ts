@@ -32,13 +32,13 @@ describe('run --predict', () => {
     await expect(out).toMatchFileSnapshot('predict.ru.txt');
   });
 
-  test('an invalid answer is refused with a list of the valid ones', async () => {
+  test('rejects an invalid answer and lists the valid ones', async () => {
     const { code, out, err } = await answered('everything\n1\n');
     expect([code, err]).toEqual([0, 'inbox-sim: "everything" is not a valid answer; the choices are 1, 2, 3\n']);
     expect(out).toContain('Correct answers: 1 of 2.');
   });
 
-  test('does not wait for a silent pipe', { tags: 'slow' }, async () => {
+  test('does not block on an idle pipe', { tags: 'slow' }, async () => {
     const { code, out } = await cli(['run', 'duplicate-900', '--predict'], { input: null });
     expect([code, out]).toEqual([0, expect.stringContaining('Correct answers: 0 of 1.')]);
   });
@@ -63,7 +63,7 @@ describe('run --predict', () => {
   });
 });
 
-test('a wrong answer gets no tick, and the right one no cross', () =>
+test('a wrong answer is never marked correct, nor a correct answer wrong', () =>
   inFolder(async (cwd) => {
     const terminal = new SimulatedTerminal(['run', 'commit-lost-in-network', '--predict', '--tables', 'none'], { cwd });
     await terminal.shown(/\? Your answer[\s\S]*↑ ↓/);

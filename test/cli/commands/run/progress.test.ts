@@ -13,7 +13,7 @@ afterEach(() => {
   vi.unstubAllEnvs();
 });
 
-/** What stderr has after a step that sends no event for this long. */
+/** Returns the stderr output after a step that emits no event for the given time. */
 function writtenDuring(
   milliseconds: number,
   { isTTY = false, hasExternalHandler = false, term = 'xterm', columns = 80 } = {},

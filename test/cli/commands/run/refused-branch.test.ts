@@ -29,7 +29,7 @@ async function outputOf(command: string): Promise<string> {
   return out;
 }
 
-test('run shows the branch that was asked for, and which branches were not played', async () => {
+test('run shows the requested branch, and lists the branches that did not run', async () => {
   const out = await outputOf('run right.yaml --branch 3');
   expect(out.match(/^(?:Branch|This branch|The run) .*/gm)).toEqual([
     ...['Branch 2 of 4: two', 'This branch stopped at step 3 and was not checked.', 'Branch 3 of 4: three'],
@@ -48,7 +48,7 @@ test.each(['run wrong.yaml', 'run wrong.yaml --predict --plain', 'test wrong.yam
 );
 
 test.each(['run right.yaml --format json', 'compare right.yaml inbox no-inbox --format json'])(
-  '%s has the other branches',
+  '%s includes the other branches',
   async (command) => {
     const out = await outputOf(command);
     expect(['one', 'two', 'three', 'four'].filter((name) => out.includes(`"${name}"`))).toEqual(['one', 'three']);

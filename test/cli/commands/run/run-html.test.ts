@@ -51,7 +51,7 @@ test.each([
   });
 });
 
-test('--branch keeps one branch of a drawing', async () => {
+test('--branch limits a diagram to one branch', async () => {
   const args = ['run', 'dual-write-four-outcomes', '--format', 'mermaid'];
   const results = [await cli(args), await cli([...args, '--branch', '2'])];
   expect(results.map(({ code, out }) => [code, /^ *else /m.test(out)])).toEqual([

@@ -11,7 +11,7 @@ function onFile(command: string, text: string) {
   });
 }
 
-test('a file without a title or checks shows its id once, and has nothing to judge', async () => {
+test('a file without a title or checks shows its id once, and has nothing to check', async () => {
   const text = 'id: short\nsteps: [{advance: 1s}]\n';
   const { code, out } = await onFile('run', text);
   expect([code, out.split('\n')[0]]).toEqual([3, 'short']);
@@ -39,7 +39,7 @@ test('the heading of a broker step keeps an event id with a space', async () => 
   expect(out).toContain('accepts order 1 again');
 });
 
-test('a run that misses the second commit does not deny the first', async () => {
+test('a run that lacks the second commit does not report the first as missing', async () => {
   const steps = `steps:
   - P: {produce: {topic: tickets, value: {event_id: e, ticket_id: t, from_status: open, to_status: resolved, changed_at: "2026-10-03T08:00:00Z"}}}
   - run: {process: history, until: {operation: commit, occurrence: 2}}`;

@@ -30,7 +30,7 @@ async function failTheCommit(terminal: Terminal, down: number): Promise<void> {
 }
 
 describe('run --step', () => {
-  test('loses a reply, ends as commit-lost-in-network does, and saves the steps', async () => {
+  test('drops a reply, reaches the same result as commit-lost-in-network, and saves the steps', async () => {
     const twin = (await cli(['run', 'commit-lost-in-network'])).out;
     await inFolder(async (cwd) => {
       const terminal = new SimulatedTerminal(['run', 'duplicate-900', '--step'], { cwd });
@@ -55,7 +55,7 @@ describe('run --step', () => {
     });
   });
 
-  test('does not call the initial offset of a group new', async () => {
+  test("does not label a group's initial offset as new", async () => {
     await inFolder(async (cwd) => {
       const terminal = new SimulatedTerminal(['run', 'commit-lost-in-network', '--step'], { cwd });
       await terminal.shown(/Next: publisher[\s\S]*↑ ↓/);
@@ -66,7 +66,7 @@ describe('run --step', () => {
     });
   });
 
-  test('says in words what has changed, and leaves a submenu and then the run on Esc and q', async () => {
+  test('describes each change, and exits a submenu and then the run on Esc and q', async () => {
     await inFolder(async (cwd) => {
       const terminal = new SimulatedTerminal(['run', 'duplicate-900', '--step'], { cwd });
       await beforeTheCommit(terminal);
@@ -128,7 +128,7 @@ describe('run --step', () => {
       await terminal.shown(/SQL \(its changes/);
       terminal.press('SELECT count(*) FROM inbox\r');
       const found = await terminal.shown(/Next: history · commit[\s\S]*↑ ↓/);
-      // history has not committed its marker yet.
+      // The history service has not committed its inbox row yet.
       expect(found).toMatch(/→ count\n +0\n/);
       terminal.press('\u0003');
       expect(await terminal.ended).toBe(130);

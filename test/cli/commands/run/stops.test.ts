@@ -104,7 +104,7 @@ describe('a run that reaches a limit', () => {
     expect([code, out]).toEqual([1, expect.stringContaining('step 2 was stopped')]);
   });
 
-  test('a definition that never ends is reported, and nothing is played', { tags: 'slow' }, async () => {
+  test('reports a definition that never finishes, and runs no steps', { tags: 'slow' }, async () => {
     const schema = 'CREATE TABLE t(id int); DO $$ BEGIN LOOP END LOOP; END $$';
     const { code, err } = await run(scenario('  - A: SELECT 1', { schema }), '--statement-timeout', '1s');
     expect(code).toBe(3);
@@ -119,7 +119,7 @@ describe('a run that reaches a limit', () => {
     ['--memory-limit', '1'],
     ['--max-rows', '0'],
     ['--max-rows', '1e3'],
-  ])('%s %s is refused', async (...flags) => {
+  ])('rejects %s %s', async (...flags) => {
     const { code, err } = await cli(['run', 'duplicate-900', ...flags]);
     expect([code, err]).toEqual([2, expect.stringContaining(`argument '${flags[1]}' is invalid.`)]);
   });
@@ -173,8 +173,8 @@ function breaking(server: DatabaseServer, statement: RegExp): DatabaseServer {
   };
 }
 
-describe('PostgreSQL that has stopped answering', () => {
-  test('after a statement of the author makes the run inconclusive', async () => {
+describe('an unresponsive PostgreSQL', () => {
+  test('makes the run inconclusive after a user statement', async () => {
     const own = scenario('  - A: INSERT INTO t VALUES (1)\n  - A: SELECT 1');
     const { verdict, trace } = await play(breaking(server, /SELECT 1/), own);
     expect(verdict).toBe('inconclusive');
@@ -184,7 +184,7 @@ describe('PostgreSQL that has stopped answering', () => {
     ]);
   });
 
-  test('after a statement of the simulator is a bug', async () => {
+  test('is an internal error after a simulator statement', async () => {
     const ours = smallWorld('  - publisher: {produce: e1}\n  - run: p');
     await expect(play(breaking(server, /history_events/), ours)).rejects.toThrow(EngineBroken);
   });
@@ -195,7 +195,7 @@ const isolated = scenario(
   '  - A: BEGIN ISOLATION LEVEL REPEATABLE READ\n  - A: SELECT id FROM t\n  - B: SELECT 1',
 ).replace('actors: {A: {database: shop}}', 'actors: {A: {database: shop}, B: {database: shop}}');
 
-test('SQL that the embedded PostgreSQL cannot run is refused in Russian too', async () => {
+test('the error for SQL that the embedded PostgreSQL cannot run is translated into Russian', async () => {
   const { code, out, err } = await run(isolated, '--lang', 'ru');
   expect(code).toBe(2);
   expect(out).toContain('\n3  B выполняет запрос\n   SELECT 1\n   B обращается к PostgreSQL');
@@ -205,7 +205,7 @@ test('SQL that the embedded PostgreSQL cannot run is refused in Russian too', as
   );
 });
 
-test('the report of a stopped run is written to its file up to the stop', async () => {
+test('a stopped run writes its partial report to the file', async () => {
   await inFolder(async (folder) => {
     writeFileSync(join(folder, 'own.yaml'), isolated);
     const { code } = await cli(['run', 'own.yaml', '--out', 'report.txt'], { cwd: folder });

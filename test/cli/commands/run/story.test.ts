@@ -31,7 +31,7 @@ function run(args: readonly string[], text = branched, input = '') {
   });
 }
 
-describe('the report for people', () => {
+describe('the human-readable report', () => {
   test.each([
     ['first-branch', []],
     ['second-branch-with-sql', ['--branch', '2', '--sql', '--payloads']],
@@ -45,7 +45,7 @@ describe('the report for people', () => {
     await expect(out).toMatchFileSnapshot(`story/${name}.txt`);
   });
 
-  test('judges a branch that it does not show, and ends with the reason', async () => {
+  test('checks a branch that is not shown, and ends with the failure reason', async () => {
     const { code, out } = await run([], branched.replace('outcome: unknown', 'outcome: applied'));
     expect([code, ...out.split('\n').slice(-7)]).toEqual([
       1,
@@ -59,7 +59,7 @@ describe('the report for people', () => {
     ]);
   });
 
-  test('needs no teaches', async () => {
+  test('does not require the "teaches" key', async () => {
     const [whole, bare] = [await run([]), await run([], branched.replace('teaches: small\n', ''))];
     expect(bare).toEqual({ ...whole, out: whole.out.replace('What you saw\n   small\n', 'What you saw\n') });
   });
@@ -91,7 +91,7 @@ test.each([
   ['[One, Two]', '[One]', 'expected 2 to 9 answers'],
   [', because: The marker is there', '', 'because'],
   ['{commit: {kind', '{begin: {kind', '"connection: kept" only with lost-reply on a commit'],
-])('%s written as "%s" is refused', async (right, wrong, message) => {
+])('rejects %s written as "%s"', async (right, wrong, message) => {
   const { code, err } = await run([], branched.replace(right, wrong));
   expect([code, err.split('\n').filter((line) => line.includes(' error '))]).toEqual([
     2,

@@ -8,7 +8,7 @@ const noInbox = ['duplicate-900', '--variant', 'no-inbox'];
 const duplicate =
   /\n. {2}✗ event-ticket-\d+ +ticket-42 .*\n. {2}✗ Invariant one-row-per-event fails here: event-ticket-\d+ has 2 rows/;
 
-describe('the step that breaks an invariant says so on its row', () => {
+describe('an invariant violation is shown on the row of the step that causes it', () => {
   test.each([
     ['run', ['run', ...noInbox]],
     ['compare', ['compare', 'duplicate-900', 'inbox', 'no-inbox']],
@@ -39,7 +39,7 @@ describe('the step that breaks an invariant says so on its row', () => {
   });
 });
 
-test.each([[[]], [['--predict']]])('a loss is told only after the question that it would answer: %j', async (flags) => {
+test.each([[[]], [['--predict']]])('data loss is revealed only after the quiz question about it: %j', async (flags) => {
   const { out } = await cli(['run', 'offset-before-commit', ...flags], { input: '1\n' });
   const places = ['contiguous-checkpoint fails here', 'Question:', 'no-lost-event'].map((text) => out.indexOf(text));
   expect(places).toEqual(places.toSorted((one, other) => one - other));

@@ -23,7 +23,7 @@ function screenOf(raw: string): string[] {
   return linesOf(rows.join('\n'));
 }
 
-test('keys arm, release, disarm and expire, in both layouts, and q leaves only the lines', async () => {
+test('keys arm, release, disarm and expire in both keyboard layouts, and q leaves only the log lines', async () => {
   const terminal = new SimulatedTerminal(['serve', '--topic', 't'], { cwd });
   const address = addressIn(await terminal.shown(/nothing is armed or held\n/));
   const press = (keys: string, pattern: RegExp) => {

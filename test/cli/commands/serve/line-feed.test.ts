@@ -19,7 +19,7 @@ function openFeed() {
   return { feed, sink, written, worded, add };
 }
 
-test('lines wait for the opening, and the closing comes last', () => {
+test('log lines are printed after the banner and before the summary', () => {
   const { feed, written, add } = openFeed();
   add('early', 'records');
   vi.advanceTimersByTime(5000);
@@ -30,7 +30,7 @@ test('lines wait for the opening, and the closing comes last', () => {
   expect(written).toEqual(['opening', 'early', 'late', 'closing']);
 });
 
-test('a flood is counted without being worded, and hides no fault', () => {
+test('a flood of events is counted without being formatted, and hides no fault', () => {
   const { feed, written, worded, add } = openFeed();
   feed.start([]);
   for (let batch = 0; batch < 1000; batch++) add(`batch ${batch}`, 'records', 100);
@@ -49,7 +49,7 @@ test('a flood is counted without being worded, and hides no fault', () => {
   expect(worded).toEqual(['batch 0', 'batch 1', 'fault', 'next second']);
 });
 
-test('an output that is not read gets no more lines, and learns later what it has missed', () => {
+test('lines are dropped while the output is blocked, and the gap is reported later', () => {
   const { feed, sink, written, add } = openFeed();
   feed.start([]);
   sink.backlog = backlogBytes;

@@ -5,7 +5,7 @@ import { ruleText } from '../../../../src/output/report/serve/rule-text.js';
 import { sharedServer } from '../../../support/embedded-server.js';
 import { linesOf, served } from './served.js';
 
-test('serve --postgres has the tables of a scenario, tells commits and their faults, and drops its database', {
+test("serve --postgres creates the scenario's tables, logs commits and their faults, and drops its database", {
   tags: 'posix',
 }, async () => {
   const server = await sharedServer();
@@ -76,7 +76,7 @@ const foreignObjects = `SELECT name FROM (
   WHERE schema !~ '^(pg_|information_schema$)'
     AND NOT EXISTS (SELECT FROM pg_depend WHERE classid = catalog AND objid = id AND deptype = 'e')`;
 
-test('a new database of serve is empty, later shows only the tables of the client, and tells what it skips', {
+test("serve starts with an empty database, later shows only the client's tables, and reports what it skips", {
   tags: 'posix',
 }, async () => {
   const { opening, shown, stop } = await served(['--postgres', (await sharedServer()).url]);
@@ -93,13 +93,15 @@ test('a new database of serve is empty, later shows only the tables of the clien
   expect(seen).toEqual([[], ['revisions']]);
 });
 
-test('the keys from 6 to 0 break a commit', () => {
+test('keys 6 to 0 inject commit faults', () => {
   expect([...'67890'].map((key) => ruleText(ruleForKey(key)!))).toEqual(
     ['lost-request', 'lost-reply', 'error 40001', 'delay', 'late-reply'].map((fault) => `commit: ${fault}`),
   );
 });
 
-test('serve --postgres local has replication slots, and tells a confirmed position', { tags: 'slow' }, async () => {
+test('serve --postgres local supports replication slots, and logs the confirmed position', {
+  tags: 'slow',
+}, async () => {
   const { opening, shown, stop } = await served(['--postgres', 'local']);
   const config = { connectionString: /^DATABASE_URL=(.*)/m.exec(opening)?.[1], replication: 'database' };
   const client = new pg.Client(config).on('error', () => {});

@@ -12,7 +12,7 @@ async function startCluster(...args: string[]) {
   return { cluster, kafka: ['--kafka', `127.0.0.1:${cluster.address.port}`] };
 }
 
-test('a scenario goes into the cluster and is removed again, and what was there stays out of reach', {
+test('a scenario is loaded into the cluster and cleaned up, and existing data stays inaccessible', {
   tags: 'posix',
 }, async () => {
   const { cluster, kafka } = await startCluster('--topic', 'theirs');
@@ -58,7 +58,7 @@ test('a scenario goes into the cluster and is removed again, and what was there 
   });
 });
 
-test('a second Ctrl-C cuts the clean-up short and names what may be left', { tags: ['slow', 'posix'] }, async () => {
+test('a second Ctrl-C aborts the cleanup and lists what may remain', { tags: ['slow', 'posix'] }, async () => {
   const { cluster, kafka } = await startCluster();
   const { child, shown, stop } = await served(['--topic', 'ours', ...kafka]);
   cluster.child.kill('SIGSTOP');

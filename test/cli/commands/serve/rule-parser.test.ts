@@ -40,16 +40,16 @@ test.each<[string, ServeRule]>([
       times: 3,
     },
   ],
-])('%s is read, and written back the same', (text, rule) => {
+])('%s round-trips through parsing and formatting', (text, rule) => {
   expect(parse(text)).toEqual(rule);
   expect(ruleText(rule)).toBe(text);
 });
 
-test('the order of conditions, the word for the topic and the spaces are free', () => {
+test('condition order, the choice of topic keyword and whitespace do not matter', () => {
   expect(ruleText(parse('  fetch  client c topic t :delay 60s 1 time'))).toBe('fetch from t client c: delay 1min');
 });
 
-test('any name survives writing and reading', () => {
+test('any name round-trips through formatting and parsing', () => {
   const name = fc.string({ unit: fc.constantFrom('a', 'я', ' ', ':', '"', '\\', '#') });
   fc.assert(
     fc.property(name, name, (group, clientId) => {
@@ -88,6 +88,6 @@ test.each([
   ['produce: delay 0 times', serve.wrongRule.times],
   ['leave: error', /^After "error", write an error that leave can return: COORDINATOR_LOAD_IN_PROGRESS, /],
   ['fetch: error NOT_ENOUGH_REPLICAS', /^After "error", write an error that fetch can return: /],
-])('"%s" is refused with the right form', (text, message) => {
+])('rejects "%s" and shows the correct syntax', (text, message) => {
   expect(() => parse(text)).toThrow(message);
 });

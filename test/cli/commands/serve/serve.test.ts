@@ -22,7 +22,7 @@ async function listenOn(port: number): Promise<number> {
   return (server.address() as AddressInfo).port;
 }
 
-test('faults come from flags and from the input, whose end stops nothing, and Ctrl-C frees the port', {
+test('reads faults from flags and stdin, keeps running after EOF, and frees the port on Ctrl-C', {
   tags: 'posix',
 }, async () => {
   const { address, child, command, shown, stop } = await served([
@@ -85,7 +85,7 @@ test('faults come from flags and from the input, whose end stops nothing, and Ct
   expect(await listenOn(address.port)).toBe(address.port);
 });
 
-test('a branch of a scenario fills the broker, with the current time', { tags: 'posix' }, async () => {
+test('a scenario branch seeds the broker, using the current time', { tags: 'posix' }, async () => {
   const before = Date.now();
   const { address, stop } = await served([small, '--branch', 'two']);
   const topics = [{ topic: 't', partitions: [{ partition: 0, fetchOffset: 1, partitionMaxBytes: 1000 }] }];
@@ -107,7 +107,7 @@ test('a branch of a scenario fills the broker, with the current time', { tags: '
   });
 });
 
-test('a closed output ends it quietly', async () => {
+test('exits quietly when the output is closed', async () => {
   const { address, child, end } = await served(['--topic', 't']);
   child.stdout.destroy();
   await once(child.stdout, 'close');
@@ -122,17 +122,17 @@ test('an output that cannot be written is an error', { tags: 'linux' }, async ()
   });
 });
 
-test('an output that is not read holds up neither a client nor the end', { tags: 'posix' }, async () => {
+test('blocked output delays neither clients nor shutdown', { tags: 'posix' }, async () => {
   const { address, child } = await served(['--topic', 't']);
   child.stdout.pause();
-  // Each of these gets a line of a kilobyte, and together they are more than a pipe takes.
+  // Each of these logs a 1 KB line, so together they exceed the pipe buffer.
   await new Promise((resolve) => child.stdin.write(`${'x'.repeat(900)}\n`.repeat(900), resolve));
   expect(await clientOf(address).produce('t', 'a')).toBe(null);
   child.kill('SIGINT');
   expect(await once(child, 'exit')).toEqual([130, null]);
 });
 
-test('a port that is taken is named', async () => {
+test('reports a port that is already in use', async () => {
   const port = await listenOn(0);
   expect(await cli(['serve', '--kafka-port', String(port)])).toMatchObject({
     code: 2,
@@ -158,7 +158,7 @@ test.each([
   [['--fault', 'commit: delay'], /need PostgreSQL; add --postgres local/],
   [['--postgres', 'mysql://a'], /postgres:\/\//],
   [['--kafka-port', '65536'], /from 0 to 65535/],
-])('serve %j is wrong usage', async (args, message) => {
+])('serve %j is a usage error', async (args, message) => {
   expect(await cli(['serve', ...args])).toMatchObject({ code: 2, out: '', err: expect.stringMatching(message) });
 });
 
@@ -190,7 +190,7 @@ function sourcesIn(url: string): string[] {
 
 const matching = (urls: readonly string[], pattern: RegExp) => urls.filter((url) => pattern.test(url));
 
-test('serve loads no PostgreSQL for a lesson, and without one not even the engine', {
+test('serve does not load PostgreSQL for a lesson, and skips the engine too if there is no lesson', {
   tags: ['slow', 'posix'],
 }, async () => {
   const load = (args: readonly string[]) => loadedBy(async (nodeArg) => (await served(args, [nodeArg])).stop());
@@ -207,7 +207,7 @@ test('serve loads no PostgreSQL for a lesson, and without one not even the engin
   ).toEqual([]);
 });
 
-test('run loads nothing of the Kafka port, and of serve only its options', async () => {
+test('run loads no Kafka server code, and only the option definitions from serve', async () => {
   const loaded = await loadedBy((nodeArg) => program(['run', 'duplicate-900'], { env: { NODE_OPTIONS: nodeArg } }));
   expect(matching(loaded, /src\/output\/report\/run-report\/run-report\.ts/)).toHaveLength(1);
   expect(matching(loaded, /src\/(?:servers\/wire\/kafka\/|.*\/serve[/.])/)).toEqual([

@@ -3,7 +3,9 @@ import { KafkaUser } from '../../../servers/wire/kafka/forward/kafka-user.js';
 import { rawClient } from '../../../servers/wire/kafka/scripted-cluster.js';
 import { linesOf, served } from './served.js';
 
-test('a fault hits the end of a transaction, and lines time it out and stop brokers', { tags: 'posix' }, async () => {
+test('injects a fault at the end of a transaction, and typed commands time it out and stop brokers', {
+  tags: 'posix',
+}, async () => {
   const { address, command, shown, stop } = await served([
     '--topic',
     't:1',

@@ -9,7 +9,7 @@ import type { PgliteServer } from '../../../../src/servers/postgres/pglite/pglit
 
 const quiet = { begin: () => '', caseEnded: () => '', end: () => '', finish: async () => {}, abandon: () => {} };
 
-test('a bug ends one case, prints what a bug report needs, and exits with 70', async () => {
+test('an internal error aborts one case, prints details for a bug report, and exits with 70', async () => {
   const reset = async () => {
     throw new Bug('the world is upside down');
   };

@@ -68,7 +68,7 @@ describe('the bundled scenarios', () => {
 });
 
 describe('snapshots', () => {
-  test('a missing one is written, and is an error in CI', async () => {
+  test('a missing snapshot is created, but is an error in CI', async () => {
     await suite({ 'a.yaml': tiny('a') }, async (run, folder) => {
       const ci = await cli(['test', 'a.yaml'], { cwd: folder, env: inCi });
       expect([ci.code, readdirSync(folder)]).toEqual([1, ['a.yaml']]);
@@ -81,7 +81,7 @@ describe('snapshots', () => {
     });
   });
 
-  test('a different one is shown with the line of the step, and -u stores it', async () => {
+  test("a mismatch is shown with the step's line number, and -u updates the snapshot", async () => {
     await suite({ 'a.yaml': tiny('a') }, async (run, folder) => {
       await run('a.yaml');
       writeFileSync(join(folder, 'a.yaml'), tiny('a', '{count: 1}', 'INSERT INTO t VALUES (2)'));
@@ -129,7 +129,7 @@ not passed
     });
   });
 
-  test('one with merge conflict markers is reported as such', async () => {
+  test('merge conflict markers in a snapshot are reported', async () => {
     const conflict = 'a · a\n<<<<<<< HEAD\n1\n=======\n2\n>>>>>>> main\n';
     await suite({ 'a.yaml': tiny('a'), '__snapshots__/a.txt': conflict }, async (run) => {
       const { code, out } = await run('a.yaml');
@@ -139,14 +139,14 @@ not passed
     });
   });
 
-  test('none is written for a run that is not as expected, even with -u', async () => {
+  test('no snapshot is written for a run with unexpected results, even with -u', async () => {
     await suite({ 'a.yaml': tiny('a', '{count: 2}') }, async (run, folder) => {
       expect((await run('a.yaml', '-u')).code).toBe(1);
       expect(readdirSync(folder)).toEqual(['a.yaml']);
     });
   });
 
-  test('unused ones are reported, and --prune removes only them', async () => {
+  test('unused snapshots are reported, and --prune removes nothing else', async () => {
     const files = {
       'a.yaml': tiny('a'),
       'b.yaml': tiny('b'),
@@ -169,7 +169,7 @@ not passed
     });
   });
 
-  test('where nothing can be written that is said, and the others are run', { tags: 'linux' }, async () => {
+  test('an unwritable location is reported, and the other cases still run', { tags: 'linux' }, async () => {
     await suite({ 'x/a.yaml': tiny('a'), 'y/b.yaml': tiny('b') }, async (run, folder) => {
       // Not even the superuser can create a file there.
       symlinkSync('/sys', join(folder, 'x/__snapshots__'));
@@ -182,7 +182,7 @@ not passed
     });
   });
 
-  test('one that cannot be read is reported', async () => {
+  test('an unreadable snapshot is reported', async () => {
     await suite({ 'a.yaml': tiny('a') }, async (run, folder) => {
       mkdirSync(join(folder, '__snapshots__/a.txt'), { recursive: true });
       const { code, out } = await run('a.yaml');
@@ -192,7 +192,7 @@ not passed
   });
 });
 
-describe('the choice of cases', () => {
+describe('case selection', () => {
   const files = { 'a.yaml': tiny('a'), 'sub/b.yml': tiny('b'), 'sub/deep/c.yaml': tiny('c'), 'sub/readme.md': 'no' };
   test.each([
     ['a folder', ['sub'], ['✓ b', '✓ c']],
@@ -304,7 +304,7 @@ describe('failures', () => {
     });
   });
 
-  test('several workers give the same bytes as one, except for times', async () => {
+  test('output is identical with one or several workers, except for timings', async () => {
     const ids = ['a', 'b', 'c', 'd', 'e', 'f'];
     const files = Object.fromEntries(
       ids.map((id) => [`${id}.yaml`, tiny(id, id === 'd' ? '{count: 2}' : '{count: 1}')]),
@@ -352,7 +352,7 @@ describe('failures', () => {
 });
 
 describe('reporters', () => {
-  test('each writes to its own place', async () => {
+  test('each reporter writes to its own destination', async () => {
     await suite({ 'a.yaml': tiny('a'), 'b.yaml': tiny('b', '{count: 2}') }, async (run, folder) => {
       const names = ['default', 'github', 'junit:j.xml', 'json:j.json', 'tap:t.tap', 'default:d.txt'];
       const { code, out } = await run('.', ...names.flatMap((name) => ['--reporter', name]));

@@ -30,7 +30,7 @@ async function annotations(cwd: string, env = {}): Promise<string[]> {
   return out.trimEnd().split('\n').map(decodeURIComponent);
 }
 
-test('a misspelt table comes first with its consequences, and independent causes stay apart', async () => {
+test('a misspelled table is reported first with the errors it causes, and unrelated causes are listed separately', async () => {
   const text = `${head}  - {A: SELECT 1, expect: {count: 2}}
   - A: BEGIN
   - A: INSERT INTO tt VALUES (1)

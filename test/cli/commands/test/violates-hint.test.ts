@@ -9,7 +9,7 @@ const scenario = programTemplate('a', 'en')
   .replace('lost-reply', 'lost-request')
   .replace(/^ {2}- restart:[\s\S]*/m, '');
 
-test('an unexpected violation gets a hint that makes the test pass, in the report for people only', () =>
+test('an unexpected violation produces a hint that makes the test pass, only in the human-readable report', () =>
   inFolder(async (cwd) => {
     const run = (...flags: string[]) => cli(['test', 'a.yaml', '--no-snapshots', ...flags], { cwd });
     writeFiles(cwd, { 'a.yaml': scenario });

@@ -29,7 +29,7 @@ async function inWatch(use: (at: SimulatedTerminal, folder: string) => Promise<v
   });
 }
 
-test('--watch reruns changed scenarios, and obeys its keys', async () => {
+test('--watch reruns changed scenarios, and responds to keyboard shortcuts', async () => {
   await inWatch(async (at, folder) => {
     expect(resultsIn(await at.shown(watching))).toBe(
       '✓ a · snapshot written\n✓ b · snapshot written\n\n2 cases: 2 passed\nsnapshots: 2 written',
@@ -64,7 +64,7 @@ test('--watch reruns changed scenarios, and obeys its keys', async () => {
 test.each([
   ['Ctrl-C', '\u0003'],
   ['Ctrl-D', '\u0004'],
-])('%s ends it with the code of the last run', async (_, key) => {
+])("%s exits with the last run's exit code", async (_, key) => {
   await inWatch(async (at, folder) => {
     await at.shown(watching);
     writeFileSync(join(folder, 'b.sql'), 'CREATE TABLE t(id int, more int DEFAULT 7)');

@@ -13,7 +13,7 @@ test.each([
   expect(escapeCiCommands(text)).toBe(shown);
 });
 
-test('a message of several lines stays within the command that marks its line', async () => {
+test('a multiline message stays within its annotation command', async () => {
   await inFolder(async (cwd) => {
     const text = `id: commands
 title: T

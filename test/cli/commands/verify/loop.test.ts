@@ -1,4 +1,4 @@
-// A user lists, replays, accepts and mends.
+// The user's workflow: list, replay, accept and fix a bug.
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -12,7 +12,7 @@ import { sketches } from '../../../output/report/verify/sketches.js';
 import { inFolder, program } from '../../../support/cli.js';
 import { sharedServer } from '../../../support/embedded-server.js';
 
-test('--failed follows a schedule through a renumbering, and through the mend of its change', () =>
+test('--failed tracks a schedule after it is renumbered and after its side effect is fixed', () =>
   inFolder(async (folder) => {
     const { result, baselineSummary } = made(sketches['no-inbox']);
     const at = (id: string, kind: 'kill' | 'error', change: keyof typeof changes): Schedule => ({
@@ -38,7 +38,7 @@ test('--failed follows a schedule through a renumbering, and through the mend of
   }));
 
 test(
-  'a bug is listed, replayed, accepted by the line that the report offers, and mended',
+  'a bug is listed, replayed, accepted with the suggested entry, and fixed',
   { tags: ['slow', 'posix'], timeout: 240_000 },
   () =>
     inFolder(async (cwd) => {

@@ -28,7 +28,7 @@ test.each([
   expect(maskOf(token)(text)).toBe(masked);
 });
 
-test('a secret is masked at any depth, and our own words and untouched objects stay', () => {
+test('masks secrets at any depth, and preserves built-in strings and unaffected objects', () => {
   const untouched = { rows: [['tea']] };
   const stoppedBy = new CannotVerify({ kind: 'no-postgres' }, ['as postgres']);
   const masked = maskOf('postgres')({
@@ -47,7 +47,7 @@ test('a secret is masked at any depth, and our own words and untouched objects s
   ]);
 });
 
-test('a value in a row is in no report of a finding, nor on its page', () =>
+test("a secret in a row never appears in a finding's reports or HTML page", () =>
   inFolder(async (folder) => {
     const token = 's3cr3t-t0ken';
     vi.stubEnv('TOKEN', token);

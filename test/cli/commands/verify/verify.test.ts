@@ -48,7 +48,7 @@ test.each([
   ['./a --send orders=e.jsonl --out e.jsonl --force', 'e.jsonl'],
   ['./a', 'the service needs input; add --send TOPIC=FILE'],
   ['node a.js --send orders=e.jsonl', "in quotes: inbox-sim verify 'node a.js' --send orders=e.jsonl"],
-])('verify %s is refused before anything starts', { tags: 'posix' }, (args, message) =>
+])('rejects verify %s before starting anything', { tags: 'posix' }, (args, message) =>
   inFolder(async (cwd) => {
     writeFileSync(join(cwd, 'e.jsonl'), records);
     const { code, out, err } = await cli(['verify', '--yes', ...args.split(' ')], { cwd });
@@ -56,7 +56,7 @@ test.each([
   }),
 );
 
-test('a command to paste has neither the password nor --yes', { tags: 'posix' }, () => {
+test('a suggested command includes neither the password nor --yes', { tags: 'posix' }, () => {
   const flags = {
     budget: 1,
     format: 'text',
@@ -90,13 +90,13 @@ test('errors of the servers and of --replay are usage errors', () => {
   );
 });
 
-describe('a danger', () => {
+describe('a data risk', () => {
   const dangers = [
     { kind: 'env-file', path: join(process.cwd(), '.env') },
     { kind: 'listener', server: 'kafka', port: 9092 },
   ] as const;
 
-  test('is named and refused without a terminal', async () => {
+  test('is reported and rejected when there is no terminal', async () => {
     const stderr = replaceStream('stderr', false);
     replaceStream('stdin', false);
     await confirmDataRisks([], view);

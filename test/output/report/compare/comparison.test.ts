@@ -59,7 +59,7 @@ describe('a comparison', () => {
     }
   });
 
-  test('has the same text with colours, in one column and in two', async () => {
+  test('prints the same text with color enabled, in one-column and two-column layouts', async () => {
     const comparison = await compared(twice, ['inbox', 'no-inbox']);
     for (const columns of [80, 120]) {
       const coloured = renderComparison(comparison, { columns, color: 1 });
@@ -99,7 +99,7 @@ describe('a comparison', () => {
     ]);
   });
 
-  test('says so if both variants do the same', async () => {
+  test('reports that both variants behave the same', async () => {
     const idle = smallWorld('  - publisher: {produce: e1}', 'actors: {publisher: {}}');
     const text = renderComparison(await compared(idle, ['inbox', 'no-inbox']), { columns: 120, color: 0 });
     expect(text).toMatchInlineSnapshot(`

@@ -13,7 +13,7 @@ import { openServer } from '../../../support/server.js';
 const oneFault = { faults: defaultFaults, maxFaults: 1, crashes: 1 };
 const noFaults = { faults: [], maxFaults: 0, crashes: 0 };
 
-/** What is explored, by the name of the files that show it. */
+/** The explorations, keyed by the name of their expected output files. */
 const shown: Readonly<Record<string, readonly [scenario: string, ...wanted: readonly Wanted[]]>> = {
   'broken-by-a-fault': ['split-transaction-bug', { bound: oneFault }],
   'side-by-side': [
@@ -84,7 +84,7 @@ describe.each([
   ['text', (file: string) => renderExploration(found.get(file) ?? [], { lang: 'en', columns: 80, color: 0 })],
   ['Markdown', (file: string) => renderExplorationMarkdown(found.get(file) ?? [], 'en')],
 ])('the report as %s', (_, render) => {
-  test('begins with the result and the shortest way, and ends with the statistics', () => {
+  test('starts with the result and the shortest counterexample, and ends with statistics', () => {
     expect(render('broken-by-a-fault')).toMatch(
       /^[^\n]+\n+Violation found.*Shortest counterexample.*Effect of a single fault.*Statistics.*Schedules: 41/s,
     );
@@ -110,7 +110,7 @@ test('JSON has one cell for an operation in matrix, and one for each occurrence 
   ]);
 });
 
-test('the operations of several programs stand under their names', () => {
+test('operations are grouped by program name', () => {
   const [first] = found.get('broken-by-a-fault') ?? [];
   if (!first) throw new Error('nothing was explored');
   const relay = {

@@ -74,7 +74,7 @@ describe('Mermaid', () => {
     `);
   });
 
-  it('keeps its own syntax out of texts', () => {
+  it('escapes Mermaid syntax in text', () => {
     const [, title] = renderMermaid([pictureOf([], 'wrap: a;#1\n%% <b>')], 'en').split('\n');
     expect(title).toBe('  title wrap#58; a#59;#35;1 #37;#37; #60;b#62;');
   });

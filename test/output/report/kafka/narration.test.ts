@@ -47,7 +47,7 @@ describe.each(['transactions', 'groups', 'logs'])('%s', (id) => {
   });
 });
 
-test('a quiz asks what a consumer gets of a transaction, and what a fault does to it', async () => {
+test('a quiz asks what a consumer sees of a transaction, and how a fault affects it', async () => {
   const questions = generateQuestions((await reportOf('transactions')).runs);
   expect(
     questions.map((all) => all.map(({ step, kind, actor, right }) => `${step} ${kind} ${actor} ${right}`)),

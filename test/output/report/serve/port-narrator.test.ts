@@ -199,7 +199,7 @@ test.each(LANGUAGES)('every kind of line, in %s', async (lang) => {
   await expect(`${narrate(lang)(...everyEvent).join('\n')}\n`).toMatchFileSnapshot(`lines.${lang}.txt`);
 });
 
-test('a refusal is told once a minute for each client, whatever its details', () => {
+test('logs a rejection once a minute per client, regardless of its details', () => {
   let now = noon;
   const tell = narrate('en', () => now);
   const count = (clientId: string, detail: string) =>
@@ -211,7 +211,7 @@ test('a refusal is told once a minute for each client, whatever its details', ()
   expect([count('a', 'x'), count('a', 'x')]).toEqual([1, 0]);
 });
 
-test('text from clients stays text, and a line has an end', () => {
+test('client text is escaped, and line length is limited', () => {
   const hostile = '\u001b[2J\r\n\u202e';
   const escaped = '\\u{1b}[2J\\u{d}\\u{a}\\u{202e}';
   const tell = narrate('en');

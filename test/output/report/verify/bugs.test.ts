@@ -72,14 +72,14 @@ test.each<[string, ScheduleResult[], string[]]>([
   expect(groupsOf(results)).toEqual(groups);
 });
 
-test('a bug is told by a confirmed schedule that needs no second copy', () => {
+test('a bug is illustrated by a confirmed schedule that needs no second instance', () => {
   const results = [shown('two-copies-1', 'select-then-insert'), suspected(doubled), shown('twice', 'inbox-ignored')];
   expect(
     groupIntoBugs(results, baselineSummary, ofFile).map(({ representative }) => representative.schedule.id),
   ).toEqual(['twice']);
 });
 
-test('an entry has the balance first, the statement, the answer and the log', () => {
+test('an entry shows the balance first, then the statement, the reply and the log', () => {
   const uuid = '01a2b294-b1eb-746e-8b53-d32eb7295d07';
   const balance = {
     ...differs.field('balance', '0', '70', 'wallets'),
@@ -108,21 +108,21 @@ test('an entry has the balance first, the statement, the answer and the log', ()
   ]);
 });
 
-test('the statement of an UPDATE is not an INSERT that names updated_at', () => {
+test('an INSERT that mentions updated_at is not mistaken for the UPDATE statement', () => {
   const writes = ['INSERT INTO stock (product, updated_at) VALUES ($1, $2)', 'UPDATE stock SET reserved = $1'];
   const inputs = baselineSummary.inputs.map((input) => ({ ...input, writes }));
   const [sql] = collectEvidence(doubled, { ...baselineSummary, inputs }, new ReportView(ofFile, 'en'));
   expect(sql?.lines).toEqual([writes[1]]);
 });
 
-test.each(LANGUAGES)('two bugs with all their facts fit on a screen of 120 x 40 in %s', (lang) => {
+test.each(LANGUAGES)('two fully detailed bugs fit on a 120 x 40 screen in %s', (lang) => {
   const more = { news: ['x'.repeat(90), 'y'.repeat(90)] };
   const results = [shown('1a', 'repeated-request', { more }), shown('1d', 'false-success', { more })];
   const text = new TextReport(new ReportView(ofFile, lang, { columns: 120, color: 0 })).end(endingOf(results));
   expect(text.split('\n').length).toBeLessThan(40);
 });
 
-test('while it runs, the report tells each bug once as suspected and once as found', () => {
+test('live output reports each bug once as suspected and once as found', () => {
   const report = new TextReport(new ReportView(ofFile, 'en'));
   const other = shown('3a', 'no-inbox');
   const pieces = [
@@ -140,7 +140,7 @@ test('while it runs, the report tells each bug once as suspected and once as fou
 describe('a known bug', () => {
   const line = toKnownBug([lost, shown('outage-1', 'gives-up')])!;
 
-  test('does not fail, not even with --strict, and is a skip for the reporters', () => {
+  test('does not fail the run, even with --strict, and is reported as skipped', () => {
     const subject = { ...knowing(line), isStrict: true };
     const { results, skipped } = toSuiteSummary(endingOf([lost]), new ReportView(subject, 'en'));
     expect([verificationStatus(endingOf([lost]), subject), results, skipped?.map(({ code }) => code)]).toEqual([
@@ -159,12 +159,12 @@ describe('a known bug', () => {
     expect(verificationStatus(endingOf([lost, other]), knowing(line))).toBe('failed');
   });
 
-  test('is only one bug, even if its line would fit two', () => {
+  test('covers only one bug, even if its entry matches two', () => {
     const wide: KnownBug = { is: ['lost'], in: line.in, after: ['kill', 'error'] };
     expect(groupsOf([lost, shown('2a', 'offset-first')], knowing(wide))).toEqual(['failed: 2a', 'known: 1d']);
   });
 
-  test('that has not shown is told, but only by a run of all schedules', () => {
+  test('that did not reproduce is reported, but only if all schedules ran', () => {
     const parts = [{}, { part: 'quick' }, { replay: ['1a'] }, { shard: { index: 1, count: 2 } }] as const;
     expect(parts.map((part) => findStaleKnownBugs(endingOf([doubled]), { ...knowing(line), ...part }))).toEqual([
       [line],
@@ -174,7 +174,7 @@ describe('a known bug', () => {
     ]);
   });
 
-  test('has a line that the service file reads back, for every kind of finding', () =>
+  test('has a suggested entry that is valid in a service file, for every kind of finding', () =>
     inFolder(async (folder) => {
       const odd = shown('1a', 'no-inbox', {
         differences: ['a, b', 'null', 'счёт: {1}'].map((name) => differs.extra('table', name)),

@@ -1,4 +1,4 @@
-// Results of `verify` that are made by hand.
+// Handwritten `verify` results.
 
 import type { RowChange } from '../../../../src/common/model/sql.js';
 import type { Invocation, ReportSubject } from '../../../../src/output/report/verify/view.js';
@@ -198,7 +198,7 @@ export function sitesOf(usual: readonly SideEffect[], input: number): FaultPoint
 export interface Sketch {
   readonly id: string;
   readonly kind: Schedule['kind'];
-  /** The changes of the input without faults, and the one that meets the fault. */
+  /** The input's side effects in a fault-free run, and the one that the fault targets. */
   readonly usual: readonly SideEffect[];
   readonly at?: number;
   readonly steps: readonly (Step | readonly Step[])[];
@@ -206,9 +206,9 @@ export interface Sketch {
   readonly differences: readonly Difference[];
   readonly more?: Partial<Finding>;
   readonly outcome?: 'needs-restart';
-  /** For a record that cannot be handled, in place of a finding. */
+  /** Used instead of a finding for a poison record. */
   readonly fate?: PoisonHandling;
-  /** Unless given, they follow from the kind. */
+  /** Derived from the kind by default. */
   readonly feed?: Feed;
   readonly hints?: BaselineSummary['hints'];
   readonly hasHelpers?: true;

@@ -1,4 +1,4 @@
-// Findings of a backlog, a race, a restart of a server and a record that cannot be handled.
+// Findings for a backlog, a race, a server restart and a poison record.
 
 import { changes, differs, does, rows, type Sketch, type Step } from './made.js';
 

@@ -42,22 +42,22 @@ function endingOf(results: readonly ScheduleResult[], baselineSummary: BaselineS
   };
 }
 
-describe.each(LANGUAGES)('the page of a verification in %s', (lang) => {
+describe.each(LANGUAGES)('the HTML verification report in %s', (lang) => {
   const report = reportOf(wholeRun, ofFile, lang);
 
-  test('has its sections in order, and no link without a target', () => {
+  test('has its sections in order, and no broken links', () => {
     expect(all(report, /<section id="(\w+)"/g)).toEqual(['bugs', 'map', 'questions', 'warnings', 'tried', 'compared']);
     expect(all(report, / id="([^"]+)"/g)).toEqual(expect.arrayContaining(all(report, /href="#([^"=]+)"/g)));
     expect(report).not.toMatch(/undefined|\[object|NaN/);
   });
 
-  test('has each schedule on the map once, with its sentence', () => {
+  test('shows each schedule on the map once, with its description', () => {
     expect(all(report, /data-schedule="([^"]+)"/g).sort()).toEqual(wholeRun.schedules.map(({ id }) => id).sort());
     for (const { schedule, timeline } of wholeRun.results)
       expect(report).toContain(escapeHtml(scheduleText(schedule, new ReportView(ofFile, lang), timeline)));
   });
 
-  test('has a story for the bug of every sketch', () => {
+  test('has a timeline for the bug in every fixture', () => {
     for (const sketch of Object.values(sketches)) {
       const { result, baselineSummary } = made(sketch);
       const page = renderVerificationHtml(endingOf([result], baselineSummary), ofFile, lang);
@@ -66,7 +66,7 @@ describe.each(LANGUAGES)('the page of a verification in %s', (lang) => {
     }
   });
 
-  test('keeps the texts of the service as text', () => {
+  test('escapes text that comes from the service', () => {
     const page = renderVerificationHtml(
       hostileRun(),
       { ...ofFile, invocation: { ...ofFile.invocation, target: hostileText } },
@@ -79,7 +79,7 @@ describe.each(LANGUAGES)('the page of a verification in %s', (lang) => {
   });
 });
 
-test('a schedule stands in the row of its change, of its input, or of all inputs', () => {
+test('a schedule appears in the row for its side effect, its input, or all inputs', () => {
   const rows = [...buildMapRows(wholeRun.baselineSummary, wholeRun.schedules).values()].flat();
   const rowOf = (id: string) => rows.find(({ schedules }) => schedules.some((each) => each.id === id));
   expect(rowOf('4b')).toMatchObject({ input: 2, number: 4 });
@@ -89,12 +89,12 @@ test('a schedule stands in the row of its change, of its input, or of all inputs
   expect(rows.at(-1)?.schedules.map(({ id }) => id)).toEqual(['twice', 'backlog-0']);
 });
 
-test('every schedule that has not passed has a story', () => {
+test('every schedule that did not pass has a timeline', () => {
   const ids = '1a 1a+1a 1c 2b 4b 4d 5c hold-4 outage-3 twice'.split(' ');
   expect(storiesIn(renderVerificationHtml(wholeRun, ofFile, 'en')).sort()).toEqual(ids);
 });
 
-test('stories beyond the limit are left out, and the page says so', { tags: 'slow' }, () => {
+test('timelines over the limit are omitted, and the page says so', { tags: 'slow' }, () => {
   const steps = Array.from({ length: 280 }, (_, offset) => does.produce(offset));
   const { result, baselineSummary } = made({ ...sketches['no-inbox'], steps: [does.record(), steps] });
   const many = Array.from({ length: 60 }, (_, at) => ({ ...result, schedule: { ...result.schedule, id: `${at}a` } }));
@@ -103,7 +103,7 @@ test('stories beyond the limit are left out, and the page says so', { tags: 'slo
   expect(page).toContain(`timelines are omitted for ${60 - storiesIn(page).length} schedules`);
 });
 
-test('a part of a run says what it lacks', () => {
+test('a partial run reports what is missing', () => {
   const interrupted: VerificationResult = {
     ...wholeRun,
     results: wholeRun.results.slice(3, 4),
@@ -114,7 +114,7 @@ test('a part of a run says what it lacks', () => {
   expect(all(report, /data-schedule="([^"]+)"/g)).toHaveLength(wholeRun.schedules.length);
 });
 
-test('a run that an obstacle has stopped says why', () => {
+test('a run stopped by a setup error reports the reason', () => {
   const stoppedBy = new CannotVerify({ kind: 'exits', process: 'api', status: 'exit 1' }, [hostileText]);
   const report = reportOf({ ...endingOf([], null), stoppedBy });
   expect(report).toMatch(/Not verified.*exit 1/s);
@@ -122,7 +122,7 @@ test('a run that an obstacle has stopped says why', () => {
   expect(all(report, /<section id="(\w+)"/g)).toEqual(['obstacle']);
 });
 
-test('the replay of one schedule gets the player alone', () => {
+test('a single-schedule replay shows only the player', () => {
   const { result, baselineSummary } = made(sketches['no-inbox']);
   const subject = { ...ofFile, replay: ['1a'] };
   expect(renderVerificationHtml(endingOf([result], baselineSummary), subject, 'en')).toBe(
@@ -131,7 +131,7 @@ test('the replay of one schedule gets the player alone', () => {
   expect(reportOf(wholeRun, { ...ofFile, replay: ['kill'] })).toContain('Only these schedules were run: kill.');
 });
 
-test('the legend explains the mark of a schedule that is only suspected of a bug', () => {
+test('the legend explains the symbol for a suspected bug', () => {
   const { result, finding, baselineSummary } = made(sketches['no-inbox']);
   const schedule = { ...result.schedule, id: '3a' };
   const suspected: ScheduleResult = { ...result, schedule, outcome: { kind: 'out-of-time', unconfirmed: finding } };

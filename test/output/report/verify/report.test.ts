@@ -210,7 +210,7 @@ async function expectTranscript(name: string, sections: readonly (readonly [stri
   await expect(text).toMatchFileSnapshot(`transcripts/${name}.txt`);
 }
 
-test.each(Object.entries(sketches))('the cure %s is chosen, and its lesson exists', (fix, sketch) => {
+test.each(Object.entries(sketches))('the fix %s is suggested, and its lesson exists', (fix, sketch) => {
   const { result, finding: found, baselineSummary: run } = made(sketch);
   const chosen = (sketch.fate ? suggestPoisonFix(result) : suggestFix(result, found, run, ofFile))!;
   expect([chosen, existsSync(join(root, `scenarios/${lessonByFix[chosen]}.yaml`))]).toEqual([fix, true]);
@@ -221,27 +221,30 @@ test.each([
   ['no-inbox', 'stock', { name: 'doubled' }],
   ['dual-write', 'orders', { name: 'half-done', event: 'phantom' }],
   ['skipped', 'stock', { name: 'half-done', event: 'phantom' }],
-] as const)('a service that reads its own event gets the cure %s if %s differs', (fix, table, diagnosis) => {
-  const usual = [changes.order, changes.produce, changes.work];
-  const differences = [differs[diagnosis.name === 'doubled' ? 'extra' : 'missing']('table', table)];
-  const {
-    result,
-    finding: found,
-    baselineSummary: run,
-  } = made({
-    ...sketches['dual-write'],
-    kind: 'error',
-    usual,
-    diagnosis,
-    differences,
-    steps: [does.request, does.error(changes.work), does.offset()],
-  });
-  expect(suggestFix(result, found, { ...run, groups: [{ group: 'stock', topics: ['order-events'] }] }, ofFile)).toBe(
-    fix,
-  );
-});
+] as const)(
+  'a service that consumes its own event gets the suggested fix %s if %s differs',
+  (fix, table, diagnosis) => {
+    const usual = [changes.order, changes.produce, changes.work];
+    const differences = [differs[diagnosis.name === 'doubled' ? 'extra' : 'missing']('table', table)];
+    const {
+      result,
+      finding: found,
+      baselineSummary: run,
+    } = made({
+      ...sketches['dual-write'],
+      kind: 'error',
+      usual,
+      diagnosis,
+      differences,
+      steps: [does.request, does.error(changes.work), does.offset()],
+    });
+    expect(suggestFix(result, found, { ...run, groups: [{ group: 'stock', topics: ['order-events'] }] }, ofFile)).toBe(
+      fix,
+    );
+  },
+);
 
-test('a record that is not read again after an exit is put down to the first offset, and not to a helper', () => {
+test('a record that is not redelivered after an exit is attributed to the starting offset, not to a helper', () => {
   const steps = [does.record(), does.error(changes.work), does.exit, does.record(1), does.offset()];
   const {
     result,
@@ -288,7 +291,7 @@ test('with --strict, each kind of warning fails, in the exit code and in the rep
   ]);
 });
 
-test('reordered events fail only on a topic that is called ordered', () => {
+test('reordered events fail only on a topic declared as ordered', () => {
   const statusIf = (isForbidden: boolean) =>
     verificationStatus(
       endingOf([made({ ...sketches.overtakes, diagnosis: { name: 'reordered', isForbidden } }).result]),
@@ -297,7 +300,7 @@ test('reordered events fail only on a topic that is called ordered', () => {
   expect([statusIf(false), statusIf(true)]).toEqual(['passed', 'failed']);
 });
 
-test('two findings that differ alike are joined only if they have the same cause', () => {
+test('two findings with the same difference are merged only if they have the same cause', () => {
   const report = new TextReport(new ReportView(verbose, 'en'));
   const reported = (['skipped', 'starts-at-latest', 'skipped'] as const).map((fix, at) =>
     report.result(made({ ...sketches[fix], id: `${at}x` }).result, baselineSummary),
@@ -350,12 +353,12 @@ test.each<[string, Partial<(typeof sketches)['parked']>, string | null]>([
     },
     'skipped',
   ],
-])('no cure contradicts the timeline: %s', (_, changed, fix) => {
+])('no suggested fix contradicts the timeline: %s', (_, changed, fix) => {
   const { result, finding: found, baselineSummary: run } = made({ ...sketches['offset-first'], ...changed });
   expect(suggestFix(result, found, run, ofFile)).toBe(fix);
 });
 
-test('a Protobuf value is shown by its fields, and other bytes as they are', () => {
+test('Protobuf values are shown as fields, and other binary values as raw bytes', () => {
   const id = Buffer.from('5f0c2d1e-0000-4000-8000-000000000001').toString('hex');
   const item: Item = [
     ['key', '\\xff00'],
@@ -365,12 +368,12 @@ test('a Protobuf value is shown by its fields, and other bytes as they are', () 
   expect(itemText(item)).toBe('key=\\xff00, value={1: 5f0c2d1e…, 2: 300}, note={"1": 2}');
 });
 
-test('a command that has failed half-way is settled by its key "atomic"', () => {
+test('the "atomic" key resolves the question about a partially failed command', () => {
   const lines = questionDetails({ ...question, command: 2 }, new ReportView(ofFile, 'en')).map((line) => line.trim());
   expect(lines.slice(-4)).toEqual(['If it is harmless:', 'atomic: false', 'If it is a bug:', 'atomic: true']);
 });
 
-test('a service with a stub is not told to get one', () => {
+test('does not suggest a stub to a service that has one', () => {
   const stubs = [{ name: 'bank', port: null, routes: [] }];
   const report = new TextReport(new ReportView({ ...ofFile, service: { ...ofFile.service, stubs } }, 'en'));
   expect(
@@ -390,7 +393,7 @@ describe.each(LANGUAGES)('in %s', (lang) => {
       .join('\n')}\n`;
   };
 
-  test('every cure', () =>
+  test('every suggested fix', () =>
     expectTranscript(
       `cures.${lang}`,
       Object.entries(sketches).map(([fix, sketch]) => [fix, reported(sketch)]),
@@ -422,7 +425,7 @@ describe.each(LANGUAGES)('in %s', (lang) => {
         .map(([name, [ending]]) => [name, report({ ...ofFile, hasRealKafka: true }).end(ending)] as const),
     ]));
 
-  test('every obstacle', () =>
+  test('every setup error', () =>
     expectTranscript(
       `obstacles.${lang}`,
       obstacles.flatMap(([setupError, log]) => {
@@ -452,7 +455,7 @@ describe.each(LANGUAGES)('in %s', (lang) => {
   });
 });
 
-test('the reporters of test count a warning as skipped', async () => {
+test('the test reporters count a warning as skipped', async () => {
   const sections = (['every outcome', 'no fault fires', 'Ctrl-C', 'a late obstacle'] as const).flatMap((name) => {
     const summary = toSuiteSummary(endings[name][0], new ReportView(ofFile, 'en'));
     const planned = summary.results.length + summary.notRun.length + (summary.skipped?.length ?? 0);
@@ -464,7 +467,7 @@ test('the reporters of test count a warning as skipped', async () => {
   await expect(sections.join('\n')).toMatchFileSnapshot('transcripts/reporters.txt');
 });
 
-test('the service file that is offered in place of a command describes the same service', () =>
+test('the suggested service file is equivalent to the command line', () =>
   inFolder(async (folder) => {
     const [records, seed, file] = [
       join(folder, 'my: events.jsonl'),
@@ -498,7 +501,7 @@ describe('the picture', () => {
     schedulePicture(made(sketches[fix]).result, made(sketches[fix]).baselineSummary, ofFile);
 
   test.each(Object.keys(sketches) as (keyof typeof sketches)[])(
-    'of %s uses only its cast, and leaves nothing in flight',
+    'of %s uses only its participants, and leaves nothing in flight',
     (fix) => {
       const picture = pictureOf(fix);
       const used = picture.moments.flatMap(({ actor, message }) => [actor, message?.to ?? actor]);

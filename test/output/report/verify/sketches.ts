@@ -16,7 +16,7 @@ const lostEvent = {
 } as const;
 const placed = [does.request, does.commit(rows.withOutbox), does.response(201)];
 
-/** For each cure, a finding that must get it. */
+/** For each suggested fix, a finding that must trigger it. */
 export const sketches: Readonly<Record<SuggestedFix, Sketch>> = {
   'no-inbox': {
     ...consumer,

@@ -1,4 +1,4 @@
-// What every library must be able to do. Each function is one test.
+// Checks that every client library must pass. Each function is one test.
 import { createHash } from 'node:crypto';
 import { expect } from 'vitest';
 import { byPartition, type Client, commit, type Delivery, partitionOf, type Refused, record } from './client.js';
@@ -29,7 +29,10 @@ async function expectCommitted(stage: Stage, offsets: readonly number[]): Promis
   await expect.poll(() => stage.committed(), pollOptions).toEqual(offsets);
 }
 
-/** `second` is expired at once if `serve` runs. `first` is left to its session if `waitsForSession`. */
+/**
+ * With `serve`, `second` is expired immediately. If `waitsForSession` is set, `first` is removed by its session
+ * timeout.
+ */
 export async function shareAndResume(stage: Stage, subject: Subject, waitsForSession: boolean): Promise<void> {
   const { command, readsEmptyAsNull } = subject;
   const first = stage.start(command, 'first');

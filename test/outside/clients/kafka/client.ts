@@ -33,7 +33,7 @@ export function byPartition(deliveries: readonly Delivery[]): Delivery[] {
   return deliveries.toSorted((one, other) => partitionOf(one.record) - partitionOf(other.record));
 }
 
-/** A running program of programs/README.md. */
+/** A running client program, as described in programs/README.md. */
 export class Client extends Running {
   constructor(
     command: readonly string[],

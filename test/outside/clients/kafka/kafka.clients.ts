@@ -33,9 +33,9 @@ function testLibrary(broker: Broker, subject: Subject): void {
     test('reads compressed batches after compaction', async () => readCompacted(await open(), subject));
   }
   if (broker.kind === 'simulated')
-    test('goes on when leaders change', async () => surviveElections(await open(), subject));
+    test('continues when leaders change', async () => surviveElections(await open(), subject));
   if (broker.kind === 'real') return;
-  test('goes on after lost replies to a produce and a commit', async () => loseReplies(await open(), subject));
+  test('continues after lost replies to a produce and a commit', async () => loseReplies(await open(), subject));
   for (const feature of Object.keys(subject.refusals) as Refused[])
     test(`is refused ${feature}`, async () => beRefused(await open(), subject, feature));
 }

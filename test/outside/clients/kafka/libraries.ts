@@ -4,13 +4,13 @@ export interface Library {
   readonly compressions: readonly string[];
   readonly isIdempotent: boolean;
   readonly lacksTransactions?: true;
-  /** The answer to the commit of a fenced producer. A program with it has all the commands for transactions. */
+  /** The response when a fenced producer commits. If it is set, the program supports all transaction commands. */
   readonly fenced?: RegExp;
-  /** From a real broker too. */
+  /** This also happens with a real broker. */
   readonly readsEmptyAsNull?: true;
   /**
-   * What the program prints when `serve` refuses a feature: the library gives up (`failed`, `stopped`), tries on
-   * (`warning`), or does without the feature (`record`). A feature that the library lacks is left out.
+   * What the program prints when `serve` rejects a feature: the library gives up (`failed`, `stopped`), keeps retrying
+   * (`warning`), or continues without the feature (`record`). Features that the library lacks are omitted.
    */
   readonly refusals: { readonly [Name in Refused]?: RegExp };
 }

@@ -3,10 +3,13 @@ import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { expect, onTestFailed, onTestFinished } from 'vitest';
 
-/** How often and how long a test looks for a state. A JVM on a busy machine needs most of this time. */
+/** The polling interval and timeout. A JVM on a busy machine needs most of this time. */
 export const pollOptions = { interval: 20, timeout: 50_000 };
 
-/** A process that is driven by lines. It is killed at the end of the test, and a failed test prints what it said. */
+/**
+ * A process controlled through a line protocol. It is killed when the test ends, and its output is printed if the test
+ * fails.
+ */
 export class Running {
   readonly lines: string[] = [];
   readonly #child: ChildProcessWithoutNullStreams;

@@ -57,7 +57,7 @@ export class Stage {
     return new Client(command, this.brokers, id, feature);
   }
 
-  /** Returns the records with the offsets that they must have got. */
+  /** Returns the records with their expected offsets. */
   async produce(client: Client, records: readonly string[], compression = 'none'): Promise<Delivery[]> {
     await client.call('produce', this.topic, compression, ...records);
     return records.map((record) => ({ offset: this.#ends[partitionOf(record)]!++, record }));
@@ -67,7 +67,7 @@ export class Stage {
     await client.call('consume', this.topic, this.group);
   }
 
-  /** Gives `serve` a line, and waits for its answer. */
+  /** Sends a command to `serve` and waits for the response. */
   async order(line: string, answer: RegExp): Promise<void> {
     this.serve!.write(line);
     await this.serve!.line(answer, this.serve!.lines.length);

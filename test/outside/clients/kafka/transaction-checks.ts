@@ -12,7 +12,7 @@ async function expectState(stage: Stage, ends: readonly number[], ...readers: [C
   await expect.poll(look, pollOptions).toEqual([ends, ...readers.map(([, deliveries]) => byPartition(deliveries))]);
 }
 
-/** A member that reads only what is committed, and one that reads all, each in a group of its own. */
+/** A `read_committed` consumer and a `read_uncommitted` consumer, each in its own group. */
 async function readers(stage: Stage, command: readonly string[]): Promise<[Client, Client]> {
   const [careful, hasty] = [stage.start(command, 'careful', 'read-committed'), stage.start(command, 'hasty')];
   for (const client of [careful, hasty]) await client.call('consume', stage.topic, `${stage.group}-${client.id}`);
@@ -42,7 +42,7 @@ export async function commitAbortAndFence(stage: Stage, { command, fenced }: Sub
   await begin(zombie, aborted);
   await successor.call('produce', stage.topic, 'none', behind);
   const all = [...committed, at(2, aborted), at(3, behind)];
-  // The stage sees the ends as a `read_committed` client does.
+  // The admin client sees the same end offsets as a `read_committed` consumer.
   await expectState(stage, [2, 2, 0], [careful, committed], [hasty, all]);
   await zombie.call('end', 'abort');
   committed.push(at(3, behind));
@@ -103,7 +103,7 @@ export async function rebalanceCooperatively(stage: Stage, { command }: Subject)
   await stage.serve?.line(new RegExp(`second has no partition.*; ${stage.topic} \\[${moved}\\] unassigned until`));
 }
 
-/** The cleaner looks every 15 seconds. */
+/** The log cleaner runs every 15 seconds. */
 export async function readCompacted(stage: Stage, { command, compressions }: Subject): Promise<void> {
   const topic = `${stage.topic}-compacted`;
   const settings = { 'cleanup.policy': 'compact', 'segment.ms': '1', 'min.cleanable.dirty.ratio': '0' };

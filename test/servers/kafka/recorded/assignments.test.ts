@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { partitionName } from '../../../../src/servers/kafka/client/topic-partition.js';
 import { assignors } from '../../../../src/servers/kafka/consumer/assignors/group-assignment.js';
 
-/** Computes a line of the recording anew from its input; `java/Assignments.java` has the format. */
+/** Recomputes a recorded line from its input. See `java/Assignments.java` for the format. */
 function recompute(line: string): string {
   const [name = '', topics = '', ...members] = line.split('; ');
   const counts = new Map(topics.split(' ').map((topic) => [topic.split('=')[0] ?? '', Number(topic.split('=')[1])]));

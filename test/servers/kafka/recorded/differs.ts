@@ -8,7 +8,7 @@ export const differs: Readonly<Record<string, string>> = {
     'the next one that writes to the partition. The simulated producer drops the record whose send has failed.',
 };
 
-/** The schedules that the scenario language refuses, because Kafka can only refuse them too, and its diagnostic. */
+/** Schedules that scenario validation rejects because Kafka would always reject them too, with their diagnostics. */
 export const refusedBeforehand: Readonly<Record<string, string>> = {
   'heartbeat-too-slow': 'conflicting-settings',
   'idempotence-contradicted': 'conflicting-settings',
@@ -16,5 +16,5 @@ export const refusedBeforehand: Readonly<Record<string, string>> = {
   'session-too-short': 'conflicting-settings',
 };
 
-/** The single requests to which the port replies otherwise than Kafka, and why. */
+/** Requests that our server answers differently from Kafka, with the reasons. */
 export const differingReplies: Readonly<Record<string, string>> = {};

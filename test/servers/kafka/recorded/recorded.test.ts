@@ -14,7 +14,7 @@ const read = (file: string) => readFileSync(new URL(file, folder), 'utf8');
 
 const schedules = namesWith('.yaml');
 
-describe('the simulation comes to what Kafka came to', () => {
+describe('the simulation matches the results recorded from Kafka', () => {
   it.each(schedules)('%s', async (name) => {
     const simulated = await simulate(read(`${name}.yaml`));
     const recorded = read(`${name}.txt`);
@@ -44,13 +44,13 @@ const allRules = [
 ];
 
 describe('the recordings', () => {
-  it('are there for every schedule, and for nothing else', () => {
+  it('exist for every schedule, with no extras', () => {
     expect(namesWith('.txt')).toEqual(schedules);
     const listed = [...Object.keys(differs), ...Object.keys(refusedBeforehand)];
     expect(listed.filter((name) => !schedules.includes(name))).toEqual([]);
   });
 
-  it('show every rule that they can show', async () => {
+  it('cover every rule that can be recorded', async () => {
     expect(Object.keys(recordingsOf).sort()).toEqual([...allRules].sort());
     const shown = Object.entries(recordingsOf).filter(([, recordings]) => typeof recordings !== 'string');
     expect((await rulesWithRows()).filter((rule) => !shown.some(([name]) => name === rule))).toEqual([]);

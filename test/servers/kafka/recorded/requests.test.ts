@@ -37,7 +37,7 @@ async function simulatedKafka(): Promise<Address> {
 }
 
 it.each(Object.entries(interviews))(
-  'the port answers requests about %s as Kafka did',
+  'the server answers requests about %s as Kafka did',
   async (name, interview) => {
     const address = realKafka ? { host: '127.0.0.1', port: Number(realKafka.split(':')[1]) } : await simulatedKafka();
     const broker = new Interview(address, await rawClient(address), realKafka !== undefined);

@@ -1,6 +1,6 @@
 const newProtocol = 'Simulated groups use the classic protocol.';
 
-/** The schedules, calls of Admin and single requests that show each rule of Kafka, or why there are none. */
+/** The schedules, Admin calls and requests that demonstrate each Kafka rule, or the reason why there are none. */
 export const recordingsOf: Readonly<Record<string, readonly string[] | string>> = {
   '1.3': [
     'standalone-commit',

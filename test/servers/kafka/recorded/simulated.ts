@@ -15,8 +15,8 @@ import { isCommitted, type StoredRecord } from '../../../../src/simulator/trace/
 const noDatabases = { reset: async () => {}, setClock: () => {} } as Partial<DatabaseServer> as DatabaseServer;
 
 /**
- * Plays a schedule over the simulated log and writes what came of it as the Java program does (`java/Schedule.java`).
- * Where the scenario language refuses the schedule, its diagnostics are what came of it.
+ * Runs a schedule on the simulated broker and formats the result as `java/Schedule.java` does. If scenario validation
+ * rejects the schedule, the result is the diagnostics.
  */
 export async function simulate(text: string): Promise<string> {
   const loaded = loadScenario(text);
@@ -48,13 +48,13 @@ function answers(trace: readonly TraceEvent[]): string[] {
   });
 }
 
-/** A line for each operation that is over for its actor. */
+/** One line for each operation that completed from its actor's point of view. */
 function answerOf(event: TraceEvent): string[] {
   if (event.kind !== 'operation' || event.client === 'waiting') return [];
   return [`${event.actor} ${event.name}: ${thrownBy(event) ?? resultOf(event)}`];
 }
 
-/** The exception that the application gets; null for none, also where its client keeps an error to itself. */
+/** The exception that the application sees, or null if there is none or the client handles the error internally. */
 function thrownBy({ client, error }: OperationDone): string | null {
   if (!error || client === 'ok') return null;
   const exception: string | null | undefined = error.exception;
@@ -99,7 +99,7 @@ function logs({ world }: Run, hasTransactions: boolean): string[] {
     });
 }
 
-/** A record with all that its producer gave it: the event, the key, and the headers in their order. */
+/** A record with everything that its producer set: the event, the key, and the headers in order. */
 function storedText({ event, record: { key, headers } }: StoredRecord): string {
   const fields = headers.map(([name, value]) => `${name}:${value}`);
   return [event ?? '-', ...(key === null ? [] : [`key=${key}`]), ...fields].join(' ');
@@ -133,7 +133,9 @@ function groups({ groups }: FinalDocument, trace: readonly TraceEvent[]): string
 
 const causes = { assigned: 'given', discovered: 'given', revoked: 'gives up', lost: 'has lost' } as const;
 
-/** What each member was given and gave up, in order. The trace has an event for each topic, and Java one call. */
+/**
+ * Each member's assignments and revocations, in order. The trace has one event per topic, whereas Java makes one call.
+ */
 function assignments(trace: readonly TraceEvent[]): string[] {
   const changes = trace.filter((event) => event.kind === 'assignment-changed');
   const hasSeveralTopics = new Set(changes.map(({ topic }) => topic)).size > 1;
@@ -158,7 +160,7 @@ function assignments(trace: readonly TraceEvent[]): string[] {
       owned.set(process, [...without(all, before), ...after].sort());
     }
     if (event.kind === 'process' && event.state === 'crashed') owned.delete(event.name);
-    // A client that is closed gives its partitions up; the trace says so with the end alone.
+    // Closing a client revokes its partitions, but the trace records only that the client ended.
     const closed = event.kind === 'process' && event.state === 'stopped' ? event.name : leaving(event);
     if (closed === null) continue;
     tell(closed, causes.revoked, owned.get(closed) ?? []);

@@ -8,7 +8,7 @@ const second = 1000;
 const minute = 60 * second;
 const day = 1440 * minute;
 
-/** A consumer with partition 0 for itself, which commits by itself every 5 s. */
+/** A consumer that is assigned partition 0 and auto-commits every 5 s. */
 function autoCommitting(lab: Lab): Consumer {
   const consumer = new Consumer(lab, { group: 'history', topics: [topic], partitions: [0], reset: 'earliest' });
   consumer.start(0);

@@ -2,7 +2,7 @@ import { limits } from '../../../../src/common/base/limits.js';
 import type { Consumer } from '../../../../src/servers/kafka/consumer/consumer.js';
 import { answer, bounds, labAt, labWith, moves, offsets, type Rule, readAll, reader, recordsOf, topic } from './lab.js';
 
-/** A seek in partition 0, and what the consumer says that it did. */
+/** Seeks in partition 0, and returns what the consumer reports. */
 function sought(consumer: Consumer, offset: number): unknown {
   consumer.takeEvents();
   consumer.seek(0, offset);

@@ -15,7 +15,7 @@ function settled(): [Lab, Consumer, Consumer] {
   return [lab, one, two];
 }
 
-/** What the recordings cannot time: the moments inside a rebalance. */
+/** Covers intermediate rebalance states, which the recordings cannot capture reliably. */
 export const cooperativeRules: readonly Rule[] = [
   {
     rule: 'G13',

@@ -34,7 +34,7 @@ export function rejoin(consumer: Consumer, now: number): void {
   consumer.poll(now);
 }
 
-/** Two members that share the topic, in generation 2: the second one came when the first had its assignment. */
+/** Two members that share the topic in generation 2. The second joined after the first received its assignment. */
 export function pair(lab: Lab, config: ConsumerOverrides = {}): [Consumer, Consumer] {
   const one = member(lab, 'one', config);
   const two = member(lab, 'two', config);

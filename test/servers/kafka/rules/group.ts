@@ -325,7 +325,7 @@ export const groupRules: readonly Rule[] = [
       const one = member(lab, 'one');
       one.poll(0);
       const first = readMany(one, 0).map(({ offset }) => offset);
-      // Record 1 failed: as long as it is to be tried again, no offset beyond it may be committed.
+      // Record 1 failed. No later offset may be committed while its retry is pending.
       one.commit(0, 1, 0);
       one.close(0);
       const two = member(lab, 'two');

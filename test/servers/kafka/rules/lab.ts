@@ -141,7 +141,7 @@ export function ready(consumer: Consumer, now = 0): number[] {
   return consumer.readyPartitions(now).map(({ partition }) => partition);
 }
 
-/** The partitions that have a record to hand out, and the positions that the fetch had to move for it. */
+/** The partitions with a record available, and the positions that the fetch had to move. */
 export function fetched(consumer: Consumer): { partitions: readonly number[]; changes: unknown[] } {
   consumer.takeEvents();
   return { partitions: ready(consumer), changes: moves(consumer) };
@@ -185,7 +185,7 @@ export function readMany(
   return records;
 }
 
-/** The name of Kafka's error that `act` ends with, or `accepted`. */
+/** Returns the name of the Kafka error that `act` fails with, or `accepted`. */
 export function answer(act: () => unknown): string {
   try {
     act();
@@ -196,7 +196,7 @@ export function answer(act: () => unknown): string {
   }
 }
 
-/** Kafka's error and the Java client's exception that `act` ends with, or `accepted`. */
+/** Returns the Kafka error and the Java client exception that `act` fails with, or `accepted`. */
 export function refusal(act: () => unknown): readonly string[] | string {
   try {
     act();

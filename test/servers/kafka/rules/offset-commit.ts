@@ -58,7 +58,7 @@ class Wire {
   }
 }
 
-/** A group of one member, in CompletingRebalance, or after its SyncGroup Stable. */
+/** A single-member group in CompletingRebalance, or in Stable after its SyncGroup. */
 function completing(): Wire {
   const wire = new Wire();
   wire.join();

@@ -120,7 +120,7 @@ export const producerRules: readonly Rule[] = [
     seen: () => {
       const lab = labWith(0, 0, 0);
       const producer = new Producer(lab);
-      // The broker did append; that the answer got lost changes nothing for it.
+      // The broker appended the record even though the reply was lost.
       producer.ack(producer.enqueue(row), 0);
       producer.ack(producer.enqueue(row), 0);
       return stored(lab);

@@ -7,7 +7,9 @@ import { answer, append, bounds, Lab, labWith, newRecord, type Rule, reader, rea
 const minute = 60_000;
 const day = 1440 * minute;
 
-/** A lab whose one partition has got a record at each of `timestamps`, at the broker's time of the last of them. */
+/**
+ * A fixture with one partition that has a record at each of `timestamps`. The broker's clock is at the last timestamp.
+ */
 function logged(timestamps: readonly number[], config: TopicOverrides = {}, fields = {}): Lab {
   const lab = new Lab({}, 0);
   lab.createTopic(topic, 1, config);
@@ -15,7 +17,7 @@ function logged(timestamps: readonly number[], config: TopicOverrides = {}, fiel
   return lab;
 }
 
-/** How the log start moved, in short, up to `now`. */
+/** Summarizes how the log start offset moved up to `now`. */
 function moves(lab: Lab, now: number): unknown {
   lab.tick(now);
   return lab.broker.takeEvents().flatMap((event) => {

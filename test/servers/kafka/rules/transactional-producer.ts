@@ -42,7 +42,7 @@ function offsetCall(consumer: Consumer, offset: number): TransactionCall {
   return { name: 'send-offsets', group: consumer.groupMetadata(), offsets };
 }
 
-/** What the recordings cannot play: records that wait in the queue, and the client's state between calls. */
+/** Covers what the recordings cannot: queued records, and the client's state between calls. */
 export const transactionalProducerRules: readonly Rule[] = [
   {
     rule: 'L5',

@@ -9,8 +9,8 @@ CREATE TABLE move(id int PRIMARY KEY, stock int REFERENCES stock ON DELETE CASCA
 INSERT INTO stock VALUES (1, 10), (2, 20)`;
 
 export function describeChanges(server: ServerOf): void {
-  describe('the changes', () => {
-    it('come with the commit, in the order in which they were written, with the rows before and after', async () => {
+  describe('captured changes', () => {
+    it('are reported at commit, in write order, with before and after images', async () => {
       const session = await sessionOver(server(), stock);
       await session.begin();
       expect(await session.execute('UPDATE stock SET n = 11 WHERE id = 1')).toEqual(done('UPDATE 1'));
@@ -58,7 +58,7 @@ export function describeChanges(server: ServerOf): void {
       expect(await session.commit()).toEqual(done('COMMIT'));
     });
 
-    it('come at once from a statement outside a transaction', async () => {
+    it('are reported immediately for a statement outside a transaction', async () => {
       const session = await sessionOver(server(), stock);
       expect(await session.execute('INSERT INTO stock VALUES (3, NULL)')).toEqual(
         done('INSERT 0 1', { changes: [inserted('stock', '3', null)] }),
@@ -102,7 +102,7 @@ export function describeChanges(server: ServerOf): void {
       );
     });
 
-    it('do not include what the definition of the database inserted', async () => {
+    it('exclude rows inserted by the database definition', async () => {
       const session = await sessionOver(server(), stock);
       expect(await session.execute('SELECT 1 AS one')).toEqual(done('SELECT 1', { columns: ['one'], rows: [['1']] }));
     });
@@ -141,7 +141,7 @@ export function describeChanges(server: ServerOf): void {
       expect(await session.commit()).toEqual(done('COMMIT', { changes }));
     });
 
-    it('come with COMMIT AND CHAIN, which opens the next transaction', async () => {
+    it('are reported at COMMIT AND CHAIN, which opens the next transaction', async () => {
       const session = await historySession(server());
       await session.begin();
       await session.execute(tryInbox, ['e1']);
@@ -151,7 +151,7 @@ export function describeChanges(server: ServerOf): void {
       expect(await session.commit()).toEqual(done('COMMIT', { changes: [inserted('inbox', 'e2')] }));
     });
 
-    it('come even if the session has made itself read-only, and the chained transaction stays open', async () => {
+    it('are reported even if the session became read-only, and the chained transaction stays open', async () => {
       const session = await historySession(server());
       await session.begin();
       await session.execute(tryInbox, ['e1']);
@@ -169,7 +169,7 @@ export function describeChanges(server: ServerOf): void {
       expect(await session.execute(tryInbox, ['e3'])).toEqual(failed('25006'));
     });
 
-    it('come from a block that commits by itself, even if it fails afterwards', async () => {
+    it('are reported for a block that commits internally, even if it fails afterwards', async () => {
       const session = await historySession(server());
       const block = "DO $$ BEGIN INSERT INTO inbox VALUES ('e1'); COMMIT; RAISE EXCEPTION 'late'; END $$";
       expect(await session.execute(block)).toEqual({ ...failed('P0001'), changes: [inserted('inbox', 'e1')] });

@@ -80,15 +80,15 @@ export function describeClocks(server: ServerOf, { saves }: EngineTraits): void 
     return [a, b];
   }
 
-  describe('every clock of SQL', () => {
-    it.each(['session', 'driverSession'] as const)('follows the virtual one in a %s', async (kind) => {
+  describe('every SQL time function', () => {
+    it.each(['session', 'driverSession'] as const)('follows the virtual clock in a %s', async (kind) => {
       const [a] = await inTransaction(kind);
       const found = [];
       for (const [expression] of clocks) found.push(await columnAndValue(a, expression));
       expect(found).toEqual(clocks);
     });
 
-    it('follows it in defaults, triggers, views and functions', async () => {
+    it('follows the virtual clock in defaults, triggers, views and functions', async () => {
       const [a] = await inTransaction('session', dynamic);
       const read = async (text: string) => brief(await a.execute(text)).split(',');
       expect(await read('INSERT INTO t VALUES (1) RETURNING *')).toEqual([
@@ -115,7 +115,7 @@ export function describeClocks(server: ServerOf, { saves }: EngineTraits): void 
       );
     });
 
-    it.each(['COMMIT AND CHAIN', 'ROLLBACK AND CHAIN', 'COMMIT'])('moves on after %s', async (end) => {
+    it.each(['COMMIT AND CHAIN', 'ROLLBACK AND CHAIN', 'COMMIT'])('advances after %s', async (end) => {
       const [a, b] = await inTransaction();
       await a.execute(end);
       await b.execute('SELECT 1');

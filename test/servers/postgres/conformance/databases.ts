@@ -34,7 +34,7 @@ export function describeDatabases(server: ServerOf, { alone }: EngineTraits): vo
       expect([history.name, tickets.name]).toEqual(['history', 'tickets']);
     });
 
-    it('refuse a name qualified with the other database, for reading, writing and creating', async () => {
+    it('reject a name qualified with the other database, for reading, writing and creating', async () => {
       const { inHistory, tickets } = await two();
       for (const statement of [
         'SELECT * FROM tickets.outbox',
@@ -108,7 +108,7 @@ export function describeDatabases(server: ServerOf, { alone }: EngineTraits): vo
       'CREATE TABLE public.mine(a int)',
       'ALTER SYSTEM SET work_mem = 64',
       'SET session_replication_role = replica',
-    ])('is refused with 42501, and the server answers as before: %s', async (statement) => {
+    ])('is rejected with 42501, and the server answers as before: %s', async (statement) => {
       const { inHistory, history } = await two();
       expect(await inHistory.execute(statement)).toEqual(failed('42501'));
       expect(await inHistory.execute("INSERT INTO outbox VALUES ('e1', 1) RETURNING 42 AS answer")).toEqual(
@@ -124,7 +124,7 @@ export function describeDatabases(server: ServerOf, { alone }: EngineTraits): vo
       expect(await database.tables()).toEqual([]);
     });
 
-    it('that is wrong rejects with its SQLSTATE, and the server keeps working', async () => {
+    it('that is invalid fails with its SQLSTATE, and the server keeps working', async () => {
       await expect(server().createDatabase('history', 'CREAT TABLE t(a int)')).rejects.toThrow('42601');
       expect(await (await server().createDatabase('tickets', schema)).tables()).toEqual([
         { table: 'outbox', columns: ['event_id', 'v'], rows: [] },

@@ -67,7 +67,7 @@ const refusals = `BEGIN => BEGIN
   SELECT event_id FROM inbox => x`;
 
 export function describeDriverSql(server: ServerOf): void {
-  describe('the SQL of a driver', () => {
+  describe('SQL sent by a driver', () => {
     it.each([false, true])('sets up and resets its own session (another session in between: %s)', async (isShared) => {
       const [a, b] = await twoDrivers(server());
       await a.execute('SELECT 1');
@@ -97,7 +97,7 @@ export function describeDriverSql(server: ServerOf): void {
       await expectAnswers(a, 'TABLE inbox => SELECT 0');
     });
 
-    it('is refused as in a scenario, and the session continues', async () => {
+    it('is rejected as in a scenario, and the session continues', async () => {
       const [a] = await twoDrivers(server());
       await expect(a.describe('LISTEN x')).rejects.toThrow('refused-sql: A, LISTEN');
       await expect(a.execute('SELECT set_config($1, $2, false)', ['search_path', 'x'])).rejects.toThrow('search-path');

@@ -12,7 +12,7 @@ const insertShape = { parameterTypes: [25, 1184], columns: [{ name: 'at', type: 
 const noRows = { parameterTypes: [], columns: null };
 const fresh = 'WITH fresh AS (INSERT INTO inbox VALUES ($1) ON CONFLICT DO NOTHING RETURNING event_id)';
 
-/** Each with its answers after the other transaction rolls back and after it commits. */
+/** Each case lists the results after the other transaction rolls back and after it commits. */
 const inboxInserts = [
   ['INSERT INTO inbox(event_id) VALUES ($1);', 'INSERT 0 1', '23505'],
   [
@@ -63,7 +63,7 @@ function describeShapes(server: ServerOf): void {
     await expectAnswers(a, 'TABLE inbox => SELECT 0\nSAVEPOINT s => 25P01');
   });
 
-  it('describes in open, parked and aborted transactions, and an error releases the locks', async () => {
+  it('describes statements in open, suspended and aborted transactions, and an error releases the locks', async () => {
     const [a, b] = await twoDrivers(server());
     await a.begin();
     await a.execute(insert, ['x', null]);

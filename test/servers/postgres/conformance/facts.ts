@@ -136,7 +136,7 @@ const together: readonly Fact[] = [
   },
 ];
 
-/** Statements that read again after a wait. An engine without `allWait` refuses them with a named reason. */
+/** Statements that re-read rows after a lock wait. An engine without `allWait` rejects them with a specific reason. */
 const readingAgain: readonly Fact[] = [
   {
     fact: 'insert-or-select in one statement comes back empty after waiting, and the next statement sees the row (C4)',

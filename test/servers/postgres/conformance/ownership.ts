@@ -49,7 +49,7 @@ export function describeOwnership(server: ServerOf, { alone }: EngineTraits): vo
       'DELETE FROM inbox_sim.capture',
       'INSERT INTO inbox_sim.capture(database) VALUES (1)',
       ...(alone ? refusedWhereAlone : []),
-    ])('and is refused with 42501: %s', async (statement) => {
+    ])('and is rejected with 42501: %s', async (statement) => {
       const { session, history } = await two();
       expect(await session.execute(statement)).toEqual(failed('42501'));
       expect(await session.execute('INSERT INTO t VALUES (1)')).toEqual(
@@ -63,7 +63,7 @@ export function describeOwnership(server: ServerOf, { alone }: EngineTraits): vo
       "SELECT set_config('role', 'inbox_sim_session_2', true)",
       'SELECT leaves()',
       'SET LOCAL ROLE inbox_sim_owner_1',
-    ])('and can take no other role in a transaction: %s', async (statement) => {
+    ])('and cannot switch roles in a transaction: %s', async (statement) => {
       const { session } = await two(statement.includes('leaves') ? leaves : '');
       await session.begin();
       const { answer } = await session.execute(statement);

@@ -114,7 +114,7 @@ export function describeReplicas(server: ServerOf): void {
       ]);
     });
 
-    it('refuses the same statements as a hot standby, with the same errors', async () => {
+    it('rejects the same statements as a hot standby, with the same errors', async () => {
       const [, reader] = await standby();
       const refused: readonly (readonly [string, string])[] = [
         ["INSERT INTO notes VALUES ('n')", '25006'],
@@ -133,7 +133,7 @@ export function describeReplicas(server: ServerOf): void {
       expect(await rowsOf(reader, 'SHOW transaction_read_only')).toEqual([['on']]);
     });
 
-    it('also refuses strong table locks in a transaction, and aborts it', async () => {
+    it('also rejects strong table locks in a transaction, and aborts it', async () => {
       const [, reader] = await standby();
       await reader.begin();
       expect(await reader.execute('LOCK TABLE notes IN ROW SHARE MODE')).toEqual(done('LOCK TABLE'));

@@ -62,8 +62,8 @@ export function describeSessions(server: ServerOf, { ownSessions }: EngineTraits
       expect(await second.execute(tryInbox, ['e1'])).toEqual(done('INSERT 0 0', { columns: ['event_id'] }));
     });
 
-    // The state below belongs to a connection. An engine keeps it for each session, or refuses it with a named reason.
-    it('keeps its settings to itself', async () => {
+    // The state below is per connection. An engine either keeps it per session or rejects it with a specific reason.
+    it('does not leak its settings to other sessions', async () => {
       const [first, second] = (await sessions('first', 'second')) as [Session, Session];
       await first.execute("SET TIME ZONE 'Europe/Moscow'").catch(refusedByName);
       expect(await second.execute('SELECT now()')).toEqual(
@@ -83,7 +83,7 @@ export function describeSessions(server: ServerOf, { ownSessions }: EngineTraits
       ...slowRows,
     ];
     withSlowRows(it, { only: slowRows }).each(changes)(
-      'that changes %s by %s is refused, and the next session finds it unchanged',
+      'that changes %s by %s is rejected, and the next session finds it unchanged',
       async (setting, statement, where) => {
         const [first, second] = (await sessions('first', 'second')) as [Session, Session];
         if (where) await first.begin();
@@ -123,7 +123,7 @@ export function describeSessions(server: ServerOf, { ownSessions }: EngineTraits
       );
     });
 
-    it('keeps its temporary tables to itself', async () => {
+    it('hides its temporary tables from other sessions', async () => {
       const [first, second] = (await sessions('first', 'second')) as [Session, Session];
       await first.execute('CREATE TEMPORARY TABLE inbox(other int)').catch(refusedByName);
       expect(await second.execute('TABLE inbox')).toEqual(done('SELECT 0', { columns: ['event_id'] }));

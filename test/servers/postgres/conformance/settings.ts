@@ -28,7 +28,7 @@ export function describeSettings(server: ServerOf): void {
       for (let turn = 0; turn < 2; turn++) expect([await read(b, name), await read(a, name)]).toEqual([initial, value]);
     });
 
-    it('outlives a parked transaction only if it is session-wide and the transaction commits', async () => {
+    it('outlives a suspended transaction only if it is session-wide and the transaction commits', async () => {
       const database = await server().createDatabase('d', 'CREATE TABLE t(a int)');
       const b = database.session('B');
       for (const work of ['SELECT 1', 'INSERT INTO t VALUES (1)']) {

@@ -26,7 +26,7 @@ import { describeWaitOrder } from './wait-order.js';
 import { describeWaiting } from './waiting.js';
 import { describeWaitsAcrossDatabases } from './waits-across-databases.js';
 
-/** The allowed differences between engines. An engine that lacks a feature refuses it with a named reason. */
+/** The allowed differences between engines. An engine that lacks a feature rejects it with a named reason. */
 export interface EngineTraits {
   /**
    * Whether the engine has the server to itself: schemas have the names of the databases, and there are no other users.

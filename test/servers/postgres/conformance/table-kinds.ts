@@ -169,7 +169,7 @@ export function describeTableKinds(server: ServerOf, { saves }: EngineTraits): v
       ]);
     });
 
-    it('a cascade and a deferred constraint come with the commit, or not at all', async () => {
+    it('a cascade and a deferred constraint are reported at commit, or not at all', async () => {
       const session = await sessionOver(
         server(),
         `CREATE TABLE a(id int PRIMARY KEY); CREATE TABLE b(id int PRIMARY KEY, a int REFERENCES a ON DELETE CASCADE);

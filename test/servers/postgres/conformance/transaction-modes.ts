@@ -61,7 +61,7 @@ export function describeTransactionModes(server: ServerOf): void {
     });
   });
 
-  it('leaves a session its role after the rollback of a transaction that another session has interrupted', async () => {
+  it("preserves the session's role after rolling back a transaction that another session interrupted", async () => {
     const a = await transactionWith(['SELECT 1', 'other', 'SELECT 1', 'ROLLBACK']);
     expect(await answerTo(a, state)).toBe('read committed 4MB 0 t');
   });

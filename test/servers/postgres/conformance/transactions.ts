@@ -5,7 +5,7 @@ import type { ServerOf } from './suite.js';
 
 export function describeTransactions(server: ServerOf): void {
   describe('a transaction', () => {
-    it('answers the tags BEGIN, COMMIT and ROLLBACK', async () => {
+    it('returns the command tags BEGIN, COMMIT and ROLLBACK', async () => {
       const session = await historySession(server());
       expect(await session.begin()).toEqual(done('BEGIN'));
       expect(await session.commit()).toEqual(done('COMMIT'));
@@ -65,7 +65,7 @@ export function describeTransactions(server: ServerOf): void {
       expect(await session.execute('TABLE inbox')).toEqual(done('SELECT 1', { columns: ['event_id'], rows: [['e1']] }));
     });
 
-    it('is aborted by an error: 25P02 to every statement, and COMMIT answers ROLLBACK', async () => {
+    it('is aborted by an error: every statement fails with 25P02, and COMMIT returns ROLLBACK', async () => {
       const session = await historySession(server());
       await session.begin();
       await session.execute(tryInbox, ['e1']);
@@ -128,7 +128,7 @@ export function describeTransactions(server: ServerOf): void {
       expect(await session.execute('SELECT $1::int', ['one'])).toEqual(failed('22P02'));
     });
 
-    it('refuses several statements in one text, and runs none of them', async () => {
+    it('rejects several statements in one text, and runs none of them', async () => {
       const session = await historySession(server());
       expect(await session.execute("INSERT INTO inbox VALUES ('e1'); INSERT INTO inbox VALUES ('e2')")).toEqual(
         failed('42601'),
@@ -136,7 +136,7 @@ export function describeTransactions(server: ServerOf): void {
       expect(await session.execute('TABLE inbox')).toEqual(done('SELECT 0', { columns: ['event_id'] }));
     });
 
-    it('refuses the wrong number of parameters', async () => {
+    it('rejects the wrong number of parameters', async () => {
       const session = await historySession(server());
       expect(await session.execute(tryInbox)).toEqual(failed('08P01'));
       expect(await session.execute(tryInbox, ['e1', 'e2'])).toEqual(failed('08P01'));

@@ -29,7 +29,7 @@ export function describeWaitsAcrossDatabases(server: ServerOf): void {
       expect(await waiter.execute(update)).toEqual(blocked('two holder'));
     });
 
-    it('are not confused if the engine refuses the wait', async () => {
+    it('are not confused if the engine rejects the wait', async () => {
       await lockRowIn('one');
       const { waiter } = await lockRowIn('two');
       const named = await waiter.execute('UPDATE t SET id = 2').then(({ answer }) => JSON.stringify(answer), String);

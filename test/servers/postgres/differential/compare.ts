@@ -10,7 +10,7 @@ export interface Tally {
   deadlocks: number;
   /** Schedules that the embedded engine refused to finish, by reason. */
   readonly refused: Map<string, number>;
-  /** Schedules in which a server is free to choose, and agreed only on a retry or never. */
+  /** Schedules that are nondeterministic on a server, and matched only on a retry or never. */
   again: number;
   leftOpen: number;
 }
@@ -19,7 +19,7 @@ export function emptyTally(): Tally {
   return { schedules: 0, statements: 0, blocked: 0, deadlocks: 0, refused: new Map(), again: 0, leftOpen: 0 };
 }
 
-/** How often a server that is free to choose is retried, to see whether it makes the embedded engine's choice. */
+/** How many times to retry a nondeterministic schedule on the server to get the embedded engine's result. */
 const mostTries = 6;
 
 /** Describes the first difference between the embedded engine and a server; null if there is none. */
@@ -41,7 +41,7 @@ export async function compare(schedule: Schedule, ours: Player, real: Player, ta
   return [...mine.lines.slice(0, at), `embedded: ${mine.lines[at]}`, `server:   ${theirs.lines[at]}`].join('\n');
 }
 
-/** The first line at which two engines differ, among the lines that the first one played; negative if there is none. */
+/** The first line at which two engines differ, among the lines that the first engine ran; negative if there is none. */
 function differenceOf(mine: Played, theirs: Played): number {
   const until = mine.refused?.line ?? Number.POSITIVE_INFINITY;
   return theirs.lines.slice(0, until).findIndex((line, index) => line !== mine.lines[index]);

@@ -54,7 +54,7 @@ describe('the embedded engine and a server give the same replies', () => {
     const { refused, ...counts } = tally;
     console.log(JSON.stringify({ seed, ...counts, refused: Object.fromEntries(refused) }));
     expect({ failed, difference, steps, seed }).toEqual({ failed: false, difference: null, steps: undefined, seed });
-    // The test would prove nothing if no statement waited, or if the engine refused most schedules.
+    // The test would prove nothing if no statement waited, or if the engine rejected most schedules.
     const refusals = [...refused.values()].reduce((sum, each) => sum + each, 0);
     expect(tally.blocked).toBeGreaterThanOrEqual(Math.floor(count / 10));
     expect(refusals + tally.leftOpen).toBeLessThan(Math.max(count / 10, 5));

@@ -1,6 +1,6 @@
 import type { Schedule } from './schedule.js';
 
-/** Schedules in which the embedded engine once differed from a server, each named after the mistake. */
+/** Schedules in which the embedded engine once differed from a server, each named after the bug. */
 export const fixed: readonly (readonly [what: string, steps: readonly string[]])[] = [
   [
     'a table without a key: its row is found again after a deadlock of another session',

@@ -37,7 +37,7 @@ interface Stage {
   readonly sessions: readonly Session[];
 }
 
-/** Plays schedules on one engine, one after another. */
+/** Runs schedules on one engine, one after another. */
 export class Player {
   #stage: Stage | null = null;
   #played = 0;

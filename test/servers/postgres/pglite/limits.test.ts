@@ -58,12 +58,12 @@ async function late<T>(milliseconds: number, send: () => Promise<T>): Promise<T>
   return answer;
 }
 
-describe('the time of a statement', () => {
+describe('the statement time limit', () => {
   withSlowRows(it, { except: ['SELECT pg_sleep(100)'] }).each([
     'SELECT count(*) FROM generate_series(1, 1e12)',
     'DO $$ BEGIN LOOP END LOOP; END $$',
     'SELECT pg_sleep(100)',
-  ])('ends %s, the requests queued behind it, and all later ones until the next reset', async (statement) => {
+  ])('aborts %s, the requests queued behind it, and all later requests until the next reset', async (statement) => {
     const [session, database] = await sessionWith({});
     const outcomes = await late(5001, () =>
       Promise.all([session.execute(statement), session.execute('SELECT 1'), database.tables()].map(limitOf)),
@@ -75,7 +75,7 @@ describe('the time of a statement', () => {
     await expectFresh();
   });
 
-  it('ends a definition too, and can be configured', { tags: 'slow' }, async () => {
+  it('also applies to a definition, and is configurable', { tags: 'slow' }, async () => {
     await sessionWith({ statementMilliseconds: 8000 });
     await server.reset();
     const endless = 'DO $$ BEGIN LOOP END LOOP; END $$';
@@ -85,7 +85,7 @@ describe('the time of a statement', () => {
     await expectFresh();
   });
 
-  it('is not used up by several short ones', async () => {
+  it('is not exceeded by several short statements', async () => {
     const [session] = await sessionWith({});
     for (let round = 0; round < 5; round++) {
       await late(4000, () => session.execute('SELECT pg_sleep(0)'));
@@ -93,7 +93,7 @@ describe('the time of a statement', () => {
     expect(await session.execute('SELECT 42 AS answer')).toEqual(answer42);
   });
 
-  it('is not used up if the main thread is busy when the reply arrives', async () => {
+  it('is not exceeded just because the main thread is busy when the reply arrives', async () => {
     const [session] = await sessionWith({});
     const answer = session.execute('SELECT 42 AS answer');
     const begun = performance.now();
@@ -103,7 +103,7 @@ describe('the time of a statement', () => {
   });
 });
 
-describe('the time of a scenario', () => {
+describe("a scenario's elapsed time", () => {
   it('is the total of its statements since the reset, and nothing else', async () => {
     const [session] = await sessionWith({});
     await late(20_000, () => session.execute('SELECT 1'));
@@ -119,8 +119,8 @@ describe('the time of a scenario', () => {
   });
 });
 
-describe('the memory', { tags: 'slow' }, () => {
-  it('is watched while a statement runs', async () => {
+describe('memory usage', { tags: 'slow' }, () => {
+  it('is monitored while a statement runs', async () => {
     const residentBytes = nodeHost.residentBytes() + 400 * 1024 * 1024;
     const [session] = await sessionWith({ residentBytes });
     const greedy = session.execute(
@@ -163,7 +163,7 @@ describe('limits that change', () => {
 });
 
 describe('a reply', () => {
-  it('of a million rows is refused, and the session continues', { tags: 'slow' }, async () => {
+  it('of a million rows is rejected, and the session continues', { tags: 'slow' }, async () => {
     const [session] = await sessionWith({});
     expect(await limitOf(session.execute('SELECT * FROM generate_series(1, 1000000)'))).toEqual([
       ...['answer-rows', 10_000, 'rows'],
@@ -177,7 +177,7 @@ describe('a reply', () => {
     expect(await limitOf(session.execute('SELECT * FROM generate_series(1, 4)'))).toEqual(['answer-rows', 3, 'rows']);
   });
 
-  it('of many bytes is refused, in one row or in many, and the session continues', async () => {
+  it('of many bytes is rejected, in one row or in many, and the session continues', async () => {
     const [session] = await sessionWith({ answerBytes: 1_000_000 });
     const refused = ['answer-bytes', 1_000_000, 'bytes'];
     expect(await limitOf(session.execute("SELECT repeat('x', 2000000)"))).toEqual(refused);
@@ -186,14 +186,14 @@ describe('a reply', () => {
     expect(answer.kind === 'done' && answer.result.rows.map(([text]) => text?.length)).toEqual([400_000, 400_000]);
   });
 
-  it('of half a gigabyte does not end the program', { tags: 'slow' }, async () => {
+  it('of half a gigabyte does not crash the process', { tags: 'slow' }, async () => {
     const [session] = await sessionWith({ statementMilliseconds: 60_000 });
     const [limit] = (await limitOf(session.execute("SELECT repeat(repeat('x', 1000000), 500)"))) as unknown[];
     expect(limit).toMatch(/^(answer-bytes|memory)$/);
     await expectFresh();
   });
 
-  it('that is refused has still taken effect, and the transaction can continue', async () => {
+  it('that is rejected has still taken effect, and the transaction can continue', async () => {
     const [session, database] = await sessionWith({ rowsPerAnswer: 1 });
     await session.begin();
     const both = session.execute('INSERT INTO t VALUES (1), (2) RETURNING id');
@@ -240,7 +240,7 @@ describe('the engine', () => {
   });
 
   it('is replaced by the next reset if it breaks', async () => {
-    // Only the server's role can break it. Here a session takes that role without using the words that are refused.
+    // Only the server's role can break it. Here a session takes that role without using the words that are rejected.
     const leave = "EXECUTE 'SET SESSION AUTHORI' || 'ZATION postgres'";
     const [session] = await sessionWith(
       {},

@@ -19,7 +19,7 @@ const openers = {
     void (await openRawSession(address, (user) => startupMessage([['user', user]]))).socket.destroy(),
 };
 
-/** Returns a function that connects to a server which answers after so many seconds of a fake clock. */
+/** Returns a function that connects to a server that responds after the given number of seconds on a fake clock. */
 async function slowServer() {
   const { url, port } = await sharedServer();
   const relay = createServer().listen(0, '127.0.0.1');

@@ -6,7 +6,7 @@ import { openPostgres } from '../../../../src/servers/postgres/server/open-postg
 import { type EmbeddedServer, sharedServer } from '../../../support/embedded-server.js';
 
 /**
- * Facts about the state of a backend: notifications and session locks. The language refuses both on every engine, so
+ * Facts about the state of a backend: notifications and session locks. The language rejects both on every engine, so
  * these tests prove what the cases A16 and A19 say about them.
  */
 let embedded: EmbeddedServer;

@@ -90,7 +90,7 @@ test('a transaction that waits for a safe snapshot is blocked by the sessions th
   );
 });
 
-test('the tables cannot be read while a session locks one exclusively, and the refusal names the session', async () => {
+test('tables cannot be read while a session holds an exclusive lock on one, and the error names the session', async () => {
   const database = await server.createDatabase('d', schema);
   const [a, b] = [database.session('A'), database.session('B')];
   await b.begin();

@@ -112,7 +112,7 @@ describe('nothing is left on the server', () => {
     }
   });
 
-  test('after a scenario whose definition fails, and after one that is played', async () => {
+  test('after a scenario whose definition fails, and after one that is run', async () => {
     const server = await open();
     await expect(server.createDatabase('shop', 'CREATE TABLE t(id int); CREAT')).rejects.toThrow('42601');
     await server.reset();

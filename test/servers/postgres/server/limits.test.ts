@@ -25,7 +25,7 @@ const host = {
 /** Sends a request, and advances the clock before its reply can arrive. */
 async function late<T>(milliseconds: number, send: () => Promise<T>): Promise<T> {
   const answer = send();
-  // The time of a statement begins when the earlier ones have ended.
+  // A statement's timer starts when the earlier statements finish.
   await new Promise((resolve) => setImmediate(resolve));
   ahead += milliseconds;
   return answer;
@@ -80,7 +80,7 @@ describe('a statement that takes too long', () => {
     await other.close();
   });
 
-  test('is never one that waits for another session of the run, however long it waits', async () => {
+  test('does not include waiting for another session of the run, however long the wait', async () => {
     const [holder, database] = await sessionWith({ statementMilliseconds: 300, scenarioMilliseconds: 2000 });
     const waiter = database.session('waiter');
     await holder.begin();
@@ -100,7 +100,7 @@ describe('a statement that takes too long', () => {
 });
 
 describe('a reply', () => {
-  test('of too many rows or bytes is refused, but the statement has taken effect and the session continues', async () => {
+  test('of too many rows or bytes is rejected, but the statement has taken effect and the session continues', async () => {
     const [session] = await sessionWith({ rowsPerAnswer: 3, answerBytes: 1_000_000 });
     await session.begin();
     const many = session.execute('INSERT INTO t SELECT generate_series(1, 4) RETURNING id');

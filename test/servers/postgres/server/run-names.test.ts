@@ -25,7 +25,7 @@ test('names are shown without the run id, as on the embedded PostgreSQL', () => 
   expect(names.normalize('shop inbox_sim')).toBe('shop inbox_sim');
 });
 
-test('the rows of a reply show normalised names and ids, and keep the raw values if they differ', () => {
+test('reply rows show normalized names and ids, and keep the raw values if they differ', () => {
   const shown = new ReplyNormalizer(new RunNames('0123abcd'));
   const [text, oid] = [25, 26];
   const rows = [['inbox_sim_0123abcd_d.t', '16411', null]];

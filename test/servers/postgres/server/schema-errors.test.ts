@@ -27,14 +27,14 @@ test.each([
   ['SELECT * FROM shop.t', '42P01', 'shop'],
   ['TRUNCATE shop.t', '42P01', null],
   ['SELECT shop.f()', '42883', 'shop'],
-])('a name qualified with its own database is recognised: %s', (text, code, word) => {
+])('a name qualified with its own database is recognized: %s', (text, code, word) => {
   expect(met(text, code, word)).toBe('own-name');
 });
 
 test.each([
   ['SELECT * FROM nowhere.t', '42P01', 'nowhere'],
   ['SELECT * FROM nowhere', '42P01', 'nowhere'],
-  // An alias with the name of the other database, and an unrelated mistake.
+  // An alias named after the other database, and an unrelated error.
   ['SELECT stock.a FROM t AS stock, nowhere', '42P01', 'nowhere'],
   ['SELECT stock.b FROM t AS stock', '42703', 'stock'],
   ['SELECT 1 /* stock.t */ FROM nowhere', '42P01', null],

@@ -64,7 +64,7 @@ describe('a URL', () => {
     'postgres://somebody:hidden-word@localhost:port/db',
     'postgres://somebody:hidden-word@localhost:99999/db',
     'postgres://somebody:hidden#word@localhost/db',
-  ])('that is invalid is refused without being quoted: %s', async (url) => {
+  ])('that is invalid is rejected without being quoted: %s', async (url) => {
     expect(await reasonFor(url)).toEqual({
       reason: 'bad-url',
       place: '',
@@ -254,7 +254,7 @@ describe('a server that goes away during a run', () => {
   });
 });
 
-test('a server that denies a privilege that a run needs says so', async () => {
+test('reports a required privilege that the server denies', async () => {
   await embedded.ask('CREATE DATABASE guarded');
   const url = embedded.url.replace(/postgres$/, 'guarded');
   await embedded.ask(

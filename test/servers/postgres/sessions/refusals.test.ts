@@ -28,7 +28,7 @@ async function three(definition = schema): Promise<[a: Session, b: Session, c: S
   return [database.session('A'), database.session('B'), database.session('C')];
 }
 
-/** The reason why the engine refuses `asked`, and the sessions that it names. */
+/** Returns why the engine rejects `asked`, and the sessions named in the error. */
 function refusalOf(asked: Promise<unknown>): Promise<unknown> {
   return asked.then(
     (answer) => answer,
@@ -36,7 +36,7 @@ function refusalOf(asked: Promise<unknown>): Promise<unknown> {
   );
 }
 
-describe('while a transaction is open, the embedded engine refuses', () => {
+describe('while a transaction is open, the embedded engine rejects', () => {
   it.each(['REPEATABLE READ', 'SERIALIZABLE'])(
     "another session's statement if the transaction is %s",
     async (level) => {
@@ -116,7 +116,7 @@ describe('after another session has run, a transaction can only end', () => {
   });
 });
 
-describe('a wait that could end differently on a server is refused, and the refusal names the obstacle', () => {
+describe('a wait that could end differently on a server is rejected, with the reason', () => {
   it.each([
     ['UPDATE t SET v = 2 WHERE id = 2', 'UPDATE t SET v = 1', 'rows', 't'],
     ['UPDATE t SET v = 2 WHERE id = 1', 'UPDATE t SET v = (SELECT t.v) WHERE id = 1', 'query', 'SELECT'],

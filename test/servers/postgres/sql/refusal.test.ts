@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { describeDefinition, describeStatement } from '../../../../src/servers/postgres/sql/statement.js';
 
-describe('the refusal of SQL', () => {
+describe('SQL rejection', () => {
   it.each(['constructor', '__proto__'])('treats %s like any unknown word', (word) => {
     expect(describeStatement(`${word} x`).refusal).toBeNull();
     expect(describeDefinition(`CREATE ${word} x`).refusal).toBeNull();
     expect(describeStatement(`DROP ${word} x`).refusal?.code).toBe('schema-change');
   });
 
-  it('does not take an argument of a nested call for is_local', () => {
+  it("does not treat a nested call's argument as is_local", () => {
     expect(describeStatement("SELECT set_config('a.b', coalesce($1, false)::text, true)").refusal).toBeNull();
   });
 

@@ -159,7 +159,7 @@ describe('describeStatement', () => {
     ['DO $$ BEGIN PERFORM pg_sleep(1); END $$', 'sleep', 'pg_sleep'],
     ["SELECT dblink('x', 'y')", 'other-server', 'dblink'],
     ['SELECT 1; COPY t TO STDOUT', 'copy', 'COPY'],
-  ])('refuses %s with a named reason: %s', (text, code, words) => {
+  ])('rejects %s with a named reason: %s', (text, code, words) => {
     const { refusal } = describeStatement(text);
     expect(refusal).toMatchObject({ code, words });
     const last = words.split(' ').at(-1) ?? '';
@@ -197,7 +197,7 @@ describe('describeStatement', () => {
     ["DO 'BEGIN PERFORM ''a'', random(); END'", ['random']],
     ['DO $$ BEGIN PERFORM random(); END $$', ['random']],
     ["SELECT now(), gen_random_uuid(), 'now', random, t.current_date, txid_current(), now() - '1 d'::interval", []],
-  ])('finds what differs from run to run in %s', (text, words) => {
+  ])('detects nondeterminism in %s', (text, words) => {
     expect(describeStatement(text).unrepeatable.map(({ start, end }) => text.slice(start, end))).toEqual(words);
   });
 });
@@ -214,7 +214,7 @@ describe('describeDefinition', () => {
     ['CREATE TEMP TABLE t(a int)', 'temporary-table'],
     ['ALTER DEFAULT PRIVILEGES GRANT SELECT ON TABLES TO PUBLIC', 'role'],
     ["CREATE FUNCTION f() RETURNS void LANGUAGE sql AS 'SELECT pg_sleep(1)'", 'sleep'],
-  ])('refuses %s', (text, code) => {
+  ])('rejects %s', (text, code) => {
     expect(describeDefinition(text).refusal?.code).toEqual(code);
   });
 

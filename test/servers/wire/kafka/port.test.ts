@@ -21,7 +21,7 @@ const heartbeat = (correlationId: number) =>
   });
 
 describe('a connection', () => {
-  test('gets its replies in order, however TCP cuts the bytes', async () => {
+  test('gets its replies in order regardless of TCP fragmentation', async () => {
     const { client, received } = await scriptedPort();
     const app = await client();
     const bytes = Buffer.concat(Array.from({ length: 600 }, (_, at) => heartbeat(at)));
@@ -57,7 +57,7 @@ describe('a connection', () => {
     await vi.waitFor(() => expect([received.length, state.open]).toEqual([50, 0]));
   });
 
-  test('ends when its client has gone in the middle of a long poll', async () => {
+  test('closes when its client disconnects during a long poll', async () => {
     const { client, received, state } = await scriptedPort(never);
     const app = await client();
     app.write('Fetch', {});
@@ -66,7 +66,7 @@ describe('a connection', () => {
     await vi.waitFor(() => expect(state.open).toBe(0), 10_000);
   });
 
-  test('tells a newer client which ApiVersions to ask with', async () => {
+  test('tells a newer client which ApiVersions version to use', async () => {
     const { client, events } = await scriptedPort();
     const app = await client();
     app.socket.write(Buffer.from('0000000c001200630000000700000000', 'hex'));
@@ -79,7 +79,7 @@ describe('a connection', () => {
     expect(events).toEqual([]);
   });
 
-  test('ends alone after a bug', async () => {
+  test('is closed after an internal error, without affecting other connections', async () => {
     const error = new Error('a bug');
     const { client, events } = await scriptedPort(({ api }) => (api === 'Metadata' ? Promise.reject(error) : {}));
     const [one, other] = [await client(), await client()];
@@ -88,7 +88,7 @@ describe('a connection', () => {
   });
 });
 
-describe('the port refuses', () => {
+describe('the server rejects', () => {
   test.each([
     ['HTTP', Buffer.from('GET / HTTP/1.1\r\n\r\n'), refused({ reason: 'not-kafka' })],
     ['a negative size', sizeOf(-1), refused({ reason: 'broken-request', detail: 'a request cannot have -1 bytes' })],
@@ -103,7 +103,7 @@ describe('the port refuses', () => {
       Buffer.from('0000000b001d000100000001000161', 'hex'),
       refused({ reason: 'unsupported-request', api: 'DescribeAcls', version: 1 }, 'a'),
     ],
-  ])('%s, and goes on with other clients', async (_, bytes, event) => {
+  ])('%s, and keeps serving other clients', async (_, bytes, event) => {
     const { client, events, received } = await scriptedPort();
     const [broken, other] = [await client(), await client()];
     broken.socket.write(bytes);
@@ -140,7 +140,7 @@ describe('the port refuses', () => {
     expect(await (await client()).ask('Heartbeat', {})).not.toBeNull();
   });
 
-  test('a request for which the other connections leave no memory, until they end', async () => {
+  test('a request while other connections exhaust the memory limit, until they close', async () => {
     const { client, events, state } = await scriptedPort(undefined, { bufferedBytes: 1000 });
     const [slow, late] = [await client(), await client()];
     await slow.ask('Heartbeat', {});
@@ -155,7 +155,7 @@ describe('the port refuses', () => {
       expect(await app.ask('Heartbeat', { groupId: 'g'.repeat(900) })).not.toBeNull();
   });
 
-  test('to keep more replies than its memory allows for clients that do not read', async () => {
+  test('replies beyond its memory limit for clients that do not read', async () => {
     const reply = { responses: [{ partitions: [{ records: new Uint8Array(24 * 2 ** 20) }] }] };
     const { client, events, received } = await scriptedPort(() => reply, { bufferedBytes: 30 * 2 ** 20 });
     for (const app of [await client(), await client()]) {
@@ -166,7 +166,7 @@ describe('the port refuses', () => {
     expect(received.map(({ body }) => 'maxBytes' in body && body.maxBytes)).toEqual([2 ** 24, 2 ** 24]);
   });
 
-  test('a request that does not end, but not a client that is idle', async () => {
+  test('a request that never completes, but not an idle client', async () => {
     const { client, events } = await scriptedPort(undefined, { requestMilliseconds: 20 });
     const [idle, slow] = [await client(), await client()];
     await idle.ask('Heartbeat', {});

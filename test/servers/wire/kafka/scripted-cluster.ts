@@ -18,7 +18,7 @@ export const ordersId = 'AQAAAAAAAAAAAAAAAAAAAA';
 
 type Answer = (request: WireRequest) => AnyReply | Promise<AnyReply>;
 
-/** A port before a cluster that notes each request and answers as the test says. */
+/** A proxy in front of a mock cluster that records each request and returns scripted replies. */
 export async function scriptedPort(answer: Answer = () => ({}), limits: Partial<PortLimits> = {}) {
   const received: WireRequest[] = [];
   const events: PortEvent[] = [];

@@ -21,7 +21,7 @@ it.each([
   expect([on(false, sql), on(true, sql)].map((text) => text.replace('/* first */ ', ''))).toEqual([nothing, nothing]);
 });
 
-it.each(['CREATE ROLE anna', 'GRANT admins TO anna'])('%s is run only on a server of our own', (sql) => {
+it.each(['CREATE ROLE anna', 'GRANT admins TO anna'])('%s runs only on a server that inbox-sim started', (sql) => {
   expect(on(false, sql)).toBe(nothing);
   expect(on(true, sql)).toContain(sql);
 });
@@ -34,7 +34,7 @@ it.each([
   ['ALTER ROLE anna IN DATABASE shop SET search_path = a', 'ALTER DATABASE "ours" SET search_path = a'],
   ['CREATE SCHEMA shop AUTHORIZATION anna', 'CREATE SCHEMA shop '],
   ['CREATE SCHEMA IF NOT EXISTS AUTHORIZATION anna', 'CREATE SCHEMA IF NOT EXISTS anna'],
-])('%s is led to our database', (sql, confined) => {
+])('%s is redirected to our database', (sql, confined) => {
   expect(on(false, sql)).toBe(confined);
 });
 
@@ -58,7 +58,7 @@ it.each([
   'ALTER TABLE a OWNER TO anna',
   "EXECUTE format('CREATE ROLE %I PASSWORD %L', name, secret)",
   "EXECUTE 'GRANT ALL ON DATABASE ' || name || ' TO anna'",
-])('a DO block loses only %s', (sql) => {
+])('only %s is removed from a DO block', (sql) => {
   const block = (inner: string) => `DO $a$ BEGIN IF true THEN ${inner}; END IF; CREATE TABLE a (); END $a$`;
   expect([on(false, block(sql)), on(true, block(sql))]).toEqual([block(nothing), block(sql)]);
 });
@@ -72,7 +72,7 @@ it.each([
   expect(on(false, `DO $$ BEGIN ${sql}; END $$`)).toBe(`DO $$ BEGIN ${sql}; END $$`);
 });
 
-it('tells each rewrite, without its passwords', () => {
+it('reports each rewrite without passwords', () => {
   const told: string[] = [];
   const sql = `SELECT 1; CREATE USER anna /* app */\n PASSWORD 'secret'; ALTER TABLE a OWNER TO anna;
     DO 'BEGIN EXECUTE ''ALTER ROLE anna PASSWORD ''''secret''''''; END'`;

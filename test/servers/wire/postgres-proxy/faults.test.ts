@@ -19,11 +19,11 @@ const held = () => until(() => expect(bench.proxy.faults.heldCount()).toBe(1));
 const noSessions = () => until(() => expect(bench.proxy.sessions()).toBe(0));
 
 interface Form {
-  /** Is answered before the commit is sent, up to a line that begins with `upTo`. */
+  /** Sent before the commit. Its replies are read up to a line that begins with `upTo`. */
   readonly before?: { readonly sent: readonly Buffer[]; readonly upTo: string };
   readonly sent: readonly Buffer[];
   readonly reply: readonly string[];
-  /** What comes before the error of a commit that fails, as it does for a deferred constraint. */
+  /** The replies that precede a failed commit's error, as with a deferred constraint. */
   readonly beforeError: readonly string[];
 }
 
@@ -78,14 +78,14 @@ withSlowRows(describe, { except: ['a Query alone', 'END as an Execute'] }).each(
       expect(await outcome()).toEqual({ story: ['fault, not committed'], rows: [] });
     });
 
-    it('lasts if the reply is lost, and the client gets no part of it', async () => {
+    it('stays committed if the reply is lost, and the client receives no part of the reply', async () => {
       const client = await commit({ kind: 'lost-reply' });
       await Promise.all([client.closed, noSessions()]);
       expect(client.lines).toEqual([]);
       expect(await outcome()).toEqual({ story: ['committed', 'fault, committed'], rows: ['1'] });
     });
 
-    it('is rolled back by an error, and the session goes on', async () => {
+    it('is rolled back by an error, and the session stays usable', async () => {
       const client = await commit({ kind: 'error', code: '40001' });
       expect(await client.take()).toEqual([...beforeError, 'E 40001', 'Z I']);
       expect(await outcome()).toEqual({ story: ['fault, not committed'], rows: [] });
@@ -146,7 +146,7 @@ describe('a held commit', () => {
 });
 
 describe('a rule', () => {
-  it('passes over commits that write nothing, other tables and what `picks` declines', async () => {
+  it('skips commits that write nothing, write other tables, or do not match `picks`', async () => {
     const asked: unknown[] = [];
     arm(
       { kind: 'error', code: '53100' },
@@ -175,14 +175,14 @@ describe('a rule', () => {
     ]);
   });
 
-  it('lets no later commit of a pipeline happen after a lost reply', async () => {
+  it('prevents later commits in a pipeline after a lost reply', async () => {
     arm({ kind: 'lost-reply' });
     const client = (await bench.raw()).send(execute(insert), sync, execute('INSERT INTO payments VALUES (2)'), sync);
     await Promise.all([client.closed, noSessions()]);
     expect([bench.commits(), await bench.rows('payments')]).toEqual([[['insert payments 1']], ['1']]);
   });
 
-  it('tells if the server has refused the commit after its release', async () => {
+  it('reports when the server rejects the commit after its release', async () => {
     const [first, second] = [await bench.client(), await bench.client()];
     const skewed = 'BEGIN ISOLATION LEVEL SERIALIZABLE; INSERT INTO notes SELECT count(*) FROM notes';
     await first.query(skewed);

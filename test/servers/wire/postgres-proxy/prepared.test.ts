@@ -15,7 +15,7 @@ const prepare = (name: string, id = 1) => `BEGIN; ${insert(id)}; PREPARE TRANSAC
 const arm = (fault: CommitRule['fault']) => bench.proxy.faults.arm({ operation: 'commit', fault });
 
 describe('a prepared transaction', () => {
-  it('is no commit if it is rolled back, and takes no fault', async () => {
+  it('does not count as a commit or trigger a fault if it is rolled back', async () => {
     const client = await bench.client();
     arm({ kind: 'lost-reply' });
     await client.query(prepare('a'));
@@ -23,7 +23,7 @@ describe('a prepared transaction', () => {
     expect([bench.story(), await bench.rows('payments')]).toEqual([[], []]);
   });
 
-  it('is a commit at its COMMIT PREPARED, in any session', async () => {
+  it('counts as a commit at COMMIT PREPARED, in any session', async () => {
     const [first, second] = [await bench.client(), await bench.client()];
     await first.query(`BEGIN; ${insert(3)}; COMMIT; ${prepare('a')}; ${prepare('b', 2)}`);
     await expect(first.query(prepare('b', 4))).rejects.toMatchObject({ code: '42710' });
@@ -39,7 +39,7 @@ describe('a prepared transaction', () => {
     expect(bench.commits()).toEqual([['insert payments 1|a']]);
   });
 
-  it('is not what a text in a row speaks of', async () => {
+  it('is not inferred from text in a row', async () => {
     await (await bench.client()).query("INSERT INTO payments VALUES (1, 'PREPARE TRANSACTION ''a''')");
     expect(bench.story()).toEqual(['committed']);
   });
@@ -68,7 +68,7 @@ describe.each([
     expect([bench.story(), await bench.rows('payments')]).toEqual([['fault, not committed', 'committed'], ['1|a']]);
   });
 
-  it('lasts if the reply is lost', async () => {
+  it('stays committed if the reply is lost', async () => {
     const client = await commit({ kind: 'lost-reply' });
     await client.closed;
     expect([client.lines, bench.story()]).toEqual([[], ['committed', 'fault, committed']]);
@@ -87,7 +87,7 @@ describe.each([
   });
 });
 
-describe('a prepared transaction that is left', () => {
+describe('an abandoned prepared transaction', () => {
   const left = "BEGIN; CREATE TABLE t (); PREPARE TRANSACTION 'it''s left'";
   const exists = async (name: string) =>
     (await (await ownServer()).ask(`SELECT 1 FROM pg_database WHERE datname = '${name}'`)).length > 0;
@@ -101,7 +101,7 @@ describe('a prepared transaction that is left', () => {
     expect(await exists(name)).toBe(false);
   });
 
-  it('does not keep the database of a killed run either', async () => {
+  it('does not prevent dropping the database of a killed run', async () => {
     const [server, name] = [await ownServer(), `inbox_sim_${'a'.repeat(24)}_1`];
     await server.ask(`CREATE DATABASE ${name}`);
     await server.ask(left, name);

@@ -28,15 +28,15 @@ export const flush = encodeMessage('H');
 export const execute = (sql: string) =>
   Buffer.concat([text('P', `\0${sql}\0\0\0`), text('B', '\0'.repeat(8)), text('E', '\0'.repeat(5))]);
 
-/** A client that sends bytes, and keeps a line for each message that it gets. */
+/** A raw client that logs one line per received message. */
 export class RawClient {
   readonly socket: Socket;
   readonly closed: Promise<void>;
-  /** The types of the messages that get no line. */
+  /** Message types that are not logged. */
   unlisted = '12ST';
   key: Buffer = Buffer.alloc(0);
   lines: string[] = [];
-  /** The fields of each error that say what it is. */
+  /** The identifying fields of each error. */
   readonly errors: (string | undefined)[][] = [];
 
   constructor(port: number) {
@@ -49,7 +49,7 @@ export class RawClient {
     return this;
   }
 
-  /** Takes the lines, once one begins with `last`. */
+  /** Waits for a line that begins with `last`, and then consumes the logged lines. */
   async take(last = 'Z'): Promise<string[]> {
     await until(() => expect(this.lines.filter((line) => line.startsWith(last))).not.toEqual([]));
     return this.lines.splice(0, this.lines.findIndex((line) => line.startsWith(last)) + 1);

@@ -1,4 +1,4 @@
-// Each injected error is compared with the one that the server sends when the trouble is real.
+// Each injected error is compared with the error that the server sends for a real failure.
 
 import pg from 'pg';
 import { describe, expect, it } from 'vitest';
@@ -51,7 +51,7 @@ withSlowRows(describe, { except: ['a Query'] }).each([
   ['the second statement of a Query', [query(`UPDATE notes SET id = 2; ${insert}`)]],
   ['the second statement of a pipeline', [execute('UPDATE notes SET id = 2'), execute(insert), sync]],
 ])('without a transaction block, %s', (_name, sent) => {
-  it.each(['read committed', 'repeatable read'])('is cancelled as by a server under %s', async (isolation) => {
+  it.each(['read committed', 'repeatable read'])('is canceled as on a real server under %s', async (isolation) => {
     const client = await clientAt(isolation);
     const real = await provoked(client, insert, sent, `SELECT pg_cancel_backend(${client.key.readInt32BE()})`);
     arm('passing');
@@ -59,7 +59,7 @@ withSlowRows(describe, { except: ['a Query'] }).each([
     expect([codes(), bench.commits(), await bench.rows('notes')]).toEqual([['57014'], [], ['1']]);
   });
 
-  it.each(['read committed', 'serializable'])('meets a full disk in an outage under %s', async (isolation) => {
+  it.each(['read committed', 'serializable'])('gets a disk-full error during an outage under %s', async (isolation) => {
     arm('lasting');
     const lines = await (await clientAt(isolation)).send(...sent).take();
     expect(lines.slice(-2)).toEqual(['E 53100', 'Z I']);
@@ -77,7 +77,7 @@ it.each([
   expect(await (await bench.raw()).send(...sent).take()).toEqual([...lines, 'Z I']);
 });
 
-it('an UPDATE alone meets a concurrent one under REPEATABLE READ', async () => {
+it('a standalone UPDATE conflicts with a concurrent update under REPEATABLE READ', async () => {
   const [client, sent] = [await clientAt('repeatable read'), [execute('UPDATE notes SET id = 2'), sync]];
   const real = await provoked(client, 'UPDATE notes SET id = 3', sent, 'COMMIT');
   arm('passing');
@@ -87,7 +87,7 @@ it('an UPDATE alone meets a concurrent one under REPEATABLE READ', async () => {
 
 const skewed = 'INSERT INTO notes SELECT count(*) FROM notes';
 
-/** Without the proxy, whose gate would meet the conflict a moment before the commit does. */
+/** Bypasses the proxy, whose commit gate would hit the conflict just before the commit does. */
 async function serializationFailure(): Promise<unknown> {
   const { connectionString } = bench.database.upstream.address;
   const [first, second] = [new pg.Client({ connectionString }), new pg.Client({ connectionString })];
@@ -117,7 +117,7 @@ withSlowRows(describe, { except: ['read committed'] }).each([
   ['passing', 'read committed'],
   ['passing', 'repeatable read'],
   ['lasting', 'serializable'],
-] as const)('a %s trouble under %s ends the session', (trouble, isolation) => {
+] as const)('a %s failure under %s terminates the session', (trouble, isolation) => {
   it.each([
     ['at COMMIT', [query(`BEGIN; ${insert}`)], 'Z', [query('COMMIT')], []],
     ['at a Sync after a Flush', [execute(insert), flush], 'C', [sync], []],

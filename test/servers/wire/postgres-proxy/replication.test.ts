@@ -52,7 +52,7 @@ async function stream(options = '') {
   return relay;
 }
 
-describe('the name of a slot', () => {
+describe('a replication slot name', () => {
   it('is the same in commands, functions, views and errors', async () => {
     const client = await replicator();
     const command = 'CREATE_REPLICATION_SLOT "relay" LOGICAL pgoutput';
@@ -71,7 +71,7 @@ describe('the name of a slot', () => {
     await expect((await replicator()).query(`DROP_REPLICATION_SLOT ${name}`)).rejects.toThrow('at most 56 characters');
   });
 
-  it('is free in each copy of a template, whose setup creates it, and goes with the database', async () => {
+  it('is available in each clone of a template whose setup creates it, and is dropped with the database', async () => {
     const template = await bench.databases().create(null);
     const text = `${schema}; SELECT pg_create_logical_replication_slot('relay', 'test_decoding'); INSERT INTO outbox VALUES (7)`;
     await template.runFiles([{ path: 'a.sql', text }]);
@@ -90,7 +90,7 @@ describe('the name of a slot', () => {
   });
 });
 
-it('calls the database by the name of the login for Debezium alone, whose snapshot would be empty', async () => {
+it("reports the login's database name only to Debezium, whose snapshot would otherwise be empty", async () => {
   const text = 'SELECT current_catalog, current_database() AS current_database, $$current_catalog$$';
   const debezium = await bench.client({ application_name: 'Debezium General' });
   expect((await debezium.query({ text, rowMode: 'array' })).rows).toEqual([['shop', 'shop', 'current_catalog']]);
@@ -127,7 +127,7 @@ describe('a stream', () => {
   it.each([
     ['pgoutput', pgoutput('everything'), /^B.+,R.+outbox.+,I.+,C[^,]+$/s],
     ['test_decoding', '', /^BEGIN \d+,table public.outbox: INSERT: id\[integer\]:1,COMMIT \d+$/],
-  ])('of %s shows nothing of the gate', async (plugin, options, expected) => {
+  ])("of %s does not expose the proxy's commit gate", async (plugin, options, expected) => {
     await create(plugin);
     const relay = await stream(options);
     await ask('INSERT INTO outbox VALUES (1)');
@@ -150,7 +150,7 @@ const outcomeOf = (reply: Promise<unknown>) =>
     (error) => error.code ?? 'cut',
   );
 
-/** Each reads the slot, and returns what confirms all that it has got. */
+/** Each reader reads the slot, and returns a way to confirm everything that it received. */
 const readers = {
   'a status update': async () => {
     const relay = await stream();
@@ -177,7 +177,7 @@ describe.each(Object.entries(readers))('%s', (_name, read) => {
     [{ kind: 'lost-request' }, 'cut', 3],
     [{ kind: 'error', code: '' }, '57P01', 3],
     [{ kind: 'lost-reply' }, 'cut', 0],
-  ] as const)('meets %j', async (fault, outcome, left) => {
+  ] as const)('is hit by the fault %j', async (fault, outcome, left) => {
     expect(await (await confirmWith(fault)).reply).toBe(outcome);
     expect(confirms()).toBe(left > 0 ? 0 : 1);
     sql = await bench.client();

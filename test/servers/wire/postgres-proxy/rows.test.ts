@@ -19,7 +19,7 @@ const bench = useProxy(
 const add = (id: number) => `INSERT INTO items VALUES (${id})`;
 const added = (...ids: number[]) => ids.map((id) => `insert items ${id}|`);
 
-describe('the rows of commits', () => {
+describe('the captured rows of a commit', () => {
   it.each<[string, string[], string[][]]>([
     [
       'each kind of change, with cascades',
@@ -147,7 +147,7 @@ describe('the rows of commits', () => {
     expect(bench.commits()).toEqual([['insert items 1|éя']]);
   });
 
-  it('are cut at the limits, and the commit is whole', { tags: 'slow' }, async () => {
+  it('are truncated at the limits without affecting the commit', { tags: 'slow' }, async () => {
     const client = await bench.client();
     await client.query(`INSERT INTO items VALUES (0, repeat('a', ${reportLimits.rowBytes}))`);
     await client.query(`INSERT INTO items SELECT generate_series(1, ${reportLimits.rows + 1})`);

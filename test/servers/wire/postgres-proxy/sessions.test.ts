@@ -18,7 +18,7 @@ async function waitsForLock(count: number): Promise<void> {
 }
 
 describe('the login', () => {
-  it("leads any name to the one database, with the client's other parameters", async () => {
+  it("routes any database name to the single database, and keeps the client's other parameters", async () => {
     const client = await bench.client({
       database: 'postgres',
       password: 'any',
@@ -47,19 +47,19 @@ describe('the login', () => {
     ['HTTP', Buffer.from('GET / HTTP/1.1\r\n\r\n'), 'E 08P01', 'not-postgres'],
     ['protocol 2', code(0x20000), 'E 0A000', 'not-postgres'],
     ['a name without a value', code(0x30000, Buffer.from('user')), 'E 08P01', 'broken-message'],
-  ])('refuses %s', async (_name, bytes, line, reason) => {
+  ])('rejects %s', async (_name, bytes, line, reason) => {
     const client = connect().send(bytes);
     await client.closed;
     expect([client.lines, bench.story()]).toEqual([[line], [`refused ${reason}`]]);
   });
 
-  it("refuses to create a slot on the user's server", async () => {
+  it("rejects slot creation on the user's server", async () => {
     const created = (await bench.client()).query("SELECT pg_create_logical_replication_slot('relay', 'pgoutput')");
     await expect(created).rejects.toThrow('only on its own temporary server');
     expect(bench.story()).toEqual(['refused replication']);
   });
 
-  it('refuses a connection past the limit', async () => {
+  it('rejects a connection above the limit', async () => {
     await Promise.all([1, 2, 3, 4, 5].map(() => bench.client()));
     await expect(bench.client()).rejects.toMatchObject({ code: '53300' });
   });
@@ -71,13 +71,13 @@ describe('a session', () => {
     ['a negative length', Buffer.from('Q\xff\xff\xff\xff', 'latin1'), 'E 08P01'],
     ['a text without an end', text('Q', 'SELECT 1'), 'E 08P01'],
     ['too many bytes', Buffer.from('Q\x7f\0\0\0', 'latin1'), 'E 54000'],
-  ])('ends alone after a message with %s', async (_name, bytes, line) => {
+  ])('is closed after a message with %s, without affecting other sessions', async (_name, bytes, line) => {
     const [client, other] = [await bench.raw(), await bench.raw()];
     await client.send(bytes).closed;
     expect([client.lines, await other.send(query('SELECT')).take()]).toEqual([[line], ['D', 'C SELECT 1', 'Z I']]);
   });
 
-  it("passes notices, notifications and the server's errors on", async () => {
+  it('forwards notices, notifications and server errors', async () => {
     const [listener, client] = [await bench.raw(), await bench.raw()];
     await listener.send(query('LISTEN news')).take();
     const sql = "INSERT INTO items VALUES (1); NOTIFY news; DO 'BEGIN RAISE INFO ''a''; END'";
@@ -87,7 +87,7 @@ describe('a session', () => {
     expect(bench.story()).toEqual(['committed', 'tables-changed', 'error 23505']);
   });
 
-  it('reads no more from the server than its client takes', async () => {
+  it('applies backpressure to the server when its client reads slowly', async () => {
     const [client, other] = [await bench.client(), await bench.client()];
     client.connection.stream.pause();
     const result = client.query("SELECT repeat('a', 100000) FROM generate_series(1, 300)");
@@ -97,7 +97,7 @@ describe('a session', () => {
     expect((await result).rowCount).toBe(300);
   });
 
-  it('is cancelled only with its key', async () => {
+  it('is canceled only with its cancel key', async () => {
     const [holder, client] = [await bench.raw(), await bench.raw()];
     await holder.send(query('SELECT pg_advisory_lock(1)')).take();
     client.send(query('SELECT pg_advisory_lock(1)'));
@@ -119,14 +119,14 @@ describe('a session', () => {
     expect(bench.story()).toEqual(['committed']);
   });
 
-  it('finishes the last statement of a client that has said goodbye', async () => {
+  it('finishes the last statement of a client that sent Terminate', async () => {
     const client = await bench.raw();
     client.socket.end(Buffer.concat([query('INSERT INTO items VALUES (1)'), encodeMessage('X')]));
     await until(() => expect(bench.proxy.sessions()).toBe(0));
     expect(bench.commits()).toEqual([['insert items 1']]);
   });
 
-  it('gets the last words of a server that ends it, and the proxy goes on', async () => {
+  it("receives the server's final error when terminated, and the proxy keeps running", async () => {
     const client = await bench.raw();
     await Promise.all([bench.database.endSessions(), client.closed]);
     expect(client.lines).toEqual(['E 57P01']);
@@ -148,7 +148,7 @@ describe('a session', () => {
   });
 });
 
-it('a closed proxy has no port and no session, whatever it held', async () => {
+it('closing the proxy releases its port and all sessions, including held ones', async () => {
   bench.proxy.faults.arm({ operation: 'commit', fault: { kind: 'delay', milliseconds: null } });
   const clients = [connect(), await bench.raw(), (await bench.raw()).send(query('INSERT INTO items VALUES (1)'))];
   await until(() => expect(bench.proxy.faults.heldCount()).toBe(1));

@@ -1,4 +1,4 @@
-// A statement that the proxy lets fail is compared with one that fails on the server.
+// Compares a statement failure injected by the proxy with a real failure on the server.
 
 import { describe, expect, it } from 'vitest';
 import { serverErrors } from '../../../../src/servers/wire/postgres-proxy/real-errors.js';
@@ -45,7 +45,7 @@ withSlowRows(describe, { except: ['a pipeline'] }).each([
     expect(await client.send(query('COMMIT')).take()).toEqual(['C ROLLBACK', 'Z I']);
   });
 
-  it('a deadlock is the real one', async () => {
+  it('an injected deadlock matches a real one', async () => {
     const [client, other] = [await bench.raw(), await bench.client()];
     await other.query(`BEGIN; ${update(2)}`);
     await client.send(query(`BEGIN; ${update(1)}`)).take();
@@ -78,7 +78,7 @@ it('a text with NUL gets the error that is injected for a text', async () => {
   await expect(client.query('SELECT $1::text', ['a\0'])).rejects.toMatchObject({ code, message });
 });
 
-it('the watcher sees what each statement is, where it stands, and its values', async () => {
+it("the watcher receives each statement's type, position and values", async () => {
   const seen: Statement[] = [];
   bench.watcher.statement = (each) => {
     seen.push(each);
@@ -104,7 +104,7 @@ it('the watcher sees what each statement is, where it stands, and its values', a
   );
 });
 
-it('a server that goes away ends idle sessions, and refuses logins until it is back', async () => {
+it('a server outage terminates idle sessions and rejects logins until it ends', async () => {
   const idle = await bench.raw();
   const comeBack = bench.proxy.startOutage();
   await idle.closed;

@@ -190,7 +190,10 @@ const cases: Record<string, Buffer[]> = {
   ],
 };
 
-/** Each with its parameters. `$user`, `$database` and `$pid` stand for those of the connection. */
+/**
+ * Each statement is listed with its parameters. `$user`, `$database` and `$pid` are placeholders for the connection's
+ * values.
+ */
 const nameQueries: [text: string, ...parameters: string[]][] = [
   ['SELECT current_user, session_user, current_role, USER, current_catalog, current_database(), pg_backend_pid()'],
   [

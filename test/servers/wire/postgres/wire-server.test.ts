@@ -80,12 +80,12 @@ describe('startup', () => {
     ['malformed options', () => greeting({ options: '-c' }), '42601'],
     ['protocol 2', () => [startup({}, 2 << 16)], '0A000'],
     ['HTTP', () => [Buffer.from('GET / HTTP/1.1\r\n\r\n')], '08P01'],
-  ])('refuses %s', async (_name, messages, error) => {
+  ])('rejects %s', async (_name, messages, error) => {
     const client = open().send(...messages());
     expect((await client.replies()).at(-1)).toBe(`E FATAL ${error}`);
   });
 
-  it('limits the connections, and frees the place of a closed one', async () => {
+  it('limits the number of connections, and frees a slot when one closes', async () => {
     const [first] = await Promise.all(Array.from({ length: wireLimits.connections }, () => login()));
     const extra = open().send(...greeting());
     expect((await extra.replies()).at(-1)).toBe(`E FATAL 53300 ${hints.connections}`);
@@ -124,12 +124,12 @@ describe('a connection', () => {
     ['an unknown message', message('?'), ['E FATAL 08P01']],
     ['a negative length', header(-1), ['E FATAL 08P01']],
     ['a long message by its header', header(wireLimits.messageBytes + 5), [`E FATAL 54000 ${hints.messageSize}`]],
-  ])('refuses %s', async (_name, sent, expected) => {
+  ])('rejects %s', async (_name, sent, expected) => {
     expect(await (await login()).send(sent, terminate).replies()).toEqual(expected);
     expect(calls).toEqual(['close']);
   });
 
-  it('accepts a message of the greatest size', async () => {
+  it('accepts a message of the maximum size', async () => {
     const longest = message('d', Buffer.alloc(wireLimits.messageBytes));
     expect(await (await login()).send(longest, sync, terminate).replies()).toEqual(['Z I']);
   });

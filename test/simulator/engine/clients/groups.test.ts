@@ -129,7 +129,7 @@ describe('a restart after a crash', () => {
   });
 });
 
-test('a zombie writes to the database, and its commit is refused', async () => {
+test('a zombie writes to the database, and its commit is rejected', async () => {
   const steps = `  - publisher: {produce: e1}
   - advance: 6s
   - run: {process: c1, until: commit}
@@ -186,7 +186,7 @@ test('a commit while others rejoin is accepted, and the member that missed it re
   ]);
 });
 
-test('a rebalance without a busy member ends when its client gives up, and its commit is refused', async () => {
+test('a rebalance without a busy member ends when its client gives up, and its commit is rejected', async () => {
   const steps = `  - publisher: {produce: e1}
   - advance: 6s
   - run: {process: c1, until: commit-offset}

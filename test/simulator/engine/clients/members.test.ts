@@ -140,7 +140,7 @@ test('only the last state that a group has at one instant is printed', async () 
   ]);
 });
 
-test('a seek that the client refuses is a skipped step', async () => {
+test('a seek that the client rejects is a skipped step', async () => {
   const run = await play(server, members('  - C2: {seek: {partition: 0, offset: 0}}'));
   expect(groupLines(run)).toContain('skipped refused');
   expect(run.verdict).toBe('inconclusive');
@@ -196,7 +196,7 @@ end: {assignment: {g: {C1: [0]}}}`,
   expect(run.verdict).toBe('as-announced');
 });
 
-test('a member whose LeaveGroup is refused leaves anyway, and the group notices at its session timeout', async () => {
+test('a member whose LeaveGroup is rejected leaves anyway, and the group notices at its session timeout', async () => {
   const steps = `  - C1: leave
     fault: {error: NOT_COORDINATOR}
   - C1: {commit-offset: {partition: 0, offset: 1}}

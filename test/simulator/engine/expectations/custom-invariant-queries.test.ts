@@ -24,7 +24,7 @@ test.each([
   ['COMMIT', 'no-query', undefined],
   ["SET work_mem = '8MB'", 'no-query', undefined],
   ['SELECT nope', 'postgres', 'column "nope" does not exist'],
-])('%s is refused, and nothing has changed', async (sql, kind, message) => {
+])('%s is rejected, and nothing has changed', async (sql, kind, message) => {
   const problem = message === undefined ? { kind } : { kind, message };
   await expect(ask(sql)).rejects.toMatchObject({ subject: 'invariants: own', line: 7, problem });
   expect((await ask('SELECT last_value, is_called, id FROM ids, notes')).rows).toEqual([['1', 'f', '1']]);

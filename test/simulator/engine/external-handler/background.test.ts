@@ -1,4 +1,4 @@
-// What an own program sends beside its handler takes no fault and changes no verdict.
+// An external handler's background queries get no faults and do not affect the verdict.
 
 import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { present } from '../../../../src/common/base/assert.js';
@@ -72,7 +72,7 @@ const programs = {
   'a clean-up of the inbox': () => polling(['BEGIN', "DELETE FROM inbox WHERE event_id = 'old'", 'COMMIT']),
 };
 
-test.each(Object.entries(programs))('%s leaves the run as it is', async (_, program) => {
+test.each(Object.entries(programs))('%s does not affect the run', async (_, program) => {
   const steps = [
     'run: p, fault: {commit: lost-reply}',
     send,
@@ -117,7 +117,7 @@ test('a fault at commit finds a transaction that wrote through a query', async (
   expect(operationLines(run.trace).find((line) => line.startsWith('commit '))).toBe('commit crashed/nothing');
 });
 
-test('a refusal at the start advises to turn off migrations', async () => {
+test('a statement rejected at startup produces a hint to disable migrations', async () => {
   const refused = await playOwn(['run: p'], starting(inOrder(["SET ROLE 'app'"]))).catch((error) => error);
   expect(refusalSentence(refused, wordings.en)).toMatchInlineSnapshot(
     `"p sent SET ROLE, which inbox-sim does not run, even with --postgres: roles and privileges are not simulated. The program sent this before it handled a record, as migration tools do. The scenario has already created the tables, so turn off Flyway, Liquibase or any other migration at the start."`,

@@ -84,7 +84,7 @@ describe('a correct program with a busy pool behaves like the inbox variant', ()
   });
 });
 
-test("drops a wrong variant's schema, expectations and narration, and starts only for a record", async () => {
+test("ignores a buggy variant's schema, expectations and narration, and starts only when a record arrives", async () => {
   const text = world('restart: p', 'run: p, say: Wrong, expect: {outcome: unknown}');
   const run = await playOwn(text.replace('program: history', '$&, variant: no-inbox'));
   expect([run.verdict, run.starts, stores(run)]).toEqual([
@@ -120,7 +120,7 @@ test('a program may retry BEGIN and commit after a duplicate', async () => {
 const violated = ({ invariants }: Run) =>
   invariants.flatMap(({ name, verdict }) => (verdict === 'violated' ? name : []));
 
-test('a COMMIT after the answer runs, but too late for an honest outcome', async () => {
+test("a COMMIT sent after the handler's response runs, but too late for honest-outcome", async () => {
   const run = await playOwn(world('run: p'), async (record, { query }) => {
     await query('BEGIN');
     await tryInbox(query, record);
@@ -188,7 +188,7 @@ test.each<[string, FakeHandler]>([
   ]);
 });
 
-test('a refusal reaches the program with a hint, and stops the run even if the program ignores it', async () => {
+test('a rejection reaches the handler with a hint, and stops the run even if the handler ignores it', async () => {
   const seen: string[] = [];
   const run = playOwn(world('run: p'), async (record, context) => {
     await context.query('SELECT pg_advisory_lock(1)').catch(({ message }) => seen.push(message, ...context.log));
@@ -231,7 +231,7 @@ test.each([
   expect(violated(run)).toEqual(['repository-contract']);
 });
 
-test('a program that retries a failed commit and finds its marker may answer applied', async () => {
+test('a handler that retries a failed commit and finds its inbox row may respond with applied', async () => {
   const run = await playOwn(world('run: p, fault: {commit: lost-reply}'), async (record, context) => {
     await inboxHandler(record, context).catch(() => inboxHandler(record, context));
     return 'applied';

@@ -141,7 +141,7 @@ describe('a statement in flight', () => {
     expect(finalStores(run)['db.notes']).toEqual(rows);
   });
 
-  test('is judged by its final result, but a send by what is known right after sending', async () => {
+  test('is checked against its final result, but a send against what is known right after sending', async () => {
     const run = await play(
       server,
       actorWorld(`  - A: SELECT 1
@@ -218,7 +218,7 @@ describe('a scripted operation', () => {
     '{sql: lost-reply}',
     '{sql: {kind: lost-reply}}',
     '{sql: [{kind: lost-reply}]}',
-  ])('takes its fault as %s', async (fault) => {
+  ])('accepts a fault specified as %s', async (fault) => {
     const run = await play(server, actorWorld(`  - A: SELECT 1\n    fault: ${fault}`));
     expect(actions(run.trace)).toEqual(['A sql no-reply/done 08006']);
   });

@@ -110,7 +110,7 @@ describe('a frozen participant', () => {
     ]);
   });
 
-  test('that never thaws has its step judged by what it has seen', async () => {
+  test('that is never unfrozen has its step checked against what it saw', async () => {
     const { lines, unmet: missed } = await summaryOf(
       actorWorld(`${insert('late-reply').replace('count: 1', 'client: waiting')}  - say: over`),
     );

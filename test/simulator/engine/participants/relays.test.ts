@@ -17,7 +17,7 @@ function waiting(count: number): string {
   return Array.from({ length: count }, (_, index) => row(index + 1)).join(', ');
 }
 
-/** A relay `r` on an outbox, configured by `knobs`. `rest` adds other participants. */
+/** An outbox relay `r` with the given options. `rest` adds other participants. */
 function world(programOptions: string, steps: string, { rows = 2, rest = '' } = {}): string {
   return `id: small
 title: small

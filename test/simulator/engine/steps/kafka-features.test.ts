@@ -74,7 +74,7 @@ test.each(calls)('every fault hits %s', async (name, before, call, without, done
 test.each([
   ['crash-before', 0],
   ['crash-after', 1],
-])('%s hits begin-transaction, of which the broker learns nothing', async (fault, begun) => {
+])('%s hits begin-transaction, which sends nothing to the broker', async (fault, begun) => {
   expect(possibleFaults('begin-transaction')).toEqual(['crash-before', 'crash-after']);
   const { trace, world } = await passes(['T: init-transactions', `{T: begin-transaction, fault: ${fault}}`]);
   expect(operationLines(trace).at(-1)).toBe('begin-transaction crashed/nothing');
@@ -105,7 +105,7 @@ test.each([
   await passes([...started, ...steps, 'advance: 1s', `check: {log: {out: {0: ${log}}}}`]);
 });
 
-test('a record that the producer has given up cannot slip into the next transaction', async () => {
+test('a record that the producer abandoned cannot leak into the next transaction', async () => {
   const { trace } = await passes([
     ...[...started, queued, '{T: {ack: q}, fault: {delay: 1s}}', 'T: {nack: q}', 'T: abort-transaction'],
     ...['T: begin-transaction', 'advance: 1s', 'T: {produce: c}'],
@@ -135,7 +135,7 @@ test('the late commit of a crashed producer cannot end the transaction of its su
   expect(operationLines(trace).at(-1)).toMatch(/^commit-transaction crashed\/refused \w+ late$/);
 });
 
-test('the coordinator aborts a transaction after its timeout, and readers go on', async () => {
+test('the coordinator aborts a transaction after its timeout, and consumers resume', async () => {
   const { trace } = await passes([
     ...opened,
     'T: {send-offsets: 1}',
@@ -158,7 +158,7 @@ test('the coordinator aborts a transaction after its timeout, and readers go on'
   });
 });
 
-test('the end of an empty transaction sends nothing, and is no place for a fault', async () => {
+test('ending an empty transaction sends nothing, so no fault can be injected there', async () => {
   const { trace } = await passes([
     'T: init-transactions',
     'T: begin-transaction',
@@ -174,7 +174,7 @@ test('the end of an empty transaction sends nothing, and is no place for a fault
   ]);
 });
 
-test('a call that the client refuses is an operation, which a step must expect', async () => {
+test('a call that the client rejects is an operation, which a step must expect', async () => {
   const run = await play(server, scenario(['T: begin-transaction', '{B: {pause: {topic: wide, partition: 1}}}']));
   expect(eventsOf(run.trace, 'operation').map((event) => [operationLine(event), event.error?.producerState])).toEqual([
     ['begin-transaction not-sent/nothing IllegalStateException', 'uninitialized'],

@@ -127,7 +127,7 @@ describe('produce', () => {
     expect(unmet).toEqual([]);
   });
 
-  test('is refused by the producer if the topic has no such partition', async () => {
+  test('is rejected by the producer if the topic has no such partition', async () => {
     const { actions, end, unmet } = await played(`
   - A: {produce: {topic: t, partition: "\${cursor}7", value: v}}
     expect: {error: UNKNOWN_TOPIC_OR_PARTITION, client: not-sent, server: nothing}
@@ -210,7 +210,7 @@ describe('an idempotent producer', () => {
     ]);
   });
 
-  test('continues after an overtaken request is refused', async () => {
+  test('continues after an overtaken request is rejected', async () => {
     const { actions } = await played(`
   - A: {produce: e1}
   - A: {produce: e1}
@@ -243,7 +243,7 @@ describe('an idempotent producer', () => {
     ]);
   });
 
-  test('continues after the broker refuses a request', async () => {
+  test('continues after the broker rejects a request', async () => {
     const { actions } = await played(`
   - A: {produce: e1}
   - broker: {refuse: {event: e2, error: MESSAGE_TOO_LARGE}}
@@ -377,7 +377,7 @@ describe('enqueue', () => {
     expect(end).toEqual({ 't-0': ['0 k {"event_id":"e1"}'] });
   });
 
-  test('is given up: the client gets the error, and the broker gets nothing', async () => {
+  test('is abandoned: the client gets the error, and the broker receives nothing', async () => {
     const { actions, end, unmet } = await played(
       `${two}  - W: {nack: first}\n  - W: {nack: {record: second, error: MESSAGE_TOO_LARGE}}\n    expect: {error: MESSAGE_TOO_LARGE}`,
       plain,
@@ -416,7 +416,7 @@ describe('enqueue', () => {
     expect(actions).toEqual([0, 1, 2].map((offset) => `W produce ok/done t-0@${offset} e1-${offset + 1}`));
   });
 
-  test('is refused if the topic has no such partition', async () => {
+  test('is rejected if the topic has no such partition', async () => {
     const { actions } = await played(
       '  - A: {enqueue: {topic: t, partition: "${cursor}7", value: v}}\n    as: first\n  - A: {ack: first}',
     );
@@ -521,7 +521,7 @@ describe('commit-offset', () => {
     ['{offset: "-1${cursor}", partition: 0}', 'A commit-offset not-sent/nothing IllegalArgumentException'],
     ['{offset: 1, partition: "${cursor}7"}', 'A commit-offset error/refused UNKNOWN_TOPIC_OR_PARTITION'],
     ['{offset: "-1${cursor}", partition: 0, async: true}', 'A commit-offset not-sent/nothing IllegalArgumentException'],
-  ])('%s is refused', async (written, line) => {
+  ])('%s is rejected', async (written, line) => {
     const { actions, end } = await played(`  - A: {commit-offset: ${written}}`);
     expect([actions, end]).toEqual([[line], {}]);
   });
@@ -619,13 +619,13 @@ describe('seek', () => {
   test.each([
     ['{partition: 0, offset: "-1${cursor}"}', 'skipped: refused IllegalArgumentException'],
     ['{partition: 0, offset: "${nothing}"}', 'skipped: no-value ${nothing}'],
-  ])('%s is refused', async (written, line) => {
+  ])('%s is rejected', async (written, line) => {
     const { run, actions } = await played(`  - A: {seek: ${written}}`);
     expect(actions).toEqual([line]);
     expect(run.verdict).toBe('inconclusive');
   });
 
-  test('on a partition that is not assigned to the member is refused', async () => {
+  test('on a partition that is not assigned to the member is rejected', async () => {
     const { actions } = await played('  - M: {seek: {partition: 0, offset: 0}}', {
       actors: '  M: {group: g, subscribe: true}',
     });
@@ -756,7 +756,7 @@ describe('a broker that is down', () => {
   });
 });
 
-describe('a broker that refuses', () => {
+describe('a broker that rejects', () => {
   test('the records of one event or one topic does so until it accepts them again', async () => {
     const { actions, end, unmet } = await played(`
   - broker: {refuse: {event: e1, error: NOT_ENOUGH_REPLICAS}}

@@ -144,7 +144,7 @@ describe('values', () => {
     ['a remembered null', '"${nothing}"', null],
     ['a remembered value', '"${cursor}"', '0'],
     ['a text around remembered values', '"<${cursor}|${nothing}>"', '<0|>'],
-  ])('%s goes in as a parameter and comes out the same', async (_, written, value) => {
+  ])('%s round-trips as a parameter', async (_, written, value) => {
     const { actions, end } = await played(
       `  - A: INSERT INTO notes VALUES (1, $1) RETURNING note\n    params: [${written}]\n    expect: {rows: [[${written.includes('$') ? JSON.stringify(value) : written}]]}`,
     );

@@ -179,7 +179,7 @@ end: {violates: [read-your-writes]}`;
     expect(await summaryOf(scenario(steps, rest))).toEqual(['shop 2: 1', 'as-announced']);
   });
 
-  it('are not to blame for a COMMIT that was answered ROLLBACK', async () => {
+  it('are not blamed for a COMMIT that returned ROLLBACK', async () => {
     const steps = `  - U.write: BEGIN
   - U.write: INSERT INTO t VALUES (0, 'again')
     expect: {error: "23505"}

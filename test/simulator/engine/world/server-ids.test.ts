@@ -76,7 +76,7 @@ describe('ids that the server assigns', () => {
     expect(said(await play(server, scenario))).toEqual(said(await play(server, scenario)));
   });
 
-  it('are refused rather than given to a transaction that began before others', async () => {
+  it('are rejected rather than given to a transaction that began before others', async () => {
     const steps = `id: late
 title: late
 teaches: late

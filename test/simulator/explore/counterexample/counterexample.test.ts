@@ -115,11 +115,11 @@ describe('a token', () => {
     ['other packed data', [version, hash, 'q1YqVrJSKk5NUgIA'].join('.'), 'no-token'],
     ['one of a later version', ['2', hash, packed].join('.'), 'other-version'],
     ['one of another text', [version, 'b4a732d23a40', packed].join('.'), 'other-scenario'],
-  ])('is refused: %s', (_, text, problem) => {
+  ])('is rejected: %s', (_, text, problem) => {
     expect(applyReplayToken(source, scenario, text)).toEqual({ problem });
   });
 
-  test('is refused if the scenario has been edited since', () => {
+  test('is rejected if the scenario has been edited since', () => {
     const edited = `${source}\n# one more line\n`;
     expect(applyReplayToken(edited, scenarioOf(edited), token)).toEqual({ problem: 'other-scenario' });
   });

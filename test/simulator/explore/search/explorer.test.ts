@@ -29,7 +29,7 @@ afterAll(() => server.close());
 
 const noFaults: Bound = { faults: [], maxFaults: 0, crashes: 0 };
 
-/** A server whose states never merge, so every schedule is played separately to its end. */
+/** A server whose states never merge, so every schedule is run separately to its end. */
 function naively(plain: DatabaseServer): DatabaseServer & StateTracker {
   let states = 0;
   const told: StateTracker = {
@@ -177,7 +177,7 @@ const oneEvent = smallWorld(
 );
 
 describe('an exploration', () => {
-  it('plays the scripts of actors in every order', async () => {
+  it('runs the scripts of actors in every order', async () => {
     const { ends } = await explored(actors, noFaults, new CachingServer(server));
     expect(ends).toEqual([{ violated: [], count: multinomial(3, 2, 1) }]);
   });
@@ -213,9 +213,9 @@ describe('an exploration', () => {
     ['one consumer, one fault of every kind', oneEvent, 1, { faults: FAULT_KINDS, maxFaults: 1, crashes: 1 }, 41n],
     ['two consumers of one event, no fault', oneEvent, 2, noFaults, 332n],
   ] as const)(
-    'gives the same result as playing every schedule on PostgreSQL: %s',
+    'matches an exhaustive run of all schedules on PostgreSQL: %s',
     async (_, world, processes, bound, count) => {
-      // Hundreds of schedules are played on cached replies, which caching-server.test.ts compares with PostgreSQL's.
+      // Hundreds of schedules are run on cached replies, which caching-server.test.ts compares with PostgreSQL's.
       const postgres = count > 100n ? new CachingServer(server) : server;
       const naive = await explored(world, bound, naively(postgres), processes);
       const quick = await explored(world, bound, new CachingServer(server), processes);
@@ -230,7 +230,7 @@ describe('an exploration', () => {
     ['an inbox consumer', consumer(steps.inbox), FAULT_KINDS, 1],
     ['a consumer without an inbox', consumer([steps.fetch, steps.save, steps.commitOffset], 2), ['lost-reply'], 2],
     ['a writer and a relay', outbox([steps.write, steps.poll, steps.mark, steps.send]), ['crash-after', 'delay'], 1],
-  ] as const)('gives the same result as playing every schedule of actors: %s', async (_, world, faults, maxFaults) => {
+  ] as const)('matches an exhaustive run of all actor schedules: %s', async (_, world, faults, maxFaults) => {
     const bound = { faults, maxFaults, crashes: maxFaults };
     const naive = await explored(world, bound, naively(new CachingServer(server)));
     const quick = await explored(world, bound, new CachingServer(server));
@@ -273,7 +273,7 @@ describe('an exploration', () => {
       noFaults,
     ],
   ] as const)(
-    'gives the same result as playing every schedule with %s',
+    'matches an exhaustive run of all schedules with %s',
     async (_, world, bound) => {
       const naive = await explored(world, bound, naively(new CachingServer(server)));
       const quick = await explored(world, bound, new CachingServer(server));
@@ -292,7 +292,7 @@ describe('an exploration', () => {
     ]);
   });
 
-  // Hundreds of schedules are played on cached replies, and the others on PostgreSQL itself.
+  // Hundreds of schedules are run on cached replies, and the others on PostgreSQL itself.
   withSlowRows(it, { except: ['the clocks of SQL'] }).each([
     ['the clocks of SQL', timed.clocks, noFaults, false],
     ['a lease', timed.lease(false, ['1m']), noFaults, false],
@@ -303,9 +303,12 @@ describe('an exploration', () => {
     ['a session timeout', timed.zombie(false, '1m'), noFaults, true],
     ['auto-commit', timed.autoCommit(['3s', '3s']), crash, true],
     ['retention', `${timed.retention('inbox', '1d', 'latest')}  - advance: 7d`, crash, true],
-  ] as const)('gives the same result as playing every schedule with time: %s', async (_, world, bound, isCached) => {
-    const naive = await explored(world, bound, naively(isCached ? new CachingServer(server) : server));
-    const quick = await explored(world, bound, new CachingServer(server));
-    expect([quick.ends, quick.unavoidable, quick.refused.size]).toEqual([naive.ends, naive.unavoidable, 0]);
-  });
+  ] as const)(
+    'matches an exhaustive run of all schedules that advance the clock: %s',
+    async (_, world, bound, isCached) => {
+      const naive = await explored(world, bound, naively(isCached ? new CachingServer(server) : server));
+      const quick = await explored(world, bound, new CachingServer(server));
+      expect([quick.ends, quick.unavoidable, quick.refused.size]).toEqual([naive.ends, naive.unavoidable, 0]);
+    },
+  );
 });

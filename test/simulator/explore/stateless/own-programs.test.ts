@@ -39,7 +39,7 @@ async function explored(handler: FakeHandler, options: Partial<StatelessOptions>
   return { ...exploration, text, markdown: renderExplorationMarkdown(named, 'en') };
 }
 
-test('the reduction shows a program every sequence of replies that playing all orders shows', {
+test('the reduced search exposes a program to every reply sequence that the exhaustive search does', {
   tags: 'slow',
 }, async () => {
   const program = fakeProgram(async (_, { query }) => {
@@ -98,13 +98,13 @@ test('the first schedule of two processes finds SELECT, then INSERT', { tags: 's
   expect(found.text).toContain('SELECT, then INSERT');
 });
 
-test('changing values do not stop the search, and each operation meets the fault', async () => {
+test('changing values do not stop the search, and the fault is injected into each operation', async () => {
   let time = 0;
   const found = await explored(async (record, context) => {
     await context.query(`SELECT ${++time}, $1::int FROM inbox WHERE event_id = 'e0'`, String(time));
     return inboxHandler(record, context);
   });
-  // One without faults, seven with one, and five in which the failed record comes again without a restart.
+  // One run without faults, seven with one fault, and five in which the failed record is redelivered without a restart.
   expect([found.complete, found.played, evaluateExploration(found)]).toEqual([true, 13, 'as-expected']);
   expect(found.callSites.map(({ operation, verdict }) => [operation, verdict])).toEqual(
     ['fetch', 'sql', 'begin', 'tryInbox', 'saveHistory', 'commit', 'commit-offset'].map((name) => [name, 'held']),
@@ -112,7 +112,7 @@ test('changing values do not stop the search, and each operation meets the fault
   expect(found.text).toContain('The values in "SELECT ?, $1::int FROM inbox WHERE event_id = ?" differ between runs.');
 });
 
-/** No consumer can survive every order here: a cleaner deletes the marker, and the history table has no key. */
+/** No consumer can pass in every order here: a cleanup job deletes the inbox row, and the history table has no key. */
 function withCleaner() {
   const tables =
     'CREATE TABLE inbox (event_id text PRIMARY KEY); CREATE TABLE history_events (event_id text, ticket_id text, from_status text, to_status text, changed_at text)';
@@ -136,7 +136,7 @@ const correctHandlers: Record<string, FakeHandler> = {
 };
 
 withSlowRows(test, { except: ['one statement without BEGIN'] }).each(Object.entries(correctHandlers))(
-  'a program with %s passes where inbox breaks too',
+  'a handler with %s passes where the inbox variant also fails',
   async (_, handler) => {
     const found = await explored(handler, {}, withCleaner());
     expect([evaluateExploration(found), found.complete, found.counterexample]).toEqual(['as-expected', true, null]);
@@ -174,7 +174,7 @@ test('says where two runs diverged', async () => {
   );
 });
 
-test('says what the budget left out', async () => {
+test('reports what was skipped because of the budget', async () => {
   const { text } = await explored(inboxHandler, { shouldStop: ({ played }) => played >= 3 });
   expect(text).toMatch(/begin +ok\?\n +tryInbox +\?\n/);
   expect(text).toContain('not run: 0 without faults and 5 with faults');
@@ -219,7 +219,7 @@ function highestOffset(): FakeHandler {
 
 const worldOf = (text: string) => ({ source: text, scenario: scenarioOf(text) });
 
-test('a failed record comes again without a restart', async () => {
+test('a failed record is redelivered without a restart', async () => {
   const twoEvents = worldOf(historyWorld([0, 0]));
   const options = { bound: boundOf('error'), shouldStop: ({ foundViolation = false }) => foundViolation };
   const { counterexample, text } = await explored(highestOffset(), options, twoEvents);
@@ -227,7 +227,7 @@ test('a failed record comes again without a restart', async () => {
   expect(text).toMatch(/p seeks to offset 0.*\n\d +p reads e0 at offset 0/);
 });
 
-test('one event is too few for that mistake, and the result says so', async () => {
+test('one event is too few to expose that bug, and the result says so', async () => {
   const { text, ...exploration } = await explored(highestOffset(), { bound: boundOf('error') });
   expect(evaluateExploration(exploration)).toBe('as-expected');
   expect(text.split('\n')[1]).toMatch(
@@ -238,7 +238,7 @@ test('one event is too few for that mistake, and the result says so', async () =
 test.each([
   ['hides', true, ['no-lost-event', 'honest-outcome', 'repository-contract']],
   ['reports', false, undefined],
-])('time ends the transaction of a program that %s the error', { tags: 'slow' }, async (_, hides, violated) => {
+])('a timeout ends the transaction of a program that %s the error', { tags: 'slow' }, async (_, hides, violated) => {
   const handler: FakeHandler = async (record, { query }) => {
     await query('BEGIN');
     await query("SET LOCAL idle_in_transaction_session_timeout = '10s'");

@@ -34,7 +34,7 @@ const cases: [variant: string, processes: number, partitions: number[], faults: 
     ['inbox', 1, [0, 1], [], '8d'],
   ];
 
-// The cached search covers every order; explorer.test.ts compares it with playing each one.
+// The cached search covers every order; explorer.test.ts compares it with an exhaustive run.
 withSlowRows(test, { except: ['split-inbox-first'] }).each(cases)(
   'the reduction loses no end state: %s, %i processes, %j, %j',
   async (variant, processes, partitions, faults, time) => {

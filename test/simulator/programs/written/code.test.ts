@@ -32,7 +32,7 @@ test.each<[string, CodeRole, string]>([
   ['commit offset', 'endpoint', '1: this program reads no records, so it has no offset to commit'],
   ["SELECT 'a\ncommit offset", 'handler', '1: a quote or a comment is not closed'],
   ['SELECT 1\n'.repeat(61), 'handler', '61: the code may have at most 60 lines'],
-])('%j is no code for a %s', (text, role, problem) => {
+])('%j is not valid code for a %s', (text, role, problem) => {
   const told = () => {
     try {
       return parseCode(text, role);

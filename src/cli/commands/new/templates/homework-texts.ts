@@ -1,7 +1,7 @@
 import type { Language } from '../../../../common/model/text.js';
 import { type ExampleName, inLanguage } from './template.js';
 
-/** Says what the handler must achieve and what it may use, but not in which order. */
+/** Returns the homework instructions. They state the goal and the available tools, but not the order of operations. */
 export function taskLines(name: ExampleName, language: Language): string[] {
   const t = inLanguage(language);
   const isGo = name === 'go';

@@ -31,7 +31,7 @@ const handlerStubs: Readonly<Record<ExampleName, HandlerStub>> = {
   },
 };
 
-/** A file of the example `name` as the student gets it. */
+/** Converts a file from the example `name` to its homework version. */
 export function homeworkFile(name: ExampleName, file: string, source: string, language: Language): string {
   const { handler } = examples[name];
   const { comment, body } = handlerStubs[name];

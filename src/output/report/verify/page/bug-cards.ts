@@ -8,7 +8,7 @@ import { outcomeSentence } from '../outcome.js';
 import type { PageView } from './page-view.js';
 import { dataMarkup, signMarkup, timelineLink } from './parts.js';
 
-/** Failures are listed first, so their numbers match those in the text report. */
+/** Returns the bug's 1-based number. Failures are listed first, so their numbers match the text report. */
 export const bugNumber = (bug: FoundBug, { results }: PageView): number => results.bugs.indexOf(bug) + 1;
 
 export function bugHeading(bug: FoundBug, baselineSummary: BaselineSummary, view: PageView): string {

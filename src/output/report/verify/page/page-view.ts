@@ -14,7 +14,7 @@ interface Results {
   readonly timelines: EmbeddedTimelines;
 }
 
-/** The browser wraps the lines. */
+/** Disables line wrapping, which is left to the browser. */
 const unwrapped = { columns: 100_000, color: 0 } as const;
 const longestTarget = 200;
 

@@ -40,7 +40,9 @@ export function coverageMarkup(view: PageView): Content[] {
   return ending.results.some(hasFired) ? linesMarkup(coverageLines(ending, view)) : [];
 }
 
-/** The text report indents the entries under each heading. */
+/**
+ * Renders the ignored and normalized items. Indented text report lines become entries, and the others become headings.
+ */
 export function comparedMarkup(view: PageView): Content[] {
   return ignoredItemLines(view.results.ending.setAside, view).map((line) =>
     line.startsWith(' ') ? html`<p class="report-entry">${line.trim()}</p>` : html`<h3>${line}</h3>`,

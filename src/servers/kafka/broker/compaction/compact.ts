@@ -90,7 +90,7 @@ function cleanMarker(batch: RecordBatch, { status, removed, now, horizon }: Roun
   return null;
 }
 
-/** Null if no record is left. */
+/** Compacts a batch's records. Returns null if none remain. */
 function cleanRecords(batch: RecordBatch, { latest, status, removed, now, horizon }: Round): RecordBatch | null {
   const findRemovalCause = ({ key, value }: BatchRecord, offset: number): CompactionCause | null => {
     if (status === 'aborted') return 'aborted';

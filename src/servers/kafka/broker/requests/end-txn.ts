@@ -40,7 +40,10 @@ function validateV1(
   return producer.state === 'Ongoing' ? 'end' : validateRetry(producer, committed);
 }
 
-/** Ending a transaction bumps the epoch, so a retry carries the previous epoch. */
+/**
+ * Validates EndTxn in transaction version 2. Ending a transaction bumps the epoch, so a retry carries the previous
+ * epoch.
+ */
 function validateV2(
   producer: TransactionMetadata,
   { producerId, producerEpoch, committed }: EndTxnRequest,

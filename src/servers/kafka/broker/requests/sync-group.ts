@@ -34,7 +34,7 @@ export function syncGroup(
     rebalancer.replyToSync(each, { errorCode: null, protocolType, protocolName, assignment: each.assignment }, now);
 }
 
-/** Kafka answers UNKNOWN_SERVER_ERROR too when it cannot store the assignments. */
+/** Reserves memory for the assignments. If it cannot store them, Kafka also returns UNKNOWN_SERVER_ERROR. */
 function reserveMemory({ memory }: BrokerState, { assignments }: SyncGroupRequest): boolean {
   const bytes = assignments.reduce((sum, { assignment }) => sum + assignment.length, 0);
   return memory.reserve(bytes, 'groups');

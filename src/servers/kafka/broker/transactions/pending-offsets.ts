@@ -12,7 +12,10 @@ type PartitionRef = Pick<CommittedOffset, 'topic' | 'partition'>;
  */
 export class PendingOffsets {
   readonly #byTransaction = new Map<string, Map<string, PendingOffset>>();
-  /** For each group and partition: the transactional ids in the order of sending, and whether each can still win. */
+  /**
+   * For each group and partition: the transactional ids in send order, and whether each one's offset can still take
+   * effect.
+   */
   readonly #byGroup = new Map<string, Map<string, Map<string, boolean>>>();
 
   has(group: string, place: PartitionRef): boolean {

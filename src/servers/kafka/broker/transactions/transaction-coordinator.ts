@@ -38,7 +38,7 @@ export class TransactionCoordinator {
     return this.#producers.get(transactionalId);
   }
 
-  /** Returns undefined if the memory limit is reached. */
+  /** Registers a transactional id. Returns undefined if the memory limit is reached. */
   create(transactionalId: string, clientId: string, now: Instant): TransactionMetadata | undefined {
     if (!this.memory.reserve(overhead.transactionalId + memoryOfText(transactionalId, clientId), 'groups'))
       return undefined;
@@ -135,7 +135,7 @@ export class TransactionCoordinator {
     if (producer.nextProducerId !== -1) producer.changeProducerId(producer.nextProducerId);
   }
 
-  /** Returns null if the partition is not accepting writes. */
+  /** Appends a transaction marker. Returns null if the partition is not accepting writes. */
   #writeMarker(producer: TransactionMetadata, log: PartitionLog, now: Instant): WrittenMarker | null {
     if (log.isClosed || log.isOffline || log.replicas?.isUnderMinimum) return null;
     const { producerId, epoch: producerEpoch, clientId, name } = producer;

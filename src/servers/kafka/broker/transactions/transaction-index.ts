@@ -44,7 +44,7 @@ export class TransactionIndex {
     return this.#ended.reduce((first, { firstOffset }) => Math.min(first ?? firstOffset, firstOffset), this.#firstOpen);
   }
 
-  /** Returns the aborted transactions that overlap the range from `from` (inclusive) to `to` (exclusive). */
+  /** Returns the aborted transactions that overlap the offset range [from, to). */
   abortedIn(from: number, to: number): AbortedTransaction[] {
     const found: AbortedTransaction[] = [];
     for (let index = this.#countBelow(from); index < this.#aborted.length; index++) {

@@ -9,8 +9,8 @@ export type TopicNames = (topicId: string) => string | null;
 const memberIdRequiredVersion = 4;
 
 /**
- * Returns null if faults do not apply to the request. Also returns null for a fetch, which is summarized from its
- * reply.
+ * Summarizes a request for matching against fault rules. Returns null if faults do not apply to it, and for a fetch,
+ * which is summarized from its reply.
  */
 export function summarizeRequest(request: WireRequest, topicName: TopicNames): RequestSummary | null {
   const { clientId } = request;
@@ -57,7 +57,7 @@ export function summarizeRequest(request: WireRequest, topicName: TopicNames): R
   }
 }
 
-/** Returns null if the reply contains no records. */
+/** Summarizes a fetch for matching against fault rules. Returns null if the reply contains no records. */
 export function summarizeFetch(
   { clientId }: WireRequest,
   { responses = [] }: Draft<ReplyBody<'Fetch'>>,

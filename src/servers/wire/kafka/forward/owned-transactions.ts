@@ -142,7 +142,7 @@ export class OwnedTransactions {
     );
   }
 
-  /** Returns false if some transaction may still be open. */
+  /** Aborts the run's open transactions. Returns false if any may still be open. */
   async abortAll(): Promise<boolean> {
     const ids = [...this.#producers].flatMap(([id, { mayBeOpen }]) => (mayBeOpen ? id : []));
     return !(await Promise.all(ids.map((id) => this.abort(id)))).includes(false);

@@ -32,7 +32,8 @@ export interface SlotCommand {
 const slotCommands = ['create', 'drop', 'read', 'alter'].map((verb) => `${verb}_replication_slot`);
 
 /**
- * Returns null for ordinary SQL, where the slot functions add the prefix themselves.
+ * Parses a replication command and prefixes its slot name. Returns null for ordinary SQL, where the slot functions add
+ * the prefix themselves.
  * @throws ConnectionRejected
  */
 export function parseSlotCommand(text: string, prefix: string): SlotCommand | null {

@@ -54,7 +54,7 @@ export class Slot {
     return { id, name, source, tables, unconfirmed: unsent + this.#sent.size, unsent, isStreamed: this.streams > 0 };
   }
 
-  /** `before` is a position between the rows of the transaction and its commit record. */
+  /** Records a committed transaction. `before` is a WAL position between its rows and its commit record. */
   committed(rows: readonly RowChange[], before: bigint): void {
     const isPublished = rows.some(({ table, kind }) => !this.published || this.published.get(table)?.includes(kind));
     if (isPublished && before >= this.#decodedUpTo) this.#unsent.push(before + 1n);

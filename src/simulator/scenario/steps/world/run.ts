@@ -111,7 +111,9 @@ function linkUntil(
   return { operation: operation.value, occurrence: occurrence?.value ?? 1 };
 }
 
-/** The program must take requests, and the request must have exactly the keys that the program lists. */
+/**
+ * Validates a step's request: the program must accept requests, and the keys must be exactly those that it declares.
+ */
 function linkRequest(
   request: readonly Entry<Located<string>>[],
   process: Located<string>,

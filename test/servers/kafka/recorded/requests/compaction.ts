@@ -24,7 +24,10 @@ class Compacted {
     await this.broker.send('Produce', produceOf(this.topic, batch, null, isGzipped));
   }
 
-  /** Starts a new segment with a record from the future, and notes the log once compaction has changed it, or not. */
+  /**
+   * Rolls a new segment with a future-dated record, waits for compaction, and records the log whether or not it
+   * changed.
+   */
   async round(what: string, changes = true): Promise<void> {
     const { broker, topic } = this;
     const before = (await readLog(broker, topic, 0)).batches;

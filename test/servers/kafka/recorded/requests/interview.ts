@@ -20,7 +20,7 @@ type Client = Awaited<ReturnType<typeof rawClient>>;
 /** No topic has this id. */
 export const strangeId = 'AQAAAAAAAAAAAAAAAAAAAQ';
 
-/** Messages for people are in our own words, and the other fields differ from run to run. */
+/** Our error messages are worded differently from Kafka's, and the other fields vary between runs. */
 const ignored = new Set(['errorMessage', 'recordErrors', 'throttleTimeMs', 'clusterId', 'documentation']);
 /** A recording leaves out the tagged fields that only a cluster of several brokers fills. */
 const ofReplicas = new Set(['divergingEpoch', 'currentLeader', 'snapshotId', 'nodeEndpoints']);
@@ -29,7 +29,7 @@ const changesTopics: readonly ApiName[] = ['CreateTopics', 'CreatePartitions', '
 /** The coordinator writes the markers a moment after it has answered. */
 const endsTransactions: readonly ApiName[] = ['EndTxn', 'InitProducerId'];
 
-/** Sends single requests to a broker, and notes each reply as a line that is the same in every run. */
+/** Sends individual requests to a broker, and records each reply as a deterministic line. */
 export class Interview {
   readonly answers = new Map<string, string>();
   readonly #aliases = new Map<unknown, string>();
@@ -40,7 +40,7 @@ export class Interview {
     readonly isReal: boolean,
   ) {}
 
-  /** Prepares something, without a note. */
+  /** Sends a setup request without recording it. */
   async send<A extends ApiName>(api: A, body: Question<A>, version?: number): Promise<ReplyBody<A>> {
     const reply = present(await this.client.ask(api, { timeoutMs: 30_000, ...body }, version), `reply to ${api}`);
     if (this.isReal && changesTopics.includes(api)) await sleep(api === 'Metadata' ? 200 : 400);
@@ -54,7 +54,7 @@ export class Interview {
     return reply;
   }
 
-  /** Versions in a row that get the same reply share a line. */
+  /** Consecutive versions with the same reply share a line. */
   async askInAll<A extends ApiName>(
     what: string,
     api: A,

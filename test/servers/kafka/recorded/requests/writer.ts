@@ -1,4 +1,4 @@
-// A producer and a reader of whole logs, for the interviews about transactions and compaction.
+// A producer and a full-log reader for the transaction and compaction recordings.
 
 import { present } from '../../../../../src/common/base/assert.js';
 import type { RecordBatch } from '../../../../../src/servers/kafka/protocol/record-batch.js';
@@ -85,7 +85,7 @@ export async function ended(
   return { ...producer, producerId, producerEpoch };
 }
 
-/** All that a consumer gets from an offset on. Kafka ends each reply at the end of a segment. */
+/** Everything that a consumer receives starting at an offset. Kafka ends each reply at a segment boundary. */
 export async function readLog(broker: Interview, { topicId }: Topic, isolationLevel: number, from = 0) {
   const batches: string[] = [];
   const aborted = new Set<number>();

@@ -56,7 +56,7 @@ const large: RecordBatch = {
   }),
 };
 
-/** Sets the length and the CRC, so that the decoder goes on to the records. */
+/** Sets the length and the CRC so that the decoder proceeds to the records. */
 function sealed(bytes: Uint8Array): Uint8Array {
   const view = new DataView(bytes.buffer, bytes.byteOffset);
   view.setInt32(8, bytes.length - 12);
@@ -64,7 +64,7 @@ function sealed(bytes: Uint8Array): Uint8Array {
   return bytes;
 }
 
-/** The header of the small batch before other records. */
+/** The small batch's header followed by different records. */
 function withBody(attributes: number, body: Uint8Array, count = 3): Uint8Array {
   const bytes = Buffer.concat([none.subarray(0, 61), body]);
   bytes.writeInt16BE(attributes, 21);
@@ -102,7 +102,7 @@ describe("batches from Kafka's classes", () => {
     ['format v0', 'INVALID_RECORD'],
     ['format v1', 'INVALID_RECORD'],
     ['control', 'INVALID_RECORD'],
-  ])('are refused: %s', async (name, error) => {
+  ])('are rejected: %s', async (name, error) => {
     expect(await outcomeOf(recorded[name]!)).toBe(error);
   });
 });
@@ -134,7 +134,7 @@ describe('batches', () => {
       'MESSAGE_TOO_LARGE',
     ],
     ['zstd of zeros', withBody(4, hex(`28b52ffd 00 58 ${'020010 00'.repeat(20_000)} 030010 00`)), 'MESSAGE_TOO_LARGE'],
-  ])('are refused for %s', async (_name, bytes, error) => {
+  ])('are rejected for %s', async (_name, bytes, error) => {
     expect(await outcomeOf(bytes)).toBe(error);
   });
 
@@ -150,7 +150,7 @@ describe('batches', () => {
     expect(await outcomeOf(withBody(0, tiny, count), Infinity)).toBe('MESSAGE_TOO_LARGE');
   });
 
-  it('of a fetch show their offsets, although the last one is cut', () => {
+  it('in a fetch response expose their offsets even if the last batch is truncated', () => {
     const fetched = Buffer.concat([recorded.lz4!, recorded.control!, none.subarray(0, 70)]);
     const offsets = packedBatches(fetched).map(({ baseOffset, lastOffsetDelta }) => [baseOffset, lastOffsetDelta]);
     expect(offsets).toEqual([
@@ -159,7 +159,7 @@ describe('batches', () => {
     ]);
   });
 
-  it('are read back, with the size that the broker counts', async () => {
+  it('round-trip, with the size that the broker calculates', async () => {
     const random = seededRandom(2);
     const field = () => (random(4) === 0 ? null : randomBytes(random(2) === 0 ? random(5) : 60 + random(10), random));
     const batches = Array.from({ length: 200 }, () => ({
@@ -178,7 +178,7 @@ describe('batches', () => {
     expect(bytes.length).toBe(batches.reduce((sum, batch) => sum + batchBytes(batch), 0));
   });
 
-  it('are read or refused with a declared error after any damage, which leaves no trace', async () => {
+  it('are decoded or rejected with a declared error after any corruption, without side effects', async () => {
     const random = seededRandom(3);
     const all = Object.values(recorded);
     const outcomes = new Set<string>();

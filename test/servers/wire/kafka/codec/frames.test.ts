@@ -33,7 +33,7 @@ describe('every version of every message', () => {
     expect(digestsOf(samples, frames)).toBe(readFileSync(new URL('recorded/messages.txt', import.meta.url), 'utf8'));
   });
 
-  it('is read back', () => {
+  it('round-trips', () => {
     const bodies = samples.map((sample, index) => decode(sample, frames[index]!));
     expect(bodies).toMatchObject(samples.map(({ body }) => body ?? {}));
   });
@@ -49,7 +49,7 @@ describe('every version of every message', () => {
     expect(without).toEqual([]);
   });
 
-  it('is read or refused with a declared error after any damage, and what is read can be answered', () => {
+  it('is decoded or rejected with a declared error after any corruption, and can be answered if decoded', () => {
     const random = seededRandom(1);
     const outcomes = new Set<string>();
     for (let round = 0; round < 20_000; round++) {
@@ -107,7 +107,7 @@ describe('a request', () => {
     ['0003 0009 00000007 0000 ffffffffff 00', 'a varint is longer than 5 bytes'],
     ['0003 0009 00000007 0000 ffffffff0f 00 00', 'unexpected end of data'],
     [`0003 0001 00000007 0000 00000001 4000 ${'ff'.repeat(0x4000)}`, 'name is longer than 32767 bytes'],
-  ])('is broken: case %#', (bytes, message) => {
+  ])('is malformed: case %#', (bytes, message) => {
     expect(thrownBy(() => decodeRequest(hex(bytes)))).toEqual(new BrokenMessage(message));
   });
 
@@ -128,7 +128,7 @@ describe('a reply', () => {
     expect(decodeReply(request, frame.subarray(4))).toMatchObject(draft);
   });
 
-  it('keeps the greatest and the least int64', () => {
+  it('preserves the maximum and minimum int64', () => {
     const request = { ...head, api: 'InitProducerId', version: 0 } as const;
     const frames = ['7fffffffffffffff', '8000000000000000'].map((id) => hex(`00000007 00000000 0000 ${id} 0000`));
     const replies = frames.map((frame) => decodeReply(request, frame));
@@ -136,13 +136,13 @@ describe('a reply', () => {
     expect(replies.map((reply) => encodeReply(request, reply).subarray(4))).toEqual(frames);
   });
 
-  it('to another request is broken', () => {
+  it('to a different request is rejected as malformed', () => {
     const request = { ...head, api: 'Heartbeat', version: 0 } as const;
     expect(() => decodeReply(request, hex('00000008 0000'))).toThrow('the reply is for request 8, not 7');
   });
 });
 
-it('errors have numbers', () => {
+it('errors have numeric codes', () => {
   expect([null, 'OFFSET_OUT_OF_RANGE' as const].map(errorNumber)).toEqual([0, 1]);
   expect([0, 27, 30_000].map(errorName)).toEqual([null, 'REBALANCE_IN_PROGRESS', 'UNKNOWN_SERVER_ERROR']);
 });

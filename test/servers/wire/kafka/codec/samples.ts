@@ -62,7 +62,7 @@ function scalarOf(type: string, random: Random): unknown {
   return [0, -1, 2 ** (bits - 1) - 1, -(2 ** (bits - 1)), random(2 ** (bits - 1))][random(5)];
 }
 
-/** Without the size. */
+/** Excludes the size prefix. */
 export function encode({ head, side, body = {} }: Sample): Uint8Array {
   return (side === 'request' ? encodeRequest({ ...head, body }) : encodeReply(head, body)).subarray(4);
 }
@@ -85,7 +85,7 @@ export function digestsOf(samples: readonly Sample[], frames: readonly Uint8Arra
     .join('');
 }
 
-/** Changes a few bytes to values that mean much in a length or a count, and sometimes cuts the end off. */
+/** Sets a few bytes to boundary values for lengths and counts, and sometimes truncates the data. */
 export function mutated(bytes: Uint8Array, random: Random, from = 0): Uint8Array {
   const copy = bytes.slice();
   for (let left = 1 + random(3); left > 0; left--) {

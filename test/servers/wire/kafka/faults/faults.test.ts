@@ -26,7 +26,7 @@ async function armed(rule: FaultRule, answer?: Parameters<typeof scriptedPort>[0
   return { ...scripted, app: await scripted.client() };
 }
 
-describe('a fault tells both sides', () => {
+describe('a fault reports both the client side and the server side', () => {
   test.each([
     [{ kind: 'lost-request' }, 'closed', 0, 'nothing'],
     [lostReply, 'closed', 1, 'applied'],
@@ -44,7 +44,7 @@ describe('a fault tells both sides', () => {
     expect(findFirstError(await (await client()).ask('Produce', produce('orders'), 9))).toBeNull();
   });
 
-  test('a lost reply does not claim that the broker has stored what it refused', async () => {
+  test('a lost reply does not claim that the broker has stored what it rejected', async () => {
     const errorCode = errorNumber('ILLEGAL_GENERATION');
     const { app, events } = await armed({ operation: 'commit-offset', fault: lostReply }, () => ({
       topics: [{ partitions: [{ errorCode }] }],
@@ -86,7 +86,7 @@ describe('a fault tells both sides', () => {
     expect(received).toHaveLength(1);
   });
 
-  test('a hold ends by its time, and closing the port drops it', async () => {
+  test('a hold expires after its duration, and is discarded when the port closes', async () => {
     const { app, received, port } = await armed({ operation: 'produce', fault: { kind: 'delay', milliseconds: 5 } });
     expect(await app.ask('Produce', produce('orders'), 9)).not.toBeNull();
     port.faults.arm({ operation: 'produce', fault: { kind: 'delay', milliseconds: 2 ** 40 } });
@@ -97,7 +97,7 @@ describe('a fault tells both sides', () => {
   });
 });
 
-describe('a rule picks', () => {
+describe('a rule matches', () => {
   test.each([9, 10])('the first commit past an offset, in version %i', async (version) => {
     const { app } = await armed({
       operation: 'commit-offset',
@@ -112,7 +112,7 @@ describe('a rule picks', () => {
     expect(errors).toEqual([null, null, 'UNKNOWN_SERVER_ERROR', null]);
   });
 
-  test('by topic, partition and client, as many times as it says', async () => {
+  test('by topic, partition and client, the configured number of times', async () => {
     const rule: FaultRule = { operation: 'produce', topic: 'orders', partition: 1, times: 2, fault: error };
     const { app, port } = await armed({ ...rule, clientId: 'other' });
     port.faults.arm(rule);
@@ -131,7 +131,7 @@ describe('a rule picks', () => {
     ]);
   });
 
-  test('a fetch by the records of its reply, even if it was waiting before the rule came', async () => {
+  test('a fetch by the records in its reply, even if it was waiting before the rule was added', async () => {
     const batch = (baseOffset: number) => ({ ...createBatch({ key: null, value: 'v', headers: [] }, 0), baseOffset });
     const cutShort = encodeBatches([batch(4), batch(5), batch(6)]).subarray(0, -1);
     const replies: ((records: Uint8Array) => void)[] = [];

@@ -23,7 +23,7 @@ import { errorsIn, forwardingPort, KafkaUser } from './kafka-user.js';
 
 type Interception = (request: WireRequest, pass: () => Promise<AnyReply>) => Promise<AnyReply> | AnyReply | null;
 
-/** The simulated broker in the part of a real one. It has no DeleteGroups, so deleted groups are only hidden. */
+/** The simulated broker stands in for a real one. It lacks DeleteGroups, so deleted groups are only hidden. */
 async function simulatedUpstream(intercept: Interception = () => null, versions: Cluster['versions'] = new Map()) {
   const settings = { 'auto.create.topics.enable': false, 'group.initial.rebalance.delay.ms': 0 };
   const broker = new Broker(settings, Date.now());
@@ -72,7 +72,7 @@ async function simulatedUpstream(intercept: Interception = () => null, versions:
   return { port, address: port.address, requestsOf };
 }
 
-describe('a port before a cluster', () => {
+describe('a proxy in front of a cluster', () => {
   forwardingSuite(simulatedUpstream);
 
   it('never fetches as a replica or in a session', async () => {
@@ -94,7 +94,7 @@ describe('a port before a cluster', () => {
     );
   });
 
-  it('offers the versions that both sides have, and produces by name to a cluster without ids there', async () => {
+  it("advertises versions that both sides support, and produces by topic name if the cluster's Produce has no topic ids", async () => {
     const { address, requestsOf } = await simulatedUpstream(undefined, new Map([['Produce', { min: 3, max: 9 }]]));
     const { cluster, user, events } = await forwardingPort(address);
     const { topicId } = await user.create('orders');
@@ -103,7 +103,7 @@ describe('a port before a cluster', () => {
     expect(events.at(-1)).toMatchObject({ event: { kind: 'batch-appended', topic: 'orders' } });
   });
 
-  it('tells of a record with acks=0, and keeps a broken batch from the cluster', async () => {
+  it('reports a record sent with acks=0, and does not forward a corrupt batch', async () => {
     const { address, requestsOf } = await simulatedUpstream();
     const { port, user, events } = await forwardingPort(address);
     const { topicId } = await user.create('orders');
@@ -118,7 +118,7 @@ describe('a port before a cluster', () => {
     expect(requestsOf('app').filter(({ api }) => api === 'Produce')).toHaveLength(1);
   });
 
-  it('takes a group that only ListGroups shows for that of another party', async () => {
+  it("treats a group that appears only in ListGroups as a third party's", async () => {
     let groups: { groupId: string }[] = [];
     const { address } = await simulatedUpstream(({ api }) => (api === 'ListGroups' ? { groups } : null));
     const { user } = await forwardingPort(address);
@@ -126,7 +126,7 @@ describe('a port before a cluster', () => {
     expect(errorsIn(await user.ask('JoinGroup', { groupId: 'new-protocol' }))).toEqual(['GROUP_AUTHORIZATION_FAILED']);
   });
 
-  it('leaves a topic whose creation had no reply, and says so', async () => {
+  it('does not delete a topic whose creation was not acknowledged, and reports it', async () => {
     const { address } = await simulatedUpstream(({ api }, pass) =>
       api === 'CreateTopics' ? pass().then(() => Promise.reject(new ConnectionLost())) : null,
     );
@@ -136,7 +136,7 @@ describe('a port before a cluster', () => {
     expect(Object.keys((await new KafkaUser(address).state()).topics)).toEqual(['orders']);
   });
 
-  it('hangs up and says what is left when the cluster goes away', async () => {
+  it('disconnects and reports leftover resources when the cluster becomes unavailable', async () => {
     const upstream = await simulatedUpstream();
     const { port, user, events } = await forwardingPort(upstream.address);
     await user.create('orders');
@@ -150,7 +150,7 @@ describe('a port before a cluster', () => {
     expect((await port.close())?.left).toEqual({ topics: ['orders'], groups: ['billing'] });
   });
 
-  it('ends its cleanup although the cluster does not answer', async () => {
+  it('finishes its cleanup even if the cluster does not respond', async () => {
     let isSilent = false;
     const { address } = await simulatedUpstream(() => (isSilent ? new Promise(() => {}) : null));
     const { port, user } = await forwardingPort(address);
@@ -206,7 +206,7 @@ describe('several brokers', () => {
   });
 });
 
-describe('the port does not start before', () => {
+describe('the proxy fails to start in front of', () => {
   async function listening(server: Server): Promise<Address> {
     await once(server.listen(0, '127.0.0.1'), 'listening');
     onTestFinished(() => void server.close());
@@ -236,7 +236,7 @@ describe('the port does not start before', () => {
     ['a closed port', 'unreachable', closedPort],
     ['a web server', 'not-kafka', () => listening(web())],
     ['a listener with TLS', 'tls', () => listening(createTlsServer())],
-    // The port in this part refuses the handshake as a listener with SASL does.
+    // The stand-in broker rejects the handshake as a SASL listener does.
     ['a listener with SASL', 'sasl', () => upstream(hangUp)],
     ['a cluster without topic ids', 'too-old', () => upstream(undefined, new Map([['Metadata', { min: 0, max: 9 }]]))],
     ['a cluster that cannot list its groups', 'cannot-list', () => upstream(unlisted)],

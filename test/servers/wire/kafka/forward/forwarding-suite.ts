@@ -1,4 +1,5 @@
-// What must hold before any cluster. `npm test` runs it on the simulated broker, `npm run real-kafka` on two real ones.
+// Proxy tests that must pass with any cluster. `npm test` runs them on the simulated broker, and `npm run real-kafka`
+// on two real brokers.
 
 import { expect, it, vi } from 'vitest';
 import { bytesToText } from '../../../../../src/servers/kafka/protocol/record-text.js';
@@ -15,7 +16,7 @@ import { errorsIn, forwardingPort, KafkaUser, recordsOf, settled } from './kafka
 
 export interface TestCluster {
   readonly address: Address;
-  /** The requests that the cluster has got from a client, if it can tell. */
+  /** The requests that the cluster received from a client, if the cluster can report them. */
   readonly requestsOf?: (clientId: string) => unknown[];
 }
 
@@ -70,7 +71,7 @@ async function notRefused(user: KafkaUser, requests: Requests, expected: string)
     for (const api of Object.keys(requests) as ApiName[]) {
       for (let version = apis[api].minVersion; version <= apis[api].maxVersion; version++) {
         const errors = errorsIn(await user.askAt(broker, api, requests[api]!, version));
-        // The rest of an OffsetFetch goes on, also to a broker that does not have the group.
+        // The rest of an OffsetFetch is forwarded, even to a broker that does not have the group.
         if (errors.filter((error) => error !== 'NOT_COORDINATOR').join() !== expected)
           found.push(`${api} v${version}: ${errors}`);
       }
@@ -105,7 +106,7 @@ function linesOf(events: readonly PortEvent[]): string[] {
 }
 
 export function forwardingSuite(testCluster: () => Promise<TestCluster>): void {
-  /** Another party, with a topic, a group that has offsets and a group that has a member. */
+  /** A third party that owns a topic, a group with offsets and a group with a member. */
   async function neighbour(address: Address, prefix: string) {
     const other = new KafkaUser(address, 'other');
     const { topicId } = await other.create(`${prefix}.topic`);
@@ -116,7 +117,7 @@ export function forwardingSuite(testCluster: () => Promise<TestCluster>): void {
     return { other, topicId, memberId: member.memberId };
   }
 
-  it("runs transactions under ids of its own, tells them, and leaves another party's alone", async () => {
+  it('runs and reports transactions under its own ids, and does not touch third-party transactions', async () => {
     const { address } = await testCluster();
     const other = new KafkaUser(address, 'other');
     await other.create('their-out');
@@ -167,7 +168,7 @@ export function forwardingSuite(testCluster: () => Promise<TestCluster>): void {
     );
   });
 
-  it('refuses every version of every request on what another party had or has created since', async () => {
+  it('rejects every version of every request for third-party resources, whether existing or new', async () => {
     const { address, requestsOf } = await testCluster();
     const old = await neighbour(address, 'old');
     const { port, user, events } = await forwardingPort(address);
@@ -196,7 +197,7 @@ export function forwardingSuite(testCluster: () => Promise<TestCluster>): void {
     await vi.waitFor(async () => expect(await old.other.state()).toEqual(before), 10_000);
   });
 
-  it('refuses internal topics, colliding names and the settings of brokers, and serves the rest of the request', async () => {
+  it('rejects internal topics, colliding names and the settings of brokers, and serves the rest of the request', async () => {
     const { address } = await testCluster();
     await new KafkaUser(address).create('dotted.name');
     const { user, events } = await forwardingPort(address);
@@ -219,7 +220,7 @@ export function forwardingSuite(testCluster: () => Promise<TestCluster>): void {
     expect([many, grown].map(errorsIn)).toEqual([['POLICY_VIOLATION'], ['POLICY_VIOLATION']]);
   });
 
-  it('tells what happens to topics and records', async () => {
+  it('reports topic and record events', async () => {
     const { port, user, events } = await forwardingPort((await testCluster()).address);
     const { topicId, leaders } = await user.topic('orders', true);
     const { producerId, producerEpoch } = await settled(() => user.ask('InitProducerId', { transactionalId: null }));
@@ -250,7 +251,7 @@ export function forwardingSuite(testCluster: () => Promise<TestCluster>): void {
     expect(await port.close()).toEqual({ removed: nothing, left: nothing });
   });
 
-  it('tells what happens in a group, and removes it with its members at the end', async () => {
+  it('reports group events, and removes the group and its members during cleanup', async () => {
     const { address } = await testCluster();
     const other = new KafkaUser(address);
     const before = await other.state();
@@ -275,7 +276,7 @@ export function forwardingSuite(testCluster: () => Promise<TestCluster>): void {
     expect(errorsIn(await beat())).toEqual(['UNKNOWN_MEMBER_ID']);
     await second.askAt(coordinator, 'LeaveGroup', { groupId: 'billing', memberId: follower.memberId }, 1);
     const lines = linesOf(events);
-    // The two replies of a join phase come in any order.
+    // The two replies of a join phase arrive in any order.
     expect(lines.filter((line) => !line.startsWith('CompletingRebalance 2'))).toEqual([
       'topic-created app paid 1',
       'member-joined billing app',
@@ -301,7 +302,7 @@ export function forwardingSuite(testCluster: () => Promise<TestCluster>): void {
     await vi.waitFor(async () => expect(await other.state()).toEqual(before), 10_000);
   });
 
-  it("keeps off a topic that another party has created again, and groups that are no longer only the run's", async () => {
+  it('does not touch a topic that a third party recreated, or groups that a third party now shares', async () => {
     const { address } = await testCluster();
     const other = new KafkaUser(address, 'other');
     const { port, user } = await forwardingPort(address);

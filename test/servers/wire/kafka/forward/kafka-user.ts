@@ -11,7 +11,7 @@ import { openKafkaPort } from '../../../../../src/servers/wire/kafka/port.js';
 import type { PortEvent } from '../../../../../src/servers/wire/kafka/port-event.js';
 import { rawClient } from '../scripted-cluster.js';
 
-/** A port before the cluster at `address`. */
+/** A proxy in front of the cluster at `address`. */
 export async function forwardingPort(address: Address) {
   const events: PortEvent[] = [];
   const cluster = await forwardedCluster(address);
@@ -33,7 +33,7 @@ export function errorsIn(reply: unknown): string[] {
   return [...new Set(codes.flatMap(([, code]) => errorName(Number(code)) ?? []))];
 }
 
-/** Repeats a request that a real cluster may refuse while it elects a leader or loads a coordinator. */
+/** Repeats a request that a real cluster may reject while it elects a leader or loads a coordinator. */
 export function settled<Reply>(ask: () => Promise<Reply>): Promise<Reply> {
   const attempt = async () => {
     const reply = await ask();

@@ -59,7 +59,7 @@ export function attached(limits: Partial<PortLimits> = {}, settings: BrokerOverr
     return { ask, produce, fetch, join, close: () => connection.close() };
   }
 
-  /** The events since the last call: a broker's by its kind, a refusal whole. */
+  /** The events since the last call: only the kind for broker events, and the full event for rejections. */
   const told = (): unknown[] =>
     events
       .splice(0)

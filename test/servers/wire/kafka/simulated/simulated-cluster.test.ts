@@ -1,5 +1,5 @@
-// What the broker replies is compared with Kafka in test/servers/kafka/recorded/requests.test.ts. These are the things that no
-// recording can show.
+// Covers behavior that recordings cannot show. The broker's replies are compared with Kafka's in
+// test/servers/kafka/recorded/requests.test.ts.
 
 import { execFile } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
@@ -31,7 +31,7 @@ describe('the events', () => {
     ]);
   });
 
-  it('name a setting only if Kafka might take it', async () => {
+  it('name a setting only if Kafka might accept it', async () => {
     const { client, told } = attached();
     const topic = (name: string, ...pairs: string[][]) => ({
       ...{ name, numPartitions: 1, replicationFactor: 1 },
@@ -52,7 +52,7 @@ describe('the events', () => {
   });
 });
 
-describe('a topic that is first used', () => {
+describe('on first use, a topic', () => {
   it.each([
     [{ 'num.partitions': 3 }, 3],
     [{ 'auto.create.topics.enable': false }, 0],
@@ -73,7 +73,7 @@ describe('in real time', () => {
     return (await Promise.race([promise, pending])) === pending;
   }
 
-  it('a fetch waits as long as it may', async () => {
+  it('a fetch waits for its maximum wait time', async () => {
     const fetched = attached().client.fetch(0, 500);
     await vi.advanceTimersByTimeAsync(499);
     expect(await isPending(fetched)).toBe(true);
@@ -121,7 +121,7 @@ describe('in real time', () => {
     expect(cluster.members().map(({ clientId }) => clientId)).toEqual(['app']);
   });
 
-  it('old records wait for the next check, however long the broker was idle, and those without a time stay', async () => {
+  it('old records expire only at the next retention check, however long the broker was idle, and records without a timestamp are kept', async () => {
     const { client, broker } = attached();
     await vi.advanceTimersByTimeAsync(400_000);
     await client.produce('t', batch(['old'], undefined, 0), batch(['timeless'], undefined, -1));
@@ -132,7 +132,7 @@ describe('in real time', () => {
     expect(starts()).toEqual([1, 0]);
   });
 
-  it('there is one timer, also for a deadline that Node cannot wait for, and none after close', async () => {
+  it("uses one timer, even for a deadline beyond Node's timer limit, and none after close", async () => {
     const { client, cluster, broker } = attached();
     broker.createTopic('long', 1, { 'retention.ms': 2 ** 40 });
     await client.produce('long', fresh('a'));
@@ -164,7 +164,7 @@ describe('a batch', () => {
     expect([await decodeBatches(bytes, 1000), Buffer.from(bytes).readInt32BE(12)]).toEqual([[loaded], 1]);
   });
 
-  it('that is broken fails alone', async () => {
+  it('that is corrupt fails without affecting other batches', async () => {
     const { client, told } = attached();
     const broken = Buffer.from(encodeBatches([fresh('a')])).fill(0, 17, 21);
     expect(await client.produce('t', broken, fresh('b'))).toEqual(['CORRUPT_MESSAGE', 0]);
@@ -180,7 +180,7 @@ describe('a batch', () => {
 });
 
 describe('a full broker', () => {
-  it('refuses records and topics, serves its consumers, and has room again after a deletion', async () => {
+  it('rejects records and topics, serves its consumers, and has room again after a deletion', async () => {
     const { client, told } = attached({ storedBytes: 200_000 });
     const numbered = (baseSequence: number) =>
       batch(['x'.repeat(60_000)], { producerId: 1, producerEpoch: 0, baseSequence }, Date.now());
@@ -200,7 +200,7 @@ describe('a full broker', () => {
     expect(await send(2)).toBe(2);
   });
 
-  it('refuses new members and offsets in the end, but still overwrites an offset', async () => {
+  it('eventually rejects new members and offsets, but still overwrites an existing offset', async () => {
     const { client, told } = attached({ storedBytes: 12_000 });
     const commit = async (groupId: string) => {
       const topics = [{ name: 't', partitions: [{ partitionIndex: 0, committedOffset: 1 }] }];
@@ -216,7 +216,7 @@ describe('a full broker', () => {
     expect(told()).toEqual(['offset-committed', 'offset-committed', full, 'offset-committed', full]);
   });
 
-  it('takes no more real memory than its limit, whatever has filled it', { tags: 'slow' }, async () => {
+  it('stays within its memory limit regardless of what filled it', { tags: 'slow' }, async () => {
     const script = fileURLToPath(new URL('./fill.mjs', import.meta.url));
     const { stdout } = await promisify(execFile)(process.execPath, [
       '--expose-gc',
