@@ -7,8 +7,8 @@ import { renderNotes, runLoadedScenario } from './app/run-branches.js';
 import { readScenario } from './app/scenario-files.js';
 import { failureMessage, toScenarioResult } from './app/scenario-result.js';
 import { checkVariant } from './app/variants.js';
-import { visible, visibleLines } from './common/text/visible.js';
-import { nearest } from './common/yaml/nearest.js';
+import { escapeControlChars, escapeMultiline } from './common/text/visible.js';
+import { findSimilarNames } from './common/yaml/nearest.js';
 import type { DocumentVerdict, TraceDocument } from './output/json-trace/document.js';
 import { evidenceNotes } from './output/report/findings/evidence-notes.js';
 import { SharedServer } from './servers/postgres/pglite/shared-server.js';
@@ -132,7 +132,7 @@ async function validateAndRun(scenario: string | URL, given: ScenarioOptions | s
     return await loadAndRun(target, options);
   } catch (error) {
     if (!(error instanceof UsageError || error instanceof NothingPlayed)) throw error;
-    throw new ScenarioError(visibleLines(error.message));
+    throw new ScenarioError(escapeMultiline(error.message));
   }
 }
 
@@ -141,10 +141,10 @@ const optionNames = ['variant', ...Object.keys(limitRanges)];
 /** Only warns about an unknown option, because earlier releases ignored it and existing tests must keep passing. */
 function warnOfUnknownOptions(options: ScenarioOptions): void {
   for (const name of Object.keys(options).filter((each) => !optionNames.includes(each))) {
-    const near = nearest(name, optionNames);
+    const near = findSimilarNames(name, optionNames);
     const advice =
       near.length > 0 ? `did you mean ${near.join(' or ')}?` : `the options are ${optionNames.join(', ')}.`;
-    platform.warn(`The unknown option "${visible(name)}" is ignored; ${advice}`);
+    platform.warn(`The unknown option "${escapeControlChars(name)}" is ignored; ${advice}`);
   }
 }
 
@@ -160,7 +160,7 @@ async function loadAndRun(target: string, options: ScenarioOptions): Promise<Com
   );
   const notes = warnings + renderNotes(loaded, runs) + evidenceNotes(runs, loaded.file.name);
   return {
-    result: toScenarioResult(suiteCase, runs, variant ?? null, visibleLines(notes)),
+    result: toScenarioResult(suiteCase, runs, variant ?? null, escapeMultiline(notes)),
     explainFailure: () => failureMessage(loaded, runs, variant ?? null),
   };
 }

@@ -9,7 +9,7 @@ import { createCase, findVariantCase } from '../src/simulator/suite/cases.js';
 import { runAllBranches } from '../src/simulator/suite/run-all-branches.js';
 import { bundledText } from './support/bundled.js';
 import { cli, inFolder, script } from './support/cli.js';
-import { scenarioOf } from './support/play.js';
+import { loadValidScenario } from './support/play.js';
 import { openServer } from './support/server.js';
 import { withSlowRows } from './support/slow.js';
 
@@ -149,7 +149,7 @@ describe('a result', () => {
       ['duplicate-900', 'no-inbox'],
       ['duplicate-900', 'inbox'],
     ])('is the snapshot of %s %s', async (id, variant) => {
-      const scenario = scenarioOf(bundledText(id));
+      const scenario = loadValidScenario(bundledText(id));
       const suiteCase = variant === undefined ? createCase(scenario, null) : findVariantCase(scenario, variant);
       const runs = await runAllBranches(scenario, server, { variant: suiteCase?.variant ?? undefined });
       const result = await runScenario(id, { variant });

@@ -2,13 +2,13 @@
 
 import type { ReadFile } from '../common/yaml/read-file.js';
 import { loadScenario } from '../simulator/scenario/load.js';
-import { filesBeside, type ScenarioFile } from './scenario-files.js';
+import { relativeFileReader, type ScenarioFile } from './scenario-files.js';
 
 type AttachedFiles = NonNullable<ScenarioFile['attached']>;
 
 /** Reads the included files and SQL files that the scenario references. */
 export function filesToAttach({ path, text }: ScenarioFile): AttachedFiles {
-  const fromDisk = filesBeside(path);
+  const fromDisk = relativeFileReader(path);
   const found = new Map<string, string>();
   const read: ReadFile = (name) => {
     const file = fromDisk(name);

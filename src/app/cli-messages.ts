@@ -1,5 +1,5 @@
 import type { Language } from '../common/model/text.js';
-import { visible } from '../common/text/visible.js';
+import { escapeControlChars } from '../common/text/visible.js';
 import { type CliWording, en } from '../output/wording/en/cli.js';
 import { ru } from '../output/wording/ru/cli.js';
 import type { ServerUnavailable } from '../servers/postgres/server/unavailable.js';
@@ -25,7 +25,7 @@ export function cliMessages(): CliWording {
 /** Formats a connection error. The URL is omitted, because it may contain a password. */
 export function serverErrorText({ reason, place, detail }: ServerUnavailable): string {
   const { problems, url } = cliMessages().server;
-  return `${place === '' ? url : visible(place)}: ${problems[reason]}${detail === null ? '' : ` (${visible(detail)})`}`;
+  return `${place === '' ? url : escapeControlChars(place)}: ${problems[reason]}${detail === null ? '' : ` (${escapeControlChars(detail)})`}`;
 }
 
 /** Describes a file system error without the paths in its original message. */

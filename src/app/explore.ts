@@ -1,10 +1,10 @@
-import { visible } from '../common/text/visible.js';
-import { nearest } from '../common/yaml/nearest.js';
+import { escapeControlChars } from '../common/text/visible.js';
+import { findSimilarNames } from '../common/yaml/nearest.js';
 import type { DatabaseServer } from '../servers/postgres/database.js';
 import { runBranch } from '../simulator/engine/run.js';
 import { ScenarioFailed } from '../simulator/engine/scenario-failed.js';
 import { selectedBranch } from '../simulator/explore/free-run/setup.js';
-import type { Bound } from '../simulator/explore/search/bound.js';
+import type { FaultBound } from '../simulator/explore/search/bound.js';
 import type { BaseScenario } from '../simulator/scenario/generate/scenario-yaml.js';
 import { cliMessages } from './cli-messages.js';
 import { UsageError } from './errors.js';
@@ -30,7 +30,9 @@ export function baseToExplore({ scenario, file }: LoadedScenario, target: Explor
   const names = scenario.branches.flatMap(({ name }) => name ?? []);
   const branch = target.branch ?? names[0] ?? null;
   if (branch !== null && !names.includes(branch)) {
-    throw new UsageError(cliMessages().noBranch(visible(branch), nearest(branch, names).join(', '), names.join(', ')));
+    throw new UsageError(
+      cliMessages().noBranch(escapeControlChars(branch), findSimilarNames(branch, names).join(', '), names.join(', ')),
+    );
   }
   const replica = scenario.databases.find((database) => database.replica !== null);
   if (replica) throw new UsageError(cliMessages().replicaNotExplored(scenario.id, replica.name));
@@ -56,7 +58,7 @@ export async function withOriginalLineNumbers<T>(
 }
 
 /** Fills in defaults for the limits that the user did not set. */
-export function resolveBound(wanted: Pick<Bound, 'faults'> & Partial<Bound>): Bound {
+export function resolveBound(wanted: Pick<FaultBound, 'faults'> & Partial<FaultBound>): FaultBound {
   const { faults, crashes, maxFaults = Math.max(1, crashes ?? 0) } = wanted;
   return { faults, maxFaults: faults.length === 0 ? 0 : maxFaults, crashes: Math.min(crashes ?? maxFaults, maxFaults) };
 }

@@ -1,6 +1,6 @@
 import { platform } from '#platform';
 import type { Diagnostic } from '../common/model/diagnostic.js';
-import { visible } from '../common/text/visible.js';
+import { escapeControlChars } from '../common/text/visible.js';
 import { normalizeSource } from '../common/yaml/normalize-source.js';
 import type { DiagnosticLayout } from '../output/report/errors/diagnostics.js';
 import { renderValidation } from '../output/report/errors/validation.js';
@@ -15,7 +15,7 @@ import { currentLanguage } from './cli-messages.js';
 import { courseMessages } from './course-messages.js';
 import { UsageError } from './errors.js';
 import { parseFile } from './load.js';
-import { filesBeside, readScenario, type ScenarioFile } from './scenario-files.js';
+import { readScenario, relativeFileReader, type ScenarioFile } from './scenario-files.js';
 
 const { files } = platform;
 
@@ -33,7 +33,7 @@ export interface ParsedCourse {
 
 /** Validates a course file and its custom lessons. Returns problems as diagnostics instead of throwing. */
 export function parseCourseFile({ path, text }: Pick<ScenarioFile, 'path' | 'text'>): ParsedCourse {
-  const read = filesBeside(path);
+  const read = relativeFileReader(path);
   const folder = path.replace(/[^/\\]*$/, '');
   const lessons: CustomLesson[] = [];
   const load = (written: string): CatalogEntry | LessonProblem => {
@@ -43,7 +43,7 @@ export function parseCourseFile({ path, text }: Pick<ScenarioFile, 'path' | 'tex
     if ('problem' in found) return found.problem;
     if (!['scenario', 'unknown'].includes(detectFileKind(found.text))) return 'not-lesson';
     const lessonPath = (folder || (name.startsWith('-') ? './' : '')) + name;
-    const file = { target: lessonPath, path: lessonPath, name: visible(lessonPath), text: found.text };
+    const file = { target: lessonPath, path: lessonPath, name: escapeControlChars(lessonPath), text: found.text };
     const parsed = parseFile(file);
     if (parsed.kind === 'diagnostics') {
       lessons.push({ file, id: null, errors: parsed.diagnostics });
@@ -63,7 +63,7 @@ export function loadCourseOrFail(given: string, layout: DiagnosticLayout): Custo
   const texts = courseMessages();
   const isFolder = files.exists(given) && files.stat(given).kind === 'folder';
   const path = isFolder ? `${given.replace(/[/\\]+$/, '')}/course.yaml` : given;
-  if (!files.exists(path)) throw new UsageError(texts.noCourseFile(visible(path)));
+  if (!files.exists(path)) throw new UsageError(texts.noCourseFile(escapeControlChars(path)));
   const file = readScenario(/[/\\]|\.ya?ml$/i.test(path) ? path : `./${path}`);
   const kind = detectFileKind(file.text);
   if (kind !== 'course' && /^(?:steps|branches|processes):/m.test(file.text))

@@ -1,7 +1,7 @@
 import { platform } from '#platform';
 import { limits } from '../common/base/limits.js';
 import { type Diagnostic, isWarning } from '../common/model/diagnostic.js';
-import { visible } from '../common/text/visible.js';
+import { escapeControlChars } from '../common/text/visible.js';
 import { normalizeSource } from '../common/yaml/normalize-source.js';
 import { type DiagnosticLayout, diagnosticWordings, renderDiagnostics } from '../output/report/errors/diagnostics.js';
 import { en } from '../output/wording/en/service-file.js';
@@ -11,7 +11,7 @@ import { serviceFromCommand } from '../verify/service-file/from-command.js';
 import { type LoadedService, loadService } from '../verify/service-file/load.js';
 import type { Service } from '../verify/service-file/service.js';
 import type { LoaderHost } from '../verify/service-file/service-files.js';
-import { parseWait } from '../verify/service-file/values.js';
+import { parseTimeoutValue } from '../verify/service-file/values.js';
 import { catalog } from './catalog.js';
 import { currentLanguage } from './cli-messages.js';
 import { UsageError } from './errors.js';
@@ -43,13 +43,13 @@ function createLoaderHost(folder: string): LoaderHost {
   const absolutePath = (name: string) => files.resolve(folder, name);
   return {
     readFile: createFileReader(absolutePath),
-    readBytes: (name) => bytesAt(absolutePath(name)),
+    readBytes: (name) => readFileBytes(absolutePath(name)),
     absolutePath,
-    hasVariable: (name) => platform.variable(name) !== undefined,
+    hasVariable: (name) => platform.getEnv(name) !== undefined,
   };
 }
 
-function bytesAt(path: string): ReturnType<LoaderHost['readBytes']> {
+function readFileBytes(path: string): ReturnType<LoaderHost['readBytes']> {
   try {
     if (!files.exists(path)) return { problem: 'missing' };
     const stats = files.stat(path);
@@ -75,7 +75,7 @@ export function parseServiceFile(
  */
 export function loadServiceOrFail(given: ServiceArguments, { layout, onWarnings }: ServiceMessages = {}): Service {
   const recoveryTimeout = parseRecoveryTimeout(given.recoveryTimeout);
-  const { name, text, loaded, invalid } = isServicePath(given.target) ? fromFile(given) : fromCommand(given);
+  const { name, text, loaded, invalid } = isServicePath(given.target) ? loadFromFile(given) : loadFromCommand(given);
   const lang = currentLanguage();
   const render = (diagnostics: readonly Diagnostic[]) => renderDiagnostics(name, text, diagnostics, lang, layout);
   if (loaded.kind === 'diagnostics') {
@@ -100,8 +100,8 @@ function isServicePath(target: string): boolean {
 
 function parseRecoveryTimeout(given: ServiceArguments['recoveryTimeout']): number | undefined {
   if (typeof given !== 'string') return given;
-  const milliseconds = parseWait(given);
-  if (milliseconds === null) throw new UsageError(wording().invalidRecoveryTimeout(visible(given)));
+  const milliseconds = parseTimeoutValue(given);
+  if (milliseconds === null) throw new UsageError(wording().invalidRecoveryTimeout(escapeControlChars(given)));
   return milliseconds;
 }
 
@@ -113,11 +113,11 @@ interface Source {
   invalid(errors: string): string;
 }
 
-function fromFile({ target, send = [], setup = [] }: ServiceArguments): Source {
+function loadFromFile({ target, send = [], setup = [] }: ServiceArguments): Source {
   if (send.length > 0) throw new UsageError(wording().flagBesideFile('--send', 'input'));
   if (setup.length > 0) throw new UsageError(wording().flagBesideFile('--setup', 'setup'));
   if (files.exists(target) && files.stat(target).kind !== 'file')
-    throw new UsageError(wording().notFile(visible(target)));
+    throw new UsageError(wording().notFile(escapeControlChars(target)));
   const file = readScenario(target);
   const { name } = file;
   if (detectFileKind(file.text) === 'scenario') throw new UsageError(wording().isScenario(name));
@@ -125,14 +125,14 @@ function fromFile({ target, send = [], setup = [] }: ServiceArguments): Source {
   return { name, text: normalizeSource(file.text), loaded: parseServiceFile(file, 'run'), invalid };
 }
 
-function fromCommand({ target, send = [], setup = [] }: ServiceArguments): Source {
+function loadFromCommand({ target, send = [], setup = [] }: ServiceArguments): Source {
   if (send.length === 0) {
     const isLesson = catalog().some(({ id }) => id === target);
     throw new UsageError(isLesson ? wording().isScenario(target) : wording().noInput);
   }
   const pairs = send.map((each) => {
     const [, topic, path] = /^([^=]+)=(.+)$/s.exec(each) ?? [];
-    if (topic === undefined || path === undefined) throw new UsageError(wording().wrongSend(visible(each)));
+    if (topic === undefined || path === undefined) throw new UsageError(wording().wrongSend(escapeControlChars(each)));
     return { topic, path };
   });
   const loaded = serviceFromCommand(target, { send: pairs, setup }, createLoaderHost('.'));

@@ -9,7 +9,7 @@ import { readAttached } from './attached-files.js';
 import { cliMessages } from './cli-messages.js';
 import { courseMessages } from './course-messages.js';
 import { UsageError } from './errors.js';
-import { filesBeside, type ScenarioFile } from './scenario-files.js';
+import { relativeFileReader, type ScenarioFile } from './scenario-files.js';
 
 /** A valid scenario, with the file and the language that messages about it need. */
 export interface LoadedScenario {
@@ -25,7 +25,7 @@ export function parseFile(
   { path, text, attached }: Pick<ScenarioFile, 'path' | 'text' | 'attached'>,
   onPath?: (path: string) => void,
 ): ReturnType<typeof loadScenario> {
-  return loadScenario(text, attached ? readAttached(attached) : filesBeside(path, onPath));
+  return loadScenario(text, attached ? readAttached(attached) : relativeFileReader(path, onPath));
 }
 
 /**

@@ -1,8 +1,8 @@
 import { platform } from '#platform';
 import { decodeText, detectEncoding } from '../common/base/encoding.js';
 import { limits } from '../common/base/limits.js';
-import { visible } from '../common/text/visible.js';
-import { nearest } from '../common/yaml/nearest.js';
+import { escapeControlChars } from '../common/text/visible.js';
+import { findSimilarNames } from '../common/yaml/nearest.js';
 import { normalizeSource } from '../common/yaml/normalize-source.js';
 import { customCourse } from '../simulator/course/current-course.js';
 import { trials } from '../simulator/grade/lessons.js';
@@ -28,7 +28,7 @@ export interface ScenarioFile {
 /** Reads a lesson or a challenge by its id, or any scenario by its path. @throws UsageError */
 export function readScenario(target: string): ScenarioFile {
   if (/[/\\]|\.ya?ml$/i.test(target))
-    return { target, path: target, name: visible(target), text: readText(target, target) };
+    return { target, path: target, name: escapeControlChars(target), text: readText(target, target) };
   const own = customCourse()?.lessonPaths;
   const ownPath = own?.get(target);
   if (ownPath !== undefined) return { ...readScenario(ownPath), target };
@@ -39,10 +39,10 @@ export function readScenario(target: string): ScenarioFile {
     return { target, path, name, text: readText(path, name) };
   }
   const known = catalog().map(({ id }) => id);
-  const near = nearest(target, [...new Set([...(own?.keys() ?? []), ...known])]);
-  const path = files.exists(target) ? `./${visible(target)}` : null;
+  const near = findSimilarNames(target, [...new Set([...(own?.keys() ?? []), ...known])]);
+  const path = files.exists(target) ? `./${escapeControlChars(target)}` : null;
   const hint = hasUnusedLocalCourse() ? `\n${courseMessages().maybeOwn}` : '';
-  throw new UsageError(cliMessages().noScenario(visible(target), near.join(', '), path) + hint);
+  throw new UsageError(cliMessages().noScenario(escapeControlChars(target), near.join(', '), path) + hint);
 }
 
 /** Whether the working directory contains a course, although the command is using the bundled one. */
@@ -54,7 +54,7 @@ export function hasUnusedLocalCourse(): boolean {
 }
 
 function readText(path: string, name: string): string {
-  const shown = visible(name);
+  const shown = escapeControlChars(name);
   let bytes: Uint8Array;
   try {
     const stats = files.stat(path);
@@ -79,7 +79,7 @@ function readText(path: string, name: string): string {
  * Returns a reader for the files that a scenario references. It rejects paths and symlinks that leave the project.
  * `onPath` is called with the real path of each requested file or folder, even a missing one.
  */
-export function filesBeside(scenarioPath: string, onPath?: (path: string) => void): ReadFile {
+export function relativeFileReader(scenarioPath: string, onPath?: (path: string) => void): ReadFile {
   return createFileReader((name) => {
     const path = files.resolveBeside(scenarioPath, name);
     if (path !== null) onPath?.(path);

@@ -1,4 +1,4 @@
-import { visibleLines } from '../common/text/visible.js';
+import { escapeMultiline } from '../common/text/visible.js';
 import { causeText, groupByCause, linkedFindings } from '../output/report/findings/causes.js';
 import { traceDocument } from '../output/report/json-trace.js';
 import { storedResult } from '../output/stored/result.js';
@@ -23,5 +23,5 @@ export function failureMessage(loaded: LoadedScenario, runs: readonly Run[], var
   const line = causes[0]?.finding.line ?? null;
   const place = line === null ? loaded.file.name : `${loaded.file.name}:${line}`;
   const name = variant === null ? place : `${place} (${variant})`;
-  return visibleLines(`${reasons}\n\n${name}: ${wording.run[overallVerdict(runs)]}`);
+  return escapeMultiline(`${reasons}\n\n${name}: ${wording.run[overallVerdict(runs)]}`);
 }

@@ -1,5 +1,5 @@
 import { platform } from '#platform';
-import { visible } from '../common/text/visible.js';
+import { escapeControlChars } from '../common/text/visible.js';
 import type { TraceDocument } from '../output/json-trace/document.js';
 import { readTraceDocument, type TraceReadResult, traceSizeProblem } from '../output/json-trace/read-document.js';
 import { cliMessages, currentLanguage, fileErrorText } from './cli-messages.js';
@@ -7,7 +7,7 @@ import { UsageError } from './errors.js';
 
 /** @throws UsageError if the file is not a JSON trace. */
 export function readTraceFile(path: string): TraceDocument {
-  const unreadable = (reason: string) => new UsageError(cliMessages().cannotRead(visible(path), reason));
+  const unreadable = (reason: string) => new UsageError(cliMessages().cannotRead(escapeControlChars(path), reason));
   const withReadError = <T>(action: () => T): T => {
     try {
       return action();
@@ -22,6 +22,6 @@ export function readTraceFile(path: string): TraceDocument {
   const reading: TraceReadResult = problem
     ? { problem }
     : readTraceDocument(withReadError(() => platform.files.read(path)));
-  if ('problem' in reading) throw new UsageError(`${visible(path)}: ${reading.problem[currentLanguage()]}`);
+  if ('problem' in reading) throw new UsageError(`${escapeControlChars(path)}: ${reading.problem[currentLanguage()]}`);
   return reading.document;
 }

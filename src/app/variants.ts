@@ -1,7 +1,7 @@
 import { present } from '../common/base/assert.js';
 import { quoteArgument } from '../common/text/shell.js';
-import { visible } from '../common/text/visible.js';
-import { nearest } from '../common/yaml/nearest.js';
+import { escapeControlChars } from '../common/text/visible.js';
+import { findSimilarNames } from '../common/yaml/nearest.js';
 import { programOf, programs } from '../simulator/programs/registry.js';
 import type { Scenario } from '../simulator/scenario/scenario.js';
 import { scenarioVariants, type VariantInfo } from '../simulator/scenario/variants.js';
@@ -14,8 +14,8 @@ export function checkVariant(scenario: Scenario, variant: string | undefined): v
   if (variant === undefined) return;
   const known = listVariantNames(scenario);
   if (known.includes(variant)) return;
-  const near = nearest(variant, known);
-  throw new UsageError(cliMessages().noVariant(visible(variant), near.join(', '), known.join(', ')));
+  const near = findSimilarNames(variant, known);
+  throw new UsageError(cliMessages().noVariant(escapeControlChars(variant), near.join(', '), known.join(', ')));
 }
 
 /** @throws UsageError if neither the scenario nor one of its programs has the variant. */
@@ -39,16 +39,16 @@ export function findVariantPair(
     const elsewhere = programs.find((program) => !used.includes(program) && findVariant(program, name));
     if (elsewhere && used.length > 0 && ![own, ...used].some((program) => findVariant(program, name))) {
       const names = used.map((program) => program.name).join(', ');
-      throw new UsageError(cliMessages().variantOfOtherProgram(visible(name), elsewhere.name, names));
+      throw new UsageError(cliMessages().variantOfOtherProgram(escapeControlChars(name), elsewhere.name, names));
     }
     checkVariant(scenario, name);
   }
-  if (left === right) throw new UsageError(cliMessages().variantTwice(visible(left)));
+  if (left === right) throw new UsageError(cliMessages().variantTwice(escapeControlChars(left)));
   for (const program of [own, ...used]) {
     const [one, other] = [findVariant(program, left), findVariant(program, right)];
     if (one && other) return [one, other];
   }
-  throw new UsageError(cliMessages().variantsOfDifferentPrograms(visible(left), visible(right)));
+  throw new UsageError(cliMessages().variantsOfDifferentPrograms(escapeControlChars(left), escapeControlChars(right)));
 }
 
 function findVariant(

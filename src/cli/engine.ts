@@ -20,7 +20,7 @@ export function startEngines(flags: EngineOptions, workers: number): Promise<Pos
     ? import('./local-postgres/local-engines.js').then(({ openLocalEngines }) => openLocalEngines(flags, workers))
     : null;
   return Array.from({ length: workers }, (_, worker) => {
-    const starting = local?.then((engines) => present(engines[worker], 'engine')) ?? openWatched(flags, worker);
+    const starting = local?.then((engines) => present(engines[worker], 'engine')) ?? openWithCleanup(flags, worker);
     // It may fail before the caller awaits it; that is not an unhandled rejection.
     starting.catch(() => {});
     return starting;
@@ -28,7 +28,7 @@ export function startEngines(flags: EngineOptions, workers: number): Promise<Pos
 }
 
 /** Prints the engine's warning, and cleans up a server on Ctrl-C. */
-async function openWatched(flags: EngineOptions, worker: number): Promise<PostgresEngine> {
+async function openWithCleanup(flags: EngineOptions, worker: number): Promise<PostgresEngine> {
   if (flags.postgres === undefined) postponeOptimization();
   const engine = await openEngine(flags, worker);
   if (engine.warning !== null) writeStderr(`${engine.warning}\n`);

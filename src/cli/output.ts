@@ -15,7 +15,7 @@ import { basename, dirname, isAbsolute, join, resolve, sep } from 'node:path';
 import { cliMessages, fileErrorText } from '../app/cli-messages.js';
 import { UsageError } from '../app/errors.js';
 import { removeFile } from '../common/platform/node/remove.js';
-import { escapeCiCommands, visible } from '../common/text/visible.js';
+import { escapeCiCommands, escapeControlChars } from '../common/text/visible.js';
 
 /** The destination of a command's result: stdout or a file. */
 export interface Output<Chunk = string> {
@@ -58,7 +58,7 @@ let tempFileCount = 0;
 
 /**
  * Writes a file atomically, through a temporary file and a rename. A device or a pipe is written directly. It replaces
- * any file: for a path that the user names, use `namedOutput`.
+ * any file: for a path that the user names, use `openNamedOutput`.
  * @throws UsageError at once if the path is not writable.
  */
 export function fileOutput(path: string): Output<string | Uint8Array> {
@@ -154,6 +154,6 @@ export function withWriteError<T>(path: string, action: () => T): T {
     return action();
   } catch (error) {
     if (error instanceof UsageError) throw error;
-    throw new UsageError(cliMessages().cannotWrite(visible(path), fileErrorText(error)));
+    throw new UsageError(cliMessages().cannotWrite(escapeControlChars(path), fileErrorText(error)));
   }
 }

@@ -60,7 +60,7 @@ export function createCommandLine(setExitCode: (code: number) => void): Command 
       setLanguage(resolveLanguage(command.opts<{ lang?: string }>().lang, process.stdout, process.env));
     await useCourse(command);
   });
-  addLearning(program, setExitCode);
+  addLearningCommands(program, setExitCode);
 
   program.commandsGroup(help.program.groups.teach);
   defineSite(program).action(async (folder: string, flags: ForceFlag) =>
@@ -87,7 +87,7 @@ export function createCommandLine(setExitCode: (code: number) => void): Command 
   return program;
 }
 
-function addLearning(program: Command, setExitCode: (code: number) => void): void {
+function addLearningCommands(program: Command, setExitCode: (code: number) => void): void {
   const { help } = cliMessages();
   addMenu(program, setExitCode);
   addRun(program, setExitCode);

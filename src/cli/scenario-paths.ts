@@ -6,8 +6,8 @@ import { cliMessages, fileErrorText } from '../app/cli-messages.js';
 import { courseMessages } from '../app/course-messages.js';
 import { UsageError } from '../app/errors.js';
 import { readScenario, type ScenarioFile } from '../app/scenario-files.js';
-import { visible } from '../common/text/visible.js';
-import { nearest } from '../common/yaml/nearest.js';
+import { escapeControlChars } from '../common/text/visible.js';
+import { findSimilarNames } from '../common/yaml/nearest.js';
 import { courseEntries } from '../simulator/course/course.js';
 import { customCourse, resolveLesson } from '../simulator/course/current-course.js';
 import { trials } from '../simulator/grade/lessons.js';
@@ -33,12 +33,12 @@ export function expandTargets(targets: readonly string[], others: 'skip' | 'keep
   );
   if (kept.length > 0) return kept.map(({ path }) => path);
   const course = all.find(({ kind }) => kind === 'course');
-  if (course) throw new UsageError(courseMessages().isCourseFile(visible(course.path)));
+  if (course) throw new UsageError(courseMessages().isCourseFile(escapeControlChars(course.path)));
   const service = all.find(({ kind }) => kind === 'service');
   throw new UsageError(
     service
-      ? cliMessages().isServiceFile(visible(service.path))
-      : cliMessages().onlyDefinitions(visible(targets.join(', '))),
+      ? cliMessages().isServiceFile(escapeControlChars(service.path))
+      : cliMessages().onlyDefinitions(escapeControlChars(targets.join(', '))),
   );
 }
 
@@ -57,7 +57,7 @@ function expandTarget(path: string): string[] {
   const pattern = process.platform === 'win32' ? path.replaceAll('\\', '/') : path;
   if (!isDynamicPattern(pattern)) return [path];
   const found = globSync(pattern, { ignore: '**/node_modules/**', expandDirectories: false });
-  if (found.length === 0) throw new UsageError(cliMessages().nothingMatches(visible(path)));
+  if (found.length === 0) throw new UsageError(cliMessages().nothingMatches(escapeControlChars(path)));
   return found.sort();
 }
 
@@ -67,10 +67,12 @@ export function readTarget(target: string): ScenarioFile {
   if (isYaml(target) || existsSync(target) || [...lessons, ...trials].includes(target)) return readScenario(target);
   const similar = similarPaths(target);
   if (similar.length > 0 || /[/\\]/.test(target)) {
-    throw new UsageError(cliMessages().noScenarioFolder(visible(target), visible(similar.join(', '))));
+    throw new UsageError(
+      cliMessages().noScenarioFolder(escapeControlChars(target), escapeControlChars(similar.join(', '))),
+    );
   }
-  if (nearest(target, lessons).length > 0) return readScenario(target);
-  throw new UsageError(cliMessages().noFolderOrLesson(visible(target)));
+  if (findSimilarNames(target, lessons).length > 0) return readScenario(target);
+  throw new UsageError(cliMessages().noFolderOrLesson(escapeControlChars(target)));
 }
 
 /** Existing folders and scenarios with nearly this path. The typo may be in any part of it. */
@@ -81,7 +83,7 @@ function similarPaths(path: string): string[] {
     try {
       const entries = readdirSync(parent, { withFileTypes: true });
       const names = entries.filter((entry) => !entry.isFile() || isYaml(entry.name)).map(({ name }) => name);
-      return nearest(basename(path), names.sort()).map((name) => join(parent, name));
+      return findSimilarNames(basename(path), names.sort()).map((name) => join(parent, name));
     } catch {
       return [];
     }
@@ -100,9 +102,9 @@ function expandFolder(folder: string): string[] {
   try {
     found = findYamlFiles(folder);
   } catch (error) {
-    throw new UsageError(cliMessages().cannotRead(visible(folder), fileErrorText(error)));
+    throw new UsageError(cliMessages().cannotRead(escapeControlChars(folder), fileErrorText(error)));
   }
-  if (found.length === 0) throw new UsageError(cliMessages().noScenarioIn(visible(folder)));
+  if (found.length === 0) throw new UsageError(cliMessages().noScenarioIn(escapeControlChars(folder)));
   return found;
 }
 

@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import { cliMessages } from '../app/cli-messages.js';
 import { UsageError } from '../app/errors.js';
 import type { Language } from '../common/model/text.js';
-import { visible } from '../common/text/visible.js';
+import { escapeControlChars } from '../common/text/visible.js';
 import { wordings } from '../output/wording/wordings.js';
 import type { Counterexample } from '../simulator/explore/counterexample/counterexample.js';
 import { fileOutput } from './output.js';
@@ -19,13 +19,13 @@ export class ScenarioSaver {
     const { notSaved, fileExists } = cliMessages().stepping;
     if (!scenario) return notSaved;
     const path = resolve(name);
-    if (existsSync(path) && !this.#savedPaths.has(path)) return fileExists(visible(name));
+    if (existsSync(path) && !this.#savedPaths.has(path)) return fileExists(escapeControlChars(name));
     try {
       const output = fileOutput(name);
       output.write(scenario.text);
       await output.finish().finally(output.abandon);
       this.#savedPaths.add(path);
-      return wordings[this.lang].exploration.saved(visible(name));
+      return wordings[this.lang].exploration.saved(escapeControlChars(name));
     } catch (error) {
       if (error instanceof UsageError) return error.message;
       throw error;

@@ -3,14 +3,14 @@ import { dirname, join, relative, sep } from 'node:path';
 import { platform } from '#platform';
 import { cliMessages } from '../app/cli-messages.js';
 import { UsageError } from '../app/errors.js';
-import { visible } from '../common/text/visible.js';
+import { escapeControlChars } from '../common/text/visible.js';
 
 /** The JSON Schema of the scenario language. The build generates it from the grammar. */
 export const schemaFile = platform.files.packagePath('dist/scenario.schema.json');
 
 const packageRoot = platform.files.packagePath('.');
 const schemaInPackage = join('dist', 'scenario.schema.json');
-export const copyName = 'inbox-sim.schema.json';
+export const schemaCopyName = 'inbox-sim.schema.json';
 
 /** Where an editor finds the schema. */
 export interface SchemaLocation {
@@ -34,16 +34,16 @@ export function locateSchema(folder: string): SchemaLocation {
     if (existsSync(schema)) return { reference: toReference(relative(realFolder, schema)), copyTo: null };
     if (dirname(ancestor) === ancestor) break;
   }
-  const copy = join(realFolder, copyName);
-  if (!existsSync(copy)) return { reference: `./${copyName}`, copyTo: copy };
+  const copy = join(realFolder, schemaCopyName);
+  if (!existsSync(copy)) return { reference: `./${schemaCopyName}`, copyTo: copy };
   const current = readFileSync(schemaFile, 'utf8');
   const existing = readFileSync(copy, 'utf8');
-  if (existing === current) return { reference: `./${copyName}`, copyTo: null };
+  if (existing === current) return { reference: `./${schemaCopyName}`, copyTo: null };
   // Every version of the schema has this title.
   if (!existing.includes('"title": "A scenario of inbox-sim"')) {
-    throw new UsageError(cliMessages().schemaNameTaken(visible(join(folder, copyName))));
+    throw new UsageError(cliMessages().schemaNameTaken(escapeControlChars(join(folder, schemaCopyName))));
   }
-  return { reference: `./${copyName}`, copyTo: copy };
+  return { reference: `./${schemaCopyName}`, copyTo: copy };
 }
 
 function toReference(path: string): string {

@@ -1,4 +1,4 @@
-import { escapeCiCommands, visibleLines } from '../common/text/visible.js';
+import { escapeCiCommands, escapeMultiline } from '../common/text/visible.js';
 import { withLauncher } from './launcher.js';
 
 /**
@@ -6,5 +6,5 @@ import { withLauncher } from './launcher.js';
  * commands.
  */
 export function writeStderr(text: string): void {
-  process.stderr.write(escapeCiCommands(visibleLines(withLauncher(text))));
+  process.stderr.write(escapeCiCommands(escapeMultiline(withLauncher(text))));
 }

@@ -17,8 +17,8 @@ import { notRunResult, ScheduleRunner } from './run/schedule-runner.js';
 import { schedulesSharePort } from './service-file/fixed-ports.js';
 import type { Service } from './service-file/service.js';
 
-const outOfTime = new Error('the time budget ran out');
-const finished = new Error('the verification finished');
+const outOfTimeReason = new Error('the time budget ran out');
+const finishedReason = new Error('the verification finished');
 const maxRejections = 20;
 
 /** The results of a verification so far. */
@@ -41,7 +41,7 @@ export async function verify(
 ): Promise<Verification> {
   const ended = new AbortController();
   const signal = AbortSignal.any([options.signal, ended.signal]);
-  const budget = setTimeout(() => ended.abort(outOfTime), Math.min(options.budget, 2 ** 31 - 1));
+  const budget = setTimeout(() => ended.abort(outOfTimeReason), Math.min(options.budget, 2 ** 31 - 1));
   const launcher = await openLauncher();
   const run: VerificationState = { baselineSummary: null, schedules: [], results: new Map(), copies: null };
   const refused = new Map<string, RejectedRequest>();
@@ -70,7 +70,7 @@ export async function verify(
   } catch (error) {
     options.signal.throwIfAborted();
     const reason = ended.signal.aborted ? ended.signal.reason : error;
-    if (reason !== outOfTime && reason !== finished) throw reason;
+    if (reason !== outOfTimeReason && reason !== finishedReason) throw reason;
   } finally {
     clearTimeout(budget);
     const checker = baseline?.checker;
@@ -145,7 +145,7 @@ async function runPlan(
     recoveries,
   );
   for (const timer of timers) clearInterval(timer);
-  end(finished);
+  end(finishedReason);
   await runner.executor.end();
 }
 

@@ -1,11 +1,11 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { type CliOptions, cli, type Ended, inFolder, program } from '../support/cli.js';
+import { type CliOptions, type CliResult, cli, inFolder, program } from '../support/cli.js';
 import { withSlowRows } from '../support/slow.js';
 
 /** The output of a command and the files that it creates. */
-async function outcome(run: (options: CliOptions) => Promise<Ended>): Promise<unknown> {
+async function outcome(run: (options: CliOptions) => Promise<CliResult>): Promise<unknown> {
   return inFolder(async (cwd) => {
     const ended = await run({ cwd });
     const files = readdirSync(cwd, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());

@@ -4,7 +4,7 @@ import { spawn } from 'node:child_process';
 import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { bin, type Ended, ended, inFolder, script } from '../support/cli.js';
+import { bin, type CliResult, ended, inFolder, script } from '../support/cli.js';
 
 /** The beginning of a scenario without a database, which has a warning. */
 const head = `id: busy
@@ -46,7 +46,7 @@ test('a signal ends the program while it reads a large file', { tags: 'slow' }, 
 });
 
 /** Runs code in a process that handles signals as the program does. */
-function withHandlers(text: string): Promise<Ended> {
+function withHandlers(text: string): Promise<CliResult> {
   const file = new URL('../../out/cli/interrupt.js', import.meta.url);
   return script(`import { watchInterrupts, withoutSignalHandlers } from '${file.href}'; watchInterrupts(); ${text}`);
 }

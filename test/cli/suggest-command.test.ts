@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { launcher } from '../../src/cli/launcher.js';
 import { suggestCommand } from '../../src/cli/suggest-command.js';
 import { wrap } from '../../src/common/text/layout.js';
-import { shellWord } from '../../src/common/text/visible.js';
+import { quoteForPosix } from '../../src/common/text/visible.js';
 import { bin, cli, inFolder, shell } from '../support/cli.js';
 
 test.each([
@@ -54,7 +54,7 @@ test('a suggested command works when inbox-sim is not on PATH', { tags: ['slow',
   inFolder(async (folder) => {
     symlinkSync(process.execPath, join(folder, 'node'));
     const inShell = (command: string) => shell(`PATH=$PWD && ${command}`, folder);
-    const { out } = await inShell(`node ${shellWord(bin)} explain no-lost-event`);
+    const { out } = await inShell(`node ${quoteForPosix(bin)} explain no-lost-event`);
     const command = /Watch it: (.*)/.exec(out)?.[1] ?? '';
     expect(await inShell(command)).toMatchObject({ code: 0, out: expect.stringMatching(/inbox-sim\.js'? run/) });
   }),

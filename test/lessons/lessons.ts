@@ -11,7 +11,7 @@ import { overallVerdict } from '../../src/simulator/engine/run.js';
 import { bundledChallengeIds } from '../support/bundled.js';
 import { isWider } from '../support/line-width.js';
 import { expectPicturesToFit } from '../support/picture.js';
-import { played } from '../support/played.js';
+import { runCached } from '../support/played.js';
 import { openServer } from '../support/server.js';
 import { withSlowRows } from '../support/slow.js';
 import { casesIn } from '../support/suite.js';
@@ -28,7 +28,7 @@ describe.each(cases)('$name', (suiteCase) => {
   const text = { color: 0, tables: 'changed', branch: 'all' } as const;
   let runs: readonly Run[];
   beforeAll(async () => {
-    runs = await played(scenario, variant, server, { withPicture: true });
+    runs = await runCached(scenario, variant, server, { withPicture: true });
   });
 
   test('ends as expected and matches its snapshot', async () => {

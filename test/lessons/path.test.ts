@@ -5,7 +5,7 @@ import { buildPicture } from '../../src/output/report/picture/picture.js';
 import { renderText } from '../../src/output/report/run-report/render.js';
 import { buildScreens } from '../../src/page/player/screens.js';
 import { bundledScenario } from '../support/bundled.js';
-import { played } from '../support/played.js';
+import { runCached } from '../support/played.js';
 import { openServer } from '../support/server.js';
 
 const PATH = [
@@ -27,7 +27,7 @@ afterAll(() => server.close());
 
 async function firstBranch(id: string) {
   const scenario = bundledScenario(id);
-  const runs = await played(scenario, null, server, { withPicture: true });
+  const runs = await runCached(scenario, null, server, { withPicture: true });
   const run = present(runs[0], 'run');
   const report = { scenario, runs, options: { target: id, variant: null, lang: 'en' } } as const;
   return { report, picture: buildPicture(report, run, present(run.sessions, 'session history')) };

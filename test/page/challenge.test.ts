@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { challengeStatus, rememberSolution, rememberWin } from '../../src/page/course/lesson-page.js';
+import { challengeStatus, markSolutionSeen, recordWin } from '../../src/page/course/lesson-page.js';
 import { StoredProgress } from '../../src/page/course/stored-progress.js';
 import { endOfLine, lineAt, withLineMoved } from '../../src/page/playground/challenge/lines.js';
 import { StoredWork } from '../../src/page/playground/challenge/stored-work.js';
@@ -24,10 +24,10 @@ test('moving a line swaps it with its neighbor, and stops at either end of the t
 
 test('revealing the solution keeps an earlier win, but blocks new wins until progress is cleared', () => {
   const store = new StoredProgress('spring', storageWith());
-  for (const remember of [rememberSolution, rememberWin]) remember(course, store);
+  for (const remember of [markSolutionSeen, recordWin]) remember(course, store);
   expect(challengeStatus(course, store)).toEqual({ isWon: false, hasSeenSolution: true, isAtStake: false });
   store.clear();
-  for (const remember of [rememberWin, rememberSolution]) remember(course, store);
+  for (const remember of [recordWin, markSolutionSeen]) remember(course, store);
   expect(challengeStatus(course, store)).toEqual({ isWon: true, hasSeenSolution: false, isAtStake: false });
 });
 

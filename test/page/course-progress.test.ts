@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import {
   courseSuggestions,
+  markLessonRead,
   nextLink,
-  rememberAnswer,
-  rememberRead,
-  rememberWin,
+  recordWin,
+  saveAnswer,
 } from '../../src/page/course/lesson-page.js';
 import { StoredProgress } from '../../src/page/course/stored-progress.js';
 import { courseQuestions } from '../../src/simulator/course/questions.js';
@@ -30,10 +30,10 @@ test.each([
 ])('the first answer %i to an unchanged question is kept, in this course only', (choice, right) => {
   const storage = storageWith();
   const store = new StoredProgress('spring', storage);
-  rememberAnswer(course, { text: both('Edited?'), quiz }, 1 - choice, store);
-  rememberAnswer(course, { text: both('Rows?'), quiz }, choice, store);
-  rememberAnswer(course, { text: both('Rows?'), quiz }, 1 - choice, store);
-  rememberRead(course, store);
+  saveAnswer(course, { text: both('Edited?'), quiz }, 1 - choice, store);
+  saveAnswer(course, { text: both('Rows?'), quiz }, choice, store);
+  saveAnswer(course, { text: both('Rows?'), quiz }, 1 - choice, store);
+  markLessonRead(course, store);
   expect(store.read()).toEqual({ done: ['a'], answers: { [key]: choice + 1 }, right, name: '' });
   expect(new StoredProgress('autumn', storage).read()).toEqual({ done: [], right: [], name: '' });
 });
@@ -50,7 +50,7 @@ test('lessons still work if the browser blocks storage', () => {
   const store = new StoredProgress('spring', () => {
     throw new Error('SecurityError');
   });
-  rememberRead(course, store);
+  markLessonRead(course, store);
   expect([store.read().done, store.canStore()]).toEqual([[], false]);
 });
 
@@ -69,7 +69,7 @@ const lessons = [
 test('a challenge is marked as won rather than read, and a lesson is never marked as won', () => {
   const store = new StoredProgress('spring', storageWith());
   for (const lesson of ['a', 'b'])
-    for (const remember of [rememberRead, rememberWin]) remember({ ...course, lessons, lesson }, store);
+    for (const remember of [markLessonRead, recordWin]) remember({ ...course, lessons, lesson }, store);
   expect(store.read()).toMatchObject({ done: ['a'], wins: ['b'] });
 });
 

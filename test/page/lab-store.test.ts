@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { PlaygroundRunResult } from '../../src/app/playground/play.js';
 import type { Edit, RunSpec } from '../../src/app/playground/run-spec.js';
-import type { Address } from '../../src/page/player/use-address.js';
+import type { UrlState } from '../../src/page/player/use-address.js';
 import { type Draft, Drafts } from '../../src/page/playground/state/drafts.js';
 import { textOf } from '../../src/page/playground/state/run-set.js';
 import { PlaygroundStore } from '../../src/page/playground/state/store.js';
@@ -28,7 +28,7 @@ function memory(): Tab['storage'] {
   return () => ({ getItem: (key) => items.get(key) ?? null, setItem: (key, value) => items.set(key, value) });
 }
 
-function newTab(address: Address = {}) {
+function newTab(address: UrlState = {}) {
   const entries = [{ address, state: {} }];
   const tab: Tab = {
     storage: memory(),

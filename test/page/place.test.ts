@@ -4,7 +4,7 @@ import { getOrAddTable, sceneAt } from '../../src/output/picture/scene.js';
 import { classifyLegs as timelineLegsOf } from '../../src/output/report/timeline/legs.js';
 import { messageLegs } from '../../src/page/diagram/legs.js';
 import { cellIndex, measureReservedSpace, windowStart } from '../../src/page/diagram/reserved-space.js';
-import { computeRoute, firstHalf, parallel } from '../../src/page/diagram/route.js';
+import { computeRoute, firstHalf, parallelRoute } from '../../src/page/diagram/route.js';
 import { describeColumns, fitColumns } from '../../src/page/diagram/table-columns.js';
 import { buildTableLines, selectVisibleLines } from '../../src/page/diagram/table-lines.js';
 
@@ -144,7 +144,7 @@ test('a crash after begin-transaction loses no request, because none is sent', (
 
 test('an arrow to a far column passes above the cards, and a lost one stops half way', () => {
   const card = (left: number) => ({ left, right: left + 100, top: 60, bottom: 200, port: 120 });
-  const route = parallel(computeRoute(card(0), card(320), 60, 20), -10);
+  const route = parallelRoute(computeRoute(card(0), card(320), 60, 20), -10);
   expect(route.join(' ')).toBe('100,110 120,110 120,10 300,10 300,110 320,110');
   expect(firstHalf(route).at(-1)).toEqual([210, 10]);
 });

@@ -20,7 +20,7 @@ import { buildTableLines, buildTableNotes } from '../../src/page/diagram/table-l
 import { runAllBranches } from '../../src/simulator/suite/run-all-branches.js';
 import { bundledText } from '../support/bundled.js';
 import { expectPicturesToFit } from '../support/picture.js';
-import { scenarioOf } from '../support/play.js';
+import { loadValidScenario } from '../support/play.js';
 import { openServer } from '../support/server.js';
 
 const server = openServer();
@@ -28,7 +28,7 @@ afterAll(() => server.close());
 const validate = new Ajv().compile(traceSchema);
 
 async function picturesFor(text: string): Promise<[Picture, ...Picture[]]> {
-  const scenario = scenarioOf(text);
+  const scenario = loadValidScenario(text);
   const runs = await runAllBranches(scenario, server, { withPicture: true });
   const document = traceDocument({ scenario, runs, options: { target: scenario.id, variant: null, lang: 'en' } });
   expectPicturesToFit(document);
@@ -121,7 +121,7 @@ branches:
     ['b', 'b.dlq'],
     ['a', 'b'],
   ]);
-  const scenario = scenarioOf(text);
+  const scenario = loadValidScenario(text);
   const runs = await runAllBranches(scenario, server, {});
   expect(finalStateDifferences(scenario, runs.slice(0, 3), formats.en)).toEqual([
     ['a 1 record'],

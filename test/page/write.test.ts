@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { samePlace } from '../../src/page/playground/write/place.js';
+import { matchingScreen } from '../../src/page/playground/write/place.js';
 import { changedPart, indentAfter } from '../../src/page/playground/write/text-edits.js';
 
 const run = (steps: number[], lines: number[]) => ({ moments: steps.map((step) => ({ step })), lines });
@@ -14,13 +14,13 @@ describe("the reader's position", () => {
     ['the step is deleted', run([1], [10]), 11, '1'],
     ['no steps are left', run([], []), 1, '0'],
   ])('is kept if %s', (_, after, line, id) => {
-    expect(samePlace({ kind: 'moment', at: [3] }, before, after, line)).toBe(id);
+    expect(matchingScreen({ kind: 'moment', at: [3] }, before, after, line)).toBe(id);
   });
 
   it('stays at the start, at the end, and before the answer to a question', () => {
     const asked = { moments: [{ step: 1, question: { text: { en: '?', ru: '?' } } }], lines: [1] };
     const kinds = ['start', 'end', 'question'] as const;
-    expect(kinds.map((kind) => samePlace({ kind, at: [0] }, asked, asked, 1))).toEqual(['0', 'end', '1a']);
+    expect(kinds.map((kind) => matchingScreen({ kind, at: [0] }, asked, asked, 1))).toEqual(['0', 'end', '1a']);
   });
 });
 

@@ -9,7 +9,7 @@ import { globSync } from 'tinyglobby';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { examples, goModuleFiles, serviceFiles } from '../../src/cli/commands/new/examples.js';
 import { springFiles } from '../outside/services/services.js';
-import { type Ended, ended } from '../support/cli.js';
+import { type CliResult, ended } from '../support/cli.js';
 import { pack, userEnv } from '../support/npm.js';
 import { toForwardSlashes } from '../support/paths.js';
 import { importsOf } from './tidy/imports.js';
@@ -20,12 +20,12 @@ const root = fileURLToPath(new URL('../..', import.meta.url));
 const folder = mkdtempSync(join(tmpdir(), 'inbox-sim-package-'));
 
 /** Runs a command as a user would, without the environment of the test runner. */
-function run(command: string, args: readonly string[], cwd: string): Promise<Ended> {
+function run(command: string, args: readonly string[], cwd: string): Promise<CliResult> {
   return ended(spawn(command, args, { cwd, env: { ...userEnv, CI: 'true' }, stdio: ['ignore', 'pipe', 'pipe'] }));
 }
 
 /** The same for a development tool of this repository. */
-function tool(name: string, args: readonly string[], cwd: string): Promise<Ended> {
+function tool(name: string, args: readonly string[], cwd: string): Promise<CliResult> {
   return run(join(root, 'node_modules/.bin', name), args, cwd);
 }
 

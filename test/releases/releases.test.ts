@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { filesBeside } from '../../src/app/scenario-files.js';
+import { relativeFileReader } from '../../src/app/scenario-files.js';
 import { toScenarioResult } from '../../src/app/scenario-result.js';
 import { openProgressFile } from '../../src/cli/progress.js';
 import { renderJson } from '../../src/output/report/json-trace.js';
@@ -12,7 +12,7 @@ import type { Scenario } from '../../src/simulator/scenario/scenario.js';
 import { createCase, findVariantCase } from '../../src/simulator/suite/cases.js';
 import { compareSnapshot, type SnapshotFile } from '../../src/simulator/suite/snapshot.js';
 import { inFolder } from '../support/cli.js';
-import { played } from '../support/played.js';
+import { runCached } from '../support/played.js';
 import { openServer } from '../support/server.js';
 import { withSlowRows } from '../support/slow.js';
 import { corrections } from './corrections.js';
@@ -38,7 +38,7 @@ function digestOf(folder: string): string {
 }
 
 function scenarioIn(path: string): Scenario {
-  const loaded = loadScenario(readFileSync(path, 'utf8'), filesBeside(path));
+  const loaded = loadScenario(readFileSync(path, 'utf8'), relativeFileReader(path));
   if (loaded.kind === 'scenario') return loaded.scenario;
   throw new Error(JSON.stringify(loaded.diagnostics, null, 2));
 }
@@ -92,7 +92,7 @@ describe.each(releases)('the stored output of release %s', (release, digest) => 
     const scenario = scenarioIn(pathOf(`${release}/scenarios/${id}.yaml`));
     const suiteCase = (variant === undefined ? null : findVariantCase(scenario, variant)) ?? createCase(scenario, null);
 
-    const runs = await played(scenario, suiteCase.variant, server);
+    const runs = await runCached(scenario, suiteCase.variant, server);
     const result = toScenarioResult(suiteCase, runs, variant ?? null, '');
 
     const snapshot = `${release}/snapshots/${name}.txt`;

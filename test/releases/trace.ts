@@ -1,4 +1,4 @@
-import { escapedJson } from '../../src/common/text/escaped-json.js';
+import { toEscapedJson } from '../../src/common/text/escaped-json.js';
 
 /**
  * Removes the keys that the stored trace lacks, because a trace may gain keys. Keeps everything else, including the
@@ -17,7 +17,7 @@ export function withoutPictures(trace: string): string {
 
 /** A document as `run --format json` prints it. */
 export function printed(document: unknown): string {
-  return `${escapedJson(document, 2)}\n`;
+  return `${toEscapedJson(document, 2)}\n`;
 }
 
 function reduced(value: unknown, stored: unknown): unknown {

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { courseLessons } from '../../src/simulator/course/course.js';
 import { bundledCourse } from '../../src/simulator/course/current-course.js';
 import type { Scenario } from '../../src/simulator/scenario/scenario.js';
-import { scenarioOf } from './play.js';
+import { loadValidScenario } from './play.js';
 
 const folder = new URL('../../scenarios/', import.meta.url);
 
@@ -34,7 +34,7 @@ const scenarios = new Map<string, Scenario>();
 
 /** A bundled scenario, loaded once for all tests of the process. */
 export function bundledScenario(id: string): Scenario {
-  const scenario = scenarios.get(id) ?? scenarioOf(bundledText(id));
+  const scenario = scenarios.get(id) ?? loadValidScenario(bundledText(id));
   scenarios.set(id, scenario);
   return scenario;
 }

@@ -11,7 +11,7 @@ export const bin = fileURLToPath(new URL('../../bin/inbox-sim.js', import.meta.u
 /** With this PATH, a new process suggests commands that start with `inbox-sim`. */
 export const pathWithInboxSim = `${fileURLToPath(new URL('path', import.meta.url))}${delimiter}${process.env.PATH}`;
 
-export interface Ended {
+export interface CliResult {
   readonly code: number | null;
   readonly signal: NodeJS.Signals | null;
   readonly out: string;
@@ -39,7 +39,7 @@ let last: Promise<unknown> = Promise.resolve();
  * Runs a command in the test process, without a terminal. Calls run sequentially and share one PostgreSQL. Use
  * {@link program} to test signals, pipes and colors in a real process.
  */
-export async function cli(args: readonly string[], { input = '', ...options }: CliOptions = {}): Promise<Ended> {
+export async function cli(args: readonly string[], { input = '', ...options }: CliOptions = {}): Promise<CliResult> {
   const stdin = input === null ? new Readable({ read: () => {} }) : Readable.from([Buffer.from(input)]);
   const [stdout, stderr] = [new Collector(), new Collector()];
   const code = await runHere(args, { stdin, stdout, stderr }, options);
@@ -101,22 +101,22 @@ class Collector extends Writable {
 }
 
 /** Runs a command in a new process, without a terminal. */
-export function program(args: readonly string[], options: SpawnOptions = {}): Promise<Ended> {
+export function program(args: readonly string[], options: SpawnOptions = {}): Promise<CliResult> {
   return ended(spawn(process.execPath, [bin, ...args], { env: plain, stdio: ['ignore', 'pipe', 'pipe'], ...options }));
 }
 
 /** Runs a command in bash, for pipes and redirections, with `inbox-sim` on PATH. Tag the test `posix`. */
-export function shell(command: string, cwd?: string): Promise<Ended> {
+export function shell(command: string, cwd?: string): Promise<CliResult> {
   return ended(spawn('bash', ['-c', command], { cwd, env: plain, stdio: ['ignore', 'pipe', 'pipe'] }));
 }
 
 /** Runs a JavaScript module in a new process. */
-export function script(text: string, options: SpawnOptions = {}): Promise<Ended> {
+export function script(text: string, options: SpawnOptions = {}): Promise<CliResult> {
   const args = ['--input-type=module', '--eval', text];
   return ended(spawn(process.execPath, args, { env: plain, stdio: ['ignore', 'pipe', 'pipe'], ...options }));
 }
 
-export function ended(child: ReturnType<typeof spawn>): Promise<Ended> {
+export function ended(child: ReturnType<typeof spawn>): Promise<CliResult> {
   let out = '';
   let err = '';
   child.stdout?.setEncoding('utf8').on('data', (text: string) => {

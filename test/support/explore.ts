@@ -1,7 +1,7 @@
 import type { DatabaseServer } from '../../src/servers/postgres/database.js';
 import { type Exploration, type ExploreOptions, explore } from '../../src/simulator/explore/explore.js';
 import type { BaseScenario } from '../../src/simulator/scenario/generate/scenario-yaml.js';
-import { scenarioOf } from './play.js';
+import { loadValidScenario } from './play.js';
 
 export interface Wanted extends Pick<ExploreOptions, 'bound' | 'chooser'>, Partial<Omit<BaseScenario, 'source'>> {
   /** The maximum number of schedules to run. */
@@ -11,7 +11,7 @@ export interface Wanted extends Pick<ExploreOptions, 'bound' | 'chooser'>, Parti
 /** Explores a scenario given as text; by default its first branch. */
 export function explored(server: DatabaseServer, source: string, wanted: Wanted): Promise<Exploration> {
   const { schedules = Number.POSITIVE_INFINITY, bound, chooser, ...rest } = wanted;
-  const scenario = scenarioOf(source);
+  const scenario = loadValidScenario(source);
   const branch = scenario.branches[0]?.name ?? null;
   const world = { source, scenario, branch, variant: null, processes: 1, ...rest };
   return explore(world, server, { bound, chooser, shouldStop: ({ played }) => played >= schedules });

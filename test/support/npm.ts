@@ -4,7 +4,7 @@ import { cp } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect } from 'vitest';
-import { type Ended, ended } from './cli.js';
+import { type CliResult, ended } from './cli.js';
 
 /** The environment of a user's shell, without what npm, vitest and CI add. */
 export const userEnv: NodeJS.ProcessEnv = Object.fromEntries(
@@ -13,7 +13,7 @@ export const userEnv: NodeJS.ProcessEnv = Object.fromEntries(
   ),
 );
 
-export function runInShell(command: string, cwd: string, env = userEnv, input = ''): Promise<Ended> {
+export function runInShell(command: string, cwd: string, env = userEnv, input = ''): Promise<CliResult> {
   const child = spawn(command, { cwd, env, shell: true, timeout: 10 * 60_000 });
   child.stdin.on('error', () => {}).end(input);
   return ended(child);

@@ -1,9 +1,9 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { cli, type Ended, inFolder } from './cli.js';
+import { type CliResult, cli, inFolder } from './cli.js';
 
 /** Runs a command on `text`, saved as `s.yaml`. Whitespace in the output is collapsed, to undo line wrapping. */
-export function onScenario(text: string, command: string, ...flags: string[]): Promise<Ended> {
+export function onScenario(text: string, command: string, ...flags: string[]): Promise<CliResult> {
   return inFolder(async (cwd) => {
     writeFileSync(join(cwd, 's.yaml'), `id: s\ntitle: s\n${text}`);
     const ended = await cli([command, 's.yaml', ...flags], { cwd });

@@ -6,7 +6,7 @@ import type { Scenario } from '../../src/simulator/scenario/scenario.js';
 import type { OperationDone, TraceEvent } from '../../src/simulator/trace/event.js';
 
 /** Loads a valid scenario. @throws with the diagnostics if the text has errors. */
-export function scenarioOf(text: string): Scenario {
+export function loadValidScenario(text: string): Scenario {
   const loaded = loadScenario(text);
   if (loaded.kind === 'scenario') return loaded.scenario;
   throw new Error(JSON.stringify(loaded.diagnostics, null, 2));
@@ -31,7 +31,7 @@ ${steps}`;
 
 /** Runs the first branch of a scenario given as text. */
 export async function play(server: DatabaseServer, text: string, options: RunOptions = {}): Promise<Run> {
-  const scenario = scenarioOf(text);
+  const scenario = loadValidScenario(text);
   const [branch] = scenario.branches;
   if (!branch) throw new Error('a scenario has at least one branch');
   return runBranch(scenario, branch, server, options);

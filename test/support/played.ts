@@ -13,7 +13,7 @@ const known = new Map<string, Promise<readonly Run[]>>();
  * Runs a scenario once and caches the result for the test file. The cache key ignores the id and the text hash, which
  * do not affect the run.
  */
-export async function played(
+export async function runCached(
   scenario: Scenario,
   variant: string | null,
   server: DatabaseServer,

@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { DatabaseServer } from '../../src/servers/postgres/database.js';
 import { evidenceSentences } from '../../src/simulator/invariants/registry.js';
-import { cli, type Ended, inFolder } from './cli.js';
+import { type CliResult, cli, inFolder } from './cli.js';
 import { play } from './play.js';
 
 /** A writer W in the database shop. In the database app, C reads the topic orders and R reads the topic retry. */
@@ -41,7 +41,7 @@ export async function verdictTexts(server: DatabaseServer, text: string): Promis
   ]);
 }
 
-export function commandOn(command: string, text: string, flags: readonly string[] = []): Promise<Ended> {
+export function commandOn(command: string, text: string, flags: readonly string[] = []): Promise<CliResult> {
   return inFolder((folder) => {
     const file = join(folder, 'shop.yaml');
     writeFileSync(file, text);

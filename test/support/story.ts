@@ -23,7 +23,7 @@ ${steps}`;
 }
 
 /** An operation with its reply: `sql ok/done INSERT 0 1 [["1"]]`, `fetch ok/done t-0@0 e1`. */
-export function operationStory(event: OperationDone): string {
+export function formatOperation(event: OperationDone): string {
   const answer = event.client === 'ok' ? resultText(event.result) : '';
   return `${event.actor} ${operationLine(event)}${answer === '' ? '' : ` ${answer}`}`;
 }
@@ -48,7 +48,7 @@ export function actions(trace: readonly TraceEvent[]): string[] {
   return trace.flatMap((event) => {
     switch (event.kind) {
       case 'operation':
-        return [operationStory(event)];
+        return [formatOperation(event)];
       case 'step-skipped':
         return [`skipped: ${event.why} ${event.subject}`];
       case 'fault-unfired':

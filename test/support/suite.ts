@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { filesBeside } from '../../src/app/scenario-files.js';
+import { relativeFileReader } from '../../src/app/scenario-files.js';
 import { detectFileKind } from '../../src/simulator/scenario/expand/definitions.js';
 import { loadScenario } from '../../src/simulator/scenario/load.js';
 import { declaredCases, type SuiteCase } from '../../src/simulator/suite/cases.js';
@@ -24,7 +24,7 @@ function loadCases(folder: URL, prefix: string): SuiteCase[] {
     const path = fileURLToPath(new URL(file, folder));
     const source = readFileSync(path, 'utf8');
     if (detectFileKind(source) === 'definitions') return [];
-    const loaded = loadScenario(source, filesBeside(path));
+    const loaded = loadScenario(source, relativeFileReader(path));
     // This warning is not needed here: SQL that needs a server stops a run on the embedded PostgreSQL.
     const found = loaded.kind === 'scenario' ? loaded.warnings : loaded.diagnostics;
     const diagnostics = found.filter(({ code }) => code !== 'server-only');

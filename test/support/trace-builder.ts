@@ -250,9 +250,13 @@ export class TraceBuilder {
   verdict(name: InvariantName): Verdict {
     const watch = new InvariantMonitor([name]);
     for (const event of this.events) watch.observe(event);
-    const [judged] = watch.verdicts();
-    if (!judged) throw new Error(`${name} is no invariant`);
-    return { verdict: judged.verdict, evidence: judged.evidence, furtherEvidence: judged.furtherEvidence };
+    const [evaluateCases] = watch.verdicts();
+    if (!evaluateCases) throw new Error(`${name} is no invariant`);
+    return {
+      verdict: evaluateCases.verdict,
+      evidence: evaluateCases.evidence,
+      furtherEvidence: evaluateCases.furtherEvidence,
+    };
   }
 
   #eventAt(partition: number, offset: number): string | null {
@@ -273,7 +277,7 @@ export interface TraceCase {
 }
 
 /** For `test.each`: the name, the actual verdict and the expected verdict. */
-export function judged(
+export function evaluateCases(
   name: InvariantName,
   cases: readonly TraceCase[],
 ): [what: string, judge: () => [Verdict, Verdict]][] {

@@ -7,7 +7,7 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { type Databases, openDatabases } from '../../src/verify/database/databases.js';
 import type { Service } from '../../src/verify/service-file/service.js';
 import { startServer } from '../support/embedded-server.js';
-import { shop, verdictsOf, verified } from './shop.js';
+import { runTestVerification, shop, verdictsOf } from './shop.js';
 
 function relay(words: string): Service {
   const service = shop('outbox', { recoveryTimeout: 3000 });
@@ -36,7 +36,7 @@ describe('a CDC relay', { tags: 'slow' }, () => {
         let reuses = -1;
         const onCompared = (compared: { reuses: number }) => (reuses = compared.reuses);
         const options = { replay: ids.split(' '), reuse: true, workers: 2, onCompared };
-        const verification = await verified(relay(`right ${way}`), databases, options);
+        const verification = await runTestVerification(relay(`right ${way}`), databases, options);
         expect({ ...verdictsOf(verification), reuses }).toEqual({ same: ids, reuses: 0 });
         expect(verification.baselineSummary).toMatchObject({
           warnings: [],
@@ -49,17 +49,21 @@ describe('a CDC relay', { tags: 'slow' }, () => {
 
     for (const way of ['stream', 'functions', 'stream deletes'])
       test(`before the ack loses an event: ${way}`, { tags: 'slow' }, async () => {
-        const verification = await verified(relay(`confirms-first ${way}`), databases, { replay: ['hold-1'] });
+        const verification = await runTestVerification(relay(`confirms-first ${way}`), databases, {
+          replay: ['hold-1'],
+        });
         expect(verdictsOf(verification)).toEqual({ 'half-done lost': 'hold-1' });
       });
 
     test('to a temporary slot loses an event when it is killed', { tags: 'slow' }, async () => {
-      const verification = await verified(relay('temporary stream'), databases, { replay: ['hold-1'] });
+      const verification = await runTestVerification(relay('temporary stream'), databases, { replay: ['hold-1'] });
       expect(verdictsOf(verification)).toEqual({ 'half-done lost': 'hold-1' });
     });
 
     test('and sends nothing else needs a restart when its stream stalls', { tags: 'slow' }, async () => {
-      const verification = await verified(relay('only-reads stream'), databases, { replay: ['restart-silent'] });
+      const verification = await runTestVerification(relay('only-reads stream'), databases, {
+        replay: ['restart-silent'],
+      });
       expect(verdictsOf(verification)).toEqual({ 'needs-restart': 'restart-silent' });
     });
   });

@@ -12,7 +12,7 @@ import { type Databases, openDatabases } from '../../src/verify/database/databas
 import { CannotVerify, type RejectedRequest, type VerifyOptions } from '../../src/verify/model/result.js';
 import { inFolder } from '../support/cli.js';
 import { startServer } from '../support/embedded-server.js';
-import { verdictsOf, verified } from './shop.js';
+import { runTestVerification, verdictsOf } from './shop.js';
 
 const company = fileURLToPath(new URL('../support/services/company', import.meta.url));
 const node = (command: string) => `node ${company}/${command}`;
@@ -44,7 +44,7 @@ describe('a production-style service', { tags: 'slow' }, () => {
       if (text.includes('token.mjs')) execFileSync(process.execPath, ['token.mjs'], { cwd: folder });
       writeFileSync(join(folder, 'service.yaml'), `setup: ${company}/schema.sql\npatience: 3s\n${text}`);
       const service = loadServiceOrFail({ target: join(folder, 'service.yaml') });
-      return verified(service, databases, { replay: ids.split(' '), ...options });
+      return runTestVerification(service, databases, { replay: ids.split(' '), ...options });
     });
   const verdicts = async (text: string, ids: string) => verdictsOf(await run(text, ids));
   const setupError = (text: string, options: Partial<VerifyOptions> = {}) =>

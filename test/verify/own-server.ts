@@ -3,7 +3,7 @@ import { type Databases, openDatabases } from '../../src/verify/database/databas
 import type { VerifyOptions } from '../../src/verify/model/result.js';
 import type { Service } from '../../src/verify/service-file/service.js';
 import { startServer } from '../support/embedded-server.js';
-import { verdictsOf, verified } from './shop.js';
+import { runTestVerification, verdictsOf } from './shop.js';
 
 export const timeout = 240_000;
 
@@ -15,7 +15,8 @@ export function useOwnServer() {
     databases = await openDatabases(server.url, { ownsServer: true });
     return () => databases.close().finally(() => server.stop());
   });
-  const verify = (service: Service, options: Partial<VerifyOptions>) => verified(service, databases, options);
+  const verify = (service: Service, options: Partial<VerifyOptions>) =>
+    runTestVerification(service, databases, options);
   const verdicts = async (service: Service, ids: string) =>
     verdictsOf(await verify(service, { replay: ids.split(' ') }));
   return { verify, verdicts };

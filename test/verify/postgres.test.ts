@@ -5,7 +5,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { type Databases, openDatabases } from '../../src/verify/database/databases.js';
 import { sharedServer } from '../support/embedded-server.js';
-import { shop, verdictsOf, verified } from './shop.js';
+import { runTestVerification, shop, verdictsOf } from './shop.js';
 
 describe('with PostgreSQL', { tags: 'slow' }, () => {
   let databases: Databases;
@@ -27,7 +27,7 @@ describe('with PostgreSQL', { tags: 'slow' }, () => {
           ...each,
           run: `exec "${process.execPath}" strict.mjs ${mode}`,
         }));
-        const verification = await verified({ ...service, processes }, databases, { replay: [replay] });
+        const verification = await runTestVerification({ ...service, processes }, databases, { replay: [replay] });
         expect(verdictsOf(verification)).toEqual({ same: replay });
         const sent = verification.results[0]?.timeline.flatMap((each) => ('code' in each ? [each.code] : []));
         expect([...new Set(sent)]).toEqual(codes);

@@ -6,7 +6,7 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { type Databases, openDatabases } from '../../src/verify/database/databases.js';
 import type { Service } from '../../src/verify/service-file/service.js';
 import { startServer } from '../support/embedded-server.js';
-import { shop, verdictsOf, verified } from './shop.js';
+import { runTestVerification, shop, verdictsOf } from './shop.js';
 
 describe('on a reused instance', { tags: 'slow' }, () => {
   let databases: Databases;
@@ -20,7 +20,7 @@ describe('on a reused instance', { tags: 'slow' }, () => {
   async function result(service: Service, ids: string) {
     let reuses = 0;
     const onCompared = (compared: { reuses: number }) => (reuses = compared.reuses);
-    const verification = await verified(service, databases, {
+    const verification = await runTestVerification(service, databases, {
       replay: ids.split(' '),
       workers: 1,
       reuse: true,

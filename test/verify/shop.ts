@@ -95,7 +95,7 @@ export async function caseOf(name: string, changed: Partial<Service> = {}): Prom
   };
 }
 
-export function verified(service: Service, databases: Databases, changed: Partial<VerifyOptions> = {}) {
+export function runTestVerification(service: Service, databases: Databases, changed: Partial<VerifyOptions> = {}) {
   const quiet = {
     onProgress() {},
     onBaseline() {},

@@ -3,7 +3,7 @@
 // Each service pauses where a busy machine could delay it. The pause must not change the verdict.
 
 import { describe, expect, test } from 'vitest';
-import { busy, requests, testTwins } from './busy/services.js';
+import { busy, requests, testServicePairs } from './busy/services.js';
 import { timeout, useOwnServer } from './own-server.js';
 import { shop } from './shop.js';
 
@@ -25,5 +25,5 @@ describe.concurrent('a slow service', { tags: 'slow', timeout }, () => {
     expect(await verdicts(service, 'process-1')).toEqual({ [verdict]: 'process-1' });
   });
 
-  testTwins(verdicts, [['slow-overdraft', requests(), 'race-1', 'doubled']]);
+  testServicePairs(verdicts, [['slow-overdraft', requests(), 'race-1', 'doubled']]);
 });

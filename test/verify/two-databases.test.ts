@@ -22,7 +22,7 @@ import { inFolder, program } from '../support/cli.js';
 import { type OwnServer, startServer } from '../support/embedded-server.js';
 import { skipWithoutNamespaces } from '../support/namespaces.js';
 import { writeFiles } from '../support/write-files.js';
-import { verdictsOf, verified } from './shop.js';
+import { runTestVerification, verdictsOf } from './shop.js';
 
 const folder = fileURLToPath(new URL('../support/services/two-databases', import.meta.url));
 const path = join(folder, 'service.yaml');
@@ -47,7 +47,7 @@ describe('with one database per service', { tags: 'slow' }, () => {
   });
 
   async function bugOf(service: Service, id: string) {
-    const { baselineSummary, results } = await verified(service, databases, { replay: [id] });
+    const { baselineSummary, results } = await runTestVerification(service, databases, { replay: [id] });
     const subject = { ...ofFile, service };
     const [bug] = groupIntoBugs(results, baselineSummary, subject);
     const { name, facts } = buildBugEntry(bug!, baselineSummary!, new ReportView(subject, 'en'));
@@ -60,7 +60,7 @@ describe('with one database per service', { tags: 'slow' }, () => {
       const service = pair(['patience:', 'ignore: [billing/outbox.key, outbox.sent_at]\npatience:']);
       let compared: Parameters<VerifyOptions['onCompared']>[0] | undefined;
       let statements: string[] = [];
-      const verification = await verified(service, databases, {
+      const verification = await runTestVerification(service, databases, {
         ...{ replay: ['1c', '5a', 'statement-2'], workers: 1, reuse: true },
         onCompared: (each) => (compared = each),
         onBaseline(_, __, all) {
@@ -126,7 +126,7 @@ describe('with one database per service', { tags: 'slow' }, () => {
         ['shop.mjs right', 'logs-in.mjs'],
         ['billing.mjs right', 'logs-in.mjs'],
       );
-      const error = await verified(service, databases, { replay: ['1a'] }).catch((each: unknown) => each);
+      const error = await runTestVerification(service, databases, { replay: ['1a'] }).catch((each: unknown) => each);
       expect(setupErrorSentence(error as CannotVerify, new ReportView({ ...ofFile, service }, 'en'))).toContain(
         sentence,
       );

@@ -11,7 +11,7 @@ import { type Databases, openDatabases } from '../../src/verify/database/databas
 import type { Input } from '../../src/verify/service-file/service.js';
 import { sharedServer } from '../support/embedded-server.js';
 import { withSlowRows } from '../support/slow.js';
-import { record, shop, verdictsOf, verified } from './shop.js';
+import { record, runTestVerification, shop, verdictsOf } from './shop.js';
 
 let databases: Databases;
 beforeAll(async () => {
@@ -48,7 +48,9 @@ describe.concurrent('a schedule', { timeout }, () => {
     ['reads-uncommitted', '2a', 'half-done phantom'],
   ])('in mode %s, %s, has the outcome %s', async (mode, replay, verdict) => {
     const service = shop(mode, verdict === 'same' ? { recoveryTimeout: 3000 } : {});
-    expect(verdictsOf(await verified(service, databases, { replay: [replay] }))).toEqual({ [verdict]: replay });
+    expect(verdictsOf(await runTestVerification(service, databases, { replay: [replay] }))).toEqual({
+      [verdict]: replay,
+    });
   });
 
   for (const [what, mode] of [
@@ -56,7 +58,9 @@ describe.concurrent('a schedule', { timeout }, () => {
     ['is slow only at first', 'cold-outbox'],
   ] as const)
     test(`meets the commits of a relay that ${what}`, { tags: 'slow' }, async () => {
-      const { baselineSummary } = await verified(shop(mode, { recoveryTimeout: 8000 }), databases, { shard: nothing });
+      const { baselineSummary } = await runTestVerification(shop(mode, { recoveryTimeout: 8000 }), databases, {
+        shard: nothing,
+      });
       expect(baselineSummary?.sites.filter(({ input }) => input === 0).map(({ change }) => change)).toEqual([
         { kind: 'commit', writes: ['orders', 'outbox'].map((table) => ({ table, kind: 'insert' })) },
         { kind: 'produce', topic: 'order-events' },
@@ -67,7 +71,7 @@ describe.concurrent('a schedule', { timeout }, () => {
   test('triggers its fault even if the service is slow to reach it', { tags: 'slow' }, async () => {
     const file = join(folder, 'slow');
     const service = shop('slows-down', { env: { SLOW_FILE: file, SLOW_MILLISECONDS: '4500' }, recoveryTimeout: 6000 });
-    const verification = await verified(service, databases, {
+    const verification = await runTestVerification(service, databases, {
       replay: ['3a'],
       onBaseline: () => writeFileSync(file, ''),
     });
@@ -90,13 +94,17 @@ describe.concurrent('a schedule', { timeout }, () => {
       },
     };
     const service = shop('drop-aloud', { env: { FAILED_FILE: file }, parallel: false });
-    const verification = await verified(service, databases, { replay: ['outage-1'], clock, budget: 3_600_000 });
+    const verification = await runTestVerification(service, databases, {
+      replay: ['outage-1'],
+      clock,
+      budget: 3_600_000,
+    });
     expect(verdictsOf(verification)).toEqual({ lost: 'outage-1' });
   });
 
   test('is not run if the input changes nothing, and the setup error includes the log', { tags: 'slow' }, async () => {
     const service = shop('swallow', { input: [{ ...record('e1', 2), value: '{"id":"e1"}' } as Input] });
-    await expect(verified(service, databases)).rejects.toMatchObject({
+    await expect(runTestVerification(service, databases)).rejects.toMatchObject({
       setupError: { kind: 'nothing-changed' },
       log: expect.arrayContaining([expect.stringContaining('violates not-null constraint')]),
     });
@@ -104,7 +112,7 @@ describe.concurrent('a schedule', { timeout }, () => {
 
   test('injects its fault into a produce to a topic that the client does not create', { tags: 'slow' }, async () => {
     const service = shop('outbox', { env: { CREATES_TOPICS: 'no' }, recoveryTimeout: 3000 });
-    const verification = await verified(service, databases, { replay: ['3a'] });
+    const verification = await runTestVerification(service, databases, { replay: ['3a'] });
     expect(verification.results.map(({ schedule, outcome }) => [schedule, outcome])).toMatchObject([
       [{ faults: [{ site: { change: { kind: 'produce', topic: 'order-events' } } }] }, { kind: 'same' }],
     ]);

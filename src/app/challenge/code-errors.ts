@@ -43,7 +43,7 @@ export function openTransactionRemark({ processes }: Scenario): LocalText | null
   return open ? challengeTexts.openTransaction(open.name) : null;
 }
 
-export function aboutTables({ en, ru }: LocalText): LocalText {
+export function asSchemaMessage({ en, ru }: LocalText): LocalText {
   return { en: challengeTexts.needed(en, false), ru: challengeTexts.needed(ru, true) };
 }
 
@@ -55,7 +55,7 @@ export function setupCodeError(
   const why = { en: problemText(problem, wordings.en), ru: problemText(problem, wordings.ru) };
   const database = databases.find(({ name }) => subject === `databases: ${name}`);
   if (database?.schema.kind !== 'custom' || problem.kind.startsWith('no-'))
-    return new StudentCodeError(null, null, aboutTables(why));
+    return new StudentCodeError(null, null, asSchemaMessage(why));
   const { sql } = database.schema;
   const start = statement ? sql.indexOf(statement.text) : -1;
   const offset = statement && start >= 0 ? start + textOffset(statement.text, statement.position ?? 1) : null;
@@ -125,12 +125,12 @@ function codeErrorAt(failed: OperationDone, messages: Messages, scenario: Scenar
   const [colon, name] = tokenize(text.slice(offset));
   const why =
     colon?.text === ':' && name
-      ? noValue(name.text, process.name, scenario)
+      ? missingValueMessage(name.text, process.name, scenario)
       : challengeTexts.postgres(messages.get(failed.id) ?? failed.error?.code ?? '');
   return new StudentCodeError(`code:${process.name}`, line, why);
 }
 
-function noValue(name: string, process: string, scenario: Scenario): LocalText {
+function missingValueMessage(name: string, process: string, scenario: Scenario): LocalText {
   const known = availableFields(process, scenario).map((each) => `:${each}`);
   return known.length > 0 ? challengeTexts.noValue(name, known.join(', ')) : challengeTexts.noField(name);
 }

@@ -8,7 +8,7 @@ import { CodeProblem, type CodeRole, parseCode } from '../../simulator/programs/
 import type { ChallengePart } from '../../simulator/scenario/challenge.js';
 import type { Scenario } from '../../simulator/scenario/scenario.js';
 import { type LoadedScenario, parseFile } from '../load.js';
-import { aboutTables, lineAt, StudentCodeError } from './code-errors.js';
+import { asSchemaMessage, lineAt, StudentCodeError } from './code-errors.js';
 import { challengeTexts } from './texts.js';
 
 /** The student's text for each part, by part id. A missing part keeps its starter code. */
@@ -38,7 +38,7 @@ export function applyPartTexts({ file, scenario }: LoadedScenario, texts: PartTe
   const parts = present(scenario.challenge, 'challenge').parts.filter(({ solution }) => solution !== null);
   const blocks = parts.map((part) => {
     const text = normalizeTypography(texts[part.id] ?? part.start);
-    check(part, text, scenario);
+    validatePart(part, text, scenario);
     // This suffix keeps a text from being empty, or from being read as a path or the name of a built-in schema.
     return [pathOf(part), `${text}\n;\n--\n`] as const;
   });
@@ -56,10 +56,10 @@ export function applyPartTexts({ file, scenario }: LoadedScenario, texts: PartTe
     if (at >= start && at < end)
       throw new StudentCodeError(part.id, lineAt(source, at) - lineAt(source, start) || null, why);
   }
-  throw new StudentCodeError(null, null, aboutTables(why));
+  throw new StudentCodeError(null, null, asSchemaMessage(why));
 }
 
-function check({ id, kind, of }: ChallengePart, text: string, { processes }: Scenario): void {
+function validatePart({ id, kind, of }: ChallengePart, text: string, { processes }: Scenario): void {
   if (text.length > maxCharacters) throw new StudentCodeError(id, null, challengeTexts.tooLong(maxCharacters));
   try {
     if (kind === 'code') parseCode(text, processes.find(({ name }) => name === of)?.program as CodeRole);

@@ -19,7 +19,7 @@ import type { LoadedScenario } from '../load.js';
 import { listFaultableOperations } from './challenge-page.js';
 import type { PlaygroundContext } from './context.js';
 import { skippedEditNotices } from './edit-texts.js';
-import { shownPicture } from './edited-picture.js';
+import { toDisplayPicture } from './edited-picture.js';
 import { executeSpec, withExplainedErrors } from './execute-spec.js';
 import type { Source } from './run-spec.js';
 import { loadSource } from './source.js';
@@ -46,7 +46,7 @@ export async function playMoves(
   const { edited, loaded } = executed;
   const own = loaded.scenario.challenge;
   const challenge = present(own?.kind === 'break' ? own : null, 'challenge to break');
-  const picture = shownPicture(executed);
+  const picture = toDisplayPicture(executed);
   const operations = listFaultableOperations(edited, challenge, picture);
   return { ...scoreMoves(edited, challenge), picture, operations, notices: skippedEditNotices(edited) };
 }
@@ -71,13 +71,14 @@ export async function attackCode(
   const loaded = loadSource(source, lang);
   const engine = await context.engine({ withoutScenarioTimeout: true });
   const end = await withExplainedErrors(attack(loaded, texts, engine.server, { signal, onProgress }), loaded);
-  if (end.kind === 'won') return { end, ...(await draw(loaded, applyPartTexts(loaded, texts).scenario, null, engine)) };
+  if (end.kind === 'won')
+    return { end, ...(await runAndDraw(loaded, applyPartTexts(loaded, texts).scenario, null, engine)) };
   if (end.kind !== 'lost') return { end, picture: null };
   const { scenario } = loadSource({ ...('text' in source && source), text: end.source }, lang);
-  return { end, ...(await draw(loaded, scenario, end.branch, engine)) };
+  return { end, ...(await runAndDraw(loaded, scenario, end.branch, engine)) };
 }
 
-async function draw(loaded: LoadedScenario, scenario: Scenario, name: string | null, { server }: PostgresEngine) {
+async function runAndDraw(loaded: LoadedScenario, scenario: Scenario, name: string | null, { server }: PostgresEngine) {
   const branch = present(scenario.branches.find((each) => each.name === name) ?? scenario.branches[0], 'branch');
   // `violates` describes the starter code, so it does not apply here.
   const branchWithoutViolates = { ...branch, end: { ...branch.end, violates: null } };

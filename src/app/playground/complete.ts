@@ -1,6 +1,6 @@
 import { describeWord } from './completion/descriptions.js';
 import { type Cursor, ITEM, Outline, pathOf } from './completion/outline.js';
-import { allowedTypes, placeBelow, type SchemaPlace, schemaPlace } from './completion/schema-place.js';
+import { allowedTypes, childSchema, type SchemaNode, schemaNodeAt } from './completion/schema-place.js';
 import { type CompletionContext, keysAt, valuesAt, type Word } from './completion/words.js';
 import type { PlaygroundContext } from './context.js';
 
@@ -30,9 +30,9 @@ export async function complete(
   if (!cursor) return { from: offset, to: offset, suggestions: [] };
   const from = offset - cursor.before.length;
   const column = from - text.slice(0, from).lastIndexOf('\n') - 1;
-  const place = schemaPlace(pathOf(cursor.node));
+  const place = schemaNodeAt(pathOf(cursor.node));
   const suggestions = new Map<string, Suggestion>();
-  for (const each of candidates({ root, node: cursor.node, place }, { ...cursor, column })) {
+  for (const each of listCandidates({ root, node: cursor.node, place }, { ...cursor, column })) {
     if (suggestions.has(each.label)) continue;
     const description = each.declaredIn ? '' : describeWord(each.label, place.keys, lang);
     suggestions.set(each.label, { ...each, description });
@@ -40,7 +40,7 @@ export async function complete(
   return { from, to: offset + cursor.after.length, suggestions: [...suggestions.values()] };
 }
 
-function candidates(at: CompletionContext, style: Style): Candidate[] {
+function listCandidates(at: CompletionContext, style: Style): Candidate[] {
   const types = allowedTypes(at.place);
   const written = new Set(at.node.children.map(({ key }) => key));
   const isList = written.has(ITEM);
@@ -49,13 +49,13 @@ function candidates(at: CompletionContext, style: Style): Candidate[] {
   const keys = types.has('object') && !isList ? keysAt(at).filter(({ label }) => !written.has(label)) : [];
   return [
     ...values.map((word): Candidate => ({ ...word, kind: 'value', insert: [word.label, ''] })),
-    ...keys.map((word) => keyCandidate(word, placeBelow(at.place, word.label), style)),
+    ...keys.map((word) => keyCandidate(word, childSchema(at.place, word.label), style)),
     ...(types.has('array') && !isMapping ? itemCandidates(at, style) : []),
   ];
 }
 
 /** Builds the completion for a key, including the start of the mapping or list that must follow it. */
-function keyCandidate(word: Word, below: SchemaPlace, style: Style): Candidate {
+function keyCandidate(word: Word, below: SchemaNode, style: Style): Candidate {
   if (style.slot === 'value')
     return wrap('{ ', keyCandidate(word, below, { ...style, slot: 'key', isInFlow: true }), ' }');
   const key = (rest: string, after = ''): Candidate => ({ ...word, kind: 'key', insert: [word.label + rest, after] });
@@ -68,10 +68,10 @@ function keyCandidate(word: Word, below: SchemaPlace, style: Style): Candidate {
 
 /** Returns the completions for a list item, adding the dash or brackets if they are missing. */
 function itemCandidates({ root, node: parent, place }: CompletionContext, style: Style): Candidate[] {
-  const item = { root, node: { key: ITEM, parent, children: [], value: '' }, place: placeBelow(place, ITEM) };
+  const item = { root, node: { key: ITEM, parent, children: [], value: '' }, place: childSchema(place, ITEM) };
   return style.slot === 'value'
-    ? candidates(item, style).map((each) => wrap('[', each, ']'))
-    : candidates(item, { ...style, column: style.column + 2 }).map((each) => wrap('- ', each, ''));
+    ? listCandidates(item, style).map((each) => wrap('[', each, ']'))
+    : listCandidates(item, { ...style, column: style.column + 2 }).map((each) => wrap('- ', each, ''));
 }
 
 function wrap(opening: string, candidate: Candidate, closing: string): Candidate {

@@ -1,4 +1,4 @@
-import { visible } from '../../common/text/visible.js';
+import { escapeControlChars } from '../../common/text/visible.js';
 import { normalizeSource } from '../../common/yaml/normalize-source.js';
 import { limitText, problemText, refusalSentence } from '../../output/report/errors/failures.js';
 import type { Wording } from '../../output/wording/wordings.js';
@@ -25,16 +25,16 @@ export async function diagnoseRun(
   } catch (error) {
     if (!(error instanceof StepRefused || error instanceof ScenarioFailed || error instanceof SetupStopped))
       throw error;
-    const message = inBothLanguages((wording) => sentence(error, wording));
+    const message = inBothLanguages((wording) => describeError(error, wording));
     return [{ severity: 'error', message, span: findFailureSpan(normalizeSource(file.text), error) }];
   }
 }
 
-function sentence(error: StepRefused | ScenarioFailed | SetupStopped, wording: Wording): string {
+function describeError(error: StepRefused | ScenarioFailed | SetupStopped, wording: Wording): string {
   if (error instanceof StepRefused) return refusalSentence(error, wording);
   const why =
     error instanceof ScenarioFailed
       ? problemText(error.problem, wording)
       : limitText(error.reason instanceof LimitExceeded ? error.reason : null, wording);
-  return visible(`${error.subject}: ${why}`);
+  return escapeControlChars(`${error.subject}: ${why}`);
 }

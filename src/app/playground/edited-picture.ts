@@ -16,14 +16,14 @@ import { isStopped, type SpecResult } from './execute-spec.js';
 export type EditVerdict = keyof typeof editMessages.en.summary;
 
 /** Returns the edited run, labeled with the original branch name. */
-export function shownRun({ original, edited: { run } }: SpecResult): Run {
+export function toDisplayRun({ original, edited: { run } }: SpecResult): Run {
   const { name, title } = original.branch;
   return { ...run, variant: original.variant, branch: { ...run.branch, name, title } };
 }
 
-export function shownPicture(executed: SpecResult): Picture {
+export function toDisplayPicture(executed: SpecResult): Picture {
   const { report, edited } = executed;
-  const run = shownRun(executed);
+  const run = toDisplayRun(executed);
   const picture = buildPicture(report, run, present(run.sessions, 'session history'));
   if (!isChanged(edited)) return picture;
   const summary = editText((words) => words.summary[evaluateEdits(executed)]);

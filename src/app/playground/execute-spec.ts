@@ -1,5 +1,5 @@
 import { present } from '../../common/base/assert.js';
-import { visible } from '../../common/text/visible.js';
+import { escapeControlChars } from '../../common/text/visible.js';
 import type { Report } from '../../output/report/report.js';
 import type { DatabaseServer } from '../../servers/postgres/database.js';
 import type { Run } from '../../simulator/engine/run.js';
@@ -40,7 +40,7 @@ export async function executeSpec(spec: RunSpec, context: PlaygroundContext): Pr
   checkVariant(scenario, variant ?? undefined);
   const index = spec.branch === null ? 0 : scenario.branches.findIndex(({ name }) => name === spec.branch);
   // Without edits the result has every branch anyway.
-  if (index < 0 && edits.length > 0) throw new UsageError(words.noBranch(visible(String(spec.branch))));
+  if (index < 0 && edits.length > 0) throw new UsageError(words.noBranch(escapeControlChars(String(spec.branch))));
   const { server, about } = await context.engine();
   const key = JSON.stringify([scenario.hash, variant]);
   const known = cache?.key === key ? cache : null;

@@ -9,7 +9,7 @@ import { findScenarioVariant } from '../variants.js';
 import { type Choices, listEditChoices } from './choices.js';
 import type { PlaygroundContext } from './context.js';
 import { skippedEditNotices } from './edit-texts.js';
-import { shownPicture, shownRun } from './edited-picture.js';
+import { toDisplayPicture, toDisplayRun } from './edited-picture.js';
 import { executeSpec, type SpecResult } from './execute-spec.js';
 import { type RunMarks, runMarks } from './run-marks.js';
 import type { RunSpec } from './run-spec.js';
@@ -35,11 +35,11 @@ export async function play(spec: RunSpec, context: PlaygroundContext): Promise<P
     const { correct, summary } = findScenarioVariant(scenario, name);
     return { name, correct, summary };
   });
-  const shown = spec.edits.length === 0 ? everyBranch(executed) : editedBranch(executed);
+  const shown = spec.edits.length === 0 ? allBranchesResult(executed) : editedBranchResult(executed);
   return { ...shown, variants, marks: runMarks(loaded, executed.report.runs), notices: skippedEditNotices(edited) };
 }
 
-function everyBranch(executed: SpecResult): Pick<PlaygroundRunResult, 'trace' | 'choices'> {
+function allBranchesResult(executed: SpecResult): Pick<PlaygroundRunResult, 'trace' | 'choices'> {
   const trace = traceDocument(executed.report);
   const choices = executed.report.runs.map((original, index) => {
     const edited = uneditedRun({ ...executed.edited.base, branch: original.branch.name }, original);
@@ -51,9 +51,9 @@ function everyBranch(executed: SpecResult): Pick<PlaygroundRunResult, 'trace' | 
   return { trace, choices };
 }
 
-function editedBranch(executed: SpecResult): Pick<PlaygroundRunResult, 'trace' | 'choices'> {
-  const { sessions, ...run } = shownRun(executed);
-  const picture = shownPicture(executed);
+function editedBranchResult(executed: SpecResult): Pick<PlaygroundRunResult, 'trace' | 'choices'> {
+  const { sessions, ...run } = toDisplayRun(executed);
+  const picture = toDisplayPicture(executed);
   return {
     trace: { ...traceDocument({ ...executed.report, runs: [run] }), picture },
     choices: [listEditChoices(executed, picture)],

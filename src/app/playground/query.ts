@@ -1,6 +1,6 @@
 import { scenarioStart } from '../../common/base/time.js';
 import type { SqlValue } from '../../common/model/sql.js';
-import { visible } from '../../common/text/visible.js';
+import { escapeControlChars } from '../../common/text/visible.js';
 import type { Picture } from '../../output/picture/picture.js';
 import { limitText } from '../../output/report/errors/failures.js';
 import { wordings } from '../../output/wording/wordings.js';
@@ -11,7 +11,7 @@ import { explainStepFailure } from '../error-texts.js';
 import { UsageError } from '../errors.js';
 import type { PlaygroundContext } from './context.js';
 import { editMessages } from './edit-texts.js';
-import { shownPicture } from './edited-picture.js';
+import { toDisplayPicture } from './edited-picture.js';
 import { executeSpec, withExplainedErrors } from './execute-spec.js';
 import type { RunSpec } from './run-spec.js';
 
@@ -32,8 +32,8 @@ export interface QueryResult {
 }
 
 const maxSqlChars = 10_000;
-const shownRows = 100;
-const shownChars = 1000;
+const maxShownRows = 100;
+const maxShownChars = 1000;
 
 /**
  * Runs one statement in a separate session, which sees only committed rows. The run is not affected.
@@ -47,9 +47,9 @@ export async function query({ spec, at, database, sql }: Query, context: Playgro
   const executed = await executeSpec(spec, context);
   const { loaded, edited, server } = executed;
   if (!loaded.scenario.databases.some(({ name }) => name === database))
-    throw new UsageError(words.noDatabase(visible(database)));
+    throw new UsageError(words.noDatabase(escapeControlChars(database)));
   const { trace } = edited.run;
-  const length = eventsShown(trace, shownPicture(executed), at);
+  const length = countShownEvents(trace, toDisplayPicture(executed), at);
   if (trace.slice(0, length).some(({ kind }) => kind === 'run-stopped')) throw new UsageError(words.noQuery);
   const answer = await withExplainedErrors(queryAt(edited, length, { database, sql }, server), loaded).catch(
     (error) => {
@@ -60,19 +60,19 @@ export async function query({ spec, at, database, sql }: Query, context: Playgro
   if ('problems' in answer) throw new UsageError(explainStepFailure(answer, lang));
   const { result, error, blockedBy } = answer.operation;
   if (blockedBy) throw new UsageError(words.blocked(blockedBy.join(', ')));
-  if (result?.kind !== 'sql') throw new UsageError(`ERROR ${error?.code}: ${cut(answer.message ?? '')}`);
+  if (result?.kind !== 'sql') throw new UsageError(`ERROR ${error?.code}: ${truncateValue(answer.message ?? '')}`);
   const { tag, columns, rows } = result;
-  return { tag, columns, rows: rows.slice(0, shownRows).map((row) => row.map(cut)), count: rows.length };
+  return { tag, columns, rows: rows.slice(0, maxShownRows).map((row) => row.map(truncateValue)), count: rows.length };
 }
 
-function cut(value: SqlValue): SqlValue {
-  return value !== null && value.length > shownChars ? `${value.slice(0, shownChars)}…` : value;
+function truncateValue(value: SqlValue): SqlValue {
+  return value !== null && value.length > maxShownChars ? `${value.slice(0, maxShownChars)}…` : value;
 }
 
 /**
  * Returns the length of the shortest trace prefix that covers the operations, rows and clock of the first `at` moments.
  */
-function eventsShown(trace: readonly TraceEvent[], { moments }: Picture, at: number): number {
+function countShownEvents(trace: readonly TraceEvent[], { moments }: Picture, at: number): number {
   const shown = moments.slice(0, Math.max(0, at));
   const step = shown.at(-1)?.step ?? 1;
   const after = (kind: 'step-began' | 'step-ended') =>

@@ -1,13 +1,13 @@
 import { limits } from '../../common/base/limits.js';
 import type { Language } from '../../common/model/text.js';
-import { visible } from '../../common/text/visible.js';
+import { escapeControlChars } from '../../common/text/visible.js';
 import { normalizeSource } from '../../common/yaml/normalize-source.js';
 import { runFindings } from '../../output/stored/problems/run-findings.js';
 import { wordings } from '../../output/wording/wordings.js';
 import type { Run } from '../../simulator/engine/run.js';
 import { eventsOf } from '../../simulator/trace/steps.js';
 import type { LoadedScenario } from '../load.js';
-import { type FailurePlace, findFailureSpan, inBothLanguages, type TextProblem } from './text-problem.js';
+import { type FailureLocation, findFailureSpan, inBothLanguages, type TextProblem } from './text-problem.js';
 
 /** The editor annotations for a scenario after it has run. */
 export interface RunMarks {
@@ -16,7 +16,7 @@ export interface RunMarks {
   readonly problems: readonly TextProblem[];
 }
 
-type Finding = FailurePlace & Omit<TextProblem, 'span'>;
+type Finding = FailureLocation & Omit<TextProblem, 'span'>;
 
 export function runMarks({ file }: Pick<LoadedScenario, 'file'>, runs: readonly Run[]): RunMarks {
   const text = normalizeSource(file.text);
@@ -52,7 +52,7 @@ function collectFindings(runs: readonly Run[]): Finding[] {
 
 function sqlErrors({ notes }: Run): Finding[] {
   return notes.map(({ line, message, statement, position }) => {
-    const sentence = (lang: Language) => visible(wordings[lang].failure.postgresSays(message));
+    const sentence = (lang: Language) => escapeControlChars(wordings[lang].failure.postgresSays(message));
     return {
       severity: 'error',
       message: { en: sentence('en'), ru: sentence('ru') },

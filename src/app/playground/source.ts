@@ -1,7 +1,7 @@
 import { limits } from '../../common/base/limits.js';
 import type { Language } from '../../common/model/text.js';
-import { visible } from '../../common/text/visible.js';
-import { nearest } from '../../common/yaml/nearest.js';
+import { escapeControlChars } from '../../common/text/visible.js';
+import { findSimilarNames } from '../../common/yaml/nearest.js';
 import { catalog } from '../catalog.js';
 import { cliMessages } from '../cli-messages.js';
 import { UsageError } from '../errors.js';
@@ -29,7 +29,7 @@ export function toScenarioFile(source: Source): ScenarioFile {
 function readLesson(id: string): ScenarioFile {
   const known = catalog().map((entry) => entry.id);
   if (known.includes(id)) return readScenario(id);
-  throw new UsageError(cliMessages().noScenario(visible(id), nearest(id, known).join(', '), null));
+  throw new UsageError(cliMessages().noScenario(escapeControlChars(id), findSimilarNames(id, known).join(', '), null));
 }
 
 /** @throws UsageError with all diagnostics, if the scenario has errors outside its expectations. */

@@ -20,7 +20,7 @@ export function inBothLanguages<T>(write: (wording: Wording) => T): { readonly e
 }
 
 /** Where a run went wrong. */
-export interface FailurePlace {
+export interface FailureLocation {
   readonly line: number | null;
   readonly statement?: FailedStatement | null;
 }
@@ -29,7 +29,7 @@ export interface FailurePlace {
  * Returns the span of the word that PostgreSQL's error points to, if the statement is found at or after the line.
  * Otherwise returns the whole line.
  */
-export function findFailureSpan(text: string, { line, statement }: FailurePlace): Span | null {
+export function findFailureSpan(text: string, { line, statement }: FailureLocation): Span | null {
   if (line === null) return null;
   const lines = text.split('\n', line);
   const last = lines.at(-1) ?? '';
@@ -39,17 +39,17 @@ export function findFailureSpan(text: string, { line, statement }: FailurePlace)
 }
 
 /** YAML folds lines and escapes quotes, so the search skips these characters on both sides. */
-const skipped = /[\s'"\\]/g;
+const ignoredChars = /[\s'"\\]/g;
 
 function findWord(text: string, from: number, { text: sql, position }: FailedStatement): Span | null {
   if (position === null) return null;
-  const squeezed = sql.replace(skipped, '');
-  const found = text.slice(from).replace(skipped, '').indexOf(squeezed);
+  const squeezed = sql.replace(ignoredChars, '');
+  const found = text.slice(from).replace(ignoredChars, '').indexOf(squeezed);
   if (found < 0) return null;
-  const before = sql.slice(0, textOffset(sql, position)).replace(skipped, '').length;
+  const before = sql.slice(0, textOffset(sql, position)).replace(ignoredChars, '').length;
   let left = found + Math.min(before, squeezed.length - 1);
   for (let start = from; start < text.length; start++) {
-    if (text.charAt(start).search(skipped) === 0 || left-- > 0) continue;
+    if (text.charAt(start).search(ignoredChars) === 0 || left-- > 0) continue;
     return { start, end: start + (/^(?:[\p{L}\p{N}_]+|.)/u.exec(text.slice(start))?.[0].length ?? 0) };
   }
   return null;

@@ -2,8 +2,8 @@ import { catalog } from '../../app/catalog.js';
 import { UsageError } from '../../app/errors.js';
 import { bundledLessonTexts } from '../../app/lesson-texts.js';
 import type { Language } from '../../common/model/text.js';
-import { visible } from '../../common/text/visible.js';
-import { nearest } from '../../common/yaml/nearest.js';
+import { escapeControlChars } from '../../common/text/visible.js';
+import { findSimilarNames } from '../../common/yaml/nearest.js';
 import { renderFoundLessons, renderTermList, renderTerms } from '../../output/explain/explain.js';
 import { searchLessons } from '../../output/explain/lesson-search.js';
 import { findMeanings, isKey, suggestedNames } from '../../output/explain/meanings.js';
@@ -53,8 +53,8 @@ function buildExplanation(name: string, lang: Language, columns: number): string
         findTerms(name.replace(/:$/, ''), lang).some(({ kind }) => kind === 'word' || kind === 'identifier'));
     return isInLessons ? `${text}\n${renderFoundLessons(wording.mentionedIn, lessons, lang, columns)}` : text;
   }
-  const suggestions = nearest(name.replace(/\s+/g, '-'), suggestedNames(lang));
-  if (lessons.length === 0) throw new UsageError(wording.unknown(visible(name), suggestions));
-  const found = renderFoundLessons(wording.onlyInLessons(visible(name)), lessons, lang, columns);
+  const suggestions = findSimilarNames(name.replace(/\s+/g, '-'), suggestedNames(lang));
+  if (lessons.length === 0) throw new UsageError(wording.unknown(escapeControlChars(name), suggestions));
+  const found = renderFoundLessons(wording.onlyInLessons(escapeControlChars(name)), lessons, lang, columns);
   return suggestions.length > 0 ? `${found}\n${wording.didYouMean(suggestions)}\n` : found;
 }

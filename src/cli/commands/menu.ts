@@ -67,7 +67,7 @@ class Menu {
   async runNextAction(): Promise<boolean> {
     const texts = cliMessages().menu;
     const { done } = this.#progress();
-    const next = this.#place().next ?? this.#lessons.find(({ id }) => !done.includes(id));
+    const next = this.#coursePosition().next ?? this.#lessons.find(({ id }) => !done.includes(id));
     const nameNext = next && isChallenge(next) ? pathWordings[this.lang].menu.nextChallenge : texts.next;
     const homework =
       this.#course.homework.length > 0 ? [{ value: () => this.#showHomework(), name: texts.homework }] : [];
@@ -90,14 +90,14 @@ class Menu {
     return progressIn(this.progress.read(), this.#course.id);
   }
 
-  #place() {
+  #coursePosition() {
     return findPathPosition(this.#course.path ?? [], this.#progress());
   }
 
   /** Describes how many lessons are done, counting only the learning path if the course has one. */
   #status(): string {
     const { path } = this.#course;
-    const { next, minutesLeft } = this.#place();
+    const { next, minutesLeft } = this.#coursePosition();
     if (path && !next) return pathWordings[this.lang].finished;
     const { done } = this.#progress();
     const lessons = path?.map(({ lesson }) => lesson) ?? this.#lessons;
@@ -150,7 +150,7 @@ class Menu {
     const chosen = await this.prompter.choose<CatalogEntry | 'homework' | null>(
       pathWordings[this.lang].menu.whichStop,
       [...pathChoices(this.#course, this.#progress(), this.lang), { value: null, name: cliMessages().menu.back }],
-      this.#place().next ?? this.#lessons[0],
+      this.#coursePosition().next ?? this.#lessons[0],
     );
     if (chosen === 'homework') await this.#showHomework();
     else if (chosen) await this.#openLesson(chosen);

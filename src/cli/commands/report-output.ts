@@ -1,5 +1,5 @@
 import { explainError } from '../../app/error-texts.js';
-import { namedOutput } from '../files/named-output.js';
+import { openNamedOutput } from '../files/named-output.js';
 import { type Output, standardOutput } from '../output.js';
 import { PromptCancelled } from '../terminal/prompt-cancelled.js';
 import type { ScenarioCommand, ScenarioFlags } from './scenario-command.js';
@@ -14,7 +14,9 @@ export async function withReportOutput(
   write: (output: Output) => Promise<number>,
 ): Promise<number> {
   const output =
-    flags.out === undefined ? standardOutput(process.stdout) : namedOutput('--out', flags.out, { ...flags, inputs });
+    flags.out === undefined
+      ? standardOutput(process.stdout)
+      : openNamedOutput('--out', flags.out, { ...flags, inputs });
   try {
     return await write(output);
   } catch (error) {

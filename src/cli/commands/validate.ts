@@ -3,7 +3,7 @@ import { UsageError } from '../../app/errors.js';
 import { parseFile } from '../../app/load.js';
 import { parseCourseFile } from '../../app/load-course.js';
 import { parseServiceFile } from '../../app/load-service.js';
-import { visible } from '../../common/text/visible.js';
+import { escapeControlChars } from '../../common/text/visible.js';
 import { normalizeSource } from '../../common/yaml/normalize-source.js';
 import {
   isValid,
@@ -73,6 +73,6 @@ function validateFile(target: string, onLesson?: (path: string) => void): Valida
     };
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    return { file: visible(target), text: '', diagnostics: [], problem: error.message };
+    return { file: escapeControlChars(target), text: '', diagnostics: [], problem: error.message };
   }
 }

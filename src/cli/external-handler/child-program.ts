@@ -14,7 +14,7 @@ import type {
 import { intendedAnswer } from '../../common/model/intended-answer.js';
 import { serveWire } from '../../servers/wire/postgres/wire-server.js';
 import { StatusLine } from '../terminal/status-line.js';
-import { hideConnection, parseAnswer, programEnvironment, recordLine } from './contract.js';
+import { maskConnection, parseAnswer, programEnvironment, serializeRecord } from './contract.js';
 import { LineReader } from './line-reader.js';
 import { ProcessGroup } from './process-group.js';
 import { WatchedHost } from './watched-host.js';
@@ -88,7 +88,7 @@ class RunningChild implements RunningProgram {
         this.#onReply = null;
         resolve(first);
       };
-      this.#group?.child.stdin.write(recordLine(record));
+      this.#group?.child.stdin.write(serializeRecord(record));
     });
     clearInterval(timer);
     status.clear();
@@ -99,7 +99,7 @@ class RunningChild implements RunningProgram {
 
   log(): readonly string[] {
     return streamNames.flatMap((name) =>
-      [...this.#logs[name], this.#readers[name]?.unfinished ?? '']
+      [...this.#logs[name], this.#readers[name]?.partialLine ?? '']
         .filter((line) => line !== '')
         .slice(-logLines[name])
         .map((line) => stripVTControlCharacters(line)),
@@ -130,7 +130,7 @@ class RunningChild implements RunningProgram {
     );
     this.#group = group;
     group.child.on('error', ({ message }) => this.#logs.stderr.push(message));
-    const clean = (line: string) => hideConnection(line, connection);
+    const clean = (line: string) => maskConnection(line, connection);
     for (const name of streamNames)
       this.#readers[name] = new LineReader(group.child[name], clean, (line) => this.#onLine(name, line));
     void group.ended.then((exit) => this.#fail({ kind: 'exited', ...exit }));
@@ -196,7 +196,7 @@ class RunningChild implements RunningProgram {
     const seconds = Math.round(this.#waitedMilliseconds / 1000);
     status.update(() => cliMessages().programFlag.waiting(this.#hasStarted, `${seconds}s`, formatDuration(limit)));
     if (this.#waitedMilliseconds < limit) return;
-    this.#updateSuspectLine('stdout', this.#readers.stdout?.unfinished ?? '');
+    this.#updateSuspectLine('stdout', this.#readers.stdout?.partialLine ?? '');
     const line = this.#suspectLine;
     this.#fail(line === null ? { kind: 'silent', milliseconds: limit } : { kind: 'garbage', line });
   }

@@ -42,7 +42,7 @@ export function programEnvironment(
  * Masks connection details that differ between runs. This includes the client's port, because drivers log both ends of
  * a broken connection.
  */
-export function hideConnection(text: string, { port, password }: Connection): string {
+export function maskConnection(text: string, { port, password }: Connection): string {
   return text
     .replaceAll(password, 'PASSWORD')
     .replaceAll(encodeURIComponent(password), 'PASSWORD')
@@ -53,7 +53,7 @@ export function hideConnection(text: string, { port, password }: Connection): st
 /**
  * Serializes a record as one line of ASCII JSON, so that it is locale-independent and no reader splits it at U+2028.
  */
-export function recordLine({ topic, partition, offset, key, value, headers }: DeliveredRecord): string {
+export function serializeRecord({ topic, partition, offset, key, value, headers }: DeliveredRecord): string {
   const head = JSON.stringify({ topic, partition, offset, key, headers: headers && Object.fromEntries(headers) }).slice(
     0,
     -1,

@@ -28,13 +28,13 @@ export class LineReader {
   }
 
   /** The text after the last line break. */
-  get unfinished(): string {
+  get partialLine(): string {
     const line = this.clean(this.#buffer.replace(/^\ufeff/, '')).trimEnd();
     return line.length > lineChars ? `${line.slice(0, lineChars - 1)}…` : line;
   }
 
   private take(): string {
-    const line = this.unfinished;
+    const line = this.partialLine;
     this.#buffer = '';
     return line;
   }

@@ -16,7 +16,7 @@ const isWindows = process.platform === 'win32';
  * Delays the command `$1` until a line arrives on descriptor 3. We send it once the process reaper has registered the
  * group.
  */
-const gate = 'read -r line <&3 || exit; exec /bin/sh -c "$1" sh 3<&-';
+const startGateScript = 'read -r line <&3 || exit; exec /bin/sh -c "$1" sh 3<&-';
 
 /** How long to wait for the pipes to close. A daemon that has left the group may hold them forever. */
 const closeMilliseconds = 500;
@@ -42,7 +42,7 @@ export class ProcessGroup {
     const env = this.#buildFolder ? { ...programEnv, GOTMPDIR: this.#buildFolder } : programEnv;
     const child = isWindows
       ? spawn(toCmdSyntax(command), { env, cwd, shell: true, windowsHide: true })
-      : spawn('/bin/sh', ['-c', gate, 'sh', command], {
+      : spawn('/bin/sh', ['-c', startGateScript, 'sh', command], {
           env,
           cwd,
           detached: true,
@@ -60,7 +60,7 @@ export class ProcessGroup {
       const end = (code: number | null, signal: string | null) => {
         clearTimeout(timer);
         for (const stream of child.stdio ?? []) stream?.destroy();
-        this.#forget();
+        this.#unregister();
         resolve({ code, signal });
       };
       this.#startKillTimeout = () => {
@@ -73,7 +73,7 @@ export class ProcessGroup {
       child.on('close', end);
       child.on('exit', (code, signal) => {
         // Windows may already have given the id to another process.
-        if (isWindows) this.#forget();
+        if (isWindows) this.#unregister();
         this.kill();
         clearTimeout(timer);
         timer = setTimeout(end, closeMilliseconds, code, signal);
@@ -85,10 +85,10 @@ export class ProcessGroup {
     this.#tree?.signal('SIGKILL');
     if (this.#tree) this.#startKillTimeout();
     // The simulator may exit before it sees the group end.
-    this.#forget();
+    this.#unregister();
   }
 
-  #forget(): void {
+  #unregister(): void {
     removeFolder(this.#buildFolder);
     if (this.#tree) this.#reaper.unregister(this.#tree);
     this.#tree = null;

@@ -2,7 +2,7 @@ import { type BigIntStats, existsSync, mkdirSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { cliMessages } from '../../app/cli-messages.js';
 import { UsageError } from '../../app/errors.js';
-import { visible } from '../../common/text/visible.js';
+import { escapeControlChars } from '../../common/text/visible.js';
 import { fileOutput, type Output, resolveDestination, withWriteError } from '../output.js';
 import { detectProtection, type Protection } from './protection.js';
 
@@ -21,12 +21,12 @@ export interface OutputRules extends ForceFlag {
  * Opens the output file given for `flag`. For `--reporter`, it creates missing folders.
  * @throws UsageError immediately if the file cannot be written or must not be replaced.
  */
-export function namedOutput(
+export function openNamedOutput(
   flag: '--out' | '--save' | '--answers' | '--reporter',
   path: string,
   { inputs, force, replaces }: OutputRules,
 ): Output {
-  const name = visible(path);
+  const name = escapeControlChars(path);
   withWriteError(path, () => {
     const stats = statSync(path, { throwIfNoEntry: false, bigint: true });
     if (stats?.isDirectory() || /(?:^|[/\\])$/.test(path))

@@ -6,7 +6,7 @@ import { cliMessages, fileErrorText } from '../../app/cli-messages.js';
 import { UsageError } from '../../app/errors.js';
 import { removeRecursively } from '../../common/platform/node/remove.js';
 import { ProcessReaper } from '../../common/processes/process-reaper.js';
-import { visible } from '../../common/text/visible.js';
+import { escapeControlChars } from '../../common/text/visible.js';
 import { markKnown } from '../../servers/postgres/server/connect-timeout.js';
 import type { Installation } from './installation.js';
 import { canEnter, type ServerUser } from './server-user.js';
@@ -79,7 +79,9 @@ export async function startLocalServer(
   if ('failure' in report || signal?.aborted) await stop();
   signal?.throwIfAborted();
   if ('failure' in report) {
-    throw new UsageError(cliMessages().server.local.notStarted(visible(installation.bin), visible(report.failure)));
+    throw new UsageError(
+      cliMessages().server.local.notStarted(escapeControlChars(installation.bin), escapeControlChars(report.failure)),
+    );
   }
   const { port } = report.result;
   markKnown({ place: `127.0.0.1:${port}/postgres` });
@@ -105,6 +107,8 @@ function createFolder(password: string, user: ServerUser | null): Pick<ServerPla
   } catch (error) {
     if (folder !== null) removeRecursively(folder);
     const variable = process.platform === 'win32' ? 'TEMP' : 'TMPDIR';
-    throw new UsageError(cliMessages().server.local.noFolder(visible(parent), fileErrorText(error), variable));
+    throw new UsageError(
+      cliMessages().server.local.noFolder(escapeControlChars(parent), fileErrorText(error), variable),
+    );
   }
 }

@@ -13,7 +13,7 @@ export async function startOnThisMachine(
   prefersContrib = false,
   options: StartOptions = {},
 ): Promise<LocalServer> {
-  const status = new StatusLine().follow(() => cliMessages().server.local.starting);
+  const status = new StatusLine().autoRefresh(() => cliMessages().server.local.starting);
   try {
     const user = serverUser();
     const installation = findInstallation({ env: process.env, cwd: process.cwd(), root: '', user }, prefersContrib);

@@ -1,16 +1,16 @@
 import { emitKeypressEvents, type Key } from 'node:readline';
 import type { Language } from '../../common/model/text.js';
-import { paintFor } from '../../common/text/paint.js';
+import { createPalette } from '../../common/text/paint.js';
 import { wordings } from '../../output/wording/wordings.js';
 import { exitCodes } from '../exit-codes.js';
 import type { Output } from '../output.js';
 import { PromptCancelled } from './prompt-cancelled.js';
 import { detectDisplay, isInCi } from './terminal.js';
 
-type Move = 'next' | 'back' | 'all' | 'quit';
+type PagerAction = 'next' | 'back' | 'all' | 'quit';
 
 /** The Cyrillic letters are the same keys in the Russian layout. */
-const keys: Readonly<Record<Move, readonly string[]>> = {
+const keys: Readonly<Record<PagerAction, readonly string[]>> = {
   next: ['space', 'return', 'enter', 'down', 'right', 'pagedown', 'j', 'n', 'о', 'т'],
   back: ['b', 'up', 'left', 'pageup', 'backspace', 'k', 'и', 'л'],
   all: ['a', 'end', 'ф'],
@@ -35,7 +35,7 @@ export function pagerPrompt({ pager, format, plain, out }: PagerFlags, lang: Lan
   if (!(stdin.isTTY && stdout.isTTY && stdout.rows > 0) || isInCi(env) || env.TERM === 'dumb') return null;
   const { color, columns } = detectDisplay(stdout, env, false);
   // A prompt that wraps could not be erased.
-  return paintFor(color).prompt(wordings[lang].story.pager.keys.slice(0, columns - 1));
+  return createPalette(color).prompt(wordings[lang].story.pager.keys.slice(0, columns - 1));
 }
 
 /** Pages through a complete text, paragraph by paragraph. @throws PromptCancelled on Ctrl-C. */
@@ -88,7 +88,7 @@ export class Pager {
         resolve(this.#isAtEnd);
       };
       const onKeypress = (text: string | undefined, key: Key) => {
-        const move = moveForKey(text, key);
+        const move = actionForKey(text, key);
         this.write(clearLine);
         if (key.ctrl && key.name === 'c') reject(new PromptCancelled(exitCodes.interrupted));
         if (move) this.#move(move);
@@ -108,7 +108,7 @@ export class Pager {
   }
 
   /** A block that is taller than the screen takes several moves. */
-  #move(move: Move): void {
+  #move(move: PagerAction): void {
     const [shown, height] = [this.#shown, this.#height];
     if (move === 'all') this.#showUpTo(this.#lines.length);
     if (move === 'next') this.#showUpTo(Math.min(this.#blockEnds.find((end) => end > shown) ?? shown, shown + height));
@@ -125,7 +125,7 @@ export class Pager {
   }
 }
 
-function moveForKey(text: string | undefined, { name, ctrl }: Key): Move | undefined {
+function actionForKey(text: string | undefined, { name, ctrl }: Key): PagerAction | undefined {
   if (ctrl) return name === 'c' || name === 'd' ? 'quit' : undefined;
-  return (Object.keys(keys) as Move[]).find((move) => keys[move].includes(name ?? text?.toLowerCase() ?? ''));
+  return (Object.keys(keys) as PagerAction[]).find((move) => keys[move].includes(name ?? text?.toLowerCase() ?? ''));
 }

@@ -2,8 +2,8 @@ import { createInterface, emitKeypressEvents, type Key } from 'node:readline';
 import { PassThrough } from 'node:stream';
 import { input, select } from '@inquirer/prompts';
 import { cliMessages } from '../../app/cli-messages.js';
-import { paintFor } from '../../common/text/paint.js';
-import { visible } from '../../common/text/visible.js';
+import { createPalette } from '../../common/text/paint.js';
+import { escapeControlChars } from '../../common/text/visible.js';
 import { exitCodes } from '../exit-codes.js';
 import { LineInput } from './line-input.js';
 import { PromptCancelled, PromptDismissed } from './prompt-cancelled.js';
@@ -51,7 +51,7 @@ export const menuLines = 12;
 const escapeMilliseconds = 100;
 
 /** `й` is the same key in the Russian layout. A terminal in line mode passes Esc on as a character. */
-function asksToLeave(text: string): boolean {
+function isQuitInput(text: string): boolean {
   return ['q', 'й', '\u001b'].includes(text.trim().toLowerCase());
 }
 
@@ -63,7 +63,7 @@ const menuPrompter: TextPrompter = {
     const theme = { style: { keysHelpTip: () => keys }, i18n: { disabledError: unavailable }, ...prefix };
     const preselected = defaultValue == null ? {} : { default: defaultValue as NoInfer<T> };
     const config = { message, choices, theme, pageSize: menuLines, loop: false, ...preselected };
-    return runPrompt((context) => select<T>(config, context), asksToLeave);
+    return runPrompt((context) => select<T>(config, context), isQuitInput);
   },
   input: (message, defaultText, findProblem) => readText(message, defaultText, findProblem, false),
   edit: (message, text) => readText(message, text, undefined, true),
@@ -75,8 +75,8 @@ async function readText(
   findProblem: ((text: string) => string | null) | undefined,
   isEdited: boolean,
 ): Promise<string> {
-  const validate = (text: string) => asksToLeave(text) || (findProblem?.(text) ?? true);
-  const { heading, quiet } = paintFor(detectDisplay(process.stdout, process.env, false).color);
+  const validate = (text: string) => isQuitInput(text) || (findProblem?.(text) ?? true);
+  const { heading, quiet } = createPalette(detectDisplay(process.stdout, process.env, false).color);
   const hint = quiet(`(${cliMessages().prompts.leaveText})`) + (isEdited ? '\n' : '');
   const style = { message: (text: string, status: string) => heading(text) + (status === 'done' ? '' : ` ${hint}`) };
   const config = { message, validate, theme: { style }, ...(defaultText ? { default: defaultText } : {}) };
@@ -84,7 +84,7 @@ async function readText(
     (context) => input({ ...config, prefill: isEdited ? 'editable' : 'tab' }, context),
     () => false,
   );
-  if (asksToLeave(text)) throw new PromptDismissed();
+  if (isQuitInput(text)) throw new PromptDismissed();
   return text;
 }
 
@@ -160,9 +160,9 @@ class LinePrompter implements TextPrompter {
     for (;;) {
       process.stdout.write(`${message}${defaultText === '' ? '' : ` [${defaultText}]`}: `);
       const line = await this.#lines.next();
-      if (this.piped) process.stdout.write(`${visible(line ?? '')}\n`);
+      if (this.piped) process.stdout.write(`${escapeControlChars(line ?? '')}\n`);
       if (line === null) throw new PromptCancelled(exitCodes.success);
-      if (asksToLeave(line)) throw new PromptDismissed();
+      if (isQuitInput(line)) throw new PromptDismissed();
       const text = line.trim() || defaultText;
       const problem = findProblem(text);
       if (problem === null) return text;

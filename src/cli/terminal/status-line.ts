@@ -60,7 +60,7 @@ export class StatusLine {
   }
 
   /** Updates the line periodically until {@link end} is called. */
-  follow(text: StatusText): this {
+  autoRefresh(text: StatusText): this {
     this.#timer = setInterval(() => this.update(text), tickMilliseconds).unref();
     return this;
   }

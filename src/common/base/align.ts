@@ -40,7 +40,7 @@ export function align<T>(
 }
 
 /** Returns the lengths of two lists' common prefix and common suffix, which never overlap. */
-export function commonEnds<T>(
+export function commonAffixLengths<T>(
   left: readonly T[],
   right: readonly T[],
   isSame: (one: T, other: T) => boolean,

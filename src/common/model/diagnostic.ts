@@ -1,8 +1,8 @@
-import type { Expected, Found, NameKind } from './expected.js';
+import type { Expected, FoundValue, NameKind } from './expected.js';
 import type { FaultKind } from './fault.js';
-import type { NotSimulated, SettingConflict } from './kafka-setting.js';
+import type { NotSimulatedReason, SettingConflict } from './kafka-setting.js';
 import type { Operation, StepModifier } from './names.js';
-import type { MistypedStep, TransactionOrder } from './not-a-step.js';
+import type { MistypedStep, TransactionPhase } from './not-a-step.js';
 import type { RefusalCode, ServerOnlyCode } from './refusal.js';
 import type { LocalText } from './text.js';
 import type { YamlProblem } from './yaml-problem.js';
@@ -87,8 +87,8 @@ export interface ErrorArgs {
   readonly 'missing-key': { readonly keys: readonly string[] };
   readonly 'actor-lacks': { readonly actor: string; readonly lack: ActorPrerequisite; readonly action: string };
   readonly 'process-acts': { readonly process: string; readonly action: string };
-  readonly 'wrong-type': { readonly expected: Expected; readonly found: Found };
-  readonly 'wrong-value': { readonly expected: Expected; readonly found: Found };
+  readonly 'wrong-type': { readonly expected: Expected; readonly found: FoundValue };
+  readonly 'wrong-value': { readonly expected: Expected; readonly found: FoundValue };
   readonly 'unknown-name': NameSuggestions & { readonly what: NameKind; readonly name: string; readonly of?: string };
   readonly 'not-one-action': { readonly actions: readonly string[] };
   readonly 'impossible-fault': {
@@ -120,7 +120,7 @@ export interface ErrorArgs {
     readonly setting: string;
     /** The unsupported value; null if the whole setting is not simulated. */
     readonly value: string | null;
-    readonly reason: NotSimulated;
+    readonly reason: NotSimulatedReason;
   };
   readonly 'conflicting-settings': { readonly conflict: SettingConflict };
   /** `knob` and `other` have the form `name: value`. */
@@ -166,7 +166,7 @@ export interface WarningArgs {
   readonly 'lost-words': { readonly sign: '#' | '&'; readonly lost: string };
   readonly 'missing-translation': { readonly what: string };
   readonly 'numeric-event-id': NoArgs;
-  readonly 'no-event-id': { readonly found: NonNullable<Found> };
+  readonly 'no-event-id': { readonly found: NonNullable<FoundValue> };
   /** `place` is the expected location of the event id, and `guess` is its likely location in the records. */
   readonly 'topic-without-ids': {
     readonly topic: string;
@@ -188,7 +188,7 @@ export interface WarningArgs {
   /** `read` is the date as PostgreSQL parses it; `other` has day and month swapped. */
   readonly 'ambiguous-date': { readonly found: string; readonly read: string; readonly other: string };
   readonly 'dead-actor': { readonly name: string; readonly line: number };
-  readonly 'transaction-order': { readonly actor: string; readonly action: string; readonly why: TransactionOrder };
+  readonly 'transaction-order': { readonly actor: string; readonly action: string; readonly why: TransactionPhase };
   readonly 'never-compacted': { readonly topic: string };
   readonly 'no-steps': NoArgs;
   readonly 'nothing-judged': NoArgs;

@@ -113,7 +113,7 @@ export type Expected =
   | { readonly is: 'process-action' | 'service'; readonly process: string };
 
 /** The "found ..." part of that diagnostic; null if the message omits it. */
-export type Found = null | 'mapping' | 'list' | 'alias' | 'nothing' | 'other' | { readonly text: string };
+export type FoundValue = null | 'mapping' | 'list' | 'alias' | 'nothing' | 'other' | { readonly text: string };
 
 /** The kinds of things that a scenario refers to by name. */
 export const NAME_KINDS = [

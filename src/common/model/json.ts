@@ -1,5 +1,5 @@
 /** Reads the field `name` of a parsed JSON value. A dotted name such as `order.id` can also refer to a nested field. */
-export function memberOf(root: unknown, name: string): unknown {
+export function getJsonField(root: unknown, name: string): unknown {
   const direct = propertyOf(root, name);
   return direct === undefined ? name.split('.').reduce(propertyOf, root) : direct;
 }
@@ -8,12 +8,12 @@ export function memberOf(root: unknown, name: string): unknown {
  * Returns a copy of a parsed JSON value with the field `name` set to `member`. See {@link getJsonField} for nested
  * names.
  */
-export function withMember(root: unknown, name: string, member: unknown): object {
+export function withJsonField(root: unknown, name: string, member: unknown): object {
   const members = isJsonObject(root) ? root : {};
   const [first = '', ...rest] = Object.hasOwn(members, name) ? [name] : name.split('.');
   return {
     ...members,
-    [first]: rest.length > 0 ? withMember(propertyOf(members, first), rest.join('.'), member) : member,
+    [first]: rest.length > 0 ? withJsonField(propertyOf(members, first), rest.join('.'), member) : member,
   };
 }
 
@@ -31,7 +31,7 @@ function propertyOf(value: unknown, name: string): unknown {
  * Parses JSON, keeping long numbers as text because JavaScript would round a 64-bit id. Returns undefined for invalid
  * JSON.
  */
-export function parseExactly(text: string): unknown {
+export function parseLossless(text: string): unknown {
   const keepDigits = (token: string) => (token.startsWith('"') || token.length <= 15 ? token : `"${token}"`);
   try {
     // The pattern below is only right for valid JSON.

@@ -1,5 +1,5 @@
 /** Why a Kafka setting, or one of its values, is not simulated. The messages are in `src/output/wording`. */
-export type NotSimulated =
+export type NotSimulatedReason =
   | 'batch-of-one'
   | 'classic-protocol'
   | 'default-only'

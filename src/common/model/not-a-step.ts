@@ -1,5 +1,5 @@
 /** Why a word that users often try as a step or key is not valid. The messages are in `src/output/wording`. */
-export type NotAStep =
+export type InvalidStepReason =
   | 'share-groups'
   | 'consumer-protocol'
   | 'two-phase-commit'
@@ -15,13 +15,13 @@ export type NotAStep =
 
 export interface MistypedStep {
   readonly word: string;
-  readonly why: NotAStep;
+  readonly why: InvalidStepReason;
   /** Set for `world-step` and `sql-word`. `sql-word` also names the operation that the author may have meant. */
   readonly actor?: string;
   readonly right?: string;
 }
 
-const words: Readonly<Partial<Record<NotAStep, readonly string[]>>> = {
+const words: Readonly<Partial<Record<InvalidStepReason, readonly string[]>>> = {
   'share-groups': [
     'share',
     'share-group',
@@ -43,9 +43,9 @@ const words: Readonly<Partial<Record<NotAStep, readonly string[]>>> = {
   flush: ['flush'],
 };
 
-export function whyNotAStep(word: string): NotAStep | undefined {
-  return (Object.keys(words) as NotAStep[]).find((why) => words[why]?.includes(word));
+export function whyNotAStep(word: string): InvalidStepReason | undefined {
+  return (Object.keys(words) as InvalidStepReason[]).find((why) => words[why]?.includes(word));
 }
 
 /** The transactional producer state that makes the client reject a step. */
-export type TransactionOrder = 'not-initialized' | 'initialized' | 'not-open' | 'open';
+export type TransactionPhase = 'not-initialized' | 'initialized' | 'not-open' | 'open';

@@ -1,11 +1,11 @@
-import { defaultEventIdPlace, type EventIdPlaces, extractEventId, withEventId } from './event-id.js';
+import { defaultEventIdPath, type EventIdPaths, extractEventId, withEventId } from './event-id.js';
 import type { NewRecord } from './record.js';
 
 /** Appends `-number` to the key and the event id, so that `count` records differ and spread over the partitions. */
-export function numberedRecord(record: NewRecord, number: number, count: number, places?: EventIdPlaces): NewRecord {
+export function numberedRecord(record: NewRecord, number: number, count: number, places?: EventIdPaths): NewRecord {
   if (count === 1) return record;
   const id = extractEventId(record, places);
-  const place = places?.find((each) => extractEventId(record, [each]) !== null) ?? defaultEventIdPlace;
+  const place = places?.find((each) => extractEventId(record, [each]) !== null) ?? defaultEventIdPath;
   const numbered = id === null ? record : withEventId(record, [place], `${id}-${number}`);
   return { ...numbered, key: record.key === null ? null : `${record.key}-${number}` };
 }

@@ -103,7 +103,7 @@ export class OffsetLog<Entry> {
   }
 
   /** Holds the high watermark at `offset`. With null it follows the log end. */
-  holdAt(offset: number | null): void {
+  pinHighWatermark(offset: number | null): void {
     this.#followerEnd = offset;
   }
 

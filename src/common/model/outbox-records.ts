@@ -1,7 +1,7 @@
 // Converts an outbox row into the records that a relay publishes. The invariants also use this to find a row's
 // unpublished records.
 
-import { type EventIdPlaces, extractEventId, withEventId } from './event-id.js';
+import { type EventIdPaths, extractEventId, withEventId } from './event-id.js';
 import { isJsonObject } from './json.js';
 import type { NewRecord } from './record.js';
 import type { SqlValue } from './sql.js';
@@ -11,9 +11,9 @@ export type OutboxRow = Readonly<Record<string, SqlValue>>;
 
 export type RecordsPerRow = 'one-record' | 'with-tombstone' | 'fan-out';
 
-export interface Publishing {
+export interface PublishOptions {
   readonly topic: string;
-  readonly eventId?: EventIdPlaces | undefined;
+  readonly eventId?: EventIdPaths | undefined;
   readonly records: RecordsPerRow;
 }
 
@@ -22,7 +22,7 @@ export interface Publishing {
  * `aggregate_id`), in the order in which they are sent. `newId` replaces the event id of the row.
  * @throws SyntaxError if the payload is not JSON.
  */
-export function toRecords(row: OutboxRow, publishing: Publishing, newId?: () => string): NewRecord[] {
+export function toRecords(row: OutboxRow, publishing: PublishOptions, newId?: () => string): NewRecord[] {
   const { records, eventId } = publishing;
   const payload: unknown = JSON.parse(row.payload ?? 'null');
   if (records === 'fan-out' && Array.isArray(payload))
@@ -32,7 +32,12 @@ export function toRecords(row: OutboxRow, publishing: Publishing, newId?: () => 
 }
 
 /** Builds one record. Its key is the ticket or order id, so all events of an aggregate go to one partition. */
-function toRecord(row: OutboxRow, payload: unknown, { topic, eventId }: Publishing, newId?: () => string): NewRecord {
+function toRecord(
+  row: OutboxRow,
+  payload: unknown,
+  { topic, eventId }: PublishOptions,
+  newId?: () => string,
+): NewRecord {
   const type = row.event_type == null ? {} : { event_type: row.event_type };
   const key = row.ticket_id ?? row.aggregate_id ?? null;
   const value = JSON.stringify({ ...type, ...fieldsOf(payload) });
@@ -41,7 +46,7 @@ function toRecord(row: OutboxRow, payload: unknown, { topic, eventId }: Publishi
 }
 
 /** A fan-out element inherits its row's event id and key, unless it sets them itself. */
-function elementRow(row: OutboxRow, element: unknown, places: EventIdPlaces | undefined): OutboxRow {
+function elementRow(row: OutboxRow, element: unknown, places: EventIdPaths | undefined): OutboxRow {
   const fields = fieldsOf(element);
   const own = ['event_id', 'ticket_id' in row ? 'ticket_id' : 'aggregate_id']
     .filter((column) => ['string', 'number'].includes(typeof fields[column]))

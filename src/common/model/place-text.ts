@@ -3,25 +3,25 @@
 
 import type { Language } from './text.js';
 
-export interface PartitionPlace {
+export interface PartitionRef {
   readonly topic: string;
   readonly partition: number;
 }
 
 /** The grammatical form: `alone` for a label or list item, and `inside` after a Russian "в", "из", "для" or a noun. */
-export type PlaceForm = 'alone' | 'inside';
+export type PhraseForm = 'alone' | 'inside';
 
 /**
  * Formats a partition, for example `orders partition 1`; in Russian `orders (партиция 1)` or `партиции 1 топика
  * orders`.
  */
-export function partitionText({ topic, partition }: PartitionPlace, language: Language, form: PlaceForm): string {
+export function partitionText({ topic, partition }: PartitionRef, language: Language, form: PhraseForm): string {
   if (language === 'en') return `${topic} partition ${partition}`;
   return form === 'alone' ? `${topic} (партиция ${partition})` : `партиции ${partition} топика ${topic}`;
 }
 
 /** Formats a record, for example `record 0 of orders partition 1`. The Russian text works in every grammatical case. */
-export function recordText(record: PartitionPlace & { readonly offset: number }, language: Language): string {
+export function recordText(record: PartitionRef & { readonly offset: number }, language: Language): string {
   const partition = partitionText(record, language, 'inside');
   return language === 'en' ? `record ${record.offset} of ${partition}` : `offset ${record.offset} в ${partition}`;
 }
@@ -30,7 +30,7 @@ export function recordText(record: PartitionPlace & { readonly offset: number },
  * Expands a name from a trace or verdict, such as `orders-1` or `orders-1@0`, into readable text. Returns any other
  * text unchanged.
  */
-export function placeText(name: string, language: Language, form: PlaceForm): string {
+export function formatLocation(name: string, language: Language, form: PhraseForm): string {
   const [, topic, partition, offset] = /^([\w.-]+)-(\d+)(?:@(\d+))?$/.exec(name) ?? [];
   if (topic === undefined) return name;
   const place = { topic, partition: Number(partition) };

@@ -31,7 +31,7 @@ export interface Platform {
   /** Reverses {@link deflate}. Throws if the input is damaged or expands to more than `maxBytes`. */
   inflate(deflated: string, maxBytes: number): string;
   /** The value of an environment variable. */
-  variable(name: string): string | undefined;
+  getEnv(name: string): string | undefined;
   /** Shows a warning to the developer who calls the library. */
   warn(message: string): void;
   concatBytes(chunks: readonly Uint8Array[]): Uint8Array;

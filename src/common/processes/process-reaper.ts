@@ -9,7 +9,7 @@ import { removeRecursively } from '../platform/node/remove.js';
 import type { ProcessTree, TreeRoot } from './process-tree.js';
 
 /** The reaper's configuration. It is passed on the command line, so it must not contain secrets. */
-export interface ReaperPlan {
+export interface ReaperConfig {
   /** A directory to remove after all other cleanup. */
   readonly folder?: string;
   /** The URL of a module that exports `createJob(argument): ReaperJob`. The job needs a `folder`. */
@@ -40,7 +40,7 @@ const exitMilliseconds = 3000;
  * cleanup.
  */
 export class ProcessReaper {
-  readonly #plan: ReaperPlan;
+  readonly #plan: ReaperConfig;
   /** The registered process trees, each with its directory, if any. */
   readonly #trees = new Map<ProcessTree, string | null>();
   readonly #child: ChildProcessByStdio<Writable, Readable, null>;
@@ -50,7 +50,7 @@ export class ProcessReaper {
   /** When to stop waiting for the job; null until shutdown is requested. */
   #deadline: number | null = null;
 
-  constructor(plan: ReaperPlan = {}) {
+  constructor(plan: ReaperConfig = {}) {
     this.#plan = plan;
     const script = fileURLToPath(new URL('./reaper-process.js', import.meta.url));
     this.#child = spawn(process.execPath, [script, JSON.stringify(plan)], {

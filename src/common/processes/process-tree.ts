@@ -63,18 +63,18 @@ export class ProcessTree {
       const options = { stdio: 'ignore', windowsHide: true, timeout: toolMilliseconds } as const;
       const { status } = spawnSync('taskkill', ['/pid', String(this.root.pid), '/t', '/f'], options);
       // The fallback reaches only the root. Its children then see the end of their standard input.
-      if (status !== 0) send(this.root.pid, 'SIGKILL');
+      if (status !== 0) sendSignal(this.root.pid, 'SIGKILL');
       return;
     }
     // Search first: a child cannot be traced to a parent that has died.
     let members = this.#search();
-    send(-this.root.pid, signal);
+    sendSignal(-this.root.pid, signal);
     const reached = new Set<number>();
     for (let round = 0; round < searchRounds; round++) {
       const strays = members.filter(({ pid, group }) => group !== this.root.pid && !reached.has(pid));
       for (const { pid } of strays) {
         reached.add(pid);
-        send(pid, signal);
+        sendSignal(pid, signal);
       }
       if (strays.length === 0) return;
       members = this.#search();
@@ -85,24 +85,24 @@ export class ProcessTree {
    * Returns the tree's CPU time in milliseconds. Without `/proc`, as on macOS, counts only the running members of the
    * process group.
    */
-  processorTime(): number {
+  cpuTime(): number {
     if (this.root.started !== null) return this.#search().reduce((sum, { used }) => sum + tickMilliseconds * used, 0);
     const { stdout } = spawnSync('ps', ['-A', '-o', 'pgid=', '-o', 'time='], {
       encoding: 'utf8',
       timeout: toolMilliseconds,
     });
-    return sumProcessorTime(stdout ?? '', this.root.pid);
+    return sumCpuTime(stdout ?? '', this.root.pid);
   }
 
   /** Sends SIGKILL immediately, and resolves when the processes have released their ports. */
   async kill(): Promise<void> {
     const deadline = performance.now() + killMilliseconds;
     do this.signal('SIGKILL');
-    while (!(await this.endsWithin(100)) && performance.now() < deadline);
+    while (!(await this.waitForExit(100)) && performance.now() < deadline);
   }
 
   /** Waits for all processes to exit, and returns whether they did so in time. `isCancelled` ends the wait early. */
-  async endsWithin(milliseconds: number, isCancelled = () => false): Promise<boolean> {
+  async waitForExit(milliseconds: number, isCancelled = () => false): Promise<boolean> {
     const deadline = performance.now() + milliseconds;
     while (this.#isAlive()) {
       if (performance.now() >= deadline || isCancelled()) return false;
@@ -112,7 +112,7 @@ export class ProcessTree {
   }
 
   #isAlive(): boolean {
-    if (this.root.started === null) return send(-this.root.pid, 0);
+    if (this.root.started === null) return sendSignal(-this.root.pid, 0);
     const isStillThere = ({ pid, started }: ProcessEntry) => {
       const now = readProcessEntry(pid);
       return now?.started === started && !now.hasEnded;
@@ -146,7 +146,7 @@ export class ProcessTree {
  * Sums a process group's CPU time, in milliseconds. Each line of `ps` has a group and a time: `M:SS.ss` on macOS,
  * `[D-]HH:MM:SS` on Linux.
  */
-export function sumProcessorTime(psOutput: string, group: number): number {
+export function sumCpuTime(psOutput: string, group: number): number {
   let total = 0;
   for (const line of psOutput.split('\n')) {
     const [id, time = ''] = line.trim().split(/\s+/);
@@ -158,7 +158,7 @@ export function sumProcessorTime(psOutput: string, group: number): number {
 }
 
 /** Sends a signal and returns whether the process exists. A negative `pid` means a process group. */
-function send(pid: number, signal: NodeJS.Signals | 0): boolean {
+function sendSignal(pid: number, signal: NodeJS.Signals | 0): boolean {
   try {
     return process.kill(pid, signal);
   } catch {

@@ -5,10 +5,16 @@
 
 import { createInterface } from 'node:readline';
 import { parseOrNull } from '../model/json.js';
-import { type JobReport, type ReaperCommand, type ReaperJob, type ReaperPlan, removeFolder } from './process-reaper.js';
+import {
+  type JobReport,
+  type ReaperCommand,
+  type ReaperConfig,
+  type ReaperJob,
+  removeFolder,
+} from './process-reaper.js';
 import { ProcessTree } from './process-tree.js';
 
-const plan: ReaperPlan = JSON.parse(process.argv[2] ?? '');
+const plan: ReaperConfig = JSON.parse(process.argv[2] ?? '');
 const registered = new Map<string, { readonly tree: ProcessTree; readonly folder: string | null }>();
 const ending = new AbortController();
 
@@ -16,7 +22,7 @@ const ending = new AbortController();
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => {});
 process.stdout.on('error', () => {});
 
-async function startJob({ module, argument }: NonNullable<ReaperPlan['job']>): Promise<ReaperJob> {
+async function startJob({ module, argument }: NonNullable<ReaperConfig['job']>): Promise<ReaperJob> {
   const job: ReaperJob = (await import(module)).createJob(argument);
   const report: JobReport<unknown> = await job.start(ending.signal).then(
     (result) => ({ result }),

@@ -1,5 +1,5 @@
 /** Like `JSON.stringify`, but also escapes the characters that could control a terminal. */
-export function escapedJson(value: unknown, indent?: number): string {
+export function toEscapedJson(value: unknown, indent?: number): string {
   return JSON.stringify(value, null, indent).replace(/[\u007f-\u009f\p{Cf}\u2028\u2029]/gu, unicodeEscape);
 }
 

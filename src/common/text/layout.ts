@@ -1,5 +1,5 @@
 import { platform } from '#platform';
-import { visible } from './visible.js';
+import { escapeControlChars } from './visible.js';
 
 /** Latin, Greek and Cyrillic letters, dashes, quotes and lines: each takes one column. */
 const oneColumnEach = /^[\x20-\x7e\xa0-\xac\xae-\u02ff\u0370-\u0482\u048a-\u052f\u2010-\u2027\u2500-\u257f✓✗○▶→☆★]*$/;
@@ -125,15 +125,17 @@ function wrapWords(words: readonly string[], columns: number): string[] {
 }
 
 /** Escapes, wraps and indents `text`. `columns` includes the indent. */
-export function paragraph(text: string, indent: number, columns: number): string[] {
-  return wrap(visible(text), Math.max(10, columns - indent)).map((line) => (' '.repeat(indent) + line).trimEnd());
+export function wrapParagraph(text: string, indent: number, columns: number): string[] {
+  return wrap(escapeControlChars(text), Math.max(10, columns - indent)).map((line) =>
+    (' '.repeat(indent) + line).trimEnd(),
+  );
 }
 
 /** Like {@link wrapParagraph}, but indents continuation lines by two more spaces. */
-export function hanging(text: string, indent: number, columns: number): string[] {
-  const whole = paragraph(text, indent, columns);
+export function wrapHanging(text: string, indent: number, columns: number): string[] {
+  const whole = wrapParagraph(text, indent, columns);
   if (whole.length === 1) return whole;
-  const [first = '', ...rest] = paragraph(text, indent + 2, columns);
+  const [first = '', ...rest] = wrapParagraph(text, indent + 2, columns);
   return [' '.repeat(indent) + first.trimStart(), ...rest];
 }
 
@@ -142,10 +144,10 @@ export function packItems(items: readonly string[], separator: string, indent: n
   const lines: string[] = [];
   for (const [index, item] of items.entries()) {
     const text = item + (index < items.length - 1 ? separator : '');
-    const joined = `${lines.at(-1)} ${visible(text)}`;
-    if (index === 0) lines.push(...hanging(text, indent, columns));
+    const joined = `${lines.at(-1)} ${escapeControlChars(text)}`;
+    if (index === 0) lines.push(...wrapHanging(text, indent, columns));
     else if (widthOf(joined) <= columns) lines[lines.length - 1] = joined;
-    else lines.push(...paragraph(text, indent + 2, columns));
+    else lines.push(...wrapParagraph(text, indent + 2, columns));
   }
   return lines;
 }
@@ -154,12 +156,12 @@ export function packItems(items: readonly string[], separator: string, indent: n
  * Wraps a diff line and keeps all its spaces. A diff line starts with `- `, `+ ` or two spaces; any other line is
  * wrapped as a paragraph.
  */
-export function differenceLine(line: string, indent: number, columns: number): string[] {
+export function wrapDiffLine(line: string, indent: number, columns: number): string[] {
   const [sign] = /^(?:[-+] | {2})/.exec(line) ?? [];
-  if (sign === undefined) return paragraph(line, indent, columns);
+  if (sign === undefined) return wrapParagraph(line, indent, columns);
   const width = Math.max(10, columns - indent - sign.length);
   const lines = [''];
-  for (const segment of splitGraphemes(visible(line.slice(sign.length)))) {
+  for (const segment of splitGraphemes(escapeControlChars(line.slice(sign.length)))) {
     const last = lines.length - 1;
     if (widthOf(lines[last] + segment) > width) lines.push(segment);
     else lines[last] += segment;

@@ -6,7 +6,7 @@ export type ColorLevel = ColorSupportLevel;
 type Color = (text: string) => string;
 
 /** Semantic colors. Output must be clear without them, so always print a symbol or word too. */
-export interface Paint {
+export interface Palette {
   readonly heading: Color;
   readonly quiet: Color;
   readonly code: Color;
@@ -23,7 +23,7 @@ export interface Paint {
 }
 
 /** Creates the color palette. Level 0 disables colors. */
-export function paintFor(level: ColorSupportLevel): Paint {
+export function createPalette(level: ColorSupportLevel): Palette {
   const chalk = new Chalk({ level });
   return {
     heading: (text) => chalk.bold(text),

@@ -1,11 +1,11 @@
 // Commands for the user's shell. They differ between platforms, so they must not reach stored output.
 
 import { platform } from '#platform';
-import { shellWord, visible } from './visible.js';
+import { escapeControlChars, quoteForPosix } from './visible.js';
 import { quoteForWindows, toSingleQuotes, toWindowsExample } from './windows-shell.js';
 
 export function quoteArgument(text: string): string {
-  return platform.isWindows() ? quoteForWindows(visible(text)) : shellWord(text);
+  return platform.isWindows() ? quoteForWindows(escapeControlChars(text)) : quoteForPosix(text);
 }
 
 /** Quotes a whole handler command as the argument of `check` or `--program`. */

@@ -38,22 +38,22 @@ const style = { head: [], border: [], 'padding-left': 0, 'padding-right': 0, com
  * Renders a table whose first row is the header. Cells wrap at spaces and are never truncated. If a word would have to
  * break, each row becomes a list of header and value pairs instead.
  */
-export function grid(rows: readonly GridRow[], indent: number, columns: number): string[] {
+export function renderTextTable(rows: readonly GridRow[], indent: number, columns: number): string[] {
   const natural = columnWidths(rows, longestLine);
   if (natural.length === 0) return [];
   const available = availableWidth(natural.length, indent, columns);
   const widths = natural.length === 1 ? [available] : shrinkToFit(natural, columnWidths(rows, longestWord), available);
-  return widths ? draw(rows, widths, indent) : drawAsList(rows, indent, columns);
+  return widths ? drawTable(rows, widths, indent) : drawAsList(rows, indent, columns);
 }
 
 /** Whether the table fits without wrapping any cell. */
-export function fits(rows: readonly GridRow[], indent: number, columns: number): boolean {
+export function tableFits(rows: readonly GridRow[], indent: number, columns: number): boolean {
   const natural = columnWidths(rows, longestLine);
   return sum(natural) <= availableWidth(natural.length, indent, columns);
 }
 
 /** The cells are wrapped here, because cli-table3 cuts a word that is longer than its column. */
-function draw(rows: readonly GridRow[], widths: readonly number[], indent: number): string[] {
+function drawTable(rows: readonly GridRow[], widths: readonly number[], indent: number): string[] {
   const wrapped = rows.map(({ cells }) => widths.map((width, column) => wrapValue(cells[column] ?? '', width)));
   const table = new Table({ chars, style });
   for (const cells of wrapped) table.push(cells.map((lines) => lines.join('\n') || ' '));
@@ -79,7 +79,7 @@ function drawAsList([header, ...rows]: readonly GridRow[], indent: number, colum
       sign: column === 0 ? sign : '',
       cells: [names[column] ?? '', cell],
     }));
-    return draw(pairs, [width, available - width], indent);
+    return drawTable(pairs, [width, available - width], indent);
   });
 }
 

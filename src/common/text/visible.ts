@@ -10,7 +10,7 @@ export function blankUnsafe(text: string): string {
 }
 
 /** Escapes control, text-direction and invisible characters as `\u{...}`, so that the text is safe to print. */
-export function visible(text: string): string {
+export function escapeControlChars(text: string): string {
   return text.replace(unsafeCharacters, (character, at: number) =>
     (character === '\u200d' || character === '\ufe0f') && endsInEmoji.test(text.slice(Math.max(0, at - 2), at))
       ? character
@@ -19,14 +19,14 @@ export function visible(text: string): string {
 }
 
 /** Quotes one argument for a POSIX shell on every platform. For a command that we print, use `quoteArgument`. */
-export function shellWord(name: string): string {
-  const shown = visible(name);
+export function quoteForPosix(name: string): string {
+  const shown = escapeControlChars(name);
   return /^[\w./:@%+=,-]+$/.test(shown) ? shown : `'${shown.replaceAll("'", "'\\''")}'`;
 }
 
 /** Like {@link escapeControlChars}, but keeps line breaks. */
-export function visibleLines(text: string): string {
-  return text.split('\n').map(visible).join('\n');
+export function escapeMultiline(text: string): string {
+  return text.split('\n').map(escapeControlChars).join('\n');
 }
 
 /**

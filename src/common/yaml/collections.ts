@@ -3,7 +3,7 @@ import type { Span } from '../model/diagnostic.js';
 import type { Expected } from '../model/expected.js';
 import type { LocalText } from '../model/text.js';
 import { type Aliases, addKeyAliases, expectOneSpelling } from './aliases.js';
-import { nearest } from './nearest.js';
+import { findSimilarNames } from './nearest.js';
 import {
   isRestOfText,
   type Located,
@@ -145,7 +145,7 @@ export function mapping<F extends Fields>(
         }
         reader.unknownKey(key, names);
         for (const name of namesIn(valueNode(pair))) reader.markBroken(name);
-        for (const name of nearest(key.value, names)) misspelt.add(name);
+        for (const name of findSimilarNames(key.value, names)) misspelt.add(name);
       }
       let isComplete = true;
       for (const [name, field] of Object.entries(fields)) {
@@ -264,7 +264,7 @@ const emptySpan: Span = { start: 0, end: 0 };
 export const noName: Located<string> = { value: '', span: emptySpan };
 
 /** Adds the span to the value that `rule` reads. */
-export function located<T>(rule: Rule<T>): Rule<Located<T>> {
+export function withSpan<T>(rule: Rule<T>): Rule<Located<T>> {
   return {
     ...rule,
     read: (node, reader) => {

@@ -7,7 +7,7 @@ const maxDistanceRatio = 0.34;
 const maxCandidates = 1000;
 
 /** Up to three suggestions for a mistyped name, nearest first. */
-export function nearest(name: string, known: readonly string[]): string[] {
+export function findSimilarNames(name: string, known: readonly string[]): string[] {
   const typed = name.toLowerCase();
   return known
     .slice(0, maxCandidates)

@@ -7,11 +7,11 @@ import {
   isWarning,
   type Span,
 } from '../model/diagnostic.js';
-import type { Expected, Found, NameKind } from '../model/expected.js';
+import type { Expected, FoundValue, NameKind } from '../model/expected.js';
 import type { FileLine } from '../model/file-line.js';
 import { whyNotAStep } from '../model/not-a-step.js';
 import { findLookAlike } from './look-alike.js';
-import { nearest } from './nearest.js';
+import { findSimilarNames } from './nearest.js';
 
 export interface IncludedFile {
   readonly name: Located<string>;
@@ -116,7 +116,7 @@ export class Reader {
     return this.report('unknown-name', name.span, {
       what,
       name: name.value,
-      nearest: this.isAtLimit('unknown-name') ? [] : nearest(name.value, known),
+      nearest: this.isAtLimit('unknown-name') ? [] : findSimilarNames(name.value, known),
       known: truncateNames(known),
     });
   }
@@ -131,7 +131,7 @@ export class Reader {
     return this.report('unknown-key', key.span, {
       key: key.value,
       step,
-      nearest: this.isAtLimit('unknown-key') ? [] : nearest(key.value, known),
+      nearest: this.isAtLimit('unknown-key') ? [] : findSimilarNames(key.value, known),
       known: truncateNames(known),
     });
   }
@@ -205,7 +205,7 @@ export function spanOf(node: Node): Span {
 }
 
 /** Describes a node for the "found ..." part of a message. */
-export function describeNode(node: Node): NonNullable<Found> {
+export function describeNode(node: Node): NonNullable<FoundValue> {
   if (isMap(node)) return 'mapping';
   if (isSeq(node)) return 'list';
   if (isAlias(node)) return 'alias';

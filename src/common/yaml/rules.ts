@@ -33,7 +33,7 @@ export const text: Rule<Located<string>> = {
   },
 };
 
-export function matching(pattern: RegExp, expects: Expected): Rule<Located<string>> {
+export function textMatching(pattern: RegExp, expects: Expected): Rule<Located<string>> {
   return {
     expects,
     // Editors do not support the `u` flag, so only the loader checks Unicode patterns.
@@ -98,10 +98,10 @@ export const duration: Rule<Located<number>> = {
 };
 
 /** An empty value or null. */
-export const nothing: Rule<null> = {
+export const emptyValue: Rule<null> = {
   expects: 'nothing',
   schema: { type: 'null' },
-  read: (node, reader) => (isScalar(node) && node.value === null ? null : reader.wrongType(node, nothing.expects)),
+  read: (node, reader) => (isScalar(node) && node.value === null ? null : reader.wrongType(node, emptyValue.expects)),
 };
 
 /** An ISO 8601 timestamp in UTC, kept as text. */
@@ -134,7 +134,7 @@ export function described<T>(description: string, rule: Rule<T>): Rule<T> {
   return { ...rule, schema: { ...rule.schema, description } };
 }
 
-/** The type of value that a rule reads. Types named `ReadX`, such as `ReadStep`, are such values, not yet linked. */
+/** The type of value that a rule reads. Types named `ReadX`, such as `ParsedStep`, are such values, not yet linked. */
 export type Read<R> = R extends Rule<infer T> ? T : never;
 
 /** Also accepts an empty value or null, for an operation whose arguments are optional. */

@@ -1,5 +1,5 @@
 import type { Language } from '../../common/model/text.js';
-import { courseFile } from '../../simulator/course/grammar.js';
+import { courseFileGrammar } from '../../simulator/course/grammar.js';
 import { courseKeys } from '../wording/ru/explain-course-keys.js';
 import { grammarKeys } from './grammar-keys.js';
 import { plainTerm, type Term } from './term.js';
@@ -15,7 +15,7 @@ const otherNames = ['courses', 'course file', 'course.yaml', 'курс', 'кур
 /** The terms for a course file and its keys. */
 export function courseTerms(language: Language): Term[] {
   const { innerKeys: listKeys } = explainWordings[language];
-  const keys = grammarKeys(courseFile.schema).flatMap(({ name, parents, description, innerKeys }) => {
+  const keys = grammarKeys(courseFileGrammar.schema).flatMap(({ name, parents, description, innerKeys }) => {
     // `en` and `ru` are explained with the scenario language.
     if (description === undefined) return [];
     const places = parents.map((path) => [...path, name].join('.'));
@@ -27,6 +27,9 @@ export function courseTerms(language: Language): Term[] {
       places,
     );
   });
-  const file = plainTerm('word', 'course', [about[language], listKeys(Object.keys(courseFile.fields).join(', '))]);
+  const file = plainTerm('word', 'course', [
+    about[language],
+    listKeys(Object.keys(courseFileGrammar.fields).join(', ')),
+  ]);
   return [{ ...file, otherNames }, ...keys];
 }

@@ -15,7 +15,7 @@ const camelCaseId = (topic: string) =>
 const statusColumn = (pending: string) =>
   `databases:\n  history: {schema: history}\n  shop:\n    schema: CREATE TABLE outbox (event_id text,\n      sent boolean NOT NULL DEFAULT false)\n    roles: {source: {table: outbox, pending: ${pending}}}\nsteps:\n  - run: history`;
 
-const transactional = 'actors:\n  P1: {producer: {transactional.id: p1}}\nsteps:\n';
+const transactionalSetup = 'actors:\n  P1: {producer: {transactional.id: p1}}\nsteps:\n';
 
 const handler = (last: string) =>
   `processes:\n  history:\n    program: handler\n    database: history\n    group: history\n    code: |\n      SELECT :event_id\n      ${last}\nsteps:\n  - run: history`;
@@ -23,7 +23,7 @@ const handler = (last: string) =>
 const challenge = (solution: string) =>
   `challenge:\n  goal: Commit the offset.\n  solution: ${solution}\n${handler('SELECT 2')}`;
 
-const compacted = (more: string) =>
+const compactedTopic = (more: string) =>
   `topics:\n  tickets:\n    partitions: 1\n    config: {cleanup.policy: compact${more}}\nsteps:\n  - advance: 1h\n  - run: history`;
 
 export const diagnosticExamples: Readonly<Record<DiagnosticCode, Example>> = {
@@ -282,10 +282,10 @@ steps:
     right: 'steps:\n  - crash: history\n  - restart: history\n  - run: history',
   },
   'transaction-order': {
-    wrong: `${transactional}  - P1: begin-transaction`,
-    right: `${transactional}  - P1: init-transactions\n  - P1: begin-transaction`,
+    wrong: `${transactionalSetup}  - P1: begin-transaction`,
+    right: `${transactionalSetup}  - P1: init-transactions\n  - P1: begin-transaction`,
   },
-  'never-compacted': { wrong: compacted(''), right: compacted(', segment.ms: 1m') },
+  'never-compacted': { wrong: compactedTopic(''), right: compactedTopic(', segment.ms: 1m') },
   'no-steps': { wrong: 'steps: []', right: 'steps:\n  - run: history' },
   'nothing-judged': {
     wrong: 'invariants: []\nsteps:\n  - run: history',

@@ -1,5 +1,5 @@
 import type { Language } from '../../common/model/text.js';
-import { padEnd, paragraph, widthOf } from '../../common/text/layout.js';
+import { padEnd, widthOf, wrapParagraph } from '../../common/text/layout.js';
 import type { CatalogEntry } from '../../simulator/course/course.js';
 import { TERM_KINDS, type TermKind } from '../wording/term-kinds.js';
 import { allMeanings } from './meanings.js';
@@ -21,8 +21,8 @@ export function renderTerms(terms: readonly Term[], language: Language, columns:
     const isYaml = right !== null;
     return [
       `${title} · ${wording.kinds[kind].one}`,
-      ...paragraphs.flatMap((text) => ['', ...paragraph(text, 0, columns)]),
-      ...placeLines(term, language, columns),
+      ...paragraphs.flatMap((text) => ['', ...wrapParagraph(text, 0, columns)]),
+      ...keyPathLines(term, language, columns),
       ...example(wording.wrong, wrong),
       ...example(wrong === null ? wording.example : wording.right, right),
       ...(isYaml ? ['', term.isOfService ? wording.service.restLeftOut : wording.restLeftOut] : []),
@@ -44,15 +44,15 @@ export function renderFoundLessons(
   const rest = lessons.length - listedLessons;
   const items = lessons.slice(0, listedLessons).map(({ id, title }) => `${id} · ${title[language]}`);
   if (rest > 0) items.push(explainWordings[language].moreLessons(rest));
-  return `${[...paragraph(heading, 0, columns), ...items.flatMap((item) => paragraph(item, 2, columns))].join('\n')}\n`;
+  return `${[...wrapParagraph(heading, 0, columns), ...items.flatMap((item) => wrapParagraph(item, 2, columns))].join('\n')}\n`;
 }
 
-function placeLines({ name, places = [] }: Term, language: Language, columns: number): string[] {
+function keyPathLines({ name, places = [] }: Term, language: Language, columns: number): string[] {
   const { where, topLevel, placeholders } = explainWordings[language];
   const texts = places.map((place) =>
     place === name ? topLevel : place.replace(/<(\w+)>/g, (_, part: keyof typeof placeholders) => placeholders[part]),
   );
-  return texts.length === 0 ? [] : ['', where, ...texts.flatMap((text) => paragraph(text, 4, columns))];
+  return texts.length === 0 ? [] : ['', where, ...texts.flatMap((text) => wrapParagraph(text, 4, columns))];
 }
 
 /** Lists the terms, grouped by kind. */
@@ -65,17 +65,19 @@ export function renderTermList(language: Language, columns: number): string {
     const ofKind = terms.filter((term) => term.kind === kind);
     const untranslated = ofKind.filter((term) => !isTranslated(term)).map(({ displayName }) => displayName);
     const lines = [
-      ...paragraph(untranslated.join(', '), 2, columns),
+      ...wrapParagraph(untranslated.join(', '), 2, columns),
       ...ofKind
         .filter(isTranslated)
         .flatMap(({ name, displayName }) =>
-          isNarrow ? [`  ${name}`, ...paragraph(displayName, 4, columns)] : [`  ${padEnd(name, width)}${displayName}`],
+          isNarrow
+            ? [`  ${name}`, ...wrapParagraph(displayName, 4, columns)]
+            : [`  ${padEnd(name, width)}${displayName}`],
         ),
     ];
     return [`${wording.kinds[kind].many}:`, ...lines].join('\n');
   });
-  blocks.push(paragraph(wording.alsoExplained, 0, columns).join('\n'));
-  return `${paragraph(wording.heading, 0, columns).join('\n')}\n\n${blocks.join('\n\n')}\n`;
+  blocks.push(wrapParagraph(wording.alsoExplained, 0, columns).join('\n'));
+  return `${wrapParagraph(wording.heading, 0, columns).join('\n')}\n\n${blocks.join('\n\n')}\n`;
 }
 
 function isTranslated({ name, displayName }: Term): boolean {

@@ -27,7 +27,7 @@ function createMeanings(language: Language): readonly Term[] {
     ...programValueTerms(language),
     ...settingTerms(language),
   ];
-  return mergePlaces(terms).sort((first, second) => TERM_KINDS.indexOf(first.kind) - TERM_KINDS.indexOf(second.kind));
+  return mergeKeyPaths(terms).sort((first, second) => TERM_KINDS.indexOf(first.kind) - TERM_KINDS.indexOf(second.kind));
 }
 
 export function isKey({ kind }: Term): boolean {
@@ -66,7 +66,7 @@ export function suggestedNames(language: Language): readonly string[] {
 }
 
 /** Merges terms that differ only in their key paths. A term without paragraphs adds its paths to an earlier term. */
-function mergePlaces(terms: readonly Term[]): Term[] {
+function mergeKeyPaths(terms: readonly Term[]): Term[] {
   const merged = new Map<string, Term>();
   const firstTexts = new Map<string, string>();
   for (const term of terms) {

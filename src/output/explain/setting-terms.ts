@@ -1,5 +1,5 @@
 import { formatDuration } from '../../common/base/time.js';
-import type { NotSimulated } from '../../common/model/kafka-setting.js';
+import type { NotSimulatedReason } from '../../common/model/kafka-setting.js';
 import type { Language } from '../../common/model/text.js';
 import { brokerSettings, topicSettings } from '../../servers/kafka/config/broker-config.js';
 import { consumerSettings, producerSettings } from '../../servers/kafka/config/client-config.js';
@@ -45,6 +45,11 @@ function buildSettingTerms(name: string, setting: Setting, parents: readonly str
   ];
 }
 
-function whyNotSimulated(setting: string, value: string | null, reason: NotSimulated, language: Language): string {
+function whyNotSimulated(
+  setting: string,
+  value: string | null,
+  reason: NotSimulatedReason,
+  language: Language,
+): string {
   return `${diagnosticWordings[language].sentences['not-simulated']({ setting, value, reason })}.`;
 }

@@ -16,8 +16,8 @@ const crash = steps('crash: history', 'restart: history', 'run: history');
 const pause = steps('freeze: history', 'advance: 1m', 'thaw: history');
 const transaction = (...items: string[]) =>
   `${event}actors:\n  C1: {group: history, producer: {transactional.id: copier}}\n${steps('C1: init-transactions', 'C1: begin-transaction', 'C1: {produce: e1}', ...items)}`;
-const committed = transaction('C1: {send-offsets: {partition: 0, offset: 1}}', 'C1: commit-transaction');
-const paused = consumer + steps('C1: {pause: {partition: 0}}', 'C1: fetch', 'C1: resume');
+const commitExample = transaction('C1: {send-offsets: {partition: 0, offset: 1}}', 'C1: commit-transaction');
+const pauseExample = consumer + steps('C1: {pause: {partition: 0}}', 'C1: fetch', 'C1: resume');
 const loop =
   writer +
   steps(
@@ -55,13 +55,13 @@ export const stepExamples: Readonly<Record<string, string>> = {
   join: member + steps('C1: join', 'advance: 3s'),
   leave: member + steps('C1: join', 'advance: 3s', 'C1: leave'),
   effect: consumer + steps('C1: {effect: {name: mail, event: e1}}'),
-  'init-transactions': committed,
-  'begin-transaction': committed,
-  'send-offsets': committed,
-  'commit-transaction': committed,
+  'init-transactions': commitExample,
+  'begin-transaction': commitExample,
+  'send-offsets': commitExample,
+  'commit-transaction': commitExample,
   'abort-transaction': transaction('C1: abort-transaction'),
-  pause: paused,
-  resume: paused,
+  pause: pauseExample,
+  resume: pauseExample,
   do: `${writer}define:\n  store: INSERT INTO inbox VALUES ('e1')\n${steps('W1: {do: store}')}`,
   as: loop,
   each: loop,

@@ -16,7 +16,7 @@ export interface PagePart {
   readonly fields: readonly string[];
 }
 
-export interface OperationPlace {
+export interface OperationLocator {
   readonly step: number;
   readonly actor: string;
   readonly operation: string;
@@ -25,7 +25,7 @@ export interface OperationPlace {
 
 /** One operation of a process in a break challenge run. */
 export interface PageOperation {
-  readonly at: OperationPlace;
+  readonly at: OperationLocator;
   readonly moment: number;
   /** Identifies the unit of work that the operation belongs to. */
   readonly unit: string;
@@ -39,7 +39,7 @@ export interface PageOperation {
 }
 
 export interface PageMove {
-  readonly at: OperationPlace;
+  readonly at: OperationLocator;
   readonly fault: FaultKind;
 }
 

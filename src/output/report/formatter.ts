@@ -1,11 +1,11 @@
 import { limits } from '../../common/base/limits.js';
-import { type PartitionPlace, type PlaceForm, partitionText, recordText } from '../../common/model/place-text.js';
+import { type PartitionRef, type PhraseForm, partitionText, recordText } from '../../common/model/place-text.js';
 import type { Language } from '../../common/model/text.js';
 import { excerpt } from '../../common/text/excerpt.js';
-import { hanging, packItems, paragraph } from '../../common/text/layout.js';
-import { type ColorLevel, type Paint, paintFor } from '../../common/text/paint.js';
-import { type GridRow, grid } from '../../common/text/table.js';
-import { visible } from '../../common/text/visible.js';
+import { packItems, wrapHanging, wrapParagraph } from '../../common/text/layout.js';
+import { type ColorLevel, createPalette, type Palette } from '../../common/text/paint.js';
+import { type GridRow, renderTextTable } from '../../common/text/table.js';
+import { escapeControlChars } from '../../common/text/visible.js';
 import type { StoryWording } from '../wording/en/story.js';
 import { type Wording, wordings } from '../wording/wordings.js';
 
@@ -42,7 +42,7 @@ export class Formatter {
   readonly wording: Wording;
   /** Short for `wording.story`. */
   readonly words: StoryWording;
-  readonly paint: Paint;
+  readonly paint: Palette;
   readonly columns: number;
 
   constructor(
@@ -51,18 +51,18 @@ export class Formatter {
   ) {
     this.wording = wordings[language];
     this.words = this.wording.story;
-    this.paint = paintFor(options.color);
+    this.paint = createPalette(options.color);
     this.columns = Math.max(limits.minimumColumns, options.columns);
   }
 
   /** Wraps a paragraph without truncating it. */
   prose(text: string, depth = indent): string[] {
-    return paragraph(text.trim().replaceAll('\n', ' '), depth, this.columns);
+    return wrapParagraph(text.trim().replaceAll('\n', ' '), depth, this.columns);
   }
 
   /** Wraps a text with a hanging indent, and truncates it if it is very long. */
   item(text: string, depth = indent): string[] {
-    return hanging(this.truncate(text), depth, this.columns);
+    return wrapHanging(this.truncate(text), depth, this.columns);
   }
 
   /** Wraps a statement, preferably between clauses. */
@@ -77,20 +77,20 @@ export class Formatter {
     for (let chars = 0; count < all && chars < limits.tableChars; count++) {
       for (const { cells } of rows) chars += (cells[count]?.length ?? 0) + 1;
     }
-    if (count === all) return grid(rows, indent, this.columns);
+    if (count === all) return renderTextTable(rows, indent, this.columns);
     const cut = rows.map((row) => ({ ...row, cells: row.cells.slice(0, count) }));
     return [
-      ...grid(cut, indent, this.columns),
+      ...renderTextTable(cut, indent, this.columns),
       ...this.item(this.words.furtherColumns(all - count), indent + 2).map(this.paint.quiet),
     ];
   }
 
-  partition(place: PartitionPlace, form: PlaceForm = 'inside'): string {
+  partition(place: PartitionRef, form: PhraseForm = 'inside'): string {
     return partitionText(place, this.language, form);
   }
 
   /** Names a record by its event id, or by its partition and offset if it has none. */
-  record(record: PartitionPlace & { readonly offset: number; readonly event?: string | null }): string {
+  record(record: PartitionRef & { readonly offset: number; readonly event?: string | null }): string {
     return record.event ?? recordText(record, this.language);
   }
 
@@ -99,7 +99,7 @@ export class Formatter {
   }
 
   value(value: string | null): string {
-    return value === null ? 'NULL' : visible(excerpt(value, limits.report.valueChars, this.wording));
+    return value === null ? 'NULL' : escapeControlChars(excerpt(value, limits.report.valueChars, this.wording));
   }
 }
 

@@ -1,4 +1,4 @@
-import { escapedJson } from '../../common/text/escaped-json.js';
+import { toEscapedJson } from '../../common/text/escaped-json.js';
 import { overallVerdict } from '../../simulator/engine/run.js';
 import type { BranchDocument, TraceDocument } from '../json-trace/document.js';
 import { branchDocument } from '../stored/trace-document.js';
@@ -9,7 +9,7 @@ import type { Report } from './report.js';
 
 /** The JSON trace, indented so that its diffs are readable. */
 export function renderJson(report: Report): string {
-  return `${escapedJson(traceDocument(report), 2)}\n`;
+  return `${toEscapedJson(traceDocument(report), 2)}\n`;
 }
 
 /** Builds the trace document: each branch in its stored format, plus its picture and any external handler findings. */

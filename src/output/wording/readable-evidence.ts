@@ -1,4 +1,4 @@
-import { placeText } from '../../common/model/place-text.js';
+import { formatLocation } from '../../common/model/place-text.js';
 import type { Language } from '../../common/model/text.js';
 import type { EvidenceArgs } from '../../simulator/invariants/invariant.js';
 import { type EvidenceSentences, evidenceSentences } from '../../simulator/invariants/registry.js';
@@ -10,8 +10,8 @@ import { type EvidenceSentences, evidenceSentences } from '../../simulator/invar
 export function readableEvidence(language: Language): EvidenceSentences {
   const spell = ({ record, partition, ...others }: EvidenceArgs): EvidenceArgs => ({
     ...others,
-    ...(record !== undefined && { record: placeText(record, language, 'inside') }),
-    ...(partition !== undefined && { partition: placeText(partition, language, 'inside') }),
+    ...(record !== undefined && { record: formatLocation(record, language, 'inside') }),
+    ...(partition !== undefined && { partition: formatLocation(partition, language, 'inside') }),
   });
   const sentences = Object.entries(evidenceSentences(language)).map(([code, sentence]) => [
     code,

@@ -7,18 +7,18 @@ import { withAnswer, withDone, withWin } from '../../simulator/course/progress.j
 import { questionSignature } from '../../simulator/course/questions.js';
 import { StoredProgress } from './stored-progress.js';
 
-export function rememberRead(course: PageCourse, store = new StoredProgress(course.id)): void {
+export function markLessonRead(course: PageCourse, store = new StoredProgress(course.id)): void {
   if (!isChallengePage(course)) store.change((progress) => withDone(progress, course.lesson));
 }
 
 /**
  * Records that the user won this page's challenge. Does nothing on other pages, or if the user has seen the solution.
  */
-export function rememberWin(course: PageCourse | undefined, store = course && new StoredProgress(course.id)): void {
+export function recordWin(course: PageCourse | undefined, store = course && new StoredProgress(course.id)): void {
   if (course && challengeStatus(course, store).isAtStake) store?.change((progress) => withWin(progress, course.lesson));
 }
 
-export function rememberSolution(
+export function markSolutionSeen(
   course: PageCourse | undefined,
   store = course && new StoredProgress(course.id),
 ): void {
@@ -39,7 +39,7 @@ function isChallengePage({ lessons, lesson }: PageCourse): boolean {
 }
 
 /** Stores an answer; `choice` is its index. Ignores a question that the user wrote or changed in the playground. */
-export function rememberAnswer(
+export function saveAnswer(
   course: PageCourse,
   { text, quiz }: PictureQuestion,
   choice: number,

@@ -1,6 +1,6 @@
 import type { Message } from '../../output/picture/picture.js';
-import { type Leg, messageLegs, replyLabel } from './legs.js';
-import { firstHalf, type Point, parallel, spread } from './route.js';
+import { type DeliveryState, messageLegs, replyLabel } from './legs.js';
+import { firstHalf, type Point, parallelRoute, spread } from './route.js';
 import type { View } from './view.js';
 import './arrows.css';
 
@@ -25,14 +25,14 @@ export function Arrows({ view, message, route, gap }: { view: View; message: Mes
   return (
     <div class="place-arrows" data-current={isCurrent} data-request={request} data-reply={reply}>
       <svg aria-hidden="true">
-        <Arrow kind="request" leg={request} was={was?.request} route={parallel(route, -spread)} />
+        <Arrow kind="request" leg={request} was={was?.request} route={parallelRoute(route, -spread)} />
         {!message.oneWay && (
           <Arrow
             kind="reply"
             isHeld={message.server === 'blocked'}
             leg={reply}
             was={was?.reply}
-            route={parallel(route, spread).reverse()}
+            route={parallelRoute(route, spread).reverse()}
           />
         )}
       </svg>
@@ -84,9 +84,9 @@ const tips = { arrived: 'M-2 0l-9-5v10z', lost: 'M-6-6l12 12m0-12l-12 12', hangi
 
 interface ArrowProps {
   readonly kind: 'request' | 'reply';
-  readonly leg: Leg;
+  readonly leg: DeliveryState;
   /** This arrow's delivery state in the message's previous moment. */
-  readonly was: Leg | undefined;
+  readonly was: DeliveryState | undefined;
   readonly route: Point[];
   /** Set for the reply to a blocked statement, which the server has not sent yet. */
   readonly isHeld?: boolean;

@@ -1,6 +1,6 @@
 import type { Moment, PictureNode } from '../../output/picture/picture.js';
 import { Prose } from '../popup/terms.js';
-import { clientFact, type Fact, Slot, serverFact } from './slot.js';
+import { clientStatus, Slot, type SlotStatus, serverStatus } from './slot.js';
 import { Broker, Database, Ledger } from './stores.js';
 import { titleOf, type View } from './view.js';
 
@@ -74,9 +74,9 @@ function emphasisFor({ moment }: View, source: Moment | undefined) {
 function Memory({ view, member: { id, group } }: { view: View; member: PictureNode & { kind: 'participant' } }) {
   const { picture, scene, moment, room, words } = view;
   const source = moment?.actor === id && moment.message ? moment : scene.memory.get(id);
-  const lost: Fact = { tone: 'lost', text: words.memoryLost };
-  const fact = clientFact(view, source) ?? (scene.states.get(id) === 'crashed' ? lost : undefined);
-  const facts = picture.moments.filter(({ actor }) => actor === id).map((each) => clientFact(view, each));
+  const lost: SlotStatus = { tone: 'lost', text: words.memoryLost };
+  const fact = clientStatus(view, source) ?? (scene.states.get(id) === 'crashed' ? lost : undefined);
+  const facts = picture.moments.filter(({ actor }) => actor === id).map((each) => clientStatus(view, each));
   if (room.last.states.has(id)) facts.push(lost);
   const sharesGroup = view.cast.some(
     (other) => other.kind === 'participant' && other.id !== id && other.group === group,
@@ -113,11 +113,11 @@ function Note({ text, isOpen }: { text: string; isOpen?: boolean }) {
 function Result({ view, member: { id } }: CardProps) {
   const { picture, scene, moment, words } = view;
   const isHere = ({ message }: Moment) => message?.to === id;
-  const facts = picture.moments.filter(isHere).map((each) => serverFact(view, each));
+  const facts = picture.moments.filter(isHere).map((each) => serverStatus(view, each));
   if (facts.length === 0) return null;
   // A request that the client never sent must not hide the server's last result.
   const isShown = (each: Moment) => isHere(each) && (each === moment || each.message?.client !== 'not-sent');
   const source = picture.moments.slice(0, scene.at).findLast(isShown);
   const label = source && source !== moment ? words.earlier : words.has;
-  return <Slot label={label} fact={serverFact(view, source)} facts={facts} volume={emphasisFor(view, source)} />;
+  return <Slot label={label} fact={serverStatus(view, source)} facts={facts} volume={emphasisFor(view, source)} />;
 }

@@ -9,12 +9,12 @@ import { shortenIds } from './short-id.js';
 import type { View } from './view.js';
 import './cell.css';
 
-interface Place {
+interface LogProps {
   readonly view: View;
   readonly log: ScenePartition;
 }
 
-interface CellProps extends Place {
+interface CellProps extends LogProps {
   readonly offset: number;
   /** The last offset of a gap. */
   readonly last: number;
@@ -100,7 +100,7 @@ export function Cell({ view, log, offset, last, order, brief }: CellProps) {
   );
 }
 
-function withoutRecord({ view: { words }, log }: Place, offset: number): ComponentChildren {
+function withoutRecord({ view: { words }, log }: LogProps, offset: number): ComponentChildren {
   const [marker, compacted, lost] = [log.markers.get(offset), log.compacted.get(offset), log.lost.get(offset)];
   if (marker)
     return (
@@ -121,7 +121,7 @@ function withoutRecord({ view: { words }, log }: Place, offset: number): Compone
   );
 }
 
-function Details({ view: { words }, log, record }: Place & { readonly record: SceneRecord }) {
+function Details({ view: { words }, log, record }: LogProps & { readonly record: SceneRecord }) {
   const { event, key, value, transaction } = record;
   const state = log.transactionState(record);
   const facts = [

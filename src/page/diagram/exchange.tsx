@@ -5,14 +5,14 @@ import { Arrows, ReplicationArrow } from './arrows.js';
 import { Badge } from './card.js';
 import type { Point } from './route.js';
 import { shortenIds } from './short-id.js';
-import { clientFact, Slot, serverFact } from './slot.js';
+import { clientStatus, Slot, serverStatus } from './slot.js';
 import { nameOf, type View } from './view.js';
 
 const gap = 64;
 const replicationGap = 88;
 const port = 58;
 const maxViolatingRows = 3;
-const across = (width: number, y: number): Point[] => [
+const horizontalRoute = (width: number, y: number): Point[] => [
   [0, y],
   [width, y],
 ];
@@ -28,7 +28,7 @@ export function Exchange({ view }: { view: View }) {
           <div class="place-role">{words.database}</div>
         </Side>
         <div class="place-gap" style={{ width: `${replicationGap}px` }}>
-          <ReplicationArrow key={scene.at} view={view} route={across(replicationGap, 36)} />
+          <ReplicationArrow key={scene.at} view={view} route={horizontalRoute(replicationGap, 36)} />
         </div>
         <Side view={view} id={replication.to}>
           <div class="place-role">{words.replica(nameOf(view, replication.from) ?? '')}</div>
@@ -41,13 +41,13 @@ export function Exchange({ view }: { view: View }) {
   return (
     <div class="place-exchange">
       <Side view={view} id={actor}>
-        <Slot label={words.knows} fact={clientFact(view, moment)} facts={[]} volume={volume} />
+        <Slot label={words.knows} fact={clientStatus(view, moment)} facts={[]} volume={volume} />
       </Side>
       <div class="place-gap" style={{ width: `${gap}px`, minHeight: `${2 * port}px` }}>
-        <Arrows key={scene.at} view={view} message={message} gap={gap} route={across(gap, port)} />
+        <Arrows key={scene.at} view={view} message={message} gap={gap} route={horizontalRoute(gap, port)} />
       </div>
       <Side view={view} id={message.to}>
-        <Slot label={words.has} fact={serverFact(view, moment)} facts={[]} volume={volume} />
+        <Slot label={words.has} fact={serverStatus(view, moment)} facts={[]} volume={volume} />
       </Side>
       <ViolatingRows view={view} />
     </div>

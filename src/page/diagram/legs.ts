@@ -4,9 +4,9 @@ import type { Message } from '../../output/picture/picture.js';
 import type { Labels } from './labels.js';
 
 /** The delivery state of a request or reply. */
-export type Leg = 'arrived' | 'lost' | 'hanging' | 'none';
+export type DeliveryState = 'arrived' | 'lost' | 'hanging' | 'none';
 
-export function messageLegs(message: Message): { request: Leg; reply: Leg } {
+export function messageLegs(message: Message): { request: DeliveryState; reply: DeliveryState } {
   const { client, server, fault, oneWay } = message;
   if (client === 'not-sent' || effectOnRequest(fault) === 'unsent' || isLocalCall(message))
     return { request: 'none', reply: 'none' };

@@ -43,6 +43,6 @@ export function ViolationNote({ view: { moment, lang }, breach }: { view: View; 
 }
 
 /** The attributes that let the keyboard scroll a box. */
-export function scrollable(name: string) {
+export function scrollableProps(name: string) {
   return { role: 'group', 'aria-label': name, tabIndex: 0, 'data-scrolls': true } as const;
 }

@@ -1,4 +1,4 @@
-import { scrollable } from './parts.js';
+import { scrollableProps } from './parts.js';
 import { nameOf, type View } from './view.js';
 import './request.css';
 
@@ -8,7 +8,7 @@ export function Request({ view }: { view: View }) {
   if (!moment?.message) return null;
   const { to, request, record } = moment.message;
   return (
-    <div class="place-request" {...scrollable(words.request.arrived)}>
+    <div class="place-request" {...scrollableProps(words.request.arrived)}>
       <span>{`${nameOf(view, moment.actor)} → ${nameOf(view, to)}: `}</span>
       <code>{request}</code>
       {record && (

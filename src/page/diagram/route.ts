@@ -39,7 +39,7 @@ export function computeLoop(from: Box, to: Box, gap: number): Point[] {
 }
 
 /** Returns a route parallel to a right-angled route, starting `distance` below it. */
-export function parallel(route: readonly Point[], distance: number): Point[] {
+export function parallelRoute(route: readonly Point[], distance: number): Point[] {
   const shift = distance * Math.sign((route[1]?.[0] ?? 0) - (route[0]?.[0] ?? 0));
   return route.map((point, index) => {
     const [before, after] = [route[index - 1] ?? point, route[index + 1] ?? point];

@@ -9,7 +9,7 @@ import type { View } from './view.js';
 /** `harm` marks a successful operation that violates an invariant. */
 type Tone = 'done' | 'harm' | 'lost' | 'unknown' | 'waiting';
 
-export interface Fact {
+export interface SlotStatus {
   readonly tone: Tone;
   readonly text: string;
 }
@@ -29,7 +29,7 @@ function toneOf({ room }: View, moment: Moment | undefined, tone: Tone): Tone {
   return tone === 'done' && moment && room.harmful.has(moment) ? 'harm' : tone;
 }
 
-export function clientFact(view: View, moment: Moment | undefined): Fact | undefined {
+export function clientStatus(view: View, moment: Moment | undefined): SlotStatus | undefined {
   const { lang, words } = view;
   const { message, outcome } = moment ?? {};
   if (message)
@@ -42,7 +42,7 @@ export function clientFact(view: View, moment: Moment | undefined): Fact | undef
   );
 }
 
-export function serverFact(view: View, moment: Moment | undefined): Fact | undefined {
+export function serverStatus(view: View, moment: Moment | undefined): SlotStatus | undefined {
   const message = moment?.message;
   return (
     message && {
@@ -57,9 +57,9 @@ const splitAtBreaks = (text: string) => text.split(/(?<=_)|(?<=[a-z]{4})(?=[A-Z]
 
 interface SlotProps {
   readonly label: string;
-  readonly fact: Fact | undefined;
+  readonly fact: SlotStatus | undefined;
   /** Every fact that the slot shows during the run. */
-  readonly facts: readonly (Fact | undefined)[];
+  readonly facts: readonly (SlotStatus | undefined)[];
   readonly volume: 'past' | 'now' | 'loud';
 }
 

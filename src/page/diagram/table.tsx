@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'preact/hooks';
 import type { Labels } from './labels.js';
-import { ShowAll, scrollable, ViolationNote } from './parts.js';
+import { ShowAll, scrollableProps, ViolationNote } from './parts.js';
 import type { TableSpace } from './reserved-space.js';
 import { type Column, describeColumns, firstColumnWidth, fitColumns } from './table-columns.js';
 import { type Line, selectVisibleLines, type TableNote } from './table-lines.js';
@@ -60,7 +60,7 @@ export function Table({ name, database, columns, lines, room, notes, view }: Tab
         <span class="place-count">{isLedger ? lines.length : words.rows(lines.filter(isStored).length)}</span>
         {(isOpen || isCut) && <ShowAll name={name} isOpen={isOpen} words={words} onChange={setOpen} />}
       </div>
-      <div class="place-rows" style={{ '--lines': String(room.height + 1) }} {...(isOpen && scrollable(name))}>
+      <div class="place-rows" style={{ '--lines': String(room.height + 1) }} {...(isOpen && scrollableProps(name))}>
         <table aria-label={name}>
           <Head {...{ kept, total, firstWidth, isOpen, words }} />
           {[...new Set(shown.map(({ session }) => session))].map((session) => (

@@ -2,7 +2,7 @@ import { useMemo, useState } from 'preact/hooks';
 import type { OffsetPointer, ScenePartition } from '../../output/picture/scene-partition.js';
 import { Prose, Term } from '../popup/terms.js';
 import { Cell, violationsIn } from './cell.js';
-import { ShowAll, scrollable, ViolationNote } from './parts.js';
+import { ShowAll, scrollableProps, ViolationNote } from './parts.js';
 import { createValueSummarizer } from './record-value.js';
 import { Replicas } from './replicas.js';
 import { cellIndex, type LogSpace, logWidth, topicWidth, windowStart } from './reserved-space.js';
@@ -57,7 +57,7 @@ export function Topic({ view, name, groups }: { view: View; name: string; groups
           <ShowAll name={name} isOpen={isOpen} words={words} onChange={setOpen} />
         )}
       </div>
-      <div class="place-logs" {...(isOpen && scrollable(name))}>
+      <div class="place-logs" {...(isOpen && scrollableProps(name))}>
         {shown.map(({ room, log }) => {
           const owners = [...new Set([...groups, ...room.groups])].filter((group) => isOpen || isActive(group));
           const consumers = [...room.consumers].filter((consumer) => isOpen || isCast(consumer));

@@ -4,12 +4,12 @@ import { useLayoutEffect, useState } from 'preact/hooks';
  * The keys in the URL fragment. Anyone can edit them, so values may be invalid. Unknown keys are preserved. `own` and
  * `panel` are used by the playground.
  */
-export type Address = Readonly<Partial<Record<'lang' | 'run' | 'vs' | 'at' | 'own' | 'panel', string>>>;
+export type UrlState = Readonly<Partial<Record<'lang' | 'run' | 'vs' | 'at' | 'own' | 'panel', string>>>;
 
-export const readAddress = (): Address => Object.fromEntries(new URLSearchParams(location.hash.slice(1)));
+export const readUrlState = (): UrlState => Object.fromEntries(new URLSearchParams(location.hash.slice(1)));
 
 /** Builds the URL, omitting empty values. `own` comes first, so that a truncated link cannot lose it silently. */
-export function addressUrl(address: Address): URL {
+export function buildUrl(address: UrlState): URL {
   const url = new URL(location.href);
   url.hash = String(
     new URLSearchParams(
@@ -19,25 +19,25 @@ export function addressUrl(address: Address): URL {
   return url;
 }
 
-export function writeAddress(address: Address, state: unknown = null, isNewEntry = false): void {
+export function writeUrlState(address: UrlState, state: unknown = null, isNewEntry = false): void {
   try {
-    history[isNewEntry ? 'pushState' : 'replaceState'](state, '', addressUrl(address));
+    history[isNewEntry ? 'pushState' : 'replaceState'](state, '', buildUrl(address));
   } catch {
     // A browser may reject the update in a sandboxed frame, or while a key is held down. The page works without it.
   }
 }
 
 /** Keeps state in the URL fragment. Updates add no history entries, so the browser's Back button leaves the page. */
-export function useAddress(): [Address, (change: Address) => void] {
-  const [address, setAddress] = useState(readAddress);
+export function useAddress(): [UrlState, (change: UrlState) => void] {
+  const [address, setAddress] = useState(readUrlState);
   useLayoutEffect(() => {
-    const onChange = () => setAddress(readAddress());
+    const onChange = () => setAddress(readUrlState());
     addEventListener('hashchange', onChange);
     return () => removeEventListener('hashchange', onChange);
   }, []);
-  const update = (change: Address) => {
+  const update = (change: UrlState) => {
     setAddress({ ...address, ...change });
-    writeAddress({ ...address, ...change });
+    writeUrlState({ ...address, ...change });
   };
   return [address, update];
 }

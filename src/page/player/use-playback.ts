@@ -1,20 +1,20 @@
 import { useMemo, useState } from 'preact/hooks';
 import { LANGUAGES, type Language } from '../../common/model/text.js';
 import type { PageData } from '../../output/json-trace/page-data.js';
-import { rememberAnswer, rememberRead } from '../course/lesson-page.js';
+import { markLessonRead, saveAnswer } from '../course/lesson-page.js';
 import { sharedLength } from './align.js';
 import { labels } from './labels.js';
 import { branchAfter, type Run } from './runs.js';
 import { buildScreens, firstDifferenceScreen, jumpTarget, questionKey, type Screen } from './screens.js';
-import type { Address } from './use-address.js';
+import type { UrlState } from './use-address.js';
 
 export type Playback = ReturnType<typeof usePlayback>;
 
 interface RunSource {
   /** The available runs. Must not be empty. */
   readonly runs: readonly Run[];
-  readonly address: Address;
-  update(change: Address): void;
+  readonly address: UrlState;
+  update(change: UrlState): void;
   /** Replaces the heading before the first step. */
   readonly invitation?: string | undefined;
   /** Actions offered at the end of a run instead of terminal commands. */
@@ -35,7 +35,7 @@ export interface GivenAnswer {
   readonly isLate: boolean;
 }
 
-export function resolveLanguage(address: Address, page: PageData): Language {
+export function resolveLanguage(address: UrlState, page: PageData): Language {
   return LANGUAGES.find((each) => each === address.lang) ?? page.lang;
 }
 
@@ -53,7 +53,7 @@ export function usePlayback(page: PageData, { runs, address, update, variants, o
   );
   const screen = screens[index] as Screen;
   const parting = useMemo(() => firstDifferenceScreen(run.picture.moments, other?.picture.moments), [run, other]);
-  const reached = useReached(sides, screen);
+  const reached = useFurthestMoments(sides, screen);
   const go = (target: number) => update({ at: (screens[target] ?? screen).id });
   const question = questionOf(sides, screen);
   /** Switches runs and rewinds to the last moment that they share, so that the user misses nothing in the new run. */
@@ -68,7 +68,7 @@ export function usePlayback(page: PageData, { runs, address, update, variants, o
   const shownAnswers = useShownAnswers(sides, screen);
   const forward = () => {
     // Only stepping to the end marks the lesson as read; jumping there does not. Other branches are optional.
-    if (screens[index + 1]?.kind === 'end' && page.course) rememberRead(page.course);
+    if (screens[index + 1]?.kind === 'end' && page.course) markLessonRead(page.course);
     go(index + 1);
   };
   return {
@@ -89,7 +89,7 @@ export function usePlayback(page: PageData, { runs, address, update, variants, o
       if (!question?.quiz?.answers[choice]) return;
       const isLate = shownAnswers.has(question.key);
       setAnswers({ ...answers, [question.key]: { choice, isLate } });
-      if (page.course && !isLate) rememberAnswer(page.course, question, choice);
+      if (page.course && !isLate) saveAnswer(page.course, question, choice);
       go(index + 1);
     },
     setLanguage: (chosen: Language) => update({ lang: chosen }),
@@ -101,7 +101,7 @@ function sharedMoments(one: Run, other = one): number {
 }
 
 /** The furthest moment that the user has seen on each side. */
-function useReached(sides: readonly Run[], screen: Screen): number[] {
+function useFurthestMoments(sides: readonly Run[], screen: Screen): number[] {
   const [reached] = useState(() => new WeakMap<Run, number>());
   return sides.map((run, side) => {
     const count = Math.max(reached.get(run) ?? 0, screen.at[side] ?? 0);

@@ -4,7 +4,7 @@ import { isSameSource, textOf } from './state/run-set.js';
 import type { Playground } from './use-playground.js';
 
 /** Shown instead of the player while a linked run is loading, or if it cannot be run. */
-export function Opening({
+export function OpeningScreen({
   playground: { store, client, lang, words, lesson, draft, reset },
 }: {
   playground: Playground;

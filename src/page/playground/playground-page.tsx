@@ -1,8 +1,8 @@
 import { PlayerView } from '../player/player.js';
-import { addressUrl } from '../player/use-address.js';
+import { buildUrl } from '../player/use-address.js';
 import { EngineStatus } from './client/status.js';
 import { Notices } from './notices.js';
-import { Opening } from './opening.js';
+import { OpeningScreen } from './opening.js';
 import { PanelButtons } from './panel-buttons.js';
 import { PanelSlot } from './panel-slot.js';
 import type { PlaygroundData } from './state/run-set.js';
@@ -13,7 +13,7 @@ import './playground-page.css';
 export function PlaygroundPage(data: PlaygroundData) {
   const playground = usePlayground(data);
   const { opening, isOutdated } = playground.store.state;
-  if (opening) return <Opening playground={playground} />;
+  if (opening) return <OpeningScreen playground={playground} />;
   return (
     <div
       class="lab"
@@ -40,7 +40,7 @@ export function PlaygroundPage(data: PlaygroundData) {
 }
 
 function FullPageLink({ playground: { store, words } }: { playground: Playground }) {
-  const url = addressUrl(store.state.address);
+  const url = buildUrl(store.state.address);
   url.searchParams.delete('embed');
   return (
     <a class="link" href={url.href} target="_blank" rel="noopener">

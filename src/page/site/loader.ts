@@ -18,7 +18,7 @@ const withoutPlayground = {
 };
 
 const { lab = '', style = '', script = '' } = document.currentScript?.dataset ?? {};
-const parsed = new Promise((resolve) => addEventListener('DOMContentLoaded', resolve));
+const domReady = new Promise((resolve) => addEventListener('DOMContentLoaded', resolve));
 
 // A page opened from `file://` or in a sandboxed frame has no origin, so it can load neither modules nor workers.
 if (origin.startsWith('http')) void startPlayground();
@@ -28,21 +28,21 @@ async function startPlayground(): Promise<void> {
   const sheet = append('link', { rel: 'stylesheet', href: `${lab}lab.css` });
   for (const name of ['lab.js', ...FIRST_CHUNKS]) append('link', { rel: 'modulepreload', href: lab + name });
   try {
-    await Promise.all([loaded(sheet), parsed]);
-    await loaded(append('script', { type: 'module', src: `${lab}lab.js` }));
+    await Promise.all([waitForLoad(sheet), domReady]);
+    await waitForLoad(append('script', { type: 'module', src: `${lab}lab.js` }));
   } catch {
     sheet.remove();
     return startPlayer('download');
   }
   // Most users of an embedded page only watch, and should not download the whole site for that.
-  if (new URLSearchParams(location.search).has('embed')) await simulatorFetched();
+  if (new URLSearchParams(location.search).has('embed')) await waitForSimulatorFetch();
   // Without https, or with storage blocked, there is no service worker, and the page works only online.
   await storeForOffline().catch(() => {});
 }
 
 async function startPlayer(reason: keyof typeof withoutPlayground): Promise<void> {
-  await Promise.all([loaded(append('link', { rel: 'stylesheet', href: style })), parsed]);
-  await loaded(append('script', { src: script }));
+  await Promise.all([waitForLoad(append('link', { rel: 'stylesheet', href: style })), domReady]);
+  await waitForLoad(append('script', { src: script }));
   // The embedding site chose the iframe's sandbox, so the user cannot do anything about it.
   if (reason === 'unsupported' && parent !== window) return;
   const note = document.body.appendChild(document.createElement('footer'));
@@ -64,7 +64,7 @@ async function storeForOffline(): Promise<void> {
   (await workers.register(serviceWorkerAddress)).active?.postMessage(location.href);
 }
 
-function simulatorFetched(): Promise<void> {
+function waitForSimulatorFetch(): Promise<void> {
   return new Promise((resolve) => {
     new PerformanceObserver((list) => {
       if (list.getEntries().some(({ name }) => name.endsWith('/simulator.js'))) resolve();
@@ -76,6 +76,6 @@ function append<Tag extends 'link' | 'script'>(tag: Tag, properties: Partial<HTM
   return document.head.appendChild(Object.assign(document.createElement(tag), properties));
 }
 
-function loaded(element: HTMLElement): Promise<unknown> {
+function waitForLoad(element: HTMLElement): Promise<unknown> {
   return new Promise((onload, onerror) => Object.assign(element, { onload, onerror }));
 }

@@ -29,7 +29,7 @@ const downloads = new Map<string, Promise<unknown>>();
 let isRetired = false;
 
 /** How long to wait for the server before using a cached page. */
-const hostMilliseconds = 8000;
+const networkTimeoutMilliseconds = 8000;
 /** A host with these statuses is overloaded or restarting. A 500 may have a message that the user must see. */
 const busyStatuses = [408, 429, 502, 503, 504];
 
@@ -38,7 +38,7 @@ self.oninstall = (event) => event.waitUntil(prepareCache().then(() => void self.
 self.onactivate = (event) => event.waitUntil(removeEarlierReleases().then(() => self.clients.claim()));
 
 self.onmessage = (event) =>
-  event.waitUntil(storeSite(pageAt(event.data)).then((isWhole) => isWhole && event.source.postMessage(release)));
+  event.waitUntil(precacheSite(pageAt(event.data)).then((isWhole) => isWhole && event.source.postMessage(release)));
 
 self.onfetch = (event) => {
   const { request } = event;
@@ -56,10 +56,10 @@ self.onfetch = (event) => {
   if (assets.includes(request.url)) {
     // The HTTP cache merges this request with a download that is already running.
     const cache = downloads.has(request.url) ? 'force-cache' : 'default';
-    event.respondWith(stored(request.url).then((found) => found ?? download(request.url, cache)));
+    event.respondWith(readCache(request.url).then((found) => found ?? download(request.url, cache)));
   } else if (request.mode === 'navigate') {
     const page = pageAt(request.url);
-    if (page) event.respondWith(freshOrStored(page, download(page, 'no-cache')));
+    if (page) event.respondWith(networkFirst(page, download(page, 'no-cache')));
     event.waitUntil(retireIfSiteIsGone());
   }
 };
@@ -70,25 +70,25 @@ function pageAt(address: string): string | undefined {
   return [path, `${path}index.html`, `${path}.html`].find((each) => pages.includes(each));
 }
 
-function stored(address: string): Promise<Response | undefined> {
+function readCache(address: string): Promise<Response | undefined> {
   return caches.match(address, { cacheName }).catch(() => undefined);
 }
 
-async function freshOrStored(page: string, fresh: Promise<Response>): Promise<Response> {
-  const silence = new Promise<undefined>((resolve) => self.setTimeout(resolve, hostMilliseconds));
+async function networkFirst(page: string, fresh: Promise<Response>): Promise<Response> {
+  const silence = new Promise<undefined>((resolve) => self.setTimeout(resolve, networkTimeoutMilliseconds));
   const response = await Promise.race([fresh.catch(() => undefined), silence]);
   if (response && !busyStatuses.includes(response.status)) return response;
-  return (await stored(page)) ?? fresh.catch(() => Response.error());
+  return (await readCache(page)) ?? fresh.catch(() => Response.error());
 }
 
 /**
  * Downloads the missing files one at a time, to leave bandwidth for the page. Returns whether all files are now cached.
  */
-async function storeSite(openPage: string | undefined): Promise<boolean> {
+async function precacheSite(openPage: string | undefined): Promise<boolean> {
   let isWhole = true;
   for (const address of [...(openPage ? [openPage] : []), ...assets, ...pagesAhead.map((path) => scope + path)]) {
     await downloads.get(address);
-    if (await stored(address)) continue;
+    if (await readCache(address)) continue;
     if (isRetired) return false;
     // On a first visit the page has loaded assets before this worker ran, so the HTTP cache has them.
     const isStored =
@@ -139,7 +139,7 @@ async function prepareCache(): Promise<void> {
   const cache = await caches.open(cacheName);
   // Delete cached pages even within a release, because another `open` may serve a different scenario at the same URL.
   for (const { url } of await cache.keys()) if (!assets.includes(url)) await cache.delete(url);
-  if ((await earlierCaches()).length === 0 || (await storeSite(undefined))) return;
+  if ((await earlierCaches()).length === 0 || (await precacheSite(undefined))) return;
   // If the network is gone, this fails the installation, and the browser tries again on a later visit.
   await fetch(serviceWorkerAddress, { cache: 'no-cache' });
 }

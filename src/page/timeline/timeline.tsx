@@ -1,7 +1,7 @@
 import { useMemo } from 'preact/hooks';
 import type { Language } from '../../common/model/text.js';
 import { durationText } from '../../common/text/duration.js';
-import { visible } from '../../common/text/visible.js';
+import { escapeControlChars } from '../../common/text/visible.js';
 import type { Moment, Picture } from '../../output/picture/picture.js';
 import { symbolLabels } from '../../output/report/timeline/labels.js';
 import { HEADER, type Layout, layOut } from '../../output/report/timeline/layout.js';
@@ -151,8 +151,8 @@ function LaneNames({ layout, later }: { readonly layout: Layout; readonly later:
           style={{ marginTop: `${y - 10}px` }}
           title={`${name} ${detail}`}
         >
-          <b>{visible(name)}</b>
-          <span>{visible(detail)}</span>
+          <b>{escapeControlChars(name)}</b>
+          <span>{escapeControlChars(detail)}</span>
         </div>
       ))}
     </div>

@@ -4,7 +4,7 @@ import type { Language } from '../../common/model/text.js';
 export class Report {
   readonly #versions: readonly HTMLElement[];
   /** The position from which the user opened a timeline. */
-  #place: { readonly top: number; readonly control: HTMLElement } | null = null;
+  #returnPosition: { readonly top: number; readonly control: HTMLElement } | null = null;
 
   constructor(readonly root: HTMLElement) {
     const holders = [root, ...[...document.querySelectorAll('template')].map(({ content }) => content)];
@@ -12,8 +12,8 @@ export class Report {
     root.dataset.scripted = '';
     root.addEventListener('click', ({ target }) => {
       const link = (target as Element).closest('a');
-      if (link?.dataset.story) this.#rememberPlace(link);
-      else if (link?.dataset.schedule) this.#pointAt(link.dataset.schedule);
+      if (link?.dataset.story) this.#savePosition(link);
+      else if (link?.dataset.schedule) this.#highlight(link.dataset.schedule);
     });
   }
 
@@ -29,8 +29,8 @@ export class Report {
     document.title = `${root.querySelector('h1')?.textContent} · inbox-sim`;
     if (!root.hidden) return;
     root.hidden = false;
-    scrollTo(0, this.#place?.top ?? 0);
-    this.#place?.control.focus({ preventScroll: true });
+    scrollTo(0, this.#returnPosition?.top ?? 0);
+    this.#returnPosition?.control.focus({ preventScroll: true });
   }
 
   hide(): void {
@@ -39,14 +39,14 @@ export class Report {
     scrollTo(0, 0);
   }
 
-  #rememberPlace(link: HTMLElement): void {
+  #savePosition(link: HTMLElement): void {
     const note = link.closest<HTMLElement>('[popover]');
     note?.hidePopover?.();
-    this.#place = { top: scrollY, control: note ? (note.previousElementSibling as HTMLElement) : link };
+    this.#returnPosition = { top: scrollY, control: note ? (note.previousElementSibling as HTMLElement) : link };
   }
 
   /** Highlights a schedule in the list for its bug. */
-  #pointAt(id: string): void {
+  #highlight(id: string): void {
     for (const item of this.root.querySelectorAll<HTMLElement>('[data-shown]')) {
       const isChosen = item.dataset.shown === id;
       item.setAttribute('aria-current', String(isChosen));

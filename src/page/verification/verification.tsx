@@ -3,7 +3,7 @@ import type { Language } from '../../common/model/text.js';
 import type { Picture } from '../../output/picture/picture.js';
 import type { VerificationData } from '../../output/report/html/verification-data.js';
 import { PlayerView } from '../player/player.js';
-import { type Address, useAddress } from '../player/use-address.js';
+import { type UrlState, useAddress } from '../player/use-address.js';
 import { resolveLanguage, usePlayback } from '../player/use-playback.js';
 import type { Report } from './report.js';
 
@@ -25,8 +25,8 @@ interface TimelinePlayerProps {
   readonly id: string;
   readonly picture: Picture;
   readonly lang: Language;
-  readonly address: Address;
-  update(change: Address): void;
+  readonly address: UrlState;
+  update(change: UrlState): void;
 }
 
 function TimelinePlayer({ id, picture, lang, address, update }: TimelinePlayerProps) {

@@ -1,6 +1,6 @@
 import type { SqlValue } from '../../common/model/sql.js';
 import { executeOnStandby } from './changes/hot-standby.js';
-import type { Converted, SessionResult } from './database.js';
+import type { ConversionResult, SessionResult } from './database.js';
 import { type Conversion, convertToBinary, convertToText, withTextRows } from './driver/binary-format.js';
 import type { DriverSql } from './driver/driver-sql.js';
 import type { SessionCall } from './session-call.js';
@@ -16,7 +16,7 @@ export abstract class BaseSession {
   ) {}
 
   protected abstract call(call: SessionCall): Promise<SessionResult>;
-  protected abstract convert(conversion: Conversion): Promise<Converted<string>>;
+  protected abstract convert(conversion: Conversion): Promise<ConversionResult<string>>;
 
   begin(): Promise<SessionResult> {
     return this.call({ kind: 'begin', text: '', parameters: [] });
@@ -51,11 +51,11 @@ export abstract class BaseSession {
     return this.call({ kind: 'raise', text: code, parameters: [] });
   }
 
-  toText(type: number, value: Uint8Array): Promise<Converted<string>> {
+  toText(type: number, value: Uint8Array): Promise<ConversionResult<string>> {
     return convertToText(type, value, (conversion) => this.convert(conversion));
   }
 
-  toBinary(type: number, value: string): Promise<Converted<Uint8Array>> {
+  toBinary(type: number, value: string): Promise<ConversionResult<Uint8Array>> {
     return convertToBinary(type, value, (conversion) => this.convert(conversion));
   }
 

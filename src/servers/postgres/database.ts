@@ -156,11 +156,11 @@ export interface DriverSession extends Session {
   /** Parses a statement without running it. Like `execute`, it may abort the transaction or wait for a table lock. */
   describe(statement: string, parameterTypes?: readonly number[]): Promise<SessionResult>;
   /** Converts a value from PostgreSQL's binary format. A failed conversion does not abort the transaction. */
-  toText(type: number, value: Uint8Array): Promise<Converted<string>>;
-  toBinary(type: number, value: string): Promise<Converted<Uint8Array>>;
+  toText(type: number, value: Uint8Array): Promise<ConversionResult<string>>;
+  toBinary(type: number, value: string): Promise<ConversionResult<Uint8Array>>;
 }
 
-export type Converted<Value> =
+export type ConversionResult<Value> =
   | { readonly kind: 'done'; readonly value: Value }
   | { readonly kind: 'error'; readonly failure: SqlFailure };
 

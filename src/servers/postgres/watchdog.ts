@@ -17,12 +17,12 @@ const freeMilliseconds = 5;
 const waitingFactor = 10;
 
 /** Wall-clock time and the CPU time of the process, in milliseconds. */
-interface Time {
+interface TimeSample {
   readonly wall: number;
   readonly cpu: number;
 }
 
-const noTime: Time = { wall: 0, cpu: 0 };
+const noTime: TimeSample = { wall: 0, cpu: 0 };
 
 /**
  * Enforces PostgreSQL's time and memory limits by polling from the main thread. PGlite cannot do it: a runaway
@@ -30,7 +30,7 @@ const noTime: Time = { wall: 0, cpu: 0 };
  */
 export class Watchdog {
   /** When the current statement began to count towards the scenario's limit; null while idle. */
-  #busySince: Time | null = null;
+  #busySince: TimeSample | null = null;
   /** The time counted for the scenario's earlier statements. */
   #busyBefore = noTime;
   #statementSince = noTime;
@@ -95,12 +95,12 @@ export class Watchdog {
     }
   }
 
-  #now(): Time {
+  #now(): TimeSample {
     return { wall: this.host.milliseconds(), cpu: this.host.cpuMilliseconds() };
   }
 
   /** The total statement time of this scenario, minus each statement's free allowance. */
-  #busyTime(): Time {
+  #busyTime(): TimeSample {
     if (this.#busySince === null) return this.#busyBefore;
     const { wall, cpu } = difference(this.#now(), this.#busySince);
     return {
@@ -110,7 +110,7 @@ export class Watchdog {
   }
 }
 
-function difference(later: Time, earlier: Time): Time {
+function difference(later: TimeSample, earlier: TimeSample): TimeSample {
   return { wall: later.wall - earlier.wall, cpu: later.cpu - earlier.cpu };
 }
 
@@ -118,6 +118,6 @@ function difference(later: Time, earlier: Time): Time {
  * Checks both clocks: on a busy machine, wall-clock time passes while PostgreSQL gets no CPU, and CPU time includes
  * other threads.
  */
-function exceeds({ wall, cpu }: Time, limit: number): boolean {
+function exceeds({ wall, cpu }: TimeSample, limit: number): boolean {
   return wall > limit && (cpu > limit || wall > waitingFactor * limit);
 }

@@ -33,7 +33,7 @@ export interface Submission {
 }
 
 /** Scores a student's progress. Only wins of the course's challenges, listed by id in `challenges`, count. */
-export function courseResult(course: Course, progress: CourseProgress, challenges: readonly string[]): CourseResult {
+export function scoreCourse(course: Course, progress: CourseProgress, challenges: readonly string[]): CourseResult {
   const done = new Set(progress.done);
   const all = courseLessons(course);
   const lessons = all.map(({ id, questions }) => ({ id, isRead: done.has(id), ...computeScore(progress, questions) }));
@@ -53,12 +53,12 @@ export function courseResult(course: Course, progress: CourseProgress, challenge
 }
 
 /** Returns one result per student name, in alphabetical order. The file order does not affect the scores. */
-export function classResults(
+export function scoreClass(
   course: Course,
   files: readonly Submission[],
   challenges: readonly string[],
 ): StudentResult[] {
-  return groupByStudent(files).map((own) => studentResult(course, own, challenges));
+  return groupByStudent(files).map((own) => scoreStudent(course, own, challenges));
 }
 
 /** Returns each student's answers, merged across that student's files. */
@@ -121,12 +121,12 @@ function nameKey(name: string): string {
 }
 
 /** Marks conflicting answers. It is never a valid answer number. */
-const conflicting = -1;
+const conflictingAnswer = -1;
 
 function mergeAnswers(files: readonly Submission[]): Map<string, number> {
   const answers = new Map<string, number>();
   for (const [key, given] of files.flatMap(({ results }) => Object.entries(results.answers ?? {})))
-    answers.set(key, (answers.get(key) ?? given) === given ? given : conflicting);
+    answers.set(key, (answers.get(key) ?? given) === given ? given : conflictingAnswer);
   return answers;
 }
 
@@ -137,7 +137,7 @@ function bestCheck(files: readonly Submission[]): CheckScore | undefined {
     .sort((one, other) => other.passed / other.total - one.passed / one.total || other.total - one.total)[0];
 }
 
-function studentResult(course: Course, files: readonly Submission[], challenges: readonly string[]): StudentResult {
+function scoreStudent(course: Course, files: readonly Submission[], challenges: readonly string[]): StudentResult {
   const [answers, check] = [mergeAnswers(files), bestCheck(files)];
   const progress = {
     done: files.flatMap(({ results }) => results.done),
@@ -149,7 +149,7 @@ function studentResult(course: Course, files: readonly Submission[], challenges:
   return {
     name: files[0]?.results.name ?? '',
     files: files.map(({ file }) => file),
-    conflicts: questions.filter(({ key }) => answers.get(key) === conflicting).length,
-    ...courseResult(course, progress, challenges),
+    conflicts: questions.filter(({ key }) => answers.get(key) === conflictingAnswer).length,
+    ...scoreCourse(course, progress, challenges),
   };
 }

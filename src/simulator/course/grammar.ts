@@ -1,5 +1,5 @@
-import { list, localText, located, mapping, oneOrMore, optional, required } from '../../common/yaml/collections.js';
-import { described, integer, matching, type Read, type Rule } from '../../common/yaml/rules.js';
+import { list, localText, mapping, oneOrMore, optional, required, withSpan } from '../../common/yaml/collections.js';
+import { described, integer, type Read, type Rule, textMatching } from '../../common/yaml/rules.js';
 import { courseLimits } from './limits.js';
 import { expected } from './texts.js';
 
@@ -8,9 +8,9 @@ import { expected } from './texts.js';
 const key = <T>(description: string, rule: Rule<T>) => optional(described(description, rule));
 const requiredKey = <T>(description: string, rule: Rule<T>) => required(described(description, rule));
 
-const id = matching(/^[a-z0-9][a-z0-9-]{0,63}$/, 'scenario-id');
+const id = textMatching(/^[a-z0-9][a-z0-9-]{0,63}$/, 'scenario-id');
 
-const lesson = matching(/^.{1,500}$/, expected.lesson);
+const lesson = textMatching(/^.{1,500}$/, expected.lesson);
 
 const chapter = mapping({
   id: key(
@@ -21,7 +21,7 @@ const chapter = mapping({
   audience: key('One sentence on who needs the chapter. The contents page shows it under the heading.', localText),
   lessons: requiredKey(
     'The lessons in reading order. Each is the id of a bundled lesson, or a scenario path relative to the course file.',
-    located(list(lesson)),
+    withSpan(list(lesson)),
   ),
 });
 
@@ -30,7 +30,7 @@ const task = mapping({
   text: requiredKey('What the student should do, and when the task counts as complete.', localText),
   commands: key(
     'Commands for the student to type. They are only shown, and never run.',
-    oneOrMore(matching(/^.{1,500}$/, expected.command)),
+    oneOrMore(textMatching(/^.{1,500}$/, expected.command)),
   ),
 });
 
@@ -45,12 +45,12 @@ const stop = mapping({
   ),
   challenge: key(
     'The challenge that follows the lesson, or a list of them. Each is the id of a bundled challenge, or the path of a scenario with the key "challenge".',
-    oneOrMore(matching(/^.{1,500}$/, expected.challenge)),
+    oneOrMore(textMatching(/^.{1,500}$/, expected.challenge)),
   ),
-  homework: key('Homework that a student can start after this lesson.', located(list(task))),
+  homework: key('Homework that a student can start after this lesson.', withSpan(list(task))),
 });
 
-export const courseFile = mapping({
+export const courseFileGrammar = mapping({
   id: key(
     'Identifies the course in stored progress and in results files. The default is derived from the title, so without an id a new title starts a new course.',
     id,
@@ -59,20 +59,20 @@ export const courseFile = mapping({
   about: key('A few sentences under the title in the contents.', localText),
   path: key(
     'The learning path: a short list of essential lessons with time estimates. Students see it first, and the rest of the course is optional.',
-    located(list(stop)),
+    withSpan(list(stop)),
   ),
   chapters: requiredKey(
     'The chapters in reading order. In a course with a path they cover advanced topics, and the list may be empty.',
-    located(list(chapter)),
+    withSpan(list(chapter)),
   ),
   twins: key(
     'Pairs of lessons, by id, that differ in one detail. Each lesson suggests the other when it ends.',
-    list(located(list(id))),
+    list(withSpan(list(id))),
   ),
-  homework: key('Tasks that follow the last lesson.', located(list(task))),
+  homework: key('Tasks that follow the last lesson.', withSpan(list(task))),
 });
 
-export type ParsedCourse = Read<typeof courseFile>;
+export type ParsedCourse = Read<typeof courseFileGrammar>;
 export type ParsedStop = Read<typeof stop>;
 export type ParsedTask = Read<typeof task>;
 export type ParsedChapter = Read<typeof chapter>;

@@ -2,7 +2,7 @@ import { platform } from '#platform';
 import type { FileProblem } from '../../common/model/diagnostic.js';
 import type { LocalText } from '../../common/model/text.js';
 import { toLocalText } from '../../common/yaml/collections.js';
-import { nearest } from '../../common/yaml/nearest.js';
+import { findSimilarNames } from '../../common/yaml/nearest.js';
 import type { Located, Reader } from '../../common/yaml/reader.js';
 import {
   type CatalogEntry,
@@ -112,20 +112,20 @@ export class CourseLinker {
   }
 
   #linkLesson(name: Located<string>, isInChapter = false): CatalogEntry | undefined {
-    let entry = this.#entry(name, 'lesson');
+    let entry = this.#resolveEntry(name, 'lesson');
     if (entry && isChallenge(entry)) entry = this.reader.wrongValue(name.span, expected.notChallenge, name.value);
     if (!entry) this.#isLessonMissing = true;
     else if (isInChapter && this.#onPath.has(entry.id))
       this.reader.wrongValue(name.span, expected.notOnPath, name.value);
-    else if (this.#isNew(entry, name)) this.#lessonIds.add(entry.id);
+    else if (this.#checkUniqueId(entry, name)) this.#lessonIds.add(entry.id);
     return entry;
   }
 
   #linkChallenge(name: Located<string>): ChallengeEntry | undefined {
-    const entry = this.#entry(name, 'challenge');
+    const entry = this.#resolveEntry(name, 'challenge');
     if (!entry) return undefined;
     if (!isChallenge(entry)) return this.reader.wrongValue(name.span, expected.notLesson, name.value);
-    if (this.#isNew(entry, name)) this.#challengeIds.add(entry.id);
+    if (this.#checkUniqueId(entry, name)) this.#challengeIds.add(entry.id);
     return entry;
   }
 
@@ -133,13 +133,13 @@ export class CourseLinker {
    * Reports a duplicate id and returns false. Lessons and challenges share one id namespace, because commands and URLs
    * accept both.
    */
-  #isNew({ id, challenge }: CatalogEntry, { span }: Located<string>): boolean {
+  #checkUniqueId({ id, challenge }: CatalogEntry, { span }: Located<string>): boolean {
     const isNew = !this.#lessonIds.has(id) && !this.#challengeIds.has(id);
     if (!isNew) this.reader.report('duplicate-name', span, { what: challenge ? 'challenge' : 'lesson', name: id });
     return isNew;
   }
 
-  #entry(name: Located<string>, kind: EntryKind): CatalogEntry | undefined {
+  #resolveEntry(name: Located<string>, kind: EntryKind): CatalogEntry | undefined {
     return /[/\\]|\.ya?ml$/i.test(name.value) ? this.#customEntry(name, kind) : this.#bundledEntry(name, kind);
   }
 
@@ -150,7 +150,7 @@ export class CourseLinker {
     if (this.#suggestPath(name, kind)) return undefined;
     const ids = bundled.filter((each) => isChallenge(each) === (kind === 'challenge')).map(({ id }) => id);
     const known = kind === 'challenge' ? expected.knownChallenge : expected.knownLesson;
-    return this.reader.wrongValue(name.span, known(nearest(name.value, ids)[0]), name.value);
+    return this.reader.wrongValue(name.span, known(findSimilarNames(name.value, ids)[0]), name.value);
   }
 
   #customEntry(name: Located<string>, kind: EntryKind): CatalogEntry | undefined {

@@ -1,7 +1,7 @@
 import { type Diagnostic, isWarning } from '../../common/model/diagnostic.js';
 import { openDocument, reportOddCharacters, sortAndDeduplicate } from '../../common/yaml/document.js';
 import type { Course } from './course.js';
-import { courseFile } from './grammar.js';
+import { courseFileGrammar } from './grammar.js';
 import { CourseLinker, type LessonSources } from './link.js';
 import { expected } from './texts.js';
 
@@ -14,7 +14,7 @@ export function loadCourse(source: string, sources: LessonSources): LoadedCourse
   const opened = openDocument(source);
   if (opened.kind === 'diagnostics') return { ...opened, diagnostics: opened.diagnostics.map(adaptToCourse) };
   const { root, reader, lost } = opened;
-  const read = courseFile.read(root, reader);
+  const read = courseFileGrammar.read(root, reader);
   const course = read && new CourseLinker(reader, sources).link(read);
   reader.diagnostics.push(...lost);
   if (reader.errorCount > 0) reportOddCharacters(reader.text, reader);

@@ -1,4 +1,4 @@
-import { defaultEventIdPlace, type EventIdPlaces } from '../../common/model/event-id.js';
+import { defaultEventIdPath, type EventIdPaths } from '../../common/model/event-id.js';
 import type { InvariantName } from '../../common/model/names.js';
 import type { NewRecord } from '../../common/model/record.js';
 import type { SqlValue } from '../../common/model/sql.js';
@@ -73,15 +73,15 @@ export class Recorder {
     return this.monitor.world.eventIdOf(record);
   }
 
-  eventIdPlaces(topic: string | null | undefined): EventIdPlaces | undefined {
+  eventIdPlaces(topic: string | null | undefined): EventIdPaths | undefined {
     return this.monitor.world.eventIdPlaces.get(topic ?? '');
   }
 
   /** Returns the event id locations of all the group's topics, for a program that decodes every record the same way. */
-  eventIdPlacesOf(group: Pick<GroupInfo, 'topic' | 'topics'>): EventIdPlaces | undefined {
+  eventIdPlacesOf(group: Pick<GroupInfo, 'topic' | 'topics'>): EventIdPaths | undefined {
     const all = topicsOf(group).map((topic) => this.eventIdPlaces(topic));
     if (all.every((places) => !places)) return undefined;
-    return [...new Set(all.flatMap((places) => places ?? defaultEventIdPlace))];
+    return [...new Set(all.flatMap((places) => places ?? defaultEventIdPath))];
   }
 
   nextOperation(): number {

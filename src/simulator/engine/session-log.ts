@@ -1,6 +1,6 @@
 import { parseRowCount, type RowChange } from '../../common/model/sql.js';
 import type { SessionResult } from '../../servers/postgres/database.js';
-import { isString, someCode } from '../../servers/postgres/sql/code.js';
+import { isString, someCodeToken } from '../../servers/postgres/sql/code.js';
 import { describeStatement } from '../../servers/postgres/sql/statement.js';
 import { usesTransactionIds } from '../../servers/postgres/sql/transaction-ids.js';
 import type { TraceEvent } from '../trace/event.js';
@@ -22,7 +22,7 @@ export interface LoggedConnection {
  */
 function isAffectedByExtraQueries(sql: string): boolean {
   if (usesTransactionIds(sql)) return true;
-  return someCode(sql, (tokens, index) => {
+  return someCodeToken(sql, (tokens, index) => {
     const value = tokens[index]?.value.toLowerCase();
     if (!isString(tokens[index])) return value === 'oid' || value === 'oidvector' || value === 'serializable';
     return value === 'serializable' && /transaction_isolation$/i.test(tokens[index - 2]?.value ?? '');

@@ -14,7 +14,7 @@ import { findCounterexample } from './counterexample/find-counterexample.js';
 import { actorCallSites, type ExploredActor, exploredActors } from './explored-actors.js';
 import { notGuaranteedBy, prepareSetup, type RunSetup, runsBuggyVariant, selectedBranch } from './free-run/setup.js';
 import { CachingServer } from './reply-cache/caching-server.js';
-import type { Bound } from './search/bound.js';
+import type { FaultBound } from './search/bound.js';
 import type { Chooser } from './search/chooser.js';
 import { Explorer } from './search/explorer.js';
 import {
@@ -40,7 +40,7 @@ export interface Progress {
 }
 
 export interface ExploreOptions {
-  readonly bound: Bound;
+  readonly bound: FaultBound;
   /** Polled during the search. True ends the search with a partial result. */
   readonly shouldStop: (progress: Progress) => boolean | Promise<boolean>;
   /** If given, it picks every move, and replaces the systematic search. */
@@ -57,7 +57,7 @@ export interface Exploration {
   readonly branch: BranchSpec;
   /** The scenario that was run, with all its processes. */
   readonly scenario: Scenario;
-  readonly bound: Bound;
+  readonly bound: FaultBound;
   /** Whether every schedule within the bound is covered. */
   readonly complete: boolean;
   /** Whether the search stopped at the limit on states. */
@@ -157,7 +157,7 @@ export async function explore(
 /** The part of the result that does not depend on how the graph was searched. */
 export function summarizeGraph(
   setup: RunSetup,
-  bound: Bound,
+  bound: FaultBound,
   root: State,
   states: State[],
   ends: readonly ScheduleCount[],

@@ -8,7 +8,7 @@ import { type Delivery, extractDeliveries } from './deliveries.js';
 import { type DeliveryBug, detectBug } from './detectors.js';
 
 /** Bugs that can be detected only from a violated invariant, keyed by evidence code. */
-const byEvidence = {
+const bugsByEvidence = {
   'row-differs': 'wrong-values',
   'row-without-event': 'wrong-values',
   'valid-rejected': 'rejects-valid',
@@ -18,9 +18,9 @@ const byEvidence = {
 } as const satisfies Partial<Record<EvidenceCode, string>>;
 
 /** The invariant used by the trials that allow no restart. */
-const storedInTrial = 'valid-events-stored';
+const trialInvariant = 'valid-events-stored';
 
-export type BugPatternKind = DeliveryBug | (typeof byEvidence)[keyof typeof byEvidence];
+export type BugPatternKind = DeliveryBug | (typeof bugsByEvidence)[keyof typeof bugsByEvidence];
 
 export interface BugPattern {
   readonly kind: BugPatternKind;
@@ -55,12 +55,12 @@ export function findBugPatterns({ trace, invariants = [] }: CheckedRun): BugPatt
 
 function bugsFromInvariants(invariants: readonly CheckedInvariant[], deliveries: readonly Delivery[]): BugPattern[] {
   const evidence = invariants.flatMap((each) => (each.verdict === 'violated' && !each.announced ? each.evidence : []));
-  const named = Object.entries(byEvidence).flatMap(([code, kind]) => {
+  const named = Object.entries(bugsByEvidence).flatMap(([code, kind]) => {
     const { step, args } = evidence.find((each) => each.code === code) ?? {};
     const process = args?.process ?? deliveries.findLast((each) => each.step <= (step ?? 0))?.process;
     return step === undefined || process === undefined ? [] : { kind, process, step };
   });
   const stuck = deliveries.findLast(({ outcome, isInvalid }) => outcome === 'unknown' && !isInvalid);
-  const isStuck = stuck && invariants.some(({ name, verdict }) => name === storedInTrial && verdict === 'violated');
+  const isStuck = stuck && invariants.some(({ name, verdict }) => name === trialInvariant && verdict === 'violated');
   return isStuck ? [...named, { kind: 'never-stored', process: stuck.process, step: stuck.step }] : named;
 }

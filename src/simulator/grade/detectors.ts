@@ -41,25 +41,25 @@ const foreignKeyViolation = '23503';
 
 /** Root causes are listed before their symptoms, because only the first match is reported for a delivery. */
 const detectors = [
-  wrongKey,
-  otherConnection,
-  wrongTransactions,
-  mishandledDuplicate,
-  ignoredFailure,
-  repeatedWork,
-  openTransaction,
-  noRecovery,
-  nothingStored,
+  detectWrongKey,
+  detectWrongConnection,
+  detectTransactionBug,
+  detectMishandledDuplicate,
+  detectIgnoredFailure,
+  detectRepeatedWork,
+  detectOpenTransaction,
+  detectNoRecovery,
+  detectNothingStored,
 ];
 
 /** Finds the bug that a delivery shows, if any. `previous` is the preceding delivery to the same process. */
 export function detectBug(delivery: Delivery, previous: Delivery | undefined): Detection {
-  if (delivery.isInvalid) return mishandledInvalid(delivery) ?? openTransaction(delivery);
+  if (delivery.isInvalid) return detectMishandledInvalid(delivery) ?? detectOpenTransaction(delivery);
   if (delivery.record.event === null) return null;
   return detectors.map((detect) => detect(delivery, previous)).find((each) => each !== null) ?? null;
 }
 
-function mishandledInvalid({ statements, commits, outcome, hasExited }: Delivery): Detection {
+function detectMishandledInvalid({ statements, commits, outcome, hasExited }: Delivery): Detection {
   if (hasExited) return 'exits-on-invalid';
   if (outcome === null || !isApplied(outcome)) {
     return commits.some((rows) => rows.every(({ role }) => role === 'marker')) ? 'two-transactions' : null;
@@ -71,7 +71,7 @@ function breaksOtherConstraint({ error }: OperationDone): boolean {
   return error?.code.startsWith('23') === true && error.code !== uniqueViolation;
 }
 
-function wrongKey({ record, key, statements, commits }: Delivery): Detection {
+function detectWrongKey({ record, key, statements, commits }: Delivery): Detection {
   const stored = commits.flat().flatMap(({ role, event }) => (role === 'marker' ? [event ?? ''] : []));
   const sent = statements.flatMap((each) => (each.name === 'tryInbox' ? statementValues(each) : []));
   const event = record.event ?? '';
@@ -94,7 +94,7 @@ function statementValues({ sql }: OperationDone): string[] {
  * Detects statements sent on a different connection than the transaction. A session gets a distinct name only while
  * another connection of its program is in a transaction.
  */
-function otherConnection({ statements }: Delivery): Detection {
+function detectWrongConnection({ statements }: Delivery): Detection {
   const sessionsOf = (...names: string[]) =>
     new Set(statements.flatMap(({ name, ofProgram }) => (ofProgram && names.includes(name) ? ofProgram.session : [])));
   const [writers, begun] = [sessionsOf('tryInbox', 'saveHistory'), sessionsOf('begin')];
@@ -103,7 +103,7 @@ function otherConnection({ statements }: Delivery): Detection {
   return writers.size > 1 || (needsBoth && [...writers].some((each) => !begun.has(each))) ? 'other-connection' : null;
 }
 
-function wrongTransactions({ statements, commits, outcome, wasStored }: Delivery): Detection {
+function detectTransactionBug({ statements, commits, outcome, wasStored }: Delivery): Detection {
   const [first = []] = commits.filter((rows) => rows.length > 0);
   const commitsOnly = (role: string) => first.length > 0 && first.every((row) => row.role === role);
   const save = statements.find(({ name }) => name === 'saveHistory');
@@ -117,7 +117,7 @@ function wrongTransactions({ statements, commits, outcome, wasStored }: Delivery
   return commitsOnly('effect') || save?.error?.code === foreignKeyViolation ? 'no-inbox' : null;
 }
 
-function mishandledDuplicate({ statements, commits, outcome, storedRows }: Delivery): Detection {
+function detectMishandledDuplicate({ statements, commits, outcome, storedRows }: Delivery): Detection {
   const marker = statements.findLast(({ name }) => name === 'tryInbox');
   if (!marker) return null;
   const failure = statements.findLast((each) => hasFailed(each) && each.name !== 'rollback');
@@ -133,7 +133,7 @@ function mishandledDuplicate({ statements, commits, outcome, storedRows }: Deliv
   return isEmpty && outcome === 'unknown' && !statements.some(hasFailed) ? 'no-rows-is-error' : null;
 }
 
-function ignoredFailure({ statements, outcome, storedRows }: Delivery): Detection {
+function detectIgnoredFailure({ statements, outcome, storedRows }: Delivery): Detection {
   if (outcome === null || !isApplied(outcome)) return null;
   const failures = statements.filter((each) => hasFailed(each) && each.name !== 'rollback');
   const last = statements.findLast(({ name }) => name !== 'rollback');
@@ -144,7 +144,7 @@ function ignoredFailure({ statements, outcome, storedRows }: Delivery): Detectio
   return outcome === 'already-applied' && failures.some(breaksOtherConstraint) ? 'any-constraint' : 'swallowed-error';
 }
 
-function repeatedWork({
+function detectRepeatedWork({
   wasStored,
   changesRow,
   deletesRow,
@@ -163,7 +163,7 @@ function repeatedWork({
   return ignoresFault ? 'swallowed-error' : 'applied-for-duplicate';
 }
 
-function openTransaction({ statements, afterAnswer, outcome }: Delivery): Detection {
+function detectOpenTransaction({ statements, afterAnswer, outcome }: Delivery): Detection {
   const begin = statements.findLastIndex((each) => each.name === 'begin' && !hasFailed(each));
   const ends = ({ name, client, error }: OperationDone) =>
     name === 'commit' || name === 'rollback' || client === 'no-reply' || closesSession(error?.code ?? '');
@@ -173,7 +173,7 @@ function openTransaction({ statements, afterAnswer, outcome }: Delivery): Detect
   return outcome !== null && staysOpen ? 'transaction-left-open' : null;
 }
 
-function noRecovery({ statements, outcome, hasExited }: Delivery, previous?: Delivery): Detection {
+function detectNoRecovery({ statements, outcome, hasExited }: Delivery, previous?: Delivery): Detection {
   if (hasExited && statements.some(hasFailed)) return 'exits-on-error';
   const followsLoss = previous?.statements.some(
     ({ client, error }) => client === 'no-reply' || closesSession(error?.code ?? ''),
@@ -181,7 +181,7 @@ function noRecovery({ statements, outcome, hasExited }: Delivery, previous?: Del
   return followsLoss && outcome === 'unknown' && statements.length === 0 ? 'no-reconnect' : null;
 }
 
-function nothingStored({ outcome, storedRows, statements }: Delivery): Detection {
+function detectNothingStored({ outcome, storedRows, statements }: Delivery): Detection {
   if (storedRows > 0 || outcome === null || !isApplied(outcome)) return null;
   if (outcome === 'applied') return 'nothing-stored';
   return statements.length === 0 ? 'memory-decides' : 'other-duplicate-test';

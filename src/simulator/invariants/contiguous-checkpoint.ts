@@ -2,7 +2,7 @@ import { isApplied } from '../../common/model/names.js';
 import { partitionKey, recordName } from '../../common/model/record.js';
 import { isAborted, type PartitionState } from '../trace/partition-state.js';
 import { addEvidence, type Findings, newFindings, toVerdict } from './findings.js';
-import { type Copies, changesCopies, isSentToRetry, trackCopies } from './forwarded-records.js';
+import { affectsForwarding, type ForwardingState, isSentToRetry, trackForwarding } from './forwarded-records.js';
 import { type BuiltInInvariant, type InvariantTexts, newDictionary } from './invariant.js';
 
 const texts = {
@@ -23,7 +23,7 @@ const texts = {
 type Code = keyof typeof texts.evidence;
 
 /** One consumer's progress in one partition. */
-interface Prefix {
+interface PartitionProgress {
   /** All records in [starting offset, `next`) are resolved. */
   next: number;
   /** Offsets with an `unknown` or `rejected` outcome since the consumer started. A seek past them does not resolve them. */
@@ -33,13 +33,13 @@ interface Prefix {
 export interface State {
   readonly findings: Findings<Code>;
   /** Consumer progress, keyed by process and partition. */
-  readonly prefixes: Record<string, Prefix>;
+  readonly prefixes: Record<string, PartitionProgress>;
   /**
    * Resolved offsets, keyed by group and partition. A record that one consumer resolves stays resolved for the whole
    * group.
    */
   readonly resolved: Record<string, Record<number, true>>;
-  readonly copied: Copies;
+  readonly copied: ForwardingState;
 }
 
 /**
@@ -58,7 +58,7 @@ export const contiguousCheckpoint: BuiltInInvariant<State, Code> = {
     copied: { hasCopiers: false, ranges: newDictionary() },
   }),
   step: (state, event, world) => {
-    trackCopies(state.copied, event, world);
+    trackForwarding(state.copied, event, world);
     switch (event.kind) {
       case 'position-moved': {
         if (event.cause === 'skipped' || event.cause === 'truncated') break;
@@ -75,7 +75,7 @@ export const contiguousCheckpoint: BuiltInInvariant<State, Code> = {
         if (group == null) return;
         const { topic, partition, offset } = event.record;
         const resolved = resolvedOffsets(state, group, topic, partition);
-        const { unknown } = prefixOf(state, event.process, topic, partition);
+        const { unknown } = getProgress(state, event.process, topic, partition);
         if (isApplied(event.outcome)) {
           resolved[offset] = true;
           delete unknown[offset];
@@ -86,7 +86,7 @@ export const contiguousCheckpoint: BuiltInInvariant<State, Code> = {
         // New records will reuse these offsets, so forget their outcomes.
         for (const { name, group } of world.processes.values()) {
           if (group == null) continue;
-          const prefix = prefixOf(state, name, event.topic, event.partition);
+          const prefix = getProgress(state, name, event.topic, event.partition);
           prefix.next = Math.min(prefix.next, event.offset);
           for (const outcomes of [prefix.unknown, resolvedOffsets(state, group, event.topic, event.partition)]) {
             for (const offset of Object.keys(outcomes).map(Number)) if (offset >= event.offset) delete outcomes[offset];
@@ -97,7 +97,7 @@ export const contiguousCheckpoint: BuiltInInvariant<State, Code> = {
         const { topic, partition } = event;
         if (event.process === null) return resolveInitial(state, event, world.partition(topic, partition));
         state.findings.exercised = true;
-        const prefix = prefixOf(state, event.process, topic, partition);
+        const prefix = getProgress(state, event.process, topic, partition);
         const resolved = resolvedOffsets(state, event.group, topic, partition);
         const [group, log] = [world.groups.get(event.group), world.partition(topic, partition)];
         // A consume-transform-produce processor commits its output together with its offset, so it cannot report an
@@ -132,7 +132,7 @@ export const contiguousCheckpoint: BuiltInInvariant<State, Code> = {
   verdict: ({ findings }) => toVerdict(findings),
   interest: (event, { copied }) => {
     const { kind } = event;
-    if (kind === 'offset-committed' || changesCopies(copied, event)) return 'logs';
+    if (kind === 'offset-committed' || affectsForwarding(copied, event)) return 'logs';
     return kind === 'position-moved' || kind === 'concluded' || kind === 'log-truncated' ? 'event' : 'nothing';
   },
 };
@@ -144,7 +144,7 @@ function resolveInitial(state: State, committed: { group: string; offset: number
   }
 }
 
-function prefixOf(state: State, process: string, topic: string, partition: number): Prefix {
+function getProgress(state: State, process: string, topic: string, partition: number): PartitionProgress {
   const key = partitionKey(process, topic, partition);
   const prefix = state.prefixes[key] ?? { next: 0, unknown: {} };
   state.prefixes[key] = prefix;
@@ -160,7 +160,7 @@ function resolvedOffsets(state: State, group: string, topic: string, partition: 
 
 /** Returns the offset of the first unresolved record below `limit`, or null. Also advances `prefix.next`. */
 function findFirstUnresolved(
-  prefix: Prefix,
+  prefix: PartitionProgress,
   isResolved: (offset: number) => boolean,
   log: PartitionState,
   limit: number,

@@ -15,13 +15,13 @@ import { forgetTruncated, recordKey } from './record-key.js';
  */
 export type OutcomesWithoutId = Record<string, boolean>;
 
-export function concludesWithoutId(event: CheckedEvent): event is CheckedEvent & { kind: 'concluded' } {
+export function isOutcomeWithoutId(event: CheckedEvent): event is CheckedEvent & { kind: 'concluded' } {
   return event.kind === 'concluded' && event.record.event === null;
 }
 
 export function trackOutcomeWithoutId(outcomes: OutcomesWithoutId, event: CheckedEvent, world: WorldState): void {
   if (event.kind === 'log-truncated') forgetTruncated(outcomes, event);
-  if (!concludesWithoutId(event)) return;
+  if (!isOutcomeWithoutId(event)) return;
   const group = world.groupOf(event.process);
   if (group?.deadLetter !== undefined) outcomes[recordKey(group.name, event.record)] ||= isApplied(event.outcome);
 }

@@ -14,7 +14,7 @@ import { isSettled } from './transactions.js';
  * A stream processor's progress in one partition since its last start or seek. A stream processor is a transactional
  * consumer without a database (consume-transform-produce).
  */
-interface CopiedRange {
+interface ForwardedRange {
   /** Committing the transaction resolves the offsets in [from, to). */
   from: number;
   to: number;
@@ -22,19 +22,19 @@ interface CopiedRange {
   abortedAt: number | null;
 }
 
-export interface Copies {
+export interface ForwardingState {
   hasCopiers: boolean;
   /** The forwarded offset ranges, keyed by process and partition. */
-  readonly ranges: Record<string, CopiedRange>;
+  readonly ranges: Record<string, ForwardedRange>;
 }
 
-export function changesCopies({ hasCopiers }: Copies, event: CheckedEvent): boolean {
+export function affectsForwarding({ hasCopiers }: ForwardingState, event: CheckedEvent): boolean {
   if (!hasCopiers) return false;
   if (event.kind !== 'operation') return event.kind === 'offset-pending';
   return ['fetch', 'produce', 'abort-transaction'].includes(event.name);
 }
 
-function isCopier(process: ParticipantInfo | undefined): boolean {
+function isStreamProcessor(process: ParticipantInfo | undefined): boolean {
   return process?.transactionalId !== undefined && process.group !== null && process.database === null;
 }
 
@@ -42,12 +42,12 @@ function isCopier(process: ParticipantInfo | undefined): boolean {
  * Updates the forwarded ranges. An abort does not rewind the position, so a processor that keeps fetching drops the
  * aborted transaction's records.
  */
-export function trackCopies(copies: Copies, event: CheckedEvent, world: WorldState): void {
-  if (event.kind === 'world-began') copies.hasCopiers = event.processes.some(isCopier);
-  if (!changesCopies(copies, event) || (event.kind !== 'operation' && event.kind !== 'offset-pending')) return;
+export function trackForwarding(copies: ForwardingState, event: CheckedEvent, world: WorldState): void {
+  if (event.kind === 'world-began') copies.hasCopiers = event.processes.some(isStreamProcessor);
+  if (!affectsForwarding(copies, event) || (event.kind !== 'operation' && event.kind !== 'offset-pending')) return;
   const name = (event.kind === 'operation' ? event.actor : event.process) ?? '';
   const group = world.groupOf(name);
-  if (!group || !isCopier(world.processes.get(name))) return;
+  if (!group || !isStreamProcessor(world.processes.get(name))) return;
   for (const { topic, partition } of groupLogs(world, group)) {
     const key = partitionKey(name, topic, partition);
     const copied = copies.ranges[key] ?? { from: 0, to: 0, abortedAt: null };

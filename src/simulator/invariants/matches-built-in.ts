@@ -57,7 +57,7 @@ export interface ReferenceRow {
 }
 
 /** What the built-in variant does with one record. */
-export type Handling =
+export type BuiltInResult =
   | { readonly kind: 'valid'; readonly rows: readonly ReferenceRow[] }
   | { readonly kind: 'invalid' }
   /** The record may be fine for a program that was written for this schema. */
@@ -68,7 +68,7 @@ export interface BuiltInReference {
   readonly processes: readonly string[];
   readonly database: string;
   /** How the built-in variant handles each record, keyed by {@link recordContentKey}. */
-  readonly handlings: ReadonlyMap<string, Handling>;
+  readonly handlings: ReadonlyMap<string, BuiltInResult>;
 }
 
 export function recordContentKey({ key, value, headers }: Pick<LogRecord, 'key' | 'value' | 'headers'>): string {
@@ -102,7 +102,7 @@ export function compareWithBuiltIn(
 class Comparison {
   skipped: Verdict<MatchEvidenceCode>['reason'];
   readonly #records = new Map<string, LogRecord>();
-  readonly #handling = new Map<string, Handling | undefined>();
+  readonly #handling = new Map<string, BuiltInResult | undefined>();
   /**
    * The expected rows, keyed by table and event. The first record to store an event determines its row, because a
    * duplicate must change nothing.

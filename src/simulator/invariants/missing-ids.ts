@@ -1,7 +1,7 @@
 // Finds topics whose records lack the event ids that the invariants need. Used both when a scenario is loaded and after
 // a run.
 
-import { defaultEventIdPlace, type EventIdPlaces, guessEventIdPlace } from '../../common/model/event-id.js';
+import { defaultEventIdPath, type EventIdPaths, guessEventIdPath } from '../../common/model/event-id.js';
 import type { InvariantName } from '../../common/model/names.js';
 import type { NewRecord } from '../../common/model/record.js';
 import type { GroupInfo } from '../trace/event.js';
@@ -9,7 +9,7 @@ import { topicsOf } from '../trace/world-event.js';
 import type { DataInvariantSpec } from './data/spec.js';
 
 /** The invariants that tell records apart by their event ids. */
-const needIds: readonly InvariantName[] = [
+const idBasedInvariants: readonly InvariantName[] = [
   'no-lost-event',
   'no-phantom-event',
   'effect-once',
@@ -19,7 +19,7 @@ const needIds: readonly InvariantName[] = [
 
 export interface TopicContents {
   readonly name: string;
-  readonly eventId: EventIdPlaces | undefined;
+  readonly eventId: EventIdPaths | undefined;
   /** Whether some record has an id, or may have one. */
   readonly hasIds: boolean;
   readonly records: readonly Pick<NewRecord, 'key' | 'value' | 'headers'>[];
@@ -48,15 +48,15 @@ export function findMissingIds(
   const hasAnyIds = topics.some(({ hasIds }) => hasIds);
   return topics.flatMap(({ name, eventId, hasIds, records }) => {
     const counter = dataInvariants.find((spec) => spec.kind === 'counter-matches-events' && spec.topic === name);
-    const invariant = invariants.find((each) => needIds.includes(each)) ?? counter?.name;
+    const invariant = invariants.find((each) => idBasedInvariants.includes(each)) ?? counter?.name;
     const sample = records.find(({ value }) => value !== null);
     if (hasIds || invariant === undefined || !sample) return [];
     // A dead-letter topic and the topic of its group may hold only unreadable records. Other topics may be side channels.
     if (groups.some(({ deadLetter }) => deadLetter === name)) return [];
-    const guess = guessEventIdPlace(sample);
+    const guess = guessEventIdPath(sample);
     const readers = groups.filter((group) => topicsOf(group).includes(name));
     const matters = readers.length > 0 ? readers.some(({ deadLetter }) => deadLetter === undefined) : !hasAnyIds;
     if (!matters && guess === null && !eventId) return [];
-    return { topic: name, place: eventId?.[0] ?? defaultEventIdPlace, invariant, guess };
+    return { topic: name, place: eventId?.[0] ?? defaultEventIdPath, invariant, guess };
   });
 }

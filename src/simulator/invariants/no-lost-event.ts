@@ -4,8 +4,8 @@ import { restartPosition } from '../trace/restart-position.js';
 import { topicsOf } from '../trace/world-event.js';
 import type { WorldState } from '../trace/world-state.js';
 import {
-  concludesWithoutId,
   findDeadLettered,
+  isOutcomeWithoutId,
   type OutcomesWithoutId,
   trackOutcomeWithoutId,
   unreadableRecords,
@@ -100,7 +100,7 @@ export const noLostEvent: BuiltInInvariant<State, Code> = {
   }),
   interest: (event, { elections }) => {
     if (mayAcknowledge(elections, event)) return 'logs';
-    return ['rows-committed', 'record-appended', 'log-truncated'].includes(event.kind) || concludesWithoutId(event)
+    return ['rows-committed', 'record-appended', 'log-truncated'].includes(event.kind) || isOutcomeWithoutId(event)
       ? 'event'
       : 'nothing';
   },

@@ -23,7 +23,7 @@ import { readYourWrites } from './read-your-writes.js';
 import { repositoryContract } from './repository-contract.js';
 
 /** Every invariant, in the order in which reports list them. */
-const builtIn = {
+const builtInInvariants = {
   'one-row-per-event': oneRowPerEvent,
   'marker-with-row': markerWithRow,
   'no-lost-event': noLostEvent,
@@ -39,7 +39,7 @@ const builtIn = {
 } satisfies Record<InvariantName, unknown>;
 
 export type EvidenceCode =
-  | { [Name in InvariantName]: keyof (typeof builtIn)[Name]['texts']['evidence'] }[InvariantName]
+  | { [Name in InvariantName]: keyof (typeof builtInInvariants)[Name]['texts']['evidence'] }[InvariantName]
   | DataEvidenceCode
   | MatchEvidenceCode
   | keyof typeof customEvidence;
@@ -49,7 +49,7 @@ export type EvidenceSentences = Readonly<
 >;
 
 export function invariantTexts(name: InvariantName): InvariantTexts {
-  return builtIn[name].texts;
+  return builtInInvariants[name].texts;
 }
 
 export function evidenceSentences(language: Language): EvidenceSentences {
@@ -74,7 +74,7 @@ export function notExercisedSentences(language: Language): Readonly<Record<Invar
 }
 
 export function isViolationFinal(name: string): boolean {
-  return Object.values(builtIn).some((invariant) => invariant.name === name && invariant.isViolationFinal);
+  return Object.values(builtInInvariants).some((invariant) => invariant.name === name && invariant.isViolationFinal);
 }
 
 export interface NamedVerdict extends Verdict<EvidenceCode> {
@@ -97,7 +97,7 @@ export class InvariantMonitor {
     data: readonly DataInvariantSpec[] = [],
   ) {
     // The casts are safe: each state is passed only to the invariant that created it.
-    const listed = Object.entries(builtIn).flatMap(([name, invariant]) =>
+    const listed = Object.entries(builtInInvariants).flatMap(([name, invariant]) =>
       (invariants as readonly string[]).includes(name) ? [invariant as Invariant<unknown, EvidenceCode>] : [],
     );
     const all = [

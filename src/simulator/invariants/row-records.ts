@@ -2,7 +2,7 @@
 // record plus its tombstone.
 
 import { extractEventId } from '../../common/model/event-id.js';
-import { type OutboxRow, type Publishing, toRecords } from '../../common/model/outbox-records.js';
+import { type OutboxRow, type PublishOptions, toRecords } from '../../common/model/outbox-records.js';
 import type { NewRecord } from '../../common/model/record.js';
 import { sourceEventOf } from '../../common/model/sql.js';
 import type { RowsCommitted } from '../trace/store-event.js';
@@ -75,7 +75,7 @@ export function* requiredRecordsByRow(
 }
 
 /** Returns the records required for a row, or null if the payload is not JSON and the relay cannot publish it. */
-function requiredRecords(row: OutboxRow, publishing: Publishing): RequiredRecord[] | null {
+function requiredRecords(row: OutboxRow, publishing: PublishOptions): RequiredRecord[] | null {
   const toPart = (record: NewRecord) => {
     const { topic, key, value } = record;
     return { topic, key, value, id: extractEventId(record, publishing.eventId) };

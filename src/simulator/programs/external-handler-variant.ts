@@ -5,12 +5,16 @@ import {
   type ConsumerMemory,
   consume,
   newConsumerMemory,
-  type OffsetDesign,
+  type OffsetCommitStrategy,
   type OnUnknown,
 } from './history/consumer.js';
 import { asVariant } from './program.js';
 
-const offsetDesign: OffsetDesign = { commitOffset: 'after', checkpoint: 'contiguous', unknownResolves: false };
+const commitStrategy: OffsetCommitStrategy = {
+  commitOffset: 'after',
+  checkpoint: 'contiguous',
+  unknownResolves: false,
+};
 
 /** A variant that runs an external handler inside the correct consumer loop. */
 export const externalHandlerVariant = asVariant<ConsumerMemory>({
@@ -24,7 +28,7 @@ export const externalHandlerVariant = asVariant<ConsumerMemory>({
     const end = await consume(
       ports,
       memory,
-      offsetDesign,
+      commitStrategy,
       programOptions['on-unknown'] as OnUnknown,
       async (record) => {
         const { outcome, reason } = await handler.handle(record, ports.consumer.eventId);

@@ -1,7 +1,7 @@
 // The interfaces through which programs reach the outside world. The engine implements them and injects the faults.
 
 import type { Instant } from '../../common/base/time.js';
-import type { EventIdPlaces } from '../../common/model/event-id.js';
+import type { EventIdPaths } from '../../common/model/event-id.js';
 import type { ProgramAnswer } from '../../common/model/external-handler.js';
 import type { Outcome, StatementName } from '../../common/model/names.js';
 import type { OutboxRow } from '../../common/model/outbox-records.js';
@@ -76,7 +76,7 @@ export interface ConsumedRecord {
 /** A process's Kafka consumer. Requests to the broker reject with {@link KafkaError}. */
 export interface ConsumerClient {
   /** Where the topic's records store the event id, if configured. */
-  readonly eventId?: EventIdPlaces | undefined;
+  readonly eventId?: EventIdPaths | undefined;
   /** Returns the next record of any assigned partition, or null if there is none. */
   fetch(): Promise<ConsumedRecord | null>;
   /** Commits `offset`, the next one to read, and waits for the broker's reply. */
@@ -96,7 +96,7 @@ export interface ProducerClient {
   /** The topic that the process writes to. */
   readonly topic: string;
   /** Where the topic's records must store the event id, if configured. */
-  readonly eventId?: EventIdPlaces | undefined;
+  readonly eventId?: EventIdPaths | undefined;
   /** Sends a record and waits for the broker's ack. Rejects with {@link KafkaError}. */
   send(record: NewRecord): Promise<void>;
   /** Buffers a record and returns at once. The broker may never receive it. @throws KafkaError */
@@ -144,7 +144,7 @@ export interface Clock {
 
 /** The port for an external handler, which accesses the database through its own driver. */
 export interface ExternalHandlerPort {
-  handle(record: ConsumedRecord, eventId: EventIdPlaces | undefined): Promise<ProgramAnswer>;
+  handle(record: ConsumedRecord, eventId: EventIdPaths | undefined): Promise<ProgramAnswer>;
   /** Waits briefly for the program to end a transaction that was still open when it reported its outcome. */
   cleanUp(): Promise<void>;
 }

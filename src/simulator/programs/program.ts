@@ -12,7 +12,7 @@ import type { SchemaAddition, SchemaDefinition } from './schemas.js';
 export type PortName = 'database' | 'consumer' | 'producer' | 'requests' | 'changes' | 'effects';
 
 /** How a unit of work ended: it handled something, it found no work, or the program has stopped taking work. */
-export type UnitEnd = 'handled' | 'idle' | 'stopped';
+export type WorkResult = 'handled' | 'idle' | 'stopped';
 
 /** The maximum count of each operation in one unit of work. Null means unlimited; a missing key means never. */
 export type OperationCounts = Partial<Record<Operation, number | null>>;
@@ -47,7 +47,7 @@ export interface ProgramVariant<Memory = unknown> extends VariantSchema {
   /** Overrides entries of `Program.sends`. */
   readonly sends?: OperationCounts;
   newMemory(): Memory;
-  unit(ports: Ports, memory: Memory, programOptions: OptionValues): Promise<UnitEnd>;
+  unit(ports: Ports, memory: Memory, programOptions: OptionValues): Promise<WorkResult>;
 }
 
 /** Two options with incompatible values. */

@@ -73,7 +73,7 @@ export interface PlannedFault {
 }
 
 /** The outcome that an actor declares for the records in `record`, or for the last fetched record if that is null. */
-export interface Conclusion {
+export interface DeclaredOutcome {
   readonly outcome: Outcome;
   readonly record: Template | null;
 }
@@ -107,7 +107,7 @@ export type Step = StepAction & {
   readonly as: string | null;
   /** A variable that holds rows or records. The operation runs once for each item. */
   readonly each: string | null;
-  readonly concludes: Conclusion | null;
+  readonly concludes: DeclaredOutcome | null;
   readonly writes: WritesItem | null;
   readonly reads: ReadsItem | null;
   readonly faults: readonly PlannedFault[];

@@ -1,5 +1,5 @@
 import type { Instant } from '../../common/base/time.js';
-import type { EventIdPlaces } from '../../common/model/event-id.js';
+import type { EventIdPaths } from '../../common/model/event-id.js';
 import type { ExternalHandler } from '../../common/model/external-handler.js';
 import type { ResetPolicy } from '../../common/model/names.js';
 import type { Headers, NewRecord } from '../../common/model/record.js';
@@ -68,7 +68,7 @@ export interface TopicSpec {
   readonly replicas?: number;
   readonly config: ConfigValues;
   /** Where records store the event id; absent for the default, a string in `value.event_id`. */
-  readonly eventId?: EventIdPlaces;
+  readonly eventId?: EventIdPaths;
   /** The records before the first step, oldest first. */
   readonly records?: readonly InitialRecord[];
 }

@@ -116,11 +116,11 @@ function changeFault(
     fault,
   );
   // Otherwise the actor would report the scripted outcome even though its only request failed.
-  const interrupted = sent.length === 1 && kind !== null && !isDelay(kind) && !concludesUnknown(edited, step);
+  const interrupted = sent.length === 1 && kind !== null && !isDelay(kind) && !reportsUnknown(edited, step);
   return steps.with(step, { ...present(steps[step], 'step'), interrupted });
 }
 
-function concludesUnknown({ run }: EditedRun, step: number): boolean {
+function reportsUnknown({ run }: EditedRun, step: number): boolean {
   return run.branch.steps[step]?.concludes?.outcome === 'unknown';
 }
 

@@ -5,12 +5,12 @@ import type { SuiteCase } from './cases.js';
  * Matches references to server-wide state: transaction ids, snapshots, and server catalogs and functions. Advisory
  * locks are per database. A false positive only costs time.
  */
-const serverWide =
+const serverWidePattern =
   /pg_(?!catalog|(?:try_)?advisory)|txid|\bxid|xmin|xmax|deferrable|current_(?:database|catalog)|information_schema/i;
 
 /** Whether the result may depend on concurrent activity in other databases on the same server. */
-export function seesWholeServer({ scenario, variant }: Pick<SuiteCase, 'scenario' | 'variant'>): boolean {
-  return serverWide.test(
+export function usesServerWideState({ scenario, variant }: Pick<SuiteCase, 'scenario' | 'variant'>): boolean {
+  return serverWidePattern.test(
     JSON.stringify([scenario, variant], (_, value) => (value instanceof Map ? [...value] : value)),
   );
 }

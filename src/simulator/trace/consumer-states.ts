@@ -31,7 +31,7 @@ export class ConsumerStates {
     this.#states.get(process)?.paused.clear();
   }
 
-  place({ process, topic, partition, offset }: PositionMoved): void {
+  setPosition({ process, topic, partition, offset }: PositionMoved): void {
     this.#stateOf(process).positions.set(partitionName(topic, partition), offset);
     this.#everPositioned.add(partitionKey(process, topic, partition));
   }

@@ -45,7 +45,9 @@ export class TableRows {
   /** Whether the row is still waiting for a relay to publish it. */
   isPending({ values }: Pick<StoredRow, 'values'>): boolean {
     const waits = (index: number, at: number) =>
-      (this.info.binding?.pendingValues?.[at] ?? [null]).some((value) => unpadded(value) === unpadded(values[index]));
+      (this.info.binding?.pendingValues?.[at] ?? [null]).some(
+        (value) => stripPadding(value) === stripPadding(values[index]),
+      );
     return this.#pendingIndices.length > 0 && this.#pendingIndices.every(waits);
   }
 
@@ -105,6 +107,6 @@ export class TableRows {
 /**
  * Removes the padding that a type modifier adds: trailing spaces for `char(n)` and trailing zeros for `numeric(p, s)`.
  */
-function unpadded(value: SqlValue | undefined): string | undefined {
+function stripPadding(value: SqlValue | undefined): string | undefined {
   return value?.trimEnd().replace(/^(-?\d+)(?:(\.\d*[1-9])|\.)0*$/, '$1$2');
 }

@@ -1,7 +1,7 @@
 import type { Instant } from '../../common/base/time.js';
-import type { EventIdPlaces } from '../../common/model/event-id.js';
+import type { EventIdPaths } from '../../common/model/event-id.js';
 import type { InvariantName, ResetPolicy } from '../../common/model/names.js';
-import type { Publishing } from '../../common/model/outbox-records.js';
+import type { PublishOptions } from '../../common/model/outbox-records.js';
 import type { TableInfo } from '../../common/model/sql.js';
 
 /** The first event of a trace, and its parts. */
@@ -23,7 +23,7 @@ export interface ReplicaInfo {
 export interface TopicInfo {
   readonly name: string;
   readonly partitions: number;
-  readonly eventId?: EventIdPlaces;
+  readonly eventId?: EventIdPaths;
   /** Set if `cleanup.policy` includes `compact`. */
   readonly compacted?: true;
   /** Present only if the topic declares its replicas, as is `minInSync`. */
@@ -67,7 +67,7 @@ export interface ParticipantInfo {
   /** The opt-in invariants that the process's variant guarantees, such as the repository contract. */
   readonly claims: readonly InvariantName[];
   /** Present for a relay that can turn one outbox row into several records. */
-  readonly publishes?: Publishing;
+  readonly publishes?: PublishOptions;
 }
 
 /**

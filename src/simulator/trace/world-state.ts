@@ -1,6 +1,6 @@
 import { present } from '../../common/base/assert.js';
 import type { Instant } from '../../common/base/time.js';
-import { type EventIdPlaces, extractEventId } from '../../common/model/event-id.js';
+import { type EventIdPaths, extractEventId } from '../../common/model/event-id.js';
 import { type LogRecord, type NewRecord, type PartitionOffset, partitionKey } from '../../common/model/record.js';
 import type { TableRole } from '../../common/model/sql.js';
 import { ConsumerStates } from './consumer-states.js';
@@ -23,7 +23,7 @@ export class WorldState {
   readonly databases = new Map<string, Map<string, TableRows>>();
   readonly partitions = new Map<string, PartitionState[]>();
   /** The event id locations of each topic that does not use the default. */
-  readonly eventIdPlaces = new Map<string, EventIdPlaces>();
+  readonly eventIdPlaces = new Map<string, EventIdPaths>();
   readonly groups = new Map<string, GroupInfo>();
   readonly processes = new Map<string, ParticipantInfo & { alive: boolean }>();
   /** The latest state of each group that has or had members. */
@@ -93,7 +93,7 @@ export class WorldState {
         this.#committed.set(partitionKey(event.group, event.topic, event.partition), event.offset);
         break;
       case 'position-moved':
-        this.#consumers.place(event);
+        this.#consumers.setPosition(event);
         break;
       case 'operation':
         if (event.name === 'produce') this.deadLetters.claim(this.groupOf(event.actor));

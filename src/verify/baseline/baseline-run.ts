@@ -4,11 +4,11 @@ import { Harness } from '../harness/harness.js';
 import type { SharedResources } from '../harness/servers.js';
 import { awaitRelay, mayLackRelay, startService } from '../harness/start-service.js';
 import type { Subscriptions } from '../harness/subscriptions.js';
-import { type BaselineRun, type Checkpoint, extractCommits, isSameReader } from '../model/checkpoint.js';
+import { type BaselineRun, type Checkpoint, extractCommits, isSameSubscription } from '../model/checkpoint.js';
 import { stepsSince } from '../model/input-steps.js';
 import { CannotVerify } from '../model/result.js';
 import type { Shift, State } from '../model/state.js';
-import { repeatedErrors, timing } from '../model/timing.js';
+import { retryLoopErrors, timing } from '../model/timing.js';
 import { findUnhandledRecord } from './baseline-checks.js';
 import { guessTopics, MissingTopics, mentionsUnknownTopic, UnnamedTopic } from './missing-topics.js';
 import { tablesWritten, waitForCheckpoint, watchTail } from './wait-until-idle.js';
@@ -81,7 +81,7 @@ async function runInputs(
   journal.kafka.recentlyFetched.clear();
   for (const index of resources.service.input.keys()) {
     onInput(index);
-    const response = await feedOrFail(harness, index);
+    const response = await sendInputOrFail(harness, index);
     const isCold = index === 0 || (index === 1 && checkpoints[1]?.changes.length === 0);
     const silence = isCold ? Math.max(quietTime, coldQuietTime) : quietTime;
     const checkpoint = await waitForCheckpoint(harness, index, silence, checkpoints.at(-1)?.lagging ?? []);
@@ -123,7 +123,7 @@ async function runInputs(
  * Sends one input, and returns the checkpoint fields that describe its response.
  * @throws CannotVerify
  */
-async function feedOrFail(
+async function sendInputOrFail(
   harness: Harness,
   index: number,
 ): Promise<Pick<Checkpoint, 'status' | 'hasError' | 'beforeReply'>> {
@@ -167,7 +167,7 @@ async function watchIdle(
     [],
   );
   checkpoints.push(start);
-  const pauses = journal.statementsAbout(start.state.tables).map(({ longestPause }) => longestPause);
+  const pauses = journal.statementTimesFor(start.state.tables).map(({ longestPause }) => longestPause);
   const [first, second] = timing.firstQuietTimes;
   return Math.max(quietTime, quietTimeFor(Math.max(0, ...pauses)) + (isSecond ? second - first : 0));
 }
@@ -191,10 +191,10 @@ async function awaitLastRecords(harness: Harness, checkpoints: readonly Checkpoi
   if (!unhandled || !hasWorked) return 0;
   const { lag, input } = unhandled;
   // A group that stores its offsets outside Kafka may have handled the record and found nothing to do.
-  if (!lag.hasCommitted && lag.isFetched && journal.sqlErrors < repeatedErrors) return 0;
+  if (!lag.hasCommitted && lag.isFetched && journal.sqlErrors < retryLoopErrors) return 0;
   const [since, fingerprint] = [journal.activeAt, harness.checker.fingerprint(await harness.state())];
   const hasChanged = async () => harness.checker.fingerprint(await harness.state()) !== fingerprint;
-  const isBehind = () => journal.kafka.lags().some((each) => isSameReader(each, lag));
+  const isBehind = () => journal.kafka.lags().some((each) => isSameSubscription(each, lag));
   await harness.waitWhile(async () => isBehind() && !(await hasChanged()), service.recoveryTimeout);
   if (await hasChanged()) return harness.now - since;
   if (!isBehind()) return 0;
@@ -222,7 +222,7 @@ async function findStartupWrites(
   const before = await harness.state();
   await harness.restart('stopped');
   await harness.waitWhile(
-    async () => (await harness.notReady()) !== null && !harness.crashLoop(),
+    async () => (await harness.readinessProblem()) !== null && !harness.detectCrashLoop(),
     service.startTimeout,
   );
   await harness.pause(Math.min(quietTime, timing.reread));

@@ -136,7 +136,7 @@ class BaselineRecorder {
     const [first, second] = runs;
     const [{ quietTime }, fullTail, { recoveryTimeout }] = [first, this.#fullTail, this.resources.service];
     this.#quietTimes = [quietTime, second.quietTime];
-    this.#learn(runs);
+    this.#recordObservations(runs);
     const checker = this.#createChecker(runs);
     const pairs = first.checkpoints.map(({ state }, index) => ({
       before: first.checkpoints[index - 1]?.state,
@@ -181,7 +181,7 @@ class BaselineRecorder {
     return null;
   }
 
-  #learn([first, second]: readonly [BaselineRun, BaselineRun]): void {
+  #recordObservations([first, second]: readonly [BaselineRun, BaselineRun]): void {
     const seen = this.#observations;
     const background = union(seen.background, second.startWrites);
     const run = second.checkpoints.map(({ state }) => state);

@@ -36,12 +36,12 @@ export async function waitForCheckpoint(
   for (let state = previous; ; state = await harness.state()) {
     const lags = journal.lags();
     const awaitsCommit = journal.kafka.hasOpenTransaction || lags.some((lag) => !isBaselineLag(lag, lagging));
-    const exit = harness.crashLoop();
+    const exit = harness.detectCrashLoop();
     if (exit) throw new CannotVerify({ kind: 'exits', process: exit.process, status: exit.status });
     if (journal.idleFor < silence) longestPause = Math.max(longestPause, silence);
     silence = awaitsCommit ? 0 : journal.idleFor;
     const isSilent = journal.idleFor >= (awaitsCommit ? Math.max(quietTime, timing.tail) : quietTime);
-    if (isSilent && !(await harness.notReady())) {
+    if (isSilent && !(await harness.readinessProblem())) {
       const milliseconds = Math.max(0, journal.activeAt - startedAt);
       return {
         state,
@@ -80,7 +80,7 @@ export async function watchTail(harness: Harness, tail: number): Promise<number>
     }
     state = next;
   }
-  return Math.max(longest, ...journal.statementsAbout(state.tables).map(({ longestPause }) => longestPause));
+  return Math.max(longest, ...journal.statementTimesFor(state.tables).map(({ longestPause }) => longestPause));
 }
 
 export function tablesWritten(changes: Checkpoint['changes'], times: number): string[] {

@@ -2,7 +2,7 @@ import type { Difference, Item, Question } from './difference.js';
 import { placeKey } from './entries.js';
 import { groupBy } from './groups.js';
 import { ignoreEntriesFor } from './roles/comparison-rules.js';
-import { scan } from './scan.js';
+import { scanTokens } from './scan.js';
 
 export interface BatchingContext {
   /** The values in the bodies of the backlog's inputs. */
@@ -66,7 +66,7 @@ function isMerged(group: readonly Difference[], { values, inputs }: BatchingCont
 
 /** Whether the difference is a batch id or a batch count, in a table written by fewer commits than in the baseline. */
 function countsBatches(difference: Difference, { inputs, rarelyWritten }: BatchingContext): boolean {
-  const isId = (text: string | null) => scan(text ?? '').some(({ kind }) => kind === 'id');
+  const isId = (text: string | null) => scanTokens(text ?? '').some(({ kind }) => kind === 'id');
   const isNear = (one: string | null, other: string | null) =>
     Math.abs(Number(one ?? 'x') - Number(other ?? 'x')) < inputs;
   return (

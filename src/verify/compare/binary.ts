@@ -13,7 +13,7 @@ export type DecodedBytes =
 /** Deeper messages are compared as bytes. */
 const MAX_DEPTH = 40;
 /** Two days, in milliseconds. */
-const RECENT = 172_800_000;
+const RECENT_WINDOW_MS = 172_800_000;
 
 export const isBinary = (text: string): boolean => /[^\P{Cc}\t\n\r]|\ufffd/u.test(text);
 
@@ -113,7 +113,7 @@ function decodeTimestamp([seconds, nanos, ...more]: readonly ProtobufField[]): s
     each === undefined ? 0 : typeof each.value === 'string' ? Number(each.value) : Number.NaN,
   );
   const hasShape = seconds?.number === 1 && (nanos?.number ?? 2) === 2 && more.length === 0;
-  const isTime = hasShape && Math.abs(whole * 1000 - Date.now()) < RECENT && part >= 0 && part < 1e9;
+  const isTime = hasShape && Math.abs(whole * 1000 - Date.now()) < RECENT_WINDOW_MS && part >= 0 && part < 1e9;
   return isTime ? new Date(whole * 1000 + part / 1e6).toISOString() : null;
 }
 

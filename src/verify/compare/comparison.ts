@@ -4,7 +4,7 @@ import { type MergedFacts, mergeDuplicates } from './duplicates.js';
 import { type Entry, fieldKey, type Leaf } from './entries.js';
 import { type Cell, type Fact, idPart, normalizeFact, wildcardPart } from './facts.js';
 import { addTo } from './groups.js';
-import { type Matching, match } from './matching.js';
+import { type Matching, matchFacts } from './matching.js';
 import { findMismatches, type Mismatch } from './mismatches.js';
 import { isHeuristic, isIgnoredRole, type Role, type RoleFilter } from './roles/role.js';
 import type { Roles } from './roles/roles.js';
@@ -56,7 +56,7 @@ export class StateComparator {
       this.merge(facts.map((fact) => ({ ...fact, cells: fact.cells.map(timed) }))),
     );
     const [expected = [], found = []] = [mergedExpected?.facts, mergedFound?.facts];
-    const matching = match(expected, found);
+    const matching = matchFacts(expected, found);
     // An inbox may record a duplicate by updating the row of the first delivery.
     const isNote = (entry: Entry) =>
       entry.table !== null &&

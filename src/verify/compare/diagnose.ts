@@ -5,7 +5,7 @@ import { cellIds, type Fact } from './facts.js';
 import { groupBy } from './groups.js';
 import type { ChangedField, Mismatch } from './mismatches.js';
 import type { Roles } from './roles/roles.js';
-import { scan } from './scan.js';
+import { scanTokens } from './scan.js';
 
 export interface DiagnosisInput {
   readonly mismatches: readonly Mismatch[];
@@ -22,7 +22,7 @@ export interface DiagnosisInput {
 }
 
 /** The limit on changed rows, because a diagnosis looks up each of them in two states. */
-const MAX_CHANGED = 200;
+const MAX_CHANGED_ROWS = 200;
 
 const placeOf = ({ fact }: Mismatch): string => placeKey(fact.entry.place);
 const isRow = ({ fact }: Mismatch): boolean => fact.entry.table !== null;
@@ -35,7 +35,7 @@ export function diagnose(evidence: DiagnosisInput): Diagnosis {
   const { mismatches, touched } = evidence;
   const deviations = mismatches
     .filter(({ kind }) => kind === 'changed')
-    .slice(0, MAX_CHANGED)
+    .slice(0, MAX_CHANGED_ROWS)
     .flatMap((each) => findDeviations(each, evidence));
   const has = (direction: ValueDeviation['direction'], isCertain: boolean) =>
     deviations.some((deviation) => deviation.direction === direction && deviation.isCertain === isCertain);
@@ -44,7 +44,7 @@ export function diagnose(evidence: DiagnosisInput): Diagnosis {
     ({ kind, fact }) => kind === 'extra' && !evidence.roles.isDeadLettered(fact.entry, true),
   );
   const events = [...extra, ...mismatches.filter(({ kind }) => kind === 'changed')];
-  const phantoms = new Set(events.filter(isPhantomIn(evidence)));
+  const phantoms = new Set(events.filter(phantomEventFilter(evidence)));
   const [lacking, surplus] = [groupBy(missing, placeOf), groupBy(extra, placeOf)];
   const isTouched = ({ fact }: Mismatch) => touched.some((place) => placeKey(place) === placeKey(fact.entry.place));
   const isSurplus = (each: Mismatch) =>
@@ -97,7 +97,7 @@ export function diagnose(evidence: DiagnosisInput): Diagnosis {
  * Returns a predicate for phantom events. A phantom refers to a missing row, in a field that refers to stored rows in
  * the baseline.
  */
-function isPhantomIn(evidence: DiagnosisInput): (mismatch: Mismatch) => boolean {
+function phantomEventFilter(evidence: DiagnosisInput): (mismatch: Mismatch) => boolean {
   const { expected, found } = evidence;
   const stored = (facts: readonly Fact[]) =>
     new Set(
@@ -207,7 +207,7 @@ function deviationDirection(
 
 /** Parses a number or a timestamp. Returns NaN for anything else. */
 function numericValue(text: string): number {
-  const [token, ...rest] = scan(text);
+  const [token, ...rest] = scanTokens(text);
   if (token?.kind === 'time' && rest.length === 0) return token.instant;
   return text === '' ? Number.NaN : Number(text.replace(/^(-?)\$/, '$1').replaceAll(',', ''));
 }

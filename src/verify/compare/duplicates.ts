@@ -21,7 +21,7 @@ const contentKey = (fact: Fact, keepsTimes = false): string =>
     ),
   ]);
 
-const lastOfEach = (facts: readonly Fact[], keyOf: (fact: Fact) => string) => [
+const lastPerKey = (facts: readonly Fact[], keyOf: (fact: Fact) => string) => [
   ...new Map(facts.map((fact) => [keyOf(fact), fact])).values(),
 ];
 
@@ -39,11 +39,11 @@ export function mergeDuplicates(all: readonly Fact[], roles: Roles, trusts: Role
     return role.kind === 'each' || trusts(role) ? role.kind : 'each';
   });
   const withRole = (...names: DuplicatesRole['kind'][]) => names.flatMap((name) => kinds.get(name) ?? []);
-  const harmless = lastOfEach(
+  const harmless = lastPerKey(
     withRole('read', 'login').map((fact) => ({ ...fact, cells: fact.cells.map(maskIds) })),
     (fact) => JSON.stringify([placeKey(fact.entry.place), fact.cells.map(normalizeCell)]),
   );
-  const keyed = lastOfEach(withRole('keyed'), (fact) =>
+  const keyed = lastPerKey(withRole('keyed'), (fact) =>
     JSON.stringify([roles.idempotencyKeys(fact.entry), normalizeFact(fact)]),
   );
   const positions = new Map(all.map(({ entry }, at) => [entry, at]));
@@ -52,7 +52,7 @@ export function mergeDuplicates(all: readonly Fact[], roles: Roles, trusts: Role
     ...mergeEqual(withRole('once'), roles),
     ...harmless,
     ...keyed,
-    ...mergeReplacing(withRole('replacing'), roles),
+    ...mergeOverwritingCalls(withRole('replacing'), roles),
   ];
   facts.sort((one, other) => (positions.get(one.entry) ?? 0) - (positions.get(other.entry) ?? 0));
   return { facts, harmless: new Set(harmless) };
@@ -76,7 +76,7 @@ function mergeEqual(facts: readonly Fact[], roles: Roles): Fact[] {
   );
 }
 
-function mergeReplacing(calls: readonly Fact[], roles: Roles): Fact[] {
+function mergeOverwritingCalls(calls: readonly Fact[], roles: Roles): Fact[] {
   const resources = groupBy(calls, ({ entry }) => `${placeKey(entry.place)} ${entry.call?.path}`);
   return [...resources.values()].flatMap((facts) => {
     const keyOf = (fact: Fact) =>
@@ -84,7 +84,7 @@ function mergeReplacing(calls: readonly Fact[], roles: Roles): Fact[] {
         normalizeFact(fact),
         roles.idempotencyKeys(fact.entry).length > 0 ? [] : fact.cells.map(cellIds),
       ]);
-    const distinct = lastOfEach(facts, keyOf);
+    const distinct = lastPerKey(facts, keyOf);
     const last = facts.at(-1);
     // If an old PUT is repeated after a newer one, it overwrites the newer one.
     return last === undefined || last === distinct.at(-1) ? distinct : [...distinct, last];

@@ -33,7 +33,7 @@ export interface Entry {
 }
 
 export type Row = Table['rows'][number];
-type Position = Pick<Leaf, 'path' | 'field' | 'name' | 'column'>;
+type LeafPosition = Pick<Leaf, 'path' | 'field' | 'name' | 'column'>;
 
 export const placeKey = ({ kind, name }: Place): string => `${kind} ${name}`;
 export const fieldKey = ({ place }: Entry, { field }: Leaf): string => `${placeKey(place)} ${field}`;
@@ -52,16 +52,16 @@ const NUMBER_TYPES = /^(int[248]|numeric|float[48]|money|oid)$/;
 /** Deeper JSON is compared as text. */
 const MAX_DEPTH = 40;
 /** Marks a number that is parsed as a string, because a double would round a 64-bit id. */
-const NUMBER = '\u0000#';
+const NUMBER_MARKER = '\u0000#';
 
-const root = (name: string, column: Column | null = null): Position => ({ path: name, field: name, name, column });
-const child = (at: Position, name: string): Position => ({
+const root = (name: string, column: Column | null = null): LeafPosition => ({ path: name, field: name, name, column });
+const child = (at: LeafPosition, name: string): LeafPosition => ({
   path: `${at.path}.${name}`,
   field: `${at.field}.${name}`,
   name,
   column: at.column,
 });
-const leafAt = ({ path, field, name, column }: Position, text: string | null, type: Leaf['type']): Leaf => ({
+const leafAt = ({ path, field, name, column }: LeafPosition, text: string | null, type: Leaf['type']): Leaf => ({
   path,
   field,
   name,
@@ -144,14 +144,14 @@ export function flattenValue(name: string, text: string | null): Leaf[] {
   return leaves;
 }
 
-function addForm(leaves: Leaf[], at: Position, text: string): void {
+function addForm(leaves: Leaf[], at: LeafPosition, text: string): void {
   const form = new URLSearchParams(text);
   form.sort();
   for (const [name, value] of form) addText(leaves, child(at, name), value, 0);
 }
 
 /** Adds the leaves of a record key, value or header, or of a call body. Data that is not UTF-8 arrives hex-encoded. */
-function addValue(leaves: Leaf[], at: Position, text: string | null): void {
+function addValue(leaves: Leaf[], at: LeafPosition, text: string | null): void {
   const isContent = at.path === 'value' || at.path === 'body';
   if (text !== null && /^\\x(?:[\da-f]{2})+$/.test(text))
     addBytes(leaves, at, Buffer.from(text.slice(2), 'hex'), 0, isContent);
@@ -160,7 +160,7 @@ function addValue(leaves: Leaf[], at: Position, text: string | null): void {
   else addText(leaves, at, text, 0);
 }
 
-function addBytes(leaves: Leaf[], at: Position, bytes: Buffer, depth: number, isContent = false): void {
+function addBytes(leaves: Leaf[], at: LeafPosition, bytes: Buffer, depth: number, isContent = false): void {
   const read = decodeBytes(bytes, depth, isContent);
   if (read.kind === 'text') addText(leaves, at, read.text, depth);
   else if (read.kind !== 'message') leaves.push(leafAt(at, read.text, read.kind === 'time' ? 'time' : 'text'));
@@ -170,7 +170,7 @@ function addBytes(leaves: Leaf[], at: Position, bytes: Buffer, depth: number, is
   }
 }
 
-function addText(leaves: Leaf[], at: Position, text: string | null, depth: number): void {
+function addText(leaves: Leaf[], at: LeafPosition, text: string | null, depth: number): void {
   const json = text === null || depth > MAX_DEPTH ? undefined : parseJson(text);
   if (json === undefined) leaves.push(leafAt(at, text, 'text'));
   else addJson(leaves, at, json, depth + 1);
@@ -194,9 +194,9 @@ function parseJson(text: string): unknown {
   }
 }
 
-function addJson(leaves: Leaf[], at: Position, value: unknown, depth: number): void {
+function addJson(leaves: Leaf[], at: LeafPosition, value: unknown, depth: number): void {
   if (typeof value === 'string') {
-    if (value.startsWith(NUMBER)) leaves.push(leafAt(at, value.slice(NUMBER.length), 'number'));
+    if (value.startsWith(NUMBER_MARKER)) leaves.push(leafAt(at, value.slice(NUMBER_MARKER.length), 'number'));
     else addText(leaves, at, value, depth);
     return;
   }
@@ -217,7 +217,7 @@ function addJson(leaves: Leaf[], at: Position, value: unknown, depth: number): v
 }
 
 const parseMarkedNumber = (value: unknown): number =>
-  typeof value === 'string' ? Number(value.replace(NUMBER, '')) : Number.NaN;
+  typeof value === 'string' ? Number(value.replace(NUMBER_MARKER, '')) : Number.NaN;
 
 /** Parses Jackson's format, `[2026, 10, 3, 9, 0, 5, 120000000]`, in which trailing zeros are omitted. */
 function parseTimeArray(array: readonly unknown[]): string | null {

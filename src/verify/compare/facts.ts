@@ -4,7 +4,7 @@ import { type Entry, type Leaf, placeKey } from './entries.js';
  * A segment of a value. `shape` is its text, or a placeholder if it is generated. Two parts match if their shapes are
  * equal and their ids map to each other consistently across the whole state.
  */
-export interface Part {
+export interface ValuePart {
   readonly kind: 'text' | 'id' | 'sequence' | 'offset' | 'time' | 'varies';
   readonly text: string;
   readonly shape: string;
@@ -15,7 +15,7 @@ export interface Part {
 
 export interface Cell {
   readonly leaf: Leaf;
-  readonly parts: readonly Part[];
+  readonly parts: readonly ValuePart[];
 }
 
 /** An entry (a row, record or call), normalized for comparison. */
@@ -27,19 +27,24 @@ export interface Fact {
 }
 
 /** The prefix of the placeholder for a generated value, so that it cannot equal literal text. */
-const MARK = '\u0000';
+const PLACEHOLDER = '\u0000';
 
-export const literal = (text: string): Part => ({ kind: 'text', text, shape: text, id: null });
-export const idPart = (kind: 'id' | 'sequence' | 'offset', text: string, id: string): Part => ({
+export const literalPart = (text: string): ValuePart => ({ kind: 'text', text, shape: text, id: null });
+export const idPart = (kind: 'id' | 'sequence' | 'offset', text: string, id: string): ValuePart => ({
   kind,
   text,
-  shape: `${MARK}id`,
+  shape: `${PLACEHOLDER}id`,
   id,
 });
-export const wildcardPart = (text: string): Part => ({ kind: 'varies', text, shape: `${MARK}any`, id: null });
-export const anyTime = (text: string): Part => ({ kind: 'time', text, shape: `${MARK}time`, id: null });
+export const wildcardPart = (text: string): ValuePart => ({
+  kind: 'varies',
+  text,
+  shape: `${PLACEHOLDER}any`,
+  id: null,
+});
+export const anyTimePart = (text: string): ValuePart => ({ kind: 'time', text, shape: `${PLACEHOLDER}time`, id: null });
 
 export const normalizeCell = ({ parts }: Pick<Cell, 'parts'>): string => parts.map(({ shape }) => shape).join('');
 export const normalizeFact = ({ entry, cells }: Fact): string =>
-  `${placeKey(entry.place)}\n${cells.map((cell) => `${cell.leaf.path}${MARK}=${normalizeCell(cell)}`).join('\n')}`;
+  `${placeKey(entry.place)}\n${cells.map((cell) => `${cell.leaf.path}${PLACEHOLDER}=${normalizeCell(cell)}`).join('\n')}`;
 export const cellIds = ({ parts }: Pick<Cell, 'parts'>): string[] => parts.flatMap(({ id }) => id ?? []);

@@ -1,6 +1,6 @@
 import type { Input } from '../service-file/service.js';
 import { flattenText, flattenValue, type Leaf, splitName } from './entries.js';
-import { parseEpoch, scan } from './scan.js';
+import { parseEpoch, scanTokens } from './scan.js';
 import type { Seed } from './seed.js';
 
 export const DAY = 86_400_000;
@@ -69,7 +69,7 @@ export class KnownValues {
       this.inputByName.add(`${splitName(name).join('')} ${trimFractionZeros(text)}`);
       this.input.add(trimFractionZeros(text));
       for (const word of text.split(/[\s/?&=]+/)) this.input.add(word);
-      for (const token of scan(text)) {
+      for (const token of scanTokens(text)) {
         if (token.kind === 'id') this.input.add(token.id);
         const instant = token.kind === 'time' ? token.instant : token.kind === 'digits' ? parseEpoch(token.text) : null;
         if (instant !== null && !Number.isNaN(instant)) this.instants.add(instant);
@@ -79,7 +79,7 @@ export class KnownValues {
       for (const text of new Set(table.rows.flat())) {
         if (text === null || text.length < 6) continue;
         this.seeded.add(text);
-        for (const token of scan(text)) {
+        for (const token of scanTokens(text)) {
           if (token.kind === 'id') this.seeded.add(token.id);
           // Skip recent times: they come from `now()` in a seed row, and two runs may share one by chance.
           if (token.kind === 'time' && Math.abs(token.instant - now) > DAY) this.instants.add(token.instant);

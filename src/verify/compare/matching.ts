@@ -35,7 +35,7 @@ const MAX_TRIES = 64;
  * graph of shared ids, pairs the least ambiguous facts first, and then follows their ids. A missing row therefore
  * leaves only itself unpaired.
  */
-export function match(expected: readonly Fact[], found: readonly Fact[]): Matching {
+export function matchFacts(expected: readonly Fact[], found: readonly Fact[]): Matching {
   const graphs = [buildGraph(expected), buildGraph(found)] as const;
   const depth = refineColors(graphs);
   const matcher = new Matcher(graphs, depth);
@@ -162,9 +162,9 @@ class Matcher {
     const candidateCount = (nodes: readonly Node[]) =>
       nodes.length + (theirs.get(nodes[0]?.colors[level])?.length ?? 0);
     // Pair parent rows first, because child rows often have too little data to be distinguished on their own.
-    const severity = (nodes: readonly Node[]) => (level === 0 ? (nodes[0]?.dependence ?? 0) : 0);
+    const pairingRank = (nodes: readonly Node[]) => (level === 0 ? (nodes[0]?.dependence ?? 0) : 0);
     const classes = [...groupByColor(left).values()].sort(
-      (one, other) => severity(one) - severity(other) || candidateCount(one) - candidateCount(other),
+      (one, other) => pairingRank(one) - pairingRank(other) || candidateCount(one) - candidateCount(other),
     );
     for (const nodes of classes) {
       const candidates = theirs.get(nodes[0]?.colors[level]) ?? [];
@@ -187,13 +187,13 @@ class Matcher {
 
   /** Pairs the facts whose neighbors differ least. */
   private pairClosest(nodes: readonly Node[], candidates: readonly Node[], follow: () => void): void {
-    const around = ({ ids }: Node, { byId }: Graph) =>
+    const neighborColors = ({ ids }: Node, { byId }: Graph) =>
       ids.flatMap((id) => (byId.get(id) ?? []).slice(0, MAX_TRIES).map(({ colors }) => colors[0] ?? 0));
     const pairs = nodes.flatMap((node) =>
       candidates.map((other) => {
         const counts = new Map<number, number>();
-        for (const shape of around(node, this.graphs[0])) counts.set(shape, (counts.get(shape) ?? 0) + 1);
-        for (const shape of around(other, this.graphs[1])) counts.set(shape, (counts.get(shape) ?? 0) - 1);
+        for (const shape of neighborColors(node, this.graphs[0])) counts.set(shape, (counts.get(shape) ?? 0) + 1);
+        for (const shape of neighborColors(other, this.graphs[1])) counts.set(shape, (counts.get(shape) ?? 0) - 1);
         return { node, other, distance: [...counts.values()].reduce((sum, count) => sum + Math.abs(count), 0) };
       }),
     );

@@ -13,7 +13,7 @@ const CLOCK = String.raw`\d\d?:\d\d(?::\d\d(?:[.,]\d{1,9})?)?(?:\s[AP]M)?`;
 const ZONE = String.raw`(?:Z| ?[+-]\d\d(?::?\d\d)?(?!\d))?(?:\[[\w/+-]{1,40}\]| (?:UTC|GMT|MSK|[A-Z]{1,3}T)\b(?:[+-]\d{4})?)?(?: m=[+-][\d.]+)?`;
 const wholeWord = (pattern: string) => `(?<![A-Za-z\\d])(?:${pattern})(?![A-Za-z\\d])`;
 
-const FORMS = {
+const FORMATS = {
   uuid: '[\\da-fA-F]{8}(?:-[\\da-fA-F]{4}){3}-[\\da-fA-F]{12}',
   iso: String.raw`(?<!\d)\d{4}[-/.]\d\d[-/.]\d\d(?:[T _]${CLOCK}${ZONE}|(?!\d))`,
   local: String.raw`(?<!\d)\d\d?[-/.]\d\d?[-/.]20\d\d(?:,? ${CLOCK}${ZONE}|(?!\d))`,
@@ -28,26 +28,26 @@ const FORMS = {
   ),
   digits: String.raw`\d+(?:\.\d+(?:[eE]\+?\d+)?)?`,
 };
-const NAMES = Object.keys(FORMS) as (keyof typeof FORMS)[];
-const PATTERN = new RegExp(NAMES.map((name) => `(${FORMS[name]})`).join('|'), 'g');
+const FORMAT_NAMES = Object.keys(FORMATS) as (keyof typeof FORMATS)[];
+const PATTERN = new RegExp(FORMAT_NAMES.map((name) => `(${FORMATS[name]})`).join('|'), 'g');
 
 export const normalizeId = (id: string): string => id.replaceAll('-', '').toLowerCase();
 
 /** Splits a string into ids, times, numbers and other text, based only on format. */
-export function scan(text: string): Token[] {
+export function scanTokens(text: string): Token[] {
   const tokens: Token[] = [];
   let end = 0;
   PATTERN.lastIndex = 0;
   for (let match = PATTERN.exec(text); match !== null; match = PATTERN.exec(text)) {
     if (match.index > end) tokens.push({ kind: 'text', text: text.slice(end, match.index) });
-    tokens.push(toToken(NAMES[match.indexOf(match[0], 1) - 1], match[0]));
+    tokens.push(toToken(FORMAT_NAMES[match.indexOf(match[0], 1) - 1], match[0]));
     end = match.index + match[0].length;
   }
   if (end < text.length) tokens.push({ kind: 'text', text: text.slice(end) });
   return tokens;
 }
 
-function toToken(form: keyof typeof FORMS | undefined, text: string): Token {
+function toToken(form: keyof typeof FORMATS | undefined, text: string): Token {
   if (form === 'digits') return { kind: 'digits', text };
   if (form === 'uuid' || form === 'hex' || form === 'token') {
     return { kind: 'id', text, id: normalizeId(text) };

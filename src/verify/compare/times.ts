@@ -2,18 +2,18 @@
 // matches "now + 2 hours" in a later run, but not "now + 4 hours".
 
 import type { Period } from '../model/state.js';
-import type { Part } from './facts.js';
+import type { ValuePart } from './facts.js';
 import { addTo } from './groups.js';
 
 /** The value parts of a field, or of a single word in that field, from one state. */
 export interface TimedParts {
   readonly field: string;
-  readonly parts: readonly Part[];
+  readonly parts: readonly ValuePart[];
   readonly period: Period;
 }
 
-interface Distance {
-  readonly part: Part;
+interface RelativeTime {
+  readonly part: ValuePart;
   readonly instant: number;
   readonly min: number;
   readonly max: number;
@@ -23,7 +23,7 @@ interface Distance {
 const TOLERANCE = 1500;
 const UNITS = [86_400_000, 3_600_000, 60_000];
 
-function distanceFromRun(part: Part, instant: number, { from, to }: Period): Distance {
+function toRelativeTime(part: ValuePart, instant: number, { from, to }: Period): RelativeTime {
   // A round time may be the start of the minute, hour or day in which the run began.
   const unit = UNITS.find((each) => instant % each === 0);
   const earliest = unit === undefined ? from - TOLERANCE : from - (from % unit);
@@ -31,16 +31,16 @@ function distanceFromRun(part: Part, instant: number, { from, to }: Period): Dis
 }
 
 /** Returns a function that labels time parts, so that matching times in a field get the same `shape`. */
-export function matchTimes(all: Iterable<TimedParts>): (part: Part) => Part {
-  const byField = new Map<string, Distance[]>();
+export function matchTimes(all: Iterable<TimedParts>): (part: ValuePart) => ValuePart {
+  const byField = new Map<string, RelativeTime[]>();
   for (const { field, parts, period } of all)
     for (const part of parts)
-      if (part.instant !== undefined) addTo(byField, field, distanceFromRun(part, part.instant, period));
+      if (part.instant !== undefined) addTo(byField, field, toRelativeTime(part, part.instant, period));
   const labels = new Map([...byField.values()].flatMap(labelMatchingTimes));
   return (part) => (labels.has(part) ? { ...part, shape: `${part.shape} ${labels.get(part)}` } : part);
 }
 
-function labelMatchingTimes(distances: Distance[]): [Part, number][] {
+function labelMatchingTimes(distances: RelativeTime[]): [ValuePart, number][] {
   /**
    * Union-find parents. Each group of overlapping distances points to an earlier group with an equal time, or to
    * itself.

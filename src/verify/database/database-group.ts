@@ -9,7 +9,7 @@ import type { RowSnapshot } from './row-snapshot.js';
 import { shiftSequences } from './shift-sequences.js';
 
 /** One database of a group. `name` is its name in the service file, or null if the service has only one database. */
-interface Member {
+interface NamedDatabase {
   readonly name: string | null;
   readonly database: Database;
 }
@@ -18,7 +18,7 @@ interface Member {
 export class DatabaseGroup {
   private constructor(
     private readonly server: Databases,
-    private readonly members: readonly Member[],
+    private readonly members: readonly NamedDatabase[],
   ) {}
 
   /**
@@ -27,18 +27,18 @@ export class DatabaseGroup {
    */
   static async createTemplates(service: Service, server: Databases): Promise<DatabaseGroup> {
     const names = multiDatabaseNames(service);
-    const members: Member[] = [];
+    const members: NamedDatabase[] = [];
     for (const name of names.length > 0 ? names : [null]) members.push({ name, database: await server.create(null) });
     const group = new DatabaseGroup(server, members);
-    const repeated = repeatedSetup(service);
+    const repeated = perRunSetupSteps(service);
     for (const step of service.setup) if (step.kind === 'sql' && !repeated.includes(step)) await group.runFiles(step);
-    await group.#forEachMember(({ database }) => database.endSessions());
+    await group.#forEachDatabase(({ database }) => database.endSessions());
     return group;
   }
 
   /** Clones every database. After a failure, the clones already made are dropped at the end of the verification. */
   async copy(): Promise<DatabaseGroup> {
-    const members = await this.#forEachMember(async ({ name, database }) => ({
+    const members = await this.#forEachDatabase(async ({ name, database }) => ({
       name,
       database: await this.server.create(database),
     }));
@@ -54,7 +54,7 @@ export class DatabaseGroup {
   }
 
   async watch(): Promise<void> {
-    await this.#forEachMember(({ database }) => database.watch());
+    await this.#forEachDatabase(({ database }) => database.watch());
   }
 
   /**
@@ -62,7 +62,7 @@ export class DatabaseGroup {
    * @throws CannotVerify 'too-many-rows'
    */
   async tables(mayBeLocked?: () => boolean): Promise<Table[]> {
-    const tables = await this.#forEachMember(({ name, database }) =>
+    const tables = await this.#forEachDatabase(({ name, database }) =>
       database.tables(mayBeLocked).then(
         (memberTables) => (name === null ? memberTables : memberTables.map((table) => withDatabase(name, table))),
         (error: unknown) => {
@@ -76,13 +76,15 @@ export class DatabaseGroup {
 
   /** Takes a snapshot of the rows in every database. Returns null if a table was locked. */
   async snapshotRows(): Promise<RowSnapshot[] | null> {
-    const snapshots = await this.#forEachMember(({ database }) => database.snapshotRows());
+    const snapshots = await this.#forEachDatabase(({ database }) => database.snapshotRows());
     return snapshots.every((rows) => rows !== null) ? snapshots : null;
   }
 
   /** Returns whether all rows were restored. */
   async restoreRows(snapshots: readonly RowSnapshot[]): Promise<boolean> {
-    return (await this.#forEachMember(({ database }, at) => database.restoreRows(snapshots[at] ?? []))).every(Boolean);
+    return (await this.#forEachDatabase(({ database }, at) => database.restoreRows(snapshots[at] ?? []))).every(
+      Boolean,
+    );
   }
 
   /** Advances each sequence by an amount that is unique across all databases. */
@@ -102,11 +104,11 @@ export class DatabaseGroup {
   }
 
   async hasBlockedSession(): Promise<boolean> {
-    return (await this.#forEachMember(({ database }) => database.hasBlockedSession())).includes(true);
+    return (await this.#forEachDatabase(({ database }) => database.hasBlockedSession())).includes(true);
   }
 
   async drop(): Promise<void> {
-    await this.#forEachMember(({ database }) => database.drop());
+    await this.#forEachDatabase(({ database }) => database.drop());
   }
 
   #findByName(name: string | null | undefined): Database | undefined {
@@ -114,7 +116,7 @@ export class DatabaseGroup {
   }
 
   /** Runs the job on all databases in parallel. Waits for every job to settle, even if one fails. */
-  async #forEachMember<Result>(job: (member: Member, at: number) => Promise<Result>): Promise<Result[]> {
+  async #forEachDatabase<Result>(job: (member: NamedDatabase, at: number) => Promise<Result>): Promise<Result[]> {
     const jobs = this.members.map(job);
     await Promise.allSettled(jobs);
     return Promise.all(jobs);
@@ -125,7 +127,7 @@ export class DatabaseGroup {
  * Returns the setup steps that every run repeats: for each database, the first command and all later steps. A template
  * cannot replace a command, which may prepare more than the database.
  */
-export function repeatedSetup({ setup }: Service): SetupStep[] {
+export function perRunSetupSteps({ setup }: Service): SetupStep[] {
   return setup.filter((step, at) =>
     setup
       .slice(0, at + 1)

@@ -34,7 +34,7 @@ interface DatabaseHost {
 const settings = { lock_timeout: '100ms', row_security: 'off', jit: 'off' };
 
 /** How long we wait for a table that the service has locked. */
-const lockedMilliseconds = 60_000;
+const lockWaitMilliseconds = 60_000;
 
 /** One database of a run. Every method may throw `ServerUnavailable`. */
 export class Database {
@@ -77,7 +77,7 @@ export class Database {
 
   /** Lets all clones of this database use the same replication slot names. Requires a superuser. */
   async separateSlots(): Promise<void> {
-    const { failure } = await this.#use((connection) => connection.script(slotSql));
+    const { failure } = await this.#withConnection((connection) => connection.script(slotSql));
     if (failure) throw new ServerUnavailable('other', this.upstream.address.place, failure.message);
   }
 
@@ -107,29 +107,29 @@ export class Database {
    */
   async tables(mayBeLocked?: () => boolean): Promise<Table[]> {
     if (this.#hasUnwatchedTables) await this.#watchOnce();
-    const read = () => this.#use((connection) => this.#reader.read(connection, this.upstream.address));
+    const read = () => this.#withConnection((connection) => this.#reader.read(connection, this.upstream.address));
     return this.#retryWhileLocked(read, mayBeLocked);
   }
 
   /** Takes a snapshot of all rows. Returns null if a table was locked. */
   snapshotRows(): Promise<RowSnapshot | null> {
-    return this.#use(snapshotRows);
+    return this.#withConnection(snapshotRows);
   }
 
   /** Returns whether the rows were restored. */
   restoreRows(snapshot: RowSnapshot): Promise<boolean> {
-    return this.#use((connection) => restoreRows(connection, snapshot));
+    return this.#withConnection((connection) => restoreRows(connection, snapshot));
   }
 
   /** Whether a statement of the service can see our triggers in the catalog. */
   async exposesTriggersTo(statement: string): Promise<boolean> {
     const read = this.#isWatched ? triggersReadBy(statement) : null;
-    return read === 'all' || (read === 'visible' && (await this.#use(hasVisibleTriggers)));
+    return read === 'all' || (read === 'visible' && (await this.#withConnection(hasVisibleTriggers)));
   }
 
   /** Whether a session is waiting for a lock. A commit that the proxy holds is sleeping, so it does not count. */
   async hasBlockedSession(): Promise<boolean> {
-    const { rows } = await this.#use((connection) =>
+    const { rows } = await this.#withConnection((connection) =>
       connection.runInternal(`SELECT pid FROM pg_stat_activity
         WHERE datname = current_database() AND pg_blocking_pids(pid) <> '{}'`),
     );
@@ -169,11 +169,13 @@ export class Database {
   }
 
   async #watchOnce(): Promise<boolean> {
-    this.#hasUnwatchedTables = !(await this.#use((connection) => watchTables(connection, this.upstream.address)));
+    this.#hasUnwatchedTables = !(await this.#withConnection((connection) =>
+      watchTables(connection, this.upstream.address),
+    ));
     return !this.#hasUnwatchedTables;
   }
 
-  async #use<Result>(job: (connection: ServerConnection) => Promise<Result>): Promise<Result> {
+  async #withConnection<Result>(job: (connection: ServerConnection) => Promise<Result>): Promise<Result> {
     if (this.#dropping) throw new ServerUnavailable('gone', this.upstream.address.place);
     return this.#session.use(job);
   }
@@ -181,7 +183,7 @@ export class Database {
   /** Retries `attempt` while it returns null. */
   async #retryWhileLocked<Result>(attempt: () => Promise<Result | null>, mayBeLocked?: () => boolean): Promise<Result> {
     let since = performance.now();
-    while (performance.now() - since < lockedMilliseconds) {
+    while (performance.now() - since < lockWaitMilliseconds) {
       const result = await attempt();
       if (result !== null) return result;
       if (mayBeLocked?.()) since = performance.now();

@@ -2,7 +2,7 @@ import { headerBytes, messageType } from '../../servers/postgres/framing.js';
 import { ServerUnavailable } from '../../servers/postgres/server/unavailable.js';
 import { MessageBody } from '../../servers/wire/postgres/message-body.js';
 import { encodeMessage } from '../../servers/wire/postgres-framing/messages.js';
-import { confine, shownStatement } from '../../servers/wire/postgres-proxy/confine.js';
+import { confineSql, formatStatement } from '../../servers/wire/postgres-proxy/confine.js';
 import { parseErrorFields, send } from '../../servers/wire/postgres-proxy/messages.js';
 import { ConnectionRejected } from '../../servers/wire/postgres-proxy/proxy-event.js';
 import { proxyLimits } from '../../servers/wire/postgres-proxy/proxy-limits.js';
@@ -59,16 +59,16 @@ export async function runFile(file: SqlFile, upstream: Upstream): Promise<void> 
   }
 
   async function run(statement: ScriptStatement): Promise<void> {
-    const sql = confine(statement.text, upstream, (rewrite) => rewrites.add(rewrite));
+    const sql = confineSql(statement.text, upstream, (rewrite) => rewrites.add(rewrite));
     const maySkip = upstream.role !== null && callsFunction.test(sql);
     const hasSavepoint = maySkip && isInTransaction;
     if (hasSavepoint) await query('SAVEPOINT inbox_sim', statement);
     const { error, values } = await query(sql, statement);
     const isDenied = upstream.role !== null && error?.C === insufficientPrivilege;
-    if (isDenied && !maySkip) rewrites.add({ kind: 'failed', statement: shownStatement(statement.text) });
+    if (isDenied && !maySkip) rewrites.add({ kind: 'failed', statement: formatStatement(statement.text) });
     if (error && !(isDenied && maySkip)) throw toSetupFailure(file, statement, error, sql === statement.text);
     if (hasSavepoint) await query(`${error ? 'ROLLBACK TO inbox_sim; ' : ''}RELEASE inbox_sim`, statement);
-    if (error) rewrites.add({ kind: 'denied', statement: `${shownStatement(sql)} (${error.M})` });
+    if (error) rewrites.add({ kind: 'denied', statement: `${formatStatement(sql)} (${error.M})` });
     else for (const text of values) await run({ ...statement, text, runsResult: false });
   }
 
@@ -77,7 +77,7 @@ export async function runFile(file: SqlFile, upstream: Upstream): Promise<void> 
     await readReply(server, commit, place);
     for (const statement of parsePsqlScript(file.text, (rewrite) => rewrites.add(rewrite))) {
       if (newerSetting.test(statement.text))
-        rewrites.add({ kind: 'client', statement: shownStatement(statement.text) });
+        rewrites.add({ kind: 'client', statement: formatStatement(statement.text) });
       else await run(statement);
     }
     if (isInTransaction) await run(commit);

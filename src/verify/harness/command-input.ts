@@ -3,7 +3,7 @@ import type { ServiceInstance } from '../launch/service-instance.js';
 import { timing } from '../model/timing.js';
 import type { SavedValues } from '../service-file/saved.js';
 import type { RunInput, Service } from '../service-file/service.js';
-import { type FullReply, replyBytes, shownCharacters } from './reply.js';
+import { type FullReply, maxExcerptChars, maxReplyBytes } from './reply.js';
 
 /** Runs an input command once, in the environment of this service instance. */
 export async function runCommand(
@@ -24,10 +24,10 @@ export async function runCommand(
   signal.removeEventListener('abort', kill);
   const { output = '' } = started ?? {};
   const status = /^exit \d+$/.test(end) ? Number(end.slice('exit '.length)) : null;
-  const text = readOutput(`${output}.out`, 'start', replyBytes);
+  const text = readOutput(`${output}.out`, 'start', maxReplyBytes);
   // A failing command usually prints the reason last.
   const outputTail =
-    readOutput(output, 'end', shownCharacters).trim() || readOutput(`${output}.out`, 'end', shownCharacters);
-  const body = status === null ? end : status === 0 ? text.slice(0, shownCharacters) : outputTail;
+    readOutput(output, 'end', maxExcerptChars).trim() || readOutput(`${output}.out`, 'end', maxExcerptChars);
+  const body = status === null ? end : status === 0 ? text.slice(0, maxExcerptChars) : outputTail;
   return { reply: { status, body, isCommand: true }, text, headers: {} };
 }

@@ -178,7 +178,7 @@ export class Harness {
   }
 
   /** Returns the first unmet readiness condition, or null if the service can accept input. */
-  async notReady(): Promise<{
+  async readinessProblem(): Promise<{
     what: 'process' | 'login' | 'listener' | 'topic' | 'group' | 'slot';
     name: string;
   } | null> {
@@ -194,7 +194,7 @@ export class Harness {
   }
 
   /** Returns the last exit of a process that keeps exiting without making progress, or null if there is none. */
-  crashLoop(): Exit | null {
+  detectCrashLoop(): Exit | null {
     const recent = this.journal.exits.filter(({ at }) => at > this.journal.activeAt);
     return (
       recent.findLast((exit) => recent.filter(({ process }) => process === exit.process).length >= crashLoopExits) ??

@@ -3,7 +3,7 @@ import type { ServiceInstance } from '../launch/service-instance.js';
 import { timing } from '../model/timing.js';
 import { contentToBytes } from '../service-file/bytes.js';
 import type { HttpInput } from '../service-file/service.js';
-import { type FullReply, type Reply, replyBytes, reportsError, shownCharacters } from './reply.js';
+import { type FullReply, maxExcerptChars, maxReplyBytes, type Reply, reportsError } from './reply.js';
 
 export async function acceptsConnections(instance: ServiceInstance, process: string): Promise<boolean> {
   const socket = await instance.connect(process);
@@ -32,12 +32,12 @@ export async function sendRequest(
       let text = '';
       response.setEncoding('utf8');
       response.on('data', (chunk: string) => {
-        if (text.length < replyBytes) text += chunk;
+        if (text.length < maxReplyBytes) text += chunk;
       });
       response.on('error', () => {});
       response.on('close', () => {
         const status = response.statusCode ?? null;
-        const body = text.slice(0, shownCharacters);
+        const body = text.slice(0, maxExcerptChars);
         const reply: Reply = { status, body, ...(reportsError(status, text) && { hasError: true }) };
         resolve({ reply, text: response.complete ? text : '', headers: response.headers });
       });

@@ -13,7 +13,7 @@ import { KafkaView, type Lag } from './kafka-view.js';
 import { SlotView } from './slot-view.js';
 import type { Exit } from './supervisor.js';
 
-type Untimed<Each> = Each extends unknown ? Omit<Each, 'at'> : never;
+type WithoutTimestamp<Each> = Each extends unknown ? Omit<Each, 'at'> : never;
 
 /** These limits bound memory use if a service never becomes idle. */
 const journalLimits = { timeline: 10_000, statements: 1000, parameterBytes: 10_000 };
@@ -86,7 +86,7 @@ export class Journal {
     this.activeAt = this.#polledAt = clock.now();
   }
 
-  add(timelineEvent: Untimed<TimelineEvent>): void {
+  add(timelineEvent: WithoutTimestamp<TimelineEvent>): void {
     if (['input', 'backlog', 'server'].includes(timelineEvent.kind)) this.#firstInputAt ??= this.clock.now();
     if (timelineEvent.kind === 'service' && timelineEvent.what === 'stopped') this.faultLog.end();
     if (timelineEvent.kind === 'service' && timelineEvent.what === 'killed') this.faultLog.onRestart();
@@ -112,7 +112,7 @@ export class Journal {
         this.deleted.push({ table, row: before });
   }
 
-  slot(event: SlotEvent): void {
+  recordSlotEvent(event: SlotEvent): void {
     const { source } = event.slot;
     this.slots.apply(event);
     if (event.what === 'sent') this.add({ kind: 'decoded', source });
@@ -170,7 +170,7 @@ export class Journal {
     return this.observedTime - this.#observedTimeAtLastActivity;
   }
 
-  statement(text: string, database?: string): void {
+  recordStatementTime(text: string, database?: string): void {
     const shape = normalizeStatement({ text, database });
     const [now, known] = [this.clock.now(), this.statements.get(shape)];
     if (!known) this.newStatementAt = now;
@@ -185,7 +185,7 @@ export class Journal {
    * Returns the timings of statements that reference one of the tables or call a function. This excludes connection
    * pool health checks.
    */
-  statementsAbout(tables: readonly { readonly name: string }[]): StatementTimes[] {
+  statementTimesFor(tables: readonly { readonly name: string }[]): StatementTimes[] {
     const callsFunction = /^\s*(?:call\b|select\b.*\w\s*\()/s;
     return [...this.statements]
       .filter(([shape]) => {

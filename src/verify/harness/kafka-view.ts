@@ -40,7 +40,7 @@ interface PartitionState {
   resumed: ReadonlySet<string>;
 }
 
-type Appended = Extract<BrokerEvent, { kind: 'batch-appended' }>;
+type BatchAppended = Extract<BrokerEvent, { kind: 'batch-appended' }>;
 
 /** Tracks topics and groups from the Kafka port's events. Works with both the simulated cluster and a real one. */
 export class KafkaView {
@@ -57,7 +57,7 @@ export class KafkaView {
   readonly #stableGroups = new Set<string>();
   readonly #requestedTopics = new Set<string>();
   /** The batches of each open transaction. */
-  readonly #openTransactions = new Map<number, Appended[]>();
+  readonly #openTransactions = new Map<number, BatchAppended[]>();
   #hasSkipped = false;
 
   /** Applies a broker event. Returns true if a committed offset advanced, which counts as progress. */
@@ -89,9 +89,9 @@ export class KafkaView {
         this.#openTransactions.delete(event.transaction);
         break;
       case 'offset-committed': {
-        const advances = this.advances(event.group, event);
+        const advancesOffset = this.advancesOffset(event.group, event);
         this.#log(event.topic, event.partition).committed.set(event.group, event.offset);
-        return advances;
+        return advancesOffset;
       }
       case 'group-changed':
         this.#stableGroups[event.state === 'Stable' ? 'add' : 'delete'](event.group);
@@ -104,11 +104,14 @@ export class KafkaView {
     return false;
   }
 
-  advances(group: string, to: { readonly topic: string; readonly partition: number; readonly offset: number | null }) {
+  advancesOffset(
+    group: string,
+    to: { readonly topic: string; readonly partition: number; readonly offset: number | null },
+  ) {
     return (to.offset ?? 0) > (this.#topics.get(to.topic)?.[to.partition]?.committed.get(group) ?? 0);
   }
 
-  asked(topic: string, partition: number, offset: number): void {
+  recordFetchOffset(topic: string, partition: number, offset: number): void {
     const log = this.#topics.get(topic)?.[partition];
     if (!log) return;
     this.recentlyFetched.add(topic);
@@ -212,7 +215,7 @@ export class KafkaView {
     );
   }
 
-  #store({ topic, partition, batch, clientId }: Appended): void {
+  #store({ topic, partition, batch, clientId }: BatchAppended): void {
     const log = this.#log(topic, partition);
     log.end = Math.max(log.end, lastOffsetOf(batch) + 1);
     if (clientId === internalClientId) return;

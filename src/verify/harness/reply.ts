@@ -18,9 +18,9 @@ export interface FullReply {
   readonly headers: IncomingHttpHeaders;
 }
 
-export const shownCharacters = 400;
+export const maxExcerptChars = 400;
 /** The maximum size of a reply that `save` reads. */
-export const replyBytes = 1024 * 1024;
+export const maxReplyBytes = 1024 * 1024;
 
 export function isSuccess(reply: Reply): boolean {
   return hasSuccessStatus(reply) && !reply.hasError;

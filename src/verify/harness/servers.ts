@@ -282,9 +282,9 @@ export class Servers {
       journal.version++;
       this.hasNewTables = true;
     }
-    if (event.kind === 'statement') journal.statement(event.text, event.database);
+    if (event.kind === 'statement') journal.recordStatementTime(event.text, event.database);
     if (event.kind === 'error') journal.sqlErrors++;
-    if (event.kind === 'slot') journal.slot(event);
+    if (event.kind === 'slot') journal.recordSlotEvent(event);
     if (event.kind === 'fault' || event.kind === 'confirm-fault') this.onFired.get(event.rule)?.(event.code);
     if (event.kind === 'bug') this.fail(event.error);
     if (event.kind === 'refused')

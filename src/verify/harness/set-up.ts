@@ -1,4 +1,4 @@
-import { repeatedSetup } from '../database/database-group.js';
+import { perRunSetupSteps } from '../database/database-group.js';
 import { multiDatabaseNames } from '../model/database-names.js';
 import type { Service } from '../service-file/service.js';
 import type { Journal } from './journal.js';
@@ -9,7 +9,7 @@ import type { Supervisor } from './supervisor.js';
 export async function setUp({ instance }: Supervisor, servers: Servers): Promise<void> {
   const { journal, resources } = servers;
   const { postgres } = resources.service;
-  for (const step of repeatedSetup(resources.service)) {
+  for (const step of perRunSetupSteps(resources.service)) {
     if (step.kind === 'run') await instance.runSetup(step, resources.signal);
     else await servers.database?.runFiles(step);
   }

@@ -16,7 +16,7 @@ const maxStartTimeouts = 5;
  * The CPU usage above which the service counts as busy. It is low, because a loaded machine gives each process little
  * time.
  */
-const busy = { window: 1500, share: 0.08 };
+const busyCpuThreshold = { window: 1500, share: 0.08 };
 
 /**
  * Starts the processes in order, and waits until the service can take input.
@@ -30,7 +30,7 @@ export async function startService(harness: Harness): Promise<void> {
   }
   const startedAt = harness.now;
   let consumingSince: number | null = null;
-  for (let notReady = await harness.notReady(); notReady; notReady = await harness.notReady()) {
+  for (let notReady = await harness.readinessProblem(); notReady; notReady = await harness.readinessProblem()) {
     await harness.pause();
     const now = harness.now;
     const exit = journal.exits.at(-1);
@@ -42,7 +42,7 @@ export async function startService(harness: Harness): Promise<void> {
       harness.subscriptions.topics.length === 0 && now - (consumingSince ?? now) > startupGraceMilliseconds;
     if (!shouldGiveUp && now - startedAt <= service.startTimeout) continue;
     if (shouldGiveUp || !(await isBusy(harness))) {
-      if (await harness.notReady()) throw new CannotVerify(toSetupError(harness, notReady));
+      if (await harness.readinessProblem()) throw new CannotVerify(toSetupError(harness, notReady));
     } else if (now - startedAt > maxStartTimeouts * service.startTimeout)
       throw new CannotVerify({ kind: 'still-starting', milliseconds: maxStartTimeouts * service.startTimeout });
   }
@@ -71,11 +71,14 @@ export async function awaitRelay(harness: Harness): Promise<void> {
  * Whether the service is using the CPU. This distinguishes a JVM that is loading classes from one that is waiting on a
  * wrong address.
  */
-async function isBusy(harness: Harness, waits = async () => (await harness.notReady()) !== null): Promise<boolean> {
+async function isBusy(
+  harness: Harness,
+  waits = async () => (await harness.readinessProblem()) !== null,
+): Promise<boolean> {
   const { instance } = harness.first;
   const before = instance.processorTime();
-  await harness.waitWhile(waits, busy.window);
-  return instance.processorTime() - before > busy.share * busy.window;
+  await harness.waitWhile(waits, busyCpuThreshold.window);
+  return instance.processorTime() - before > busyCpuThreshold.share * busyCpuThreshold.window;
 }
 
 async function waitForProcessActivity(harness: Harness, process: string): Promise<void> {
@@ -100,7 +103,7 @@ async function waitForProcessActivity(harness: Harness, process: string): Promis
 
 function toSetupError(
   { journal, first }: Harness,
-  { what, name }: NonNullable<Awaited<ReturnType<Harness['notReady']>>>,
+  { what, name }: NonNullable<Awaited<ReturnType<Harness['readinessProblem']>>>,
 ): SetupError {
   const exit = journal.exits.at(-1);
   if (what === 'process' && exit) return { kind: 'exits', process: exit.process, status: exit.status };

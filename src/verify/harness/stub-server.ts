@@ -12,7 +12,7 @@ import { fillTemplate, type Lookup } from '../service-file/template.js';
 import { routeFor } from './stub-routes.js';
 
 /** Longer request bodies are truncated to this size before comparison. */
-const bodyBytes = 1024 * 1024;
+const maxBodyBytes = 1024 * 1024;
 
 export const stubErrorStatus = 503;
 
@@ -79,10 +79,10 @@ async function readCall(stub: string, request: IncomingMessage): Promise<Call> {
   const chunks: Buffer[] = [];
   let size = 0;
   for await (const chunk of request as AsyncIterable<Buffer>) {
-    if (size < bodyBytes) chunks.push(chunk);
+    if (size < maxBodyBytes) chunks.push(chunk);
     size += chunk.length;
   }
   const headers = Object.fromEntries(Object.entries(request.headers).map(([name, value]) => [name, String(value)]));
-  const body = bytesToText(Buffer.concat(chunks).subarray(0, bodyBytes));
+  const body = bytesToText(Buffer.concat(chunks).subarray(0, maxBodyBytes));
   return { stub, method: request.method ?? 'GET', path: request.url ?? '/', headers, body };
 }

@@ -33,7 +33,7 @@ export function requestSideEffects(
   if (operation === 'produce') return topicsOf(partitions).map((topic) => ({ kind: 'produce', topic }));
   if (operation === 'send-offsets' || operation === 'commit-transaction') return [{ kind: operation }];
   if (operation !== 'commit-offset' || group === null) return [];
-  return topicsOf(partitions.filter((each) => view.advances(group, each))).map((topic) => ({
+  return topicsOf(partitions.filter((each) => view.advancesOffset(group, each))).map((topic) => ({
     kind: 'offset-commit',
     group,
     topic,
@@ -47,7 +47,7 @@ export function watchedCluster(cluster: Cluster, watcher: ClusterWatcher): Clust
   async function fetch(connection: ClusterConnection, request: WireRequest<'Fetch'>): Promise<AnyReply> {
     for (const { topic, topicId, partitions } of request.body.topics)
       for (const { partition, fetchOffset } of partitions)
-        watcher.view.asked(topic || (topicName(topicId) ?? ''), partition, fetchOffset);
+        watcher.view.recordFetchOffset(topic || (topicName(topicId) ?? ''), partition, fetchOffset);
     await watcher.waitUntilAllowed('Fetch');
     const maxWaitMs = Math.min(request.body.maxWaitMs, timing.fetchWait);
     const reply = await connection.send({ ...request, body: { ...request.body, maxWaitMs } });

@@ -4,11 +4,11 @@ import type { Service } from '../service-file/service.js';
 import { fillTemplate } from '../service-file/template.js';
 
 /** A placeholder for values that are known only while a schedule runs. No path can contain it. */
-const unknown = '\0';
+const unknownValue = '\0';
 
 /** Matches a quoted string, which may be a path with spaces or a nested shell command. */
-const quoted = /(?<=")[^"]+(?=")|(?<=')[^']+(?=')/g;
-const bare = /[^\s"'`;&|()<>=,]+/g;
+const quotedString = /(?<=")[^"]+(?=")|(?<=')[^']+(?=')/g;
+const unquotedWord = /[^\s"'`;&|()<>=,]+/g;
 
 /**
  * Returns the possible working directories of the service's commands, and the files that they mention. Any word that is
@@ -19,14 +19,14 @@ export function findCommandPaths(service: Service): { folders: string[]; files: 
   const steps = [...setup, ...input].filter((step) => step.kind === 'run');
   const lookup = (name: string) => {
     if (name === 'folder') return folder;
-    return name.startsWith('env.') ? (process.env[name.slice('env.'.length)] ?? '') : unknown;
+    return name.startsWith('env.') ? (process.env[name.slice('env.'.length)] ?? '') : unknownValue;
   };
   const [folders, files] = [new Set([folder]), new Set<string>()];
   for (const { run, cwd, env } of [...steps, ...processes, ...helpers]) {
     const start = resolve(folder, fillTemplate(cwd, lookup));
     const bases = new Set([pathKind(start) === 'folder' ? start : folder]);
     // Split into words before filling in templates, because a substituted value always stays one word.
-    for (const word of [...(run.match(bare) ?? []), ...(run.match(quoted) ?? [])]) {
+    for (const word of [...(run.match(unquotedWord) ?? []), ...(run.match(quotedString) ?? [])]) {
       for (const path of [...bases].map((base) => resolve(base, fillWord(word, lookup)))) {
         if (pathKind(path) === 'folder' && path !== '/') bases.add(path);
         if (pathKind(path) === 'file') files.add(path);

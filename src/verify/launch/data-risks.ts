@@ -3,7 +3,7 @@ import { homedir } from 'node:os';
 import { dirname, join } from 'node:path';
 import type { Service } from '../service-file/service.js';
 import { findCommandPaths } from './command-paths.js';
-import { isListenedOn } from './ports.js';
+import { hasListener } from './ports.js';
 
 /** Something that could make the service connect to the user's real data. */
 export type DataRisk =
@@ -17,11 +17,11 @@ export type DataRisk =
 /** `.env`, `.env.local`, `.env.production`, `app.env` and `.flaskenv`. */
 const envFile = /^\.env(?:[.-].+)?$|\.env$|^\.flaskenv$/;
 /** Sample and backup files, which no program reads. */
-const sample = /(?:^|[._-])(?:examples?|sample|template|tmpl|tpl|dist|schema|bak|orig)(?:$|[._-])/i;
+const sampleFile = /(?:^|[._-])(?:examples?|sample|template|tmpl|tpl|dist|schema|bak|orig)(?:$|[._-])/i;
 
 /** Folders with third-party or generated code. */
-const foreignFolder = /^(?:node_modules|vendor|site-packages|__pycache__|\.git|\.hg)$/;
-const foreignMark = /^(?:pyvenv\.cfg|CACHEDIR\.TAG)$/;
+const thirdPartyFolder = /^(?:node_modules|vendor|site-packages|__pycache__|\.git|\.hg)$/;
+const thirdPartyMarker = /^(?:pyvenv\.cfg|CACHEDIR\.TAG)$/;
 
 /** Looks for env files and for listeners on the default ports, without reading those files or opening connections. */
 export async function findDataRisks(
@@ -37,7 +37,7 @@ export async function findDataRisks(
   const risks = [...searched].flatMap(envFilesIn).map((path): DataRisk => ({ kind: 'env-file', path }));
   for (const { path, isComplete } of below) if (!isComplete) risks.push({ kind: 'too-large', path });
   for (const server of ['postgres', 'kafka'] as const) {
-    if (await isListenedOn(ports[server])) risks.push({ kind: 'listener', server, port: ports[server] });
+    if (await hasListener(ports[server])) risks.push({ kind: 'listener', server, port: ports[server] });
   }
   return risks;
 }
@@ -48,9 +48,9 @@ function foldersBelow(root: string, limit: number): { found: string[]; isComplet
   for (const folder of queue) {
     if (found.length >= limit) return { found, isComplete: false };
     const entries = entriesIn(folder);
-    if (folder !== root && entries.some(({ name }) => foreignMark.test(name))) continue;
+    if (folder !== root && entries.some(({ name }) => thirdPartyMarker.test(name))) continue;
     found.push(folder);
-    for (const entry of entries.filter(({ name }) => !foreignFolder.test(name))) {
+    for (const entry of entries.filter(({ name }) => !thirdPartyFolder.test(name))) {
       if (entry.isDirectory()) queue.push(join(folder, entry.name));
       else if (entry.isSymbolicLink()) found.push(join(folder, entry.name));
     }
@@ -77,7 +77,7 @@ function upToProjectRoot(folder: string): string[] {
 
 function envFilesIn(folder: string): string[] {
   return namesIn(folder)
-    .filter((name) => envFile.test(name) && !sample.test(name))
+    .filter((name) => envFile.test(name) && !sampleFile.test(name))
     .map((name) => join(folder, name))
     .filter(hasContent);
 }

@@ -37,13 +37,13 @@ async function isInUse(port: number, hosts: readonly string[]): Promise<boolean>
 }
 
 /** Whether a connection to `localhost` at this port would reach a program. */
-export function isListenedOn(port: number): Promise<boolean> {
+export function hasListener(port: number): Promise<boolean> {
   // Only on Linux does binding a loopback address fail while another program listens on the wildcard address.
   return isInUse(port, process.platform === 'linux' ? loopback : [...loopback, ...wildcards]);
 }
 
 /** @throws CannotVerify if a program listens on the port, at any address. */
-export async function requireFree(port: number): Promise<void> {
+export async function requireFreePort(port: number): Promise<void> {
   if (await isInUse(port, [...loopback, ...wildcards])) throw new CannotVerify({ kind: 'port-taken', port });
 }
 

@@ -14,9 +14,9 @@ export interface ShellCommand {
 }
 
 /** Delays the command until a line arrives on stdin. We send it once the process reaper has registered the process. */
-const gate = 'read -r line || exit; exec </dev/null >"$1" 2>&1; shift; exec "$@"';
+const startGateScript = 'read -r line || exit; exec </dev/null >"$1" 2>&1; shift; exec "$@"';
 /** Changes to the working directory. This must run after entering a namespace, which resets the directory. */
-const inFolder = 'cd "$2" && exec /bin/sh -c "$1" sh';
+const chdirScript = 'cd "$2" && exec /bin/sh -c "$1" sh';
 
 /**
  * A shell command and all its descendants. As in a container, the descendants are killed when the main process exits.
@@ -41,7 +41,7 @@ export class RunningCommand {
     try {
       child = spawn(
         '/bin/sh',
-        ['-c', gate, 'sh', output, ...commandPrefix, '/bin/sh', '-c', inFolder, 'sh', command, cwd],
+        ['-c', startGateScript, 'sh', output, ...commandPrefix, '/bin/sh', '-c', chdirScript, 'sh', command, cwd],
         {
           env: { ...env, [markVariable]: mark },
           stdio: ['pipe', 'ignore', 'ignore'],
@@ -66,7 +66,7 @@ export class RunningCommand {
   }
 
   processorTime(): number {
-    return this.#tree?.processorTime() ?? 0;
+    return this.#tree?.cpuTime() ?? 0;
   }
 
   /** Sends SIGKILL synchronously, and resolves when all processes have exited. */
@@ -87,7 +87,7 @@ export class RunningCommand {
     }
     const isEnding = () => this.#state === 'ending';
     this.#status = null;
-    if (!isEnding()) await this.#tree?.endsWithin(graceMilliseconds, isEnding);
+    if (!isEnding()) await this.#tree?.waitForExit(graceMilliseconds, isEnding);
     await this.#end();
   }
 

@@ -5,14 +5,14 @@ import { Bug, present } from '../../common/base/assert.js';
 import { type ProcessReaper, removeFolder } from '../../common/processes/process-reaper.js';
 import { CannotVerify } from '../model/result.js';
 import type { Command, Service } from '../service-file/service.js';
-import { asTemplate, canFill, fillCommand, fillTemplate, type Lookup } from '../service-file/template.js';
+import { canFill, escapeTemplate, fillCommand, fillTemplate, type Lookup } from '../service-file/template.js';
 import { type Addresses, addressValues, valueFor } from './addresses.js';
 import { buildEnvironment } from './environment.js';
 import { Namespace } from './isolation/namespace.js';
 import { CannotIsolate } from './isolation/programs.js';
 import { planRoutes } from './isolation/routes.js';
 import { connectToLoopback } from './loopback.js';
-import { type PortPool, type ReservedPort, requireFree } from './ports.js';
+import { type PortPool, type ReservedPort, requireFreePort } from './ports.js';
 import { RunningCommand } from './running-command.js';
 import { ServiceLog } from './service-log.js';
 
@@ -70,7 +70,7 @@ export class ServiceInstance {
     const addresses = isolate ? await this.#isolate(servers) : servers;
     for (const { name, port } of [...processes, ...helpers]) {
       const shared = servers.helpers?.[name]?.port;
-      if (shared === undefined && port !== null && !isolate) await requireFree(port);
+      if (shared === undefined && port !== null && !isolate) await requireFreePort(port);
       this.#ports.set(name, shared ?? port ?? (await this.#reservePort()));
     }
     const filesFolder = join(this.#resources.folder, 'files');
@@ -142,7 +142,7 @@ export class ServiceInstance {
     const own = this.#lookup(port, step.database);
     const lookup: Lookup = (name) => values(name) ?? own(name.startsWith('kafka.') ? `client.${name}` : name);
     const run = separatesStdout ? `exec >"$INBOX_SIM_OUTPUT"; ${step.run}` : step.run;
-    const env = { ...step.env, ...(separatesStdout && { INBOX_SIM_OUTPUT: asTemplate(`${output}.out`) }) };
+    const env = { ...step.env, ...(separatesStdout && { INBOX_SIM_OUTPUT: escapeTemplate(`${output}.out`) }) };
     const running = this.#spawn({ ...step, run, env }, lookup, output);
     this.#auxiliary.add(running);
     void running.ended.then(() => this.#auxiliary.delete(running));

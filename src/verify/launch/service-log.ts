@@ -5,13 +5,13 @@ import { StringDecoder } from 'node:string_decoder';
 import { promisify, stripVTControlCharacters } from 'node:util';
 import { CannotVerify } from '../model/result.js';
 
-const keptLines = 500;
-const lineChars = 1000;
+const maxLines = 500;
+const maxLineChars = 1000;
 
 /** The notice that the JVM prints because we set this variable. */
 const javaNotice = 'Picked up JAVA_TOOL_OPTIONS:';
 
-interface Source {
+interface LogPipe {
   readonly prefix: string;
   readonly descriptor: number;
   readonly socket: Socket;
@@ -25,7 +25,7 @@ interface Source {
  * are sockets, and on Linux opening `/dev/stdout` fails if it is a socket.
  */
 export class ServiceLog {
-  readonly #sources = new Map<string, Source>();
+  readonly #sources = new Map<string, LogPipe>();
   #lines: string[] = [];
   #followed: string[] | null = null;
 
@@ -65,7 +65,7 @@ export class ServiceLog {
     const sources = [...this.#sources.values()];
     for (const source of sources) this.#drain(source);
     const lines = [...this.#lines, ...sources.flatMap(({ prefix, partialLine }) => formatLine(prefix, partialLine))];
-    return lines.slice(Math.max(0, lines.length - Math.min(count, keptLines)));
+    return lines.slice(Math.max(0, lines.length - Math.min(count, maxLines)));
   }
 
   /**
@@ -92,7 +92,7 @@ export class ServiceLog {
   }
 
   /** Synchronously reads any pending output. One read is enough to empty the pipe. */
-  #drain(source: Source): void {
+  #drain(source: LogPipe): void {
     if (source.socket.destroyed) return;
     const bytes = Buffer.allocUnsafe(64 * 1024);
     try {
@@ -102,17 +102,19 @@ export class ServiceLog {
     }
   }
 
-  #add(source: Source, bytes: Buffer): void {
+  #add(source: LogPipe, bytes: Buffer): void {
     const lines = (source.partialLine + source.decoder.write(bytes)).split('\n');
-    source.partialLine = (lines.pop() ?? '').slice(0, lineChars + 1);
-    const room = this.#followed ? keptLines - this.#followed.length : 0;
+    source.partialLine = (lines.pop() ?? '').slice(0, maxLineChars + 1);
+    const room = this.#followed ? maxLines - this.#followed.length : 0;
     this.#followed?.push(...lines.slice(0, room).flatMap((line) => formatLine(source.prefix, line)));
-    for (const line of lines.slice(-keptLines)) this.#lines.push(...formatLine(source.prefix, line));
-    if (this.#lines.length > 2 * keptLines) this.#lines = this.#lines.slice(-keptLines);
+    for (const line of lines.slice(-maxLines)) this.#lines.push(...formatLine(source.prefix, line));
+    if (this.#lines.length > 2 * maxLines) this.#lines = this.#lines.slice(-maxLines);
   }
 }
 
 function formatLine(prefix: string, line: string): string[] {
-  const text = stripVTControlCharacters(line.length > lineChars ? `${line.slice(0, lineChars)}…` : line).trimEnd();
+  const text = stripVTControlCharacters(
+    line.length > maxLineChars ? `${line.slice(0, maxLineChars)}…` : line,
+  ).trimEnd();
   return text === '' || text.startsWith(javaNotice) ? [] : [prefix + text];
 }

@@ -63,7 +63,7 @@ export interface BaselineRun {
   readonly fullLog: readonly string[];
 }
 
-export function isSameReader(one: GroupSubscription, other: GroupSubscription): boolean {
+export function isSameSubscription(one: GroupSubscription, other: GroupSubscription): boolean {
   return one.group === other.group && one.topic === other.topic;
 }
 
@@ -72,7 +72,7 @@ export function isSameReader(one: GroupSubscription, other: GroupSubscription): 
  * arrives.
  */
 export function isBaselineLag(lag: Lag, baselineLags: readonly Lag[]): boolean {
-  const covers = (other: Lag) => isSameReader(lag, other) && (!lag.isSlot || lag.records <= other.records);
+  const covers = (other: Lag) => isSameSubscription(lag, other) && (!lag.isSlot || lag.records <= other.records);
   return lag.isFetched && baselineLags.some(covers);
 }
 

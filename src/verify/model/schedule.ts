@@ -123,9 +123,9 @@ export interface Schedule {
   readonly faults: readonly Fault[];
 }
 
-export const serial: Feed = { way: 'serial' };
+export const serialFeed: Feed = { way: 'serial' };
 
-export const overlaps = (feed: Feed): feed is OverlapFeed => 'inputs' in feed;
+export const isOverlapFeed = (feed: Feed): feed is OverlapFeed => 'inputs' in feed;
 export const isPoison = (fault: Fault | undefined): fault is PoisonFault =>
   fault?.kind === 'garbage' || fault?.kind === 'refusal';
 export const faultedInput = (fault: Fault): number => ('site' in fault ? fault.site.input : fault.input);

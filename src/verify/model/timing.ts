@@ -56,7 +56,7 @@ export const timing = {
 export const outageAttempts = 12;
 
 /** This many PostgreSQL errors indicate that the service is in a retry loop. */
-export const repeatedErrors = 3;
+export const retryLoopErrors = 3;
 
 /** A process that exits this often without progress is in a crash loop. */
 export const crashLoopExits = 4;

@@ -3,7 +3,7 @@ import { findBaselineWarnings } from '../baseline/baseline-checks.js';
 import { databaseCount } from '../model/database-names.js';
 import { mayRepeat } from '../model/inputs.js';
 import type { BaselineSummary } from '../model/result.js';
-import { type FaultPoint, type Schedule, type SideEffectFault, serial } from '../model/schedule.js';
+import { type FaultPoint, type Schedule, type SideEffectFault, serialFeed } from '../model/schedule.js';
 import { instancesSharePort } from '../service-file/fixed-ports.js';
 import type { Service } from '../service-file/service.js';
 import { planBacklogs } from './backlogs.js';
@@ -55,36 +55,39 @@ export function planSchedules(
     ...(service.input.some(mayRepeat)
       ? [{ id: 'twice', kind: 'twice', feed: { way: 'twice' }, faults: [] } as const]
       : []),
-    ...numbered('hold', [
+    ...assignIds('hold', [
       ...at('hold', mayHandleRecord),
       ...at('hold', ({ site }) => site.change.kind === 'produce' || site.change.kind === 'call'),
     ]),
-    ...numbered(
+    ...assignIds(
       'outage',
       at('outage', ({ site }) => !['offset-commit', 'send-offsets', 'confirm'].includes(site.change.kind)),
     ),
-    ...numbered('two-copies', allowsSecondInstance ? at('takeover', mayHandleRecord) : []),
-    ...numbered('backlog', backlogs.backlog),
-    ...numbered('race', [...backlogs.race, ...planRaces(planning)]),
-    ...numbered('statement', planStatementFaults(planning)),
-    ...numbered('deploy', [
+    ...assignIds('two-copies', allowsSecondInstance ? at('takeover', mayHandleRecord) : []),
+    ...assignIds('backlog', backlogs.backlog),
+    ...assignIds('race', [...backlogs.race, ...planRaces(planning)]),
+    ...assignIds('statement', planStatementFaults(planning)),
+    ...assignIds('deploy', [
       ...backlogs.deploy,
       ...workFaultPoints.map((site) => singleFaultPlan({ kind: 'sigterm', site })),
     ]),
-    ...numbered('rebalance', backlogs.rebalance),
+    ...assignIds('rebalance', backlogs.rebalance),
     ...planServerRestarts(planning),
-    ...numbered(
+    ...assignIds(
       'process',
       service.processes.length > 1 ? workFaultPoints.flatMap((site) => planProcessKills(site, service)) : [],
     ),
-    ...numbered('poison', planPoisonRecords(planning)),
+    ...assignIds('poison', planPoisonRecords(planning)),
   ];
   return { baselineSummary, schedules };
 }
 
-const singleFaultPlan = (fault: ScheduleDraft['faults'][number]): ScheduleDraft => ({ feed: serial, faults: [fault] });
+const singleFaultPlan = (fault: ScheduleDraft['faults'][number]): ScheduleDraft => ({
+  feed: serialFeed,
+  faults: [fault],
+});
 
-function numbered(kind: Schedule['kind'], plans: readonly ScheduleDraft[]): Schedule[] {
+function assignIds(kind: Schedule['kind'], plans: readonly ScheduleDraft[]): Schedule[] {
   return plans.map((plan, at) => ({ id: `${kind}-${at + 1}`, kind, ...plan }));
 }
 

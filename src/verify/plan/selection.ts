@@ -2,7 +2,7 @@
 
 import { isRequest } from '../model/inputs.js';
 import { type BaselineSummary, UnknownSchedule, type VerifyOptions } from '../model/result.js';
-import { type FaultPoint, firstFaultPoint, overlaps, type Schedule } from '../model/schedule.js';
+import { type FaultPoint, firstFaultPoint, isOverlapFeed, type Schedule } from '../model/schedule.js';
 import { sideEffectKey } from '../model/side-effect.js';
 import type { Service } from '../service-file/service.js';
 import { isBusinessEffect } from './fault-points.js';
@@ -19,7 +19,8 @@ const preferredFaultPoints: Partial<
   'lost-reply': ({ change }, isRequest) => change.kind === 'commit' && isRequest,
   error: ({ change }, isRequest) => change.kind === 'commit' && !isRequest,
   outage: ({ change }, isRequest) => change.kind === 'commit' && !isRequest,
-  backlog: ({ change, input }, _, { feed }) => isBusinessEffect(change) && overlaps(feed) && input === feed.inputs[0],
+  backlog: ({ change, input }, _, { feed }) =>
+    isBusinessEffect(change) && isOverlapFeed(feed) && input === feed.inputs[0],
 };
 
 /**

@@ -1,7 +1,7 @@
 import { compareStrings } from '../../common/base/compare.js';
 import type { JournalStatement } from '../harness/journal.js';
 import { databaseCount } from '../model/database-names.js';
-import { type StatementFault, serial } from '../model/schedule.js';
+import { type StatementFault, serialFeed } from '../model/schedule.js';
 import { qualifiedText, referencedTables } from '../model/statement.js';
 import type { PlanningContext, ScheduleDraft } from './planning.js';
 
@@ -34,7 +34,7 @@ export function planStatementFaults({ service, baseline: { runs, idleWrites } }:
   }
   return [...faults.values()]
     .slice(0, maxFaults * databaseCount(service))
-    .map((fault) => ({ feed: serial, faults: [fault] }));
+    .map((fault) => ({ feed: serialFeed, faults: [fault] }));
 }
 
 /**

@@ -12,9 +12,9 @@ import type { ScheduleRunner } from './schedule-runner.js';
 const processBytes = 400 * 1024 * 1024;
 const maxLiveRuns = 32;
 /** The event loop utilization above which this process becomes the bottleneck for the services. */
-const busyShare = 0.7;
+const busyUtilization = 0.7;
 /** The CPU utilization below which one more schedule may run. */
-const spareShare = 0.6;
+const idleUtilization = 0.6;
 const sampleMilliseconds = 250;
 
 /**
@@ -37,7 +37,7 @@ export function computeConcurrencyLimits(
 }
 
 /** Raises concurrency while the CPU is idle, and lowers it while this process is busy. */
-export function adaptToLoad(turns: RunQueue): NodeJS.Timeout {
+export function adaptToLoad(queue: RunQueue): NodeJS.Timeout {
   const busyTime = () => cpus().reduce((sum, { times }) => sum + times.user + times.nice + times.sys, 0);
   let last = { own: performance.eventLoopUtilization(), busy: busyTime(), at: performance.now() };
   let share = 1;
@@ -46,8 +46,8 @@ export function adaptToLoad(turns: RunQueue): NodeJS.Timeout {
     // If the OS reports no CPU times, assume full load.
     const recentCpuShare = now.busy === 0 ? 1 : (now.busy - last.busy) / (now.at - last.at) / availableParallelism();
     share += (recentCpuShare - share) / 4;
-    turns.setSpare(share < spareShare);
-    turns.setBusy(performance.eventLoopUtilization(last.own).utilization > busyShare);
+    queue.setSpareCapacity(share < idleUtilization);
+    queue.setBusy(performance.eventLoopUtilization(last.own).utilization > busyUtilization);
     last = now;
   }, sampleMilliseconds);
 }
@@ -80,13 +80,11 @@ export function reportProgress(
  * processing time and a few quiet periods.
  */
 function estimateInitialDuration(
-  { runs: [baselineSummary], quietTime }: Baseline,
+  { runs: [firstRun], quietTime }: Baseline,
   { live, working, starting }: ConcurrencyLimits,
   total: number,
 ): number {
-  const work = baselineSummary.checkpoints
-    .slice(1)
-    .reduce((sum, { milliseconds }) => sum + milliseconds, 4 * quietTime);
-  const start = baselineSummary.startMilliseconds;
+  const work = firstRun.checkpoints.slice(1).reduce((sum, { milliseconds }) => sum + milliseconds, 4 * quietTime);
+  const start = firstRun.startMilliseconds;
   return start + work + total * Math.max((start + work) / Math.min(live, working), start / starting / 2);
 }

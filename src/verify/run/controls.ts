@@ -27,14 +27,14 @@ export class ControlRuns {
     const { baseline, pool } = this;
     const { recoveryTimeout } = baseline.resources.service;
     const milliseconds = (isLong ? recoveryTimeout : 0) + Math.min(recoveryTimeout, timing.tail);
-    return this.#once(`${input} ${isLong}`, () =>
+    return this.#runCached(`${input} ${isLong}`, () =>
       this.queue.withPermit('first', (permit) => runIdleControl(pool, permit, input, milliseconds)),
     );
   }
 
   run(order: InputOrder, priority: Priority = 'first'): Promise<State> {
     const key = JSON.stringify(order);
-    return this.#once(key, async () => {
+    return this.#runCached(key, async () => {
       const end = await this.queue.withPermit(priority, (permit) => runOrderControl(this.pool, permit, order));
       this.#finalStates.set(key, end);
       return end;
@@ -49,7 +49,7 @@ export class ControlRuns {
     await Promise.allSettled(this.#runs.values());
   }
 
-  #once<Result>(key: string, play: () => Promise<Result>): Promise<Result> {
+  #runCached<Result>(key: string, play: () => Promise<Result>): Promise<Result> {
     const run = (this.#runs.get(key) as Promise<Result> | undefined) ?? play();
     this.#runs.set(key, run);
     return run;

@@ -78,7 +78,7 @@ export class Goal {
     const { journal, service } = harness;
     let [startedAt, upSince] = [journal.observedTime, journal.observedTime];
     for (; ; await harness.pause()) {
-      const [match, notReady, now] = [await this.match(), await harness.notReady(), journal.observedTime];
+      const [match, notReady, now] = [await this.match(), await harness.readinessProblem(), journal.observedTime];
       if (isBusy()) startedAt = now;
       if (notReady || isBusy()) upSince = now;
       const idle = Math.min(journal.idleFor, now - upSince);
@@ -88,7 +88,12 @@ export class Goal {
       if (isBusy()) continue;
       if (match !== 'stalled' && isCommitted && !notReady && idle >= needed) return match;
       const hasTimedOut = now - startedAt > service.startTimeout + service.recoveryTimeout;
-      if (idle <= this.stallTimeout && journal.idleFor <= service.startTimeout && !harness.crashLoop() && !hasTimedOut)
+      if (
+        idle <= this.stallTimeout &&
+        journal.idleFor <= service.startTimeout &&
+        !harness.detectCrashLoop() &&
+        !hasTimedOut
+      )
         continue;
       if (harness.isReused) throw new NeedsFreshStart();
       return 'stalled';

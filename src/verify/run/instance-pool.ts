@@ -87,7 +87,7 @@ export class InstancePool {
         return value;
       });
     } finally {
-      await (kept ? this.#keep(kept) : harness.close());
+      await (kept ? this.#returnToPool(kept) : harness.close());
     }
   }
 
@@ -100,7 +100,7 @@ export class InstancePool {
     await Promise.all(this.#idle.splice(0).map(({ harness }) => harness.close()));
   }
 
-  async #keep(pooled: PooledInstance): Promise<void> {
+  async #returnToPool(pooled: PooledInstance): Promise<void> {
     if (this.isReuseEnabled && !pooled.harness.resources.signal.aborted) this.#idle.push(pooled);
     else await pooled.harness.close();
   }
@@ -120,7 +120,7 @@ export class InstancePool {
     const result = (await this.#isResettable) ? await run().catch(() => null) : null;
     if (result && use.isPlainPass(result.value)) {
       this.reuses++;
-      await this.#keep(pooled);
+      await this.#returnToPool(pooled);
       return result;
     }
     if (!(await this.#isResettable) || ++this.#failedReuses > maxFailedReuses + this.reuses)
@@ -150,7 +150,7 @@ export class InstancePool {
     const start = new Goal(harness, this.baseline, -1);
     harness.isReused = true;
     if (harness.second) await harness.stopSecondInstance();
-    await harness.waitWhile(async () => (await harness.notReady()) !== null, start.stallTimeout);
+    await harness.waitWhile(async () => (await harness.readinessProblem()) !== null, start.stallTimeout);
     const isPending = journal.kafka.hasOpenTransaction || journal.kafka.lags().some(({ isFetched }) => !isFetched);
     if (isPending || (await servers.database?.restoreRows(rows)) === false) throw new NeedsFreshStart();
     servers.reset(hadCommitted);

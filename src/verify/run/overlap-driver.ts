@@ -87,7 +87,7 @@ export class OverlapDriver extends ScheduleDriver {
     if (goalResult === 'stalled' && (await goal.match()) === 'handled') goalResult = await this.reach(goal, true);
     if (goalResult === 'stalled' && goal.alternativeStates.length < orders.length) {
       const state = await harness.state();
-      const finding = buildFinding(goal, before, state, (await harness.notReady()) !== null);
+      const finding = buildFinding(goal, before, state, (await harness.readinessProblem()) !== null);
       return { finding, state, hasWaited: false, mayBeUndone: false, neededControlRuns: orders };
     }
     const end = goalResult === 'stalled' ? await this.attemptRecovery(goal, before, [...this.#failed]) : goalResult;

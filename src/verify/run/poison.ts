@@ -8,7 +8,7 @@ import type { OverlapFeed, PoisonFault } from '../model/schedule.js';
 import type { State, Table } from '../model/state.js';
 import { referencedTables } from '../model/statement.js';
 import { timing } from '../model/timing.js';
-import { garbage } from './faults/faults.js';
+import { malformedRecord } from './faults/faults.js';
 import type { Goal } from './goal.js';
 import { buildFinding, maxRecoveryTimeouts, type RecoveryWait, type UnconfirmedFinding } from './recovery.js';
 
@@ -95,10 +95,10 @@ function classifyHandling(
   // lags.
   const isWaiting =
     lastHitAt() > harness.journal.activeAt + goal.stallTimeout || harness.journal.kafka.lags().length > 0;
-  if (harness.crashLoop() || goal.lags().length > 0 || (lacksWork && isWaiting)) return { name: 'blocks' };
+  if (harness.detectCrashLoop() || goal.lags().length > 0 || (lacksWork && isWaiting)) return { name: 'blocks' };
   const kept = differences.filter((each) => each.kind === 'extra' || (each.kind === 'changed' && isInInbox(each)));
   if (!lacksWork) {
-    const containsGarbage = ({ item }: Difference) => item.some(([, text]) => text?.includes(garbage.value));
+    const containsGarbage = ({ item }: Difference) => item.some(([, text]) => text?.includes(malformedRecord.value));
     const place = (
       kept.find((each) => !checker.isTouched(each.place)) ??
       kept.find(isInInbox) ??

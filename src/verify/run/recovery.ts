@@ -1,7 +1,7 @@
 import type { Difference } from '../compare/difference.js';
 import type { Finding, StuckDiagnosis } from '../model/result.js';
 import type { State } from '../model/state.js';
-import { repeatedErrors } from '../model/timing.js';
+import { retryLoopErrors } from '../model/timing.js';
 import { hasNoExternalState } from '../service-file/external-state.js';
 import type { InputOrder } from './control-run.js';
 import type { Goal, GoalResult } from './goal.js';
@@ -87,18 +87,19 @@ export async function restartAndWaitForRecovery(
     const goalResult =
       waitingSince !== null && (await goal.match()) === 'stalled' ? 'stalled' : await goal.reach(baseline.quietTime);
     if (goalResult !== 'stalled') return goalResult;
-    const [state, match, notReady] = [await harness.state(), await goal.match(), await harness.notReady()];
-    const isIdle = !notReady && !harness.crashLoop() && journal.idleFor >= goal.stallTimeout;
+    const [state, match, notReady] = [await harness.state(), await goal.match(), await harness.readinessProblem()];
+    const isIdle = !notReady && !harness.detectCrashLoop() && journal.idleFor >= goal.stallTimeout;
     const hasTimedOut =
-      harness.now >= end() && (!notReady || harness.crashLoop() !== null || journal.idleFor > service.startTimeout);
+      harness.now >= end() &&
+      (!notReady || harness.detectCrashLoop() !== null || journal.idleFor > service.startTimeout);
     // A consumer may skip a duplicate without a commit. The next record's commit covers it.
-    if (match !== 'stalled' && isIdle && journal.sqlErrors < (hasTimedOut ? repeatedErrors : 1)) return match;
+    if (match !== 'stalled' && isIdle && journal.sqlErrors < (hasTimedOut ? retryLoopErrors : 1)) return match;
     const finding = buildFinding(goal, before, state, notReady !== null);
     const canSkipWait = () =>
       waiting.silentSignatures.has(findingSignature(finding)) || hasNoPendingWork(goal, before, state);
     if (isIdle && goal.lags().length === 0 && canSkipWait()) return { finding, state, hasWaited: false, mayBeUndone };
     if (hasTimedOut) {
-      const isSilent = journal.statementsAbout(state.tables).every(({ last }) => last < (waitingSince ?? 0));
+      const isSilent = journal.statementTimesFor(state.tables).every(({ last }) => last < (waitingSince ?? 0));
       if (isSilent) waiting.silentSignatures.add(findingSignature(finding));
       return { finding, state, hasWaited: true, mayBeUndone };
     }
@@ -114,7 +115,7 @@ export async function restartAndWaitForRecovery(
  * Redis.
  */
 function hasNoPendingWork({ harness, baseline, after }: Goal, before: State, state: State): boolean {
-  const equals = (baselineSummary: State) => baseline.checker.hasSameRows(baselineSummary, state);
+  const equals = (baselineState: State) => baseline.checker.hasSameRows(baselineState, state);
   const isInTables = hasNoExternalState(harness.service) && harness.journal.slots.lags().length === 0;
   return isInTables && (equals(after.state) || equals(before));
 }
@@ -125,7 +126,7 @@ export function buildFinding(goal: Goal, before: State, found: State, isDown: bo
     .map((end) => [end, baseline.checker.compare(end, found)] as const)
     .reduce((closest, each) => (each[1].length < closest[1].length ? each : closest));
   const stateDiagnosis = differences.length > 0 ? baseline.checker.diagnose({ before, expected, found }) : null;
-  const [exit, [lag]] = [harness.crashLoop(), goal.lags()];
+  const [exit, [lag]] = [harness.detectCrashLoop(), goal.lags()];
   let stuck: StuckDiagnosis | null = null;
   if (exit) stuck = { name: 'stuck', how: 'crash-loop', process: exit.process };
   else if (isDown) stuck = { name: 'stuck', how: 'no-start' };

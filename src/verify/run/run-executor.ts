@@ -1,7 +1,7 @@
 // Runs a schedule once, and checks any difference against the control runs.
 
 import type { Baseline } from '../baseline/baseline.js';
-import { overlaps, type Schedule } from '../model/schedule.js';
+import { isOverlapFeed, type Schedule } from '../model/schedule.js';
 import { ControlRuns } from './controls.js';
 import type { InstancePool } from './instance-pool.js';
 import { orderWithout } from './overlap-driver.js';
@@ -53,7 +53,7 @@ export class RunExecutor {
   async run(schedule: Schedule, options: ExecutionOptions): Promise<TimedRun> {
     const { feed, faults } = schedule;
     const { checker } = this.baseline;
-    const control = overlaps(feed) && faults[0]?.kind === 'refusal' ? orderWithout(feed, faults[0].input) : null;
+    const control = isOverlapFeed(feed) && faults[0]?.kind === 'refusal' ? orderWithout(feed, faults[0].input) : null;
     // A run that already waited for a control run skips the queue.
     const next: ExecutionOptions = { ...options, priority: options.priority === 'usual' ? 'first' : options.priority };
     if (control) await this.#controls.run(control, options.priority);

@@ -38,7 +38,7 @@ export class RunQueue {
   #isAlone = false;
   #isBusy = false;
   /** How many schedules may currently be active beyond the `working` limit. */
-  #extra = 0;
+  #extraSlots = 0;
 
   constructor(readonly limits: ConcurrencyLimits) {}
 
@@ -56,9 +56,9 @@ export class RunQueue {
   }
 
   /** Adjusts concurrency: adds an extra slot while the CPU has spare capacity, and removes one otherwise. */
-  setSpare(hasSpare: boolean): void {
-    const isFull = this.#counts.working >= this.limits.working + this.#extra;
-    this.#extra = hasSpare ? this.#extra + Number(isFull) : Math.max(0, this.#extra - 1);
+  setSpareCapacity(hasSpare: boolean): void {
+    const isFull = this.#counts.working >= this.limits.working + this.#extraSlots;
+    this.#extraSlots = hasSpare ? this.#extraSlots + Number(isFull) : Math.max(0, this.#extraSlots - 1);
     this.#admit();
   }
 
@@ -111,7 +111,7 @@ export class RunQueue {
 
   #admit(): void {
     const [counts, names] = [this.#counts, ['live', 'working', 'starting'] as const];
-    const limits = { ...this.limits, working: this.limits.working + this.#extra };
+    const limits = { ...this.limits, working: this.limits.working + this.#extraSlots };
     for (let next = this.#next(); next && !this.#isAlone; next = this.#next()) {
       if (names.some((name) => counts[name] >= limits[name])) return;
       if ((next.priority === 'alone' || this.#isBusy) && counts.working > 0) return;

@@ -2,7 +2,7 @@ import type { Question } from '../compare/difference.js';
 import type { Harness } from '../harness/harness.js';
 import type { SharedResources } from '../harness/servers.js';
 import type { Finding, PoisonHandling, TimelineEvent } from '../model/result.js';
-import { isPoison, overlaps, type Schedule } from '../model/schedule.js';
+import { isOverlapFeed, isPoison, type Schedule } from '../model/schedule.js';
 import type { State } from '../model/state.js';
 import { Goal } from './goal.js';
 import type { InstancePool } from './instance-pool.js';
@@ -45,7 +45,7 @@ export async function runSchedule(
 ): Promise<ScheduleRun> {
   const { baseline, copies: pool, permit, fresh } = context;
   const play = async (harness: Harness, start: State) => {
-    const driver = overlaps(schedule.feed)
+    const driver = isOverlapFeed(schedule.feed)
       ? new OverlapDriver(harness, schedule, context, schedule.feed)
       : new SerialDriver(harness, schedule, context, feedsAhead);
     driver.onUnconfirmed = (candidate) => context.onUnconfirmed(toScheduleRun(driver, start, candidate));

@@ -115,7 +115,7 @@ export abstract class ScheduleDriver {
     if (typeof end !== 'object') this.fixedByRestart ??= finding;
     else if (
       end.finding.diagnosis.name === 'stuck' &&
-      (await harness.notReady()) &&
+      (await harness.readinessProblem()) &&
       (await harness.hasExposedTriggers())
     )
       throw new CannotVerify({ kind: 'sees-triggers' });
@@ -169,10 +169,10 @@ export abstract class ScheduleDriver {
   protected async awaitService(): Promise<void> {
     const { harness } = this;
     const isOutage = this.schedule.faults[0]?.kind === 'outage';
-    const isRestarting = async () => (!isOutage && this.faults?.isBusy) || (await harness.notReady()) !== null;
+    const isRestarting = async () => (!isOutage && this.faults?.isBusy) || (await harness.readinessProblem()) !== null;
     await harness.pause(100);
     await harness.waitWhile(
-      async () => (await isRestarting()) && !harness.crashLoop(),
+      async () => (await isRestarting()) && !harness.detectCrashLoop(),
       timing.hold + harness.service.startTimeout,
     );
   }

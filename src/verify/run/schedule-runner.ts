@@ -19,7 +19,7 @@ function toScheduleResult(schedule: Schedule, run: TimedRun, outcome: Outcome): 
  * The schedule kinds whose fault must fire: they send the input as the baseline does, and target a side effect seen in
  * both baseline runs.
  */
-const mustFire: readonly Schedule['kind'][] = [
+const mustFireKinds: readonly Schedule['kind'][] = [
   'kill',
   'lost-request',
   'lost-reply',
@@ -164,7 +164,7 @@ export class ScheduleRunner {
   /** Returns the outcome of a run whose final state is correct. */
   #passingOutcome({ kind, faults }: Schedule, { hasFired, faults: fired, fate }: ScheduleRun): Outcome {
     if (!hasFired || fired < faults.length)
-      return { kind: mustFire.includes(kind) || kind === 'twice' ? 'not-fired' : 'no-occasion' };
+      return { kind: mustFireKinds.includes(kind) || kind === 'twice' ? 'not-fired' : 'no-occasion' };
     if (!fate) return { kind: 'same' };
     return {
       kind: 'poison',
@@ -178,8 +178,8 @@ export class ScheduleRunner {
    */
   #mismatchBeforeFault({ end, hasFired }: ScheduleRun): CannotVerify | null {
     if (end === 'same' || hasFired) return null;
-    const { checker, runs: executor } = this.executor.baseline;
-    const [before, after] = executor[0].checkpoints.slice(end.finding.input);
+    const { checker, runs: baselineRuns } = this.executor.baseline;
+    const [before, after] = baselineRuns[0].checkpoints.slice(end.finding.input);
     return baselineMismatchError(
       checker,
       { before: before?.state, expected: after?.state ?? end.state, found: end.state },

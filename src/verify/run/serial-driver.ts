@@ -72,7 +72,7 @@ export class SerialDriver extends ScheduleDriver {
   #awaitListener(): Promise<void> {
     const { harness } = this;
     return harness.waitWhile(
-      async () => !this.faults?.isBusy && (await harness.notReady()) !== null,
+      async () => !this.faults?.isBusy && (await harness.readinessProblem()) !== null,
       harness.service.startTimeout,
     );
   }

@@ -43,7 +43,7 @@ export async function reachWithRecoveryTimeout(
   for (; ; await harness.pause()) {
     const goalResult = await reach();
     if (goalResult !== 'stalled' || hasFired()) return goalResult;
-    if (harness.journal.idleFor >= maxIdleTime || harness.now >= end || harness.crashLoop()) return goal.match();
+    if (harness.journal.idleFor >= maxIdleTime || harness.now >= end || harness.detectCrashLoop()) return goal.match();
   }
 }
 

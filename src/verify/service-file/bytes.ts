@@ -2,7 +2,7 @@
 
 import { bytesToText, textToBytes } from '../../servers/kafka/protocol/record-text.js';
 import type { Template } from './service.js';
-import { asTemplate } from './template.js';
+import { escapeTemplate } from './template.js';
 
 export interface Content {
   readonly text: Template;
@@ -12,7 +12,10 @@ export interface Content {
 
 export function bytesToContent(bytes: Uint8Array): Content {
   const text = bytesToText(bytes);
-  return { text: asTemplate(text), isBinary: text.startsWith('\\x') && Buffer.compare(textToBytes(text), bytes) !== 0 };
+  return {
+    text: escapeTemplate(text),
+    isBinary: text.startsWith('\\x') && Buffer.compare(textToBytes(text), bytes) !== 0,
+  };
 }
 
 export function contentToBytes(text: string, isBinary = false): Uint8Array {

@@ -1,8 +1,8 @@
 // The grammar for input records and requests.
 
 import { limits } from '../../common/base/limits.js';
-import { entries, located, mapping, oneOrMore, scalarOr } from '../../common/yaml/collections.js';
-import { integer, matching, type Read, text, trueOrFalse } from '../../common/yaml/rules.js';
+import { entries, mapping, oneOrMore, scalarOr, withSpan } from '../../common/yaml/collections.js';
+import { integer, type Read, text, textMatching, trueOrFalse } from '../../common/yaml/rules.js';
 import { topicNamePattern } from '../../servers/kafka/protocol/topic-name.js';
 import { key, requiredKey } from './grammar-keys.js';
 import { expected } from './texts.js';
@@ -10,7 +10,7 @@ import { anyText, dataRules } from './values.js';
 
 const { data, dataOrNull, json, payload } = dataRules('saved');
 
-export const topicName = matching(topicNamePattern, 'topic-name');
+export const topicName = textMatching(topicNamePattern, 'topic-name');
 
 const bytes = mapping({
   base64: key('The bytes in Base64.', anyText),
@@ -20,13 +20,13 @@ const bytes = mapping({
 const dataOrBytes = scalarOr(dataOrNull, bytes);
 
 const savedParts = {
-  body: matching(/^(?:body|json(?:\.[^.\s[\]]+)*|header\.[\w-]+)$/, expected.partOfResponse),
-  output: matching(/^(?:output|json(?:\.[^.\s[\]]+)*)$/, expected.partOfOutput),
+  body: textMatching(/^(?:body|json(?:\.[^.\s[\]]+)*|header\.[\w-]+)$/, expected.partOfResponse),
+  output: textMatching(/^(?:output|json(?:\.[^.\s[\]]+)*)$/, expected.partOfOutput),
 };
 
 /** The rule for `save`. `whole` is the keyword that selects the entire reply. */
 export const save = (whole: keyof typeof savedParts) =>
-  located(entries(matching(/^[A-Za-z_][\w-]{0,99}$/, expected.savedName), savedParts[whole], expected.saved));
+  withSpan(entries(textMatching(/^[A-Za-z_][\w-]{0,99}$/, expected.savedName), savedParts[whole], expected.saved));
 
 export const send = mapping({
   topic: requiredKey('The topic to produce the record to.', topicName),
@@ -58,10 +58,10 @@ export const http = mapping({
   patch: method('PATCH'),
   delete: method('DELETE'),
   json: key('The request body, as JSON.', json),
-  form: key('The request body, as form fields.', located(entries(data, data))),
+  form: key('The request body, as form fields.', withSpan(entries(data, data))),
   body: key('The request body, as text.', data),
   bytes: key('The request body, as bytes.', bytes),
-  headers: key('The request headers.', entries(matching(/^[\w!#$%&'*+.^`|~-]+$/, expected.headerName), data)),
+  headers: key('The request headers.', entries(textMatching(/^[\w!#$%&'*+.^`|~-]+$/, expected.headerName), data)),
   save: key('Response values to save for later inputs: body, json.PATH or header.NAME.', save('body')),
   idempotent: key('Set to "true" if the request is safe to repeat. verify then also sends it twice.', trueOrFalse),
 });

@@ -1,5 +1,5 @@
 import { entries, mapping } from '../../common/yaml/collections.js';
-import { integer, matching, orNothing, type Read, text } from '../../common/yaml/rules.js';
+import { integer, orNothing, type Read, text, textMatching } from '../../common/yaml/rules.js';
 import { fixedPort, key } from './grammar-keys.js';
 import { expected } from './texts.js';
 import { dataRules } from './values.js';
@@ -13,7 +13,7 @@ const responseKeys = {
   file: key('The path to a file that is sent unchanged as the response body.', text),
   'content-type': key(
     'The response content type, if it is not JSON or plain text.',
-    matching(/^[ -~]+$/, expected.headerValue),
+    textMatching(/^[ -~]+$/, expected.headerValue),
   ),
 };
 
@@ -23,7 +23,7 @@ export const stub = mapping({
   ...responseKeys,
   routes: key(
     'Responses by method and path, such as "GET /users/*". The first matching route is used. Other requests get the stub\'s default response, or 404 if it has none.',
-    entries(matching(/^(?:[A-Z]+ )?\/[^\s?#{}]{0,500}$/, expected.route), orNothing(route), expected.routes),
+    entries(textMatching(/^(?:[A-Z]+ )?\/[^\s?#{}]{0,500}$/, expected.route), orNothing(route), expected.routes),
   ),
   port: fixedPort,
 });

@@ -3,30 +3,30 @@ import { oneOfWithAliases } from '../../common/yaml/aliases.js';
 import {
   entries,
   list,
-  located,
   mapping,
   oneOrMore,
   scalarOr,
   shorthand,
   withAlias,
+  withSpan,
 } from '../../common/yaml/collections.js';
-import { integer, matching, oneOf, orNothing, type Read, text, trueOrFalse } from '../../common/yaml/rules.js';
+import { integer, oneOf, orNothing, type Read, text, textMatching, trueOrFalse } from '../../common/yaml/rules.js';
 import { databaseProblems } from './database-texts.js';
 import { http, save, send, topicName } from './grammar-input.js';
 import { fixedPort, key, requiredKey } from './grammar-keys.js';
 import { stub } from './grammar-stub.js';
 import { knownOutcomes, outcomeAliases, triggers } from './service.js';
 import { expected } from './texts.js';
-import { anyText, wait } from './values.js';
+import { anyText, timeoutRule } from './values.js';
 
 // The grammar checks only the structure of a service file. `link.ts` then resolves names and reads the referenced
 // files.
 
 /** Names cannot contain dots, because templates use them as separators, as in `processes.api.port`. */
-const name = matching(/^[\p{L}\p{N}][\p{L}\p{N}_-]{0,99}$/u, 'actor-name');
+const name = textMatching(/^[\p{L}\p{N}][\p{L}\p{N}_-]{0,99}$/u, 'actor-name');
 
 /** Names must be valid shell identifiers, because the shell drops other variables. */
-const variables = entries(matching(/^[A-Za-z_]\w*$/, expected.variable), anyText, expected.variables);
+const variables = entries(textMatching(/^[A-Za-z_]\w*$/, expected.variable), anyText, expected.variables);
 
 const command = {
   run: requiredKey(
@@ -46,14 +46,14 @@ const setup = key(
   oneOrMore(scalarOr(text, mapping(command))),
 );
 
-const databaseName = matching(/^\w[\w-]{0,62}$/, databaseProblems.name);
+const databaseName = textMatching(/^\w[\w-]{0,62}$/, databaseProblems.name);
 
 const helper = key(
   'Set to "true" for a dependency that is not under test, such as Redis or a mock. It starts before the service, once per schedule, and no faults are injected into it.',
   trueOrFalse,
 );
 
-const filePath = matching(/^(?!(?:.*\/)?\.{0,2}$)(?!\/)(?!(?:.*\/)?\.\.\/).{1,200}$/, expected.filePath);
+const filePath = textMatching(/^(?!(?:.*\/)?\.{0,2}$)(?!\/)(?!(?:.*\/)?\.\.\/).{1,200}$/, expected.filePath);
 const file = scalarOr(
   anyText,
   mapping({ from: requiredKey('The path to a file with the content, which may include templates.', text) }),
@@ -107,11 +107,11 @@ const knownBug = mapping({
   ),
 });
 
-export const serviceFile = mapping({
+export const serviceFileGrammar = mapping({
   setup,
   databases: key(
     'Several databases by name, each with its own "setup". Use it instead of the top-level "setup".',
-    located(entries(databaseName, orNothing(mapping({ setup })), databaseProblems.count)),
+    withSpan(entries(databaseName, orNothing(mapping({ setup })), databaseProblems.count)),
   ),
   topics: key(
     'Topics by name. Any other topic that the service needs is created with one partition.',
@@ -124,15 +124,15 @@ export const serviceFile = mapping({
   ),
   processes: requiredKey(
     "The service's processes by name, in startup order.",
-    located(entries(name, shorthand('run', mapping({ ...command, port: fixedPort, helper })), expected.processes)),
+    withSpan(entries(name, shorthand('run', mapping({ ...command, port: fixedPort, helper })), expected.processes)),
   ),
   stubs: key(
     "Stubs for the service's HTTP dependencies, by name. A stub responds to every call and records it.",
-    located(entries(name, orNothing(stub))),
+    withSpan(entries(name, orNothing(stub))),
   ),
   postgres: key('How the service uses PostgreSQL. Write "none" if it has no database.', postgres),
   kafka: key('How the service connects to Kafka.', mapping({ port: fixedPort })),
-  input: requiredKey('The records, requests and commands to send to the service, in order.', located(list(input))),
+  input: requiredKey('The records, requests and commands to send to the service, in order.', withSpan(list(input))),
   ignore: key('Tables, columns, topics and fields that are not compared, such as outbox.note.', oneOrMore(text)),
   compare: key(
     'Tables, columns, topics and fields that are always compared, even if they look like metadata, such as contracts.version.',
@@ -166,17 +166,17 @@ export const serviceFile = mapping({
     'patience',
     key(
       'How long to wait for the service to recover before a difference is reported. The default is 70s. It must exceed your leases and retry backoffs.',
-      wait,
+      timeoutRule,
     ),
   ),
-  'start-timeout': key('How long the service may take to start. The default is 60s.', wait),
+  'start-timeout': key('How long the service may take to start. The default is 60s.', timeoutRule),
   parallel: key(
     'Set to "false" to run schedules one at a time. Use it if service instances would share a resource, such as a file.',
     trueOrFalse,
   ),
 });
 
-export type ParsedService = Read<typeof serviceFile>;
+export type ParsedService = Read<typeof serviceFileGrammar>;
 export type ParsedInput = Read<typeof input>;
 export type ParsedCommand = Read<ReturnType<typeof mapping<typeof command>>>;
 export type ParsedVariables = Read<typeof variables>;

@@ -6,7 +6,7 @@ import { serviceLimits } from './limits.js';
 type ParsedSetup = NonNullable<ParsedService['setup']>;
 
 /** The value of `database` for a command that has none. */
-const none = 'none';
+const noDatabase = 'none';
 
 /** Validates the `databases` key, and assigns a database to each command. */
 export class DatabaseLinker {
@@ -33,7 +33,7 @@ export class DatabaseLinker {
     if (setup[0]) reader.wrongValue(setup[0].span, databaseProblems.ownSetup(first));
     if (postgres && 'value' in postgres) reader.wrongValue(postgres.span, databaseProblems.noPostgres);
     return databases.value.flatMap(({ name, value }) => {
-      if (name.value === none) reader.wrongValue(name.span, databaseProblems.reserved, none);
+      if (name.value === noDatabase) reader.wrongValue(name.span, databaseProblems.reserved, noDatabase);
       return (value?.setup ?? []).map((step) => ({ step, database: name.value }));
     });
   }
@@ -46,7 +46,7 @@ export class DatabaseLinker {
     const [only, second] = this.names;
     if (!database) return fallback ?? (second === undefined ? only : null);
     if (this.names.includes(database.value)) return database.value;
-    if (only !== undefined && database.value === none) return null;
+    if (only !== undefined && database.value === noDatabase) return null;
     if (only !== undefined) this.#reader.unknownName('database', database, this.names);
     else if (!this.#parsed.databases && !this.#reader.isBroken(database.value))
       this.#reader.wrongValue(database.span, databaseProblems.undeclared(database.value));

@@ -5,11 +5,11 @@ import type { ParsedCommand, ParsedInput } from './grammar.js';
 import { METHODS, type ParsedBytes, type ParsedHttp, type ParsedSave, type ParsedSend } from './grammar-input.js';
 import { serviceDefaults, serviceLimits } from './limits.js';
 import { contentTypes, hasOneOf, linkBytes, reportTemplate } from './link-parts.js';
-import { isArray, parseRecordLines, type RecordLine } from './record-lines.js';
+import { isJsonArray, parseRecordLines, type RecordLine } from './record-lines.js';
 import { fillSavedValues } from './saved.js';
 import type { Command, HttpInput, Input, RunInput, SendInput, Service, Template } from './service.js';
 import type { ServiceFiles } from './service-files.js';
-import { asTemplate, templateNames } from './template.js';
+import { escapeTemplate, templateNames } from './template.js';
 import { expected, templateProblems } from './texts.js';
 
 export interface InputScope extends Pick<Service, 'topics' | 'processes' | 'helpers' | 'env'> {
@@ -124,13 +124,13 @@ function readRecordFile(path: Located<string>, files: ServiceFiles, reader: Read
   const text = files.text(path);
   const lines = text === undefined ? [] : parseRecordLines(text, serviceLimits.inputs);
   if (!Array.isArray(lines)) return files.reject(path, lines) ?? [];
-  if (text !== undefined && isArray(text)) reader.report('array-as-record', path.span, { file: path.value });
-  const escaped = (each: string | null) => each && asTemplate(each);
+  if (text !== undefined && isJsonArray(text)) reader.report('array-as-record', path.span, { file: path.value });
+  const escaped = (each: string | null) => each && escapeTemplate(each);
   return lines.map(({ key, value, headers, ...rest }) => ({
     ...rest,
     value: escaped(value),
     ...(key !== undefined && { key: escaped(key) }),
-    ...(headers && { headers: headers.map(([name, each]) => [asTemplate(name), escaped(each)] as const) }),
+    ...(headers && { headers: headers.map(([name, each]) => [escapeTemplate(name), escaped(each)] as const) }),
   }));
 }
 

@@ -7,7 +7,7 @@ import { linkRoutes } from './link-stub.js';
 import type { Command, Service, ServiceProcess, SetupStep, Template } from './service.js';
 import { type LoaderHost, ServiceFiles } from './service-files.js';
 import { templateNames } from './template.js';
-import { findTemplateProblems, type TemplatePlace, type TemplateScope } from './template-check.js';
+import { findTemplateProblems, type TemplateContext, type TemplateScope } from './template-check.js';
 import { expected } from './texts.js';
 
 /**
@@ -67,7 +67,7 @@ export class ServiceLinker {
       folder: this.#folder,
       ...(read.databases && { databases: this.#databases.names }),
       topics,
-      ...this.#parts(topics),
+      ...this.#linkSections(topics),
       ignore: (read.ignore ?? []).map(({ value }) => value),
       compare: (read.compare ?? []).map(({ value }) => value),
       ordered: (read.topics ?? []).flatMap(({ name, value }) => (value.ordered?.value ? name.value : [])),
@@ -81,10 +81,10 @@ export class ServiceLinker {
       })),
       isolate: read.isolate?.value ?? false,
       postgres: {
-        port: this.#port(postgres?.port),
+        port: this.#linkPort(postgres?.port),
         connects: hasPostgres ? (postgres?.connects?.value ?? 'at-start') : 'never',
       },
-      kafka: { port: this.#port(read.kafka?.port) },
+      kafka: { port: this.#linkPort(read.kafka?.port) },
       recoveryTimeout: read['recovery-timeout'] ?? serviceDefaults.recoveryTimeout,
       startTimeout: read['start-timeout'] ?? serviceDefaults.startTimeout,
       // This must be evaluated after all files have been read.
@@ -94,30 +94,30 @@ export class ServiceLinker {
   }
 
   /** Links the sections that can refer to each other's addresses. */
-  #parts(topics: Service['topics']) {
+  #linkSections(topics: Service['topics']) {
     const [read, scope] = [this.#parsed, { files: this.#files, reader: this.#reader }];
-    const [setup, env, files] = [this.#setup(), this.#variables(read.env), this.#configFiles()];
+    const [setup, env, files] = [this.#linkSetup(), this.#linkEnv(read.env), this.#configFiles()];
     const all = read.processes.value.map(
       ({ name, value }): ServiceProcess => ({
         name: name.value,
-        ...this.#command(
+        ...this.#linkCommand(
           value,
           value.helper?.value
             ? this.#databases.resolveForCommand(value.database)
             : this.#databases.resolveForProcess(name, value),
         ),
-        port: this.#port(value.port),
+        port: this.#linkPort(value.port),
       }),
     );
     const stubs = (read.stubs?.value ?? []).map(({ name, value }) => ({
       name: name.value,
-      port: this.#port(value?.port),
+      port: this.#linkPort(value?.port),
       routes: linkRoutes(value, { ...scope, templates: this.#scope }),
     }));
     const processes = all.filter(({ name }) => !this.#scope.helpers.includes(name));
     const others = all.filter((each) => !processes.includes(each)).map((each) => ({ ...each, listens: false }));
     const command = (each: ParsedCommand) =>
-      this.#command(each, this.#databases.resolveForCommand(each.database), 'input');
+      this.#linkCommand(each, this.#databases.resolveForCommand(each.database), 'input');
     const input = linkInput(read.input, { ...scope, topics, processes, helpers: others, env, command });
     const listens = ({ name, port, run, env: own }: ServiceProcess) =>
       port !== null ||
@@ -128,18 +128,22 @@ export class ServiceLinker {
     return { setup, env, files, processes, helpers, stubs, input };
   }
 
-  #setup(): SetupStep[] {
+  #linkSetup(): SetupStep[] {
     const listed = this.#setupSteps.flatMap(({ step }) => ('run' in step ? [] : step.value));
     return this.#setupSteps.flatMap(({ step, database }): SetupStep | [] => {
       if ('run' in step)
-        return { kind: 'run', ...this.#command(step, this.#databases.resolveForCommand(step.database, database)) };
+        return { kind: 'run', ...this.#linkCommand(step, this.#databases.resolveForCommand(step.database, database)) };
       if (!this.#scope.hasPostgres) return this.#reader.wrongValue(step.span, expected.database) ?? [];
       const sql = this.#files.sql(step, listed);
       return sql ? { ...sql, ...(database !== undefined && { database }) } : [];
     });
   }
 
-  #command({ run, cwd, env }: ParsedCommand, database: Command['database'], place: TemplatePlace = 'command'): Command {
+  #linkCommand(
+    { run, cwd, env }: ParsedCommand,
+    database: Command['database'],
+    place: TemplateContext = 'command',
+  ): Command {
     if (run.value.trim() === '') this.#reader.wrongValue(run.span, expected.command);
     // A setup command may create the folder.
     const mustExist =
@@ -149,24 +153,28 @@ export class ServiceLinker {
     if (mustExist) this.#files.requireFolder(cwd);
     const lacksDatabase = database === null;
     return {
-      run: this.#template(run, place, lacksDatabase),
-      cwd: cwd ? this.#template(cwd, place, lacksDatabase) : '.',
-      env: this.#variables(env, lacksDatabase, place),
+      run: this.#linkTemplate(run, place, lacksDatabase),
+      cwd: cwd ? this.#linkTemplate(cwd, place, lacksDatabase) : '.',
+      env: this.#linkEnv(env, lacksDatabase, place),
       ...(database !== undefined && { database }),
     };
   }
 
-  #variables(
+  #linkEnv(
     variables: ParsedVariables = [],
     lacksDatabase = false,
-    place: TemplatePlace = 'command',
+    place: TemplateContext = 'command',
   ): Record<string, Template> {
     return Object.fromEntries(
-      variables.map(({ name, value }) => [name.value, this.#template(value, place, lacksDatabase)]),
+      variables.map(({ name, value }) => [name.value, this.#linkTemplate(value, place, lacksDatabase)]),
     );
   }
 
-  #template(text: Located<string>, place: TemplatePlace, lacksDatabase = this.#scope.databases.length > 1): Template {
+  #linkTemplate(
+    text: Located<string>,
+    place: TemplateContext,
+    lacksDatabase = this.#scope.databases.length > 1,
+  ): Template {
     for (const name of templateNames(text.value)) this.#templateNames.add(name);
     for (const { span, found, why } of findTemplateProblems(text.value, { ...this.#scope, lacksDatabase }, place)) {
       if (this.#reader.isAtLimit('wrong-template')) break;
@@ -179,7 +187,7 @@ export class ServiceLinker {
     const all = (this.#parsed.files ?? []).map(({ name, value }) => ({
       span: name.span,
       parts: name.value.split('/').filter((part) => part !== '' && part !== '.'),
-      text: 'from' in value ? this.#templateFile(value.from) : this.#template(value, 'file'),
+      text: 'from' in value ? this.#templateFile(value.from) : this.#linkTemplate(value, 'file'),
     }));
     const byPath = new Map(all.toReversed().map((file) => [file.parts.join('/'), file]));
     return all.map((file) => {
@@ -194,10 +202,10 @@ export class ServiceLinker {
   #templateFile(path: Located<string>): Template {
     const text = this.#files.text(path) ?? '';
     const file = this.#reader.append(path, text);
-    return this.#template({ value: text, span: { start: file.offset, end: file.offset + text.length } }, 'file');
+    return this.#linkTemplate({ value: text, span: { start: file.offset, end: file.offset + text.length } }, 'file');
   }
 
-  #port(port: Located<number> | undefined): number | null {
+  #linkPort(port: Located<number> | undefined): number | null {
     if (!port) return null;
     if (this.#ports.has(port.value)) this.#reader.wrongValue(port.span, expected.otherPort);
     this.#ports.add(port.value);

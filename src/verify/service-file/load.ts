@@ -2,7 +2,7 @@ import { type Diagnostic, isWarning } from '../../common/model/diagnostic.js';
 import { locateInFile, openDocument, reportOddCharacters, sortAndDeduplicate } from '../../common/yaml/document.js';
 import { normalizeSource } from '../../common/yaml/normalize-source.js';
 import type { Reader } from '../../common/yaml/reader.js';
-import { serviceFile } from './grammar.js';
+import { serviceFileGrammar } from './grammar.js';
 import { ServiceLinker } from './link.js';
 import type { Service } from './service.js';
 import type { LoaderHost } from './service-files.js';
@@ -22,7 +22,7 @@ export function loadService(file: string, source: string, host: LoaderHost): Loa
   if (opened.kind === 'diagnostics')
     return { ...opened, diagnostics: opened.diagnostics.map((each) => improveDiagnostic(each, text)) };
   const { root, reader, lost } = opened;
-  const read = serviceFile.read(root, reader);
+  const read = serviceFileGrammar.read(root, reader);
   const service = read && new ServiceLinker(read, reader, host).link(file);
   reader.diagnostics.push(...lost);
   if (reader.errorCount > 0) reportOddCharacters(text, reader);

@@ -1,4 +1,4 @@
-import { isJsonObject, parseExactly } from '../../common/model/json.js';
+import { isJsonObject, parseLossless } from '../../common/model/json.js';
 import type { Headers } from '../../common/model/record.js';
 import type { LocalText } from '../../common/model/text.js';
 import { otherFileProblems } from './texts.js';
@@ -18,8 +18,8 @@ export function parseRecordLines(text: string, maxRecords: number): RecordLine[]
   const records: RecordLine[] = [];
   for (const [index, line] of text.split('\n').entries()) {
     if (line.trim() === '') continue;
-    const parsed = parseExactly(line);
-    if (parsed === undefined) return isArray(text) ? otherFileProblems.array : otherFileProblems.notJson(index + 1);
+    const parsed = parseLossless(line);
+    if (parsed === undefined) return isJsonArray(text) ? otherFileProblems.array : otherFileProblems.notJson(index + 1);
     const record = isJsonObject(parsed) && isEnvelope(Object.keys(parsed)) ? fromEnvelope(line) : { value: line };
     if (!record) return otherFileProblems.envelope(index + 1);
     if (records.push(record) > maxRecords) break;
@@ -31,8 +31,8 @@ export function parseRecordLines(text: string, maxRecords: number): RecordLine[]
  * Whether the whole text is one JSON array. A single-line array is a valid record, because a service may accept
  * batches.
  */
-export function isArray(text: string): boolean {
-  return text.trimStart().startsWith('[') && Array.isArray(parseExactly(text));
+export function isJsonArray(text: string): boolean {
+  return text.trimStart().startsWith('[') && Array.isArray(parseLossless(text));
 }
 
 /** `$value` alongside unrelated keys does not indicate an envelope, because Json.NET writes it next to `$type`. */

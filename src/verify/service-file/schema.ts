@@ -1,13 +1,13 @@
 import { type JsonSchema, sqlValue, text } from '../../common/yaml/rules.js';
 import { schemaDocument } from '../../common/yaml/schema-document.js';
-import { serviceFile } from './grammar.js';
+import { serviceFileGrammar } from './grammar.js';
 
 /**
  * Returns the JSON Schema (draft-07) of a service file, for editors. It validates the structure, but not names,
  * templates or files.
  */
 export function serviceSchema(): JsonSchema {
-  return schemaDocument('An inbox-sim service file', serviceFile.schema, {
+  return schemaDocument('An inbox-sim service file', serviceFileGrammar.schema, {
     text: text.schema,
     value: sqlValue.schema,
   });

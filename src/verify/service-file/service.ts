@@ -133,7 +133,7 @@ export interface Route {
 
 export type Input = SendInput | HttpInput | RunInput;
 
-interface Message {
+interface InputBase {
   /** The saved values that this input uses. If there are any, its strings are still templates. */
   readonly uses?: readonly string[];
   /** How saved values are escaped in the value or body. By default they are inserted verbatim. */
@@ -149,7 +149,7 @@ export interface SavedPart {
   readonly from: string;
 }
 
-export interface SendInput extends Message {
+export interface SendInput extends InputBase {
   readonly kind: 'send';
   readonly topic: string;
   /** If null, the key determines the partition, as in the Java client. A record without a key goes to partition 0. */
@@ -159,7 +159,7 @@ export interface SendInput extends Message {
   readonly headers: Headers;
 }
 
-export interface HttpInput extends Message {
+export interface HttpInput extends InputBase {
   readonly kind: 'http';
   /** The name of the process that receives the request. */
   readonly to: string;

@@ -1,6 +1,6 @@
 import type { Span } from '../../common/model/diagnostic.js';
 import type { LocalText } from '../../common/model/text.js';
-import { nearest } from '../../common/yaml/nearest.js';
+import { findSimilarNames } from '../../common/yaml/nearest.js';
 import { parseTemplate } from '../../common/yaml/template.js';
 import { databaseTemplateProblems } from './database-texts.js';
 import { DATABASE_PARTS, KAFKA_PARTS, POSTGRES_PARTS, PROCESS_PARTS, STUB_PARTS } from './template.js';
@@ -22,7 +22,7 @@ export interface TemplateScope {
 }
 
 /** Where a template appears. Config files and input commands do not belong to any process. */
-export type TemplatePlace = 'command' | 'file' | 'input';
+export type TemplateContext = 'command' | 'file' | 'input';
 
 export interface TemplateProblem {
   /** The position within the checked text. */
@@ -31,7 +31,7 @@ export interface TemplateProblem {
   readonly why: LocalText;
 }
 
-const shownChars = 60;
+const maxShownChars = 60;
 const roots =
   '${postgres.url}, ${kafka.brokers}, ${port}, ${processes.NAME.url}, ${stubs.NAME.url}, ${files}, ${folder}, ${env.NAME}';
 
@@ -39,13 +39,13 @@ const roots =
 export function* findTemplateProblems(
   text: string,
   scope: TemplateScope,
-  place: TemplatePlace,
+  place: TemplateContext,
 ): Generator<TemplateProblem> {
   const known = availableNames(scope);
   for (const { 0: written, index } of text.matchAll(/(?<!\$)\$\{(?:(?!\$\{)[^}\n])*\}?/g)) {
     const isName = parseTemplate(written).kind === 'template';
     const why = isName ? checkTemplateName(written.slice(2, -1), known, scope, place) : templateProblems.syntax;
-    const found = written.length > shownChars ? `${written.slice(0, shownChars - 1)}…` : written;
+    const found = written.length > maxShownChars ? `${written.slice(0, maxShownChars - 1)}…` : written;
     if (why) yield { span: { start: index, end: index + written.length }, found, why };
   }
 }
@@ -68,7 +68,7 @@ function checkTemplateName(
   name: string,
   known: readonly string[],
   scope: TemplateScope,
-  place: TemplatePlace,
+  place: TemplateContext,
 ): LocalText | null {
   const [root = '', second = '', ...rest] = name.split('.');
   const [first = '', ...others] = scope.processes.filter((each) => !scope.helpers.includes(each));
@@ -91,7 +91,9 @@ function checkTemplateName(
   const prefix = siblings.some((each) => each.startsWith(`${root}.${second}.`)) ? `${root}.${second}.` : `${root}.`;
   const parts = siblings.filter((each) => each.startsWith(prefix)).map((each) => each.slice(prefix.length));
   const [similar] =
-    parts.length > 0 ? nearest(name.slice(prefix.length), parts).map((part) => prefix + part) : nearest(name, known);
+    parts.length > 0
+      ? findSimilarNames(name.slice(prefix.length), parts).map((part) => prefix + part)
+      : findSimilarNames(name, known);
   if (similar !== undefined) return templateProblems.misspelt(listed([similar]));
   return templateProblems.unknown(parts.length > 0 ? listed(parts.map((part) => prefix + part)) : roots);
 }

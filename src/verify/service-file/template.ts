@@ -23,7 +23,7 @@ export const PROCESS_PARTS = ['url', 'port'] as const;
 export const STUB_PARTS = ['url', 'host', 'port'] as const;
 
 /** Escapes text so that it is treated literally in a template. */
-export function asTemplate(text: string): Template {
+export function escapeTemplate(text: string): Template {
   return text.replaceAll('${', () => '$${');
 }
 

@@ -1,6 +1,6 @@
 import { isMap, isScalar, isSeq, type Node } from 'yaml';
 import { parseDuration } from '../../common/base/time.js';
-import { parseExactly } from '../../common/model/json.js';
+import { parseLossless } from '../../common/model/json.js';
 import {
   isRestOfText,
   type Located,
@@ -62,7 +62,7 @@ export function dataRules(root: 'saved' | 'stubs') {
     read: (node, reader) => {
       if (!isScalar(node)) return asJson(node, reader);
       const read = data.read(node, reader);
-      return read && parseExactly(read.value) === undefined ? reader.wrongType(node, expected.json) : read;
+      return read && parseLossless(read.value) === undefined ? reader.wrongType(node, expected.json) : read;
     },
   };
   return { data, dataOrNull, payload, json };
@@ -92,13 +92,14 @@ function toJson(node: Node, reader: Reader, data: Text): string {
  * Parses `recovery-timeout` or `start-timeout` into milliseconds. Returns null if it is not a duration within the
  * limit.
  */
-export function parseWait(written: string): number | null {
+export function parseTimeoutValue(written: string): number | null {
   const milliseconds = parseDuration(written);
   return milliseconds && milliseconds <= serviceLimits.waitMilliseconds ? milliseconds : null;
 }
 
-export const wait: Rule<number> = {
+export const timeoutRule: Rule<number> = {
   expects: expected.wait,
   schema: duration.schema,
-  read: (node, reader) => (isScalar(node) && parseWait(sourceOf(node))) || reader.wrongType(node, expected.wait),
+  read: (node, reader) =>
+    (isScalar(node) && parseTimeoutValue(sourceOf(node))) || reader.wrongType(node, expected.wait),
 };

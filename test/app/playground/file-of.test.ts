@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { UsageError } from '../../../src/app/errors.js';
 import { toScenarioFile } from '../../../src/app/playground/source.js';
-import { filesBeside } from '../../../src/app/scenario-files.js';
+import { relativeFileReader } from '../../../src/app/scenario-files.js';
 
 it('does not accept a path as the id of a lesson', () => {
   expect(toScenarioFile({ lesson: 'duplicate-900' }).name).toBe('scenarios/duplicate-900.yaml');
@@ -9,7 +9,7 @@ it('does not accept a path as the id of a lesson', () => {
 });
 
 it('does not let a text read files from the working folder', () => {
-  expect(filesBeside(toScenarioFile({ text: '' }).path)('package.json')).toEqual({ problem: 'outside' });
+  expect(relativeFileReader(toScenarioFile({ text: '' }).path)('package.json')).toEqual({ problem: 'outside' });
 });
 
 it('limits the size of a text in bytes', () => {

@@ -5,7 +5,7 @@ import { connect } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { childProgram } from '../../../src/cli/external-handler/child-program.js';
-import { programEnvironment, recordLine } from '../../../src/cli/external-handler/contract.js';
+import { programEnvironment, serializeRecord } from '../../../src/cli/external-handler/contract.js';
 import { WatchedHost } from '../../../src/cli/external-handler/watched-host.js';
 import type { HostSession, SqlHost } from '../../../src/common/model/external-handler.js';
 import { programFailureText } from '../../../src/output/wording/program-failure.js';
@@ -34,7 +34,9 @@ describe('the contract', () => {
     ['', '""'],
     [null, 'null'],
   ])('passes the value %j on one line', (value, json) => {
-    expect(recordLine({ ...record, value })).toBe(`{"topic":"t","partition":1,"offset":0,"key":"k","value":${json}}\n`);
+    expect(serializeRecord({ ...record, value })).toBe(
+      `{"topic":"t","partition":1,"offset":0,"key":"k","value":${json}}\n`,
+    );
   });
 
   test('prevents inherited environment variables from redirecting the driver', () => {

@@ -5,12 +5,12 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { adaptExample } from '../../../src/common/text/shell.js';
-import { shellWord } from '../../../src/common/text/visible.js';
+import { quoteForPosix } from '../../../src/common/text/visible.js';
 import { cli, inFolder } from '../../support/cli.js';
 import { withSlowRows } from '../../support/slow.js';
 
 const script = fileURLToPath(new URL('../../support/programs/history.mjs', import.meta.url));
-const history = [process.execPath, script].map(shellWord).join(' ');
+const history = [process.execPath, script].map(quoteForPosix).join(' ');
 const answering = (...lines: string[]) =>
   `while read record; do ${lines.map((line) => `echo "${line}";`).join(' ')} done`;
 

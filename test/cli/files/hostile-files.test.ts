@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync, truncateSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { filesBeside, readScenario } from '../../../src/app/scenario-files.js';
+import { readScenario, relativeFileReader } from '../../../src/app/scenario-files.js';
 import { limits } from '../../../src/common/base/limits.js';
 import { cli } from '../../support/cli.js';
 import { withPosixRows } from '../../support/tagged-rows.js';
@@ -46,15 +46,15 @@ describe('SQL files next to a scenario', () => {
     '../inside/x.sql',
     'inlink.sql',
   ])('%s is read', (name) => {
-    expect(filesBeside(join(inside, 's.yaml'))(name)).toEqual({ text: sql });
+    expect(relativeFileReader(join(inside, 's.yaml'))(name)).toEqual({ text: sql });
   });
 
   test.each(['utf16le.sql', 'utf16be.sql'])('%s is read like UTF-8', (name) => {
-    expect(filesBeside(join(inside, 's.yaml'))(name)).toEqual({ text: sql });
+    expect(relativeFileReader(join(inside, 's.yaml'))(name)).toEqual({ text: sql });
   });
 
   test('a byte order mark and CRLF make no difference', () => {
-    expect(filesBeside(join(inside, 's.yaml'))('bom.sql')).toEqual({ text: `${sql}\n` });
+    expect(relativeFileReader(join(inside, 's.yaml'))('bom.sql')).toEqual({ text: `${sql}\n` });
   });
 
   withPosixRows(test, ['link.sql', 'linked/x.sql', 'device.sql', 'pipe.sql', 'loop.sql', 'C:\\x.sql']).each([
@@ -81,12 +81,12 @@ describe('SQL files next to a scenario', () => {
     ['latin1.sql', 'not-text'],
     ['nul.sql', 'not-text'],
   ])('rejects %s: %s', (name, problem) => {
-    expect(filesBeside(join(inside, 's.yaml'))(name)).toEqual({ problem });
+    expect(relativeFileReader(join(inside, 's.yaml'))(name)).toEqual({ problem });
   });
 
   test('a scenario in a symlinked folder can read the files of that folder', { tags: 'posix' }, () => {
-    expect(filesBeside(join(inside, 'linked', 's.yaml'))('x.sql')).toEqual({ text: sql });
-    expect(filesBeside(join(inside, 'linked', 's.yaml'))('../inside/x.sql')).toEqual({ problem: 'outside' });
+    expect(relativeFileReader(join(inside, 'linked', 's.yaml'))('x.sql')).toEqual({ text: sql });
+    expect(relativeFileReader(join(inside, 'linked', 's.yaml'))('../inside/x.sql')).toEqual({ problem: 'outside' });
   });
 });
 

@@ -11,7 +11,7 @@ import {
 import { dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { bundledText } from '../../support/bundled.js';
-import { cli, type Ended, inFolder, shell } from '../../support/cli.js';
+import { type CliResult, cli, inFolder, shell } from '../../support/cli.js';
 import { withSlowRows } from '../../support/slow.js';
 import { withPosixRows } from '../../support/tagged-rows.js';
 
@@ -24,7 +24,7 @@ const tiny = (id: string, title = id) =>
 
 interface Project {
   readonly cwd: string;
-  run(line: string): Promise<Ended>;
+  run(line: string): Promise<CliResult>;
   read(name: string): string;
   /** Every file with its bytes. */
   state(): Record<string, string>;

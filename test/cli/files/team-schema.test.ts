@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
-import { filesBeside } from '../../../src/app/scenario-files.js';
+import { relativeFileReader } from '../../../src/app/scenario-files.js';
 import { cli, inFolder } from '../../support/cli.js';
 import { sharedServer } from '../../support/embedded-server.js';
 import { withSlowRows } from '../../support/slow.js';
@@ -104,7 +104,7 @@ test.each([
 ])('with %j, the project has the files %j, also through links', (markers, readable) => {
   const files = { 'x.sql': 'top', 'a/x.sql': 'a', 'a/b/x.sql': 'b', 'a/b/c/s.yaml': '' };
   return inProject({ ...files, ...Object.fromEntries(markers.map((name) => [name, ''])) }, async (cwd) => {
-    const read = filesBeside(join(cwd, 'a/b/c/s.yaml'));
+    const read = relativeFileReader(join(cwd, 'a/b/c/s.yaml'));
     for (const [text, folder] of Object.entries({ b: '..', a: '../..', top: '../../..' })) {
       symlinkSync(folder, join(cwd, 'a/b/c', text), 'junction');
       const expected = readable.some((each) => each === text) ? { text } : { problem: 'outside' };

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { align, commonEnds } from '../../../src/common/base/align.js';
+import { align, commonAffixLengths } from '../../../src/common/base/align.js';
 
 /** Two strings match if they have the same first letter. */
 function score(one: string, other: string): number {
@@ -39,7 +39,7 @@ describe('two lists', () => {
   });
 
   test('have a common prefix and suffix that do not overlap', () => {
-    const ends = (left: string, right: string) => commonEnds([...left], [...right], Object.is);
+    const ends = (left: string, right: string) => commonAffixLengths([...left], [...right], Object.is);
     expect([ends('abxc', 'abyyc'), ends('aa', 'aaa'), ends('', 'a')]).toEqual([
       [2, 1],
       [2, 0],

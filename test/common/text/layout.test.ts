@@ -1,8 +1,8 @@
 import stringWidth from 'string-width';
 import { describe, expect, test } from 'vitest';
-import { differenceLine, paragraph, splitGraphemes, widthOf, wrap } from '../../../src/common/text/layout.js';
-import { grid } from '../../../src/common/text/table.js';
-import { visible } from '../../../src/common/text/visible.js';
+import { splitGraphemes, widthOf, wrap, wrapDiffLine, wrapParagraph } from '../../../src/common/text/layout.js';
+import { renderTextTable } from '../../../src/common/text/table.js';
+import { escapeControlChars } from '../../../src/common/text/visible.js';
 
 describe('untrusted text', () => {
   test.each([
@@ -17,7 +17,7 @@ describe('untrusted text', () => {
     ['\ud83d half', '\\u{d83d} half'],
     ['\u{e0041}tag', '\\u{e0041}tag'],
   ])('%j is shown as %s', (text, shown) => {
-    expect(visible(text)).toBe(shown);
+    expect(escapeControlChars(text)).toBe(shown);
   });
 });
 
@@ -48,7 +48,7 @@ describe('a grid', () => {
 
   test('Cyrillic, CJK and emoji keep the columns aligned', () => {
     const values = ['plain', 'Событие', '日本', '👩‍💻 ok', '✓ ✗', 'é'];
-    const lines = grid(
+    const lines = renderTextTable(
       values.map((value) => ({ sign: '+', cells: [value, 'end'] })),
       3,
       80,
@@ -58,7 +58,7 @@ describe('a grid', () => {
 
   test('a word that is too long turns its row into a list, and is not cut', () => {
     const long = 'x'.repeat(100);
-    const lines = grid([{ cells: ['id', 'value', 'end'] }, { sign: '+', cells: ['1', long, 'z'] }], 3, 40);
+    const lines = renderTextTable([{ cells: ['id', 'value', 'end'] }, { sign: '+', cells: ['1', long, 'z'] }], 3, 40);
     expect(lines.every((line) => stringWidth(line) <= 40)).toBe(true);
     expect(lines.join('').replace(/[^x]/g, '')).toBe(long);
     expect(lines.slice(0, 2)).toEqual(['   + id     1', `     value  ${'x'.repeat(28)}`]);
@@ -67,7 +67,7 @@ describe('a grid', () => {
   test('a value keeps its spaces, and its wrapped lines align with its start', () => {
     const plan = [['Limit'], ['  ->  Seq Scan on jobs'], ['        Filter: (id = 1)'], ['two  blanks']];
     expect(
-      grid(
+      renderTextTable(
         plan.map((cells) => ({ cells })),
         0,
         22,
@@ -84,7 +84,7 @@ describe('a grid', () => {
 
   test('the sign precedes its row, and colors do not count toward column widths', () => {
     const paint = (text: string) => `\u001b[32m${text}\u001b[39m`;
-    expect(grid([{ cells: ['a', 'b'] }, { sign: '~', cells: ['1', '2'], paint }], 2, 80)).toEqual([
+    expect(renderTextTable([{ cells: ['a', 'b'] }, { sign: '~', cells: ['1', '2'], paint }], 2, 80)).toEqual([
       '    a  b',
       `  ${paint('~ 1  2')}`,
     ]);
@@ -96,7 +96,7 @@ describe('a grid', () => {
       { sign: '+', cells: ['event-ticket-900', 'open', 'resolved'] },
       { cells: ['event-ticket-901', 'resolved', 'closed'] },
     ];
-    expect(grid(rows, 3, 30)).toEqual([
+    expect(renderTextTable(rows, 3, 30)).toEqual([
       '   + event_id     event-ticket',
       '                  -900',
       '     from_status  open',
@@ -110,7 +110,7 @@ describe('a grid', () => {
 });
 
 test('a paragraph is indented and ends before the right edge', () => {
-  expect(paragraph('Compare commit-never-arrived, where the client saw the same.', 3, 30)).toEqual([
+  expect(wrapParagraph('Compare commit-never-arrived, where the client saw the same.', 3, 30)).toEqual([
     '   Compare',
     '   commit-never-arrived, where',
     '   the client saw the same.',
@@ -125,7 +125,7 @@ describe('a diff line', () => {
     ['- ["0123456789"]', ['   - ["012345678', '     9"]']],
     ['line 7: rows differ', ['   line 7: rows', '   differ']],
   ])('%j', (line, lines) => {
-    expect(differenceLine(line, 3, 16)).toEqual(lines);
+    expect(wrapDiffLine(line, 3, 16)).toEqual(lines);
   });
 });
 

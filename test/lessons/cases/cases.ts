@@ -4,7 +4,7 @@ import { traceDocument } from '../../../src/output/report/json-trace.js';
 import { renderSnapshot } from '../../../src/output/stored/snapshot/snapshot.js';
 import { overallVerdict } from '../../../src/simulator/engine/run.js';
 import { expectPicturesToFit } from '../../support/picture.js';
-import { played } from '../../support/played.js';
+import { runCached } from '../../support/played.js';
 import { openServer } from '../../support/server.js';
 import { realFailures } from '../../support/suite.js';
 
@@ -13,7 +13,7 @@ afterAll(() => server.close());
 
 test.each(realFailures())('$name', async (suiteCase) => {
   const { name, scenario, variant } = suiteCase;
-  const runs = await played(scenario, variant, server, { withPicture: true });
+  const runs = await runCached(scenario, variant, server, { withPicture: true });
   expectPicturesToFit(traceDocument({ scenario, runs, options: { target: name, variant, lang: 'en' } }));
   expect(overallVerdict(runs)).toBe('as-announced');
   // test/releases compares the snapshots of its own copies.

@@ -7,7 +7,7 @@ import { INVARIANTS, OUTCOMES } from '../../../src/common/model/names.js';
 import { REFUSAL_CODES } from '../../../src/common/model/refusal.js';
 import { LANGUAGES } from '../../../src/common/model/text.js';
 import { widthOf } from '../../../src/common/text/layout.js';
-import { nearest } from '../../../src/common/yaml/nearest.js';
+import { findSimilarNames } from '../../../src/common/yaml/nearest.js';
 import { diagnosticExamples } from '../../../src/output/explain/diagnostic-examples.js';
 import { renderTermList, renderTerms } from '../../../src/output/explain/explain.js';
 import { refusalExamples } from '../../../src/output/explain/refusal-examples.js';
@@ -124,9 +124,9 @@ test.each(INVARIANTS)('the scenario for %s expects a violation of it', (name) =>
 });
 
 test('suggests the closest names for a typo', () => {
-  expect(nearest('uknown-key', knownNames('en'))[0]).toBe('unknown-key');
-  expect(nearest('чекпойнт', knownNames('ru'))).toEqual([]);
-  expect(nearest('ребалансеровка', knownNames('ru'))[0]).toBe('ребалансировка');
+  expect(findSimilarNames('uknown-key', knownNames('en'))[0]).toBe('unknown-key');
+  expect(findSimilarNames('чекпойнт', knownNames('ru'))).toEqual([]);
+  expect(findSimilarNames('ребалансеровка', knownNames('ru'))[0]).toBe('ребалансировка');
 });
 
 test('renders a term', () => {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { bundledLessonTexts } from '../../../src/app/lesson-texts.js';
 import { collectLessonTexts, searchLessons } from '../../../src/output/explain/lesson-search.js';
-import { scenarioOf } from '../../support/play.js';
+import { loadValidScenario } from '../../support/play.js';
 
 const lessons = [
   { id: 'once', texts: ['One', 'A rebalance follows.'] },
@@ -34,7 +34,7 @@ test.each([
 });
 
 test("a lesson's searchable text is its authored text, excluding wrong answers", () => {
-  const scenario = scenarioOf(`id: x
+  const scenario = loadValidScenario(`id: x
 title: { en: Title, ru: Заголовок }
 steps:
   - say: Hello

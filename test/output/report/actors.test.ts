@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { renderText } from '../../../src/output/report/run-report/render.js';
 import type { PgliteServer } from '../../../src/servers/postgres/pglite/pglite-server.js';
-import { play, scenarioOf } from '../../support/play.js';
+import { loadValidScenario, play } from '../../support/play.js';
 import { openServer } from '../../support/server.js';
 
 let server: PgliteServer;
@@ -28,7 +28,7 @@ ${steps}`;
   const run = await play(server, text);
   const options = { target: 'small', variant: null, lang: 'en' } as const;
   return renderText(
-    { scenario: scenarioOf(text), runs: [run], options },
+    { scenario: loadValidScenario(text), runs: [run], options },
     { columns: 80, color: 0, tables: 'none' },
   ).split('\n');
 }

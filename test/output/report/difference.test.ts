@@ -6,7 +6,7 @@ import { renderText } from '../../../src/output/report/run-report/render.js';
 import { differenceLines } from '../../../src/output/stored/problems/difference.js';
 import { wordings } from '../../../src/output/wording/wordings.js';
 import type { PgliteServer } from '../../../src/servers/postgres/pglite/pglite-server.js';
-import { play, scenarioOf } from '../../support/play.js';
+import { loadValidScenario, play } from '../../support/play.js';
 import { openServer } from '../../support/server.js';
 import { actorWorld } from '../../support/story.js';
 
@@ -156,7 +156,7 @@ end:
   };
 
   test('is reported with its line, at its step or at the end of the run', async () => {
-    const scenario = scenarioOf(text);
+    const scenario = loadValidScenario(text);
     const run = await play(server, text);
     const printed = renderText(
       { scenario, runs: [run], options: { target: 'acts', variant: null, lang: 'en' } },
@@ -171,7 +171,7 @@ end:
       (_, index) => `  - A: SELECT ${index}\n    expect: {rows: [[${'9'.repeat(80)}]]}`,
     );
     const yaml = actorWorld(steps.join('\n'));
-    const scenario = scenarioOf(yaml);
+    const scenario = loadValidScenario(yaml);
     const one = await play(server, yaml);
     const runs = [
       { ...one, branch: { ...one.branch, name: 'first' } },
@@ -191,14 +191,14 @@ end:
   test('does not mention invariants if there are none', async () => {
     const yaml = actorWorld('  - A: SELECT 1\n    expect: {count: 1}');
     const options = { target: 'acts', variant: null, lang: 'en' } as const;
-    const report = { scenario: scenarioOf(yaml), runs: [await play(server, yaml)], options };
+    const report = { scenario: loadValidScenario(yaml), runs: [await play(server, yaml)], options };
     const printed = renderText(report, { columns: 80, color: 0, tables: 'none' });
     expect(printed).not.toMatch(/invariant/i);
     expect(printed).toContain('The run ended as expected.');
   });
 
   test('is a problem in the JSON, with its line and its text', async () => {
-    const scenario = scenarioOf(text);
+    const scenario = loadValidScenario(text);
     const report = {
       scenario,
       runs: [await play(server, text)],

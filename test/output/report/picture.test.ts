@@ -8,14 +8,14 @@ import { traceDocument } from '../../../src/output/report/json-trace.js';
 import { runAllBranches } from '../../../src/simulator/suite/run-all-branches.js';
 import { bundledText } from '../../support/bundled.js';
 import { expectPicturesToFit } from '../../support/picture.js';
-import { play, scenarioOf, smallWorld } from '../../support/play.js';
+import { loadValidScenario, play, smallWorld } from '../../support/play.js';
 import { openServer } from '../../support/server.js';
 
 const server = openServer();
 afterAll(() => server.close());
 
 async function pictureOf(text: string, variant?: string): Promise<Picture> {
-  const scenario = scenarioOf(text);
+  const scenario = loadValidScenario(text);
   const runs = await runAllBranches(scenario, server, { variant, withPicture: true });
   const document = traceDocument({
     scenario,

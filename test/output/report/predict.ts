@@ -5,8 +5,8 @@ import { QUESTION_KINDS } from '../../../src/output/wording/question-kinds.js';
 import type { DatabaseServer } from '../../../src/servers/postgres/database.js';
 import { runAllBranches } from '../../../src/simulator/suite/run-all-branches.js';
 import { bundledScenarios } from '../../support/bundled.js';
-import { scenarioOf, smallWorld } from '../../support/play.js';
-import { played } from '../../support/played.js';
+import { loadValidScenario, smallWorld } from '../../support/play.js';
+import { runCached } from '../../support/played.js';
 import { openServer } from '../../support/server.js';
 
 let server: DatabaseServer;
@@ -24,7 +24,7 @@ describe('what can be predicted', () => {
     const lines: string[] = [];
     const kinds = new Set<string>();
     for (const scenario of bundledScenarios()) {
-      const runs = await played(scenario, null, server);
+      const runs = await runCached(scenario, null, server);
       for (const [index, questions] of generateQuestions(runs).entries()) {
         lines.push(
           [scenario.id, runs[index]?.branch.name].filter(Boolean).join(' · '),
@@ -44,7 +44,7 @@ describe('what can be predicted', () => {
 
   test('every turn, if the scenario has no questions or faults', async () => {
     const source = smallWorld('  - publisher: {produce: e1}\n  - run: p\n  - run: p');
-    const [questions] = generateQuestions(await runAllBranches(scenarioOf(source), server));
+    const [questions] = generateQuestions(await runAllBranches(loadValidScenario(source), server));
     expect(questions?.map(line)).toEqual([
       '2 rows p history.history_events: 0 [1] 2',
       '3 rows p history.history_events: [1] 2 3',

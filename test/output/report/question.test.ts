@@ -6,7 +6,7 @@ import { renderText } from '../../../src/output/report/run-report/render.js';
 import type { PgliteServer } from '../../../src/servers/postgres/pglite/pglite-server.js';
 import type { Run } from '../../../src/simulator/engine/run.js';
 import { bundledScenarios } from '../../support/bundled.js';
-import { play, scenarioOf, smallWorld } from '../../support/play.js';
+import { loadValidScenario, play, smallWorld } from '../../support/play.js';
 import { openServer } from '../../support/server.js';
 
 const text = smallWorld(`  - publisher: {produce: e1}
@@ -15,7 +15,7 @@ const text = smallWorld(`  - publisher: {produce: e1}
     say: {en: It reads., ru: Он читает.}
   - say: {en: That is all., ru: Это всё.}
     ask: {en: Is that all?, ru: Это всё?}`);
-const scenario = scenarioOf(text);
+const scenario = loadValidScenario(text);
 
 const questions = {
   en: ['Question: Will it read e1?', 'Question: Is that all?'],

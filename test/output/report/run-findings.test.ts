@@ -3,7 +3,7 @@ import { limits } from '../../../src/common/base/limits.js';
 import { runFindings } from '../../../src/output/stored/problems/run-findings.js';
 import { wordings } from '../../../src/output/wording/wordings.js';
 import { runAllBranches } from '../../../src/simulator/suite/run-all-branches.js';
-import { scenarioOf, smallWorld } from '../../support/play.js';
+import { loadValidScenario, smallWorld } from '../../support/play.js';
 import { openServer } from '../../support/server.js';
 
 const server = openServer();
@@ -11,7 +11,7 @@ afterAll(() => server.close());
 
 async function textsOf(text: string, variant?: string, lang: 'en' | 'ru' = 'en'): Promise<string[]> {
   server.setLimits({ rowsPerAnswer: 3 });
-  const runs = await runAllBranches(scenarioOf(text), server, { variant });
+  const runs = await runAllBranches(loadValidScenario(text), server, { variant });
   return runFindings(runs, wordings[lang], limits.report).map((finding) => finding.text);
 }
 

@@ -5,10 +5,10 @@ import { LANGUAGES } from '../../../src/common/model/text.js';
 import { renderScript } from '../../../src/output/report/listing/script.js';
 import { bundledScenarios, bundledText } from '../../support/bundled.js';
 import { isWider } from '../../support/line-width.js';
-import { scenarioOf } from '../../support/play.js';
+import { loadValidScenario } from '../../support/play.js';
 
 const text = readFileSync(new URL('every-word.yaml', import.meta.url), 'utf8');
-const scenario = scenarioOf(text);
+const scenario = loadValidScenario(text);
 
 test('the test scenario uses every keyword of the scenario language', () => {
   const words = [...WORLD_STEPS, ...STEP_MODIFIERS, ...ACTOR_STEPS.filter((word) => word !== 'sql')];
@@ -28,7 +28,7 @@ describe.each(LANGUAGES)('in %s', (lang) => {
   });
 
   test("control characters in the author's text are escaped", () => {
-    const evil = scenarioOf(text.replace('"order-1"', '"order-\\u001b[31m1"'));
+    const evil = loadValidScenario(text.replace('"order-1"', '"order-\\u001b[31m1"'));
     // biome-ignore lint/suspicious/noControlCharactersInRegex: they are what must not be there.
     expect(/[\u0000-\u0009\u000b-\u001f\u007f-\u009f]/.test(renderScript(evil, lang, 80))).toBe(false);
   });
@@ -55,13 +55,13 @@ test("includes all of the scenario's content", () => {
 });
 
 test('a long variant name does not run into its summary', () => {
-  expect(renderScript(scenarioOf(bundledText('reserved-twice')), 'en', 80)).toMatch(
+  expect(renderScript(loadValidScenario(bundledText('reserved-twice')), 'en', 80)).toMatch(
     / select-then-insert-no-key\n {27}runs /,
   );
 });
 
 describe('the schema of a database', () => {
-  const show = (id: string, columns = 80) => renderScript(scenarioOf(bundledText(id)), 'en', columns);
+  const show = (id: string, columns = 80) => renderScript(loadValidScenario(bundledText(id)), 'en', columns);
 
   test('a built-in schema shows its keys, aligned', () => {
     expect(show('duplicate-900')).toContain(`

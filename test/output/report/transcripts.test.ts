@@ -12,7 +12,7 @@ import { runAllBranches } from '../../../src/simulator/suite/run-all-branches.js
 import { bundledText } from '../../support/bundled.js';
 import { compactJson } from '../../support/compact-json.js';
 import { fakeProgram } from '../../support/fake-program.js';
-import { scenarioOf, smallWorld } from '../../support/play.js';
+import { loadValidScenario, smallWorld } from '../../support/play.js';
 import { openServer } from '../../support/server.js';
 
 const validate = new Ajv({ allErrors: true, strict: false }).compile(traceSchema);
@@ -28,7 +28,7 @@ async function reported(
   lang: (typeof LANGUAGES)[number],
   { programs = new Map<string, ExternalHandler>(), withPicture = false } = {},
 ) {
-  const scenario = withExternalHandlers(scenarioOf(text), programs);
+  const scenario = withExternalHandlers(loadValidScenario(text), programs);
   const runs = await runAllBranches(scenario, server, { withPicture });
   return { scenario, runs, options: { target: scenario.id, variant: null, lang } };
 }

@@ -5,13 +5,13 @@ import { traceSchema } from '../../../src/output/json-trace/document-schema.js';
 import { renderSnapshot } from '../../../src/output/stored/snapshot/snapshot.js';
 import { branchDocument } from '../../../src/output/stored/trace-document.js';
 import { type Run, runBranch } from '../../../src/simulator/engine/run.js';
-import { scenarioOf } from '../../support/play.js';
+import { loadValidScenario } from '../../support/play.js';
 import { openServer } from '../../support/server.js';
 
 const server = openServer();
 afterAll(() => server.close());
 
-const scenario = scenarioOf(readFileSync(new URL('kafka-features.yaml', import.meta.url), 'utf8'));
+const scenario = loadValidScenario(readFileSync(new URL('kafka-features.yaml', import.meta.url), 'utf8'));
 
 async function playAll(): Promise<Run[]> {
   const runs: Run[] = [];

@@ -5,7 +5,7 @@ import { examples } from '../../../src/cli/commands/new/examples.js';
 import { splitAtHandler } from '../../../src/cli/commands/new/templates/homework.js';
 import type { ExampleName } from '../../../src/cli/commands/new/templates/template.js';
 import { readText } from '../../project/docs/pages.js';
-import { type Ended, ended, program } from '../../support/cli.js';
+import { type CliResult, ended, program } from '../../support/cli.js';
 import { applyEdit, type Edit } from './edits.js';
 
 /** An example as a user has it after typing the commands that `inbox-sim new` prints. */
@@ -20,7 +20,7 @@ const env = { ...process.env, INIT_CWD: undefined, npm_config_local_prefix: unde
 /** Keeps the results of `check` out of the user's own progress. */
 const ownEnv = { ...env, XDG_STATE_HOME: '/dev/null' };
 
-export function inboxSim(cwd: string, ...args: string[]): Promise<Ended> {
+export function inboxSim(cwd: string, ...args: string[]): Promise<CliResult> {
   return program([...args, '--lang', 'en'], { cwd, env: ownEnv });
 }
 
@@ -68,7 +68,7 @@ export async function runInShell(cwd: string, command: string): Promise<void> {
   outputOf(command, await ended(spawn(command, { cwd, env, shell: true, stdio: ['ignore', 'pipe', 'pipe'] })));
 }
 
-function outputOf(command: string, { code, out, err }: Ended): string {
+function outputOf(command: string, { code, out, err }: CliResult): string {
   if (code !== 0) throw new Error(`"${command}" exited with ${code}:\n${out}${err}`);
   return out;
 }

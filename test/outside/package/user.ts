@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { expect, onTestFinished } from 'vitest';
-import type { Ended } from '../../support/cli.js';
+import type { CliResult } from '../../support/cli.js';
 import { runInShell, userEnv } from '../../support/npm.js';
 import { OnTerminal } from '../../support/pty.js';
 
@@ -44,7 +44,7 @@ export class User {
     writeFileSync(this.path(name), text);
   }
 
-  attempt(command: string, input = ''): Promise<Ended> {
+  attempt(command: string, input = ''): Promise<CliResult> {
     return runInShell(command, this.cwd, this.#env, input);
   }
 

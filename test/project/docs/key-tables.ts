@@ -18,7 +18,7 @@ import { consumerSettings, producerSettings } from '../../../src/servers/kafka/c
 import type { Settings } from '../../../src/servers/kafka/config/settings.js';
 import { formatOptionValue } from '../../../src/simulator/programs/option.js';
 import { programs } from '../../../src/simulator/programs/registry.js';
-import { serviceFile } from '../../../src/verify/service-file/grammar.js';
+import { serviceFileGrammar } from '../../../src/verify/service-file/grammar.js';
 import { anchorOf, headingsOf, manual, readText } from './pages.js';
 
 interface Table {
@@ -39,7 +39,7 @@ const words = {
   en: { head: ['Key', 'Meaning'], required: 'Required.', see: 'See' },
   ru: { head: ['Ключ', 'Что задаёт'], required: 'Обязательный.', see: 'См.' },
 };
-const serviceKeys = grammarKeys(serviceFile.schema).map(
+const serviceKeys = grammarKeys(serviceFileGrammar.schema).map(
   (key): GrammarKey => ({ ...key, parents: key.parents.map((path) => ['service', ...path]) }),
 );
 const keys = [...grammarKeys(), ...serviceKeys];

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { renderResultsCsv } from '../../../src/output/report/results/csv.js';
 import { renderClassTable, renderOwnResults, renderResultsJson } from '../../../src/output/report/results/tables.js';
-import { classResults, courseResult, supersedes } from '../../../src/simulator/course/class-results.js';
+import { scoreClass, scoreCourse, supersedes } from '../../../src/simulator/course/class-results.js';
 import { bundledCourse } from '../../../src/simulator/course/current-course.js';
 import type { Results } from '../../../src/simulator/course/results-file.js';
 
@@ -18,14 +18,14 @@ const files = [
 
 test("merges a student's files in any order, keeping all wins in the course and the best check result", () => {
   for (const order of [files, files.toReversed()])
-    expect(JSON.parse(renderResultsJson(course, classResults(course, order, challenges), [])).students).toMatchObject([
+    expect(JSON.parse(renderResultsJson(course, scoreClass(course, order, challenges), [])).students).toMatchObject([
       { challenges: 3, wins: ['pay-twice', 'save-boris'], check: { passed: 26, total: 26 } },
       { challenges: 3, wins: [], check: null },
     ]);
 });
 
 test('the table and the CSV have columns for wins and check', () => {
-  const students = classResults(course, files, challenges);
+  const students = scoreClass(course, files, challenges);
   expect(renderClassTable(course, students, [], 'en', display)).toMatch(
     /won +check\nAnna .* 2\/3 +26\/26\nBoris .* 0\/3 +-\n/,
   );
@@ -35,7 +35,7 @@ test('the table and the CSV have columns for wins and check', () => {
 });
 
 test("a student's own results show wins and the check result", () => {
-  expect(renderOwnResults(course, courseResult(course, anna, challenges), 'en', display)).toMatch(
+  expect(renderOwnResults(course, scoreCourse(course, anna, challenges), 'en', display)).toMatch(
     /challenge +won\nsave-boris +✓\n\n.*\nChallenges won: 1 of 3\.\nYour last check: 26 of 26 passed\.\n$/,
   );
 });

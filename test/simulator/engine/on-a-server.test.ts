@@ -8,7 +8,7 @@ import type { Scenario } from '../../../src/simulator/scenario/scenario.js';
 import { runAllBranches } from '../../../src/simulator/suite/run-all-branches.js';
 import { compactJson } from '../../support/compact-json.js';
 import { openSharedServer } from '../../support/embedded-server.js';
-import { scenarioOf } from '../../support/play.js';
+import { loadValidScenario } from '../../support/play.js';
 import { openServer } from '../../support/server.js';
 import { withSlowRows } from '../../support/slow.js';
 import { casesIn, realFailures } from '../../support/suite.js';
@@ -56,7 +56,7 @@ const transcripts = ['outbox-by-hand', 'members-by-hand', 'processes-and-replica
 withSlowRows(test, { except: ['processes-and-replicas'] }).each(transcripts)(
   '%s produces the same trace on a server as on PGlite',
   async (name) => {
-    const scenario = scenarioOf(stored(`../../output/report/scenarios/${name}.yaml`));
+    const scenario = loadValidScenario(stored(`../../output/report/scenarios/${name}.yaml`));
     const runs = await runAllBranches(scenario, server);
     const trace = traceDocument({ scenario, runs, options: { target: name, variant: null, lang: 'en' } });
     expect(`${compactJson(trace)}\n`).toBe(stored(`../../output/report/transcripts/${name}.json`));

@@ -4,7 +4,7 @@ import type { DatabaseServer } from '../../../src/servers/postgres/database.js';
 import type { Run } from '../../../src/simulator/engine/run.js';
 import { runAllBranches } from '../../../src/simulator/suite/run-all-branches.js';
 import { openSharedServer } from '../../support/embedded-server.js';
-import { scenarioOf } from '../../support/play.js';
+import { loadValidScenario } from '../../support/play.js';
 import { openServer } from '../../support/server.js';
 import { withSlowRows } from '../../support/slow.js';
 
@@ -26,7 +26,7 @@ function outcomeOf({ branch, verdict, trace }: Run) {
 withSlowRows(test, { except: ['kill-blocked.yaml', 'current-timestamp.yaml'] }).each(readdirSync(folder))(
   '%s produces the expected result, with the same trace on a server',
   async (name) => {
-    const scenario = scenarioOf(readFileSync(new URL(name, folder), 'utf8'));
+    const scenario = loadValidScenario(readFileSync(new URL(name, folder), 'utf8'));
     const real = await runAllBranches(scenario, server);
     expect(real.map(outcomeOf)).toEqual(
       scenario.branches.map((branch) => ({ branch: branch.name, verdict: 'as-announced', problems: [] })),

@@ -12,7 +12,7 @@ import { applyReplayToken, encodeReplayToken } from '../../../src/simulator/expl
 import { consumer, outbox, steps } from '../../support/actor-services.js';
 import { bundledText } from '../../support/bundled.js';
 import { explored } from '../../support/explore.js';
-import { scenarioOf } from '../../support/play.js';
+import { loadValidScenario } from '../../support/play.js';
 import { openServer } from '../../support/server.js';
 import { withSlowRows } from '../../support/slow.js';
 
@@ -70,7 +70,7 @@ describe('faults in actors', () => {
     expect(found.run.verdict).toBe('as-announced');
     const { base } = exploration;
     const replayed = applyReplayToken(source, base.scenario, encodeReplayToken(base, found));
-    const scenario = scenarioOf('text' in replayed ? replayed.text : '');
+    const scenario = loadValidScenario('text' in replayed ? replayed.text : '');
     const run = await runBranch(scenario, present(scenario.branches[0], 'branch'), server);
     expect([run.verdict, run.invariants]).toEqual(['as-announced', found.run.invariants]);
   });
@@ -95,7 +95,7 @@ describe('faults in actors', () => {
     ['stale-dashboard', { anna: 'writer', relay: 'relay', projection: 'consumer' }],
   ])('are not injected into actors that only supply input or cannot recover: %s', (id, roles) => {
     const source = bundledText(id);
-    const scenario = scenarioOf(source);
+    const scenario = loadValidScenario(source);
     const branch = scenario.branches[0]?.name ?? null;
     const { plans } = prepareSetup({ source, scenario, branch, variant: null, processes: 1 });
     expect(Object.fromEntries([...plans].map(([name, { role }]) => [name, role]))).toEqual(roles);

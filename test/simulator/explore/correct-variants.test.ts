@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { FAULT_KINDS } from '../../../src/common/model/fault.js';
 import type { DatabaseServer } from '../../../src/servers/postgres/database.js';
-import type { Bound } from '../../../src/simulator/explore/search/bound.js';
+import type { FaultBound } from '../../../src/simulator/explore/search/bound.js';
 import type { ScheduleCount } from '../../../src/simulator/explore/search/state-graph.js';
 import { programs } from '../../../src/simulator/programs/registry.js';
 import { writtenPrograms } from '../../../src/simulator/programs/written/programs.js';
@@ -111,7 +111,7 @@ invariants:
 steps:
 ${published(count)}`;
 
-const everyFault: Bound = { faults: FAULT_KINDS, maxFaults: 1, crashes: 1 };
+const everyFault: FaultBound = { faults: FAULT_KINDS, maxFaults: 1, crashes: 1 };
 
 interface Correct {
   readonly variant: string;

@@ -4,11 +4,11 @@ import { evaluateExploration } from '../../../src/output/report/explore/summary.
 import { stepText } from '../../../src/output/report/listing/step-text.js';
 import type { DatabaseServer } from '../../../src/servers/postgres/database.js';
 import type { Exploration, Progress } from '../../../src/simulator/explore/explore.js';
-import type { Bound } from '../../../src/simulator/explore/search/bound.js';
+import type { FaultBound } from '../../../src/simulator/explore/search/bound.js';
 import { createSeededChooser } from '../../../src/simulator/explore/search/seeded-chooser.js';
 import { exploreStateless } from '../../../src/simulator/explore/stateless/explore-stateless.js';
 import { explored } from '../../support/explore.js';
-import { scenarioOf } from '../../support/play.js';
+import { loadValidScenario } from '../../support/play.js';
 import { openServer } from '../../support/server.js';
 import { withSlowRows } from '../../support/slow.js';
 import {
@@ -32,9 +32,9 @@ beforeAll(() => {
 });
 afterAll(() => server.close());
 
-const oneFault: Bound = { faults: defaultFaults, maxFaults: 1, crashes: 1 };
-const crash: Bound = { faults: ['crash-after'], maxFaults: 1, crashes: 1 };
-const noFaults: Bound = { faults: [], maxFaults: 0, crashes: 0 };
+const oneFault: FaultBound = { faults: defaultFaults, maxFaults: 1, crashes: 1 };
+const crash: FaultBound = { faults: ['crash-after'], maxFaults: 1, crashes: 1 };
+const noFaults: FaultBound = { faults: [], maxFaults: 0, crashes: 0 };
 
 function resultOf({ ends, unavoidable, complete, counterexample }: Exploration) {
   const violated = [...new Set(ends.flatMap((end) => end.violated))].sort();
@@ -48,7 +48,7 @@ function stepsOf({ counterexample }: Exploration): string[] {
 const twice = ['one-row-per-event'];
 const lost = ['no-lost-event'];
 
-type Case = readonly [name: string, source: string, bound: Bound, violated: string[], unavoidable?: string[]];
+type Case = readonly [name: string, source: string, bound: FaultBound, violated: string[], unavoidable?: string[]];
 
 const cases: readonly Case[] = [
   ['a cleanup after the marker expires', inbox(['advance: 3h', clean]), oneFault, twice],
@@ -153,7 +153,7 @@ describe('each advance is a move', () => {
     ['a lease', lease(false, ['1m', '1s']), twice, []],
     ['retention', retention('inbox', '3d'), [], lost],
   ])('the search without caches agrees on %s', async (_, source, violated, unavoidable) => {
-    const base = { source, scenario: scenarioOf(source), branch: null, variant: null, processes: 1 };
+    const base = { source, scenario: loadValidScenario(source), branch: null, variant: null, processes: 1 };
     const options = { bound: noFaults, programs: new Map(), shouldStop: () => false };
     const exploration = await exploreStateless(base, server, options);
     expect(resultOf(exploration)).toEqual({ complete: true, violated, unavoidable, hasExample: violated.length > 0 });
@@ -161,7 +161,7 @@ describe('each advance is a move', () => {
 
   test('the uncached search reaches the cleanup while it fills the fault table', async () => {
     const source = inbox(['advance: 3h', clean]);
-    const base = { source, scenario: scenarioOf(source), branch: null, variant: null, processes: 1 };
+    const base = { source, scenario: loadValidScenario(source), branch: null, variant: null, processes: 1 };
     const shouldStop = ({ played }: Progress) => played >= 8;
     const exploration = await exploreStateless(base, server, { bound: crash, programs: new Map(), shouldStop });
     expect(resultOf(exploration)).toEqual({ complete: false, violated: twice, unavoidable: [], hasExample: true });

@@ -1,6 +1,6 @@
 import { afterAll, expect, test } from 'vitest';
 import { FAULT_KINDS } from '../../../src/common/model/fault.js';
-import type { Bound } from '../../../src/simulator/explore/search/bound.js';
+import type { FaultBound } from '../../../src/simulator/explore/search/bound.js';
 import { bundledText } from '../../support/bundled.js';
 import { explored } from '../../support/explore.js';
 import {
@@ -18,7 +18,7 @@ const server = openServer({ limits: { scenarioMilliseconds: 3_600_000 } });
 afterAll(() => server.close());
 
 const { init, fetch, begin, send, sendOffsets, commit, commitOffset, save } = copySteps;
-const bound: Bound = { faults: FAULT_KINDS, maxFaults: 1, crashes: 1 };
+const bound: FaultBound = { faults: FAULT_KINDS, maxFaults: 1, crashes: 1 };
 const two = [produce(1), produce(2)];
 const writer = ['P: init-transactions', ...inTransaction(1, 'commit')];
 /** The first branch of a lesson, up to but excluding its scripted crash. */

@@ -3,7 +3,7 @@ import { defaultFaults } from '../../../src/app/explore-defaults.js';
 import { stepText } from '../../../src/output/report/listing/step-text.js';
 import type { DatabaseServer } from '../../../src/servers/postgres/database.js';
 import type { Exploration } from '../../../src/simulator/explore/explore.js';
-import type { Bound } from '../../../src/simulator/explore/search/bound.js';
+import type { FaultBound } from '../../../src/simulator/explore/search/bound.js';
 import { programs } from '../../../src/simulator/programs/registry.js';
 import { bundledText } from '../../support/bundled.js';
 import { explored } from '../../support/explore.js';
@@ -35,14 +35,14 @@ interface Case extends Broken {
   readonly variant: string;
   readonly scenario: string;
   readonly branch?: string;
-  readonly bound?: Bound;
+  readonly bound?: FaultBound;
   /** How many schedules it takes to find the shortest, if the default is too low. */
   readonly schedules?: number;
 }
 
-const oneFault: Bound = { faults: defaultFaults, maxFaults: 1, crashes: 1 };
+const oneFault: FaultBound = { faults: defaultFaults, maxFaults: 1, crashes: 1 };
 /** Enough if some interleaving of several processes breaks the variant. */
-const noFaults: Bound = { faults: [], maxFaults: 0, crashes: 0 };
+const noFaults: FaultBound = { faults: [], maxFaults: 0, crashes: 0 };
 
 /** The steps of the writers in `relay-meets-a-gap`. */
 function insert(event: string, ticket: string, status: string): string {

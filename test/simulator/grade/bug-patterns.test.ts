@@ -2,7 +2,7 @@ import { afterAll, expect, it } from 'vitest';
 import { findBugPatterns } from '../../../src/simulator/grade/bug-patterns.js';
 import { runAllBranches } from '../../../src/simulator/suite/run-all-branches.js';
 import { bundledText } from '../../support/bundled.js';
-import { scenarioOf } from '../../support/play.js';
+import { loadValidScenario } from '../../support/play.js';
 import { openServer } from '../../support/server.js';
 
 const server = openServer();
@@ -18,6 +18,6 @@ it.each([
   ['no-rollback', 'duplicate-900', [['transaction-left-open at 6']]],
   ['check-then-insert', 'select-then-insert-race', [['select-then-insert at 8'], ['select-then-insert at 8']]],
 ])('identifies the bugs of %s in %s', async (variant, lesson, expected) => {
-  const runs = await runAllBranches(scenarioOf(bundledText(lesson)), server, { variant });
+  const runs = await runAllBranches(loadValidScenario(bundledText(lesson)), server, { variant });
   expect(runs.map((run) => findBugPatterns(run).map(({ kind, step }) => `${kind} at ${step}`))).toEqual(expected);
 });

@@ -8,7 +8,7 @@ import { gradedLessons, trials } from '../../../src/simulator/grade/lessons.js';
 import { runAllBranches } from '../../../src/simulator/suite/run-all-branches.js';
 import { bundledScenarios, courseIds } from '../../support/bundled.js';
 import { type FakeHandler, fakeProgram } from '../../support/fake-program.js';
-import { scenarioOf } from '../../support/play.js';
+import { loadValidScenario } from '../../support/play.js';
 import { openServer } from '../../support/server.js';
 import { withSlowRows } from '../../support/slow.js';
 import { correct, wrong } from './handlers.js';
@@ -92,7 +92,7 @@ it.each([
 });
 
 describe('the trials', { tags: 'slow' }, () => {
-  const trialOf = (id: string) => scenarioOf(readScenario(id).text);
+  const trialOf = (id: string) => loadValidScenario(readScenario(id).text);
   const faultsOf = (operation: string) => [createFault('error', operation)];
   const tryOut = (handler: FakeHandler, id: string) =>
     gradeLesson(trialOf(id), fakeProgram(handler), server, { kind: 'trial', faultsOf });

@@ -8,7 +8,7 @@ import { renderSnapshot } from '../../../src/output/stored/snapshot/snapshot.js'
 import { loadScenario } from '../../../src/simulator/scenario/load.js';
 import { createCase } from '../../../src/simulator/suite/cases.js';
 import { explored } from '../../support/explore.js';
-import { operationLines, outcomes, play, scenarioOf } from '../../support/play.js';
+import { loadValidScenario, operationLines, outcomes, play } from '../../support/play.js';
 import { openServer } from '../../support/server.js';
 import { commandOn, verdictTexts } from '../../support/shop.js';
 
@@ -157,7 +157,7 @@ test('the report, the snapshot and the JSON trace name the dead-lettered record'
     'Group billing dead-lettered bad as record 0 of dlq partition 0.',
   );
   expect((await commandOn('show', text)).out).toContain('auto.offset.reset=earliest, dead-letter dlq');
-  const [scenario, runs] = [scenarioOf(text), [await play(server, text)]];
+  const [scenario, runs] = [loadValidScenario(text), [await play(server, text)]];
   expect(renderSnapshot(createCase(scenario, null), runs)).toContain(
     'parked by group billing: orders-0@0 (bad) in dlq-0@0',
   );

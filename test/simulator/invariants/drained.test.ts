@@ -2,10 +2,10 @@ import { expect, test } from 'vitest';
 import type { Evidence } from '../../../src/simulator/invariants/invariant.js';
 import {
   consumer,
+  evaluateCases,
   group,
   historyDatabase,
   holds,
-  judged,
   notExercised,
   type TraceBuilder,
   type TraceCase,
@@ -195,7 +195,7 @@ const cases: readonly TraceCase[] = [
   },
 ];
 
-test.each(judged('drained', cases))('drained %s', (_, judge) => {
+test.each(evaluateCases('drained', cases))('drained %s', (_, judge) => {
   const [said, verdict] = judge();
   expect(said).toEqual(verdict);
 });

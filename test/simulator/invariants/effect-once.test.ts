@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Evidence } from '../../../src/simulator/invariants/invariant.js';
-import { holds, judged, notExercised, type TraceCase, violated } from '../../support/trace-builder.js';
+import { evaluateCases, holds, notExercised, type TraceCase, violated } from '../../support/trace-builder.js';
 
 const again = (step: number, effect: string, event: string, actor = 'history', first = 'history'): Evidence => ({
   code: 'effect-again',
@@ -47,7 +47,7 @@ const cases: readonly TraceCase[] = [
   },
 ];
 
-test.each(judged('effect-once', cases))('effect-once %s', (_, judge) => {
+test.each(evaluateCases('effect-once', cases))('effect-once %s', (_, judge) => {
   const [said, verdict] = judge();
   expect(said).toEqual(verdict);
 });

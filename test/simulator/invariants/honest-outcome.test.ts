@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import type { Evidence } from '../../../src/simulator/invariants/invariant.js';
 import {
+  evaluateCases,
   historyDatabase,
   holds,
-  judged,
   notExercised,
   type TraceCase,
   table,
@@ -87,7 +87,7 @@ const cases: readonly TraceCase[] = [
   },
 ];
 
-test.each(judged('honest-outcome', cases))('honest-outcome %s', (_, judge) => {
+test.each(evaluateCases('honest-outcome', cases))('honest-outcome %s', (_, judge) => {
   const [said, verdict] = judge();
   expect(said).toEqual(verdict);
 });

@@ -2,9 +2,9 @@ import { describe, expect, test } from 'vitest';
 import type { Evidence } from '../../../src/simulator/invariants/invariant.js';
 import {
   consumer,
+  evaluateCases,
   group,
   holds,
-  judged,
   notExercised,
   type TraceBuilder,
   type TraceCase,
@@ -199,7 +199,7 @@ describe.each([
   ['key-order in the log', inTheLog],
   ['key-order in a group', inAGroup],
 ])('%s', (_, cases) => {
-  test.each(judged('key-order', cases))('%s', (_what, judge) => {
+  test.each(evaluateCases('key-order', cases))('%s', (_what, judge) => {
     const [said, verdict] = judge();
     expect(said).toEqual(verdict);
   });

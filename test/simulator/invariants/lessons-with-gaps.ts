@@ -2,7 +2,7 @@ import { afterAll, describe, expect, test } from 'vitest';
 import { INVARIANTS } from '../../../src/common/model/names.js';
 import type { Run } from '../../../src/simulator/engine/run.js';
 import { InvariantMonitor } from '../../../src/simulator/invariants/registry.js';
-import { played } from '../../support/played.js';
+import { runCached } from '../../support/played.js';
 import { openServer } from '../../support/server.js';
 import { withSlowRows } from '../../support/slow.js';
 import { casesIn, realFailures } from '../../support/suite.js';
@@ -30,7 +30,7 @@ describe('gaps between the offsets change no verdict and no evidence', () => {
   withSlowRows(test, {
     except: ['duplicate-900', 'two-events-901', 'relay-crash-after-ack', 'new-group-replays'],
   }).each(cases)('of $name', async ({ scenario, variant }) => {
-    for (const run of await played(scenario, variant, server)) {
+    for (const run of await runCached(scenario, variant, server)) {
       const expected = verdictsOf(run, null);
       for (const seed of [1, 2, 3]) expect(verdictsOf(run, new SpreadOffsets(seed)), `seed ${seed}`).toEqual(expected);
     }

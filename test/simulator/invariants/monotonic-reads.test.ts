@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Evidence } from '../../../src/simulator/invariants/invariant.js';
-import { holds, judged, notExercised, type TraceCase, violated } from '../../support/trace-builder.js';
+import { evaluateCases, holds, notExercised, type TraceCase, violated } from '../../support/trace-builder.js';
 
 const back = (step: number, before: string, saw: string): Evidence => ({
   code: 'read-went-back',
@@ -81,7 +81,7 @@ const cases: readonly TraceCase[] = [
   },
 ];
 
-test.each(judged('monotonic-reads', cases))('%s', (_, judge) => {
+test.each(evaluateCases('monotonic-reads', cases))('%s', (_, judge) => {
   const [found, expected] = judge();
   expect(found).toEqual(expected);
 });

@@ -5,10 +5,10 @@ import type { Evidence } from '../../../src/simulator/invariants/invariant.js';
 import type { DatabaseInfo } from '../../../src/simulator/trace/event.js';
 import {
   consumer,
+  evaluateCases,
   group,
   historyDatabase,
   holds,
-  judged,
   notExercised,
   type TraceCase,
   table,
@@ -545,7 +545,7 @@ describe.each([
   ['no-lost-event for rows that a relay deletes', deleted],
   ['no-lost-event for groups that', groups],
 ])('%s', (_, cases) => {
-  test.each(judged('no-lost-event', cases))('%s', (_what, judge) => {
+  test.each(evaluateCases('no-lost-event', cases))('%s', (_what, judge) => {
     const [said, verdict] = judge();
     expect(said).toEqual(verdict);
   });

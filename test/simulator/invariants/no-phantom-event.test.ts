@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import type { Evidence } from '../../../src/simulator/invariants/invariant.js';
 import {
+  evaluateCases,
   historyDatabase,
   holds,
-  judged,
   notExercised,
   type TraceCase,
   table,
@@ -88,7 +88,7 @@ const cases: readonly TraceCase[] = [
   },
 ];
 
-test.each(judged('no-phantom-event', cases))('no-phantom-event %s', (_, judge) => {
+test.each(evaluateCases('no-phantom-event', cases))('no-phantom-event %s', (_, judge) => {
   const [said, verdict] = judge();
   expect(said).toEqual(verdict);
 });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Evidence } from '../../../src/simulator/invariants/invariant.js';
-import { holds, judged, notExercised, type TraceCase, violated } from '../../support/trace-builder.js';
+import { evaluateCases, holds, notExercised, type TraceCase, violated } from '../../support/trace-builder.js';
 
 const unseen = (step: number, wrote: string, saw: string, client = 'U'): Evidence => ({
   code: 'own-write-unseen',
@@ -125,7 +125,7 @@ const cases: readonly TraceCase[] = [
   },
 ];
 
-test.each(judged('read-your-writes', cases))('%s', (_, judge) => {
+test.each(evaluateCases('read-your-writes', cases))('%s', (_, judge) => {
   const [found, expected] = judge();
   expect(found).toEqual(expected);
 });

@@ -2,9 +2,9 @@ import { describe, expect, test } from 'vitest';
 import type { Evidence } from '../../../src/simulator/invariants/invariant.js';
 import {
   consumer,
+  evaluateCases,
   historyDatabase,
   holds,
-  judged,
   notExercised,
   type TraceCase,
   table,
@@ -62,7 +62,7 @@ const oneRow: readonly TraceCase[] = [
 ];
 
 describe('one-row-per-event', () => {
-  test.each(judged('one-row-per-event', oneRow))('%s', (_, judge) => {
+  test.each(evaluateCases('one-row-per-event', oneRow))('%s', (_, judge) => {
     const [said, verdict] = judge();
     expect(said).toEqual(verdict);
   });
@@ -134,7 +134,7 @@ const markers: readonly TraceCase[] = [
 ];
 
 describe('marker-with-row', () => {
-  test.each(judged('marker-with-row', markers))('%s', (_, judge) => {
+  test.each(evaluateCases('marker-with-row', markers))('%s', (_, judge) => {
     const [said, verdict] = judge();
     expect(said).toEqual(verdict);
   });

@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { present } from '../../../src/common/base/assert.js';
 import { isApplied, type Outcome } from '../../../src/common/model/names.js';
 import {
-  type ConsumerDesign,
-  consumeHistoryOnce,
+  type ConsumerStrategy,
+  consumeNextHistoryEvent,
   newConsumerMemory,
   type OnUnknown,
 } from '../../../src/simulator/programs/history/consumer.js';
@@ -24,12 +24,12 @@ async function consume(
   const { ports, calls, conclusions } = fakePorts(script);
   const memory = newConsumerMemory();
   const ends: string[] = [];
-  for (let unit = 0; unit < units; unit++) ends.push(await consumeHistoryOnce(ports, memory, design, onUnknown));
+  for (let unit = 0; unit < units; unit++) ends.push(await consumeNextHistoryEvent(ports, memory, design, onUnknown));
   return { calls, conclusions, ends };
 }
 
 /** A design whose handler returns the given outcomes in order, without a database. */
-function concluding(outcomes: readonly Outcome[], design: ConsumerDesign = right): ConsumerDesign {
+function concluding(outcomes: readonly Outcome[], design: ConsumerStrategy = right): ConsumerStrategy {
   const left = [...outcomes];
   return {
     ...design,
@@ -107,7 +107,7 @@ interface Lesson {
   readonly what: string;
   /** The records in fetch order, each with its outcome. */
   readonly deliveries: readonly (readonly [record: ConsumedRecord, outcome: Outcome])[];
-  readonly design?: Partial<ConsumerDesign>;
+  readonly design?: Partial<ConsumerStrategy>;
   readonly failingCommits?: readonly number[];
   readonly committed: readonly string[];
 }
@@ -242,7 +242,7 @@ test.each(lessons.map((row) => [row.what, row] as const))('the consumer commits 
 });
 
 describe('committing before handling', () => {
-  const early: ConsumerDesign = { ...right, commitOffset: 'before' };
+  const early: ConsumerStrategy = { ...right, commitOffset: 'before' };
 
   test('sends the offset before the database has seen the event, and never again', async () => {
     const { calls } = await consume({ fetches: [consumed(0)] }, { design: early });
@@ -302,9 +302,9 @@ describe('after unknown', () => {
   test('the consumer reads again after a restart', async () => {
     const design = concluding(['unknown', 'applied']);
     const first = fakePorts({ fetches: [consumed(0)] });
-    await consumeHistoryOnce(first.ports, newConsumerMemory(), design, 'stop');
+    await consumeNextHistoryEvent(first.ports, newConsumerMemory(), design, 'stop');
     const second = fakePorts({ fetches: [consumed(0)] });
-    expect(await consumeHistoryOnce(second.ports, newConsumerMemory(), design, 'stop')).toBe('handled');
+    expect(await consumeNextHistoryEvent(second.ports, newConsumerMemory(), design, 'stop')).toBe('handled');
     expect(second.calls).toEqual(['fetch', 'conclude 0 applied', `commit-offset ${at(1)}`]);
   });
 });

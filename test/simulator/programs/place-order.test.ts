@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { placeOrderOnce, type WriteStrategy } from '../../../src/simulator/programs/orders/place-order.js';
+import { handleNextOrder, type WriteStrategy } from '../../../src/simulator/programs/orders/place-order.js';
 import { fakeOutside, type OutsideScript } from '../../support/fake-outside.js';
 
 const requests = [{ order_id: 'order-7', customer_id: 'anna' }];
@@ -54,13 +54,13 @@ describe('one request', () => {
     ['no order where the broker refuses', 'dual-broker-first', { failing: ['produce 1'] }, ['produce order-7 fails']],
   ])('%s (%s)', async (_, write, script, expected) => {
     const { ports, calls } = fakeOutside({ requests, ...script });
-    expect([await placeOrderOnce(ports, write), await placeOrderOnce(ports, write)]).toEqual(['handled', 'idle']);
+    expect([await handleNextOrder(ports, write), await handleNextOrder(ports, write)]).toEqual(['handled', 'idle']);
     expect(calls).toEqual(expected);
   });
 
   test('an event of a dual write has the id of its order', async () => {
     const { ports, records } = fakeOutside({ requests });
-    await placeOrderOnce(ports, 'dual-db-first');
+    await handleNextOrder(ports, 'dual-db-first');
     const value = '{"event_type":"OrderPlaced","order_id":"order-7","customer_id":"anna","event_id":"order-7"}';
     expect(records).toEqual([{ topic: 't', partition: null, key: 'order-7', value, headers: [] }]);
   });

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { extractEventId } from '../../../src/common/model/event-id.js';
 import type { TraceDocument } from '../../../src/output/json-trace/document.js';
 import { type GapMemory, rowsBeforeGap } from '../../../src/simulator/programs/relay/gaps.js';
-import { cli, type Ended, inFolder } from '../../support/cli.js';
+import { type CliResult, cli, inFolder } from '../../support/cli.js';
 
 function scenario(programOptions: string, steps: readonly string[], otherKnobs?: string): string {
   const relay = (own: string) => `{ program: relay, database: db, topic: t, ${own} }`;
@@ -23,7 +23,7 @@ function insert(actor: string, event: string, payload: unknown = {}): string {
   return `${actor}: INSERT INTO outbox(event_id, ticket_id, payload) VALUES ('${event}', 'k', '${JSON.stringify(payload)}')`;
 }
 
-function command(name: string, text: string, ...flags: string[]): Promise<Ended> {
+function command(name: string, text: string, ...flags: string[]): Promise<CliResult> {
   return inFolder((cwd) => {
     writeFileSync(join(cwd, 'own.yaml'), text);
     return cli([name, 'own.yaml', ...flags], { cwd });

@@ -2,11 +2,11 @@ import { describe, expect, test } from 'vitest';
 import { present } from '../../../src/common/base/assert.js';
 import { toRecords } from '../../../src/common/model/outbox-records.js';
 import type { OutboxRow } from '../../../src/simulator/programs/ports.js';
-import { newRelayMemory, type RelayDesign, relayOnce } from '../../../src/simulator/programs/relay/relay.js';
+import { newRelayMemory, type RelayConfig, relayNextBatch } from '../../../src/simulator/programs/relay/relay.js';
 import { claim, flag, idCursor, timestampCursor } from '../../../src/simulator/programs/relay/strategies.js';
 import { fakeOutside, type OutsideScript } from '../../support/fake-outside.js';
 
-const right: RelayDesign = {
+const right: RelayConfig = {
   polling: flag,
   batch: 2,
   interval: 500,
@@ -21,18 +21,18 @@ function row(seq: number): OutboxRow {
   return { seq: String(seq), event_id: `e${seq}`, ticket_id: 'ticket-42', payload, created_at: `at ${seq}` };
 }
 
-async function relay(script: OutsideScript, design: Partial<RelayDesign> = {}, units = 1) {
+async function relay(script: OutsideScript, design: Partial<RelayConfig> = {}, units = 1) {
   const { ports, calls, records } = fakeOutside(script);
   const memory = newRelayMemory();
   const ends: string[] = [];
-  for (let unit = 0; unit < units; unit++) ends.push(await relayOnce(ports, memory, { ...right, ...design }));
+  for (let unit = 0; unit < units; unit++) ends.push(await relayNextBatch(ports, memory, { ...right, ...design }));
   return { calls, records, ends };
 }
 
 const two = { polls: [[row(1), row(2)]] };
 
 describe('a relay that polls', () => {
-  test.each<[string, OutsideScript, Partial<RelayDesign>, string[], string]>([
+  test.each<[string, OutsideScript, Partial<RelayConfig>, string[], string]>([
     ['marks each row after its ack', two, {}, ['poll 2', 'produce e1', 'mark 1', 'produce e2', 'mark 2'], 'handled'],
     ['finds nothing', {}, {}, ['poll 2'], 'idle'],
     [
@@ -127,7 +127,7 @@ describe('a relay that streams', () => {
     ],
   ];
 
-  test.each<[string, OutsideScript, Partial<RelayDesign>, string[], string]>([
+  test.each<[string, OutsideScript, Partial<RelayConfig>, string[], string]>([
     [
       'confirms each transaction after its acks',
       { reads },

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { loadScenario } from '../../../src/simulator/scenario/load.js';
-import { scenarioOf } from '../../support/play.js';
+import { loadValidScenario } from '../../support/play.js';
 
 const own = '{name: no-row, sql: SELECT 1 FROM biz, message: a row}';
 
@@ -56,7 +56,7 @@ describe('the query of a custom invariant', () => {
 
 describe('invariants of a branch', () => {
   test('follow those of the scenario, and apply only to that branch', () => {
-    const { branches } = scenarioOf(text('[drained]', `[key-order, ${own}]`));
+    const { branches } = loadValidScenario(text('[drained]', `[key-order, ${own}]`));
     expect(
       branches.map(({ name, invariants, customInvariants }) => [
         name,
@@ -70,7 +70,7 @@ describe('invariants of a branch', () => {
   });
 
   test('may be listed under violates there', () => {
-    const { branches } = scenarioOf(text('[drained]', `[${own}]`, '[drained, no-row]'));
+    const { branches } = loadValidScenario(text('[drained]', `[${own}]`, '[drained, no-row]'));
     expect(branches[0]?.end.violates?.byDefault).toEqual(['drained', 'no-row']);
   });
 

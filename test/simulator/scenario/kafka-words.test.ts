@@ -4,7 +4,7 @@ import { diagnosticSentence } from '../../../src/output/report/errors/diagnostic
 import { bareWords } from '../../../src/simulator/scenario/grammar/step.js';
 import { bareOperations } from '../../../src/simulator/scenario/link/not-sql.js';
 import { loadScenario } from '../../../src/simulator/scenario/load.js';
-import { scenarioOf } from '../../support/play.js';
+import { loadValidScenario } from '../../support/play.js';
 
 const setup = `id: words
 databases: {db: {schema: history}}
@@ -134,7 +134,7 @@ test.each([
 });
 
 test('unreserved keywords are valid names for participants and definitions', () => {
-  const { branches } = scenarioOf(`id: names
+  const { branches } = loadValidScenario(`id: names
 databases: {db: {schema: history}}
 actors: {pause: {database: db}}
 define:

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { diagnosticSentence } from '../../../src/output/report/errors/diagnostics.js';
 import { loadScenario } from '../../../src/simulator/scenario/load.js';
-import { scenarioOf } from '../../support/play.js';
+import { loadValidScenario } from '../../support/play.js';
 
 function text(topic: string, consumer: string): string {
   return `id: small
@@ -15,7 +15,7 @@ steps: [{C1: fetch}]
 }
 
 test('a setting has the type that it has in Kafka, and durations may be written as such', () => {
-  const { topics, actors } = scenarioOf(
+  const { topics, actors } = loadValidScenario(
     text('retention.ms: 30d, retention.bytes: -1', 'enable.auto.commit: true, group.instance.id: 7'),
   );
   expect(topics[0]?.config).toEqual({ 'retention.ms': 2_592_000_000, 'retention.bytes': -1 });

@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
 import { readAttached } from '../../../src/app/attached-files.js';
-import { filesBeside } from '../../../src/app/scenario-files.js';
+import { relativeFileReader } from '../../../src/app/scenario-files.js';
 import { limits } from '../../../src/common/base/limits.js';
 import type { ReadFile } from '../../../src/common/yaml/read-file.js';
 import { renderScript } from '../../../src/output/report/listing/script.js';
@@ -173,6 +173,6 @@ test.each([
   inFolder(async (folder) => {
     mkdirSync(dirname(join(folder, name)), { recursive: true });
     writeFileSync(join(folder, name), bytes);
-    expect(load(name.replace('/toc.dat', ''), filesBeside(join(folder, 's.yaml')))).toEqual([result]);
+    expect(load(name.replace('/toc.dat', ''), relativeFileReader(join(folder, 's.yaml')))).toEqual([result]);
   }),
 );

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { renderScript } from '../../../src/output/report/listing/script.js';
 import { runBranch } from '../../../src/simulator/engine/run.js';
 import { loadScenario } from '../../../src/simulator/scenario/load.js';
-import { scenarioOf } from '../../support/play.js';
+import { loadValidScenario } from '../../support/play.js';
 import { openServer } from '../../support/server.js';
 
 /** Every name in this scenario is also a property of all JavaScript objects. */
@@ -62,7 +62,7 @@ beforeAll(() => {
 afterAll(() => server.close());
 
 test('the property names of JavaScript objects are ordinary names, in every store and expectation', async () => {
-  const scenario = scenarioOf(everywhere);
+  const scenario = loadValidScenario(everywhere);
   expect(renderScript(scenario, 'en', 80)).toContain('constructor.__proto__: INSERT INTO "__proto__"');
   const found: unknown[] = [];
   for (const branch of scenario.branches) {

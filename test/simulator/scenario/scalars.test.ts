@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { runBranch } from '../../../src/simulator/engine/run.js';
 import { loadScenario } from '../../../src/simulator/scenario/load.js';
-import { scenarioOf } from '../../support/play.js';
+import { loadValidScenario } from '../../support/play.js';
 import { openServer } from '../../support/server.js';
 
 /** What an author writes; the text or NULL that SQL, keys, headers and expectations get; and the JSON of the value. */
@@ -83,7 +83,7 @@ beforeAll(() => {
 afterAll(() => server.close());
 
 test('PostgreSQL, the records and the expectations get each value as it is written', async () => {
-  const scenario = scenarioOf(text);
+  const scenario = loadValidScenario(text);
   const [branch] = scenario.branches;
   const { trace, world } = await runBranch(scenario, branch!, server);
   const found = scalars.map(([written], n) => {

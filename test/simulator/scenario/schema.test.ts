@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { scenarioSchema } from '../../../src/simulator/scenario/schema.js';
 import { bundledIds, bundledText } from '../../support/bundled.js';
-import { scenarioOf, smallWorld } from '../../support/play.js';
+import { loadValidScenario, smallWorld } from '../../support/play.js';
 
 const ajv = new Ajv({ allErrors: true, strict: false });
 const schema = scenarioSchema();
@@ -77,6 +77,6 @@ test.each([
 });
 
 test('the base document of the invalid cases is valid', () => {
-  expect(() => scenarioOf(smallWorld('  - publisher: {produce: e1}\n  - run: p'))).not.toThrow();
+  expect(() => loadValidScenario(smallWorld('  - publisher: {produce: e1}\n  - run: p'))).not.toThrow();
   expect(validate(document('  - publisher: {produce: e1}\n  - run: p'))).toBe(true);
 });

@@ -5,7 +5,7 @@ import { TRANSACTION_OPERATIONS } from '../../../src/common/model/names.js';
 import { uneditedRun, withEdit } from '../../../src/simulator/stepping/edited-run.js';
 import { scenarioToSave } from '../../../src/simulator/stepping/manual-run.js';
 import { eventsOf } from '../../../src/simulator/trace/steps.js';
-import { play, scenarioOf } from '../../support/play.js';
+import { loadValidScenario, play } from '../../support/play.js';
 import { openServer } from '../../support/server.js';
 import { withSlowRows } from '../../support/slow.js';
 
@@ -29,7 +29,7 @@ steps:
   - T: commit-transaction
     expect: {transactions: {x: committed}}
 `;
-const base = { source, scenario: scenarioOf(source), branch: null, variant: null, processes: 1 };
+const base = { source, scenario: loadValidScenario(source), branch: null, variant: null, processes: 1 };
 
 withSlowRows(test, { except: ['lost-reply'] }).each(FAULT_KINDS)(
   'an edit injects %s into each request of a transaction, and the result can be saved',

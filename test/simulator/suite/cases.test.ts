@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { declaredCases, findVariantCase } from '../../../src/simulator/suite/cases.js';
 import { bundledScenarios } from '../../support/bundled.js';
-import { scenarioOf, smallWorld } from '../../support/play.js';
+import { loadValidScenario, smallWorld } from '../../support/play.js';
 
-const names = (text: string) => declaredCases(scenarioOf(text)).map(({ name, variant }) => [name, variant]);
+const names = (text: string) => declaredCases(loadValidScenario(text)).map(({ name, variant }) => [name, variant]);
 const run = '  - publisher: {produce: e1}\n  - run: p';
 
 describe('the cases of a scenario', () => {
@@ -42,7 +42,7 @@ describe('the cases of a scenario', () => {
   });
 
   test('a requested variant', () => {
-    const scenario = scenarioOf(smallWorld(run));
+    const scenario = loadValidScenario(smallWorld(run));
     expect(findVariantCase(scenario, 'inbox')).toEqual({ name: 'small', scenario, variant: null });
     expect(findVariantCase(scenario, 'no-inbox')).toEqual({ name: 'small.no-inbox', scenario, variant: 'no-inbox' });
     expect(findVariantCase(scenario, 'nobody')).toBeNull();

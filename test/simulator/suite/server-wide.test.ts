@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { loadScenario } from '../../../src/simulator/scenario/load.js';
 import { createCase } from '../../../src/simulator/suite/cases.js';
 import { runInOrder } from '../../../src/simulator/suite/in-order.js';
-import { seesWholeServer } from '../../../src/simulator/suite/server-wide.js';
+import { usesServerWideState } from '../../../src/simulator/suite/server-wide.js';
 
 const relay = (keys: string) => `topics: {t: {partitions: 1}}
 processes: {relay: {program: relay, database: shop, topic: t, ${keys}}}
@@ -19,7 +19,7 @@ test.each([
 ])('%j with the variant %s sees the whole server: %s', (text, variant, sees) => {
   const loaded = loadScenario(`id: a\ndatabases: {shop: {schema: tickets}}\nactors: {A: {database: shop}}\n${text}`);
   if (loaded.kind !== 'scenario') throw new Error(JSON.stringify(loaded));
-  expect(seesWholeServer(createCase(loaded.scenario, variant))).toBe(sees);
+  expect(usesServerWideState(createCase(loaded.scenario, variant))).toBe(sees);
 });
 
 test('an item that needs all workers runs alone, on the first', async () => {

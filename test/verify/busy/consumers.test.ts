@@ -4,13 +4,13 @@
 
 import { describe } from 'vitest';
 import { timeout, useOwnServer } from '../own-server.js';
-import { records, testTwins } from './services.js';
+import { records, testServicePairs } from './services.js';
 
 describe('a busy consumer', { tags: 'slow' }, () => {
   const { verdicts } = useOwnServer();
 
   describe.concurrent('and its fixed version', { timeout }, () => {
-    testTwins(verdicts, [
+    testServicePairs(verdicts, [
       ['lost-update', records, 'race-1', 'lost'],
       ['batch', records, 'backlog-2', 'lost'],
       ['sigterm', records, 'deploy-1', 'lost'],

@@ -4,13 +4,13 @@
 
 import { describe, expect, test } from 'vitest';
 import { timeout, useOwnServer } from '../own-server.js';
-import { busy, patient, requests, testTwins } from './services.js';
+import { busy, patient, requests, testServicePairs } from './services.js';
 
 describe('a busy service with requests', { tags: 'slow' }, () => {
   const { verdicts } = useOwnServer();
 
   describe.concurrent('and its fixed version', { timeout }, () => {
-    testTwins(verdicts, [
+    testServicePairs(verdicts, [
       ['overtakes', requests(), 'backlog-4', 'reordered'],
       ['listen', requests(), 'restart-postgres', 'needs-restart'],
       ['wake-up', requests(), 'race-3', 'needs-restart'],

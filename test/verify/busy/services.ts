@@ -25,9 +25,12 @@ export function busy(command: string, input: readonly Input[], changed: Partial<
   return { ...service, setup: [{ kind: 'sql', files: [{ path: 'schema.sql', text }] }], processes, input, ...changed };
 }
 
-type Twins = readonly [name: string, input: readonly Input[], id: string, wrong: string, right?: string];
+type ServicePair = readonly [name: string, input: readonly Input[], id: string, wrong: string, right?: string];
 
-export function testTwins(verdicts: ReturnType<typeof useOwnServer>['verdicts'], rows: readonly Twins[]): void {
+export function testServicePairs(
+  verdicts: ReturnType<typeof useOwnServer>['verdicts'],
+  rows: readonly ServicePair[],
+): void {
   for (const [name, input, id, wrong, right = 'same'] of rows) {
     test(`${name} ends ${wrong} in ${id}`, { tags: 'slow' }, async () =>
       expect(await verdicts(busy(name, input), id)).toEqual({ [wrong]: id }),

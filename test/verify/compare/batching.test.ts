@@ -3,13 +3,13 @@
 import { expect, test } from 'vitest';
 import { batchingQuestions } from '../../../src/verify/compare/batching.js';
 import type { State } from '../../../src/verify/model/state.js';
-import { call, event, judgeOf, state, table } from './states.js';
+import { call, event, state, table, trainChecker } from './states.js';
 
 const given = ['{"id":"e1","user":"anna","amount":30}', '{"id":"e2","user":"boris","amount":50}'];
 const values = ['e1', 'anna', '30', 'e2', 'boris', '50'];
 
 function asked(serial: State, backlog: State, rarelyWritten: string[] = []) {
-  const differences = judgeOf(() => serial, { given }).checker.compare(serial, backlog);
+  const differences = trainChecker(() => serial, { given }).checker.compare(serial, backlog);
   expect(differences).not.toEqual([]);
   return batchingQuestions(differences, { values, inputs: 2, rarelyWritten: new Set(rarelyWritten) })?.map(
     ({ entry }) => entry,

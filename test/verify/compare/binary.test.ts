@@ -3,7 +3,7 @@ import { bytesToText } from '../../../src/servers/kafka/protocol/record-text.js'
 import type { Baseline } from '../../../src/verify/baseline/baseline.js';
 import { decodeBytes } from '../../../src/verify/compare/binary.js';
 import { opaqueTopicHints } from '../../../src/verify/plan/hints.js';
-import { event, hex, judgeOf, NOW, state, uuid } from './states.js';
+import { event, hex, NOW, state, trainChecker, uuid } from './states.js';
 
 beforeAll(() => vi.useFakeTimers({ now: NOW, toFake: ['Date'] }));
 afterAll(() => vi.useRealTimers());
@@ -62,7 +62,7 @@ describe.each<[string, (run: number, amount: number) => Buffer, string]>([
       const headers = part === 'header' ? { data: text } : {};
       return state(event('orders', part === 'key' ? text : 'anna', part === 'value' ? text : 'placed', headers));
     };
-    const { lines } = judgeOf(end);
+    const { lines } = trainChecker(end);
     const name = field.replace('value', part === 'header' ? 'headers.data' : part);
     expect([lines(end(3)), lines(end(3, 600))]).toEqual([[], [`orders ${name} 600, not 300`]]);
   });
@@ -71,7 +71,7 @@ describe.each<[string, (run: number, amount: number) => Buffer, string]>([
 describe('Avro', () => {
   const sent = (...values: Buffer[]) => state(...values.map((each) => event('orders', 'anna', bytesToText(each))));
 
-  const hintsOf = ({ checker, expected }: ReturnType<typeof judgeOf>) =>
+  const hintsOf = ({ checker, expected }: ReturnType<typeof trainChecker>) =>
     opaqueTopicHints({ checker, runs: [{ end: expected }, { end: expected }] } as unknown as Baseline);
 
   it('gets a note about how much is compared, unlike Protobuf', () => {
@@ -80,7 +80,7 @@ describe('Avro', () => {
       (run: number) => sent(framed(1, avro(uuid(run), 'tea', 300, NOW + run * 1111))),
       (run: number) => sent(message([1, uuid(run)], [2, 300])),
     ];
-    expect(ends.map((end) => hintsOf(judgeOf(end)))).toEqual([
+    expect(ends.map((end) => hintsOf(trainChecker(end)))).toEqual([
       [{ kind: 'opaque-records', topic: 'orders', varies: false }],
       [{ kind: 'opaque-records', topic: 'orders', varies: true }],
       [],
@@ -89,13 +89,13 @@ describe('Avro', () => {
 
   it.each([framed(1), Buffer.alloc(0)])('is not mistaken for an id of the same length', (head) => {
     const of = (amount: number) => sent(Buffer.concat([head, avro('o'.repeat(12 - head.length), 'anna', amount)]));
-    const { checker, expected } = judgeOf(() => of(70));
+    const { checker, expected } = trainChecker(() => of(70));
     expect(checker.compare(expected, of(140)).map(({ kind }) => kind)).not.toEqual([]);
   });
 
   it('is compared in full, except for its UUIDs', () => {
     const of = (run: number, amount = 300) => framed(1, avro(uuid(run), 'tea', amount));
-    const { checker, expected } = judgeOf((run) => sent(of(run)));
+    const { checker, expected } = trainChecker((run) => sent(of(run)));
     expect([sent(of(3)), sent(of(3, 600))].map((each) => checker.compare(expected, each).length > 0)).toEqual([
       false,
       true,
@@ -104,7 +104,7 @@ describe('Avro', () => {
 
   it('with a timestamp reveals only lost events and duplicates with a new id, and its value is reported as ignored', () => {
     const of = (run: number, amount = 300) => framed(1, avro(uuid(run), 'tea', amount, NOW + run * 1111));
-    const { lines, setAside } = judgeOf((run) => sent(of(run)));
+    const { lines, setAside } = trainChecker((run) => sent(of(run)));
     expect([sent(of(3, 600)), sent(of(3), of(3)), sent(), sent(of(3), of(4))].map(lines)).toEqual([
       [],
       [],

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { event, judgeOf, NOW, state, uuid } from './states.js';
+import { event, NOW, state, trainChecker, uuid } from './states.js';
 
 function change(run: number, { op = 'c', amount = 70, connector = 'connector' } = {}) {
   const isRead = op === 'r';
@@ -18,14 +18,14 @@ function change(run: number, { op = 'c', amount = 70, connector = 'connector' } 
 }
 
 it('a row that Debezium reads from a snapshot is the same event as its insert', () => {
-  const { lines, setAside } = judgeOf((run) => state(change(run)));
+  const { lines, setAside } = trainChecker((run) => state(change(run)));
   const read = change(3, { op: 'r' });
   expect([state(read), state(change(3), read)].map(lines)).toEqual([[], []]);
   expect(setAside()).toContain('shop.orders.value.source.snapshot tooling');
 });
 
 it('a different amount or operation in a change event is still detected', () => {
-  const { lines } = judgeOf((run) => state(change(run)));
+  const { lines } = trainChecker((run) => state(change(run)));
   expect([change(3, { op: 'r', amount: 140 }), change(3, { op: 'u' })].map((each) => lines(state(each)))).toEqual([
     ['shop.orders value.after.amount 140, not 70'],
     ['shop.orders value.op u, not c'],
@@ -33,7 +33,7 @@ it('a different amount or operation in a change event is still detected', () => 
 });
 
 it('an event that merely uses the same field names is compared unchanged', () => {
-  const { lines } = judgeOf((run) => state(change(run, { connector: 'system' })));
+  const { lines } = trainChecker((run) => state(change(run, { connector: 'system' })));
   expect(lines(state(change(3, { op: 'r', connector: 'system' })))).toEqual([
     'shop.orders value.op r, not c; value.source.snapshot last, not false',
   ]);

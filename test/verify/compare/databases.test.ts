@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import type { Table } from '../../../src/verify/model/state.js';
-import { commit, emptied, event, judgeOf, state, table, uuid } from './states.js';
+import { commit, emptied, event, state, table, trainChecker, uuid } from './states.js';
 
 const idsOf = (run: number) => ({ order: uuid(10 * run), event: uuid(10 * run + 1), own: uuid(10 * run + 2) });
 const messageOf = (run: number) => ({ event_id: idsOf(run).event, order_id: idsOf(run).order, amount: 30 });
@@ -18,7 +18,7 @@ function pairOf(consumer: (run: number) => Table[]) {
   const end = (run: number, tables = consumer(run)) =>
     state(...shopOf(run), ...tables, event('orders', null, messageOf(run)));
   const start = emptied(end(1)).tables;
-  const judged = judgeOf(end, {
+  const judged = trainChecker(end, {
     given: ['{"amount": 30}'],
     commits: [commit(start, shopOf(1)), commit(start, consumer(1))],
     fetchedBefore: [new Map(), new Map([['orders 0', 0]])],

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { call, commit, emptied, event, judgeOf, judgeWith, stamp, state, table, uuid } from './states.js';
+import { call, commit, createChecker, emptied, event, stamp, state, table, trainChecker, uuid } from './states.js';
 
 describe('a consumer that reserves stock', () => {
   const stock = (marks: string[], reserved: number | null, run = 3) =>
@@ -9,7 +9,7 @@ describe('a consumer that reserves stock', () => {
     );
   const runs = [1, 2].map((run) => [stock([], null), stock(['e1'], 2, run), stock(['e1', 'e2'], 5, run)]);
   const given = ['{"ID":"e1","Product":"tea","Amount":2}', '{"ID":"e2","Product":"tea","Amount":3}'];
-  const checker = judgeWith({ runs, given });
+  const checker = createChecker({ runs, given });
   const [start, first, second] = runs[0]!;
 
   it.each([
@@ -52,7 +52,7 @@ describe('a service that writes an order and sends an event', () => {
     table('orders: id uuid key, customer, created_at timestamptz', ...ids.map((id) => [uuid(id), 'anna', stamp(id)]));
   const placed = (order: number, id: number) =>
     event('out', null, { order: uuid(order), customer: 'anna' }, { _watermill_message_uuid: uuid(100 + id) });
-  const { lines, name, checker, before } = judgeOf((run) => state(orders(run), placed(run, run)), {
+  const { lines, name, checker, before } = trainChecker((run) => state(orders(run), placed(run, run)), {
     given: ['customer=anna'],
   });
 
@@ -107,7 +107,7 @@ describe('a payment service with an inbox and an outbox', () => {
     [...done(1), outbox([1], 'NEW')],
     [...done(1), outbox([1])],
   ];
-  const { name } = judgeOf((run) => state(...done(run), outbox([run]), paid(run)), {
+  const { name } = trainChecker((run) => state(...done(run), outbox([run]), paid(run)), {
     start,
     given: ['{"id":"e1","account":"a1","amount":30}'],
     commits: steps.slice(1).map((tables, at) => commit(steps[at]!, tables)),
@@ -147,7 +147,7 @@ describe('later inputs', () => {
   it('do not turn a lost debit into a double deposit', () => {
     const account = (balance: number) => state(table('accounts: id key, balance int8', ['a1', balance]));
     const run = [account(100), account(70), account(570)];
-    const checker = judgeWith({ runs: [run, run] });
+    const checker = createChecker({ runs: [run, run] });
     const nameOf = (balance: number) =>
       checker.diagnose({ before: run[0]!, expected: run[2]!, found: account(balance) });
     expect([nameOf(600), nameOf(540)]).toEqual([{ name: 'lost' }, { name: 'doubled' }]);
@@ -157,7 +157,7 @@ describe('later inputs', () => {
 describe('a service that calls a bank', () => {
   const marker = table('processed: id key', ['e1']);
   const charge = call('POST /charges', { amount: 30 });
-  const { name } = judgeOf(() => state(marker, charge));
+  const { name } = trainChecker(() => state(marker, charge));
 
   it.each([
     [state(marker), 'half-done lost'],
@@ -172,7 +172,7 @@ describe('an order that a consumer confirms', () => {
   const orders = (status: string, run = 3) => state(table('orders: id uuid key, status', [uuid(run), status]));
   const steps = [[], ...['pending', 'AWAITING_PAYMENT', 'confirmed'].map((status) => orders(status, 1).tables)];
   const commits = steps.slice(1).map((tables, at) => commit(steps[at]!, tables));
-  const { name } = judgeOf((run) => orders('confirmed', run), { commits });
+  const { name } = trainChecker((run) => orders('confirmed', run), { commits });
 
   it.each([
     ['pending', 'lost'],
@@ -185,7 +185,9 @@ describe('an order that a consumer confirms', () => {
 
 it('a number from the input is not listed as renamed just because it is in an extra row', () => {
   const accounts = (...rows: number[][]) => state(table('accounts: id serial key, user_id int8', ...rows));
-  const { checker, before, expected, lines, setAside } = judgeOf(() => accounts([1, 7]), { given: ['/accounts/7'] });
+  const { checker, before, expected, lines, setAside } = trainChecker(() => accounts([1, 7]), {
+    given: ['/accounts/7'],
+  });
   checker.compare(before, expected);
   expect([lines(accounts([2, 7])), setAside()]).toEqual([[], ['accounts.id sequence']]);
 });
@@ -201,6 +203,6 @@ it('treats a published failure as a response, not as dead-lettered work', () => 
     );
   };
   const before = state(table('accounts: user key, balance int4', ['anna', 100]), ...emptied(end(1)).tables.slice(1));
-  const { checker } = judgeOf(end, { start: before, given: ['{"id":"e1","user":"anna","amount":30}'] });
+  const { checker } = trainChecker(end, { start: before, given: ['{"id":"e1","user":"anna","amount":30}'] });
   expect(checker.diagnose({ before, expected: end(1), found: end(3, 'failed', 100) })).toEqual({ name: 'different' });
 });

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import type { Call } from '../../../src/verify/model/state.js';
-import { call, event, hex, iso, judgeOf, lineOf, state, table, uuid } from './states.js';
+import { call, event, hex, iso, lineOf, state, table, trainChecker, uuid } from './states.js';
 
 describe('a resent event', () => {
   type Send = (order: string, send: number) => ReturnType<typeof event>;
   const again = (send: Send) => {
     const end = (run: number, ...sends: number[]) =>
       state(table('orders: id uuid key', [uuid(run)]), ...sends.map((each) => send(uuid(run), each)));
-    return judgeOf((run) => end(run, run)).lines(end(3, 4, 5));
+    return trainChecker((run) => end(run, run)).lines(end(3, 4, 5));
   };
   const fresh = (send: number) => uuid(100 + send);
 
@@ -61,12 +61,12 @@ describe('a resent event', () => {
         table('outbox: payload jsonb', [{ nomer: uuid(run) }]),
         ...sends.map((send) => event('out', null, { nomer: uuid(run) }, { [header]: fresh(send) })),
       );
-    expect(judgeOf((run) => end(run, run)).lines(end(3, 4, 5))).toEqual(differences);
+    expect(trainChecker((run) => end(run, run)).lines(end(3, 4, 5))).toEqual(differences);
   });
 
   it('shows both values in its question', () => {
     const sent = (attempt: number) => event('out', null, { id: 'e1', attempt });
-    const { checker, expected } = judgeOf(() => state(sent(1)));
+    const { checker, expected } = trainChecker(() => state(sent(1)));
     expect(
       checker.questions(expected, state(sent(1), sent(2))).flatMap(({ differences }) => differences.map(lineOf)),
     ).toEqual(['out value.attempt 2, not 1']);
@@ -75,7 +75,10 @@ describe('a resent event', () => {
   it("is counted according to the user's setting", () => {
     const paid = event('out', 'anna', { amount: 30 });
     const lists = [{ ignore: ['copies of out'] }, { compare: ['copies of out'] }];
-    expect(lists.map((list) => judgeOf(() => state(paid), list).lines(state(paid, paid)))).toEqual([[], ['out copy']]);
+    expect(lists.map((list) => trainChecker(() => state(paid), list).lines(state(paid, paid)))).toEqual([
+      [],
+      ['out copy'],
+    ]);
   });
 
   it.each<[string, Send]>([
@@ -90,12 +93,12 @@ describe('a resent event', () => {
 
   it('is a difference if it has the same id but different content', () => {
     const paid = (balance: number) => event('out', null, { eventId: 'e1', balance });
-    expect(judgeOf(() => state(paid(70))).lines(state(paid(70), paid(40)))).toEqual(['out extra']);
+    expect(trainChecker(() => state(paid(70))).lines(state(paid(70), paid(40)))).toEqual(['out extra']);
   });
 
   it('does not substitute for the second of two identical events', () => {
     const ticks = (count: number) => state(...Array.from({ length: count }, () => event('out', null, 'tick')));
-    const { lines } = judgeOf(() => ticks(2));
+    const { lines } = trainChecker(() => ticks(2));
     expect([0, 1, 2, 3].map((count) => lines(ticks(count)))).toEqual([
       ['out missing', 'out missing'],
       ['out missing'],
@@ -110,7 +113,7 @@ describe('a resent event', () => {
         table('outbox: id serial key, payload jsonb', ...ids.map((eventId, n) => [n + 1, { eventId }])),
         ...ids.map((eventId) => event('out', null, { eventId })),
       );
-    const { lines } = judgeOf((run) => outbox(uuid(run)));
+    const { lines } = trainChecker((run) => outbox(uuid(run)));
     expect([lines(outbox(uuid(3), uuid(3))), lines(outbox(uuid(3), uuid(4)))]).toEqual([
       [],
       ['outbox copy', 'out copy'],
@@ -146,7 +149,7 @@ describe('a retried external call', () => {
     ['a PUT to a new address', (send) => call(`PUT /orders/${uuid(send)}`), ['bank copy']],
     ['a DELETE', () => call('DELETE /holds/h1'), []],
   ])('%s', (_how, send, differences) => {
-    expect(judgeOf((run) => state(send(run))).lines(state(send(3), send(4)))).toEqual(differences);
+    expect(trainChecker((run) => state(send(run))).lines(state(send(3), send(4)))).toEqual(differences);
   });
 
   describe('to the same path', () => {
@@ -155,7 +158,7 @@ describe('a retried external call', () => {
     const repeated = (made: Call, comesAgain: boolean) => {
       const end = [made, first, ...(comesAgain ? [made] : []), second];
       const runs = [1, 2].map(() => [state(), state(made, first), state(...end)]);
-      return judgeOf(() => state(), { runs, given }).lines(state(...end, made));
+      return trainChecker(() => state(), { runs, given }).lines(state(...end, made));
     };
 
     it.each<[string, Call, boolean, string[]]>([
@@ -181,14 +184,14 @@ describe('a retried external call', () => {
         call('POST /vhod', { parol: 'x' }),
         { ...first, headers: { authorization: 'Bearer abc' } },
       ];
-      const { lines } = judgeOf(() => state(login, charge), { given, answers: ['{"token":"abc"}'] });
+      const { lines } = trainChecker(() => state(login, charge), { given, answers: ['{"token":"abc"}'] });
       expect([lines(state(login, login, charge)), lines(state(login, charge, charge))]).toEqual([[], ['bank copy']]);
     });
   });
 
   it('must not undo a later PUT', () => {
     const puts = (...statuses: string[]) => state(...statuses.map((status) => call('PUT /orders/o1', { status })));
-    const { lines } = judgeOf(() => puts('new', 'paid'));
+    const { lines } = trainChecker(() => puts('new', 'paid'));
     expect([lines(puts('new', 'paid', 'new', 'paid')), lines(puts('new', 'paid', 'new'))]).toEqual([[], ['bank copy']]);
   });
 });

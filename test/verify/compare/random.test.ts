@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { withSlowRows } from '../../support/slow.js';
 import { FAULTS, type Fault, shop } from './model.js';
-import { event, judgeWith, lineOf, stamp, state, table, uuid } from './states.js';
+import { createChecker, event, lineOf, stamp, state, table, uuid } from './states.js';
 
 const SEEDS = 25;
 const seeds = Array.from({ length: SEEDS }, (_, seed) => seed);
@@ -30,7 +30,7 @@ withSlowRows(describe, { only: ['more'] }).each([
 
   function generate(seed: number) {
     const made = shop(seed);
-    return { seed, ...made, checker: judgeWith(made) };
+    return { seed, ...made, checker: createChecker(made) };
   }
 
   it('cause no false positives with new ids, shifted sequences and times, duplicates, retries and reordering', () => {
@@ -67,13 +67,13 @@ describe('a large state', { tags: 'slow' }, () => {
     const rows = Array.from({ length: 100_000 }, (_, n) => [uuid(n), '100', stamp(0)]);
     const end = (balance: number) => state({ ...seed, rows: rows.with(777, [uuid(777), String(balance), stamp(0)]) });
     const runs = [1, 2].map(() => [end(100), end(70)]);
-    const checker = judgeWith({ runs });
+    const checker = createChecker({ runs });
     expect(checker.compare(runs[0]![1]!, end(40)).map(lineOf)).toEqual(['accounts balance 40, not 70']);
     expect(checker.fingerprint(end(70))).toBe(checker.fingerprint(runs[0]![1]!));
   });
 
   it('has a different fingerprint from the empty database checked before it', () => {
-    const checker = judgeWith({ runs: [] });
+    const checker = createChecker({ runs: [] });
     const end = (count: number, balance = 100) =>
       state(
         table(
@@ -87,7 +87,7 @@ describe('a large state', { tags: 'slow' }, () => {
 
   it('may have JSON that is nested too deeply to walk', () => {
     const nested = (amount: number) => state(event('out', null, `${'['.repeat(20_000)}${amount}${']'.repeat(20_000)}`));
-    const checker = judgeWith({ runs: [] });
+    const checker = createChecker({ runs: [] });
     expect([30, 60].map((amount) => checker.compare(nested(30), nested(amount)).length)).toEqual([0, 1]);
   });
 
@@ -102,7 +102,7 @@ describe('a large state', { tags: 'slow' }, () => {
           .reverse(),
       );
     };
-    const checker = judgeWith({ runs: [] });
+    const checker = createChecker({ runs: [] });
     expect([end(2), end(2, 500)].map((found) => checker.compare(end(1), found).map(lineOf))).toEqual([
       [],
       ['out missing'],

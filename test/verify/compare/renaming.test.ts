@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import type { State } from '../../../src/verify/model/state.js';
-import { event, hex, iso, judgeOf, NOW, shifting, stamp, state, table, uuid } from './states.js';
+import { event, hex, iso, NOW, shifting, stamp, state, table, trainChecker, uuid } from './states.js';
 
 const DAY = 86_400;
 const spell = (seed: number, alphabet: string, length: number) =>
@@ -33,7 +33,7 @@ describe('a generated id', () => {
         event('out', null, { orderId: id(sentMilk), product: 'milk' }),
         event('out', null, { orderId: id(sentTea), product: 'tea' }),
       );
-    const { lines } = judgeOf((run) => end(run, run + 10));
+    const { lines } = trainChecker((run) => end(run, run + 10));
 
     it('is renamed, and not dropped', () => {
       expect(Array.from({ length: 30 }, (_, seed) => lines(end(seed + 20, seed + 60))).flat()).toEqual([]);
@@ -55,7 +55,7 @@ describe('a generated id', () => {
   ])('is tracked inside %s', (_where, type, wrap) => {
     const end = (id: number, other = id) =>
       state(table('orders: id uuid key', [uuid(id)]), table(`notes: note ${type}`, [wrap(uuid(other))]));
-    const { lines } = judgeOf(end);
+    const { lines } = trainChecker(end);
     expect([lines(end(3)).length, lines(end(3, 4)).length]).toEqual([0, 1]);
   });
 
@@ -64,7 +64,7 @@ describe('a generated id', () => {
     const end = (user: number, id: number) =>
       state(users, table('visits: user_id uuid, event_id uuid', [uuid(user), uuid(id)]));
     const start = state(users, table('visits: user_id uuid, event_id uuid'));
-    const { lines } = judgeOf(() => end(50, 60), { start, given: [`{"id":"${uuid(60).toUpperCase()}"}`] });
+    const { lines } = trainChecker(() => end(50, 60), { start, given: [`{"id":"${uuid(60).toUpperCase()}"}`] });
     expect([lines(end(51, 60)), lines(end(50, 61))]).toEqual([
       [`visits user_id ${uuid(51)}, not ${uuid(50)}`],
       [`visits event_id ${uuid(61)}, not ${uuid(60)}`],
@@ -74,7 +74,7 @@ describe('a generated id', () => {
   it('in a seed row is renamed if every startup regenerates it', () => {
     const end = (run: number, balance = 70) =>
       state(table('accounts: id uuid key, balance int8', [uuid(run), balance]));
-    const { lines } = judgeOf(end, { runs: [1, 2].map((run) => [end(run, 100), end(run)]) });
+    const { lines } = trainChecker(end, { runs: [1, 2].map((run) => [end(run, 100), end(run)]) });
     expect([lines(end(3)), lines(end(3, 40))]).toEqual([[], ['accounts balance 40, not 70']]);
   });
 
@@ -86,7 +86,7 @@ describe('a generated id', () => {
           event('out', null, { order: uuid(run * 10 + n), customer: uuid(run * 10 + 5 + (n ^ swap)) }),
         ),
       );
-    const { lines } = judgeOf((run) => end(run));
+    const { lines } = trainChecker((run) => end(run));
     expect([lines(end(3)).length, lines(end(3, 1)).length]).toEqual([0, 2]);
   });
 });
@@ -113,7 +113,10 @@ describe('a sequence value', () => {
   const order = (run: number) => (run === 1 ? 1 : 1001);
 
   describe.each(['serial', 'int8'])('of a key of type %s', (key) => {
-    const { lines } = judgeOf((run) => (run === 1 ? end(1, 1, { key }) : end(1001, 2001, { key })), { given, shift });
+    const { lines } = trainChecker((run) => (run === 1 ? end(1, 1, { key }) : end(1001, 2001, { key })), {
+      given,
+      shift,
+    });
 
     it.each([
       [1, 1],
@@ -136,14 +139,14 @@ describe('a sequence value', () => {
   });
 
   it('reveals an event for a rolled-back order', () => {
-    const { lines } = judgeOf((run) => (run === 1 ? end(1, 1) : end(1001, 2001)), { given, shift });
+    const { lines } = trainChecker((run) => (run === 1 ? end(1, 1) : end(1001, 2001)), { given, shift });
     expect(lines(end(2, 1, { sent: 1 }))).toEqual(['out value.orderId 1, not 2']);
   });
 
   it('is renamed in the event even after the outbox row is deleted', () => {
     const sent = (...ids: number[]) =>
       state(table('outbox: id serial key, payload'), ...ids.map((id) => event('out', 'anna', { amount: 30 }, { id })));
-    const { lines } = judgeOf((run) => sent(run === 1 ? 1 : 2001), { shift });
+    const { lines } = trainChecker((run) => sent(run === 1 ? 1 : 2001), { shift });
     expect([lines(sent(2)), lines(sent(2, 2)), lines(sent(2, 3)), lines(sent(1, 2))]).toEqual([
       [],
       [],
@@ -159,14 +162,14 @@ describe('a sequence value', () => {
         event('out', String.fromCharCode(key >> 8, key & 255).padStart(8, '\0'), 'placed'),
       );
     const sequences = [{ name: 'orders_id_seq', last: 0n, steps: [1024] }];
-    const { lines } = judgeOf((run) => sent(run === 1 ? 1 : 1025), { shift: { offsets: 37, sequences } });
+    const { lines } = trainChecker((run) => sent(run === 1 ? 1 : 1025), { shift: { offsets: 37, sequences } });
     expect([lines(sent(2)), lines(sent(2, 1))]).toEqual([[], ['out key 1, not 2']]);
   });
 
   it.each(['#', 'Debited #', '# RUB'])('is not confused with the amount in a record that contains "%s"', (form) => {
     const sent = (amount: number) =>
       state(table('outbox: id serial key, payload'), event('out', 'anna', form.replace('#', String(amount))));
-    expect(judgeOf(() => sent(30)).lines(sent(60))).toHaveLength(1);
+    expect(trainChecker(() => sent(30)).lines(sent(60))).toHaveLength(1);
   });
 
   describe('in a column without a foreign key', () => {
@@ -178,21 +181,21 @@ describe('a sequence value', () => {
     });
 
     it('is treated as a count if shifting the sequences does not change it', () => {
-      expect(summary(judgeOf((run) => holding(order(run), 1), { shift }))).toEqual({
+      expect(summary(trainChecker((run) => holding(order(run), 1), { shift }))).toEqual({
         follows: ['customers order_no 2, not 1'],
         stays: [],
       });
     });
 
     it('is treated as a reference if shifting the sequences changes it', () => {
-      expect(summary(judgeOf((run) => holding(order(run), order(run)), { shift }))).toEqual({
+      expect(summary(trainChecker((run) => holding(order(run), order(run)), { shift }))).toEqual({
         follows: [],
         stays: ['customers order_no 1, not 2'],
       });
     });
 
     it('raises a question if it is named like an id and appeared in no shifted run', () => {
-      expect(summary(judgeOf(() => holding(1, 1)))).toEqual({ follows: ['? customers.order_no'], stays: [] });
+      expect(summary(trainChecker(() => holding(1, 1)))).toEqual({ follows: ['? customers.order_no'], stays: [] });
     });
   });
 
@@ -203,7 +206,7 @@ describe('a sequence value', () => {
         table('orders: id serial key, public', [id, `${hex(id, 9)}x`]),
         event('out', null, `\\x${Buffer.from([8, ...varint(sent), 16, amount]).toString('hex')}`),
       );
-    const { lines } = judgeOf((run) => end(order(run)), { shift });
+    const { lines } = trainChecker((run) => end(order(run)), { shift });
     expect([end(2), end(2, 60), end(2, 30, 1)].map(lines)).toEqual([
       [],
       ['out value.2 60, not 30'],
@@ -213,7 +216,7 @@ describe('a sequence value', () => {
 
   it('is not confused with a key from the input', () => {
     const marks = (id: number) => state(table('processed: id int8 key', [id]));
-    expect(judgeOf(() => marks(17), { given: ['{"id":17}'] }).lines(marks(18))).toEqual([
+    expect(trainChecker(() => marks(17), { given: ['{"id":17}'] }).lines(marks(18))).toEqual([
       'processed missing',
       'processed extra',
     ]);
@@ -223,7 +226,7 @@ describe('a sequence value', () => {
     const accounts = table('accounts: id serial key', [1], [2]);
     const payments = (...rows: number[][]) =>
       state(accounts, table('payments: id serial key, account_id int8 ->accounts.id', ...rows));
-    const { lines } = judgeOf(() => payments([1, 1]), { start: payments() });
+    const { lines } = trainChecker(() => payments([1, 1]), { start: payments() });
     expect([lines(payments([2, 1])), lines(payments([2, 2]))]).toEqual([[], ['payments account_id 2, not 1']]);
   });
 
@@ -234,7 +237,7 @@ describe('a sequence value', () => {
         table('payments: id serial key', [payment]),
         table('outbox: aggregate_type, aggregate_id', ['order', order], ['payment', payment]),
       );
-    const { lines } = judgeOf((run) => (run === 1 ? both(1, 1) : both(1001, 2001)), {
+    const { lines } = trainChecker((run) => (run === 1 ? both(1, 1) : both(1001, 2001)), {
       shift: shifting('orders_id_seq', 'payments_id_seq'),
     });
     expect([lines(both(1, 2)), lines(both(3, 2))]).toEqual([[], []]);
@@ -268,7 +271,7 @@ describe('a timestamp', () => {
     'as %s may shift by minutes, even if it is equal in both baseline runs',
     (_form, time) => {
       const end = (when: unknown) => state(event('out', null, { id: 'e1', when }));
-      const { lines } = judgeOf(() => end(time(0)));
+      const { lines } = trainChecker(() => end(time(0)));
       expect([time(1), time(3000), time(2 * DAY - 9), null].map((when) => lines(end(when)).length)).toEqual([
         0, 0, 1, 1,
       ]);
@@ -277,8 +280,8 @@ describe('a timestamp', () => {
 
   it('reveals a subscription that was extended twice', () => {
     const until = (time: string) => state(table('plans: id key, paid_until timestamptz', ['anna', time]));
-    const fromNow = judgeOf((run) => until(stamp(30 * DAY + run)), { start: until(stamp(0)) });
-    const fromSeed = judgeOf(() => until('2027-01-01 11:00:07+00'), { start: until('2027-01-01 10:00:07+00') });
+    const fromNow = trainChecker((run) => until(stamp(30 * DAY + run)), { start: until(stamp(0)) });
+    const fromSeed = trainChecker(() => until('2027-01-01 11:00:07+00'), { start: until('2027-01-01 10:00:07+00') });
     expect(fromNow.lines(until(stamp(30 * DAY + 99)))).toEqual([]);
     expect([fromNow.name(until(stamp(60 * DAY))), fromSeed.name(until('2027-01-01 12:00:07+00'))]).toEqual([
       'doubled',
@@ -288,13 +291,15 @@ describe('a timestamp', () => {
 
   it('is compared unchanged if it comes from the input, in any format', () => {
     const at = (time: string) => state(table('visits: at timestamptz', [time]));
-    const { lines } = judgeOf(() => at('2026-10-15 12:00:01+00'), { given: ['{"at":"2026-10-15T15:00:01+03:00"}'] });
+    const { lines } = trainChecker(() => at('2026-10-15 12:00:01+00'), {
+      given: ['{"at":"2026-10-15T15:00:01+03:00"}'],
+    });
     expect(lines(at('2026-10-15 12:00:02+00'))).toHaveLength(1);
   });
 
   it('is not confused with an amount that looks like a timestamp', () => {
     const holding = (more: number) => state(table('accounts: id key, x int8', ['a1', NOW / 1000 + more]));
-    expect(judgeOf(() => holding(30), { start: holding(0), given: ['30'] }).lines(holding(60))).toHaveLength(1);
+    expect(trainChecker(() => holding(30), { start: holding(0), given: ['30'] }).lines(holding(60))).toHaveLength(1);
   });
 
   it.each<[string, (seconds: number) => string | number]>([
@@ -306,7 +311,7 @@ describe('a timestamp', () => {
       ...state(table(`parking: id key, x ${type}`, ['anna', time(start + 5 + distance)])),
       period: { from: NOW + start * 1000, to: NOW + (start + 10) * 1000 },
     });
-    const { lines } = judgeOf((run) => until(run, 7200));
+    const { lines } = trainChecker((run) => until(run, 7200));
     const found = [until(9000, 7200), until(9000, 7203), until(9000, 7260), until(9000, 14_400), until(7201, 0)];
     expect(found.map((each) => lines(each).length)).toEqual([0, 0, 1, 1, 0]);
   });
@@ -315,7 +320,7 @@ describe('a timestamp', () => {
     vi.stubEnv('TZ', 'UTC');
     let now = NOW;
     const on = (day: number) => state(table('orders: day date, number', [`2026-10-${day}`, `A-202610${day}`]));
-    const { lines } = judgeOf(() => on(15), { clock: () => now });
+    const { lines } = trainChecker(() => on(15), { clock: () => now });
     expect(lines(on(16))).toHaveLength(2);
     now += 9.5 * 3_600_000;
     expect(lines(on(16))).toEqual([]);
@@ -334,7 +339,7 @@ describe('other data that varies between baseline runs', () => {
     );
 
   it('is ignored word by word, and listed', () => {
-    const { lines, setAside } = judgeOf(end);
+    const { lines, setAside } = trainChecker(end);
     expect(lines(end(3))).toEqual([]);
     expect(lines(end(3, 60))).toEqual(['payments details.amount 60, not 30; note Paid 60 in 3ms, not Paid 30 in 1ms']);
     expect(setAside()).toEqual(['payments.details.origin id', 'payments.details.score varies', 'payments.note varies']);
@@ -350,12 +355,12 @@ describe('other data that varies between baseline runs', () => {
       (run: number) => state(table('orders: id uuid key', ...[[uuid(run)], [uuid(9)]].slice(0, run))),
     ],
   ])('is never %s', (_what, baselineSummary) => {
-    expect(judgeOf(baselineSummary, { given: ['{"amount":30}'] }).lines(baselineSummary(2))).toHaveLength(1);
+    expect(trainChecker(baselineSummary, { given: ['{"amount":30}'] }).lines(baselineSummary(2))).toHaveLength(1);
   });
 
   it('may be the name of the process, which changes between two events', () => {
     const sent = (...pids: number[]) =>
       state(...pids.map((pid, n) => event('out', `k${n}`, { n }, { source: `box:${pid}`, instance: uuid(pid) })));
-    expect(judgeOf((run) => sent(4000 + run, 4000 + run)).lines(sent(4100, 4200))).toEqual([]);
+    expect(trainChecker((run) => sent(4000 + run, 4000 + run)).lines(sent(4100, 4200))).toEqual([]);
   });
 });

@@ -6,15 +6,15 @@ import type { State, Table } from '../../../src/verify/model/state.js';
 import {
   call,
   commit,
+  createChecker,
   emptied,
   event,
-  judgeOf,
-  judgeWith,
   type Options,
   shifting,
   stamp,
   state,
   table,
+  trainChecker,
   uuid,
 } from './states.js';
 
@@ -33,7 +33,7 @@ it.each([
       table(`${name}: id serial key, event_id uuid, user`, [1, uuid(run), 'anna']),
       event('out', null, { event_id: uuid(run), user: 'anna' }),
     );
-  const { roles } = judgeOf(end, { given, polled, commits: [commit([], end(1).tables)] }).checker;
+  const { roles } = trainChecker(end, { given, polled, commits: [commit([], end(1).tables)] }).checker;
   expect([roles.tablesWithRole('outbox'), roles.tablesWithRole('unsent-outbox')]).toEqual([[name], []]);
 });
 
@@ -47,7 +47,9 @@ it.each([
     const payment = table('payments: id key, user, amount int8', ['e1', 'anna', 30]);
     const end = (run: number) => state(payment, outbox(stamp(run)), call('POST /drafts', body));
     const commits = [commit([], [payment, outbox(null)]), commit([payment, outbox(null)], end(1).tables)];
-    expect(judgeOf(end, { given, commits, polled: ['outbox'] }).checker.roles.tablesWithRole('outbox')).toEqual(sent);
+    expect(trainChecker(end, { given, commits, polled: ['outbox'] }).checker.roles.tablesWithRole('outbox')).toEqual(
+      sent,
+    );
   },
 );
 
@@ -61,7 +63,7 @@ describe.each(['outbox', 'ishodyashie', 'исходящие'])('an outbox called
     const waiting = [work, outbox(column, 1, null, first)];
     return {
       end,
-      ...judgeOf(end, { given, commits: [commit([], waiting), commit(waiting, end(1).tables)], ...options }),
+      ...trainChecker(end, { given, commits: [commit([], waiting), commit(waiting, end(1).tables)], ...options }),
     };
   };
 
@@ -120,7 +122,7 @@ describe('a business table that is relayed directly', () => {
   const end = (run: number, tries = 1, refund: Value = null) =>
     state(orders(run, 'sent', tries, refund), event('out', null, { order: uuid(run), user: 'anna' }));
   const waiting = [orders(1, 'new', 0)];
-  const { lines } = judgeOf(end, {
+  const { lines } = trainChecker(end, {
     given,
     polled: ['orders'],
     commits: [commit([], waiting), commit(waiting, end(1).tables)],
@@ -134,7 +136,7 @@ describe('a business table that is relayed directly', () => {
 describe('a counter in a table with a row for each input', () => {
   const counted = (declaration: string, key: Value, ...others: Table[]) => {
     const end = (count: number) => state(...others, table(declaration, [key, count]));
-    return judgeOf(() => end(1), { given }).lines(end(2));
+    return trainChecker(() => end(1), { given }).lines(end(2));
   };
 
   it.each<[string, string, Value, string[]]>([
@@ -151,7 +153,7 @@ describe('a counter in a table with a row for each input', () => {
     ['a question otherwise', table('b: ref, amount int4', ['c1', 30]), ['? a.n']],
   ])("next to the input's only id, regardless of the id's name, is %s", (_, other, lines) => {
     const end = (count: number) => state(table('a: komanda key, n int4', ['c1', count]), other);
-    expect(judgeOf(() => end(1), { given: ['{"komanda":"c1","user":"anna","amount":30}'] }).lines(end(2))).toEqual(
+    expect(trainChecker(() => end(1), { given: ['{"komanda":"c1","user":"anna","amount":30}'] }).lines(end(2))).toEqual(
       lines,
     );
   });
@@ -163,19 +165,21 @@ describe('a counter in a table with a row for each input', () => {
   it('raises a question if other rows reference the id, which could be an order id', () => {
     const end = (count: number) =>
       state(table('a: id key, n int4', ['o1', count]), table('b: ref, amount int4', ['o1', 30]));
-    expect(judgeOf(() => end(1), { given: ['{"id":"o1","amount":30}'] }).lines(end(2))).toEqual(['? a.n']);
+    expect(trainChecker(() => end(1), { given: ['{"id":"o1","amount":30}'] }).lines(end(2))).toEqual(['? a.n']);
   });
 
   it('is business data next to a quantity that happens to equal the id', () => {
     const end = (count: number) => state(work, table('lines: id serial key, quantity int4, n int4', [1, 2, count]));
-    expect(judgeOf(() => end(1), { given: ['{"id":2,"quantity":2}'] }).lines(end(2))).toEqual(['lines n 2, not 1']);
+    expect(trainChecker(() => end(1), { given: ['{"id":2,"quantity":2}'] }).lines(end(2))).toEqual([
+      'lines n 2, not 1',
+    ]);
   });
 });
 
 describe('a column in a business table', () => {
   const change = (column: string, baseline: Value, found: Value, seed?: Value, options: Options = {}) => {
     const holding = (value: Value) => state(table(`t: id key, amount int8, ${column}`, ['x1', 30, value]));
-    return judgeOf(() => holding(baseline), {
+    return trainChecker(() => holding(baseline), {
       given,
       ...(seed !== undefined && { start: holding(seed) }),
       ...options,
@@ -214,12 +218,14 @@ describe('a column in a business table', () => {
   it('is compared if it is a version that another row references', () => {
     const end = (version: number) =>
       state(table('t: id key, rate int4, version int4', ['x1', 30, version]), table('annexes: t_version int4', [2]));
-    expect(judgeOf(() => end(2), { start: state(end(1).tables[0]!) }).lines(end(3))).toEqual(['t version 3, not 2']);
+    expect(trainChecker(() => end(2), { start: state(end(1).tables[0]!) }).lines(end(3))).toEqual([
+      't version 3, not 2',
+    ]);
   });
 
   it('is compared if it is derived from the input, regardless of its name', () => {
     const usage = (first: number) => state(table('usage: id serial key, duration_ms int8', [1, first], [2, 30_000]));
-    expect(judgeOf(() => usage(20_000)).lines(usage(40_000))).toEqual(['usage duration_ms 40000, not 20000']);
+    expect(trainChecker(() => usage(20_000)).lines(usage(40_000))).toEqual(['usage duration_ms 40000, not 20000']);
   });
 
   it.each<[string, Value, Value]>([
@@ -231,7 +237,7 @@ describe('a column in a business table', () => {
 
   it('is suggested for "ignore" only if no input sets its value', () => {
     const holding = (note: Value, amount = 30) => state(table('t: id key, amount int8, note', ['x1', amount, note]));
-    const { checker, expected } = judgeOf(() => holding(null), { given });
+    const { checker, expected } = trainChecker(() => holding(null), { given });
     const found = [holding('again'), holding('again', 60), emptied(holding(null))];
     expect(found.map((each) => checker.suggestIgnoreEntries(expected, each))).toEqual([['t.note'], [], []]);
   });
@@ -242,7 +248,7 @@ describe('a table', () => {
     const width = declaration.split(', ').length;
     const rows = (count: number) =>
       table(declaration, ...Array.from({ length: count }, (_, n) => Array(width).fill(`r${n}`)));
-    const { lines, setAside } = judgeOf(() => state(work, rows(1)), {
+    const { lines, setAside } = trainChecker(() => state(work, rows(1)), {
       start: state({ ...work, rows: [] }, rows(1)),
       ...options,
     });
@@ -272,7 +278,7 @@ describe('a table', () => {
           work,
           table(`${name}: id serial key, result`, ...Array.from({ length: count }, (_, n) => [n + 1, 'failed'])),
         );
-      expect(judgeOf(() => rows(1)).lines(rows(2))).toEqual([`${name} copy`]);
+      expect(trainChecker(() => rows(1)).lines(rows(2))).toEqual([`${name} copy`]);
     },
   );
 
@@ -283,7 +289,7 @@ describe('a table', () => {
   it('that the input also writes to is compared, except for columns that change while the service is idle', () => {
     const plans = (left: number, checks: number) =>
       table('plans: id int4 key, left int4, checks int4', [11, left, checks]);
-    const { lines } = judgeOf((run) => state(plans(970, 5 + run)), {
+    const { lines } = trainChecker((run) => state(plans(970, 5 + run)), {
       ...{ given, start: state(plans(1000, 1)), background: ['plans'] },
       idleCommits: [commit([plans(1000, 0)], [plans(1000, 1)])],
       commits: [commit([plans(1000, 1)], [plans(1000, 2)]), commit([plans(1000, 2)], [plans(970, 2)])],
@@ -297,7 +303,7 @@ describe('an offset', () => {
 
   it('is ignored only where the shifted run reveals it', () => {
     const end = (position: number, handled = 1) => state(work, table('t: a int8, b int8', [position, handled]));
-    const { lines } = judgeOf((run) => end(run === 1 ? 1 : 38), { shift });
+    const { lines } = trainChecker((run) => end(run === 1 ? 1 : 38), { shift });
     expect([lines(end(2)), lines(end(2, 2))]).toEqual([[], ['t b 2, not 1']]);
   });
 
@@ -306,20 +312,20 @@ describe('an offset', () => {
     ['seen: message key', (offset: number) => [`orders-0-${offset}`]],
   ])('may add an extra row to %s', (declaration, row) => {
     const end = (...offsets: number[]) => state(work, table(declaration, ...offsets.map(row)));
-    const { lines } = judgeOf((run) => (run === 1 ? end(0, 1) : end(37, 38)), { shift });
+    const { lines } = trainChecker((run) => (run === 1 ? end(0, 1) : end(37, 38)), { shift });
     expect([end(0, 2), end(0, 1, 2), end(0)].map((found) => lines(found).length)).toEqual([0, 0, 1]);
   });
 
   it('does not excuse a duplicate business row', () => {
     const end = (...offsets: number[]) =>
       state(work, table('tips: amount int8, n int8', ...offsets.map((offset) => [30, offset])));
-    expect(judgeOf((run) => end(run === 1 ? 0 : 37), { shift, given }).lines(end(0, 1))).toEqual(['tips copy']);
+    expect(trainChecker((run) => end(run === 1 ? 0 : 37), { shift, given }).lines(end(0, 1))).toEqual(['tips copy']);
   });
 
   it('does not cause two events to be merged', () => {
     const end = (...offsets: number[]) =>
       state(...offsets.map((offset) => event('out', null, { id: `in-0-${offset}` })));
-    const { lines } = judgeOf((run) => end(run === 1 ? 0 : 37), { shift });
+    const { lines } = trainChecker((run) => end(run === 1 ? 0 : 37), { shift });
     expect([lines(end(1, 1)), lines(end(0, 1))]).toEqual([[], ['out copy']]);
   });
 });
@@ -327,7 +333,7 @@ describe('an offset', () => {
 describe('data written only after a fault', () => {
   const ok = ['30', 'ok'];
   const left = (declaration: string, baseline: string[][], found: string[][], options: Options = {}) =>
-    judgeOf(() => state(work, table(declaration, ...baseline)), { given, ...options }).lines(
+    trainChecker(() => state(work, table(declaration, ...baseline)), { given, ...options }).lines(
       state(work, table(declaration, ...found)),
     );
 
@@ -374,7 +380,7 @@ describe('data written only after a fault', () => {
   it('may be the next retry time, but only alongside a counter or an error', () => {
     const end = (count: number, time: string | null) =>
       state(table('t: amount, n int4, x timestamptz', [30, count, time]));
-    const { lines } = judgeOf(() => end(0, null), { given });
+    const { lines } = trainChecker(() => end(0, null), { given });
     expect([lines(end(1, stamp(5))), lines(end(0, stamp(5)))]).toEqual([
       ['? t.n', '? t.x'],
       [`t x ${stamp(5)}, not null`],
@@ -428,7 +434,7 @@ describe('data written only after a fault', () => {
     ["one of Spring's retry topics", {}, { 'retry_topic-attempts': '2' }, [], 'lost'],
     ['any other topic', {}, {}, ['povtor extra'], 'parked povtor'],
   ])('may be the record itself, in %s', (_, options, headers, differences, withoutWork) => {
-    const { lines, name } = judgeOf(() => state(work), { given, ...options });
+    const { lines, name } = trainChecker(() => state(work), { given, ...options });
     const again = event('povtor', null, given[0]!, headers);
     expect([lines(state(work, again)), name(state({ ...work, rows: [] }, again))]).toEqual([differences, withoutWork]);
   });
@@ -437,7 +443,7 @@ describe('data written only after a fault', () => {
 describe('the order of events', () => {
   const sent = (...events: string[]) => state(...events.map((each) => event('out', each[0] ?? null, { id: each })));
   const earlyIn = (found: State, second = sent('a1', 'a2', 'b1')) => {
-    const { checker, expected } = judgeOf((run) => (run === 1 ? sent('a1', 'a2', 'b1') : second));
+    const { checker, expected } = trainChecker((run) => (run === 1 ? sent('a1', 'a2', 'b1') : second));
     return checker
       .reorderings(expected, found)
       .map((each) => each.kind === 'early' && [each.item[1]?.[1], each.before[1]?.[1]]);
@@ -465,7 +471,7 @@ describe('ignore', () => {
   it('suggests an exact entry for each difference until none remain', () => {
     const ignore: string[] = [];
     for (let round = 0; round < 9; round++) {
-      const { checker, expected } = judgeOf(() => end('one'), { ignore: [...ignore] });
+      const { checker, expected } = trainChecker(() => end('one'), { ignore: [...ignore] });
       ignore.push(
         ...checker
           .compare(expected, end('two'))
@@ -494,7 +500,7 @@ describe('ignore', () => {
       'orders',
       'shop.orders.not',
     ];
-    const { lines, checker } = judgeOf(() => end('one'), { ignore });
+    const { lines, checker } = trainChecker(() => end('one'), { ignore });
     expect([lines(end('two')), checker.roles.unusedEntries().map(({ entry }) => entry)]).toEqual([
       [],
       ['orders', 'shop.orders.not'],
@@ -514,7 +520,7 @@ describe('the fingerprint', () => {
   it.each([[[]], [[[at({ balance: 100, sends: 0 }), at({})]]]])(
     'changes only on progress, both before and after training',
     (runs) => {
-      const checker = judgeWith({ runs });
+      const checker = createChecker({ runs });
       const first = checker.fingerprint(at({}));
       const changes = [
         { attempts: 4 },

@@ -84,7 +84,7 @@ export type Options = Partial<StateCheckerOptions> & {
   readonly given?: readonly string[];
 };
 
-export function judgeWith({ given = [], ...options }: Options): StateChecker {
+export function createChecker({ given = [], ...options }: Options): StateChecker {
   const input = given.map(
     (value): Input => ({ kind: 'send', topic: 'in', partition: null, key: null, value, headers: [] }),
   );
@@ -114,9 +114,9 @@ export const shifting = (...sequences: string[]) => ({
  * Returns a checker trained on two baseline runs. `end(run)` is the state after the only input; with `shift`, run 2 is
  * shifted.
  */
-export function judgeOf(end: (run: number) => State, options: Options & { start?: State; shift?: Shift } = {}) {
+export function trainChecker(end: (run: number) => State, options: Options & { start?: State; shift?: Shift } = {}) {
   const runs = options.runs ?? [1, 2].map((run) => [options.start ?? emptied(end(run)), end(run)]);
-  const checker = judgeWith({
+  const checker = createChecker({
     runs,
     shifted: options.shift ? { run: runs[1]!, shift: options.shift } : null,
     ...options,

@@ -73,9 +73,9 @@ test('an exclusive schedule runs first, once no other is active', async () => {
 test('concurrency grows by one while the CPU is idle, and shrinks when it is saturated', async () => {
   const { take, of, now, turns } = turnsWith({ working: 1 });
   for (const name of 'abcd') take(name);
-  turns.setSpare(true);
+  turns.setSpareCapacity(true);
   expect(await now()).toBe('a b');
-  turns.setSpare(false);
+  turns.setSpareCapacity(false);
   of('a').end();
   expect(await now()).toBe('b');
 });

@@ -12,12 +12,12 @@ import type { Priority, RunQueue } from '../../../src/verify/run/run-queue.js';
 import type { ScheduleRun } from '../../../src/verify/run/run-schedule.js';
 import { ScheduleRunner } from '../../../src/verify/run/schedule-runner.js';
 import type { KnownBug } from '../../../src/verify/service-file/service.js';
-import { judgeWith, state, table } from '../compare/states.js';
+import { createChecker, state, table } from '../compare/states.js';
 import { shop } from '../shop.js';
 
 const stock = (reserved: number) => state(table('stock: product key, reserved int4', ['tea', reserved]));
 const [start, baselineState] = [stock(0), stock(2)];
-const checker = judgeWith({ runs: [[start, baselineState]] });
+const checker = createChecker({ runs: [[start, baselineState]] });
 
 const same: ScheduleRun = {
   end: 'same',

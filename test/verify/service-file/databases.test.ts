@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { LANGUAGES } from '../../../src/common/model/text.js';
 import { diagnosticBlocks } from '../../../src/output/report/errors/diagnostics.js';
-import { repeatedSetup } from '../../../src/verify/database/database-group.js';
+import { perRunSetupSteps } from '../../../src/verify/database/database-group.js';
 import { addressValues, valueFor } from '../../../src/verify/launch/addresses.js';
 import { referencedTables } from '../../../src/verify/model/statement.js';
 import { addresses } from '../launch/support.js';
@@ -24,7 +24,7 @@ test("each setup step belongs to a database, and steps are repeated starting fro
 ${api('database: billing')}`);
   const shown = (steps: typeof service.setup) => steps.map(({ kind, database }) => `${kind} ${database}`);
   expect(shown(service.setup)).toEqual(['sql shop', 'run shop', 'sql shop', 'sql billing', 'run shop']);
-  expect(shown(repeatedSetup(service))).toEqual(['run shop', 'sql shop', 'run shop']);
+  expect(shown(perRunSetupSteps(service))).toEqual(['run shop', 'sql shop', 'run shop']);
 });
 
 test.each([

@@ -4,7 +4,7 @@ import { scenario } from '../../../simulator/scenario/grammar/scenario.js';
 import { ITEM } from './outline.js';
 
 /** What the scenario's JSON Schema allows at a path. */
-export interface SchemaPlace {
+export interface SchemaNode {
   /** The alternatives; empty if the schema says nothing about the path. */
   readonly forms: readonly JsonSchema[];
   /** The keys from the top of the file, without list items. */
@@ -13,11 +13,11 @@ export interface SchemaPlace {
   readonly shape: string;
 }
 
-export function schemaPlace(path: readonly string[]): SchemaPlace {
-  return path.reduce(placeBelow, { forms: flattenAlternatives(scenario.schema), keys: [], shape: '' });
+export function schemaNodeAt(path: readonly string[]): SchemaNode {
+  return path.reduce(childSchema, { forms: flattenAlternatives(scenario.schema), keys: [], shape: '' });
 }
 
-export function placeBelow(place: SchemaPlace, key: string): SchemaPlace {
+export function childSchema(place: SchemaNode, key: string): SchemaNode {
   const { forms, keys, shape } = place;
   if (forms.length === 0) return place;
   if (key === ITEM) return { ...place, forms: forms.flatMap((form) => flattenAlternatives(form.items)) };
@@ -31,15 +31,15 @@ export function placeBelow(place: SchemaPlace, key: string): SchemaPlace {
   };
 }
 
-export function allowedKeys({ forms }: Pick<SchemaPlace, 'forms'>): string[] {
+export function allowedKeys({ forms }: Pick<SchemaNode, 'forms'>): string[] {
   return forms.flatMap((form) => Object.keys(propertiesOf(form)).filter((key) => !schemaAliases(form).has(key)));
 }
 
-export function allowedValues({ forms }: SchemaPlace): string[] {
+export function allowedValues({ forms }: SchemaNode): string[] {
   return forms.flatMap((form) => form.enum ?? form.const ?? (form.type === 'boolean' ? [true, false] : [])).map(String);
 }
 
-export function allowedTypes({ forms }: SchemaPlace): ReadonlySet<'object' | 'array' | 'scalar'> {
+export function allowedTypes({ forms }: SchemaNode): ReadonlySet<'object' | 'array' | 'scalar'> {
   const types = forms.flatMap((form) => form.type ?? (form.enum || form.const ? 'string' : []));
   return new Set(types.map((type) => (type === 'object' || type === 'array' ? type : 'scalar')));
 }

@@ -11,7 +11,7 @@ import { programs } from '../../../simulator/programs/registry.js';
 import { builtInSchemas } from '../../../simulator/programs/schemas.js';
 import { ruleByProgram } from '../../../simulator/scenario/grammar/process.js';
 import { nodesAt, type OutlineNode } from './outline.js';
-import { allowedKeys, allowedValues, type SchemaPlace } from './schema-place.js';
+import { allowedKeys, allowedValues, type SchemaNode } from './schema-place.js';
 
 export interface Word {
   readonly label: string;
@@ -22,14 +22,14 @@ export interface Word {
 export interface CompletionContext {
   readonly root: OutlineNode;
   readonly node: OutlineNode;
-  readonly place: SchemaPlace;
+  readonly place: SchemaNode;
 }
 
 type FindWords = (at: CompletionContext) => readonly (Word | string)[];
 /** A pattern for a schema node's `shape`, followed by the functions that supply its completions. */
 type WordRule = readonly [RegExp, ...FindWords[]];
 
-function declared(...sections: string[]): FindWords {
+function namesDeclaredIn(...sections: string[]): FindWords {
   return ({ root }) =>
     sections.flatMap((declaredIn) => nodesAt(root, declaredIn, '*').map(({ key }) => ({ label: key, declaredIn })));
 }
@@ -42,7 +42,7 @@ function declaredInSteps(declaredIn: string): FindWords {
       .map(({ value }) => ({ label: value, declaredIn }));
 }
 
-const participants = declared('processes', 'actors');
+const participants = namesDeclaredIn('processes', 'actors');
 
 const sessions: FindWords = ({ root }) =>
   nodesAt(root, 'actors', '*').flatMap((actor) =>
@@ -58,7 +58,7 @@ const senders: FindWords = ({ root }) => {
 };
 
 /** Only a group with several topics names them in its offsets and assignments. */
-const topicsOfGroups: FindWords = ({ root }) =>
+const groupTopics: FindWords = ({ root }) =>
   nodesAt(root, 'groups', '*', 'topics', '*').map(({ value }) => ({ label: value, declaredIn: 'topics' }));
 
 const transactionalIds: FindWords = ({ root }) =>
@@ -92,7 +92,7 @@ const tables: FindWords = ({ root }) =>
     });
 
 /** The program of the process that is declared or run around the cursor. Undefined if there is none. */
-function programAround({ root, node, place }: CompletionContext) {
+function enclosingProgram({ root, node, place }: CompletionContext) {
   let process = place.keys[0] === 'processes' ? place.keys[1] : undefined;
   for (let each: OutlineNode | null = node; each && !process; each = each.parent)
     process = [...nodesAt(each, 'run', 'process'), ...nodesAt(each, 'run')][0]?.value;
@@ -105,14 +105,14 @@ function programOf(process: OutlineNode) {
 }
 
 const variants: FindWords = (at) => {
-  const program = programAround(at);
+  const program = enclosingProgram(at);
   const used = nodesAt(at.root, 'processes', '*', 'program').map(({ value }) => value);
   const fitting = program ? [program] : programs.filter(({ name }) => used.includes(name));
   return fitting.flatMap((each) => each.variants.map(({ name }) => name));
 };
 
 function operations(at: CompletionContext): readonly string[] {
-  const program = programAround(at);
+  const program = enclosingProgram(at);
   return program ? programOperations(program) : allOperations;
 }
 
@@ -132,30 +132,36 @@ function settingValues({ known }: Settings): FindWords {
 }
 
 const keyRules: readonly WordRule[] = [
-  [/^\/steps$/, declared('actors', 'processes'), sessions, senders],
-  [/\/(expect|check|end)\/(offsets|lag|assignment)$|^\/branches\/\*\/groups$/, declared('groups')],
-  [/\/(offsets\/\*|lag\/\*|log|last-stable-offset|high-watermark|(expect|check|end)\/replicas)$/, declared('topics')],
-  [/\/(assignment\/\*\/\*|paused\/\*|groups\/\*\/committed)$/, topicsOfGroups],
+  [/^\/steps$/, namesDeclaredIn('actors', 'processes'), sessions, senders],
+  [/\/(expect|check|end)\/(offsets|lag|assignment)$|^\/branches\/\*\/groups$/, namesDeclaredIn('groups')],
+  [
+    /\/(offsets\/\*|lag\/\*|log|last-stable-offset|high-watermark|(expect|check|end)\/replicas)$/,
+    namesDeclaredIn('topics'),
+  ],
+  [/\/(assignment\/\*\/\*|paused\/\*|groups\/\*\/committed)$/, groupTopics],
   [/\/(assignment\/\*|resumed|paused)$/, participants],
   [/\/(expect|check|end)\/transactions$/, transactionalIds],
-  [/\/lsn$/, declared('databases')],
+  [/\/lsn$/, namesDeclaredIn('databases')],
   [/\/tables$/, tables],
-  [/\/violates$/, declared('variants'), variants],
-  [/^\/variants\/\*$/, declared('define')],
-  [/\/request$/, (at) => (programAround(at)?.request ?? []).map((label) => ({ label, declaredIn: 'program' }))],
+  [/\/violates$/, namesDeclaredIn('variants'), variants],
+  [/^\/variants\/\*$/, namesDeclaredIn('define')],
+  [/\/request$/, (at) => (enclosingProgram(at)?.request ?? []).map((label) => ({ label, declaredIn: 'program' }))],
   ...settings.map(([shape, { known }]): WordRule => [new RegExp(`${shape}$`), () => Object.keys(known)]),
 ];
 
 const valueRules: readonly WordRule[] = [
-  [/\/(run|process|recreate-slot)$/, declared('processes')],
+  [/\/(run|process|recreate-slot)$/, namesDeclaredIn('processes')],
   [/\/(crash|restart|freeze|thaw|without)$/, participants],
   [/\/(kill-session|blocked|resumed)$/, participants, sessions],
-  [/\/(topic|groups\/\*\/topics|dead-letter|pause-replication|resume-replication|fail-over)$/, declared('topics')],
-  [/\/(group|rebalance)$/, declared('groups')],
-  [/\/(database|replica-of|replay|replica|sessions\/\*)$/, declared('databases')],
-  [/(?<!\/fault)\/(produce|enqueue|records|log\/\*\/\*)$|^(?!\/databases).*\/event$/, declared('events')],
+  [
+    /\/(topic|groups\/\*\/topics|dead-letter|pause-replication|resume-replication|fail-over)$/,
+    namesDeclaredIn('topics'),
+  ],
+  [/\/(group|rebalance)$/, namesDeclaredIn('groups')],
+  [/\/(database|replica-of|replay|replica|sessions\/\*)$/, namesDeclaredIn('databases')],
+  [/(?<!\/fault)\/(produce|enqueue|records|log\/\*\/\*)$|^(?!\/databases).*\/event$/, namesDeclaredIn('events')],
   [/\/(copy-matches-source\/(copy|source)|once-per-fact\/table)$/, tables],
-  [/\/do$/, declared('define')],
+  [/\/do$/, namesDeclaredIn('define')],
   [/\/each$/, declaredInSteps('as')],
   [new RegExp(`/(${DELAY_KINDS.join('|')}|noticed)$`), declaredInSteps('label'), () => ['later']],
   [/\/violates(\/\*)?$/, customInvariants, () => INVARIANTS],
@@ -182,7 +188,7 @@ export function valuesAt(at: CompletionContext): Word[] {
  */
 function schemaKeysAt(at: CompletionContext): string[] {
   const { place } = at;
-  const rule = place.shape === '/processes/*' && ruleByProgram.get(programAround(at)?.name ?? '');
+  const rule = place.shape === '/processes/*' && ruleByProgram.get(enclosingProgram(at)?.name ?? '');
   if (rule) return allowedKeys({ forms: [rule.schema] });
   if (place.shape !== '/steps/fault') return allowedKeys(place);
   return [...operations(at), ...allowedKeys(place).filter((key) => !allOperations.includes(key))];

@@ -1,6 +1,6 @@
 import type { LoadedScenario } from '../../../app/load.js';
 import { present } from '../../../common/base/assert.js';
-import { visible } from '../../../common/text/visible.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
 import { Formatter } from '../../../output/report/formatter.js';
 import { nextOnPath } from '../../../output/report/run-report/course-suggestions.js';
 import { currentCourse } from '../../../simulator/course/current-course.js';
@@ -43,11 +43,11 @@ export function playChallenge(command: Command, loaded: LoadedScenario): Promise
       if (!isTerminal) await screen.flush();
       const hasRun = isTerminal || (await piped?.hasLine());
       if (hasRun && piped) output.write('\n');
-      if (hasRun) await runToEnd(game).catch(unlessQuit);
+      if (hasRun) await runToEnd(game).catch(rethrowUnlessQuit);
       if (!hasRun) showHowToPlay(command, screen);
       else if (game.isWon) finishWin(command, loaded, game, screen);
       else game.showFarewell?.();
-      await screen.flush().catch(unlessQuit);
+      await screen.flush().catch(rethrowUnlessQuit);
       await output.finish();
       return hasRun && !game.isWon ? exitCodes.inconclusive : exitCodes.success;
     } finally {
@@ -64,13 +64,13 @@ function newGame(context: GameContext, keepsDraft: boolean): Game {
 }
 
 /** Esc, `q` and end of input quit normally. Ctrl-C is rethrown. */
-function unlessQuit(error: unknown): void {
+function rethrowUnlessQuit(error: unknown): void {
   if (!(error instanceof PromptCancelled) || error.exitCode !== exitCodes.success) throw error;
 }
 
 /** Formats a suggested command. It is not wrapped, so that the user can copy it. */
 function commandLine(args: string, { lang, course }: RunFlags, { paint }: Formatter): string {
-  return `   ${paint.code(visible(suggestCommand(args, { lang, course })))}`;
+  return `   ${paint.code(escapeControlChars(suggestCommand(args, { lang, course })))}`;
 }
 
 function showHowToPlay({ file, flags }: Command, screen: Screen): void {

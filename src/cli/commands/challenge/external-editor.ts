@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { normalizeTypography, type PartTexts } from '../../../app/challenge/edited-challenge.js';
 import { decodeText } from '../../../common/base/encoding.js';
 import { removeRecursively } from '../../../common/platform/node/remove.js';
-import { shellWord } from '../../../common/text/visible.js';
+import { quoteForPosix } from '../../../common/text/visible.js';
 
 const noteMark = '--|';
 const partHeading = (id: string) => `-- == ${id} ==`;
@@ -28,7 +28,7 @@ export function editInFile(editor: string, notes: readonly string[], texts: Part
     const path = join(folder, 'challenge.sql');
     const sections = Object.entries(texts).map(([id, text]) => `\n${partHeading(id)}\n${text.trimEnd()}\n`);
     writeFileSync(path, [...notes.map((line) => `${noteMark} ${line}\n`), ...sections].join(''));
-    const quoted = process.platform === 'win32' ? `"${path}"` : shellWord(path);
+    const quoted = process.platform === 'win32' ? `"${path}"` : quoteForPosix(path);
     const { status } = spawnSync(`${editor} ${quoted}`, { shell: true, stdio: 'inherit', env: process.env });
     const saved = status === 0 ? decodeText(readFileSync(path)) : null;
     return typeof saved === 'string' ? splitIntoParts(saved, Object.keys(texts)) : null;

@@ -30,8 +30,8 @@ export class LineEditor {
     for (;;) {
       const pick = await unlessDismissed(this.#chooseLine());
       if (pick === null || pick === 'done') return;
-      if (pick === 'explain') this.context.screen.show(this.#about(meaningLines));
-      else await unlessDismissed(pick === 'append' ? this.#insert(this.#lines.length) : this.#actOn(pick));
+      if (pick === 'explain') this.context.screen.show(this.#helpLines(meaningLines));
+      else await unlessDismissed(pick === 'append' ? this.#insert(this.#lines.length) : this.#showLineMenu(pick));
     }
   }
 
@@ -52,7 +52,7 @@ export class LineEditor {
     );
   }
 
-  async #actOn(at: number): Promise<void> {
+  async #showLineMenu(at: number): Promise<void> {
     const { screen } = this.context;
     const { actions, whatToDo } = screen.texts.editor;
     this.#cursor = at;
@@ -61,7 +61,7 @@ export class LineEditor {
       { value: () => this.#insert(at), name: actions.above },
       { value: () => this.#insert(at + 1), name: actions.below },
       { value: () => this.#move(at), name: actions.move },
-      { value: () => this.#set(this.#lines.toSpliced(at, 1), at), name: actions.delete },
+      { value: () => this.#setLines(this.#lines.toSpliced(at, 1), at), name: actions.delete },
       { value: () => {}, name: screen.texts.menu.back },
     ]);
     await action();
@@ -69,21 +69,21 @@ export class LineEditor {
 
   async #change(at: number): Promise<void> {
     const { screen } = this.context;
-    this.#showPlace(this.#lines, at);
+    this.#showPosition(this.#lines, at);
     const typed = await screen.edit(
       screen.texts.editor.line(at + 1),
       normalizeTypography(this.#lines[at] ?? '').trim(),
     );
-    if (typed.trim() !== '') this.#set(this.#lines.with(at, normalizeTypography(typed)), at);
+    if (typed.trim() !== '') this.#setLines(this.#lines.with(at, normalizeTypography(typed)), at);
   }
 
   async #insert(from: number): Promise<void> {
     const { screen } = this.context;
-    this.#showPlace(this.#lines.toSpliced(from, 0, '…'), from);
+    this.#showPosition(this.#lines.toSpliced(from, 0, '…'), from);
     for (let at = from; ; at++) {
       const typed = await screen.edit(screen.texts.editor.newLine(at + 1), '');
       if (typed.trim() === '') return;
-      this.#set(this.#lines.toSpliced(at, 0, normalizeTypography(typed)), at);
+      this.#setLines(this.#lines.toSpliced(at, 0, normalizeTypography(typed)), at);
     }
   }
 
@@ -93,20 +93,20 @@ export class LineEditor {
     const others = this.#lines.toSpliced(from, 1);
     const places = [...others.map((line) => above(line.trim() || '—')), toEnd].map((name, value) => ({ name, value }));
     const to = await screen.choose(whereTo, places, from);
-    this.#set(others.toSpliced(to, 0, this.#lines[from] ?? ''), to);
+    this.#setLines(others.toSpliced(to, 0, this.#lines[from] ?? ''), to);
   }
 
-  #showPlace(lines: readonly string[], at: number): void {
+  #showPosition(lines: readonly string[], at: number): void {
     const { screen, loaded } = this.context;
     const { format } = screen;
     screen.show([
       ...partLines(this.part, lines.join('\n'), loaded.scenario, format, at + 1),
-      ...this.#about(reminderLines).map(format.paint.quiet),
+      ...this.#helpLines(reminderLines).map(format.paint.quiet),
       ...this.hint,
     ]);
   }
 
-  #about(write: typeof reminderLines): string[] {
+  #helpLines(write: typeof reminderLines): string[] {
     const { part, context } = this;
     const { scenario } = context.loaded;
     return part.kind === 'code'
@@ -114,7 +114,7 @@ export class LineEditor {
       : [];
   }
 
-  #set(lines: readonly string[], cursor: number): void {
+  #setLines(lines: readonly string[], cursor: number): void {
     this.#lines = this.part.kind === 'code' ? reindent(lines) : lines;
     this.#cursor = cursor;
     this.onChange(this.#lines.join('\n'));

@@ -1,5 +1,5 @@
 import { splitGraphemes, widthOf } from '../../../common/text/layout.js';
-import { visible } from '../../../common/text/visible.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
 import { block, type Formatter } from '../../../output/report/formatter.js';
 import { challengeWordings } from '../../../output/wording/challenge-wordings.js';
 import type { ChallengeWording } from '../../../output/wording/en/challenge.js';
@@ -60,8 +60,8 @@ export class Screen {
     await this.flush(Math.min(choices.length, menuLines) + rowsAroundMenu);
     const shown = choices.map(({ value, name, short = name }) => ({
       value,
-      name: this.#cut(visible(name)),
-      short: visible(short.trim()),
+      name: this.#truncate(escapeControlChars(name)),
+      short: escapeControlChars(short.trim()),
     }));
     return this.prompter.choose(question, shown, preselected);
   }
@@ -78,7 +78,7 @@ export class Screen {
     return this.prompter.edit(question, text);
   }
 
-  #cut(text: string): string {
+  #truncate(text: string): string {
     const width = this.format.columns - menuMargin;
     if (widthOf(text) <= width) return text;
     let kept = '';

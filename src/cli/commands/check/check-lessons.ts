@@ -21,7 +21,7 @@ import { isAsWritten, type Variation, variationToSchedule } from '../../../simul
 import { replacedProgram } from '../../../simulator/scenario/external-handlers.js';
 import { whyImpossible } from '../../../simulator/scenario/grammar/fault.js';
 import { runInOrder } from '../../../simulator/suite/in-order.js';
-import { endAllSessions, seesWholeServer } from '../../../simulator/suite/server-wide.js';
+import { endAllSessions, usesServerWideState } from '../../../simulator/suite/server-wide.js';
 import { exitCodeByStatus } from '../../exit-codes.js';
 import { childProgram } from '../../external-handler/child-program.js';
 import { interruptSignal, unlessAborted } from '../../interrupt.js';
@@ -33,7 +33,7 @@ import { openSuiteOutputs } from '../test/suite-outputs.js';
 import { classifyError } from '../test/test-suite.js';
 import type { CheckFlags } from './check-flags.js';
 import { recordCheck } from './check-record.js';
-import { notWritten, unwrittenHandler } from './unwritten-handler.js';
+import { detectStubHandler, notWrittenPrefix } from './unwritten-handler.js';
 
 interface CheckRequest {
   readonly command: string;
@@ -51,7 +51,7 @@ export async function checkLessons(
 ): Promise<number> {
   const { lessons, flags, lang } = request;
   const loaded: LoadedScenario[] = [];
-  for (const target of lessons) loaded.push(withConsumer(await loadAndWarn(readScenario(target), lang, flags)));
+  for (const target of lessons) loaded.push(requireConsumer(await loadAndWarn(readScenario(target), lang, flags)));
   const files = loaded.map(({ file }) => file);
   const trialFiles = files.flatMap(({ target, name }) => (trials.includes(target) ? name : []));
   const targets = flags.reporter ?? [{ reporter: 'default', file: null }];
@@ -69,7 +69,7 @@ export async function checkLessons(
   try {
     const started = (await unlessAborted(Promise.all(engines), signal)) ?? [];
     const isShared = flags.postgres !== undefined && started.length > 1;
-    const needsAll = ({ scenario }: LoadedScenario) => isShared && seesWholeServer({ scenario, variant: null });
+    const needsAll = ({ scenario }: LoadedScenario) => isShared && usesServerWideState({ scenario, variant: null });
     outputs.begin(files.length);
     await runInOrder(
       loaded,
@@ -111,11 +111,11 @@ export async function checkLessons(
 /** Detects a failure in the first lesson that would repeat in every other lesson. */
 function findSetupError(first: LessonResult | undefined): 'no-start' | 'not-written' | null {
   if (first?.cannotStart) return 'no-start';
-  return first?.findings[0]?.causeKey === notWritten ? 'not-written' : null;
+  return first?.findings[0]?.causeKey === notWrittenPrefix ? 'not-written' : null;
 }
 
 /** @throws UsageError if a single command cannot replace the scenario's consumers. */
-function withConsumer(loaded: LoadedScenario): LoadedScenario {
+function requireConsumer(loaded: LoadedScenario): LoadedScenario {
   if (replacedProgram(loaded.scenario.processes) !== null) return loaded;
   throw new UsageError(cliMessages().grade.noConsumer(loaded.file.name));
 }
@@ -138,7 +138,7 @@ async function checkLesson(
       onSchedule,
     });
     const result = toLessonResult(lesson, grade, (variation) => commandToShow(request, loaded, variation), lang);
-    return { ...result, ...unwrittenHandler(grade) };
+    return { ...result, ...detectStubHandler(grade) };
   } catch (error) {
     const { status, code, text } = classifyError(error, file.name, lang, undefined);
     const refusal = error instanceof StepRefused ? error.refusal : null;

@@ -3,8 +3,8 @@ import { catalog } from '../../../app/catalog.js';
 import { cliMessages } from '../../../app/cli-messages.js';
 import { UsageError } from '../../../app/errors.js';
 import { adaptExample, quoteArgument, quoteHandlerCommand } from '../../../common/text/shell.js';
-import { visible } from '../../../common/text/visible.js';
-import { nearest } from '../../../common/yaml/nearest.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
+import { findSimilarNames } from '../../../common/yaml/nearest.js';
 import { customCourse, resolveLesson } from '../../../simulator/course/current-course.js';
 import { gradedLessons, trials } from '../../../simulator/grade/lessons.js';
 import { startEngines } from '../../engine.js';
@@ -14,7 +14,7 @@ import { suggestCommand } from '../../suggest-command.js';
 import { resolveLanguage } from '../../terminal/terminal.js';
 import type { CheckFlags } from './check-flags.js';
 
-const bundled = [...gradedLessons, ...trials];
+const bundledIds = [...gradedLessons, ...trials];
 
 /** Grades the program that `command` starts. Returns the exit code. */
 export async function check(command: string, named: readonly string[], flags: CheckFlags): Promise<number> {
@@ -34,7 +34,7 @@ export async function check(command: string, named: readonly string[], flags: Ch
 
 async function defaultLessons(): Promise<readonly string[]> {
   const own = customCourse();
-  return own ? (await import('./course-lessons.js')).lessonsToCheck(own) : bundled;
+  return own ? (await import('./course-lessons.js')).lessonsToCheck(own) : bundledIds;
 }
 
 function isLesson(word: string): boolean {
@@ -44,16 +44,16 @@ function isLesson(word: string): boolean {
 /** @throws UsageError unless the word names a graded lesson, a trial, scenario files or a folder of them. */
 function resolveTargets(word: string, command: string, named: readonly string[], flags: CheckFlags): string[] {
   if (resolveLesson(word) !== word) return [resolveLesson(word)];
-  if (bundled.includes(word)) return [word];
+  if (bundledIds.includes(word)) return [word];
   if (isYaml(word) || (existsSync(word) && statSync(word).isDirectory())) return expandTargets([word]);
   const { notGraded, misspelt, unquoted } = cliMessages().grade;
-  if (isLesson(word)) throw new UsageError([notGraded(word), ...bundled].join('\n  '));
+  if (isLesson(word)) throw new UsageError([notGraded(word), ...bundledIds].join('\n  '));
   // A word from an unquoted command, such as `run`, could match part of a trial name, so suggest trials only for
   // hyphenated words.
-  const near = nearest(word, word.includes('-') ? bundled : gradedLessons);
-  if (near.length > 0) throw new UsageError(misspelt(visible(word), near.join(', ')));
+  const near = findSimilarNames(word, word.includes('-') ? bundledIds : gradedLessons);
+  if (near.length > 0) throw new UsageError(misspelt(escapeControlChars(word), near.join(', ')));
   const whole = quoteHandlerCommand([command, ...named.filter((each) => !isLesson(each)).map(quoteArgument)].join(' '));
   throw new UsageError(
-    unquoted(visible(word), suggestCommand(['check', whole, ...named.filter(isLesson)].join(' '), flags)),
+    unquoted(escapeControlChars(word), suggestCommand(['check', whole, ...named.filter(isLesson)].join(' '), flags)),
   );
 }

@@ -7,7 +7,7 @@ import { isInCi } from '../../terminal/terminal.js';
 import type { RunFlags } from '../run/run-flags.js';
 
 /** Saves a student's progress in one lesson. */
-export interface LessonRecord {
+export interface LessonProgress {
   markRead(): void;
   /** `given` is the 1-based number of the chosen answer. */
   addAnswer(question: AuthoredQuestion, given: number): void;
@@ -17,7 +17,7 @@ export interface LessonRecord {
  * Starts tracking progress for a lesson. Returns null for scripted runs, modified lessons and scenarios outside the
  * course.
  */
-export function openLessonRecord(target: string, flags: RunFlags): LessonRecord | null {
+export function openLessonProgress(target: string, flags: RunFlags): LessonProgress | null {
   const isChanged = flags.variant !== undefined || flags.program !== undefined || flags.replay !== undefined;
   const isRead = flags.predict || (process.stdout.isTTY && flags.format === 'text' && flags.out === undefined);
   if (flags.progress === false || isChanged || !isRead || isInCi(process.env)) return null;

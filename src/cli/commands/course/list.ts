@@ -1,7 +1,7 @@
 import { currentLanguage } from '../../../app/cli-messages.js';
 import { courseMessages } from '../../../app/course-messages.js';
 import { UsageError } from '../../../app/errors.js';
-import { visible } from '../../../common/text/visible.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
 import {
   renderCatalog,
   renderCatalogJson,
@@ -23,7 +23,7 @@ import { suggestCommand } from '../../suggest-command.js';
 import { detectDisplay } from '../../terminal/terminal.js';
 import type { CourseFlags, ListFlags } from './course-flags.js';
 
-type Part = Chapter | 'path' | 'deeper' | 'homework';
+type CourseSection = Chapter | 'path' | 'deeper' | 'homework';
 
 /**
  * Prints the lessons in course order. On a terminal the list is shortened to fit the screen, while a pipe gets all of
@@ -31,7 +31,7 @@ type Part = Chapter | 'path' | 'deeper' | 'homework';
  */
 export async function list(name: string | undefined, flags: ListFlags): Promise<number> {
   const course = currentCourse();
-  const part = name === undefined ? null : findPart(course, name);
+  const part = name === undefined ? null : findSection(course, name);
   const output = standardOutput(process.stdout);
   const chapters = selectChapters(course, part);
   output.write(
@@ -41,7 +41,7 @@ export async function list(name: string | undefined, flags: ListFlags): Promise<
   return exitCodes.success;
 }
 
-function formatList(course: Course, part: Part | null, flags: ListFlags): string {
+function formatList(course: Course, part: CourseSection | null, flags: ListFlags): string {
   const { isTTY, rows } = process.stdout;
   // Piped output must not depend on the user's progress.
   const { done, wins }: CourseProgress = isTTY
@@ -68,7 +68,7 @@ export function listOptions({ course, lang }: CourseFlags): ListOptions {
   };
 }
 
-function findPart({ path, chapters, homework }: Course, name: string): Part {
+function findSection({ path, chapters, homework }: Course, name: string): CourseSection {
   const parts = [
     ...(path ? ['path' as const] : []),
     ...(path && chapters.length > 0 ? ['deeper' as const] : []),
@@ -79,13 +79,13 @@ function findPart({ path, chapters, homework }: Course, name: string): Part {
     chapters.find((_, index) => String(index + 1) === name) ??
     chapters.find(({ id }) => id === name);
   if (part) return part;
-  throw new UsageError(courseMessages().list.noChapter(visible(name), chapters.length, parts));
+  throw new UsageError(courseMessages().list.noChapter(escapeControlChars(name), chapters.length, parts));
 }
 
 /** In JSON, the learning path is listed as a chapter, without its challenges. */
 function selectChapters(
   { path = [], chapters }: Course,
-  part: Part | null,
+  part: CourseSection | null,
 ): readonly Pick<Chapter, 'id' | 'lessons'>[] {
   const pathChapter = { id: 'path', lessons: path.map(({ lesson }) => lesson) };
   if (part === null) return [pathChapter, ...chapters];

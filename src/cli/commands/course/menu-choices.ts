@@ -1,14 +1,14 @@
 // The menu labels for a course's lessons, challenges and chapters.
 
 import { type Language, type LocalText, toOneLine } from '../../../common/model/text.js';
-import { visible } from '../../../common/text/visible.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
 import { pathWordings } from '../../../output/wording/path-wordings.js';
 import type { CatalogEntry, Chapter, Course } from '../../../simulator/course/course.js';
 import type { CourseProgress } from '../../../simulator/course/progress.js';
 import type { Choice } from '../../terminal/prompter.js';
 
 export function localizedLine(text: LocalText, lang: Language): string {
-  return visible(toOneLine(text[lang]));
+  return escapeControlChars(toOneLine(text[lang]));
 }
 
 /** Builds a lesson's menu entry. It shows a number instead of the id, because some ids reveal the answer. */

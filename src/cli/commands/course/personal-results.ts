@@ -1,15 +1,15 @@
 import { currentLanguage } from '../../../app/cli-messages.js';
 import { courseMessages } from '../../../app/course-messages.js';
 import { UsageError } from '../../../app/errors.js';
-import { visible } from '../../../common/text/visible.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
 import { isEmpty, renderOwnResults } from '../../../output/report/results/tables.js';
-import { courseResult, supersedes } from '../../../simulator/course/class-results.js';
+import { scoreCourse, supersedes } from '../../../simulator/course/class-results.js';
 import { type Course, courseChallenges } from '../../../simulator/course/course.js';
 import { currentCourse } from '../../../simulator/course/current-course.js';
 import type { CourseProgress } from '../../../simulator/course/progress.js';
 import { cleanName, renderResultsFile } from '../../../simulator/course/results-file.js';
 import { exitCodes } from '../../exit-codes.js';
-import { namedOutput } from '../../files/named-output.js';
+import { openNamedOutput } from '../../files/named-output.js';
 import { standardOutput } from '../../output.js';
 import { openProgressFile, progressIn } from '../../progress.js';
 import { courseInputPaths } from '../../scenario-inputs.js';
@@ -30,7 +30,7 @@ export async function personalResults(flags: ResultsFlags): Promise<number> {
   if (forClass) throw new UsageError(texts.needsFolder(`--${forClass}`));
   const course = currentCourse();
   const progress = progressToSubmit(course);
-  const own = courseResult(
+  const own = scoreCourse(
     course,
     progress,
     courseChallenges(course).map(({ id }) => id),
@@ -43,14 +43,14 @@ export async function personalResults(flags: ResultsFlags): Promise<number> {
     const results = { ...progress, course: course.id, name };
     const earlier = readResults(flags.save);
     const replaces = earlier && typeof earlier !== 'string' && supersedes(results, earlier) ? 'results' : undefined;
-    const file = namedOutput('--save', flags.save, { ...flags, inputs: courseInputPaths(), replaces });
+    const file = openNamedOutput('--save', flags.save, { ...flags, inputs: courseInputPaths(), replaces });
     try {
       file.write(renderResultsFile(results));
       await file.finish();
     } finally {
       file.abandon();
     }
-    text += `${texts.saved(visible(flags.save))}\n`;
+    text += `${texts.saved(escapeControlChars(flags.save))}\n`;
   } else if (!isEmpty(own)) {
     // If every student saved results.json, the files would overwrite each other in the teacher's folder.
     const args = `results --save ${texts.yourName.replaceAll(' ', '-')}.json --name "${texts.yourName}"`;

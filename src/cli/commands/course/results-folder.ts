@@ -4,7 +4,7 @@ import { cliMessages, fileErrorText } from '../../../app/cli-messages.js';
 import { courseMessages } from '../../../app/course-messages.js';
 import { UsageError } from '../../../app/errors.js';
 import { decodeText } from '../../../common/base/encoding.js';
-import { visible } from '../../../common/text/visible.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
 import type { Submission } from '../../../simulator/course/class-results.js';
 import { courseLimits } from '../../../simulator/course/limits.js';
 import { parseResultsFile, type Results } from '../../../simulator/course/results-file.js';
@@ -26,9 +26,12 @@ export function readResultsFolder(paths: readonly string[], course: string): Res
     const results = readResults(file);
     if (results === null) continue;
     if (typeof results !== 'string') inputs.push(file);
-    if (typeof results === 'string') warnings.push(texts.skipped(visible(file), results));
+    if (typeof results === 'string') warnings.push(texts.skipped(escapeControlChars(file), results));
     else if (results.course === course) handedIn.push({ file, results });
-    else warnings.push(texts.skipped(visible(file), texts.otherCourse(visible(results.course), course)));
+    else
+      warnings.push(
+        texts.skipped(escapeControlChars(file), texts.otherCourse(escapeControlChars(results.course), course)),
+      );
   }
   return { handedIn, inputs, warnings };
 }
@@ -81,7 +84,7 @@ function filesIn(paths: readonly string[]): string[] {
     } catch (error) {
       if (error instanceof UsageError) throw error;
       const failed = (error as NodeJS.ErrnoException).path ?? path;
-      throw new UsageError(cliMessages().cannotRead(visible(failed), fileErrorText(error)));
+      throw new UsageError(cliMessages().cannotRead(escapeControlChars(failed), fileErrorText(error)));
     }
   }
   return [...found.values()];

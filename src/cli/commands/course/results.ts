@@ -5,21 +5,21 @@ import { UsageError } from '../../../app/errors.js';
 import { loadFile } from '../../../app/load.js';
 import { readScenario } from '../../../app/scenario-files.js';
 import { quoteArgument } from '../../../common/text/shell.js';
-import { visible } from '../../../common/text/visible.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
 import { renderResultsCsv } from '../../../output/report/results/csv.js';
 import { renderClassTable, renderResultsJson } from '../../../output/report/results/tables.js';
 import { collectAuthoredQuestions } from '../../../simulator/course/catalog-entry.js';
 import {
-  classResults,
   findReorderedNames,
   outdatedLessons,
   type StudentResult,
+  scoreClass,
 } from '../../../simulator/course/class-results.js';
 import { courseChallenges } from '../../../simulator/course/course.js';
 import { currentCourse } from '../../../simulator/course/current-course.js';
 import { commonWrongAnswers } from '../../../simulator/course/wrong-answers.js';
 import { exitCodes } from '../../exit-codes.js';
-import { namedOutput } from '../../files/named-output.js';
+import { openNamedOutput } from '../../files/named-output.js';
 import { withoutSignalHandlers } from '../../interrupt.js';
 import { standardOutput } from '../../output.js';
 import { courseInputPaths } from '../../scenario-inputs.js';
@@ -41,14 +41,14 @@ export async function results(paths: readonly string[], flags: ResultsFlags): Pr
   if (flags.separator && format !== 'csv') throw new UsageError(texts.separatorNeedsCsv);
   const [course, lang] = [currentCourse(), currentLanguage()];
   const { handedIn, inputs, warnings } = await withoutSignalHandlers(() => readResultsFolder(paths, course.id));
-  const students = classResults(
+  const students = scoreClass(
     course,
     handedIn,
     courseChallenges(course).map(({ id }) => id),
   );
   const changed = outdatedLessons(course, handedIn);
-  for (const line of [...warnings, ...warningsAbout(students, changed)]) writeStderr(`${line}\n`);
-  if (students.length === 0) throw new UsageError(texts.noFiles(visible(paths.join(', '))));
+  for (const line of [...warnings, ...collectWarnings(students, changed)]) writeStderr(`${line}\n`);
+  if (students.length === 0) throw new UsageError(texts.noFiles(escapeControlChars(paths.join(', '))));
   const wrongAnswers = () =>
     commonWrongAnswers(course, handedIn, (id) =>
       collectAuthoredQuestions(loadFile(readScenario(id), lang).scenario.branches),
@@ -57,7 +57,7 @@ export async function results(paths: readonly string[], flags: ResultsFlags): Pr
   const output =
     out === undefined
       ? standardOutput(process.stdout)
-      : namedOutput('--out', out, { ...flags, inputs: [...inputs, ...courseInputPaths()] });
+      : openNamedOutput('--out', out, { ...flags, inputs: [...inputs, ...courseInputPaths()] });
   try {
     if (format === 'csv') output.write(renderResultsCsv(course, students, lang, separator));
     else if (format === 'json') output.write(renderResultsJson(course, students, wrongAnswers()));
@@ -75,7 +75,7 @@ export async function results(paths: readonly string[], flags: ResultsFlags): Pr
   } finally {
     output.abandon();
   }
-  if (out !== undefined) writeStderr(`${texts.written(visible(out))}\n`);
+  if (out !== undefined) writeStderr(`${texts.written(escapeControlChars(out))}\n`);
   if (out !== undefined && format === 'csv' && !flags.separator) writeStderr(`${texts.separators[separator]}\n`);
   return exitCodes.success;
 }
@@ -88,19 +88,19 @@ function rejectMisleadingExtension(path: string, format: string): void {
   const ending = extname(path).slice(1).toLowerCase();
   if (ending === format || !formatExtensions.test(ending)) return;
   const texts = courseMessages().results;
-  if (ending === 'csv' || ending === 'json') throw new UsageError(texts.otherFormat(visible(path), format));
+  if (ending === 'csv' || ending === 'json') throw new UsageError(texts.otherFormat(escapeControlChars(path), format));
   throw new UsageError(texts.noSuchFormat(ending, quoteArgument(`${path.slice(0, -ending.length)}csv`)));
 }
 
-function warningsAbout(students: readonly StudentResult[], changed: readonly string[]): string[] {
+function collectWarnings(students: readonly StudentResult[], changed: readonly string[]): string[] {
   const texts = courseMessages().results;
   const behind = students.filter(({ outdated }) => outdated > 0);
   const outdated = behind.reduce((sum, student) => sum + student.outdated, 0);
   return [
     ...students.flatMap(({ name, conflicts, files }) =>
-      conflicts > 0 ? texts.conflicts(visible(name), conflicts, visible(files.join(', '))) : [],
+      conflicts > 0 ? texts.conflicts(escapeControlChars(name), conflicts, escapeControlChars(files.join(', '))) : [],
     ),
-    ...findReorderedNames(students).map((names) => texts.reordered(names.map(visible))),
-    ...(outdated > 0 ? [texts.outdated(outdated, behind.length, visible(changed.join(', ')))] : []),
+    ...findReorderedNames(students).map((names) => texts.reordered(names.map(escapeControlChars))),
+    ...(outdated > 0 ? [texts.outdated(outdated, behind.length, escapeControlChars(changed.join(', ')))] : []),
   ];
 }

@@ -6,7 +6,7 @@ import { defaultBudget } from '../../../app/explore-defaults.js';
 import { yieldIfDue } from '../../../common/base/event-loop.js';
 import { nodeHost } from '../../../common/platform/node/host.js';
 import { quoteArgument } from '../../../common/text/shell.js';
-import { visible } from '../../../common/text/visible.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
 import { findHandlerBugs } from '../../../output/report/explore/bug-patterns.js';
 import { type ExplorationWithToken, renderExplorationJson } from '../../../output/report/explore/json.js';
 import { renderExplorationMarkdown } from '../../../output/report/explore/markdown.js';
@@ -26,7 +26,7 @@ import { listExternalHandlers } from '../../../simulator/scenario/external-handl
 import type { BaseScenario } from '../../../simulator/scenario/generate/scenario-yaml.js';
 import { exitCodes } from '../../exit-codes.js';
 import { applyProgramFlags, checkVariantNotReplaced } from '../../external-handler/program-flag.js';
-import { namedOutput } from '../../files/named-output.js';
+import { openNamedOutput } from '../../files/named-output.js';
 import { withSavedMark } from '../../files/saved-mark.js';
 import { interruptSignal, onInterrupt, unlessAborted } from '../../interrupt.js';
 import type { Output } from '../../output.js';
@@ -68,7 +68,7 @@ async function exploreAndReport(
   output: Output,
 ): Promise<number> {
   const { flags, lang } = command;
-  const saveOutput = flags.save === undefined ? null : namedOutput('--save', flags.save, { ...flags, inputs });
+  const saveOutput = flags.save === undefined ? null : openNamedOutput('--save', flags.save, { ...flags, inputs });
   const signal = interruptSignal();
   try {
     const engine = await unlessAborted(command.engine, signal);
@@ -139,7 +139,7 @@ async function exploreVariant(
   const { counterexample } = exploration;
   const token = counterexample && encodeReplayToken(base, counterexample, programs.size > 0);
   const replay = token && runCommand(`${quoteArgument(file.target)} --replay ${token}`, counterexample, flags);
-  const commands = [...new Set([...programs.values()].map(({ command }) => visible(command)))].join(', ');
+  const commands = [...new Set([...programs.values()].map(({ command }) => escapeControlChars(command)))].join(', ');
   const name = commands || exploredName(base);
   const holds = exploration.ends.every(({ violated }) => violated.length === 0);
   return { name, exploration, token, replay, warnings: holds ? [...mistakes] : [] };
@@ -172,8 +172,8 @@ async function saveCounterexample(
   const name = flags.save ?? '';
   const text =
     listExternalHandlers(counterexample.scenario).size > 0
-      ? stateless.saved(visible(name), runCommand(pathArgument(name), counterexample, flags))
-      : saved(visible(name));
+      ? stateless.saved(escapeControlChars(name), runCommand(pathArgument(name), counterexample, flags))
+      : saved(escapeControlChars(name));
   writeStderr(`${text}\n`);
 }
 

@@ -62,7 +62,7 @@ export const examples: Readonly<Record<ExampleName, Example>> = {
         platform.isWindows() ? commandInFolder(folder, 'npm install') : `npm install --prefix ${pathArgument(folder)}`,
         withCmdShim(`npm run build --prefix ${pathArgument(folder)}`),
       ],
-      start: `node ${inside(folder, 'dist/main.js')}`,
+      start: `node ${quotedPath(folder, 'dist/main.js')}`,
     }),
   },
   python: {
@@ -73,10 +73,10 @@ export const examples: Readonly<Record<ExampleName, Example>> = {
       const { python, pip, venvPython } = findPythonTools(folder);
       return {
         setup: [
-          `${python} -m venv ${inside(folder, '.venv')}`,
-          `${pip} install -r ${inside(folder, 'requirements.txt')}`,
+          `${python} -m venv ${quotedPath(folder, '.venv')}`,
+          `${pip} install -r ${quotedPath(folder, 'requirements.txt')}`,
         ],
-        start: `${venvPython} ${inside(folder, 'main.py')}`,
+        start: `${venvPython} ${quotedPath(folder, 'main.py')}`,
       };
     },
   },
@@ -86,7 +86,7 @@ export const examples: Readonly<Record<ExampleName, Example>> = {
     needsRebuild: true,
     commands: ({ folder }) => ({
       setup: [`mvn -q -f ${pathArgument(folder)} package`],
-      start: `java -jar ${inside(folder, 'target/history.jar')}`,
+      start: `java -jar ${quotedPath(folder, 'target/history.jar')}`,
     }),
   },
 };
@@ -101,14 +101,18 @@ function goCommand(folder: string, verb: string, args: string): string {
 
 function findPythonTools(folder: string): Record<'python' | 'pip' | 'venvPython', string> {
   if (!platform.isWindows())
-    return { python: 'python3', pip: inside(folder, '.venv/bin/pip'), venvPython: inside(folder, '.venv/bin/python') };
+    return {
+      python: 'python3',
+      pip: quotedPath(folder, '.venv/bin/pip'),
+      venvPython: quotedPath(folder, '.venv/bin/python'),
+    };
   // By default, the python.org installer puts only `py` on PATH.
   const python = findOnPath('py.exe') ? 'py' : 'python';
   // The path of the environment's own pip may need quotes, and PowerShell does not run a quoted path.
-  const pip = `${python} -m pip --python ${inside(folder, '.venv')}`;
-  return { python, pip, venvPython: inside(folder, '.venv/Scripts/python') };
+  const pip = `${python} -m pip --python ${quotedPath(folder, '.venv')}`;
+  return { python, pip, venvPython: quotedPath(folder, '.venv/Scripts/python') };
 }
 
-function inside(folder: string, file: string): string {
+function quotedPath(folder: string, file: string): string {
   return pathArgument(join(folder, file));
 }

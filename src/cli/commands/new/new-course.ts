@@ -4,13 +4,13 @@ import { platform } from '#platform';
 import { cliMessages, currentLanguage } from '../../../app/cli-messages.js';
 import { courseMessages } from '../../../app/course-messages.js';
 import { UsageError } from '../../../app/errors.js';
-import { visible } from '../../../common/text/visible.js';
-import { copyName, schemaFile } from '../../schema-location.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
+import { schemaCopyName, schemaFile } from '../../schema-location.js';
 import { suggestCommand } from '../../suggest-command.js';
 import { version } from '../../version.js';
 import { type ExampleFlags, relativeToShell } from './new-example.js';
-import { createFiles, isTaken } from './new-files.js';
-import { packedPackage } from './packed-package.js';
+import { createFiles, pathExists } from './new-files.js';
+import { buildTarball } from './packed-package.js';
 import { courseTemplate, firstLesson, ignoreTemplate, packageTemplate, workflowTemplate } from './templates/course.js';
 import { programTemplate } from './templates/program.js';
 
@@ -18,31 +18,31 @@ const courseSchema = 'course.schema.json';
 
 /** Writes a course into the new folder `id`. Returns the text to print: the files and the next commands. */
 export async function newCourse(id: string, { dir, lang }: ExampleFlags): Promise<string> {
-  if (isTaken(join(dir, id))) throw new UsageError(cliMessages().fileExists(visible(join(dir, id))));
+  if (pathExists(join(dir, id))) throw new UsageError(cliMessages().fileExists(escapeControlChars(join(dir, id))));
   const language = currentLanguage();
   const tarball = `inbox-sim-${version()}.tgz`;
   const schemaLine = (name: string) => `# yaml-language-server: $schema=./${name}\n`;
   const files = Object.entries({
     'course.yaml': schemaLine(courseSchema) + courseTemplate(id, language),
     [courseSchema]: readFileSync(platform.files.packagePath(`dist/${courseSchema}`)),
-    [`lessons/${firstLesson}.yaml`]: schemaLine(copyName) + programTemplate(firstLesson, language),
-    [`lessons/${copyName}`]: readFileSync(schemaFile),
+    [`lessons/${firstLesson}.yaml`]: schemaLine(schemaCopyName) + programTemplate(firstLesson, language),
+    [`lessons/${schemaCopyName}`]: readFileSync(schemaFile),
     '.github/workflows/course.yml': workflowTemplate(language),
     '.gitignore': ignoreTemplate(language),
     'package.json': packageTemplate(id, tarball),
-    [tarball]: await packedPackage(),
+    [tarball]: await buildTarball(),
   }).map(([name, content]) => ({ path: join(dir, id, name), content }));
   createFiles(files);
   const { folder, env } = relativeToShell(dir, id);
   const course = join(folder, 'course.yaml');
   const texts = courseMessages().template;
   return [
-    ...files.map(({ path }) => visible(path)),
+    ...files.map(({ path }) => escapeControlChars(path)),
     '',
     texts.next,
     ...['test --no-snapshots', 'open'].map((args) => `  ${suggestCommand(args, { course, lang }, env)}`),
     '',
-    texts.start(visible(course)),
-    `  ${visible(platform.files.packagePath(texts.manual))}`,
+    texts.start(escapeControlChars(course)),
+    `  ${escapeControlChars(platform.files.packagePath(texts.manual))}`,
   ].join('\n');
 }

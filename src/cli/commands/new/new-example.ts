@@ -4,10 +4,10 @@ import { platform } from '#platform';
 import { cliMessages, currentLanguage } from '../../../app/cli-messages.js';
 import { UsageError } from '../../../app/errors.js';
 import { quoteHandlerCommand } from '../../../common/text/shell.js';
-import { visible } from '../../../common/text/visible.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
 import { suggestCommand } from '../../suggest-command.js';
 import { examples, goModuleFiles } from './examples.js';
-import { createFiles, isTaken } from './new-files.js';
+import { createFiles, pathExists } from './new-files.js';
 import { homeworkFile } from './templates/homework.js';
 import { type ExampleName, exampleOf, type HomeworkName } from './templates/template.js';
 
@@ -26,15 +26,19 @@ export function newExample(template: ExampleName | HomeworkName, id: string, fla
   const beside = name === 'go' && !isInGoModule ? goModuleFiles : [];
   const moduleCopies = beside.map((file) => ({ file, path: join(flags.dir, file) }));
   const copies = [...moduleCopies, ...examples[name].files.map((file) => ({ file, path: join(folder, file) }))];
-  if (isTaken(folder)) throw new UsageError(cliMessages().fileExists(visible(folder)));
-  const taken = moduleCopies.find(({ path }) => isTaken(path));
-  if (taken) throw new UsageError(cliMessages().examples.moduleFileExists(visible(taken.path)));
+  if (pathExists(folder)) throw new UsageError(cliMessages().fileExists(escapeControlChars(folder)));
+  const taken = moduleCopies.find(({ path }) => pathExists(path));
+  if (taken) throw new UsageError(cliMessages().examples.moduleFileExists(escapeControlChars(taken.path)));
   const contentOf = (file: string) => {
     const content = readFileSync(join(examplesFolder, name, file));
     return template === name ? content : homeworkFile(name, file, String(content), currentLanguage());
   };
   createFiles(copies.map(({ file, path }) => ({ path, content: contentOf(file) })));
-  return [...copies.map(({ path }) => visible(path)), '', ...nextSteps(template, id, flags, isInGoModule)].join('\n');
+  return [
+    ...copies.map(({ path }) => escapeControlChars(path)),
+    '',
+    ...nextSteps(template, id, flags, isInGoModule),
+  ].join('\n');
 }
 
 function nextSteps(
@@ -53,7 +57,7 @@ function nextSteps(
     texts.next,
     ...[...setup, check].map((command) => `  ${command}`),
     '',
-    (template === name ? texts.handler : texts.task)(visible(join(folder, handler))),
+    (template === name ? texts.handler : texts.task)(escapeControlChars(join(folder, handler))),
     needsRebuild ? texts.buildAgain : texts.checkAgain,
   ];
 }

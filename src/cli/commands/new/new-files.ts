@@ -18,7 +18,7 @@ export function createFiles(files: readonly NewFile[]): () => void {
     for (const path of created) removeRecursively(path);
   };
   const createFolder = (folder: string) => {
-    if (isTaken(folder)) return;
+    if (pathExists(folder)) return;
     createFolder(dirname(folder));
     mkdirSync(folder);
     created.push(folder);
@@ -45,6 +45,6 @@ export function createFiles(files: readonly NewFile[]): () => void {
 }
 
 /** Whether the path exists, even as a dangling symbolic link. */
-export function isTaken(path: string): boolean {
+export function pathExists(path: string): boolean {
   return withWriteError(path, () => lstatSync(path, { throwIfNoEntry: false }) !== undefined);
 }

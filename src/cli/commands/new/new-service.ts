@@ -2,16 +2,16 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { cliMessages, currentLanguage } from '../../../app/cli-messages.js';
 import { UsageError } from '../../../app/errors.js';
-import { visible } from '../../../common/text/visible.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
 import { verifyWordings } from '../../../output/report/verify/view.js';
 import { pathArgument, suggestCommand } from '../../suggest-command.js';
 import { serviceFiles } from './examples.js';
 import { type ExampleFlags, examplesFolder, relativeToShell } from './new-example.js';
-import { createFiles, isTaken } from './new-files.js';
+import { createFiles, pathExists } from './new-files.js';
 
 /** Copies the Go service into the new folder `id`. Returns the text to print: the files and the next commands. */
 export function newService(id: string, { dir, lang }: ExampleFlags): string {
-  if (isTaken(join(dir, id))) throw new UsageError(cliMessages().fileExists(visible(join(dir, id))));
+  if (pathExists(join(dir, id))) throw new UsageError(cliMessages().fileExists(escapeControlChars(join(dir, id))));
   const files = serviceFiles.map((file) => ({
     path: join(dir, id, file),
     content: readFileSync(join(examplesFolder, 'service-go', file)),
@@ -20,13 +20,13 @@ export function newService(id: string, { dir, lang }: ExampleFlags): string {
   const { folder, env } = relativeToShell(dir, id);
   const texts = cliMessages().examples;
   return [
-    ...files.map(({ path }) => visible(path)),
+    ...files.map(({ path }) => escapeControlChars(path)),
     '',
     texts.verifyNext,
     `  go build -C ${pathArgument(folder)} -o bin/shop`,
     `  ${suggestCommand(`verify ${pathArgument(join(folder, 'service.yaml'))}`, { lang }, env)}`,
     '',
-    texts.serviceStart(visible(join(folder, 'main.go'))),
+    texts.serviceStart(escapeControlChars(join(folder, 'main.go'))),
     texts.buildAgain,
     ...(process.platform === 'win32' ? ['', `${verifyWordings[currentLanguage()].needsUnix}.`] : []),
   ].join('\n');

@@ -2,7 +2,7 @@ import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { cliMessages } from '../../../app/cli-messages.js';
 import { UsageError } from '../../../app/errors.js';
-import { visible } from '../../../common/text/visible.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
 import { exitCodes } from '../../exit-codes.js';
 import { isReadOnly } from '../../files/protection.js';
 import { fileOutput, standardOutput } from '../../output.js';
@@ -11,7 +11,7 @@ import { writeStderr } from '../../stderr.js';
 import { isInCi, resolveLanguage } from '../../terminal/terminal.js';
 import { newCourse } from './new-course.js';
 import { newExample } from './new-example.js';
-import { createFiles, isTaken } from './new-files.js';
+import { createFiles, pathExists } from './new-files.js';
 import { newService } from './new-service.js';
 import { operationsTemplate } from './templates/operations.js';
 import { programTemplate } from './templates/program.js';
@@ -61,7 +61,7 @@ export async function newScenario(id: string | undefined, flags: NewFlags): Prom
     remove();
     throw error;
   }
-  return print(visible(path));
+  return print(escapeControlChars(path));
 }
 
 async function print(text: string): Promise<number> {
@@ -110,17 +110,17 @@ function checkId(id: string): void {
 /** The same rule as for `id` in the scenario grammar. */
 function findIdProblem(id: string): string | null {
   if (/^[a-z0-9][a-z0-9-]{0,63}$/.test(id)) return null;
-  return cliMessages().invalidId(visible(id));
+  return cliMessages().invalidId(escapeControlChars(id));
 }
 
 function checkFolder(folder: string): void {
   const stats = statSync(folder, { throwIfNoEntry: false });
-  if (!stats) throw new UsageError(cliMessages().noFolder(visible(folder)));
-  if (!stats.isDirectory()) throw new UsageError(cliMessages().notFolder(visible(folder)));
+  if (!stats) throw new UsageError(cliMessages().noFolder(escapeControlChars(folder)));
+  if (!stats.isDirectory()) throw new UsageError(cliMessages().notFolder(escapeControlChars(folder)));
 }
 
 function findPathConflict(path: string): string | null {
-  return isTaken(path) ? cliMessages().fileExists(visible(path)) : null;
+  return pathExists(path) ? cliMessages().fileExists(escapeControlChars(path)) : null;
 }
 
 function rejectExisting(path: string): void {

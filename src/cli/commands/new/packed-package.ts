@@ -8,7 +8,7 @@ import { gzip } from 'node:zlib';
 import { globSync } from 'tinyglobby';
 import { platform } from '#platform';
 
-const block = 512;
+const tarBlockBytes = 512;
 
 interface Manifest {
   readonly files: readonly string[];
@@ -16,7 +16,7 @@ interface Manifest {
 }
 
 /** This package as a tarball that npm installs. `npm pack` would try to build it, which an installed copy cannot do. */
-export function packedPackage(): Promise<Uint8Array> {
+export function buildTarball(): Promise<Uint8Array> {
   const root = platform.files.packagePath('.');
   // npm warns about the `prepare` script, even though it would not run it.
   const { scripts: _, ...manifest } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as Manifest;
@@ -24,14 +24,14 @@ export function packedPackage(): Promise<Uint8Array> {
   const entries = paths.flatMap((path) => {
     const content =
       path === 'package.json' ? Buffer.from(JSON.stringify(manifest, null, 2)) : readFileSync(join(root, path));
-    return [tarHeader(path, content.length), content, Buffer.alloc(-content.length & (block - 1))];
+    return [tarHeader(path, content.length), content, Buffer.alloc(-content.length & (tarBlockBytes - 1))];
   });
-  return promisify(gzip)(Buffer.concat([...entries, Buffer.alloc(2 * block)]));
+  return promisify(gzip)(Buffer.concat([...entries, Buffer.alloc(2 * tarBlockBytes)]));
 }
 
 /** Builds a POSIX ustar header without an owner or a timestamp. */
 function tarHeader(path: string, size: number): Buffer {
-  const header = Buffer.alloc(block);
+  const header = Buffer.alloc(tarBlockBytes);
   const writeOctal = (value: number, at: number, length: number) =>
     header.write(value.toString(8).padStart(length - 1, '0'), at);
   const { dir, base } = posix.parse(`package/${path}`);

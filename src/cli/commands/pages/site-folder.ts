@@ -2,7 +2,7 @@ import { lstatSync, mkdirSync, readdirSync, readFileSync, rmdirSync, unlinkSync 
 import { dirname, join } from 'node:path';
 import { cliMessages } from '../../../app/cli-messages.js';
 import { UsageError } from '../../../app/errors.js';
-import { visible } from '../../../common/text/visible.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
 import { packageAddress } from '../../../output/report/html/install-section.js';
 import type { Content, Site } from '../../../output/report/html/site.js';
 import type { ForceFlag } from '../../files/named-output.js';
@@ -33,9 +33,9 @@ export async function writeSite(
   for (const path of force ? [] : [...paths, listPath]) {
     const file = join(folder, path);
     if (detectOwner(folder, path, earlier) === 'user')
-      throw new UsageError(cliMessages().pages.foreignFile(visible(file)));
+      throw new UsageError(cliMessages().pages.foreignFile(escapeControlChars(file)));
     if (isReadOnly(file))
-      throw new UsageError(cliMessages().needsForce(visible(file), cliMessages().protections['read-only']));
+      throw new UsageError(cliMessages().needsForce(escapeControlChars(file), cliMessages().protections['read-only']));
   }
   const outdated = earlier.filter((path) => !site.has(path));
   // Write the list first, so that the next run can recover from an interruption.

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { cliMessages, currentLanguage } from '../../../app/cli-messages.js';
 import { currentCourseSite } from '../../../app/course-site.js';
-import { visible } from '../../../common/text/visible.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
 import { indexAddress } from '../../../output/report/html/site.js';
 import { courseLessons } from '../../../simulator/course/course.js';
 import { currentCourse } from '../../../simulator/course/current-course.js';
@@ -10,13 +10,13 @@ import { exitCodes } from '../../exit-codes.js';
 import type { ForceFlag } from '../../files/named-output.js';
 import { standardOutput } from '../../output.js';
 import { writeStderr } from '../../stderr.js';
-import { packedPackage } from '../new/packed-package.js';
+import { buildTarball } from '../new/packed-package.js';
 import { playgroundAssets } from './playground-assets.js';
 import { writeSite } from './site-folder.js';
 
 /** Runs the whole course and writes its pages. Returns the exit code. */
 export async function site(folder: string, flags: ForceFlag): Promise<number> {
-  const options = { lang: currentLanguage(), assets: playgroundAssets(), storesAllLessons: true, pack: packedPackage };
+  const options = { lang: currentLanguage(), assets: playgroundAssets(), storesAllLessons: true, pack: buildTarball };
   const files = currentCourseSite(startEngine({}), options, writeStderr);
   const pages = [...files.keys()].filter((path) => path.endsWith('.html'));
   await writeSite(files, folder, flags, (path) => {
@@ -25,7 +25,7 @@ export async function site(folder: string, flags: ForceFlag): Promise<number> {
   });
   const output = standardOutput(process.stdout);
   output.write(
-    `${cliMessages().pages.written(courseLessons(currentCourse()).length, visible(join(folder, indexAddress)))}\n`,
+    `${cliMessages().pages.written(courseLessons(currentCourse()).length, escapeControlChars(join(folder, indexAddress)))}\n`,
   );
   await output.finish();
   return exitCodes.success;

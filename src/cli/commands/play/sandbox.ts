@@ -2,8 +2,8 @@ import { cliMessages } from '../../../app/cli-messages.js';
 import { FAULT_KINDS } from '../../../common/model/fault.js';
 import { ACTOR_STEPS, WORLD_STEPS } from '../../../common/model/names.js';
 import type { Language } from '../../../common/model/text.js';
-import { paragraph } from '../../../common/text/layout.js';
-import { visible } from '../../../common/text/visible.js';
+import { wrapParagraph } from '../../../common/text/layout.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
 import { parseStep } from '../../../common/yaml/syntax.js';
 import type { TextOptions } from '../../../output/report/formatter.js';
 import type { ReportOptions } from '../../../output/report/report.js';
@@ -172,7 +172,7 @@ export class Sandbox {
     this.#yamlSteps.pop();
     const line = this.#typedLines.pop();
     this.#lastRun = null;
-    this.#print([line === undefined ? nothingToUndo : undone(visible(line))]);
+    this.#print([line === undefined ? nothingToUndo : undone(escapeControlChars(line))]);
   }
 
   async #currentRun(): Promise<ManualRun | null> {
@@ -214,7 +214,7 @@ export class Sandbox {
   }
 
   #wrap(texts: readonly string[], indent: number): string[] {
-    return texts.flatMap((text) => paragraph(text, indent, this.textOptions.columns));
+    return texts.flatMap((text) => wrapParagraph(text, indent, this.textOptions.columns));
   }
 
   #print(lines: readonly string[]): void {

@@ -3,7 +3,7 @@ import { explainStepFailure } from '../../../app/error-texts.js';
 import type { Diagnostic } from '../../../common/model/diagnostic.js';
 import { FAULT_KINDS, takesValue } from '../../../common/model/fault.js';
 import type { Language } from '../../../common/model/text.js';
-import { nearest } from '../../../common/yaml/nearest.js';
+import { findSimilarNames } from '../../../common/yaml/nearest.js';
 import { maxSendsInUnit } from '../../../simulator/scenario/max-sends.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
 import type { ManualRunFailure } from '../../../simulator/stepping/manual-run.js';
@@ -80,7 +80,7 @@ function correctVerb(line: string, { processes, events }: Scenario): string | nu
   const [word = ''] = line.split(/\s/);
   const known = [...verbs.keys(), ...Object.keys(cliMessages().sandbox.commands), ...sqlKeywords];
   // Any two short words are close to each other; a typo rarely hits the first letter.
-  const [suggestion] = nearest(
+  const [suggestion] = findSimilarNames(
     word,
     known.filter((each) => each[0] === word[0]?.toLowerCase()),
   );

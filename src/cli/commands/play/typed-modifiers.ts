@@ -2,12 +2,12 @@ import { FAULT_KINDS, takesValue } from '../../../common/model/fault.js';
 import { STEP_MODIFIERS } from '../../../common/model/names.js';
 import { allOperations } from '../../../simulator/programs/operations.js';
 
-const withColon = `(?:${STEP_MODIFIERS.join('|')}):(?!:)`;
+const modifierKey = `(?:${STEP_MODIFIERS.join('|')}):(?!:)`;
 const faultKind = FAULT_KINDS.map((kind) => kind.replace('-', '[- ]')).join('|');
-const modifierStart = new RegExp(`(?:,\\s*|\\s+)(?=${withColon}|(?:fault|with|as|label)\\s)`, 'g');
+const modifierStart = new RegExp(`(?:,\\s*|\\s+)(?=${modifierKey}|(?:fault|with|as|label)\\s)`, 'g');
 /** Stricter than `modifierStart`: in SQL, a bare `fault`, `label`, `with` or `as` may belong to the statement. */
 const modifierStartInSql = new RegExp(
-  `(?:,\\s*|\\s+)(?=${withColon}|(?:(?:with )?fault|with) (?:\\{|(?:lost|crash|late)-|error \\d|delay \\d))`,
+  `(?:,\\s*|\\s+)(?=${modifierKey}|(?:(?:with )?fault|with) (?:\\{|(?:lost|crash|late)-|error \\d|delay \\d))`,
   'g',
 );
 

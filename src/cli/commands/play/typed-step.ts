@@ -67,7 +67,7 @@ export function readStep(typed: string, scenario: Scenario, partitionOf: Default
   const line = typed.replace(/^-\s+/, '');
   const [actor, rest] = splitActor(line, scenario);
   const [written, text] = splitVerb(rest, actor !== null && onlyProduces(actor, scenario));
-  const verb = meansProcess(written, actor, text, scenario) ? (written === 'pause' ? 'freeze' : 'thaw') : written;
+  const verb = targetsProcess(written, actor, text, scenario) ? (written === 'pause' ? 'freeze' : 'thaw') : written;
   if (verb === null && actor === null) return { yaml: line, verb };
   if (verb === 'say') return { yaml: splitModifiers(`say: ${text}`, false).join('\n'), verb };
   const [action, ...modifiers] = splitModifiers(` ${text}`, verb === 'sql' || (verb === null && !text.startsWith('{')));
@@ -90,7 +90,7 @@ export function readStep(typed: string, scenario: Scenario, partitionOf: Default
  * `pause history` and `history: pause` freeze the process. For an actor or a partition, `pause` is the Kafka consumer
  * operation.
  */
-function meansProcess(verb: Verb | null, actor: string | null, object: string, { processes }: Scenario): boolean {
+function targetsProcess(verb: Verb | null, actor: string | null, object: string, { processes }: Scenario): boolean {
   const isActor = actor !== null && !processes.some(({ name }) => name === actor);
   return (verb === 'pause' || verb === 'resume') && !isActor && !/^(?:\{|partition\b|topic\b)/.test(object);
 }

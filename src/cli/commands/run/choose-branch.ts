@@ -1,6 +1,6 @@
 import { cliMessages } from '../../../app/cli-messages.js';
 import type { Language } from '../../../common/model/text.js';
-import { visible } from '../../../common/text/visible.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
 import type { BranchSpec, Scenario } from '../../../simulator/scenario/scenario.js';
 import type { Prompter } from '../../terminal/prompter.js';
 
@@ -10,7 +10,7 @@ export async function chooseBranch({ branches }: Scenario, lang: Language, promp
   if (only && others.length === 0) return only;
   const choices = branches.map((branch) => ({
     value: branch,
-    name: visible(branch.title?.[lang] ?? branch.name ?? ''),
+    name: escapeControlChars(branch.title?.[lang] ?? branch.name ?? ''),
   }));
   return prompter.choose(cliMessages().stepping.whichBranch, choices);
 }

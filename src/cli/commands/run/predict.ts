@@ -1,4 +1,4 @@
-import { visible } from '../../../common/text/visible.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
 import { block } from '../../../output/report/formatter.js';
 import { buildLookahead } from '../../../output/report/narration/violation.js';
 import { buildQuiz, feedbackLines, type QuizQuestion } from '../../../output/report/predict/quiz.js';
@@ -11,11 +11,11 @@ import type { Output } from '../../output.js';
 import { writeStderr } from '../../stderr.js';
 import { Pager } from '../../terminal/pager.js';
 import { PromptCancelled } from '../../terminal/prompt-cancelled.js';
-import type { LessonRecord } from '../course/lesson-record.js';
+import type { LessonProgress } from '../course/lesson-record.js';
 import { type AnswerSource, openAnswerSource } from './answer-source.js';
 
 /** One question and its answer in the `--answers` file. */
-interface AnswerRecord {
+interface AnswerEntry {
   readonly branch: string | null;
   readonly step: number;
   readonly question: string;
@@ -34,14 +34,14 @@ interface AnswersDocument {
   readonly scenario: { readonly id: string; readonly hash: string };
   readonly variant: string | null;
   readonly right: number;
-  readonly answers: readonly AnswerRecord[];
+  readonly answers: readonly AnswerEntry[];
 }
 
 interface PredictOptions {
   readonly output: Output;
   readonly answersFile: Output | null;
   readonly plain: boolean;
-  readonly record: LessonRecord | null;
+  readonly record: LessonProgress | null;
   /** The pager's line of key hints; null turns paging off. */
   readonly prompt: string | null;
 }
@@ -91,7 +91,7 @@ export async function predict(story: RunReport, runs: readonly Run[], options: P
 /** Runs the quiz. Titles and variant summaries stay hidden until the end, because they would reveal the answers. */
 class QuizSession {
   readonly answers: AnswerSource;
-  readonly answered: AnswerRecord[] = [];
+  readonly answered: AnswerEntry[] = [];
   #pager: Pager;
 
   constructor(
@@ -161,12 +161,12 @@ class QuizSession {
     if (!(await this.#pager.finish())) throw new PromptCancelled(exitCodes.inconclusive);
     const line = await this.answers.choose(
       prediction.yourAnswer,
-      options.map(({ code, words }) => ({ code, words: visible(words) })),
+      options.map(({ code, words }) => ({ code, words: escapeControlChars(words) })),
     );
     const codes = options.map(({ code }) => code);
     const given = line !== null && codes.includes(line) ? line : null;
     if (line !== null && given === null)
-      writeStderr(`inbox-sim: ${prediction.invalidAnswer(visible(line), codes.join(', '))}\n`);
+      writeStderr(`inbox-sim: ${prediction.invalidAnswer(escapeControlChars(line), codes.join(', '))}\n`);
     if (given !== null && question.written) this.options.record?.addAnswer(question.written, Number(given));
     this.answered.push({
       branch: branch.name,

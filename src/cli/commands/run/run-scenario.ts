@@ -6,7 +6,7 @@ import { type BranchResults, renderNotes, runAllowedBranches } from '../../../ap
 import { runVariants } from '../../../app/run-variants.js';
 import { checkVariant } from '../../../app/variants.js';
 import type { Language } from '../../../common/model/text.js';
-import { visible } from '../../../common/text/visible.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
 import { refusalSentence } from '../../../output/report/errors/failures.js';
 import type { TextOptions } from '../../../output/report/formatter.js';
 import type { ReportOptions } from '../../../output/report/report.js';
@@ -21,7 +21,7 @@ import { BranchesRefused } from '../../../simulator/suite/run-all-branches.js';
 import { runBranchWithReference } from '../../../simulator/suite/run-branch.js';
 import { exitCodes } from '../../exit-codes.js';
 import { applyProgramFlags, checkVariantNotReplaced } from '../../external-handler/program-flag.js';
-import { namedOutput } from '../../files/named-output.js';
+import { openNamedOutput } from '../../files/named-output.js';
 import { onInterrupt, withoutSignalHandlers } from '../../interrupt.js';
 import type { Output } from '../../output.js';
 import { scenarioInputPaths } from '../../scenario-inputs.js';
@@ -30,12 +30,12 @@ import { suggestCommand } from '../../suggest-command.js';
 import { Pager, pagerPrompt } from '../../terminal/pager.js';
 import { PromptCancelled } from '../../terminal/prompt-cancelled.js';
 import { detectDisplay } from '../../terminal/terminal.js';
-import { openLessonRecord } from '../course/lesson-record.js';
+import { openLessonProgress } from '../course/lesson-record.js';
 import { loadAndWarn } from '../load.js';
 import { withReportOutput } from '../report-output.js';
 import type { ScenarioCommand } from '../scenario-command.js';
 import { asksForReport, type RunFlags } from './run-flags.js';
-import { followSteps } from './run-progress.js';
+import { showStepProgress } from './run-progress.js';
 import { StepBuffer } from './step-buffer.js';
 import type { Stepper } from './stepper.js';
 
@@ -90,7 +90,7 @@ export async function runScenario(command: ScenarioCommand<RunFlags>): Promise<n
     await output.finish();
     writeStderr(renderNotes(loaded, runs));
     if (refusal) throw refusal;
-    if (wasReadToEnd) openLessonRecord(file.target, flags)?.markRead();
+    if (wasReadToEnd) openLessonProgress(file.target, flags)?.markRead();
     // The menu counts a lesson as done by its exit code.
     return !wasReadToEnd && process.env.INBOX_SIM_MENU ? exitCodes.inconclusive : exitCodeFor(runs);
   });
@@ -124,7 +124,7 @@ function resolveBranch({ branches }: Scenario, requested: string, lang: Language
   if (number > 0) return number;
   if (requested === 'all') return requested;
   const known = branches.flatMap(({ name }, index) => (name === null ? [] : [`${index + 1} (${name})`]));
-  throw new UsageError(visible(wordings[lang].story.unknownBranch(requested, known.join(', '))));
+  throw new UsageError(escapeControlChars(wordings[lang].story.unknownBranch(requested, known.join(', '))));
 }
 
 /** Whether the branch that `--branch` asks for is among `runs`. */
@@ -166,7 +166,7 @@ async function stepThrough({ loaded, server, flags, options, textOptions, output
     stepper = await Stepper.begin(base, server, screen, prompter);
     await stepper.run();
     if (!stepper.isAtEnd) return exitCodes.inconclusive;
-    openLessonRecord(file.target, flags)?.markRead();
+    openLessonProgress(file.target, flags)?.markRead();
     return stepper.isChanged ? exitCodes.success : exitCodeFor([await runOriginal()]);
   } catch (error) {
     // An unfinished run gives no verdict on the scenario.
@@ -181,7 +181,9 @@ async function runQuiz({ loaded, server, flags, options, textOptions, output }: 
   const { scenario, lang } = loaded;
   const { answers, plain = false } = flags;
   const file =
-    answers === undefined ? null : namedOutput('--answers', answers, { ...flags, inputs: scenarioInputPaths(loaded) });
+    answers === undefined
+      ? null
+      : openNamedOutput('--answers', answers, { ...flags, inputs: scenarioInputPaths(loaded) });
   try {
     const { runs, refusal } = await runAllowedBranches(loaded, server, { variant: flags.variant });
     if (refusal && !hasBranch(scenario, runs, textOptions.branch)) throw refusal;
@@ -191,7 +193,7 @@ async function runQuiz({ loaded, server, flags, options, textOptions, output }: 
       output,
       answersFile: file,
       plain,
-      record: openLessonRecord(options.target, flags),
+      record: openLessonProgress(options.target, flags),
       prompt: pagerPrompt(flags, lang),
     });
     await output.finish();
@@ -210,7 +212,7 @@ async function streamReport(context: RunContext): Promise<BranchResults & { read
   const story = new RunReport(scenario, options, textOptions);
   let playing: { readonly step: number } | undefined;
   const stepText = () => (playing ? story.format.words.pager.playing(playing.step) : null);
-  const progress = followSteps(stepText, listExternalHandlers(scenario).size > 0);
+  const progress = showStepProgress(stepText, listExternalHandlers(scenario).size > 0);
   const write = (text: string) => {
     progress.clear();
     output.write(text);

@@ -1,7 +1,7 @@
 import { cliMessages } from '../../../app/cli-messages.js';
 import type { Language } from '../../../common/model/text.js';
-import { paragraph } from '../../../common/text/layout.js';
-import { visible } from '../../../common/text/visible.js';
+import { wrapParagraph } from '../../../common/text/layout.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
 import type { TextOptions } from '../../../output/report/formatter.js';
 import { sqlText } from '../../../output/report/narration/sql.js';
 import { buildLookahead } from '../../../output/report/narration/violation.js';
@@ -66,7 +66,7 @@ export class StepScreen {
 
   showQuestion({ ask }: Step): void {
     const { wording, columns } = this.#format;
-    if (ask) this.#print(['', ...paragraph(wording.question(ask[this.lang]), 3, columns)]);
+    if (ask) this.#print(['', ...wrapParagraph(wording.question(ask[this.lang]), 3, columns)]);
   }
 
   /** Prints the events from the current position up to index `at`, exclusive. */
@@ -115,7 +115,9 @@ export class StepScreen {
 
   /** Prints the state that each program keeps between units of work. */
   showMemory(memories: readonly (readonly [process: string, memory: unknown])[]): void {
-    this.#print(memories.map(([process, memory]) => `   ${process}: ${visible(JSON.stringify(memory) ?? '-')}`));
+    this.#print(
+      memories.map(([process, memory]) => `   ${process}: ${escapeControlChars(JSON.stringify(memory) ?? '-')}`),
+    );
   }
 
   /** Prints the statements that the current step has sent before `stop`. */
@@ -127,7 +129,7 @@ export class StepScreen {
       inStep.length === 0
         ? [`   ${cliMessages().stepping.noSqlYet}`]
         : inStep.flatMap(({ session, text, parameters }) =>
-            paragraph(`${session}: ${sqlText({ text, values: parameters })}`, 3, this.columns),
+            wrapParagraph(`${session}: ${sqlText({ text, values: parameters })}`, 3, this.columns),
           ),
     );
   }
@@ -156,7 +158,7 @@ export class StepScreen {
   }
 
   #printNotes(notes: readonly string[]): void {
-    for (const note of notes) this.#print(paragraph(note, 3, this.columns).map(this.#format.paint.warning));
+    for (const note of notes) this.#print(wrapParagraph(note, 3, this.columns).map(this.#format.paint.warning));
   }
 
   #print(lines: readonly string[]): void {

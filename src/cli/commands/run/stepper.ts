@@ -2,7 +2,7 @@ import { cliMessages } from '../../../app/cli-messages.js';
 import { explainStepFailure } from '../../../app/error-texts.js';
 import { assert, present } from '../../../common/base/assert.js';
 import { faultTexts } from '../../../common/model/fault-descriptions.js';
-import { visible } from '../../../common/text/visible.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
 import { stepText } from '../../../output/report/listing/step-text.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
 import { createFault } from '../../../simulator/explore/free-run/move.js';
@@ -106,7 +106,7 @@ export class Stepper {
   #promptText(stop: Stop | undefined): string {
     if (!stop) return cliMessages().stepping.scenarioEnded;
     const step = present(this.played.run.branch.steps[stop.step], 'step');
-    return [this.#nextLine(stop, step), ...armedFaults(step, stop).map(visible)].join('\n  ');
+    return [this.#nextLine(stop, step), ...armedFaults(step, stop).map(escapeControlChars)].join('\n  ');
   }
 
   #nextLine(stop: Stop, step: Step): string {
@@ -114,7 +114,7 @@ export class Stepper {
     if (stop.done.length > 0 && stop.next) return texts.next(stop.actor, stop.next.operation);
     const { events } = this.played.scenario;
     this.screen.showQuestion(step);
-    const text = step.action === 'say' ? texts.remark : visible(stepText({ ...step, faults: [] }, events));
+    const text = step.action === 'say' ? texts.remark : escapeControlChars(stepText({ ...step, faults: [] }, events));
     // Keep the prompt on one line.
     const maxLength = this.screen.columns - texts.nextStep('').length - marginColumns;
     return texts.nextStep(text.length > maxLength ? `${text.slice(0, maxLength - 1)}…` : text);

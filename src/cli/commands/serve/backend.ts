@@ -1,4 +1,4 @@
-import type { Address, Cleanup, Cluster } from '../../../servers/wire/kafka/cluster.js';
+import type { Address, CleanupResult, Cluster } from '../../../servers/wire/kafka/cluster.js';
 import type { PortEvent } from '../../../servers/wire/kafka/port-event.js';
 
 /** The Kafka cluster behind the port. This interface hides the differences between a simulated and a real one. */
@@ -16,7 +16,7 @@ export interface Backend {
    */
   fill(port: Address): Promise<void>;
   /** Returns the topics and groups to remove at shutdown, or null if no cleanup is needed. */
-  created(): Cleanup['left'] | null;
+  created(): CleanupResult['left'] | null;
 }
 
 /** For example `retention.ms=1000, segment.ms=500`. */

@@ -1,4 +1,4 @@
-import { paintFor } from '../../../common/text/paint.js';
+import { createPalette } from '../../../common/text/paint.js';
 import type { ServeWording } from '../../../output/wording/en/serve.js';
 import { LineReader } from '../../external-handler/line-reader.js';
 import { whileInForeground } from '../../terminal/foreground.js';
@@ -24,7 +24,7 @@ export async function openConsole(isPlain: boolean, words: ServeWording): Promis
   const { stdin, stdout, env } = process;
   // Under `nohup`, stdin cannot be read. After the terminal closes, its mode cannot be restored.
   stdin.on('error', () => {});
-  const paint = paintFor(detectDisplay(stdout, env, false).color);
+  const paint = createPalette(detectDisplay(stdout, env, false).color);
   const screen = stdout.isTTY ? new (await import('./screen.js')).Screen(stdout, paint) : null;
   const sink = screen ?? pipeSink(stdout, paint);
   if (!stdin.isTTY) return { sink, hint: words.hints.stop, listen: (controls) => lineInput(controls)() };
@@ -65,7 +65,7 @@ function lineInput(controls: Controls): () => () => void {
         (line) => line,
         (line) => controls.execute(line),
       );
-      stdin.on('end', () => controls.execute(reader?.unfinished ?? ''));
+      stdin.on('end', () => controls.execute(reader?.partialLine ?? ''));
     }
     stdin.resume();
     return () => void stdin.pause();

@@ -6,7 +6,7 @@ import type { NodeState } from '../../../servers/kafka/broker/replicas/replica-s
 import type { Cluster, GroupMember } from '../../../servers/wire/kafka/cluster.js';
 import type { LineFeed } from './line-feed.js';
 import type { PortFaults } from './port-faults.js';
-import { OPERATIONS, parseRule, tokenize, unquoted } from './rule-parser.js';
+import { OPERATIONS, parseRule, tokenize, unquote } from './rule-parser.js';
 
 /** Limits the number of rules, because every request is checked against all of them. */
 const maxArmedRules = 1000;
@@ -25,7 +25,7 @@ export interface NamedMember extends GroupMember {
 /** The actions that a keypress or a stdin command can perform on the port. Each prints a confirmation line. */
 export class Controls {
   /** `faults.armed()` returns the same object until a rule fires for the first time. */
-  readonly #asArmed = new WeakSet<ServeRule>();
+  readonly #unfiredRules = new WeakSet<ServeRule>();
 
   constructor(
     readonly faults: PortFaults,
@@ -43,35 +43,35 @@ export class Controls {
     try {
       if (first === 'release' && name === undefined) this.release();
       else if (first === 'disarm' && name === undefined) this.disarm();
-      else if (first === 'expire' && name !== undefined && rest.length === 1) this.#expireByName(unquoted(name));
-      else if (first === 'time-out' && name !== undefined && rest.length === 1) this.#timeOut(unquoted(name));
+      else if (first === 'expire' && name !== undefined && rest.length === 1) this.#expireByName(unquote(name));
+      else if (first === 'time-out' && name !== undefined && rest.length === 1) this.#timeOut(unquote(name));
       else if (nodeStates.has(first) && name !== undefined && rest.length === 1) this.#setNode(first, name);
       else if (OPERATIONS.some((each) => each === first)) this.arm(parseRule(line, words.wrongRule));
       else throw new UsageError(words.unknownCommand);
     } catch (error) {
       if (!(error instanceof UsageError)) throw error;
-      this.#say(words.notUnderstood(line.trim(), error.message), 'bad');
+      this.#print(words.notUnderstood(line.trim(), error.message), 'bad');
     }
   }
 
   arm(rule: ServeRule): void {
     const { words } = this.narrator;
-    if (rule.operation === 'commit' && !this.faults.hasPostgres) this.#say(words.postgres.notArmed, 'bad');
-    else if (this.faults.armed().length >= maxArmedRules) this.#say(words.tooManyRules(maxArmedRules), 'bad');
+    if (rule.operation === 'commit' && !this.faults.hasPostgres) this.#print(words.postgres.notArmed, 'bad');
+    else if (this.faults.armed().length >= maxArmedRules) this.#print(words.tooManyRules(maxArmedRules), 'bad');
     else {
       this.faults.arm(rule);
-      this.#asArmed.add(rule);
-      this.#say(words.armed(ruleText(rule)));
+      this.#unfiredRules.add(rule);
+      this.#print(words.armed(ruleText(rule)));
     }
   }
 
   disarm(): void {
-    this.#say(this.narrator.words.disarmed(this.faults.armed().length));
+    this.#print(this.narrator.words.disarmed(this.faults.armed().length));
     this.faults.disarm();
   }
 
   release(): void {
-    this.#say(this.narrator.words.released(this.faults.holding()));
+    this.#print(this.narrator.words.released(this.faults.holding()));
     this.faults.release();
   }
 
@@ -79,7 +79,7 @@ export class Controls {
   unfiredLines(): ServeLine[] {
     const { neverFired, firedInPart } = this.narrator.words;
     return this.faults.armed().map((rule) => ({
-      text: this.#asArmed.has(rule) ? neverFired(ruleText(rule)) : firedInPart(ruleText(rule)),
+      text: this.#unfiredRules.has(rule) ? neverFired(ruleText(rule)) : firedInPart(ruleText(rule)),
       tone: 'warning',
     }));
   }
@@ -94,10 +94,10 @@ export class Controls {
     const live = this.members().filter(({ group, memberId }) =>
       members.some((each) => each.group === group && each.memberId === memberId),
     );
-    if (live.length === 0) this.#say(words.nothingToExpire, 'bad');
+    if (live.length === 0) this.#print(words.nothingToExpire, 'bad');
     for (const { name, ...member } of live) {
-      this.#say(words.expiring(name, member.group));
-      this.cluster.expire(member).catch((error: Error) => this.#say(words.notExpired(name, error.message), 'bad'));
+      this.#print(words.expiring(name, member.group));
+      this.cluster.expire(member).catch((error: Error) => this.#print(words.notExpired(name, error.message), 'bad'));
     }
   }
 
@@ -106,7 +106,7 @@ export class Controls {
     const all = this.members();
     const found = all.filter(({ name, clientId, memberId }) => [name, clientId, memberId].includes(wanted));
     if (found.length > 0 || all.length === 0) this.expire(found);
-    else this.#say(this.narrator.words.noSuchMember(wanted, all.map(({ name }) => name).join(', ')), 'bad');
+    else this.#print(this.narrator.words.noSuchMember(wanted, all.map(({ name }) => name).join(', ')), 'bad');
   }
 
   /** Times out the transactions that match `wanted`, a transactional id or a client id. */
@@ -115,9 +115,9 @@ export class Controls {
     const found = this.cluster
       .transactions()
       .filter(({ transactionalId, clientId }) => [transactionalId, clientId].includes(wanted));
-    if (found.length === 0) this.#say(words.noneOpen(wanted), 'bad');
+    if (found.length === 0) this.#print(words.noneOpen(wanted), 'bad');
     for (const transaction of found) {
-      this.#say(words.timingOut(transaction.transactionalId));
+      this.#print(words.timingOut(transaction.transactionalId));
       void this.cluster.timeOut(transaction);
     }
   }
@@ -134,7 +134,7 @@ export class Controls {
     nodes.set(node, change.to);
   }
 
-  #say(text: string, tone: Tone = 'code'): void {
+  #print(text: string, tone: Tone = 'code'): void {
     this.feed.add(() => [this.narrator.line(tone === 'bad' ? '✗' : '»', text, tone)]);
   }
 }

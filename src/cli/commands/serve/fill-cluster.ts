@@ -20,7 +20,7 @@ export async function fillCluster(
   words: ServeWording,
 ): Promise<void> {
   let sent = 0;
-  const status = new StatusLine().follow(() => words.loading(sent, records.length));
+  const status = new StatusLine().autoRefresh(() => words.loading(sent, records.length));
   try {
     for (const topic of topics) await client.createTopic(topic);
     for (const { topic, partition, batch } of groupIntoBatches(records)) {

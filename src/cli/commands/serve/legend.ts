@@ -1,8 +1,8 @@
 import { isDelay } from '../../../common/model/fault.js';
 import type { KafkaOperation } from '../../../common/model/names.js';
 import { splitGraphemes, widthOf } from '../../../common/text/layout.js';
-import type { Paint } from '../../../common/text/paint.js';
-import { visible } from '../../../common/text/visible.js';
+import type { Palette } from '../../../common/text/paint.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
 import { ruleText, type ServeRule } from '../../../output/report/serve/rule-text.js';
 import type { ServeWording } from '../../../output/wording/en/serve.js';
 import type { WireFault } from '../../../servers/wire/armed-faults.js';
@@ -47,13 +47,13 @@ export interface LegendState {
 }
 
 /** A key and what it does. A label without a key heads a row. */
-type Item = readonly [key: string, label: string];
+type LegendItem = readonly [key: string, label: string];
 
 /** Draws the key legend below the event log. */
 export class Legend {
   constructor(
     private readonly words: ServeWording['legend'],
-    private readonly paint: Paint,
+    private readonly paint: Palette,
     private readonly hasPostgres = false,
   ) {}
 
@@ -75,32 +75,32 @@ export class Legend {
     return rows.slice(-Math.max(1, height - 2));
   }
 
-  #keyItems(): Item[][] {
+  #keyItems(): LegendItem[][] {
     const actions = Object.entries(actionKeys) as [keyof typeof actionKeys, string][];
     return [
-      ...[...faultRows, ...(this.hasPostgres ? [commitRow] : [])].map(({ operation, keys }): Item[] => [
+      ...[...faultRows, ...(this.hasPostgres ? [commitRow] : [])].map(({ operation, keys }): LegendItem[] => [
         ['', operation.padEnd('commit-offset'.length)],
-        ...LINK_FAULTS.map((kind, index): Item => [keys.charAt(index), kind]),
+        ...LINK_FAULTS.map((kind, index): LegendItem => [keys.charAt(index), kind]),
       ]),
       actions.map(([action, key]) => [key, this.words.actions[action]]),
     ];
   }
 
-  #memberItems(members: readonly NamedMember[]): Item[][] {
+  #memberItems(members: readonly NamedMember[]): LegendItem[][] {
     const { words } = this;
     const page = members.slice(0, membersPerPage);
-    const more: Item[] = members.length > page.length ? [['0', words.moreMembers]] : [];
+    const more: LegendItem[] = members.length > page.length ? [['0', words.moreMembers]] : [];
     return [
       page.map(({ name, group }, index) => [String(index + 1), words.member(name, group)]),
       [...more, ['Esc', words.cancel]],
     ];
   }
 
-  #pack(items: readonly Item[], width: number): LegendRow[] {
+  #pack(items: readonly LegendItem[], width: number): LegendRow[] {
     const rows: LegendRow[] = [];
     for (const [key, label] of items) {
       const prefix = key && `${key} `;
-      const fitted = cutTo(label, width - prefix.length);
+      const fitted = truncateTo(label, width - prefix.length);
       const [text, painted] = [prefix + fitted, (key && `${this.paint.code(key)} `) + fitted];
       const last = rows.at(-1);
       if (!last || widthOf(`${last.text}  ${text}`) > width) rows.push({ text, painted });
@@ -111,13 +111,13 @@ export class Legend {
 }
 
 function row(whole: string, width: number, color: (text: string) => string): LegendRow {
-  const text = cutTo(whole, width);
+  const text = truncateTo(whole, width);
   return { text, painted: color(text) };
 }
 
 /** Escapes `text` and cuts it to `width` columns. */
-function cutTo(text: string, width: number): string {
-  const shown = visible(text);
+function truncateTo(text: string, width: number): string {
+  const shown = escapeControlChars(text);
   if (widthOf(shown) <= width) return shown;
   let kept = '';
   for (const grapheme of splitGraphemes(shown)) {

@@ -1,10 +1,10 @@
-import type { Paint } from '../../../common/text/paint.js';
+import type { Palette } from '../../../common/text/paint.js';
 import { escapeCiCommands } from '../../../common/text/visible.js';
 import { renderServeLine, type ServeLine } from '../../../output/report/serve/serve-line.js';
 import type { LineSink } from './line-feed.js';
 
 /** Writes lines without wrapping, so that a script can parse them. */
-export function pipeSink(stream: NodeJS.WriteStream, paint: Paint): LineSink {
+export function pipeSink(stream: NodeJS.WriteStream, paint: Palette): LineSink {
   return {
     linesPerSecond: 1000,
     get backlog() {

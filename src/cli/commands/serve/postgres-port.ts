@@ -1,6 +1,6 @@
 import { cliMessages as cliWords, currentLanguage, fileErrorText, serverErrorText } from '../../../app/cli-messages.js';
 import { UsageError } from '../../../app/errors.js';
-import { visible } from '../../../common/text/visible.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
 import {
   describeCommit,
   describeCommitFault,
@@ -51,7 +51,7 @@ export async function openPostgresPort(options: PortOptions): Promise<PostgresPo
     throw asUsageError(error, options);
   });
   databases.rewrites.onNew = ({ kind, statement }) => {
-    const text = `${safetyWordings[currentLanguage()].rewrites.kinds[kind]}: ${visible(statement)}`;
+    const text = `${safetyWordings[currentLanguage()].rewrites.kinds[kind]}: ${escapeControlChars(statement)}`;
     options.feed.add(() => [options.narrator.line('·', text, 'quiet')]);
   };
   try {
@@ -75,7 +75,7 @@ export async function openPostgresPort(options: PortOptions): Promise<PostgresPo
           () => true,
           () => false,
         );
-        if (!isDropped) writeStderr(`inbox-sim: ${visible(words.postgres.left(upstream.address.place))}\n`);
+        if (!isDropped) writeStderr(`inbox-sim: ${escapeControlChars(words.postgres.left(upstream.address.place))}\n`);
         return isDropped;
       },
     };
@@ -116,7 +116,9 @@ function asUsageError(error: unknown, { port, narrator: { words } }: PortOptions
   if (error instanceof ServerUnavailable) return new UsageError(serverErrorText(error));
   if (error instanceof CannotVerify && error.setupError.kind === 'setup-failed') {
     const { step, detail } = error.setupError;
-    return new UsageError(visible(words.postgres.noTables(step.replace(/:\d+$/, ''), detail.replaceAll('\n', ' '))));
+    return new UsageError(
+      escapeControlChars(words.postgres.noTables(step.replace(/:\d+$/, ''), detail.replaceAll('\n', ' '))),
+    );
   }
   const { code, syscall } = error as NodeJS.ErrnoException;
   if (syscall !== 'listen') return error;

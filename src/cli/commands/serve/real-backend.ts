@@ -10,7 +10,7 @@ import { type Backend, settingsText } from './backend.js';
 import { fillCluster } from './fill-cluster.js';
 
 /** Kafka 4 rejects smaller segments, which lessons use to demonstrate retention. */
-const smallestSegment = 1024 * 1024;
+const minSegmentBytes = 1024 * 1024;
 
 /** @throws UsageError if the cluster cannot be used. */
 export async function realBackend(
@@ -23,7 +23,7 @@ export async function realBackend(
     if (!(error instanceof ClusterUnavailable)) throw error;
     throw new UsageError(words.clusterUnavailable(error.address, words.unavailable[error.reason], error.detail));
   });
-  const { applicable, skipped } = withoutInapplicable(contents);
+  const { applicable, skipped } = dropUnsupportedSettings(contents);
   const [topics, groups] = [new Set<string>(), new Set<string>()];
   let conflict: string | null = null;
   return {
@@ -49,11 +49,11 @@ export async function realBackend(
   };
 }
 
-function withoutInapplicable(contents: KafkaContents): { applicable: KafkaContents; skipped: string } {
+function dropUnsupportedSettings(contents: KafkaContents): { applicable: KafkaContents; skipped: string } {
   const skipped = { ...contents.settings };
   const topics = contents.topics.map((topic) => {
-    const { 'segment.bytes': segment = smallestSegment, ...config } = topic.config;
-    if (Number(segment) >= smallestSegment) return topic;
+    const { 'segment.bytes': segment = minSegmentBytes, ...config } = topic.config;
+    if (Number(segment) >= minSegmentBytes) return topic;
     skipped[`${topic.name}: segment.bytes`] = segment;
     return { ...topic, config };
   });

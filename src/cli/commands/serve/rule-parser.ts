@@ -55,7 +55,7 @@ export function tokenize(text: string): string[] {
   return text.match(/"(?:[^"\\]|\\.)*"|:|[^\s:]+/g) ?? [];
 }
 
-export function unquoted(word: string): string {
+export function unquote(word: string): string {
   return /^".*"$/s.test(word) ? word.slice(1, -1).replace(/\\(["\\])/g, '$1') : word;
 }
 
@@ -68,16 +68,16 @@ export function parseRule(text: string, words: RuleMessages): ServeRule {
   if (colon < 0) throw new UsageError(words.colon(ruleSyntax(operation)));
   const faultWords = rest.slice(colon + 1);
   const isRepeated = ['times', 'time'].includes(faultWords.at(-1) ?? '');
-  const times = isRepeated ? wholeNumber(faultWords.at(-2)) : 1;
+  const times = isRepeated ? parseWholeNumber(faultWords.at(-2)) : 1;
   if (!times) throw new UsageError(words.times);
   const [given, fault] = [rest.slice(0, colon), isRepeated ? faultWords.slice(0, -2) : faultWords];
   const repeats = times > 1 && { times };
   if (operation === 'commit') {
     const table = parseTable(given, words);
-    return { operation, ...table, fault: parseFault(fault, (code) => sqlState(code, words), words), ...repeats };
+    return { operation, ...table, fault: parseFault(fault, (code) => parseSqlState(code, words), words), ...repeats };
   }
   const conditions = parseConditions(operation, given, words);
-  const codeOf = (name: string | undefined) => kafkaError(operation, name, words);
+  const codeOf = (name: string | undefined) => parseKafkaError(operation, name, words);
   return { operation, ...conditions, fault: parseFault(fault, codeOf, words), ...repeats };
 }
 
@@ -96,11 +96,11 @@ function parseConditions(operation: PortOperation, given: readonly string[], wor
     if (!name || !conditionForms[operation][name]) throw new UsageError(words.condition(operation, word, form));
     if (name in conditions) throw new UsageError(words.twice(word, form));
     if (name === 'partition' || name === 'pastOffset') {
-      const number = wholeNumber(value);
+      const number = parseWholeNumber(value);
       if (number === null) throw new UsageError(words.needsNumber(word, form));
       conditions[name] = number;
     } else if (value === undefined) throw new UsageError(words.needsName(word, form));
-    else conditions[name] = unquoted(value);
+    else conditions[name] = unquote(value);
   }
   return conditions;
 }
@@ -110,17 +110,17 @@ function parseTable([word, name, extra]: readonly string[], words: RuleMessages)
   if (word === undefined) return {};
   if (word !== 'to') throw new UsageError(words.condition('commit', word, form));
   if (name === undefined) throw new UsageError(words.needsName(word, form));
-  if (extra === undefined) return { table: unquoted(name).replace(/^public\./, '') };
+  if (extra === undefined) return { table: unquote(name).replace(/^public\./, '') };
   throw new UsageError(extra === word ? words.twice(word, form) : words.condition('commit', extra, form));
 }
 
 /** Validates an SQLSTATE. Classes 00 to 02 are rejected, because they are not errors. */
-function sqlState(code: string | undefined, words: RuleMessages): string {
+function parseSqlState(code: string | undefined, words: RuleMessages): string {
   if (code !== undefined && /^(?!0[0-2])[0-9A-Z]{5}$/.test(code)) return code;
   throw new UsageError(words.sqlState);
 }
 
-function kafkaError(operation: PortOperation, name: string | undefined, words: RuleMessages) {
+function parseKafkaError(operation: PortOperation, name: string | undefined, words: RuleMessages) {
   const code = injectableErrors[operation].find((each) => each === name);
   if (code) return code;
   throw new UsageError(words.error(operation, injectableErrors[operation].join(', ')));
@@ -144,6 +144,6 @@ function parseFault<Code>(
   throw new UsageError(words.duration(kind, formatDuration(maxHoldMilliseconds)));
 }
 
-function wholeNumber(word: string | undefined): number | null {
+function parseWholeNumber(word: string | undefined): number | null {
   return /^\d{1,15}$/.test(word ?? '') ? Number(word) : null;
 }

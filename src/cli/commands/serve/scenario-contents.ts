@@ -1,7 +1,7 @@
 import { cliMessages as cliWords, currentLanguage } from '../../../app/cli-messages.js';
 import { UsageError } from '../../../app/errors.js';
 import { readScenario } from '../../../app/scenario-files.js';
-import { nearest } from '../../../common/yaml/nearest.js';
+import { findSimilarNames } from '../../../common/yaml/nearest.js';
 import type { ServeWording } from '../../../output/wording/en/serve.js';
 import { buildInitialContents, type KafkaContents } from '../../../simulator/engine/kafka-contents.js';
 import type { BranchSpec, Scenario } from '../../../simulator/scenario/scenario.js';
@@ -38,5 +38,5 @@ function chooseBranch({ branches }: Scenario, wanted = '1'): BranchSpec {
     branches.find((_, index) => String(index + 1) === wanted) ?? branches.find(({ name }) => name === wanted);
   if (branch) return branch;
   const names = branches.flatMap(({ name }) => name ?? []);
-  throw new UsageError(cliWords().noBranch(wanted, nearest(wanted, names).join(', '), names.join(', ')));
+  throw new UsageError(cliWords().noBranch(wanted, findSimilarNames(wanted, names).join(', '), names.join(', ')));
 }

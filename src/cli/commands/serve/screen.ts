@@ -1,6 +1,6 @@
 import { limits } from '../../../common/base/limits.js';
 import { widthOf, wrap } from '../../../common/text/layout.js';
-import type { Paint } from '../../../common/text/paint.js';
+import type { Palette } from '../../../common/text/paint.js';
 import { renderServeLine, type ServeLine } from '../../../output/report/serve/serve-line.js';
 import type { LineSink } from './line-feed.js';
 
@@ -19,7 +19,7 @@ export class Screen implements LineSink {
 
   constructor(
     private readonly stream: NodeJS.WriteStream,
-    private readonly paint: Paint,
+    private readonly paint: Palette,
   ) {}
 
   get backlog(): number {

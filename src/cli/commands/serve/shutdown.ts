@@ -1,6 +1,6 @@
-import { visible } from '../../../common/text/visible.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
 import type { ServeWording } from '../../../output/wording/en/serve.js';
-import type { Cleanup } from '../../../servers/wire/kafka/cluster.js';
+import type { CleanupResult } from '../../../servers/wire/kafka/cluster.js';
 import type { KafkaPort } from '../../../servers/wire/kafka/port.js';
 import { onInterrupt, unlessAborted } from '../../interrupt.js';
 import { writeStderr } from '../../stderr.js';
@@ -19,12 +19,12 @@ const unreadMilliseconds = 300;
 
 /** Closes the port and cleans up a real cluster. Returns false if the cleanup may be incomplete. */
 export async function closePort({ port, backend, feed, words, signal }: ShutdownContext): Promise<boolean> {
-  const namesOf = ({ topics, groups }: Cleanup['left']) =>
+  const namesOf = ({ topics, groups }: CleanupResult['left']) =>
     [
       ...(topics.length > 0 ? [words.topics(topics.join(', '), topics.length)] : []),
       ...(groups.length > 0 ? [words.groups(groups.join(', '), groups.length)] : []),
     ].join('; ');
-  const warn = (text: string) => writeStderr(`inbox-sim: ${visible(text)}\n`);
+  const warn = (text: string) => writeStderr(`inbox-sim: ${escapeControlChars(text)}\n`);
   const created = namesOf(backend.created() ?? { topics: [], groups: [] });
   let isDone = created === '';
   const cutShort = () => {

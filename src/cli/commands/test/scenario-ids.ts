@@ -33,10 +33,10 @@ export class ScenarioIds {
 function idsIn(folder: string): Map<string, string[]> {
   const ids = new Map<string, string[]>();
   // Like a suite, this skips hidden files, such as an editor's backups.
-  const names = orNull(() => readdirSync(folder))?.filter((name) => isYaml(name) && !name.startsWith('.')) ?? [];
+  const names = tryOrNull(() => readdirSync(folder))?.filter((name) => isYaml(name) && !name.startsWith('.')) ?? [];
   for (const path of names.sort().map((name) => join(folder, name))) {
-    const text = orNull(() => normalizeSource(readScenario(path).text));
-    const id = text === null || detectFileKind(text) === 'course' ? null : orNull(() => scenarioIdIn(text));
+    const text = tryOrNull(() => normalizeSource(readScenario(path).text));
+    const id = text === null || detectFileKind(text) === 'course' ? null : tryOrNull(() => scenarioIdIn(text));
     if (id !== null) addTo(ids, id, path);
   }
   return ids;
@@ -49,10 +49,10 @@ function addTo(paths: Map<string, string[]>, id: string, path: string): void {
 }
 
 function realPathOf(path: string): string {
-  return orNull(() => realpathSync.native(path)) ?? path;
+  return tryOrNull(() => realpathSync.native(path)) ?? path;
 }
 
-function orNull<T>(read: () => T): T | null {
+function tryOrNull<T>(read: () => T): T | null {
   try {
     return read();
   } catch {

@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path';
 import { cliMessages, fileErrorText } from '../../../app/cli-messages.js';
 import { UsageError } from '../../../app/errors.js';
 import { parseFile } from '../../../app/load.js';
-import { visible } from '../../../common/text/visible.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
 import { normalizeSource } from '../../../common/yaml/normalize-source.js';
 import { detectFileKind } from '../../../simulator/scenario/expand/definitions.js';
 import { listVariantNames } from '../../../simulator/suite/cases.js';
@@ -95,7 +95,7 @@ export function removeSnapshots(snapshots: readonly ObsoleteSnapshot[]): void {
     try {
       unlinkSync(path);
     } catch (error) {
-      throw new UsageError(cliMessages().cannotWrite(visible(name), fileErrorText(error)));
+      throw new UsageError(cliMessages().cannotWrite(escapeControlChars(name), fileErrorText(error)));
     }
   }
 }

@@ -5,7 +5,7 @@ import { parseFile } from '../../../app/load.js';
 import { limits } from '../../../common/base/limits.js';
 import { isWarning } from '../../../common/model/diagnostic.js';
 import type { Language } from '../../../common/model/text.js';
-import { blankUnsafe, visible } from '../../../common/text/visible.js';
+import { blankUnsafe, escapeControlChars } from '../../../common/text/visible.js';
 import { normalizeSource } from '../../../common/yaml/normalize-source.js';
 import { includedPrefix } from '../../../output/report/errors/diagnostic-location.js';
 import { diagnosticSentence, spanFrame } from '../../../output/report/errors/diagnostics.js';
@@ -59,9 +59,10 @@ export function loadSuite(targets: readonly string[], selection: CaseSelection, 
   const ids = new ScenarioIds();
   const files = targets.map((each) => loadSuiteFile(each, variant, ids, lang));
   const all = files.flatMap(({ entries }) => entries);
-  if (variant !== undefined && all.length === 0) throw new UsageError(cliMessages().noCaseOfVariant(visible(variant)));
+  if (variant !== undefined && all.length === 0)
+    throw new UsageError(cliMessages().noCaseOfVariant(escapeControlChars(variant)));
   const chosen = all.filter(({ name, file }) => !filter || filter.test(name) || filter.test(file));
-  if (chosen.length === 0) throw new UsageError(cliMessages().noCaseFor(visible(filter?.source ?? '')));
+  if (chosen.length === 0) throw new UsageError(cliMessages().noCaseFor(escapeControlChars(filter?.source ?? '')));
   const entries = selection.program ? externalHandlerEntries(chosen, selection) : chosen;
   return { entries, inputs: files.flatMap(({ inputs }) => inputs) };
 }
@@ -155,5 +156,5 @@ export function singleLineFrame(lineIndex: LineIndex, line: number): string[] {
 function toDisplayPath(path: string): string {
   const relativePath = relative(process.cwd(), resolve(path));
   const isInside = relativePath !== '' && !isAbsolute(relativePath) && !/^\.\.([/\\]|$)/.test(relativePath);
-  return visible((isInside ? relativePath : path).replaceAll('\\', '/'));
+  return escapeControlChars((isInside ? relativePath : path).replaceAll('\\', '/'));
 }

@@ -7,7 +7,7 @@ import { junitReporter } from '../../../output/report/reporters/junit.js';
 import type { SuiteReporter } from '../../../output/report/reporters/reporter.js';
 import { tapReporter } from '../../../output/report/reporters/tap.js';
 import { wordings } from '../../../output/wording/wordings.js';
-import { namedOutput, type OutputRules } from '../../files/named-output.js';
+import { type OutputRules, openNamedOutput } from '../../files/named-output.js';
 import { type Output, standardOutput } from '../../output.js';
 import { detectDisplay } from '../../terminal/terminal.js';
 import { toRepositoryPath } from './repository-path.js';
@@ -31,7 +31,7 @@ export function openSuiteOutputs(
   const standard = standardOutput(process.stdout, (text) => text);
   const opened: Output[] = [standard];
   const pairs = targets.map((target): [SuiteReporter, Output] => {
-    const output = target.file === null ? standard : namedOutput('--reporter', target.file, rules);
+    const output = target.file === null ? standard : openNamedOutput('--reporter', target.file, rules);
     opened.push(output);
     const reporter = createReporter(target, lang, createDefault);
     return [target.reporter === 'github' ? reporter : withEscapedCommands(reporter), output];

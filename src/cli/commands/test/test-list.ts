@@ -1,5 +1,5 @@
 import type { Language } from '../../../common/model/text.js';
-import { escapedJson } from '../../../common/text/escaped-json.js';
+import { toEscapedJson } from '../../../common/text/escaped-json.js';
 import { padEnd, widthOf } from '../../../common/text/layout.js';
 import { exitCodes } from '../../exit-codes.js';
 import { withoutSignalHandlers } from '../../interrupt.js';
@@ -13,7 +13,7 @@ export async function listCases(targets: readonly string[], flags: TestFlags, la
   const output = standardOutput(process.stdout);
   if (flags.reporter?.some(({ reporter }) => reporter === 'json')) {
     output.write(
-      `${escapedJson(
+      `${toEscapedJson(
         entries.map(({ name, file }) => ({ name, file })),
         2,
       )}\n`,

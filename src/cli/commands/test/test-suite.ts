@@ -13,7 +13,7 @@ import { listExternalHandlers } from '../../../simulator/scenario/external-handl
 import { executeCase } from '../../../simulator/suite/execute-case.js';
 import { runInOrder } from '../../../simulator/suite/in-order.js';
 import { BranchesRefused } from '../../../simulator/suite/run-all-branches.js';
-import { endAllSessions, seesWholeServer } from '../../../simulator/suite/server-wide.js';
+import { endAllSessions, usesServerWideState } from '../../../simulator/suite/server-wide.js';
 import type { SnapshotPolicy } from '../../../simulator/suite/snapshot.js';
 import { exitCodeByStatus } from '../../exit-codes.js';
 import { interruptSignal, unlessAborted, withoutSignalHandlers } from '../../interrupt.js';
@@ -63,7 +63,7 @@ export async function runEntries(
 ): Promise<SuiteSummary> {
   const results: CaseResult[] = [];
   const isShared = flags.postgres !== undefined && servers.length > 1;
-  const needsAll = (entry: SuiteEntry) => isShared && entry.kind === 'case' && seesWholeServer(entry.suiteCase);
+  const needsAll = (entry: SuiteEntry) => isShared && entry.kind === 'case' && usesServerWideState(entry.suiteCase);
   outputs.begin(entries.length);
   await runInOrder(
     entries,

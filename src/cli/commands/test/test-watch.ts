@@ -49,7 +49,7 @@ export async function watchSuite(
   try {
     for (let trigger: Trigger = 'all'; trigger !== 'quit'; trigger = await triggers.next()) {
       const { entries, inputs } = await selectEntries(paths, flags, lang, trigger, notPassed);
-      triggers.follow(inputs);
+      triggers.watchInputs(inputs);
       if (entries.length > 0) {
         const outputs = openOutputs(inputs, flags, lang);
         const stopSignal = AbortSignal.any([signal, triggers.quitSignal]);
@@ -147,7 +147,7 @@ class TriggerQueue {
   }
 
   /** Also watches the files and folders that scenarios name elsewhere in the project. */
-  follow(inputs: readonly string[]): void {
+  watchInputs(inputs: readonly string[]): void {
     const known = this.folders.length;
     for (const path of inputs.map((input) => resolve(input)).sort())
       if (!this.folders.some((folder) => isWatchedIn(folder, path))) this.folders.push(path);

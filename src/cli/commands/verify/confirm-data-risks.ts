@@ -1,6 +1,6 @@
 import { relative } from 'node:path';
 import { UsageError } from '../../../app/errors.js';
-import { visible } from '../../../common/text/visible.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
 import type { ReportView } from '../../../output/report/verify/view.js';
 import { safetyWordings } from '../../../output/wording/safety-wordings.js';
 import { type DataRisk, findDataRisks } from '../../../verify/launch/data-risks.js';
@@ -34,7 +34,7 @@ async function requireIsolation({ lang }: ReportView): Promise<void> {
     const { problem } = error;
     if (problem.reason === 'not-linux') throw new UsageError(words.notLinux);
     if (problem.reason === 'no-program') throw new UsageError(words.noProgram(problem.program));
-    throw new UsageError(words.refused(visible(problem.detail.replaceAll('\n', ' '))));
+    throw new UsageError(words.refused(escapeControlChars(problem.detail.replaceAll('\n', ' '))));
   });
 }
 

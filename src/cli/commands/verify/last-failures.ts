@@ -40,7 +40,7 @@ export class LastFailures {
     const { service, invocation } = subject;
     const name = shortHash(service.file === null ? [service.folder, invocation] : resolve(service.file));
     this.#path = statePath(environment, 'verify', `${name}.json`);
-    this.#stored = read(this.#path);
+    this.#stored = readFailures(this.#path);
   }
 
   get isEmpty(): boolean {
@@ -83,7 +83,7 @@ export class LastFailures {
   }
 }
 
-function read(path: string | null): StoredFailures {
+function readFailures(path: string | null): StoredFailures {
   const toStrings = (list: unknown) => (Array.isArray(list) ? list.filter((each) => typeof each === 'string') : []);
   try {
     const { failed, others } = JSON.parse(readFileSync(path ?? '', 'utf8')) as Record<string, unknown>;

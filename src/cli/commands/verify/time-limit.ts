@@ -37,7 +37,7 @@ export class TimeLimit {
   /** Returns null if `work` is still running `grace` milliseconds after the limit is reached. */
   async awaitWork<Result>(work: Promise<Result>, grace: number): Promise<Result | null> {
     const result = await unlessAborted(work, this.signal);
-    return result === null ? within(work, Math.max(0, this.#reachedAt + grace - performance.now())) : result;
+    return result === null ? awaitWithin(work, Math.max(0, this.#reachedAt + grace - performance.now())) : result;
   }
 
   cancel(): void {
@@ -47,7 +47,7 @@ export class TimeLimit {
 }
 
 /** Returns null if `work` times out. The work is not canceled, and a later failure is ignored. */
-export async function within<Result>(work: Promise<Result>, milliseconds: number): Promise<Result | null> {
+export async function awaitWithin<Result>(work: Promise<Result>, milliseconds: number): Promise<Result | null> {
   const late = new AbortController();
   const timer = setTimeout(() => late.abort(), milliseconds);
   return unlessAborted(work, late.signal).finally(() => clearTimeout(timer));

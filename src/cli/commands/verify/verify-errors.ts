@@ -1,6 +1,6 @@
 import { serverErrorText } from '../../../app/cli-messages.js';
 import { UsageError } from '../../../app/errors.js';
-import { visible } from '../../../common/text/visible.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
 import { serveWordings } from '../../../output/report/serve/port-narrator.js';
 import { scheduleLines } from '../../../output/report/verify/opening.js';
 import type { ReportView } from '../../../output/report/verify/view.js';
@@ -23,5 +23,5 @@ export function explainVerifyError(error: unknown, view: ReportView): unknown {
   }
   if (!(error instanceof UnknownSchedule)) return error;
   const lines = scheduleLines(error.schedules, view);
-  return new UsageError([words.unknownSchedule(visible(error.id)), ...lines].join('\n'));
+  return new UsageError([words.unknownSchedule(escapeControlChars(error.id)), ...lines].join('\n'));
 }

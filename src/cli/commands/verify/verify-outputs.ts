@@ -5,7 +5,7 @@ import { TextReport } from '../../../output/report/verify/text-report.js';
 import type { VerificationResult } from '../../../output/report/verify/verdict.js';
 import { type ReportSubject, ReportView } from '../../../output/report/verify/view.js';
 import { findCommandPaths } from '../../../verify/launch/command-paths.js';
-import { namedOutput } from '../../files/named-output.js';
+import { openNamedOutput } from '../../files/named-output.js';
 import { type Output, standardOutput } from '../../output.js';
 import { detectDisplay } from '../../terminal/terminal.js';
 import { openSuiteOutputs } from '../test/suite-outputs.js';
@@ -53,7 +53,7 @@ export function openVerifyOutputs(subject: ReportSubject, flags: VerifyFlags, la
         mask,
       ),
       output:
-        file === null ? standardOutput(stream) : namedOutput(flags.reporter ? '--reporter' : '--out', file, rules),
+        file === null ? standardOutput(stream) : openNamedOutput(flags.reporter ? '--reporter' : '--out', file, rules),
     }));
   const suite = openSuiteOutputs(
     targets.filter(({ reporter }) => reporter !== 'default'),
@@ -61,7 +61,7 @@ export function openVerifyOutputs(subject: ReportSubject, flags: VerifyFlags, la
     lang,
   );
   const openPage = () =>
-    flags.out === undefined ? standardOutput(process.stdout) : namedOutput('--out', flags.out, rules);
+    flags.out === undefined ? standardOutput(process.stdout) : openNamedOutput('--out', flags.out, rules);
   const page: Output | null = isPage ? openPage() : null;
   const finishPage = async (ending: VerificationResult) => {
     if (!page) return;

@@ -9,7 +9,9 @@ const longWaitMilliseconds = 15_000;
 
 /** Shows the progress of a verification in the status line. */
 export class VerifyProgress {
-  readonly #status = new StatusLine({ silenceMilliseconds: 0, logMilliseconds: 30_000 }).follow(() => this.#line());
+  readonly #status = new StatusLine({ silenceMilliseconds: 0, logMilliseconds: 30_000 }).autoRefresh(() =>
+    this.#line(),
+  );
   readonly #startedAt = performance.now();
   #text: string | null = null;
   #hasExplainedWait = false;

@@ -1,7 +1,7 @@
 import { UsageError } from '../../../app/errors.js';
 import { loadServiceOrFail } from '../../../app/load-service.js';
 import { present } from '../../../common/base/assert.js';
-import { shellWord } from '../../../common/text/visible.js';
+import { quoteForPosix } from '../../../common/text/visible.js';
 import { type VerificationResult, verificationStatus } from '../../../output/report/verify/verdict.js';
 import { ReportView, verifyWordings } from '../../../output/report/verify/view.js';
 import type { Databases } from '../../../verify/database/databases.js';
@@ -20,14 +20,14 @@ import { LastFailures } from './last-failures.js';
 import { reportRewrites } from './report-rewrites.js';
 import { RunListener } from './run-listener.js';
 import { createReportSubject, toInvocation, verifyCommand } from './subject.js';
-import { TimeLimit, within } from './time-limit.js';
+import { awaitWithin, TimeLimit } from './time-limit.js';
 import { explainVerifyError } from './verify-errors.js';
 import type { VerifyFlags } from './verify-flags.js';
 import { openVerifyOutputs, type VerifyOutputs } from './verify-outputs.js';
 import { VerifyProgress } from './verify-progress.js';
 
 /** Whether an argument is a schedule id or kind, such as `3c`, `race-1`, `3d+1a` or `race`. */
-const isId = (word: string) =>
+const isScheduleId = (word: string) =>
   new RegExp(`^(?:\\d+[a-d]|(?:${scheduleKinds.join('|')})(?:-\\w+)?)(?:\\+\\d+[a-z])?,?$`).test(word);
 
 /**
@@ -35,14 +35,14 @@ const isId = (word: string) =>
  * `--replay` ids, and possibly the words of a command that the user forgot to quote.
  */
 export async function verify(all: readonly string[], typed: VerifyFlags): Promise<number> {
-  const ids = typed.replay && !all.every(isId) ? all.filter(isId) : [];
+  const ids = typed.replay && !all.every(isScheduleId) ? all.filter(isScheduleId) : [];
   const args = all.filter((each) => !ids.includes(each));
   const flags = typed.replay ? { ...typed, replay: [...typed.replay, ...ids.map((id) => id.replace(',', ''))] } : typed;
   const lang = resolveLanguage(flags.lang, process.stdout, process.env);
   const words = verifyWordings[lang];
   if (process.platform === 'win32') throw new UsageError(words.needsUnix);
   if (args.length > 1)
-    throw new UsageError(words.unquoted(verifyCommand(toInvocation(args.map(shellWord).join(' '), flags), flags)));
+    throw new UsageError(words.unquoted(verifyCommand(toInvocation(args.map(quoteForPosix).join(' '), flags), flags)));
   const invocation = toInvocation(present(args[0], 'service'), flags);
   const messages = { layout: detectDiagnosticLayout(process.stderr, process.env), onWarnings: writeStderr };
   const service = await withoutSignalHandlers(() =>
@@ -146,7 +146,7 @@ async function runVerification(
   const canSkipCleanup = postgres === localServer && !signal.aborted;
   const cleanupError = await (canSkipCleanup
     ? limit.awaitWork(close(), shutdownMilliseconds)
-    : within(close(), dropMilliseconds));
+    : awaitWithin(close(), dropMilliseconds));
   limit.cancel();
   progress.end();
   reportRewrites(databases?.rewrites.all ?? [], stderrView);

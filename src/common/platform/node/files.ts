@@ -5,7 +5,7 @@ import { present } from '../../base/assert.js';
 import type { Files } from '../platform.js';
 
 // This module is at different depths in the bundle and in the compiler's output.
-const packageRoot = present(nearestWith('package.json', dirname(fileURLToPath(import.meta.url))), 'package root');
+const packageRoot = present(findUp('package.json', dirname(fileURLToPath(import.meta.url))), 'package root');
 
 export const nodeFiles: Files = {
   packagePath: (name) => resolve(packageRoot, name),
@@ -14,7 +14,7 @@ export const nodeFiles: Files = {
     if (file === '' || isAbsolute(name)) return null;
     const folder = realpathSync(dirname(file));
     const path = resolve(folder, name);
-    const project = nearestWith('.git', folder) ?? nearestWith('package.json', folder) ?? folder;
+    const project = findUp('.git', folder) ?? findUp('package.json', folder) ?? folder;
     if (isOutside(project, path)) return null;
     const target = existsSync(path) ? realpathSync(path) : path;
     return isOutside(project, target) ? null : target;
@@ -33,9 +33,9 @@ export const nodeFiles: Files = {
 };
 
 /** The nearest of `folder` and its parents that contains `name`. In a worktree or a submodule, `.git` is a file. */
-function nearestWith(name: string, folder: string): string | null {
+function findUp(name: string, folder: string): string | null {
   if (existsSync(resolve(folder, name))) return folder;
-  return dirname(folder) === folder ? null : nearestWith(name, dirname(folder));
+  return dirname(folder) === folder ? null : findUp(name, dirname(folder));
 }
 
 function isOutside(folder: string, path: string): boolean {

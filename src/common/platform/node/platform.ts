@@ -24,7 +24,7 @@ export const platform: Platform = {
   startThread,
   parentThread,
   canShareWasm: true,
-  variable: (name) => (Object.hasOwn(process.env, name) ? process.env[name] : undefined),
+  getEnv: (name) => (Object.hasOwn(process.env, name) ? process.env[name] : undefined),
   warn: (message) => process.emitWarning(message, 'InboxSimWarning'),
   pgliteVersion,
   pgliteBundle: (name) =>

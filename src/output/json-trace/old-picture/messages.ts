@@ -6,7 +6,7 @@ import type { Language, LocalText } from '../../../common/model/text.js';
 import type { ClientView, ServerView } from '../../../simulator/trace/event.js';
 import type { DocumentVerdict } from '../document.js';
 
-export const inBoth = (text: (lang: Language) => string): LocalText => ({ en: text('en'), ru: text('ru') });
+export const inBothLanguages = (text: (lang: Language) => string): LocalText => ({ en: text('en'), ru: text('ru') });
 export const verbatim = (text: string): LocalText => ({ en: text, ru: text });
 
 export const clientMessages: Readonly<Record<ClientView, LocalText>> = {

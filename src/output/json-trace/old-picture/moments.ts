@@ -5,7 +5,7 @@ import type { Moment, ParticipantState, Picture, PictureChange, PictureEnd } fro
 import type { BranchDocument, DocumentVerdict, OperationDocument, StepDocument, TraceDocument } from '../document.js';
 import {
   clientMessages,
-  inBoth,
+  inBothLanguages,
   invariantMessages,
   legacyMessages,
   outcomeMessages,
@@ -123,7 +123,7 @@ function findSoleWriter(done: readonly OperationDocument[]): OperationDocument |
 function describe(operation: OperationDocument, to: string): Omit<Moment, 'step' | 'changes'> {
   const { id, late, actor, name, fault, client, server, result, blockedBy } = operation;
   const code = client === 'error' && result && 'error' in result ? ` ${result.error}` : '';
-  const clientKnows = inBoth((lang) => clientMessages[client][lang] + code);
+  const clientKnows = inBothLanguages((lang) => clientMessages[client][lang] + code);
   const serverHas = serverMessages[server];
   const request = operation.sql?.text ?? operation.subject ?? name;
   const differs = client === 'no-reply' || (server === 'done') !== (client === 'ok');
@@ -167,7 +167,7 @@ function deriveEnd({ invariants, problems }: BranchDocument, verdict: DocumentVe
       name: invariant.name,
       verdict: invariant.verdict,
       expected: isExpected(invariant),
-      text: inBoth((lang) => `${invariant.name} ${invariantMessages[invariant.verdict][lang]}`),
+      text: inBothLanguages((lang) => `${invariant.name} ${invariantMessages[invariant.verdict][lang]}`),
       evidence: invariant.evidence.map(({ text }) => verbatim(text)),
     })),
     problems: problems.map(({ text }) => verbatim(text)),

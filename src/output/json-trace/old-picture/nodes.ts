@@ -41,7 +41,7 @@ function fixedServer({ name }: OperationDocument): string | null {
   return KAFKA_OPERATIONS.some((operation) => operation === name) ? ':kafka' : null;
 }
 
-function only<T>(values: readonly T[]): T | undefined {
+function soleValue<T>(values: readonly T[]): T | undefined {
   return new Set(values).size === 1 ? values[0] : undefined;
 }
 
@@ -52,13 +52,13 @@ function inferDatabase({ steps, final }: BranchDocument, actor: string): string 
   const all = Object.keys(final.tables);
   const requests = steps.map(({ operations }) => operations.filter((operation) => !fixedServer(operation)));
   const changed = steps
-    .filter((_, index) => only(requests[index]?.map((request) => request.actor) ?? []) === actor)
+    .filter((_, index) => soleValue(requests[index]?.map((request) => request.actor) ?? []) === actor)
     .flatMap(({ changes }) => changes.rows.map(({ database }) => database))
     .filter((database) => !final.replicas?.[database]);
   const own = requests.flat().filter((request) => request.actor === actor);
   const words = new Set(own.flatMap(({ name, subject }) => (readsOutbox(name) ? 'outbox' : subject?.split(/\W+/))));
   const named = all.filter((database) => Object.keys(final.tables[database] ?? {}).some((table) => words.has(table)));
-  return only(all) ?? only(changed) ?? only(named);
+  return soleValue(all) ?? soleValue(changed) ?? soleValue(named);
 }
 
 function readsOutbox(operation: string): boolean {
@@ -76,7 +76,7 @@ function participant(
     const joined = Object.entries(final.memberships).find(([, { members }]) =>
       members.some(({ process }) => process === name),
     );
-    return { ...member, role: 'consumer', group: joined?.[0] ?? only(Object.keys(final.groups)) ?? null };
+    return { ...member, role: 'consumer', group: joined?.[0] ?? soleValue(Object.keys(final.groups)) ?? null };
   }
   if (sent.some(readsOutbox)) return { ...member, role: 'relay' };
   return { ...member, role: sent.includes('produce') ? 'producer' : 'client' };

@@ -2,7 +2,7 @@
 
 import { limits } from '../../../common/base/limits.js';
 import { padEnd, widthOf } from '../../../common/text/layout.js';
-import { visible } from '../../../common/text/visible.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
 import type { Run } from '../../../simulator/engine/run.js';
 import { eventsOf } from '../../../simulator/trace/steps.js';
 import { challengeWordings } from '../../wording/challenge-wordings.js';
@@ -37,7 +37,7 @@ function tableLines({ name, table }: NamedTable, format: Formatter): string[] {
   const omitted = table.size - rows.length;
   return [
     ...format.item(name),
-    ...format.table([table.info.columns.map(visible), ...rows].map((cells) => ({ cells }))),
+    ...format.table([table.info.columns.map(escapeControlChars), ...rows].map((cells) => ({ cells }))),
     ...(omitted > 0 ? format.item(format.wording.furtherItems(omitted), 5) : []),
   ];
 }

@@ -1,7 +1,7 @@
 // Renders a challenge's goal and source text without the surrounding YAML.
 
 import { wrapValue } from '../../../common/text/layout.js';
-import { visible } from '../../../common/text/visible.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
 import type { CodeRole } from '../../../simulator/programs/written/code.js';
 import type { Challenge, ChallengePart } from '../../../simulator/scenario/challenge.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
@@ -40,7 +40,7 @@ export function partLines(
   const numbered = splitLines(text).flatMap((line, index) => {
     const isMarked = index + 1 === marked;
     const margin = `${isMarked ? '▶' : ' '}${String(index + 1).padStart(2)}  `;
-    return wrapValue(visible(line.replaceAll('\t', '  ')), columns - margin.length).map(
+    return wrapValue(escapeControlChars(line.replaceAll('\t', '  ')), columns - margin.length).map(
       (piece, at) =>
         (at === 0 ? (isMarked ? paint.warning : paint.quiet)(margin) : ' '.repeat(margin.length)) + paint.code(piece),
     );

@@ -1,4 +1,4 @@
-import { align, commonEnds, type Pair } from '../../../common/base/align.js';
+import { align, commonAffixLengths, type Pair } from '../../../common/base/align.js';
 import { limits } from '../../../common/base/limits.js';
 import type { Language } from '../../../common/model/text.js';
 import type { CheckedInvariant, Run } from '../../../simulator/engine/run.js';
@@ -12,31 +12,31 @@ import { Formatter } from '../formatter.js';
 import { stepHeading } from '../narration/heading.js';
 import { type NarratedStep, Narrator, withoutAuthor } from '../narration/narrator.js';
 import { buildLookahead } from '../narration/violation.js';
-import { type Fact, finalStateFacts } from './final-state.js';
+import { finalStateEntries, type StateEntry } from './final-state.js';
 
 /** One scenario, run with two variants of a program. */
 export interface Comparison {
   readonly scenario: Scenario;
-  readonly variants: Both<Pick<ProgramVariant, 'name' | 'correct' | 'summary'>>;
+  readonly variants: BothSides<Pick<ProgramVariant, 'name' | 'correct' | 'summary'>>;
   readonly branches: readonly ComparedBranch[];
   readonly lang: Language;
   /** The version that an external PostgreSQL reports; null for the embedded one. */
   readonly server: string | null;
 }
 
-export interface Both<T> {
+export interface BothSides<T> {
   readonly left: T;
   readonly right: T;
 }
 
 export interface ComparedBranch {
   readonly branch: BranchSpec;
-  readonly runs: Both<Run>;
+  readonly runs: BothSides<Run>;
   readonly steps: readonly ComparedStep[];
   /** The `index` of the first step that differs, if any. */
   readonly firstDifference: number | null;
   /** The final state. */
-  readonly end: readonly Pair<Fact>[];
+  readonly end: readonly Pair<StateEntry>[];
   readonly invariants: readonly ComparedInvariant[];
 }
 
@@ -47,7 +47,7 @@ export interface ComparedStep extends Pair<StepEvents> {
   readonly differs: boolean;
 }
 
-export interface ComparedInvariant extends Both<CheckedInvariant | null> {
+export interface ComparedInvariant extends BothSides<CheckedInvariant | null> {
   readonly name: string;
   readonly differs: boolean;
 }
@@ -59,7 +59,7 @@ export interface ComparedInvariant extends Both<CheckedInvariant | null> {
 export function compare(
   scenario: Scenario,
   variants: Comparison['variants'],
-  runs: Both<readonly Run[]>,
+  runs: BothSides<readonly Run[]>,
   lang: Language,
   server: string | null,
 ): Comparison {
@@ -102,7 +102,7 @@ function summarizeSteps(scenario: Scenario, run: Run): Map<number, string> {
 /** Scores for sequence alignment. */
 const [same, alike, unrelated] = [2, 1, -1];
 
-function compareBranch(scenario: Scenario, runs: Both<Run>): ComparedBranch {
+function compareBranch(scenario: Scenario, runs: BothSides<Run>): ComparedBranch {
   const { branch } = runs.left;
   // The drain and late arrivals may occur in one run only, so they are matched by action, not by number.
   const key = ({ began }: StepEvents) => `${began.line === null ? '' : began.step} ${began.action}`;
@@ -124,7 +124,7 @@ function compareBranch(scenario: Scenario, runs: Both<Run>): ComparedBranch {
     runs,
     steps,
     firstDifference: steps.find(({ differs }) => differs)?.index ?? null,
-    end: pairUp(finalStateFacts(runs.left.world), finalStateFacts(runs.right.world), (one, other) =>
+    end: pairUp(finalStateEntries(runs.left.world), finalStateEntries(runs.right.world), (one, other) =>
       one.label !== other.label ? unrelated : one.text === other.text ? same : alike,
     ),
     invariants: compareInvariants(runs),
@@ -133,7 +133,7 @@ function compareBranch(scenario: Scenario, runs: Both<Run>): ComparedBranch {
 
 /** Aligns two lists. They are mostly equal, so only the part between their common prefix and suffix is searched. */
 function pairUp<T>(left: readonly T[], right: readonly T[], score: (one: T, other: T) => number): Pair<T>[] {
-  const [start, end] = commonEnds(left, right, (one, other) => score(one, other) === same);
+  const [start, end] = commonAffixLengths(left, right, (one, other) => score(one, other) === same);
   const parts = (list: readonly T[]) => [
     list.slice(0, start),
     list.slice(start, list.length - end),
@@ -149,7 +149,7 @@ function comparableVerdict(invariant: CheckedInvariant | null): string | null {
   return invariant && (invariant.applies ? invariant.verdict : 'not-claimed');
 }
 
-function compareInvariants({ left, right }: Both<Run>): ComparedInvariant[] {
+function compareInvariants({ left, right }: BothSides<Run>): ComparedInvariant[] {
   const names = new Set([...left.invariants, ...right.invariants].map(({ name }) => name));
   const findIn = (run: Run, name: string) => run.invariants.find((invariant) => invariant.name === name) ?? null;
   return [...names].map((name) => {

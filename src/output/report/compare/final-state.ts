@@ -4,14 +4,14 @@ import { topicsOf } from '../../../simulator/trace/world-event.js';
 import type { WorldState } from '../../../simulator/trace/world-state.js';
 
 /** One item of the final state. */
-export interface Fact {
+export interface StateEntry {
   /** A table, a record, a group's partition or an effect. */
   readonly label: string;
   readonly text: string;
 }
 
 /** The final state: rows, Kafka records, committed offsets and effects. */
-export function finalStateFacts(world: WorldState): Fact[] {
+export function finalStateEntries(world: WorldState): StateEntry[] {
   const rows = [...world.databases].flatMap(([database, tables]) =>
     [...tables.values()].flatMap((table) =>
       [...table.rows()].map(({ values }) => ({ label: `${database}.${table.info.name}`, text: rowText(values) })),

@@ -1,11 +1,11 @@
 import type { Pair } from '../../../common/base/align.js';
 import type { InvariantVerdict } from '../../../common/model/names.js';
-import { escapedJson } from '../../../common/text/escaped-json.js';
+import { toEscapedJson } from '../../../common/text/escaped-json.js';
 import type { StepDocument } from '../../json-trace/document.js';
 import { stepDocument } from '../../stored/trace-document.js';
 import { wordings } from '../../wording/wordings.js';
-import type { Both, ComparedBranch, Comparison } from './comparison.js';
-import type { Fact } from './final-state.js';
+import type { BothSides, ComparedBranch, Comparison } from './comparison.js';
+import type { StateEntry } from './final-state.js';
 
 /** The JSON output of `compare`. Increase `version` when an existing key changes or is removed. */
 export interface ComparisonDocument {
@@ -13,20 +13,20 @@ export interface ComparisonDocument {
   readonly version: 1;
   readonly scenario: { readonly id: string; readonly hash: string };
   readonly options: { readonly lang: string; readonly server: string | null };
-  readonly variants: Both<{ readonly name: string; readonly correct: boolean }>;
+  readonly variants: BothSides<{ readonly name: string; readonly correct: boolean }>;
   readonly branches: readonly {
     /** Null in a scenario without branches. */
     readonly branch: string | null;
     /** The `index` of the first step that differs, if any. */
     readonly firstDifference: number | null;
     /** Each side has the format of a step in a run's JSON; null if that run did not reach the step. */
-    readonly steps: readonly ({ readonly index: number; readonly differs: boolean } & Both<StepDocument | null>)[];
+    readonly steps: readonly ({ readonly index: number; readonly differs: boolean } & BothSides<StepDocument | null>)[];
     /** The final states, side by side. */
-    readonly end: readonly Pair<Fact>[];
+    readonly end: readonly Pair<StateEntry>[];
     readonly invariants: readonly ({
       readonly name: string;
       readonly differs: boolean;
-    } & Both<VerdictDocument | null>)[];
+    } & BothSides<VerdictDocument | null>)[];
   }[];
 }
 
@@ -36,7 +36,7 @@ interface VerdictDocument {
 }
 
 export function renderComparisonJson(comparison: Comparison): string {
-  return `${escapedJson(comparisonDocument(comparison), 2)}\n`;
+  return `${toEscapedJson(comparisonDocument(comparison), 2)}\n`;
 }
 
 export function comparisonDocument(comparison: Comparison): ComparisonDocument {
@@ -56,9 +56,9 @@ function branchDocument(compared: ComparedBranch, { lang }: Comparison): Compari
   const { branch, runs, steps, firstDifference, end, invariants } = compared;
   const wording = wordings[lang];
   const sides = <T, U>(
-    { left, right }: Both<T>,
+    { left, right }: BothSides<T>,
     map: (one: NonNullable<T>, side: 'left' | 'right') => U,
-  ): Both<U | null> => ({
+  ): BothSides<U | null> => ({
     left: left == null ? null : map(left, 'left'),
     right: right == null ? null : map(right, 'right'),
   });

@@ -1,7 +1,7 @@
 import { limits } from '../../../common/base/limits.js';
 import { externalHandlerVariantName } from '../../../common/model/external-handler.js';
-import { placeText } from '../../../common/model/place-text.js';
-import { differenceLine } from '../../../common/text/layout.js';
+import { formatLocation } from '../../../common/model/place-text.js';
+import { wrapDiffLine } from '../../../common/text/layout.js';
 import { processVariant } from '../../../simulator/engine/participants/variant.js';
 import type { Run } from '../../../simulator/engine/run.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
@@ -158,7 +158,7 @@ function endLines(
 
 /** Localizes the partition name at the end of a record or offset label. */
 function labelText(label: string, { language }: Formatter): string {
-  return label.replace(/\S+$/, (name) => placeText(name, language, 'alone'));
+  return label.replace(/\S+$/, (name) => formatLocation(name, language, 'alone'));
 }
 
 /**
@@ -179,6 +179,6 @@ function verdictLines(run: Run, format: Formatter): string[] {
       format.item(text).map(paint.warning),
     ),
     ...invariantLines(run, format),
-    ...programDetails(run, wording).flatMap((line) => differenceLine(line, indent, columns)),
+    ...programDetails(run, wording).flatMap((line) => wrapDiffLine(line, indent, columns)),
   ];
 }

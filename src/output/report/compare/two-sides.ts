@@ -1,5 +1,5 @@
 import { widthOf } from '../../../common/text/layout.js';
-import { visible } from '../../../common/text/visible.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
 import { Formatter } from '../formatter.js';
 import type { Comparison } from './comparison.js';
 
@@ -24,7 +24,7 @@ export function renderTwoSides(
 ): string[] {
   const { columns } = sideFormat(format);
   const rule = (name: string) => {
-    const title = `── ${visible(name)} `;
+    const title = `── ${escapeControlChars(name)} `;
     return format.paint.changed(title + '─'.repeat(Math.max(2, Math.min(columns, maxSideColumns) - widthOf(title))));
   };
   const [one, other] = [
@@ -34,20 +34,25 @@ export function renderTwoSides(
   if (columns === format.columns) return [...one, ...other];
   return Array.from({ length: Math.max(one.length, other.length) }, (_, at) => {
     const line = one[at] ?? '';
-    return (line + ' '.repeat(Math.max(0, columns - widthOf(bare(line)))) + separator + (other[at] ?? '')).trimEnd();
+    return (
+      line +
+      ' '.repeat(Math.max(0, columns - widthOf(stripColors(line)))) +
+      separator +
+      (other[at] ?? '')
+    ).trimEnd();
   });
 }
 
 /** Marks the indented lines that `others` lacks. Spaces do not count: a table's columns may be wider on one side. */
 export function markDifferences(lines: readonly string[], others: readonly string[]): string[] {
-  const normalizeLine = (line: string) => bare(line).replace(/ +/g, ' ');
+  const normalizeLine = (line: string) => stripColors(line).replace(/ +/g, ' ');
   const known = new Set(others.map(normalizeLine));
   return lines.map((line) =>
-    bare(line).startsWith('  ') && !known.has(normalizeLine(line)) ? line.replace(' ', '≠') : line,
+    stripColors(line).startsWith('  ') && !known.has(normalizeLine(line)) ? line.replace(' ', '≠') : line,
   );
 }
 
-function bare(line: string): string {
+function stripColors(line: string): string {
   // biome-ignore lint/suspicious/noControlCharactersInRegex: colours are escape sequences.
   return line.replace(/\u001b\[\d+m/g, '');
 }

@@ -1,5 +1,5 @@
 import type { Diagnostic, Span } from '../../../common/model/diagnostic.js';
-import { visible } from '../../../common/text/visible.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
 import { LineIndex } from './line-index.js';
 
 export interface DiagnosticLocation {
@@ -23,5 +23,5 @@ export function locateDiagnostic({ span, included }: Diagnostic, file: string, l
 export function includedPrefix({ included }: Diagnostic): string {
   if (!included) return '';
   const { line, column } = new LineIndex(included.text).at(included.span.start);
-  return `${visible(included.file)}:${line}:${column}: `;
+  return `${escapeControlChars(included.file)}:${line}:${column}: `;
 }

@@ -1,8 +1,8 @@
 import { limits } from '../../../common/base/limits.js';
 import { type Diagnostic, isWarning, type Span } from '../../../common/model/diagnostic.js';
 import type { Language } from '../../../common/model/text.js';
-import { hanging } from '../../../common/text/layout.js';
-import { blankUnsafe, visible } from '../../../common/text/visible.js';
+import { wrapHanging } from '../../../common/text/layout.js';
+import { blankUnsafe, escapeControlChars } from '../../../common/text/visible.js';
 import { type DiagnosticWording, en } from '../../wording/en/diagnostics.js';
 import { ru } from '../../wording/ru/diagnostics.js';
 import { locateDiagnostic } from './diagnostic-location.js';
@@ -55,9 +55,9 @@ export function diagnosticBlocks(
     const { file: path, lines, span } = locateDiagnostic(diagnostic, file, lineIndex);
     const { line, column } = lines.at(span.start);
     const kind = isWarning(code) ? wording.warning : wording.error;
-    const sentence = `${visible(path)}:${line}:${column} ${kind} ${code}: ${diagnosticSentence(diagnostic, language)}`;
+    const sentence = `${escapeControlChars(path)}:${line}:${column} ${kind} ${code}: ${diagnosticSentence(diagnostic, language)}`;
     return [
-      ...(layout.wraps ? hanging(sentence, 0, layout.columns) : [sentence]),
+      ...(layout.wraps ? wrapHanging(sentence, 0, layout.columns) : [sentence]),
       ...spanFrame(lines, span, layout.columns),
     ].join('\n');
   });
@@ -82,7 +82,9 @@ export function diagnosticSentence({ code, args }: Diagnostic, language: Languag
   const { sentences } = diagnosticWordings[language];
   // The args always match the code, but TypeScript cannot prove it after the lookup.
   const sentence = (sentences[code] as (args: unknown) => string)(truncateArgs(args));
-  return visible(sentence.length > limits.sentenceChars ? `${sentence.slice(0, limits.sentenceChars)}...` : sentence);
+  return escapeControlChars(
+    sentence.length > limits.sentenceChars ? `${sentence.slice(0, limits.sentenceChars)}...` : sentence,
+  );
 }
 
 /** Truncates the offending text that a message quotes. It can be as long as the whole file. */

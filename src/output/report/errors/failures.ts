@@ -2,7 +2,7 @@ import type { FileLine } from '../../../common/model/file-line.js';
 import { REFUSAL_CODES } from '../../../common/model/refusal.js';
 import { textOffset } from '../../../common/model/sql.js';
 import { statementFrame } from '../../../common/text/statement-frame.js';
-import { visible } from '../../../common/text/visible.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
 import { LimitExceeded } from '../../../servers/postgres/database.js';
 import { StartupRefusal } from '../../../simulator/engine/external-handler/driver-sessions.js';
 import type { ErrorNote } from '../../../simulator/engine/recorder.js';
@@ -29,7 +29,7 @@ export function scenarioFailedText(
 ): string {
   const { subject, line, problem, statement } = failed;
   return [
-    `${locationPrefix(included ?? { file, line })}${visible(subject)}: ${visible(problemText(problem, wording))}`,
+    `${locationPrefix(included ?? { file, line })}${escapeControlChars(subject)}: ${escapeControlChars(problemText(problem, wording))}`,
     ...frameLines(statement),
   ].join('\n');
 }
@@ -56,7 +56,7 @@ export function problemText(problem: ScenarioProblem, { failure }: Wording): str
 }
 
 export function setupStoppedText({ subject, line, reason }: SetupStopped, file: string, wording: Wording): string {
-  return `${file}:${line}: ${visible(subject)}: ${limitText(reason instanceof LimitExceeded ? reason : null, wording)}`;
+  return `${file}:${line}: ${escapeControlChars(subject)}: ${limitText(reason instanceof LimitExceeded ? reason : null, wording)}`;
 }
 
 /** Names the exceeded limit and how to raise it. Pass null if PostgreSQL stopped responding. */
@@ -74,9 +74,9 @@ export function refusalText(refused: StepRefused, file: string, wording: Wording
 
 /** Says what the embedded PostgreSQL does not support, and what to do instead. */
 export function refusalSentence({ refusal }: StepRefused, { failure, programReport }: Wording): string {
-  const [session = '', other = ''] = refusal.sessions.map(visible);
+  const [session = '', other = ''] = refusal.sessions.map(escapeControlChars);
   const { reason, obstacle } = refusal;
-  const why = obstacle ? failure.obstacles[obstacle.kind](visible(obstacle.words)) : '';
+  const why = obstacle ? failure.obstacles[obstacle.kind](escapeControlChars(obstacle.words)) : '';
   const code = reason === 'refused-sql' ? REFUSAL_CODES.find((each) => each === refusal.sessions[2]) : undefined;
   const sentence = failure.engine[reason](session, other, code ? failure.refusals[code].why : why);
   return refusal instanceof StartupRefusal && refusal.isMigration
@@ -89,7 +89,7 @@ export function abortText(error: StepRefused | ScenarioFailed, file: string, wor
   if (error instanceof StepRefused) return refusalSentence(error, wording);
   const { subject, line, problem } = error;
   const what = problem.kind === 'postgres' ? wording.failure.postgresRefuses : problemText(problem, wording);
-  return `${file}:${line}: ${visible(subject)}: ${visible(what)}`;
+  return `${file}:${line}: ${escapeControlChars(subject)}: ${escapeControlChars(what)}`;
 }
 
 /** PostgreSQL's messages for unexpected errors, for the scenario's author. */
@@ -100,7 +100,7 @@ export function notesText(
 ): string {
   return notes
     .flatMap(({ step, line, message, statement, position, included }) => [
-      `${file}:${line}: ${failure.stepLabel(step)}: ${locationPrefix(included)}${visible(failure.postgresSays(message))}`,
+      `${file}:${line}: ${failure.stepLabel(step)}: ${locationPrefix(included)}${escapeControlChars(failure.postgresSays(message))}`,
       ...(position === null ? [] : frameLines(statement === null ? null : { text: statement, position })),
     ])
     .map((line) => `${line}\n`)

@@ -1,5 +1,5 @@
 import { type FileLine, pathBeside } from '../../../common/model/file-line.js';
-import { visible } from '../../../common/text/visible.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
 import type { Run } from '../../../simulator/engine/run.js';
 import { ScenarioFailed } from '../../../simulator/engine/scenario-failed.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
@@ -23,5 +23,5 @@ function resolveRelativeTo(file: string, place: FileLine | undefined): FileLine 
 }
 
 export function locationPrefix(place: FileLine | undefined): string {
-  return place ? `${visible(place.file)}:${place.line}: ` : '';
+  return place ? `${escapeControlChars(place.file)}:${place.line}: ` : '';
 }

@@ -1,6 +1,6 @@
 import { faultTexts } from '../../../common/model/fault-descriptions.js';
 import type { Language } from '../../../common/model/text.js';
-import { visible } from '../../../common/text/visible.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
 import type { Counterexample } from '../../../simulator/explore/counterexample/counterexample.js';
 import { rankByImpact } from '../../../simulator/explore/counterexample/impact.js';
 import type { CallSite, ScheduleCount } from '../../../simulator/explore/search/state-graph.js';
@@ -93,7 +93,7 @@ export function violationTexts(
       return `✗ ${sentence}${at(findViolatingStep(name, first, run))}.${omitted > 0 ? ` ${wording.furtherItems(omitted)}` : ''}`;
     });
   const failures = eventsOf(run.trace, 'program-failed').map((failed) =>
-    visible(`✗ ${failed.process}: ${programFailureText(failed, wording)}`),
+    escapeControlChars(`✗ ${failed.process}: ${programFailureText(failed, wording)}`),
   );
   const mistakes = findHandlerBugs(run).map(({ kind }) => describeBugPattern(kind, 'mistake', wording));
   const notes = [...(faults === 0 ? [hasCrash(run) ? exploration.ownCrash : exploration.noFault] : []), ...mistakes];

@@ -1,6 +1,6 @@
 import type { FaultKind } from '../../../common/model/fault.js';
 import type { Operation } from '../../../common/model/names.js';
-import { escapedJson } from '../../../common/text/escaped-json.js';
+import { toEscapedJson } from '../../../common/text/escaped-json.js';
 import type { Exploration, StatelessFacts } from '../../../simulator/explore/explore.js';
 import type { CallSite, UnavoidableViolations } from '../../../simulator/explore/search/state-graph.js';
 import type { BugPattern, BugPatternKind } from '../../../simulator/grade/bug-patterns.js';
@@ -135,5 +135,5 @@ function stringifyWithBigints(document: ExplorationDocument): string {
   const plain: unknown = JSON.parse(
     JSON.stringify(document, (_, value) => (typeof value === 'bigint' ? `whole number ${value}` : value)),
   );
-  return escapedJson(plain, 2).replaceAll(bigintMarker, '$1');
+  return toEscapedJson(plain, 2).replaceAll(bigintMarker, '$1');
 }

@@ -1,5 +1,5 @@
 import type { Language } from '../../../common/model/text.js';
-import { visible } from '../../../common/text/visible.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
 import { wordings } from '../../wording/wordings.js';
 import { logLines } from '../findings/external-handler.js';
 import { describeBugPattern } from './bug-patterns.js';
@@ -35,7 +35,7 @@ export function renderExplorationMarkdown(explorations: readonly NamedExploratio
         steps.join('\n'),
         ...[texts.drained, ...violationTexts(counterexample, ends, wording)].map(escapeMarkdown),
         logLines(counterexample.run, wording)
-          .map((line) => `    ${visible(line)}`)
+          .map((line) => `    ${escapeControlChars(line)}`)
           .join('\n'),
         ...(replay === null ? [] : [`\`\`\`\n${replay}\n\`\`\``]),
       ];
@@ -63,7 +63,7 @@ export function renderExplorationMarkdown(explorations: readonly NamedExploratio
 }
 
 function escapeMarkdown(plain: string): string {
-  return visible(plain).replaceAll(/[\\`*_[\]<>|#]/g, '\\$&');
+  return escapeControlChars(plain).replaceAll(/[\\`*_[\]<>|#]/g, '\\$&');
 }
 
 function table([heading = [], ...rows]: readonly (readonly string[])[]): string {

@@ -1,6 +1,6 @@
 import { FAULT_KINDS } from '../../../common/model/fault.js';
-import { fits, type GridRow } from '../../../common/text/table.js';
-import { visible } from '../../../common/text/visible.js';
+import { type GridRow, tableFits } from '../../../common/text/table.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
 import type { Exploration } from '../../../simulator/explore/explore.js';
 import type { CallSite, Cell } from '../../../simulator/explore/search/state-graph.js';
 import type { Wording } from '../../wording/wordings.js';
@@ -97,16 +97,16 @@ export function buildFootnotes({ invariants, notes }: Matrix, { exploration }: W
  */
 export function fitMatrix(rows: readonly GridRow[], indent: number, columns: number): readonly GridRow[] {
   const [heading, ...body] = rows;
-  if (!heading || fits(rows, indent, columns)) return rows;
+  if (!heading || tableFits(rows, indent, columns)) return rows;
   const narrow = { ...heading, cells: heading.cells.map((cell) => cell.replace('-', '-\n')) };
-  if (fits([narrow, ...body], indent, columns)) return [narrow, ...body];
+  if (tableFits([narrow, ...body], indent, columns)) return [narrow, ...body];
   const wraps = body.some(({ cells }) => cells[0]?.includes(' '));
   return wraps ? [narrow, ...body.map((row) => ({ ...row, sign: '·' }))] : rows;
 }
 
 /** `begin 1` if the program repeats that operation in a unit of work, otherwise `begin`. */
 export function numberedOperation(target: CallSite, sites: readonly CallSite[]): string {
-  const name = visible(target.step?.label ?? target.operation);
+  const name = escapeControlChars(target.step?.label ?? target.operation);
   return isRepeated(target, sites) ? `${name} ${target.occurrence}` : name;
 }
 

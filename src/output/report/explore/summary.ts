@@ -1,6 +1,6 @@
 import { limits } from '../../../common/base/limits.js';
 import type { Language } from '../../../common/model/text.js';
-import { visible } from '../../../common/text/visible.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
 import type { Exploration } from '../../../simulator/explore/explore.js';
 import { programFailed } from '../../../simulator/explore/stateless/stateless-search.js';
 import type { Wording } from '../../wording/wordings.js';
@@ -42,7 +42,9 @@ export function verdictText(exploration: Exploration, { exploration: wording, ev
     ...(externalHandlerTexts(exploration, wording) ?? resultTexts(exploration, wording)),
     ...(excused.length > 0 ? [wording.unavoidable(excused.join(', '))] : []),
     ...skippedTexts,
-    ...(stateless?.notCompared ? [visible(evidence[stateless.notCompared.code](stateless.notCompared.args))] : []),
+    ...(stateless?.notCompared
+      ? [escapeControlChars(evidence[stateless.notCompared.code](stateless.notCompared.args))]
+      : []),
     ...(holds && unfaulted.length > 0 ? [wording.withoutFaults(unfaulted.join(', '))] : []),
     ...(holds && members.length > 0 ? [wording.lagNotChecked(members.join(', '))] : []),
     ...(holds && replicated.length > 0 ? [wording.withoutElections(replicated.join(', '))] : []),
@@ -120,7 +122,11 @@ function externalHandlerTexts(
   }
   if (!divergence) return result.length > 0 ? result : null;
   const { process, after, first, second } = divergence;
-  return [...result, texts.notDeterministic, visible(texts.parted(process, after.join(', '), first, second))];
+  return [
+    ...result,
+    texts.notDeterministic,
+    escapeControlChars(texts.parted(process, after.join(', '), first, second)),
+  ];
 }
 
 /** Why a violation has no counterexample. */
@@ -164,7 +170,7 @@ function statelessTexts(exploration: Exploration, wording: Wording, language: La
     ...(withoutFaults + withFaults > 0 ? [texts.leftOut(format(withoutFaults), format(withFaults))] : []),
     ...(unavoidable.schedules > 0 ? [texts.notCountedIn(format(unavoidable.schedules))] : []),
     ...(diverged > 0 ? [texts.abandoned(format(diverged))] : []),
-    ...varyingStatements.map((statement) => texts.varying(visible(statement))),
+    ...varyingStatements.map((statement) => texts.varying(escapeControlChars(statement))),
     ...(complete && consumers.length === 1 && consumers[0]?.externalHandler ? [texts.oneProcess] : []),
   ];
 }

@@ -1,9 +1,9 @@
 import { limits } from '../../../common/base/limits.js';
 import type { Language } from '../../../common/model/text.js';
-import { hanging, paragraph } from '../../../common/text/layout.js';
-import { type ColorLevel, type Paint, paintFor } from '../../../common/text/paint.js';
-import { fits, type GridRow, grid } from '../../../common/text/table.js';
-import { visible } from '../../../common/text/visible.js';
+import { wrapHanging, wrapParagraph } from '../../../common/text/layout.js';
+import { type ColorLevel, createPalette, type Palette } from '../../../common/text/paint.js';
+import { type GridRow, renderTextTable, tableFits } from '../../../common/text/table.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
 import type { Exploration } from '../../../simulator/explore/explore.js';
 import type { BugPatternKind } from '../../../simulator/grade/bug-patterns.js';
 import { type Wording, wordings } from '../../wording/wordings.js';
@@ -38,7 +38,7 @@ export interface ExplorationTextOptions {
 
 interface Context {
   readonly wording: Wording;
-  readonly paint: Paint;
+  readonly paint: Palette;
   readonly columns: number;
   readonly lang: Language;
 }
@@ -49,7 +49,7 @@ export function renderExploration(
   { columns, color, lang }: ExplorationTextOptions,
 ): string {
   const wording = wordings[lang];
-  const context = { wording, paint: paintFor(color), columns: Math.max(limits.minimumColumns, columns), lang };
+  const context = { wording, paint: createPalette(color), columns: Math.max(limits.minimumColumns, columns), lang };
   const several = explorations.length > 1;
   const lines = [
     ...explorations.flatMap((each, index) => [...(index === 0 ? [] : ['']), ...resultLines(each, context)]),
@@ -66,10 +66,10 @@ function resultLines(
 ): string[] {
   const color = { 'as-expected': paint.good, 'not-as-expected': paint.bad, inconclusive: paint.warning };
   return [
-    ...paragraph(formatHeading(exploration, name, lang), 0, columns).map(paint.heading),
-    ...paragraph(verdictText(exploration, wording), 0, columns).map(color[evaluateExploration(exploration)]),
+    ...wrapParagraph(formatHeading(exploration, name, lang), 0, columns).map(paint.heading),
+    ...wrapParagraph(verdictText(exploration, wording), 0, columns).map(color[evaluateExploration(exploration)]),
     ...warnings.flatMap((kind) =>
-      paragraph(describeBugPattern(kind, 'warning', wording), 0, columns).map(paint.warning),
+      wrapParagraph(describeBugPattern(kind, 'warning', wording), 0, columns).map(paint.warning),
     ),
   ];
 }
@@ -80,12 +80,12 @@ function statisticsLines({ name, exploration }: NamedExploration, several: boole
   const { schedules, violated, nothing, statistics } = wording.exploration;
   return [
     '',
-    ...paragraph(several ? `${name}: ${statistics}` : statistics, 0, columns).map(paint.heading),
-    ...coverageTexts(exploration, wording, lang).flatMap((text) => paragraph(text, 3, columns)),
+    ...wrapParagraph(several ? `${name}: ${statistics}` : statistics, 0, columns).map(paint.heading),
+    ...coverageTexts(exploration, wording, lang).flatMap((text) => wrapParagraph(text, 3, columns)),
     ...(ends.length === 0 ? [] : ['']),
     ...(ends.length === 0
       ? []
-      : grid(
+      : renderTextTable(
           [
             { cells: [schedules, violated], paint: paint.quiet },
             ...ends.map((end) => ({
@@ -109,7 +109,7 @@ function matrixLines(explorations: readonly NamedExploration[], context: Context
     })),
   ];
   const combined = buildMatrix(explorations, context.wording);
-  const isWide = explorations.length > 1 && !fits(rowsOf(combined), 1, context.columns);
+  const isWide = explorations.length > 1 && !tableFits(rowsOf(combined), 1, context.columns);
   const all = isWide ? explorations.map((each) => [each]) : [explorations];
   return all.flatMap((shown) => {
     const matrix = buildMatrix(shown, context.wording);
@@ -128,9 +128,9 @@ function tableLines(
   const { oneFault } = wording.exploration;
   return [
     '',
-    ...paragraph(name === '' ? oneFault : `${name}: ${oneFault}`, 0, columns).map(paint.heading),
-    ...(matrix.rows.length === 0 ? [] : grid(fitMatrix(rows, 1, columns), 1, columns)),
-    ...buildFootnotes(matrix, wording).flatMap((note) => paragraph(note, 3, columns)),
+    ...wrapParagraph(name === '' ? oneFault : `${name}: ${oneFault}`, 0, columns).map(paint.heading),
+    ...(matrix.rows.length === 0 ? [] : renderTextTable(fitMatrix(rows, 1, columns), 1, columns)),
+    ...buildFootnotes(matrix, wording).flatMap((note) => wrapParagraph(note, 3, columns)),
   ];
 }
 
@@ -143,17 +143,19 @@ function counterexampleLines(
   const { counterexample, ends } = exploration;
   if (!counterexample) {
     const hasViolation = ends.some(({ violated }) => violated.length > 0);
-    return hasViolation ? ['', ...paragraph(notFoundText(exploration, wording), 0, columns).map(paint.warning)] : [];
+    return hasViolation
+      ? ['', ...wrapParagraph(notFoundText(exploration, wording), 0, columns).map(paint.warning)]
+      : [];
   }
   const steps = stepLines(summarizeSteps(counterexample, exploration.callSites, wording, context.lang), context);
   const heading = shortestTitle(counterexample, wording);
   return [
     '',
-    ...paragraph(several ? `${name}: ${heading}` : heading, 0, columns).map(paint.heading),
+    ...wrapParagraph(several ? `${name}: ${heading}` : heading, 0, columns).map(paint.heading),
     ...steps,
-    ...paragraph(wording.exploration.drained, 3, columns),
-    ...violationTexts(counterexample, ends, wording).flatMap((text) => hanging(text, 3, columns).map(paint.bad)),
-    ...logLines(counterexample.run, wording).map((line) => paint.quiet(`   ${visible(line)}`)),
+    ...wrapParagraph(wording.exploration.drained, 3, columns),
+    ...violationTexts(counterexample, ends, wording).flatMap((text) => wrapHanging(text, 3, columns).map(paint.bad)),
+    ...logLines(counterexample.run, wording).map((line) => paint.quiet(`   ${escapeControlChars(line)}`)),
     ...(replay === null ? [] : [`${wording.exploration.replay} ${replay}`]),
   ];
 }
@@ -161,12 +163,12 @@ function counterexampleLines(
 function stepLines(steps: readonly StepSummary[], { paint, columns }: Context): string[] {
   const indent = Math.max(3, String(steps.length).length + 1);
   return steps.flatMap(({ heading, operations, faults }, index) => {
-    const [first = '', ...rest] = paragraph(heading, indent, columns);
+    const [first = '', ...rest] = wrapParagraph(heading, indent, columns);
     return [
       String(index + 1).padEnd(indent) + first.trimStart(),
       ...rest,
-      ...(operations === '' ? [] : paragraph(operations, 5, columns).map(paint.quiet)),
-      ...faults.flatMap((text) => paragraph(text, 5, columns).map(paint.warning)),
+      ...(operations === '' ? [] : wrapParagraph(operations, 5, columns).map(paint.quiet)),
+      ...faults.flatMap((text) => wrapParagraph(text, 5, columns).map(paint.warning)),
     ];
   });
 }

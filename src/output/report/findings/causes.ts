@@ -1,5 +1,5 @@
 import type { FileLine } from '../../../common/model/file-line.js';
-import { visibleLines } from '../../../common/text/visible.js';
+import { escapeMultiline } from '../../../common/text/visible.js';
 import type { Run } from '../../../simulator/engine/run.js';
 import type { Wording } from '../../wording/wordings.js';
 import { programDetails } from './external-handler.js';
@@ -50,9 +50,9 @@ export function linkedFindings(runs: readonly Run[], file: string, wording: Word
         code,
         line,
         ...(included && { included }),
-        text: visibleLines([sentence, ...(index === 0 ? programDetails(run, wording) : [])].join('\n')),
+        text: escapeMultiline([sentence, ...(index === 0 ? programDetails(run, wording) : [])].join('\n')),
         causeKey: (cause ?? symptom).key,
-        brief: visibleLines(text),
+        brief: escapeMultiline(text),
       };
     });
   });

@@ -1,8 +1,8 @@
-import { visible } from '../../../common/text/visible.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
 import type { Picture, PictureChange } from '../../picture/picture.js';
 import type { Scene, SceneRow } from '../../picture/scene.js';
 import type { ScenePartition } from '../../picture/scene-partition.js';
-import { plain, table } from './markdown-text.js';
+import { escapeInline, table } from './markdown-text.js';
 import type { FormatMessages } from './messages.js';
 
 const MAX_ROWS = 20;
@@ -38,14 +38,17 @@ export function stateBlocks({ cast }: Picture, scene: Scene, words: FormatMessag
       ...(changed('record', 'log-start', 'log-end') ? grid(words.recordColumns, logs.flatMap(recordLines)) : []),
       ...(changed('committed') && (step || offsets.length > 0) ? grid(words.offsetColumns, offsets) : []),
     ];
-    if (grids.length > 0) blocks.push(`**${words.topic} ${plain(topic)}**`, ...grids);
+    if (grids.length > 0) blocks.push(`**${words.topic} ${escapeInline(topic)}**`, ...grids);
   }
   for (const { database, name, rows, deleted } of scene.tables) {
     if (!shows((change) => change.kind === 'row' && change.database === database && change.table === name)) continue;
     const { columns = [] } =
       databases.find((each) => each.name === database)?.tables.find((each) => each.name === name) ?? {};
     const title = databases.length > 1 ? `${database}.${name}` : name;
-    blocks.push(`**${words.table} ${plain(title)}**`, ...grid(columns, [...rows, ...deletedLines(deleted, since)]));
+    blocks.push(
+      `**${words.table} ${escapeInline(title)}**`,
+      ...grid(columns, [...rows, ...deletedLines(deleted, since)]),
+    );
   }
   if (scene.effects.length > 0 && shows(({ kind }) => kind === 'effect')) {
     const lines = scene.effects.map(({ effect, event, actor, at }) => ({ values: [effect, event ?? '', actor], at }));
@@ -90,11 +93,11 @@ function renderGrid(
   });
   const hidden = lines.length - shown.length;
   return [
-    table([...(hasChanges ? [words.change] : []), ...columns.map(plain)], rows),
+    table([...(hasChanges ? [words.change] : []), ...columns.map(escapeInline)], rows),
     ...(hidden > 0 ? [words.moreRows(hidden)] : []),
   ];
 }
 
 function cell(value: Value): string {
-  return value === null ? '*NULL*' : plain(visible(String(value)));
+  return value === null ? '*NULL*' : escapeInline(escapeControlChars(String(value)));
 }

@@ -1,11 +1,11 @@
 import { toOneLine } from '../../../common/model/text.js';
-import { visible, visibleLines } from '../../../common/text/visible.js';
+import { escapeControlChars, escapeMultiline } from '../../../common/text/visible.js';
 
 /**
  * Collapses text to one line and escapes Markdown, so that it is safe at the start of a paragraph or in a table cell.
  */
-export function plain(text: string): string {
-  return visible(toOneLine(text))
+export function escapeInline(text: string): string {
+  return escapeControlChars(toOneLine(text))
     .replace(/[\\`*[\]|#~$]|(?<![\p{L}\d])_|_(?![\p{L}\d])|^[-+=]|(?<=^\d+)[.)](?= |$)|:(?=\/\/)|(?<=www)\./gu, '\\$&')
     .replaceAll('&', '&amp;')
     .replaceAll('<', '&lt;')
@@ -16,7 +16,7 @@ export function plain(text: string): string {
 export function codeBlock(language: string, code: string): string {
   const longest = (code.match(/`+/g) ?? []).reduce((most, run) => Math.max(most, run.length), 2);
   const fence = '`'.repeat(longest + 1);
-  return `${fence}${language}\n${code.trim().split('\t').map(visibleLines).join('\t')}\n${fence}`;
+  return `${fence}${language}\n${code.trim().split('\t').map(escapeMultiline).join('\t')}\n${fence}`;
 }
 
 /** Renders a table. The cells must already be escaped as Markdown. */

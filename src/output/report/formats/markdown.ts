@@ -3,7 +3,7 @@ import type { Language, LocalText } from '../../../common/model/text.js';
 import type { Message, Moment, Picture, PictureEnd, PictureQuestion } from '../../picture/picture.js';
 import { advance, sceneAt } from '../../picture/scene.js';
 import { stateBlocks } from './markdown-state.js';
-import { codeBlock, plain, table } from './markdown-text.js';
+import { codeBlock, escapeInline, table } from './markdown-text.js';
 import { formatMessages } from './messages.js';
 import { repeatsHeading } from './repeats.js';
 
@@ -12,11 +12,11 @@ export function renderMarkdown(pictures: readonly Picture[], lang: Language): st
   const ends = pictures.map(({ end }) => end);
   const next = new Map(ends.flatMap((end) => end.next.map(({ command, text }) => [command, text] as const)));
   const blocks = [
-    `# ${plain(pictures[0]?.title[lang] ?? '')}`,
+    `# ${escapeInline(pictures[0]?.title[lang] ?? '')}`,
     ...pictures.flatMap((picture) => branchBlocks(picture, lang)),
     ...new Set(ends.flatMap(({ teaches }) => quote(teaches, lang))),
     ...(next.size > 0 ? [`## ${formatMessages[lang].next}`] : []),
-    ...[...next].flatMap(([command, text]) => [plain(text[lang]), codeBlock('sh', command)]),
+    ...[...next].flatMap(([command, text]) => [escapeInline(text[lang]), codeBlock('sh', command)]),
   ];
   return `${blocks.filter((block) => block !== '').join('\n\n')}\n`;
 }
@@ -32,16 +32,16 @@ function branchBlocks(picture: Picture, lang: Language): string[] {
     const since = scene.at;
     for (const moment of own) advance(scene, moment);
     return [
-      `${level} ${words.step} ${index}. ${plain(heading[lang])}`,
+      `${level} ${words.step} ${index}. ${escapeInline(heading[lang])}`,
       ...own
         .flatMap((moment) => momentBlocks(moment, lang))
-        .filter((block) => !repeatsHeading(block, plain(heading[lang]))),
+        .filter((block) => !repeatsHeading(block, escapeInline(heading[lang]))),
       ...stateBlocks(picture, scene, words, { since, changes: own.flatMap(({ changes }) => changes) }),
     ];
   });
   return [
-    branchTitle ? `## ${plain(branchTitle[lang])}` : '',
-    plain(variantSummary?.[lang] ?? ''),
+    branchTitle ? `## ${escapeInline(branchTitle[lang])}` : '',
+    escapeInline(variantSummary?.[lang] ?? ''),
     ...(start.length > 0 ? [`${level} ${words.start}`, ...start] : []),
     ...executed,
     `${level} ${words.end}`,
@@ -53,9 +53,9 @@ function branchBlocks(picture: Picture, lang: Language): string[] {
 function momentBlocks({ actor, question, text, message, notes = [], say }: Moment, lang: Language): string[] {
   return [
     ...(question ? questionBlocks(question, lang) : []),
-    plain(text[lang]),
+    escapeInline(text[lang]),
     ...(message ? messageBlocks(actor ?? '', message, lang) : []),
-    ...notes.map((note) => plain(note[lang])),
+    ...notes.map((note) => escapeInline(note[lang])),
     ...quote(say, lang),
   ];
 }
@@ -63,33 +63,37 @@ function momentBlocks({ actor, question, text, message, notes = [], say }: Momen
 function messageBlocks(actor: string, message: Message, lang: Language): string[] {
   const { operation, late, client, request, differs, clientKnows, serverHas } = message;
   const words = formatMessages[lang];
-  const views = [plain(clientKnows[lang]), '≠', plain(serverHas[lang])];
+  const views = [escapeInline(clientKnows[lang]), '≠', escapeInline(serverHas[lang])];
   return [
     isSqlOperation(operation) && !late && client !== 'not-sent' ? codeBlock('sql', request) : '',
-    differs ? table([plain(words.knows(actor)), '', words.serverHas], [views]) : '',
+    differs ? table([escapeInline(words.knows(actor)), '', words.serverHas], [views]) : '',
   ];
 }
 
 function questionBlocks({ text, quiz }: PictureQuestion, lang: Language): string[] {
   const words = formatMessages[lang];
-  const question = `**${words.question}.** ${plain(text[lang])}`;
+  const question = `**${words.question}.** ${escapeInline(text[lang])}`;
   if (!quiz) return [question];
   return [
     question,
-    quiz.answers.map((answer, index) => `${index + 1}. ${plain(answer[lang])}`).join('\n'),
+    quiz.answers.map((answer, index) => `${index + 1}. ${escapeInline(answer[lang])}`).join('\n'),
     `<details>\n<summary>${words.answer}</summary>`,
-    `**${quiz.right + 1}.** ${plain(quiz.answers[quiz.right]?.[lang] ?? '')}`,
-    plain(quiz.because?.[lang] ?? ''),
+    `**${quiz.right + 1}.** ${escapeInline(quiz.answers[quiz.right]?.[lang] ?? '')}`,
+    escapeInline(quiz.because?.[lang] ?? ''),
     '</details>',
   ];
 }
 
 function verdictBlocks({ invariants, problems, summary }: PictureEnd, lang: Language): string[] {
   const items = invariants.flatMap(({ verdict, text, evidence }) => [
-    `- ${verdict === 'holds' ? '✓' : verdict === 'violated' ? '✗' : '○'} ${plain(text[lang])}`,
-    ...evidence.map((line) => `  - ${plain(line[lang])}`),
+    `- ${verdict === 'holds' ? '✓' : verdict === 'violated' ? '✗' : '○'} ${escapeInline(text[lang])}`,
+    ...evidence.map((line) => `  - ${escapeInline(line[lang])}`),
   ]);
-  return [items.join('\n'), ...problems.map((problem) => `✗ ${plain(problem[lang])}`), plain(summary[lang])];
+  return [
+    items.join('\n'),
+    ...problems.map((problem) => `✗ ${escapeInline(problem[lang])}`),
+    escapeInline(summary[lang]),
+  ];
 }
 
 function quote(text: LocalText | null | undefined, lang: Language): string[] {
@@ -98,7 +102,7 @@ function quote(text: LocalText | null | undefined, lang: Language): string[] {
         text[lang]
           .trim()
           .split(/\n\s*\n/)
-          .map((paragraph) => `> ${plain(paragraph)}`)
+          .map((paragraph) => `> ${escapeInline(paragraph)}`)
           .join('\n>\n'),
       ]
     : [];

@@ -1,6 +1,6 @@
 import { type Language, toOneLine } from '../../../common/model/text.js';
 import { wrap } from '../../../common/text/layout.js';
-import { visible } from '../../../common/text/visible.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
 import { findReplication } from '../../picture/nodes.js';
 import type { Message, Moment, Picture } from '../../picture/picture.js';
 import { type LegendSymbol, laneTitle, symbolLabels } from '../timeline/labels.js';
@@ -30,7 +30,7 @@ export function renderMermaid(pictures: readonly Picture[], lang: Language): str
     const lines = branchLines(picture, { lang, ids });
     if (pictures.length === 1) return lines;
     const title = escapeMermaid(picture.branchTitle?.[lang] ?? String(index + 1));
-    return [`${index === 0 ? 'alt' : 'else'} ${title}`, ...indented(lines)];
+    return [`${index === 0 ? 'alt' : 'else'} ${title}`, ...indentLines(lines)];
   });
   const lines = [
     `title ${escapeMermaid(pictures[0]?.title[lang] ?? '')}`,
@@ -38,10 +38,10 @@ export function renderMermaid(pictures: readonly Picture[], lang: Language): str
     ...branches,
     ...(pictures.length > 1 ? ['end'] : []),
   ];
-  return `sequenceDiagram\n${indented(lines).join('\n')}\n`;
+  return `sequenceDiagram\n${indentLines(lines).join('\n')}\n`;
 }
 
-function indented(lines: readonly string[]): string[] {
+function indentLines(lines: readonly string[]): string[] {
   return lines.map((line) => `  ${line}`);
 }
 
@@ -129,7 +129,7 @@ function note(over: string, text: string, columns?: number): string {
 
 function wrapLabel(text: string, columns = 36): string {
   return (
-    wrap(visible(toOneLine(text)), columns)
+    wrap(escapeControlChars(toOneLine(text)), columns)
       .map(escapeMermaid)
       .join('<br/>') || escapeMermaid('')
   );
@@ -138,5 +138,5 @@ function wrapLabel(text: string, columns = 36): string {
 /** Writes Mermaid's syntax as character codes: comments, directives, HTML, formulas, `;` and the prefix `wrap:`. */
 function escapeMermaid(text: string): string {
   const syntax = /[#;%<>&"`${}@\\]|:(?! )|(?<=wrap):/gi;
-  return visible(toOneLine(text)).replace(syntax, (character) => `#${character.charCodeAt(0)};`) || '#32;';
+  return escapeControlChars(toOneLine(text)).replace(syntax, (character) => `#${character.charCodeAt(0)};`) || '#32;';
 }

@@ -1,8 +1,8 @@
 import { limits } from '../../../common/base/limits.js';
 import type { Language } from '../../../common/model/text.js';
-import { differenceLine, hanging, paragraph } from '../../../common/text/layout.js';
-import { type Paint, paintFor } from '../../../common/text/paint.js';
-import { visible } from '../../../common/text/visible.js';
+import { wrapDiffLine, wrapHanging, wrapParagraph } from '../../../common/text/layout.js';
+import { createPalette, type Palette } from '../../../common/text/paint.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
 import { wordings } from '../../wording/wordings.js';
 import type { TextOptions } from '../formatter.js';
 import { signs, statusColor } from '../reporters/default.js';
@@ -12,7 +12,7 @@ import type { LessonResult } from './lesson-result.js';
 
 interface Layout {
   readonly lang: Language;
-  readonly paint: Paint;
+  readonly paint: Palette;
   readonly columns: number;
 }
 
@@ -25,7 +25,7 @@ export function gradeReporter(
   { columns, color }: Pick<TextOptions, 'columns' | 'color'>,
   trials: readonly string[],
 ): SuiteReporter {
-  const layout = { lang, paint: paintFor(color), columns: Math.max(limits.minimumColumns, columns) };
+  const layout = { lang, paint: createPalette(color), columns: Math.max(limits.minimumColumns, columns) };
   return {
     begin: () => '',
     caseEnded: (result) => `${lessonLines(result, layout).join('\n')}\n`,
@@ -40,9 +40,9 @@ function lessonLines({ name, title, status, findings }: LessonResult, layout: La
   const { lang, paint, columns } = layout;
   const word = status === 'invalid' ? gradeMessages[lang].notRun : wordings[lang].suite.status[status];
   const note = status === 'passed' || status === 'failed' ? title : word;
-  const line = `${signs[status === 'invalid' ? 'inconclusive' : status]} ${visible([name, note === name ? [] : (note ?? [])].flat().join(' · '))}`;
+  const line = `${signs[status === 'invalid' ? 'inconclusive' : status]} ${escapeControlChars([name, note === name ? [] : (note ?? [])].flat().join(' · '))}`;
   return [
-    ...hanging(line, 0, columns).map(statusColor(status, paint)),
+    ...wrapHanging(line, 0, columns).map(statusColor(status, paint)),
     ...findings.flatMap(({ code, text }) => (code === 'note' ? textLines(text, 4, layout).map(paint.warning) : [])),
   ];
 }
@@ -62,7 +62,7 @@ function causeLines({ results }: SuiteSummary, layout: Layout): string[] {
     return [
       ...advice.flatMap(({ text }) => ['', ...textLines(text, 2, layout)]),
       '',
-      ...textLines(shownIn(visible(first?.name ?? ''), others.length), 2, layout).map(layout.paint.quiet),
+      ...textLines(shownIn(escapeControlChars(first?.name ?? ''), others.length), 2, layout).map(layout.paint.quiet),
       ...textLines(reason?.brief ?? reason?.text ?? '', 4, layout),
     ];
   });
@@ -94,11 +94,15 @@ function totalLines(summary: SuiteSummary, trials: readonly string[], { lang, pa
   };
   const schedules = results.reduce((sum, result: LessonResult) => sum + (result.schedules ?? 0), 0);
   return [
-    ...paragraph(totals(count(false), count(true), schedules), 0, columns).map(
+    ...wrapParagraph(totals(count(false), count(true), schedules), 0, columns).map(
       statusColor(worstStatus(results), paint),
     ),
-    ...(endedBy ? paragraph(wordings[lang].suite.notRun[endedBy](notRun.length), 0, columns).map(paint.warning) : []),
-    ...(endedBy === 'no-start' || endedBy === 'not-written' ? [] : paragraph(notTested, 0, columns).map(paint.quiet)),
+    ...(endedBy
+      ? wrapParagraph(wordings[lang].suite.notRun[endedBy](notRun.length), 0, columns).map(paint.warning)
+      : []),
+    ...(endedBy === 'no-start' || endedBy === 'not-written'
+      ? []
+      : wrapParagraph(notTested, 0, columns).map(paint.quiet)),
   ];
 }
 
@@ -107,7 +111,7 @@ function textLines(text: string, indent: number, { paint, columns }: Layout): st
     // Never wrap a command, so that the user can copy it.
     if (line.startsWith('$ ')) return [paint.code(' '.repeat(indent) + line)];
     // Wrap long log lines at word boundaries.
-    if (line.startsWith('  ') && indent + line.length > columns) return hanging(line.trim(), indent + 2, columns);
-    return (/^[-+ ] /.test(line) ? differenceLine : paragraph)(line, indent, columns);
+    if (line.startsWith('  ') && indent + line.length > columns) return wrapHanging(line.trim(), indent + 2, columns);
+    return (/^[-+ ] /.test(line) ? wrapDiffLine : wrapParagraph)(line, indent, columns);
   });
 }

@@ -4,7 +4,7 @@ import { faultTexts } from '../../../common/model/fault-descriptions.js';
 import { INVARIANTS } from '../../../common/model/names.js';
 import type { Language } from '../../../common/model/text.js';
 import { excerpt } from '../../../common/text/excerpt.js';
-import { visible } from '../../../common/text/visible.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
 import type { CheckedInvariant } from '../../../simulator/engine/run.js';
 import type { BugPatternKind } from '../../../simulator/grade/bug-patterns.js';
 import type { Failure, LessonGrade } from '../../../simulator/grade/grade.js';
@@ -52,9 +52,12 @@ export function toLessonResult(
   const others = [
     ...buildAdvice(mistakes, failure, lang).map((text, index) => {
       const variation = seenIn?.[index];
-      return { ...finding('mistake', text), ...(variation && { brief: visible(`$ ${commandFor(variation)}`) }) };
+      return {
+        ...finding('mistake', text),
+        ...(variation && { brief: escapeControlChars(`$ ${commandFor(variation)}`) }),
+      };
     }),
-    ...notes.map((text) => finding('note', visible(text))),
+    ...notes.map((text) => finding('note', escapeControlChars(text))),
   ];
   if (!failure) return { ...common, status: 'passed', findings: others };
   const brief = [
@@ -64,7 +67,7 @@ export function toLessonResult(
     ...divergenceLines(failure, lang),
     `$ ${commandFor(failure.variation)}`,
   ]
-    .map(visible)
+    .map(escapeControlChars)
     .join('\n');
   const names = mistakes.map((kind) => bugPatternText({ kind }, lang).name);
   const reason = { ...finding(codes[failure.kind], [...names, brief].join('. ')), brief };
@@ -84,7 +87,12 @@ function buildAdvice(mistakes: readonly BugPatternKind[], failure: Failure | nul
   const invariant = failure && mainViolation(failure);
   if (mistakes.length === 0 && invariant) {
     const builtIn = INVARIANTS.find((name) => name === invariant.name);
-    return [gradeMessages[lang].keep(visible(invariant.name), builtIn && invariantTexts(builtIn).explanation[lang])];
+    return [
+      gradeMessages[lang].keep(
+        escapeControlChars(invariant.name),
+        builtIn && invariantTexts(builtIn).explanation[lang],
+      ),
+    ];
   }
   if (mistakes.length === 0 && failure && identifySymptom(failure) === 'exited')
     return [gradeMessages[lang].keepRunning];

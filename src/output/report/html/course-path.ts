@@ -34,14 +34,14 @@ export function pathParts(course: Course): { navigation: string; sections: strin
         : `<a id="all_chapters" href="#path">${title}</a>`,
     sections: `<section id="path" class="path">
 <h2>${title} <small>${renderMessage((words) => words.size(path.length, totalMinutes(path)))}</small></h2>
-<ol>${path.map((stop, index) => stopCard(course, stop, index + 1)).join('\n')}</ol>
+<ol>${path.map((stop, index) => lessonCard(course, stop, index + 1)).join('\n')}</ol>
 <p id="path_end"><b>${renderMessage((words) => words.end)}</b> <a href="#your_results">${renderBilingual(labels.save)}</a></p>
 </section>
 ${chapters.length > 0 ? deeperHeading : ''}`,
   };
 }
 
-function stopCard(course: Course, { lesson, minutes, challenges, homework }: PathStop, number: number): string {
+function lessonCard(course: Course, { lesson, minutes, challenges, homework }: PathStop, number: number): string {
   const goals = challenges.map(
     (each) =>
       `<p data-challenge="${each.id}">${renderMessage((words) => words.beforeChallenge)} ${lessonLink(each)} <b></b></p>`,

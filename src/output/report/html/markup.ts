@@ -1,10 +1,10 @@
 import { platform } from '#platform';
 import type { Language } from '../../../common/model/text.js';
-import { visible } from '../../../common/text/visible.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
 
 /** Makes a text safe as the content of an element or of a quoted attribute. */
 export function escapeHtml(text: string): string {
-  return visible(text).replace(/[&<>"'[]/g, (character) => `&#${character.charCodeAt(0)};`);
+  return escapeControlChars(text).replace(/[&<>"'[]/g, (character) => `&#${character.charCodeAt(0)};`);
 }
 
 /** A script or style sheet, as inline text or a relative URL. */

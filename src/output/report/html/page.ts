@@ -1,5 +1,5 @@
 import { platform } from '#platform';
-import { escapedJson } from '../../../common/text/escaped-json.js';
+import { toEscapedJson } from '../../../common/text/escaped-json.js';
 import { packJson } from '../../json-trace/packed-json.js';
 import type { PageData } from '../../json-trace/page-data.js';
 import { extractPictures } from '../../json-trace/pictures.js';
@@ -35,6 +35,6 @@ ${dataElement(data)}`;
 export function dataElement(data: unknown): string {
   // `<` could close the element. `##[` starts a CI log command, and our stdout escaping for it would produce invalid
   // JSON.
-  const json = escapedJson(packJson(data)).replaceAll('<', '\\u003c').replaceAll('##[', '##\\u005b');
+  const json = toEscapedJson(packJson(data)).replaceAll('<', '\\u003c').replaceAll('##[', '##\\u005b');
   return `<script type="application/json" id="data">${json}</script>`;
 }

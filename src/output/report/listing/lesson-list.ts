@@ -1,10 +1,10 @@
 // The output of `list`. Lesson summaries are shown only with `isLong`, because they reveal quiz answers.
 
 import { type Language, toOneLine } from '../../../common/model/text.js';
-import { hanging, paragraph } from '../../../common/text/layout.js';
-import { paintFor } from '../../../common/text/paint.js';
+import { wrapHanging, wrapParagraph } from '../../../common/text/layout.js';
+import { createPalette } from '../../../common/text/paint.js';
 import { adaptExample } from '../../../common/text/shell.js';
-import { visible } from '../../../common/text/visible.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
 import { type CatalogEntry, type Chapter, type Course, courseLessons } from '../../../simulator/course/course.js';
 import { courseWordings } from '../../wording/course-wordings.js';
 import { pathWordings } from '../../wording/path-wordings.js';
@@ -39,9 +39,9 @@ export function renderChapter(course: Course, chapter: Chapter, options: ListOpt
   const { language, columns, color } = options;
   const heading = `${course.chapters.indexOf(chapter) + 1}. ${toOneLine(chapter.title[language])}`;
   return toText([
-    ...paragraph(heading, 0, columns).map(paintFor(color).heading),
+    ...wrapParagraph(heading, 0, columns).map(createPalette(color).heading),
     ...(chapter.audience
-      ? paragraph(toOneLine(chapter.audience[language]), 3, columns).map(paintFor(color).quiet)
+      ? wrapParagraph(toOneLine(chapter.audience[language]), 3, columns).map(createPalette(color).quiet)
       : []),
     ...chapter.lessons.flatMap((lesson) => lessonLines(lesson, options)),
   ]);
@@ -50,13 +50,13 @@ export function renderChapter(course: Course, chapter: Chapter, options: ListOpt
 /** Renders the chapters with their intended audience, without their lessons. */
 export function renderFurtherReading(course: Course, options: ListOptions): string {
   const { language, columns, color } = options;
-  const { heading, quiet } = paintFor(color);
+  const { heading, quiet } = createPalette(color);
   return toText([
     ...furtherReadingLines(course, options),
     '',
     ...course.chapters.flatMap(({ title, audience }, index) => [
-      ...paragraph(`${index + 1}. ${toOneLine(title[language])}`, 0, columns).map(heading),
-      ...(audience ? paragraph(toOneLine(audience[language]), 3, columns).map(quiet) : []),
+      ...wrapParagraph(`${index + 1}. ${toOneLine(title[language])}`, 0, columns).map(heading),
+      ...(audience ? wrapParagraph(toOneLine(audience[language]), 3, columns).map(quiet) : []),
     ]),
     '',
     ...hintLines([[courseWordings[language].list.chapter, 'list 1']], options),
@@ -64,16 +64,16 @@ export function renderFurtherReading(course: Course, options: ListOptions): stri
 }
 
 export function renderHomework({ homework }: Course, { language, columns, color, launcher }: ListOptions): string {
-  const { heading, code } = paintFor(color);
+  const { heading, code } = createPalette(color);
   return toText([
     heading(courseWordings[language].list.homework),
     ...homework.flatMap(({ title, text, commands }, index) => [
       '',
-      ...hanging(`${index + 1}) ${toOneLine(title[language])}`, 2, columns).map(heading),
-      ...paragraph(toOneLine(text[language]), 5, columns),
+      ...wrapHanging(`${index + 1}) ${toOneLine(title[language])}`, 2, columns).map(heading),
+      ...wrapParagraph(toOneLine(text[language]), 5, columns),
       // A wrapped command could not be copied.
       ...commands.map((each) =>
-        code(`       ${adaptExample(visible(each)).replace(/^inbox-sim(?= )/, () => launcher)}`),
+        code(`       ${adaptExample(escapeControlChars(each)).replace(/^inbox-sim(?= )/, () => launcher)}`),
       ),
     ]),
   ]);
@@ -99,7 +99,7 @@ function overviewLines(
   options: ListOptions,
 ): string[] {
   const { language, columns, color, done } = options;
-  const [paint, texts] = [paintFor(color), courseWordings[language].list];
+  const [paint, texts] = [createPalette(color), courseWordings[language].list];
   const countDone = (lessons: readonly CatalogEntry[]) => lessons.filter(({ id }) => done.includes(id)).length;
   const withNote = (text: string, note: string, colour = (line: string) => line) =>
     `${colour(shorten(text, columns - note.length - 3))}${paint.quiet(` · ${note}`)}`;

@@ -1,9 +1,9 @@
 // Layout helpers shared by the sections of `list`.
 
 import { type Language, toOneLine } from '../../../common/model/text.js';
-import { hanging, padEnd, paragraph, splitGraphemes, widthOf } from '../../../common/text/layout.js';
-import { type ColorLevel, paintFor } from '../../../common/text/paint.js';
-import { visible } from '../../../common/text/visible.js';
+import { padEnd, splitGraphemes, widthOf, wrapHanging, wrapParagraph } from '../../../common/text/layout.js';
+import { type ColorLevel, createPalette } from '../../../common/text/paint.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
 import type { CatalogEntry } from '../../../simulator/course/course.js';
 
 export interface ListOptions {
@@ -26,14 +26,14 @@ export type Hint = readonly [label: string, args: string];
 
 export function lessonLines({ id, title, teaches }: CatalogEntry, options: ListOptions, note = ''): string[] {
   const { language, columns, done, isLong } = options;
-  const [first = '', ...rest] = hanging(`${id} · ${toOneLine(title[language])}${note}`, 3, columns);
+  const [first = '', ...rest] = wrapHanging(`${id} · ${toOneLine(title[language])}${note}`, 3, columns);
   const lines = [done.includes(id) ? ` ✓${first.slice(2)}` : first, ...rest];
-  return isLong ? ['', ...lines, ...paragraph(toOneLine(teaches[language]), 5, columns)] : lines;
+  return isLong ? ['', ...lines, ...wrapParagraph(toOneLine(teaches[language]), 5, columns)] : lines;
 }
 
 export function hintLines(hints: readonly Hint[], { color, toCommand }: ListOptions): string[] {
   const width = Math.max(0, ...hints.map(([label]) => label.length));
-  return hints.map(([label, args]) => `${padEnd(label, width)} ${paintFor(color).code(toCommand(args))}`);
+  return hints.map(([label, args]) => `${padEnd(label, width)} ${createPalette(color).code(toCommand(args))}`);
 }
 
 /** Returns the first layout that fits, dropping blank lines if necessary. Falls back to the last layout. */
@@ -43,7 +43,7 @@ export function firstThatFits(layouts: readonly (readonly string[])[], rows: num
 }
 
 export function shorten(text: string, columns: number): string {
-  const whole = visible(text);
+  const whole = escapeControlChars(text);
   if (widthOf(whole) <= columns) return whole;
   let start = '';
   for (const grapheme of splitGraphemes(whole)) {

@@ -1,8 +1,8 @@
 // Renders the learning path for `list`.
 
 import { toOneLine } from '../../../common/model/text.js';
-import { hanging, padEnd, paragraph, widthOf } from '../../../common/text/layout.js';
-import { paintFor } from '../../../common/text/paint.js';
+import { padEnd, widthOf, wrapHanging, wrapParagraph } from '../../../common/text/layout.js';
+import { createPalette } from '../../../common/text/paint.js';
 import { type CatalogEntry, type Course, courseLessons, type PathStop } from '../../../simulator/course/course.js';
 import { findPathPosition, totalMinutes } from '../../../simulator/course/path.js';
 import { courseWordings } from '../../wording/course-wordings.js';
@@ -15,25 +15,25 @@ const maxOverviewWidth = 100;
 /** Renders every lesson and challenge on the learning path, with its id. */
 export function renderPath(course: Course, options: ListOptions): string {
   const { language, columns, color, wins = [] } = options;
-  const [paint, texts] = [paintFor(color), pathWordings[language]];
+  const [paint, texts] = [createPalette(color), pathWordings[language]];
   const stops = (course.path ?? []).flatMap((stop) => [
     ...lessonLines(stop.lesson, options, ` · ${texts.minutes(stop.minutes)}`),
     ...stop.challenges.flatMap(({ id, title }) =>
-      hanging(`${wins.includes(id) ? '★' : '☆'} ${id} · ${toOneLine(title[language])}`, 5, columns),
+      wrapHanging(`${wins.includes(id) ? '★' : '☆'} ${id} · ${toOneLine(title[language])}`, 5, columns),
     ),
-    ...tasksAt(course, stop, options).flatMap((task) => hanging(task, 5, columns).map(paint.quiet)),
+    ...tasksAt(course, stop, options).flatMap((task) => wrapHanging(task, 5, columns).map(paint.quiet)),
   ]);
   return toText([
-    ...paragraph(formatHeading(course, options), 0, columns).map(paint.heading),
+    ...wrapParagraph(formatHeading(course, options), 0, columns).map(paint.heading),
     ...stops,
-    ...paragraph(texts.end, 0, columns).map(paint.good),
+    ...wrapParagraph(texts.end, 0, columns).map(paint.good),
   ]);
 }
 
 export function furtherReadingLines({ chapters }: Course, { language, columns, color }: ListOptions): string[] {
   const { deeper, deeperSize } = pathWordings[language];
   const text = `${deeper}: ${deeperSize(chapters.length, courseLessons({ chapters }).length)}`;
-  return paragraph(text, 0, columns).map(paintFor(color).heading);
+  return wrapParagraph(text, 0, columns).map(createPalette(color).heading);
 }
 
 /**
@@ -45,7 +45,7 @@ export function pathOverviews(course: Course, options: ListOptions): string[][] 
   const { next } = findPathPosition(path, { done: options.done, wins: options.wins ?? [] });
   if (!next && chapters.length > 0) return null;
   const { language, columns, color } = options;
-  const [paint, texts, { list }] = [paintFor(color), pathWordings[language], courseWordings[language]];
+  const [paint, texts, { list }] = [createPalette(color), pathWordings[language], courseWordings[language]];
   const hints: Hint[] = [
     ...(next ? [[list.next, `run ${next.id}`] as const] : []),
     ...(chapters.length > 0 ? [[`${texts.deeper}:`, 'list deeper'] as const] : []),
@@ -101,7 +101,7 @@ function stopLine(
 ): string {
   const { lesson, challenges } = stop;
   const { language, columns, color, done, wins = [] } = options;
-  const [paint, texts] = [paintFor(color), pathWordings[language]];
+  const [paint, texts] = [createPalette(color), pathWordings[language]];
   const sign = done.includes(lesson.id) ? '✓' : lesson === next ? '▶' : ' ';
   const stars = challenges.map((each) => (wins.includes(each.id) ? '★' : each === next ? '▶' : '☆')).join('');
   const goal = stars === '' ? '' : `${stars} ${/^★+$/.test(stars) ? texts.won : texts.challenge}`;

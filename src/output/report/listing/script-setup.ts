@@ -3,8 +3,8 @@ import { formatDuration } from '../../../common/base/time.js';
 import type { RoleBinding } from '../../../common/model/sql.js';
 import type { Language } from '../../../common/model/text.js';
 import { excerpt } from '../../../common/text/excerpt.js';
-import { paragraph, widthOf } from '../../../common/text/layout.js';
-import { visible } from '../../../common/text/visible.js';
+import { widthOf, wrapParagraph } from '../../../common/text/layout.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
 import { processVariant } from '../../../simulator/engine/participants/variant.js';
 import { resolveSchema } from '../../../simulator/engine/world/databases.js';
 import { formatOptionValue } from '../../../simulator/programs/option.js';
@@ -94,13 +94,13 @@ export function setupLines(scenario: Scenario, wording: Wording, language: Langu
 /** Wraps with a hanging indent, and keeps the author's indentation. */
 function wrapIndented(text: string, indent: number, columns: number): string[] {
   const leading = Math.min(text.length - text.trimStart().length, columns >> 2);
-  const [first = '', ...rest] = paragraph(text.trim(), indent + leading + 3, columns);
+  const [first = '', ...rest] = wrapParagraph(text.trim(), indent + leading + 3, columns);
   return [' '.repeat(indent + leading) + first.trimStart(), ...rest];
 }
 
 /** Formats one SQL line. Whitespace is preserved if the line fits, so that column definitions stay aligned. */
 function sqlLines(line: string, indent: number, columns: number): string[] {
-  const aligned = ' '.repeat(indent) + visible(line.trimEnd());
+  const aligned = ' '.repeat(indent) + escapeControlChars(line.trimEnd());
   return widthOf(aligned) <= columns && !line.includes('\t') ? [aligned] : wrapIndented(line, indent, columns);
 }
 

@@ -1,7 +1,7 @@
 import { limits } from '../../../common/base/limits.js';
 import type { Language } from '../../../common/model/text.js';
 import { excerpt } from '../../../common/text/excerpt.js';
-import { padEnd, paragraph } from '../../../common/text/layout.js';
+import { padEnd, wrapParagraph } from '../../../common/text/layout.js';
 import { formatOptionValue } from '../../../simulator/programs/option.js';
 import { programs } from '../../../simulator/programs/registry.js';
 import { expectedViolationsFor } from '../../../simulator/scenario/expectation.js';
@@ -22,8 +22,8 @@ export function renderScript(scenario: Scenario, language: Language, columns: nu
   );
   const variants = [...own, ...variantLines(scenario, language, columns), ...optionLines(scenario, language, columns)];
   const lines = [
-    ...paragraph(scenarioHeading(scenario, language), 0, columns),
-    ...(scenario.teaches ? paragraph(scenario.teaches[language], 0, columns) : []),
+    ...wrapParagraph(scenarioHeading(scenario, language), 0, columns),
+    ...(scenario.teaches ? wrapParagraph(scenario.teaches[language], 0, columns) : []),
     ...(variants.length > 0 ? ['', ...variants] : []),
   ];
   lines.push(...setupLines(scenario, wording, language, columns));
@@ -31,7 +31,7 @@ export function renderScript(scenario: Scenario, language: Language, columns: nu
     lines.push('');
     if (branch.name !== null) {
       const name = branch.title?.[language] ?? branch.name;
-      lines.push(...paragraph(wording.branch(name, index + 1, scenario.branches.length), 0, columns));
+      lines.push(...wrapParagraph(wording.branch(name, index + 1, scenario.branches.length), 0, columns));
     }
     lines.push(...branchLines(scenario, branch, language, columns));
   }
@@ -52,7 +52,7 @@ function variantLines({ processes }: Scenario, language: Language, columns: numb
   const active = new Set(processes.flatMap(({ variant }) => variant.split('+')));
   const used = programsWithChoices(processes);
   return used.flatMap(({ name: program, summary: description, variants }) => {
-    const heading = used.length > 1 ? paragraph(`${program}: ${description[language]}`, 0, columns) : [];
+    const heading = used.length > 1 ? wrapParagraph(`${program}: ${description[language]}`, 0, columns) : [];
     const lines = variants.flatMap(({ name, correct, summary }) => {
       const text = `${summary[language]}${correct ? '' : ` (${wording.wrongOnPurpose})`}`;
       return labeledLines(`${active.has(name) ? ' * ' : '   '}${name}`, text, columns);
@@ -70,7 +70,7 @@ function optionLines({ processes }: Scenario, language: Language, columns: numbe
       const heading = `${name} ${option.name}: ${summary[language]}${range.kind === 'words' || option.initial === null ? '' : ` (${formatOptionValue(option, option.initial)})`}`;
       const words = range.kind === 'words' ? Object.entries(range.words) : [];
       return [
-        ...paragraph(heading, 3, columns),
+        ...wrapParagraph(heading, 3, columns),
         ...words.flatMap(([word, meaning]) =>
           labeledLines(`${word === option.initial ? '     * ' : '       '}${word}`, meaning[language], columns),
         ),
@@ -83,7 +83,7 @@ function optionLines({ processes }: Scenario, language: Language, columns: numbe
 /** Renders a label and its text in two columns. A label that is too long goes on a separate line. */
 function labeledLines(label: string, text: string, columns: number): string[] {
   const indent = 27;
-  const [first = '', ...rest] = paragraph(text, indent, columns);
+  const [first = '', ...rest] = wrapParagraph(text, indent, columns);
   return label.length < indent ? [padEnd(label, indent) + first.trimStart(), ...rest] : [label, first, ...rest];
 }
 
@@ -96,7 +96,7 @@ function branchLines(scenario: Scenario, branch: BranchSpec, language: Language,
       .join(' ');
     const rest = offsets === '' ? '' : `, ${script.committed} ${offsets}`;
     const parksIn = deadLetter === undefined ? '' : `, dead-letter ${deadLetter}`;
-    return paragraph(`${name} <- ${topics.join(' + ')}, auto.offset.reset=${reset}${rest}${parksIn}`, 3, columns);
+    return wrapParagraph(`${name} <- ${topics.join(' + ')}, auto.offset.reset=${reset}${rest}${parksIn}`, 3, columns);
   });
   const lines = [...(groups.length > 0 ? [script.groups, ...groups, ''] : []), script.steps];
   for (const [index, step] of branch.steps.entries()) {
@@ -111,11 +111,11 @@ function branchLines(scenario: Scenario, branch: BranchSpec, language: Language,
   const invariants = names.map((name) => (expectedViolations.includes(name) ? `${name} (${script.violated})` : name));
   const end = stateTexts(branch.end, subjects);
   if (invariants.length + end.length > 0) lines.push('');
-  if (invariants.length > 0) lines.push(...paragraph(`${script.invariants}: ${invariants.join(', ')}`, 3, columns));
+  if (invariants.length > 0) lines.push(...wrapParagraph(`${script.invariants}: ${invariants.join(', ')}`, 3, columns));
   if (end.length > 0)
     lines.push(
       `   ${script.end}:`,
-      ...end.flatMap((text) => paragraph(excerpt(text, limits.report.passageChars, wording), 5, columns)),
+      ...end.flatMap((text) => wrapParagraph(excerpt(text, limits.report.passageChars, wording), 5, columns)),
     );
   return lines;
 }
@@ -125,12 +125,12 @@ function stepLines(step: Step, { events }: Scenario, language: Language, columns
   const wording = wordings[language];
   const { script, subjects, question } = wording;
   const truncate = (text: string) => excerpt(text, limits.report.passageChars, wording);
-  const questionLines = step.ask ? paragraph(question(step.ask[language]), 5, columns) : [];
-  const narration = step.say ? paragraph(step.say[language], 5, columns) : [];
+  const questionLines = step.ask ? wrapParagraph(question(step.ask[language]), 5, columns) : [];
+  const narration = step.say ? wrapParagraph(step.say[language], 5, columns) : [];
   const expected = [
     ...(step.action === 'check' ? stateTexts(step.state, subjects) : []),
     ...(step.expect ? expectationTexts(step.expect, subjects) : []),
-  ].flatMap((text) => paragraph(`${script.expect} ${truncate(text)}`, 7, columns));
+  ].flatMap((text) => wrapParagraph(`${script.expect} ${truncate(text)}`, 7, columns));
   if (step.action === 'say') return [...questionLines, ...narration, ...expected];
-  return [...questionLines, ...paragraph(truncate(stepText(step, events)), 5, columns), ...expected, ...narration];
+  return [...questionLines, ...wrapParagraph(truncate(stepText(step, events)), 5, columns), ...expected, ...narration];
 }

@@ -1,7 +1,7 @@
 import { faultText } from '../../../common/model/fault-text.js';
 import { templateText } from '../../../common/yaml/template.js';
 import { tokenize } from '../../../servers/postgres/sql/lexer.js';
-import type { Conclusion, ReadsItem, Step, WritesItem } from '../../../simulator/scenario/scenario.js';
+import type { DeclaredOutcome, ReadsItem, Step, WritesItem } from '../../../simulator/scenario/scenario.js';
 import type { EventSpec } from '../../../simulator/scenario/setup.js';
 import { stepType } from '../../../simulator/scenario/steps/registry.js';
 
@@ -39,7 +39,7 @@ function countExpressions(source: string): number {
   return tokenize(source).filter(({ kind }) => kind === 'expression').length;
 }
 
-function concludesText({ outcome, record }: Conclusion): string {
+function concludesText({ outcome, record }: DeclaredOutcome): string {
   return `concludes ${outcome}${record === null ? '' : ` of ${templateText(record)}`}`;
 }
 

@@ -91,13 +91,15 @@ const momentBuilders: { readonly [Event in OtherEvent as Event['kind']]: MomentB
   'log-compacted': compactionMoment,
   'replicas-changed': replicasMoment,
   'step-skipped': (event) =>
-    failure(event, isOptionalOperation(event) ? 'quiet' : 'bad', ({ wording: { step } }) => {
+    failureMoment(event, isOptionalOperation(event) ? 'quiet' : 'bad', ({ wording: { step } }) => {
       const text = step.skipped[event.why](event.subject, event.holds, event.occurrence);
       return [event.of ? step.ofStep(event.of.step, text) : text];
     }),
-  'run-stopped': (event) => failure(event, 'bad', ({ wording }) => [stopText(event, wording)]),
+  'run-stopped': (event) => failureMoment(event, 'bad', ({ wording }) => [stopText(event, wording)]),
   expectation: (event) =>
-    event.met ? null : failure(event, 'difference', ({ wording }) => differenceLines(event, wording, limits.report)),
+    event.met
+      ? null
+      : failureMoment(event, 'difference', ({ wording }) => differenceLines(event, wording, limits.report)),
   'world-began': null,
   'step-began': null,
   'step-ended': null,
@@ -142,7 +144,7 @@ export function rollbackMoment(event: TraceEvent, { database, session }: Transac
   );
 }
 
-function failure(event: TraceEvent, tone: Line['tone'], texts: LazyText<string[]>): Moment {
+function failureMoment(event: TraceEvent, tone: Line['tone'], texts: LazyText<string[]>): Moment {
   const moment = standaloneMoment(
     event,
     null,

@@ -1,22 +1,22 @@
 // Names records and partitions, with no more detail than the run needs.
 
 import { limits } from '../../../common/base/limits.js';
-import type { PartitionPlace, PlaceForm } from '../../../common/model/place-text.js';
+import type { PartitionRef, PhraseForm } from '../../../common/model/place-text.js';
 import type { PartitionOffset } from '../../../common/model/record.js';
 import type { WorldState } from '../../../simulator/trace/world-state.js';
 import type { Formatter } from '../formatter.js';
 
 /** Names a partition, or just the topic if it has only one partition. */
-export function logName(place: PartitionPlace, world: WorldState, format: Formatter, form: PlaceForm): string {
+export function logName(place: PartitionRef, world: WorldState, format: Formatter, form: PhraseForm): string {
   return isPartitioned(place, world) ? format.partition(place, form) : format.wording.kafka.topic(place.topic, form);
 }
 
-export function isPartitioned({ topic }: PartitionPlace, world: WorldState): boolean {
+export function isPartitioned({ topic }: PartitionRef, world: WorldState): boolean {
   return (world.partitions.get(topic)?.length ?? 0) > 1;
 }
 
 /** Returns the partition name with a leading space, or nothing if no other partition has records. */
-export function partitionNote(place: PartitionPlace, world: WorldState, format: Formatter): string {
+export function partitionNote(place: PartitionRef, world: WorldState, format: Formatter): string {
   const { words } = format;
   const { topic, partition } = place;
   const others = [...world.partitions.values()]

@@ -5,14 +5,14 @@ import { isAborted } from '../../../simulator/trace/partition-state.js';
 import type { WorldState } from '../../../simulator/trace/world-state.js';
 
 /** The skipped offset range [from, offset). */
-interface Jump extends PartitionOffset {
+interface SkippedRange extends PartitionOffset {
   readonly from: number;
 }
 
 /** Tracks each consumer's position to find the records that it skips. */
 export class ReadPositions {
   readonly #positions = new Map<string, number>();
-  readonly #jumps = new WeakMap<TraceEvent, Jump[]>();
+  readonly #jumps = new WeakMap<TraceEvent, SkippedRange[]>();
 
   add(event: TraceEvent): void {
     if (event.kind === 'position-moved') this.#move(event, event.process, event, 0, event.cause === 'skipped');

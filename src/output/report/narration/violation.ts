@@ -1,7 +1,7 @@
 // Decides which violations each step reports. They are known only from the verdicts at the end of the run.
 
 import { present } from '../../../common/base/assert.js';
-import { placeText } from '../../../common/model/place-text.js';
+import { formatLocation } from '../../../common/model/place-text.js';
 import type { Run } from '../../../simulator/engine/run.js';
 import { type LocatedViolation, locateViolations } from '../../../simulator/invariants/violations/locate-violations.js';
 import { eventsOf } from '../../../simulator/trace/steps.js';
@@ -99,7 +99,7 @@ export function describeViolation(
   const { code, args, shownArgs } = evidence;
   if (invariant === deferredInvariant && code !== 'lost-tombstone' && code !== 'lost-part') {
     const { event = '-', record = '' } = args;
-    return words.isLost(event === '-' ? placeText(record, language, 'inside') : event);
+    return words.isLost(event === '-' ? formatLocation(record, language, 'inside') : event);
   }
   if (code === 'rows-of-one-event') return wording.evidence[code]({ ...args, count: String(Math.max(2, rows.length)) });
   return wording.evidence[code](args, shownArgs);

@@ -1,5 +1,5 @@
 import { limits } from '../../../common/base/limits.js';
-import { shellWord } from '../../../common/text/visible.js';
+import { quoteForPosix } from '../../../common/text/visible.js';
 import { runsAsWritten } from '../../../simulator/engine/participants/running-variants.js';
 import type { CheckedInvariant, Run } from '../../../simulator/engine/run.js';
 import { listExternalHandlers } from '../../../simulator/scenario/external-handlers.js';
@@ -66,8 +66,8 @@ function buildSuggestions({ scenario, runs, options }: Report): PictureEnd['next
   // The trace must not depend on the platform, or on the folder that the file is in.
   const report = { scenario, runs, options: { ...options, target: options.target.replace(/^.*[\\/]/, '') } };
   const all = {
-    en: suggestionsFor(report, runs, formats.en, shellWord),
-    ru: suggestionsFor(report, runs, formats.ru, shellWord),
+    en: suggestionsFor(report, runs, formats.en, quoteForPosix),
+    ru: suggestionsFor(report, runs, formats.ru, quoteForPosix),
   };
   return all.en.map(({ command }, index) => {
     const lesson = /^run (\S+)$/.exec(command)?.[1];

@@ -3,7 +3,7 @@ import type { WorldState } from '../../../simulator/trace/world-state.js';
 import type { PictureChange } from '../../picture/picture.js';
 
 /** Tracks live consumers that were removed from their group although the application never asked to leave. */
-export class Evictions {
+export class EvictionTracker {
   readonly #evicted = new Set<string>();
   /** The consumers whose client sends LeaveGroup because they polled too late. */
   readonly #late = new Set<string>();

@@ -16,7 +16,7 @@ import { branchTitle } from '../run-report/branches.js';
 import { withAuthor } from './author.js';
 import { applyEvent } from './changes.js';
 import { buildPictureEnd } from './end.js';
-import { Evictions } from './evictions.js';
+import { EvictionTracker } from './evictions.js';
 import { localText, sentence, sentences } from './local-text.js';
 import { buildNodes } from './nodes.js';
 import { OpenTransactions } from './open-transactions.js';
@@ -25,7 +25,12 @@ import { collectTerms } from './terms.js';
 import { attachViolations } from './violations.js';
 
 export function buildPicture(report: Report, run: Run, sessions: SessionHistory): Picture {
-  const state = { world: new WorldState(), sessions, transactions: new OpenTransactions(), evictions: new Evictions() };
+  const state = {
+    world: new WorldState(),
+    sessions,
+    transactions: new OpenTransactions(),
+    evictions: new EvictionTracker(),
+  };
   const firstStep = run.trace.findIndex(({ kind }) => kind === 'step-began');
   const initial = (firstStep < 0 ? run.trace : run.trace.slice(0, firstStep)).flatMap((event) =>
     applyEvent(event, state.world),

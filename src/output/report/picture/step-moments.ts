@@ -11,7 +11,7 @@ import type { Moment, Request } from '../narration/moment.js';
 import type { NarratedStep } from '../narration/narrator.js';
 import { lagTexts } from '../run-report/stores.js';
 import { applyEvent, transactionChange } from './changes.js';
-import type { Evictions } from './evictions.js';
+import type { EvictionTracker } from './evictions.js';
 import { localText, sentences } from './local-text.js';
 import { buildMessage, returnedRows } from './message.js';
 import type { OpenTransactions } from './open-transactions.js';
@@ -21,7 +21,7 @@ export interface RunState {
   readonly world: WorldState;
   readonly sessions: SessionHistory;
   readonly transactions: OpenTransactions;
-  readonly evictions: Evictions;
+  readonly evictions: EvictionTracker;
 }
 
 interface Draft extends Pick<PictureMoment, 'actor' | 'label' | 'message' | 'outcome'> {

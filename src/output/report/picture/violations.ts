@@ -11,7 +11,7 @@ import { verdictText } from './verdict-text.js';
 const maxEvidenceItems = 2;
 
 /** Event kinds that precede the operation that causes them in the trace. */
-const early: readonly TraceEvent['kind'][] = [
+const earlyEventKinds: readonly TraceEvent['kind'][] = [
   'rows-committed',
   'record-appended',
   'marker-appended',
@@ -58,7 +58,7 @@ export function attachViolations(steps: readonly DrawnStep[], run: Run): Moment[
 
 /** Finds the index of a violation's moment within its step. `starts` holds each moment's position in the trace. */
 function findMomentIndex({ at }: LocatedViolation, starts: readonly number[], trace: readonly TraceEvent[]): number {
-  const next = early.some((kind) => kind === trace[at]?.kind) ? starts.findIndex((start) => start >= at) : -1;
+  const next = earlyEventKinds.some((kind) => kind === trace[at]?.kind) ? starts.findIndex((start) => start >= at) : -1;
   return Math.max(0, next >= 0 ? next : starts.findLastIndex((start) => start <= at));
 }
 

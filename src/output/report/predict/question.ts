@@ -1,6 +1,6 @@
 import { isLoss } from '../../../common/model/fault.js';
 import { OUTCOMES } from '../../../common/model/names.js';
-import type { PartitionPlace } from '../../../common/model/place-text.js';
+import type { PartitionRef } from '../../../common/model/place-text.js';
 import { parseRowCount } from '../../../common/model/sql.js';
 import type { Run } from '../../../simulator/engine/run.js';
 import { statementKindOf } from '../../../simulator/programs/operations.js';
@@ -22,7 +22,7 @@ export interface Question {
   /** An operation, a table, a topic or a group. Empty for a question about a record. */
   readonly subject: string;
   /** The record, or the group's partition. */
-  readonly place?: RecordRef | PartitionPlace;
+  readonly place?: RecordRef | PartitionRef;
   /** The possible answers, as message keys or numbers. */
   readonly options: readonly string[];
   readonly right: string;

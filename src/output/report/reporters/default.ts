@@ -1,7 +1,7 @@
 import { limits } from '../../../common/base/limits.js';
-import { differenceLine, hanging, paragraph } from '../../../common/text/layout.js';
-import { type Paint, paintFor } from '../../../common/text/paint.js';
-import { visible } from '../../../common/text/visible.js';
+import { wrapDiffLine, wrapHanging, wrapParagraph } from '../../../common/text/layout.js';
+import { createPalette, type Palette } from '../../../common/text/paint.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
 import type { CaseStatus } from '../../../simulator/suite/case-status.js';
 import type { Wording } from '../../wording/wordings.js';
 import type { DiagnosticLayout } from '../errors/diagnostics.js';
@@ -23,7 +23,7 @@ export function defaultReporter(
   wording: Wording,
   { columns: wanted, color, wraps }: Pick<TextOptions, 'columns' | 'color'> & Pick<DiagnosticLayout, 'wraps'>,
 ): SuiteReporter {
-  const paint = paintFor(color);
+  const paint = createPalette(color);
   const columns = Math.max(limits.minimumColumns, wanted);
   // A pipe has no width limit, and a diff is easier to read unwrapped.
   const layout: Layout = { wording, paint, columns, differenceColumns: wraps ? columns : Infinity };
@@ -34,19 +34,19 @@ export function defaultReporter(
   };
 }
 
-function caseLine({ name, status, snapshot }: CaseResult, { suite }: Wording, paint: Paint): string {
+function caseLine({ name, status, snapshot }: CaseResult, { suite }: Wording, paint: Palette): string {
   const done = snapshot === 'written' || snapshot === 'updated' ? suite[snapshot] : '';
   const word = status === 'passed' ? done : suite.status[status];
-  const line = `${signs[status]} ${visible(name)}`;
+  const line = `${signs[status]} ${escapeControlChars(name)}`;
   return statusColor(status, paint)(line) + (word === '' ? '' : paint.quiet(` · ${word}`));
 }
 
 /** Renders the notes of a passed case. For other cases, the notes are printed with the failure. */
 function noteLines({ status, findings }: CaseResult, { paint, columns }: Layout): string[] {
-  return status === 'passed' ? findings.flatMap(({ text }) => paragraph(text, 4, columns).map(paint.warning)) : [];
+  return status === 'passed' ? findings.flatMap(({ text }) => wrapParagraph(text, 4, columns).map(paint.warning)) : [];
 }
 
-export function statusColor(status: CaseStatus, paint: Paint): (text: string) => string {
+export function statusColor(status: CaseStatus, paint: Palette): (text: string) => string {
   return { passed: paint.good, inconclusive: paint.warning, failed: paint.bad, invalid: paint.bad, bug: paint.bad }[
     status
   ];
@@ -54,7 +54,7 @@ export function statusColor(status: CaseStatus, paint: Paint): (text: string) =>
 
 interface Layout {
   readonly wording: Wording;
-  readonly paint: Paint;
+  readonly paint: Palette;
   readonly columns: number;
   readonly differenceColumns: number;
 }
@@ -68,30 +68,30 @@ function endLines(summary: SuiteSummary, layout: Layout): string[] {
   const [written, updated] = (['written', 'updated'] as const).map(
     (kind) => results.filter(({ snapshot }) => snapshot === kind).length,
   ) as [number, number];
-  const names = obsolete.map((name) => `  ${visible(name)}`);
+  const names = obsolete.map((name) => `  ${escapeControlChars(name)}`);
   const color = statusColor(worstStatus(results), paint);
   return [
     ...(failures.length > 0 ? ['', paint.heading(suite.failures)] : []),
     ...failures.flatMap((result) => ['', ...failureLines(result, layout)]),
     ...(obsolete.length > 0
-      ? ['', ...paragraph((pruned ? suite.pruned : suite.obsolete)(obsolete.length), 0, columns), ...names]
+      ? ['', ...wrapParagraph((pruned ? suite.pruned : suite.obsolete)(obsolete.length), 0, columns), ...names]
       : []),
     ...(pruneCommand ? [paint.code(`$ ${pruneCommand}`)] : []),
     '',
-    ...paragraph(suite.totals(counts, notRun.length), 0, columns).map(color),
+    ...wrapParagraph(suite.totals(counts, notRun.length), 0, columns).map(color),
     ...(written + updated > 0 ? [suite.snapshots(written, updated)] : []),
-    ...(endedBy ? paragraph(suite.notRun[endedBy](notRun.length), 0, columns).map(paint.warning) : []),
+    ...(endedBy ? wrapParagraph(suite.notRun[endedBy](notRun.length), 0, columns).map(paint.warning) : []),
   ];
 }
 
 function failureLines(result: CaseResult, layout: Layout): string[] {
   const { wording, paint, columns } = layout;
   const { name, file, status, findings, hint } = result;
-  const heading = `${signs[status]} ${visible(name)} · ${wording.suite.status[status]}`;
+  const heading = `${signs[status]} ${escapeControlChars(name)} · ${wording.suite.status[status]}`;
   return [
-    ...paragraph(heading, 0, columns).map(statusColor(status, paint)),
+    ...wrapParagraph(heading, 0, columns).map(statusColor(status, paint)),
     ...groupByCause(findings).flatMap((cause) => causeLines(cause, file, layout)),
-    ...(hint ? paragraph(hint, 2, columns).map(paint.quiet) : []),
+    ...(hint ? wrapParagraph(hint, 2, columns).map(paint.quiet) : []),
   ];
 }
 
@@ -99,13 +99,13 @@ function failureLines(result: CaseResult, layout: Layout): string[] {
 function causeLines({ finding, consequences }: Cause<Finding>, file: string, layout: Layout): string[] {
   const { line, text, frame } = finding;
   const { wording, paint, columns } = layout;
-  const location = line === null ? visible(file) : `${visible(file)}:${line}`;
+  const location = line === null ? escapeControlChars(file) : `${escapeControlChars(file)}:${line}`;
   return [
     // Never wrap the location, so that it stays clickable in a terminal.
     `  ${location}`,
     ...frame.map((each) => paint.quiet(`  ${each}`.trimEnd())),
     ...messageLines(text, 4, layout),
-    ...(consequences.length > 0 ? paragraph(wording.suite.consequences, 4, columns).map(paint.quiet) : []),
+    ...(consequences.length > 0 ? wrapParagraph(wording.suite.consequences, 4, columns).map(paint.quiet) : []),
     ...consequences.flatMap((each) => messageLines(each, 6, layout)),
   ];
 }
@@ -114,14 +114,12 @@ function messageLines(text: string, indent: number, { paint, columns, difference
   const [first = '', ...rest] = text.split('\n');
   const paintBySign = { '-': paint.removed, '+': paint.added, ' ': paint.quiet };
   return [
-    ...hanging(first, indent, columns),
+    ...wrapHanging(first, indent, columns),
     ...rest.flatMap((each) => {
       // Never wrap a command, so that the user can copy it.
-      if (each.startsWith('$ ')) return [paint.code(' '.repeat(indent) + visible(each))];
+      if (each.startsWith('$ ')) return [paint.code(' '.repeat(indent) + escapeControlChars(each))];
       const [sign = ''] = /^[-+ ](?= )/.exec(each) ?? [];
-      const lines = differenceLine(each, indent, sign === '' ? columns : differenceColumns).map((part) =>
-        part.trimEnd(),
-      );
+      const lines = wrapDiffLine(each, indent, sign === '' ? columns : differenceColumns).map((part) => part.trimEnd());
       return sign === '' ? lines : lines.map(paintBySign[sign as keyof typeof paintBySign]);
     }),
   ];

@@ -1,4 +1,4 @@
-import { visibleLines } from '../../../common/text/visible.js';
+import { escapeMultiline } from '../../../common/text/visible.js';
 import type { Wording } from '../../wording/wordings.js';
 import { type Cause, causeText, groupByCause, postgresFirst } from '../findings/causes.js';
 import type { SuiteReporter } from './reporter.js';
@@ -78,5 +78,5 @@ function formatCommand(
 }
 
 function escapeData(text: string): string {
-  return visibleLines(text).replaceAll('%', '%25').replaceAll('\n', '%0A');
+  return escapeMultiline(text).replaceAll('%', '%25').replaceAll('\n', '%0A');
 }

@@ -1,4 +1,4 @@
-import { escapedJson } from '../../../common/text/escaped-json.js';
+import { toEscapedJson } from '../../../common/text/escaped-json.js';
 import { type SuiteReporter, type SuiteSummary, statusCounts, totalDurationMs } from './reporter.js';
 
 /** Prints one JSON object at the end. Increase `version` when an existing key changes or is removed. */
@@ -6,7 +6,7 @@ export function jsonReporter(): SuiteReporter {
   return {
     begin: () => '',
     caseEnded: () => '',
-    end: (summary) => `${escapedJson(suiteDocument(summary), 2)}\n`,
+    end: (summary) => `${toEscapedJson(suiteDocument(summary), 2)}\n`,
   };
 }
 

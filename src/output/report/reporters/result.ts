@@ -1,5 +1,5 @@
 import { limits } from '../../../common/base/limits.js';
-import { visible } from '../../../common/text/visible.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
 import { overallVerdict } from '../../../simulator/engine/run.js';
 import { listExternalHandlers } from '../../../simulator/scenario/external-handlers.js';
 import type { CaseStatus } from '../../../simulator/suite/case-status.js';
@@ -83,7 +83,7 @@ export function toCaseResult(source: CaseSource, executed: ExecutedCase, wording
   const snapshotProblem = snapshotFinding(source, executed, findings[0], wording);
   if (snapshotProblem) findings.push(snapshotProblem);
   const [note] = runs.flatMap(({ invariants }) => comparisonNotes(invariants, wording));
-  if (note) findings.push({ code: 'note', line: null, text: visible(note) });
+  if (note) findings.push({ code: 'note', line: null, text: escapeControlChars(note) });
   const hint = violatesHint(suiteCase, executed, wording);
   return {
     ...(hint && { hint }),
@@ -105,7 +105,7 @@ function violatesHint({ scenario, variant }: SuiteCase, { runs }: ExecutedCase, 
     .find((invariants) => invariants.some(({ announced }) => !announced));
   if (!violated || listExternalHandlers(scenario).size > 0) return null;
   const list = `[${violated.map(({ name }) => name).join(', ')}]`;
-  return visible(suite.violatesHint(`violates: ${variant === null ? list : `{${variant}: ${list}}`}`));
+  return escapeControlChars(suite.violatesHint(`violates: ${variant === null ? list : `{${variant}: ${list}}`}`));
 }
 
 function determineStatus({ runs, snapshot, mismatch }: ExecutedCase): CaseStatus {

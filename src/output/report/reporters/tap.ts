@@ -1,4 +1,4 @@
-import { escapedJson } from '../../../common/text/escaped-json.js';
+import { toEscapedJson } from '../../../common/text/escaped-json.js';
 import type { Wording } from '../../wording/wordings.js';
 import type { SuiteReporter } from './reporter.js';
 
@@ -15,10 +15,10 @@ export function tapReporter({ suite }: Wording): SuiteReporter {
       return [
         `not ok ${number} - ${escapeName(name)}`,
         '  ---',
-        `  message: ${escapedJson(suite.status[status])}`,
+        `  message: ${toEscapedJson(suite.status[status])}`,
         `  severity: ${status === 'inconclusive' ? 'todo' : 'fail'}`,
-        `  at: ${escapedJson({ file, line: findings[0]?.line ?? null })}`,
-        `  findings: ${escapedJson(details)}`,
+        `  at: ${toEscapedJson({ file, line: findings[0]?.line ?? null })}`,
+        `  findings: ${toEscapedJson(details)}`,
         '  ...',
         '',
       ].join('\n');
@@ -35,5 +35,5 @@ export function tapReporter({ suite }: Wording): SuiteReporter {
 
 /** Escapes a test name for TAP, where `#` starts a directive and a backslash starts an escape. */
 function escapeName(name: string): string {
-  return escapedJson(name).slice(1, -1).replaceAll('\\"', '"').replaceAll('#', '\\#');
+  return toEscapedJson(name).slice(1, -1).replaceAll('\\"', '"').replaceAll('#', '\\#');
 }

@@ -1,5 +1,5 @@
 import type { Language } from '../../../common/model/text.js';
-import { visible } from '../../../common/text/visible.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
 import type { StudentResult } from '../../../simulator/course/class-results.js';
 import { type Course, courseLessons } from '../../../simulator/course/course.js';
 import { courseWordings } from '../../wording/course-wordings.js';
@@ -71,6 +71,6 @@ const numberLike = /^(?![1-9]\d{0,10}$)\d[\d\s.,:/e%+-]*$/i;
 
 function cellText(cell: Cell): string {
   if (typeof cell !== 'string') return String(cell ?? '');
-  const text = visible(cell).replace(formulaStart, "$1'");
+  const text = escapeControlChars(cell).replace(formulaStart, "$1'");
   return `"${numberLike.test(text) ? "'" : ''}${text.replaceAll('"', '""')}"`;
 }

@@ -1,7 +1,7 @@
 import { type Language, toOneLine } from '../../../common/model/text.js';
-import { padEnd, paragraph, widthOf, wrap } from '../../../common/text/layout.js';
-import { type ColorLevel, paintFor } from '../../../common/text/paint.js';
-import { visible } from '../../../common/text/visible.js';
+import { padEnd, widthOf, wrap, wrapParagraph } from '../../../common/text/layout.js';
+import { type ColorLevel, createPalette } from '../../../common/text/paint.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
 import type { CourseResult, StudentResult } from '../../../simulator/course/class-results.js';
 import { type Course, courseLessons } from '../../../simulator/course/course.js';
 import type { CheckScore } from '../../../simulator/course/progress.js';
@@ -86,7 +86,7 @@ export function renderOwnResults(course: Course, own: CourseResult, language: La
       own.wins.map((id) => [id, '✓']),
       display,
     ),
-    (isEmpty(own) ? [texts.nothingYet] : totals).flatMap((line) => paragraph(line, 0, display.columns)),
+    (isEmpty(own) ? [texts.nothingYet] : totals).flatMap((line) => wrapParagraph(line, 0, display.columns)),
   ]);
 }
 
@@ -108,7 +108,7 @@ export function renderResultsJson(
 }
 
 function titleLines({ title }: Course, language: Language, { columns, color }: Display): string[] {
-  return paragraph(toOneLine(title[language]), 0, columns).map(paintFor(color).heading);
+  return wrapParagraph(toOneLine(title[language]), 0, columns).map(createPalette(color).heading);
 }
 
 /**
@@ -122,7 +122,7 @@ function table(
   notes: readonly (string | undefined)[] = [],
 ): string[] {
   if (rows.length === 0) return [];
-  const all = [heading, ...rows].map((row) => row.map((cell) => visible(String(cell ?? '-'))));
+  const all = [heading, ...rows].map((row) => row.map((cell) => escapeControlChars(String(cell ?? '-'))));
   const [natural = 0, ...widths] = heading.map((_, index) =>
     all.reduce((widest, row) => Math.max(widest, widthOf(row[index] ?? '')), 0),
   );
@@ -130,9 +130,13 @@ function table(
   return all.flatMap(([text = '', ...numbers], row) => {
     const [start = '', ...rest] = wrap(text, first);
     const line = [padEnd(start, first), ...numbers.map((cell, index) => cell.padStart(widths[index] ?? 0))].join('  ');
-    const { quiet } = paintFor(color);
+    const { quiet } = createPalette(color);
     const note = notes[row - 1];
-    return [row === 0 ? quiet(line) : line, ...rest, ...(note ? paragraph(visible(note), 2, columns).map(quiet) : [])];
+    return [
+      row === 0 ? quiet(line) : line,
+      ...rest,
+      ...(note ? wrapParagraph(escapeControlChars(note), 2, columns).map(quiet) : []),
+    ];
   });
 }
 

@@ -1,5 +1,5 @@
-import { grid } from '../../../common/text/table.js';
-import { visible } from '../../../common/text/visible.js';
+import { renderTextTable } from '../../../common/text/table.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
 import type { Run } from '../../../simulator/engine/run.js';
 import type { BranchSpec, Scenario } from '../../../simulator/scenario/scenario.js';
 import type { Formatter } from '../formatter.js';
@@ -34,23 +34,25 @@ export function branchTable(scenario: Scenario, runs: readonly Run[], format: Fo
   const { words, paint, columns } = format;
   const ends = finalStateDifferences(scenario, runs, format);
   const rows = scenario.branches.map((branch, index) => {
-    const named = [String(index + 1), visible(branchTitle(branch, format))];
+    const named = [String(index + 1), escapeControlChars(branchTitle(branch, format))];
     const at = runs.findIndex((each) => each.branch.name === branch.name);
     const run = runs[at];
     if (!run) return { cells: [...named, '', words.branchVerdict.refused], paint: paint.bad };
-    const facts = (ends[at] ?? []).map((fact) => visible(fact).replace(/ (?![=(])/g, noBreakSpace)).join('\n');
+    const facts = (ends[at] ?? [])
+      .map((fact) => escapeControlChars(fact).replace(/ (?![=(])/g, noBreakSpace))
+      .join('\n');
     const cells = [...named, facts, verdictCell(run, format)];
     return run.verdict === 'as-announced' ? { cells } : { cells, paint: paint.bad };
   });
   const all = [{ cells: ['', ...words.branchColumns], paint: paint.quiet }, ...rows];
   const shown = ends.flat().length > 0 ? all : all.map((row) => ({ ...row, cells: row.cells.toSpliced(2, 1) }));
-  return grid(shown, 1, columns).map((line) => line.replaceAll(noBreakSpace, ' '));
+  return renderTextTable(shown, 1, columns).map((line) => line.replaceAll(noBreakSpace, ' '));
 }
 
 function verdictCell({ invariants, verdict }: Run, { words }: Formatter): string {
   const violated = invariants
     .filter((invariant) => invariant.verdict === 'violated')
-    .map(({ name }) => `✗${noBreakSpace}${visible(name)}`);
+    .map(({ name }) => `✗${noBreakSpace}${escapeControlChars(name)}`);
   const holds = invariants.some((invariant) => invariant.verdict === 'holds') ? `✓${noBreakSpace}${words.hold}` : '';
   const lines = [violated.join('\n') || holds, verdict === 'as-announced' ? '' : words.branchVerdict[verdict]];
   return lines.filter(Boolean).join('\n') || '-';

@@ -1,4 +1,4 @@
-import { differenceLine } from '../../../common/text/layout.js';
+import { wrapDiffLine } from '../../../common/text/layout.js';
 import type { Run } from '../../../simulator/engine/run.js';
 import { listExternalHandlers } from '../../../simulator/scenario/external-handlers.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
@@ -42,7 +42,7 @@ export function diagnosisLines(runs: readonly Run[], format: Formatter): string[
     return describeHandlerBugs(run, wording).map((text) => (name === null ? text : wording.atEnd.inBranch(name, text)));
   });
   return [
-    ...(log.length > 0 ? ['', ...log.flatMap((line) => differenceLine(line, indent, columns))] : []),
+    ...(log.length > 0 ? ['', ...log.flatMap((line) => wrapDiffLine(line, indent, columns))] : []),
     ...mistakes.flatMap((text) => ['', ...format.prose(text).map(paint.warning)]),
   ];
 }

@@ -1,6 +1,6 @@
 import { limits } from '../../../common/base/limits.js';
-import { differenceLine, packItems, wrap } from '../../../common/text/layout.js';
-import { visible } from '../../../common/text/visible.js';
+import { packItems, wrap, wrapDiffLine } from '../../../common/text/layout.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
 import type { OperationDone, TraceEvent } from '../../../simulator/trace/event.js';
 import { runsExternalHandler } from '../../../simulator/trace/external-handler.js';
 import { countOutcomes, createUnitLookup, unitsToShow } from '../../../simulator/trace/step-facts.js';
@@ -122,9 +122,9 @@ function layOut({ text, tone, sign }: Line, prefix: string, format: Formatter): 
   const { paint, columns } = format;
   const margin = ' '.repeat(indent);
   if (tone === 'frame') return [`${margin}  ${paint.quiet(text)}`];
-  if (tone === 'difference') return differenceLine(format.truncate(text), indent, columns).map(paint.bad);
+  if (tone === 'difference') return wrapDiffLine(format.truncate(text), indent, columns).map(paint.bad);
   if (tone === 'alarm')
-    return wrap(visible(text), columns - indent - 2).map(
+    return wrap(escapeControlChars(text), columns - indent - 2).map(
       (line, at) => margin + paint.alarm(`${at === 0 ? '▶' : ' '} ${line}`),
     );
   const lines = format.item((sign ? `${sign} ` : '') + prefix + text);
@@ -149,7 +149,7 @@ function returnedRowLines({ result, subject, client }: OperationDone, format: Fo
     .map((row) => ({ cells: row.map((value) => format.value(value)) }));
   const omitted = result.rows.length - rows.length;
   return [
-    ...format.table([{ sign: '→', cells: result.columns.map(visible), paint: paint.quiet }, ...rows]),
+    ...format.table([{ sign: '→', cells: result.columns.map(escapeControlChars), paint: paint.quiet }, ...rows]),
     ...(omitted > 0 ? format.item(wording.furtherItems(omitted), indent + 2).map(paint.quiet) : []),
   ];
 }

@@ -1,6 +1,6 @@
 import { isApplied, isLocalCall } from '../../../common/model/names.js';
 import { widthOf } from '../../../common/text/layout.js';
-import { visible } from '../../../common/text/visible.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
 import { summarizeSql } from '../../../simulator/scenario/sql-summary.js';
 import { headingFetch } from '../../../simulator/scenario/steps/world/run.js';
 import type { TraceEvent } from '../../../simulator/trace/event.js';
@@ -32,10 +32,11 @@ export function stepLines(step: NarratedStep, world: WorldState, format: Formatt
   const result = buildHeadingResult(step, world, format);
   const narration = began.say && began.action !== 'say' ? format.prose(began.say[format.language]) : [];
   const lines = headingLines(step, format);
-  const gap = Math.min(format.columns, resultColumn) - widthOf(lines.at(-1) ?? '') - widthOf(visible(result.text));
+  const gap =
+    Math.min(format.columns, resultColumn) - widthOf(lines.at(-1) ?? '') - widthOf(escapeControlChars(result.text));
   const heading = began.action === 'say' ? lines : lines.map(format.paint.heading);
   if (result.text !== '' && gap >= 2)
-    heading.push(heading.pop() + ' '.repeat(gap) + result.paint(visible(result.text)));
+    heading.push(heading.pop() + ' '.repeat(gap) + result.paint(escapeControlChars(result.text)));
   else if (result.text !== '') heading.push(...format.item(`→ ${result.text}`).map(result.paint));
   return {
     heading: [...heading, ...narration],

@@ -1,5 +1,5 @@
 import type { GridRow } from '../../../common/text/table.js';
-import { visible } from '../../../common/text/visible.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
 import type { StoreRow } from '../../stored/state-rows.js';
 import { type Formatter, indent } from '../formatter.js';
 
@@ -25,5 +25,5 @@ export function gridRows(header: readonly string[], rows: readonly ShownRow[], f
     if (isCulprit) return { sign: '✗', cells, paint: bad };
     return sign === '' ? { cells } : { sign, cells, paint: paints[sign] };
   });
-  return [{ cells: header.map(visible), paint: quiet }, ...body];
+  return [{ cells: header.map(escapeControlChars), paint: quiet }, ...body];
 }

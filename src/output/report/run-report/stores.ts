@@ -2,7 +2,7 @@ import { limits } from '../../../common/base/limits.js';
 import { isoInstant } from '../../../common/base/time.js';
 import type { TableInfo } from '../../../common/model/sql.js';
 import { packItems } from '../../../common/text/layout.js';
-import { fits, grid } from '../../../common/text/table.js';
+import { renderTextTable, tableFits } from '../../../common/text/table.js';
 import type { StepEnded, TraceEvent } from '../../../simulator/trace/event.js';
 import { formerPartitionsOf, isRebalancing, memberPartitions } from '../../../simulator/trace/group-event.js';
 import { changedPartitions, changesTable, removedRows, unchangedGroups } from '../../../simulator/trace/step-facts.js';
@@ -223,7 +223,7 @@ function withFoldedPayloads(
 ): readonly ShownRow[] {
   const column = header.indexOf('payload');
   const { payloads, tables } = format.options;
-  if (column < 0 || payloads || tables === 'all' || fits(gridRows(header, rows, format), indent, format.columns))
+  if (column < 0 || payloads || tables === 'all' || tableFits(gridRows(header, rows, format), indent, format.columns))
     return rows;
   return rows.map(({ values, ...row }) => ({
     ...row,
@@ -271,7 +271,7 @@ function groupLines(events: readonly TraceEvent[], world: WorldState, format: Fo
   const withoutConsumer = rows.map((row) => ({ ...row, cells: row.cells.slice(0, -1) }));
   return [
     ...format.item(format.words.groups),
-    ...grid(fits(rows, indent, columns) ? rows : withoutConsumer, indent, columns),
+    ...renderTextTable(tableFits(rows, indent, columns) ? rows : withoutConsumer, indent, columns),
     ...omittedNote(all.length - (rows.length - 1), wording.furtherPartitions, format),
     ...unchangedGroups(world, events).flatMap((group) =>
       groupMoment(group)

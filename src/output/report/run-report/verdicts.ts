@@ -1,7 +1,7 @@
 import { limits } from '../../../common/base/limits.js';
 import { externalHandlerVariantName } from '../../../common/model/external-handler.js';
-import { differenceLine } from '../../../common/text/layout.js';
-import { visible } from '../../../common/text/visible.js';
+import { wrapDiffLine } from '../../../common/text/layout.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
 import type { CheckedInvariant, Run } from '../../../simulator/engine/run.js';
 import { matchesBuiltIn } from '../../../simulator/invariants/matches-built-in.js';
 import { locateViolations } from '../../../simulator/invariants/violations/locate-violations.js';
@@ -47,7 +47,7 @@ export function invariantLines(run: Run, format: Formatter): string[] {
     ...(holding.length > 0 ? format.item(`✓ ${holds}`).map(paint.good) : []),
     ...holding.flatMap((invariant) => columnLines(invariant, format)),
     ...[...missingIdTexts(run, format), ...deadLetterAdvice(run, format)].flatMap((text) =>
-      format.item(visible(text)).map(paint.warning),
+      format.item(escapeControlChars(text)).map(paint.warning),
     ),
     ...deadLetterTexts(run.world, format).flatMap((text) => format.item(text).map(paint.warning)),
     ...(unexercised.length > 0 ? format.item(`○ ${words.notExercised(names(unexercised))}`).map(paint.quiet) : []),
@@ -66,7 +66,10 @@ export function violationLines(violations: readonly Violation[], format: Formatt
 function columnLines({ name, columns }: CheckedInvariant, format: Formatter): string[] {
   if (!columns) return [];
   const { words, paint } = format;
-  const [compared, skipped] = [visible(columns.compared.join(', ')), visible(columns.skipped.join(', '))];
+  const [compared, skipped] = [
+    escapeControlChars(columns.compared.join(', ')),
+    escapeControlChars(columns.skipped.join(', ')),
+  ];
   return [
     ...format.prose(words.comparedColumns(name, compared), indent + 2).map(paint.quiet),
     ...(skipped ? format.prose(words.skippedColumns(skipped), indent + 2).map(paint.warning) : []),
@@ -115,7 +118,7 @@ export function reasonLines(run: Run, format: Formatter): string[] {
     ),
     ...others.flatMap(([first = '', ...rows]) => [
       ...format.item(first),
-      ...rows.flatMap((row) => differenceLine(format.truncate(row), indent, columns)),
+      ...rows.flatMap((row) => wrapDiffLine(format.truncate(row), indent, columns)),
     ]),
     ...eventsOf(run.trace, 'step-skipped')
       .filter((event) => !isOptionalOperation(event))

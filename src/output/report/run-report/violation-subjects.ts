@@ -1,4 +1,4 @@
-import type { PartitionPlace } from '../../../common/model/place-text.js';
+import type { PartitionRef } from '../../../common/model/place-text.js';
 import type { Row } from '../../../common/model/sql.js';
 import type { Violation } from '../narration/violation.js';
 
@@ -21,7 +21,7 @@ export class ViolationSubjects {
     return this.#has([database, table, values]);
   }
 
-  hasRecord({ topic, partition }: PartitionPlace, offset: number): boolean {
+  hasRecord({ topic, partition }: PartitionRef, offset: number): boolean {
     return this.#has([topic, partition, offset]);
   }
 

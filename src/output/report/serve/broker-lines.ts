@@ -1,4 +1,4 @@
-import type { PartitionPlace, PlaceForm } from '../../../common/model/place-text.js';
+import type { PartitionRef, PhraseForm } from '../../../common/model/place-text.js';
 import type { BrokerEvent, CompactionCause, GroupView } from '../../../servers/kafka/broker/broker-event.js';
 import {
   type Assignment,
@@ -30,7 +30,7 @@ export function describeBrokerEvent(
   words: ServeWording,
 ): (() => LogEntry[]) | null {
   const { facts, places } = words;
-  const formatPartition = (place: PartitionPlace, form: PlaceForm = 'alone') =>
+  const formatPartition = (place: PartitionRef, form: PhraseForm = 'alone') =>
     places.partition(truncateTopicName(place), form);
   const one = (sign: string, tone: Tone, text: () => string) => (): LogEntry[] => [[sign, text(), tone]];
   switch (event.kind) {

@@ -9,7 +9,7 @@ export type ServeRule = FaultRule | CommitRule;
 export function ruleText(rule: ServeRule): string {
   const { operation, fault, times = 1 } = rule;
   const conditions = listConditions(rule).flatMap(([word, value]) =>
-    value === undefined ? [] : ` ${word} ${quoted(String(value))}`,
+    value === undefined ? [] : ` ${word} ${quoteName(String(value))}`,
   );
   return `${operation}${conditions.join('')}: ${faultText(fault)}${times > 1 ? ` ${times} times` : ''}`;
 }
@@ -37,6 +37,6 @@ function faultText(fault: WireFault<string>): string {
   return milliseconds === null ? fault.kind : `${fault.kind} ${formatDuration(milliseconds)}`;
 }
 
-function quoted(name: string): string {
+function quoteName(name: string): string {
   return /^[^\s:"]+$/.test(name) ? name : `"${name.replace(/["\\]/g, '\\$&')}"`;
 }

@@ -1,7 +1,7 @@
-import type { Paint } from '../../../common/text/paint.js';
-import { visible } from '../../../common/text/visible.js';
+import type { Palette } from '../../../common/text/paint.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
 
-export type Tone = 'plain' | keyof Paint;
+export type Tone = 'plain' | keyof Palette;
 
 /** One line of `serve` output. */
 export interface ServeLine {
@@ -17,11 +17,11 @@ const maxLineLength = 2000;
 /** Escapes and colors a line. `wrap` splits it into rows that start after `indent` columns. */
 export function renderServeLine(
   { stamp, text, tone }: ServeLine,
-  paint: Paint,
+  paint: Palette,
   wrap: (text: string, indent: number) => string[],
 ): string[] {
   const color = tone === 'plain' ? (row: string) => row : paint[tone];
-  const shown = visible(text.length > maxLineLength ? `${text.slice(0, maxLineLength)}…` : text);
+  const shown = escapeControlChars(text.length > maxLineLength ? `${text.slice(0, maxLineLength)}…` : text);
   if (!stamp) return wrap(shown, 0).map(color);
   const { time, sign } = stamp;
   return wrap(shown, time.length + 3).map((row, index) =>

@@ -1,6 +1,6 @@
 // Truncates client input for display. Each function takes constant time regardless of input length.
 
-import type { PartitionPlace } from '../../../common/model/place-text.js';
+import type { PartitionRef } from '../../../common/model/place-text.js';
 import { bytesToHex } from '../../../servers/kafka/protocol/record-text.js';
 
 /** Kafka's maximum topic name length. Client and group ids may be much longer. */
@@ -17,7 +17,7 @@ export function nameText(name: string): string {
  */
 export function bytesText(bytes: Uint8Array, limit: number, size: (bytes: number) => string): string {
   if (bytes.length === 0) return '""';
-  const text = textAtStart(bytes, limit);
+  const text = decodePrefix(bytes, limit);
   const shownBytes = text === null ? Math.floor(limit / 4) : limit;
   const shown = text ?? `\\x${bytesToHex(bytes.subarray(0, shownBytes))}`;
   return bytes.length > shownBytes ? `${shown}… (${size(bytes.length)})` : shown;
@@ -27,7 +27,7 @@ export function bytesText(bytes: Uint8Array, limit: number, size: (bytes: number
  * Decodes the first `limit` bytes as UTF-8. Returns null if they are invalid or look binary; binary numbers and Avro
  * are often valid UTF-8.
  */
-function textAtStart(bytes: Uint8Array, limit: number): string | null {
+function decodePrefix(bytes: Uint8Array, limit: number): string | null {
   const start = bytes.subarray(0, limit);
   if (start.some((byte) => byte < 9)) return null;
   try {
@@ -38,6 +38,6 @@ function textAtStart(bytes: Uint8Array, limit: number): string | null {
   }
 }
 
-export function truncateTopicName({ topic, partition }: PartitionPlace): PartitionPlace {
+export function truncateTopicName({ topic, partition }: PartitionRef): PartitionRef {
   return { topic: nameText(topic), partition };
 }

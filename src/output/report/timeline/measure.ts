@@ -1,5 +1,5 @@
 import { toOneLine } from '../../../common/model/text.js';
-import { visible } from '../../../common/text/visible.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
 
 /**
  * Estimates the text width in pixels at font size 12, erring on the wide side. Real font metrics differ between
@@ -20,7 +20,7 @@ function characterWidth(character: string): number {
 
 /** The text on one line, cut with an ellipsis if it is wider than `width`. */
 export function fitText(text: string, width: number): string {
-  const line = visible(toOneLine(text));
+  const line = escapeControlChars(toOneLine(text));
   if (textWidth(line) <= width) return line;
   let kept = '';
   let room = width - characterWidth('…');
@@ -36,7 +36,7 @@ export function fitText(text: string, width: number): string {
 export function wrapText(text: string, width: number): string[] {
   const lines: string[] = [];
   for (const word of text.trim().split(/\s+/)) {
-    const joined = `${lines.at(-1)} ${visible(word)}`;
+    const joined = `${lines.at(-1)} ${escapeControlChars(word)}`;
     if (lines.length > 0 && textWidth(joined) <= width) lines[lines.length - 1] = joined;
     else lines.push(fitText(word, width));
   }

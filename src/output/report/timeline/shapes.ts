@@ -37,12 +37,12 @@ const strokes = {
 type StrokeStyle = readonly [tone: Tone, width: number, dashes?: string];
 export type Stroke = keyof typeof strokes;
 
-function stroked(d: string, [tone, width, dashes]: StrokeStyle): Shape {
+function strokePath(d: string, [tone, width, dashes]: StrokeStyle): Shape {
   const pen = { stroke: 'currentColor', 'stroke-width': width, ...(dashes && { 'stroke-dasharray': dashes }) };
   return { tag: 'path', tone, attributes: { d, fill: 'none', ...pen } };
 }
 
-function filled(d: string, tone: Tone): Shape {
+function fillPath(d: string, tone: Tone): Shape {
   return { tag: 'path', tone, attributes: { d, fill: 'currentColor' } };
 }
 
@@ -51,7 +51,7 @@ function pathThrough(points: readonly Point[]): string {
 }
 
 export function line(stroke: Stroke, ...points: Point[]): Shape {
-  return stroked(pathThrough(points), strokes[stroke]);
+  return strokePath(pathThrough(points), strokes[stroke]);
 }
 
 /** Draws an arrow. Its tip stops short of `to`, to leave room for a mark there. */
@@ -63,7 +63,7 @@ export function arrow(stroke: Stroke, from: Point, to: Point): Shape[] {
     to[1] - (dy * back - dx * aside) / length,
   ];
   const head = `${pathThrough([near(3, 0), near(11, 3.5), near(11, -3.5)])}z`;
-  return [line(stroke, from, near(10, 0)), filled(head, strokes[stroke][0])];
+  return [line(stroke, from, near(10, 0)), fillPath(head, strokes[stroke][0])];
 }
 
 export function label(text: string, [x, y]: Point, tone: Tone, style: Shape['attributes'] = {}): Shape {
@@ -74,21 +74,21 @@ const circle = (r: number) => `m${-r} 0a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1
 
 /** Mark renderers. Each takes an SVG path that moves to the mark's center. */
 const marks = {
-  done: (at) => [filled(at + circle(4), 'done')],
-  error: (at) => [filled(`${at}m-4-4h8v8h-8z`, 'lost')],
-  lost: (at) => [stroked(`${at}m-5-5l10 10m0-10l-10 10`, ['lost', 2.5])],
-  unsent: (at) => [stroked(`${at}${circle(5)}m1.5 3.5l7-7`, ['lost', 1.5])],
+  done: (at) => [fillPath(at + circle(4), 'done')],
+  error: (at) => [fillPath(`${at}m-4-4h8v8h-8z`, 'lost')],
+  lost: (at) => [strokePath(`${at}m-5-5l10 10m0-10l-10 10`, ['lost', 2.5])],
+  unsent: (at) => [strokePath(`${at}${circle(5)}m1.5 3.5l7-7`, ['lost', 1.5])],
   unknown: (at) => [
-    filled(at + circle(7.5), 'unknown'),
-    stroked(`${at}m-2.5-2a2.5 2.3 0 1 1 3.5 2q-1 .5-1 2m0 1.2v1.8`, ['card', 1.6]),
+    fillPath(at + circle(7.5), 'unknown'),
+    strokePath(`${at}m-2.5-2a2.5 2.3 0 1 1 3.5 2q-1 .5-1 2m0 1.2v1.8`, ['card', 1.6]),
   ],
-  handled: (at) => [filled(at + circle(7.5), 'done'), stroked(`${at}m-4 0l3 3l5-6`, ['card', 1.8])],
-  breach: (at) => [filled(at + circle(8), 'lost'), stroked(`${at}m0-5v6m0 1.8v2.2`, ['card', 2.2])],
-  crashed: (at) => [filled(`${at}m4-11l-10 13h5l-3 9l10-13h-5z`, 'lost')],
-  stopped: (at) => [stroked(`${at}m0-7v14`, ['ink', 3])],
-  restart: (at) => [filled(at + circle(5), 'card'), stroked(at + circle(5), ['ink', 2])],
-  clock: (at) => [filled(at + circle(7), 'card'), stroked(`${at}${circle(7)}m7-4v4h3.5`, ['soft', 1.5])],
-  event: (at) => [filled(`${at}m0-4l4 4l-4 4l-4-4z`, 'soft')],
+  handled: (at) => [fillPath(at + circle(7.5), 'done'), strokePath(`${at}m-4 0l3 3l5-6`, ['card', 1.8])],
+  breach: (at) => [fillPath(at + circle(8), 'lost'), strokePath(`${at}m0-5v6m0 1.8v2.2`, ['card', 2.2])],
+  crashed: (at) => [fillPath(`${at}m4-11l-10 13h5l-3 9l10-13h-5z`, 'lost')],
+  stopped: (at) => [strokePath(`${at}m0-7v14`, ['ink', 3])],
+  restart: (at) => [fillPath(at + circle(5), 'card'), strokePath(at + circle(5), ['ink', 2])],
+  clock: (at) => [fillPath(at + circle(7), 'card'), strokePath(`${at}${circle(7)}m7-4v4h3.5`, ['soft', 1.5])],
+  event: (at) => [fillPath(`${at}m0-4l4 4l-4 4l-4-4z`, 'soft')],
 } satisfies Record<string, (at: string) => Shape[]>;
 
 export type Mark = keyof typeof marks;

@@ -2,7 +2,7 @@
 
 import type { Difference, Item } from '../../../verify/compare/difference.js';
 import type { BaselineSummary, Finding, ScheduleResult } from '../../../verify/model/result.js';
-import { faultedInput, overlaps } from '../../../verify/model/schedule.js';
+import { faultedInput, isOverlapFeed } from '../../../verify/model/schedule.js';
 import { referencedTables } from '../../../verify/model/statement.js';
 import type { FoundBug } from './bugs.js';
 import { listLine } from './config-suggestion.js';
@@ -14,7 +14,7 @@ import { explainDiagnosis } from './outcome.js';
 import { scheduleText, splitAtFault } from './phrases.js';
 import { findingIn, impactName } from './symptoms.js';
 import { briefTimeline } from './timeline-summary.js';
-import { cut, type ReportView } from './view.js';
+import { ellipsize, type ReportView } from './view.js';
 
 export interface BugEntry {
   /** The bug's title, such as "Duplicated in accounts". */
@@ -59,7 +59,7 @@ export function buildBugEntry(bug: FoundBug, baselineSummary: BaselineSummary, v
         ? words.names[impact]
         : words.bug.name(words.names[impact], place),
     sentence: [
-      words.bug.sentence(words.bug.harms[impact], when, overlaps(schedule.feed)),
+      words.bug.sentence(words.bug.harms[impact], when, isOverlapFeed(schedule.feed)),
       outcomeRemark(representative, view),
     ]
       .filter(Boolean)
@@ -88,9 +88,9 @@ export function collectEvidence(result: ScheduleResult, baselineSummary: Baselin
   const isStuck = finding.diagnosis.name === 'stuck' && finding.news.length === 0;
   const log = isStuck ? finding.log.slice(-displayLimits.lastLines) : finding.news;
   const facts: BugFact[] = [
-    { key: 'sql', form: 'data', lines: statement === undefined ? [] : [cut(statement, displayLimits.statement)] },
+    { key: 'sql', form: 'data', lines: statement === undefined ? [] : [ellipsize(statement, displayLimits.statement)] },
     { key: 'request', form: 'data', lines: requestTexts(result, finding, baselineSummary, view) },
-    { key: 'log', form: 'data', lines: log.map((line) => cut(line.replaceAll('\t', ' '), displayLimits.log)) },
+    { key: 'log', form: 'data', lines: log.map((line) => ellipsize(line.replaceAll('\t', ' '), displayLimits.log)) },
   ];
   return facts.filter(({ lines }) => lines.length > 0);
 }
@@ -182,12 +182,12 @@ function requestTexts(
   const response = responsesIn(after)[0] ?? responsesIn(before).at(-1);
   const parts = input.kind === 'run' ? [input.run.replace(/\s+/g, ' ')] : [input.method, input.path, input.body ?? ''];
   const request = parts
-    .map((part) => cut(part, displayLimits.body))
+    .map((part) => ellipsize(part, displayLimits.body))
     .join(' ')
     .trim();
   if (!response) return [request];
   const baselineStatus = baselineSummary.inputs[index]?.status ?? null;
-  const body = cut(response.body.replace(/\s+/g, ' ').trim(), displayLimits.body);
+  const body = ellipsize(response.body.replace(/\s+/g, ' ').trim(), displayLimits.body);
   if (response.isCommand) return [request, view.words.bug.exit(response.status, body)];
   return [
     request,

@@ -1,7 +1,7 @@
 // Formats bugs for the terminal.
 
 import { padEnd, widthOf, wrap, wrapValue } from '../../../common/text/layout.js';
-import { visible } from '../../../common/text/visible.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
 import type { BaselineSummary } from '../../../verify/model/result.js';
 import { type BugFact, buildBugEntry } from './bug-entry.js';
 import type { FoundBug } from './bugs.js';
@@ -45,7 +45,7 @@ export function factLines(facts: readonly BugFact[], { words, paint, columns }: 
   const width = Math.max(0, ...facts.map(({ key }) => widthOf(labels[key])), widthOf(labels.difference));
   const room = columns - width - 4;
   return facts.flatMap(({ key, form, lines }) => {
-    const rows = lines.map(visible).flatMap((line) => {
+    const rows = lines.map(escapeControlChars).flatMap((line) => {
       if (form === 'code') return paint.code(line);
       return form === 'prose' ? wrap(line, room) : wrapValue(line, room);
     });

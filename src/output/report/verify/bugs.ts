@@ -3,7 +3,7 @@
 import { present } from '../../../common/base/assert.js';
 import { groupBy } from '../../../verify/compare/groups.js';
 import type { BaselineSummary, ScheduleResult } from '../../../verify/model/result.js';
-import { overlaps, type Schedule, scheduleTrigger } from '../../../verify/model/schedule.js';
+import { isOverlapFeed, type Schedule, scheduleTrigger } from '../../../verify/model/schedule.js';
 import { referencedTables } from '../../../verify/model/statement.js';
 import type { KnownBug } from '../../../verify/service-file/service.js';
 import { type Severity, scheduleSeverity } from '../../../verify/verdict/severity.js';
@@ -35,7 +35,7 @@ interface Symptom {
   readonly faultedPlaces: readonly string[];
 }
 
-const order: readonly FoundBug['severity'][] = ['failed', 'inconclusive', 'warning', 'known'];
+const severityOrder: readonly FoundBug['severity'][] = ['failed', 'inconclusive', 'warning', 'known'];
 
 /** Groups schedule results into bugs, failures first. */
 export function groupIntoBugs(
@@ -56,7 +56,7 @@ export function groupIntoBugs(
     const { result: representative, fix } = pickRepresentative(group);
     return { shown: own, representative, fix, severity: known ? 'known' : worstSeverity(own), known };
   });
-  return order.flatMap((severity) => bugs.filter((bug) => bug.severity === severity));
+  return severityOrder.flatMap((severity) => bugs.filter((bug) => bug.severity === severity));
 }
 
 /** Returns the schedule's severity, or `known` if the service file accepts its bug. */
@@ -164,7 +164,7 @@ function pickRepresentative(group: readonly Symptom[]): Symptom {
     Number(result.outcome.kind === 'out-of-time'),
     Number(trigger === 'overlap'),
     fix === null ? 0 : -group.filter((other) => other.fix === fix).length,
-    Number(overlaps(result.schedule.feed)) + Math.max(1, result.schedule.faults.length),
+    Number(isOverlapFeed(result.schedule.feed)) + Math.max(1, result.schedule.faults.length),
     result.timeline.filter(({ kind }) => kind !== 'broker' && kind !== 'service').length,
   ];
   const compare = (one: Symptom, other: Symptom) =>

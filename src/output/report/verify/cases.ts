@@ -1,6 +1,6 @@
 // Converts a verification to test cases for the reporters of the `test` command.
 
-import { visible } from '../../../common/text/visible.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
 import type { Schedule } from '../../../verify/model/schedule.js';
 import { outcomeName } from '../../../verify/verdict/severity.js';
 import type { SkippedCase, SuiteSummary } from '../reporters/reporter.js';
@@ -22,7 +22,8 @@ export function toSuiteSummary(ending: VerificationResult, view: ReportView): Su
   const { baselineSummary, schedules, results: played, stoppedBy } = ending;
   const file = view.subject.invocation.target;
   const toCase = (schedule: Schedule) => ({ name: `${schedule.id}: ${scheduleText(schedule, view)}`, file });
-  const joinText = (sentence: string, details: readonly string[] = []) => [visible(sentence), ...details].join('\n');
+  const joinText = (sentence: string, details: readonly string[] = []) =>
+    [escapeControlChars(sentence), ...details].join('\n');
   const toFinding = (code: FindingCode, text: string, causeKey: string) => ({
     code,
     line: null,
@@ -61,7 +62,7 @@ export function toSuiteSummary(ending: VerificationResult, view: ReportView): Su
     ...(baselineSummary?.warnings.map((each) => formatBaselineWarning(each, view)) ?? []),
     ...lateWarnings(ending, view),
   ]) {
-    const [name, text] = [visible(sentence), joinText(sentence, details)];
+    const [name, text] = [escapeControlChars(sentence), joinText(sentence, details)];
     if (isStrict)
       results.push({ name, file, status: 'failed', snapshot: null, findings: [toFinding(code, text, name)] });
     else skipped.push({ name, file, code, text });

@@ -3,7 +3,7 @@
 
 import type { SetupError } from '../../../verify/model/result.js';
 import { inputText } from './phrases.js';
-import { cut, type ReportView } from './view.js';
+import { ellipsize, type ReportView } from './view.js';
 
 export type ClientSetupError = Extract<SetupError, { kind: 'helper-failed' | 'command-failed' | 'not-saved' }>;
 
@@ -17,7 +17,9 @@ export function explainClientError(setupError: ClientSetupError, view: ReportVie
   const words = view.words.advice;
   const explanation = (what: string, advice: string, output = '') => {
     const lines = output.split('\n').filter((line) => line.trim() !== '');
-    const evidence = lines.slice(-displayLimits.lines).flatMap((line) => view.data(cut(line, displayLimits.text), 4));
+    const evidence = lines
+      .slice(-displayLimits.lines)
+      .flatMap((line) => view.data(ellipsize(line, displayLimits.text), 4));
     return {
       what,
       evidence: lines.length > 0 ? [...view.prose(words.reply), ...evidence] : [],

@@ -1,7 +1,7 @@
 import type { Difference, Item } from '../../../verify/compare/difference.js';
 import { flattenValue } from '../../../verify/compare/entries.js';
 import { groupBy } from '../../../verify/compare/groups.js';
-import { cut, type ReportView } from './view.js';
+import { ellipsize, type ReportView } from './view.js';
 
 const displayLimits = { places: 5, items: 3, fields: 3, value: 60, item: 130 };
 
@@ -60,7 +60,7 @@ function formatDifference(difference: Difference, view: ReportView): PlaceDiffer
   if (difference.kind === 'early') return { sign: '~', text: words.early(item, itemText(difference.before)) };
   const changes = difference.fields.map(({ field, found, expected }) => {
     const from = excerptStart(found ?? '', expected ?? '');
-    return words.changed(cut(field, displayLimits.value), valueText(found, from), valueText(expected, from));
+    return words.changed(ellipsize(field, displayLimits.value), valueText(found, from), valueText(expected, from));
   });
   return {
     sign: '~',
@@ -70,7 +70,7 @@ function formatDifference(difference: Difference, view: ReportView): PlaceDiffer
 
 export function itemText(item: Item): string {
   const fields = item.filter(([, value]) => value !== null).slice(0, displayLimits.item);
-  return cut(
+  return ellipsize(
     fields.map(([field, value]) => `${field}=${valueText(value && formatProtobuf(value))}`).join(', '),
     displayLimits.item,
   );
@@ -96,6 +96,9 @@ function excerptStart(one: string, other: string): number {
 
 function valueText(value: string | null, from = 0): string {
   if (value === null) return 'NULL';
-  const text = cut(from > 0 ? `…${value.slice(from).replace(/^\p{Surrogate}/u, '')}` : value, displayLimits.value);
+  const text = ellipsize(
+    from > 0 ? `…${value.slice(from).replace(/^\p{Surrogate}/u, '')}` : value,
+    displayLimits.value,
+  );
   return /^$|^NULL$|^\s|\s$/.test(text) ? `"${text}"` : text;
 }

@@ -4,7 +4,7 @@ import type { BaselineSummary, Finding, ScheduleResult, TimelineEvent } from '..
 import {
   type Fault,
   firstFaultPoint,
-  overlaps,
+  isOverlapFeed,
   type Schedule,
   type SideEffect,
 } from '../../../verify/model/schedule.js';
@@ -54,7 +54,7 @@ export function createFixContext(
   const first = schedule.faults[0]?.kind ?? schedule.feed.way;
   const faultKind =
     first === 'statement' || first === 'server-restart' ? 'error' : first === 'kill-process' ? 'kill' : first;
-  const appliedEffects = overlaps(schedule.feed)
+  const appliedEffects = isOverlapFeed(schedule.feed)
     ? appliedEffectsInBacklog(schedule, baselineEffects, before)
     : sideEffectsIn(before);
   return {

@@ -12,7 +12,7 @@ import { isSameSideEffect, sideEffectText, statementText } from './phrases.js';
 import { databaseOfStatement } from './pictured-databases.js';
 import { pictureLimits, type SideEffectEvent, sceneChanges, targetServerId } from './scene-changes.js';
 import { TimelineNarrator } from './timeline.js';
-import { cut, type ReportView } from './view.js';
+import { ellipsize, type ReportView } from './view.js';
 
 export type Localize = <Text>(write: (view: ReportView) => Text) => Record<Language, Text>;
 
@@ -119,7 +119,7 @@ class MomentBuilder {
         const { en: input } = this.local((view) => view.service.input[timelineEvent.index]);
         if (!input || input.kind === 'send') return null;
         const [label, text] = input.kind === 'run' ? ['run', input.run] : [input.method, input.body];
-        const notes = text ? [untranslated(cut(text, pictureLimits.value))] : [];
+        const notes = text ? [untranslated(ellipsize(text, pictureLimits.value))] : [];
         this.#service = timelineEvent.toSecond ? actors.second : actors.first;
         this.#instanceByRequest.set(timelineEvent.index, this.#service);
         return { actor: this.#service, label: untranslated(label), notes };

@@ -1,5 +1,5 @@
 import type { BaselineSummary, ScheduleResult } from '../../../verify/model/result.js';
-import { overlaps } from '../../../verify/model/schedule.js';
+import { isOverlapFeed } from '../../../verify/model/schedule.js';
 import { collectEvidence } from './bug-entry.js';
 import { factLines } from './bug-lines.js';
 import { suggestIgnore, suggestionLines } from './config-suggestion.js';
@@ -36,7 +36,7 @@ export function outcomeDetails(result: ScheduleResult, baselineSummary: Baseline
   const fix = suggestFix(result, finding, baselineSummary, subject);
   const story = summarizeTimeline(result, finding.input, view);
   const meaning = outcome.kind === 'finding' ? explainDiagnosis(finding, view) : words.warnings[outcome.kind];
-  const compared = overlaps(schedule.feed) ? words.differsFromOrders : words.differs(finding.input + 1);
+  const compared = isOverlapFeed(schedule.feed) ? words.differsFromOrders : words.differs(finding.input + 1);
   const evidence = collectEvidence(result, baselineSummary, view).filter(
     ({ key }) => key !== 'log' || finding.news.length > 0,
   );

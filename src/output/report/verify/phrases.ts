@@ -7,8 +7,8 @@ import {
   type Fault,
   type FaultPoint,
   faultedInput,
+  isOverlapFeed,
   type OverlapFeed,
-  overlaps,
   type Schedule,
   type SideEffect,
 } from '../../../verify/model/schedule.js';
@@ -16,7 +16,7 @@ import { sideEffectKey, toSideEffect } from '../../../verify/model/side-effect.j
 import type { Service } from '../../../verify/service-file/service.js';
 import { proxyRefusalText } from '../serve/commit-lines.js';
 import { refusalText, serveWordings } from '../serve/port-narrator.js';
-import { cut, type ReportView } from './view.js';
+import { ellipsize, type ReportView } from './view.js';
 
 const displayLimits = { tables: 4, name: 60, key: 24, statement: 70 };
 
@@ -25,8 +25,8 @@ export function sideEffectText(change: SideEffect, view: ReportView): string {
   if (change.kind === 'produce') return story.produce(change.topic);
   if (change.kind === 'offset-commit') return story.offsetCommit(change.topic);
   if (change.kind === 'send-offsets' || change.kind === 'commit-transaction') return story[change.kind];
-  if (change.kind === 'confirm') return story.confirm(cut(change.source, displayLimits.name));
-  if (change.kind === 'call') return story.call(cut(change.method, displayLimits.key), change.stub);
+  if (change.kind === 'confirm') return story.confirm(ellipsize(change.source, displayLimits.name));
+  if (change.kind === 'call') return story.call(ellipsize(change.method, displayLimits.key), change.stub);
   const writes = (['insert', 'update', 'delete', 'truncate'] as const).flatMap((kind) => {
     const tables = change.writes.flatMap((write) => (write.kind === kind ? write.table : []));
     return tables.length > 0
@@ -46,9 +46,12 @@ export function faultPointText(
 /** Describes an input. Without `withKey`, the description applies to any record of the topic. */
 export function inputContent(index: number, view: ReportView, withKey = true): string {
   const input = present(view.service.input[index], 'input');
-  if (input.kind === 'run') return cut(input.run.replace(/\s+/g, ' ').trim(), displayLimits.name);
-  if (input.kind === 'http') return `${input.method} ${cut(input.path, displayLimits.name)}`;
-  return view.words.story.record(input.topic, withKey && input.key !== null ? cut(input.key, displayLimits.key) : null);
+  if (input.kind === 'run') return ellipsize(input.run.replace(/\s+/g, ' ').trim(), displayLimits.name);
+  if (input.kind === 'http') return `${input.method} ${ellipsize(input.path, displayLimits.name)}`;
+  return view.words.story.record(
+    input.topic,
+    withKey && input.key !== null ? ellipsize(input.key, displayLimits.key) : null,
+  );
 }
 
 export function inputText(index: number, view: ReportView): string {
@@ -60,7 +63,7 @@ export function isSameSideEffect(one: SideEffect | null, other: SideEffect | nul
 }
 
 export function statementText(shape: string | null, view: ReportView): string {
-  return shape === null ? view.words.story.login : cut(shape, displayLimits.statement);
+  return shape === null ? view.words.story.login : ellipsize(shape, displayLimits.statement);
 }
 
 function isFault(each: TimelineEvent): boolean {
@@ -81,10 +84,10 @@ export function splitAtFault(
   lastInput = Infinity,
 ) {
   const repeats = timeline.flatMap((each) => (each.kind === 'input' && each.isRepeat ? each.index : []));
-  const feedInput = overlaps(feed) ? feed.inputs[0] : repeats.findLast((index) => index <= lastInput);
+  const feedInput = isOverlapFeed(feed) ? feed.inputs[0] : repeats.findLast((index) => index <= lastInput);
   const input = fault ? faultedInput(fault) : (feedInput ?? 0);
   const isFree = (each: TimelineEvent) => each.kind === 'backlog' && each.what === 'is-free';
-  const at = timeline.findIndex(fault ? isFault : overlaps(feed) ? isFree : isInputAt(input, true));
+  const at = timeline.findIndex(fault ? isFault : isOverlapFeed(feed) ? isFree : isInputAt(input, true));
   if (at < 0) return { input, before: [], after: [] };
   return {
     input,
@@ -121,7 +124,7 @@ export function scheduleText(schedule: Schedule, view: ReportView, timeline: rea
   const faults = schedule.faults.map((fault, at) => faultText(fault, schedule, view, at === 0 ? timeline : []));
   const [first, second] = faults;
   const faultsText = second === undefined ? first : story.andThen(first ?? '', second);
-  if (!overlaps(feed) || feed.inputs.length === 1) return faultsText ?? story.twice;
+  if (!isOverlapFeed(feed) || feed.inputs.length === 1) return faultsText ?? story.twice;
   if (feed.way === 'race') return raceText(feed, schedule.faults[0], view);
   const backlog = story.backlog(
     view
@@ -157,7 +160,7 @@ function faultText(fault: Fault, schedule: Schedule, view: ReportView, timeline:
       return story.refusal(fault.input + 1, statementText(fault.shape, view));
   }
   const { site } = fault;
-  const namesInput = overlaps(schedule.feed) && fault === schedule.faults[0];
+  const namesInput = isOverlapFeed(schedule.feed) && fault === schedule.faults[0];
   const change = namesInput ? story.ofInput(faultPointText(site, view), site.input + 1) : faultPointText(site, view);
   const { before, after } = splitAtFault(schedule, timeline);
   const [code = null] = timeline.flatMap((each) => (each.kind === 'fault' && each.fault === 'error' ? each.code : []));
@@ -181,7 +184,7 @@ function faultText(fault: Fault, schedule: Schedule, view: ReportView, timeline:
 
 export function rejectedRequestText(refused: RejectedRequest, { lang, words: own }: ReportView): string {
   if (refused.server === 'stub')
-    return own.noRoute(refused.refusal.stub, cut(refused.refusal.request, displayLimits.name));
+    return own.noRoute(refused.refusal.stub, ellipsize(refused.refusal.request, displayLimits.name));
   const words = serveWordings[lang];
   return refused.server === 'kafka' ? refusalText(refused.refusal, words) : proxyRefusalText(refused.refusal, words);
 }

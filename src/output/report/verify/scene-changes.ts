@@ -1,6 +1,6 @@
 // Maps a side effect to its target server in a picture, and to the changes shown there.
 
-import { extractEventId, guessEventIdPlace } from '../../../common/model/event-id.js';
+import { extractEventId, guessEventIdPath } from '../../../common/model/event-id.js';
 import type { Row } from '../../../common/model/sql.js';
 import { toLogRecord } from '../../../servers/kafka/protocol/record-text.js';
 import type { TimelineEvent } from '../../../verify/model/result.js';
@@ -9,13 +9,13 @@ import type { Service } from '../../../verify/service-file/service.js';
 import { brokerId, databaseId, externalSystemId } from '../../picture/nodes.js';
 import type { PictureChange } from '../../picture/picture.js';
 import { picturedTable } from './pictured-databases.js';
-import { cut } from './view.js';
+import { ellipsize } from './view.js';
 
 export type SideEffectEvent = Extract<TimelineEvent, { kind: 'broker' | 'commit' | 'call' | 'confirm' }>;
 
 export const pictureLimits = { moments: 300, rows: 50, value: 200 };
 
-export const shownRow = (row: Row): Row => row.map((value) => value && cut(value, pictureLimits.value));
+export const shownRow = (row: Row): Row => row.map((value) => value && ellipsize(value, pictureLimits.value));
 
 export function targetServerId(change: SideEffect, service: Service): string {
   if (change.kind === 'commit') return databaseId(picturedTable(change.writes[0]?.table ?? '', service).database);
@@ -27,7 +27,9 @@ export function sceneChanges(timelineEvent: SideEffectEvent, actor: string, serv
   if (timelineEvent.kind === 'confirm') return [];
   if (timelineEvent.kind === 'call') {
     const { stub, method, path } = timelineEvent.call;
-    return [{ kind: 'effect', effect: cut(`${stub}: ${method} ${path}`, pictureLimits.value), event: null, actor }];
+    return [
+      { kind: 'effect', effect: ellipsize(`${stub}: ${method} ${path}`, pictureLimits.value), event: null, actor },
+    ];
   }
   if (timelineEvent.kind === 'commit') {
     return timelineEvent.rows.slice(0, pictureLimits.rows).map(({ table, kind, before, after }) => ({
@@ -44,7 +46,7 @@ export function sceneChanges(timelineEvent: SideEffectEvent, actor: string, serv
   const { topic, partition, batch } = event;
   return batch.records.slice(0, pictureLimits.rows).map((each) => {
     const record = toLogRecord(topic, partition, batch, each);
-    const place = guessEventIdPlace(record);
+    const place = guessEventIdPath(record);
     const [key = null, id = null] = shownRow([record.key, place && extractEventId(record, [place])]);
     return { kind: 'record', topic, partition, offset: record.offset, key, event: id };
   });

@@ -15,7 +15,7 @@ import {
 } from './config-suggestion.js';
 import { differenceLines } from './differences.js';
 import { inputText, rejectedRequestText } from './phrases.js';
-import { cut, type ReportView } from './view.js';
+import { ellipsize, type ReportView } from './view.js';
 
 type Advice = readonly [text: string, addition?: ConfigSuggestion];
 
@@ -115,8 +115,8 @@ function explainStart(
         ? ([words.notFound] as const)
         : ([words.setupCommand, postgresVariable] as const);
       return {
-        what: words.setupFailed(cut(place, displayLimits.text)),
-        evidence: detail.split('\n', 6).flatMap((line) => view.data(cut(line, displayLimits.text))),
+        what: words.setupFailed(ellipsize(place, displayLimits.text)),
+        evidence: detail.split('\n', 6).flatMap((line) => view.data(ellipsize(line, displayLimits.text))),
         advice: [isCommand ? cause : [words.setupSql]],
         hasNoLog: !isCommand,
       };
@@ -184,7 +184,9 @@ function explainRun(
       return {
         what: words.requestFailed(inputText(setupError.input, view), setupError.status),
         evidence:
-          setupError.body === '' ? [] : view.data(words.response(cut(setupError.body.trim(), displayLimits.text)), 2),
+          setupError.body === ''
+            ? []
+            : view.data(words.response(ellipsize(setupError.body.trim(), displayLimits.text)), 2),
         advice:
           tables.length > 0
             ? tables
@@ -206,13 +208,13 @@ function explainRun(
     case 'never-quiet':
       return {
         what: words.neverQuiet(setupError.input < 0 ? null : inputText(setupError.input, view)),
-        evidence: listed(words.keepsChanging, setupError.differences, view),
+        evidence: listDifferences(words.keepsChanging, setupError.differences, view),
         advice: [[words.ignoreBackground, suggestIgnoring(setupError.differences, view)]],
       };
     case 'work-repeats':
       return {
         what: words.workRepeats(inputText(setupError.input, view)),
-        evidence: listed(words.keepsChanging, setupError.differences, view),
+        evidence: listDifferences(words.keepsChanging, setupError.differences, view),
         advice: [[words.findLoop]],
       };
     case 'clean-runs-differ':
@@ -261,7 +263,7 @@ function explainDisagreement(
   const mayBeRandom = kind === 'clean-runs-differ' && differences.every((each) => each.kind === 'changed');
   return {
     what: kind === 'work-varies' ? words.workVaries : words.runsDiffer,
-    evidence: listed(words.secondRun, differences, view),
+    evidence: listDifferences(words.secondRun, differences, view),
     advice: [
       mayBeRandom ? [words.ignoreRandom, suggestIgnoring(differences, view)] : [words.findRace],
       ...(view.service.parallel ? [[words.sharedState, { lines: ['parallel: false'] }] as const] : []),
@@ -284,7 +286,7 @@ function suggestSetup(path: string, { service }: ReportView): ConfigSuggestion {
   };
 }
 
-function listed(heading: string, differences: readonly Difference[], view: ReportView): string[] {
+function listDifferences(heading: string, differences: readonly Difference[], view: ReportView): string[] {
   return differences.length === 0 ? [] : [...view.prose(heading), ...differenceLines(differences, view)];
 }
 

@@ -3,7 +3,7 @@
 
 import { isSuccess } from '../../../verify/harness/reply.js';
 import type { BaselineSummary, Finding, ScheduleResult, TimelineEvent } from '../../../verify/model/result.js';
-import { firstFaultPoint, overlaps, type Schedule, type SideEffect } from '../../../verify/model/schedule.js';
+import { firstFaultPoint, isOverlapFeed, type Schedule, type SideEffect } from '../../../verify/model/schedule.js';
 import {
   createFixContext,
   differingBusinessTables,
@@ -40,7 +40,7 @@ export function suggestFix(
   if (schedule.kind === 'recovery' && diagnosis.name !== 'parked') return fixForRecovery(context);
   const { feed } = schedule;
   const owners =
-    overlaps(feed) && feed.way === 'backlog'
+    isOverlapFeed(feed) && feed.way === 'backlog'
       ? timeline.flatMap((each) => attributeToInput(each, feed, subject.service) ?? [])
       : [];
   const firsts = [...new Set(owners)];
@@ -51,7 +51,7 @@ export function suggestFix(
   if (
     faultKind === 'delay' ||
     faultKind === 'backlog' ||
-    (overlaps(schedule.feed) && diagnosis.name === 'lost' && isAllHandled)
+    (isOverlapFeed(schedule.feed) && diagnosis.name === 'lost' && isAllHandled)
   )
     return fixForOverlap(context);
   const isMissing = diagnosis.name === 'lost' || diagnosis.name === 'half-done';
@@ -121,7 +121,7 @@ function fixForSlot({ appliedEffects, after }: FixContext): SuggestedFix | null 
 function holdsWorker({ schedule, faultKind, baselineSummary }: FixContext): boolean {
   const change = firstFaultPoint(schedule)?.change;
   const hasTwoInstances =
-    faultKind === 'takeover' || faultKind === 'join' || (overlaps(schedule.feed) && schedule.feed.copies === 2);
+    faultKind === 'takeover' || faultKind === 'join' || (isOverlapFeed(schedule.feed) && schedule.feed.copies === 2);
   const writes = change?.kind === 'commit' ? change.writes : [];
   return (
     hasTwoInstances && writes.some(({ table, kind }) => kind !== 'insert' && baselineSummary.inboxes.includes(table))

@@ -11,7 +11,7 @@ import { scheduleText } from './phrases.js';
 import { setupErrorDetails, setupErrorSentence } from './setup-error.js';
 import { timelineLines } from './timeline.js';
 import type { VerificationResult } from './verdict.js';
-import { cut, type ReportView } from './view.js';
+import { ellipsize, type ReportView } from './view.js';
 import { formatBaselineWarning, lateWarnings, questionDetails, warningLines } from './warnings.js';
 
 /** Builds the text report incrementally. Each method returns the next text to print. */
@@ -28,7 +28,7 @@ export class TextReport {
 
   begin(): string {
     const { view } = this;
-    return joinLines(view.prose(view.words.begins(cut(view.subject.invocation.target, 200)), 0));
+    return joinLines(view.prose(view.words.begins(ellipsize(view.subject.invocation.target, 200)), 0));
   }
 
   list(baselineSummary: BaselineSummary, schedules: readonly Schedule[]): string {

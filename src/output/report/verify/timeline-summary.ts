@@ -2,7 +2,7 @@ import { recordText } from '../../../common/model/place-text.js';
 import { recordName } from '../../../common/model/record.js';
 import { qualifyStatement, splitStatement } from '../../../verify/model/database-names.js';
 import type { ScheduleResult, TimelineEvent } from '../../../verify/model/result.js';
-import { type OverlapFeed, overlaps } from '../../../verify/model/schedule.js';
+import { isOverlapFeed, type OverlapFeed } from '../../../verify/model/schedule.js';
 import { toCommitEffect, toSideEffect } from '../../../verify/model/side-effect.js';
 import { statementVerb } from '../../../verify/model/statement.js';
 import { attributeToInput, inputText, isInputAt, serverNames, sideEffectText, splitAtFault } from './phrases.js';
@@ -19,7 +19,7 @@ export function summarizeTimeline(result: ScheduleResult, lastInput: number, vie
   const { words } = view;
   const { feed } = schedule;
   const { input, before, after } = splitAtFault(schedule, timeline, lastInput);
-  if (!overlaps(feed)) {
+  if (!isOverlapFeed(feed)) {
     const read = new Set(before.flatMap((each) => (each.kind === 'fetched' ? recordName(each) : [])));
     const links = after.flatMap((each) => describeEvent(each, read, view) ?? []);
     return `${words.at(inputText(input, view))} ${words.afterwards} ${compactChain(links, maxLinks.afterFault, view).join(' → ')}.`;
@@ -46,7 +46,7 @@ function overlapChain({ schedule, timeline }: ScheduleResult, feed: OverlapFeed,
 /** Summarizes the events from the faulted input onward as one chain. */
 export function briefTimeline(result: ScheduleResult, lastInput: number, view: ReportView): string {
   const { schedule, timeline } = result;
-  if (overlaps(schedule.feed)) return overlapChain(result, schedule.feed, view).join(' → ');
+  if (isOverlapFeed(schedule.feed)) return overlapChain(result, schedule.feed, view).join(' → ');
   const { before, after } = splitAtFault(schedule, timeline, lastInput);
   const fault = timeline[timeline.length - after.length - 1];
   const read = new Set<string>();

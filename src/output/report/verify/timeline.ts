@@ -14,7 +14,7 @@ import { serveWordings } from '../serve/port-narrator.js';
 import { renderServeLine } from '../serve/serve-line.js';
 import { itemText } from './differences.js';
 import { inputText, serverNames, sideEffectText, statementText } from './phrases.js';
-import { cut, type ReportView } from './view.js';
+import { ellipsize, type ReportView } from './view.js';
 
 const displayLimits = { lines: 400, rows: 6, call: 160 };
 
@@ -92,7 +92,7 @@ export class TimelineNarrator {
       }
       case 'call': {
         const { stub, method, path, body } = timelineEvent.call;
-        return [['+', story.calls(stub, cut(`${method} ${path} ${body}`.trim(), displayLimits.call)), 'added']];
+        return [['+', story.calls(stub, ellipsize(`${method} ${path} ${body}`.trim(), displayLimits.call)), 'added']];
       }
       case 'decoded':
         return [['·', story.decoded(timelineEvent.source), 'plain']];
@@ -131,7 +131,8 @@ export class TimelineNarrator {
       const name = columns[at]?.name ?? String(at + 1);
       const old = before?.[at] ?? null;
       if (!before || !after) return [[name, value] as const];
-      if (old !== value) return [[name, `${cut(old ?? 'NULL', 28)} → ${cut(value ?? 'NULL', 28)}`] as const];
+      if (old !== value)
+        return [[name, `${ellipsize(old ?? 'NULL', 28)} → ${ellipsize(value ?? 'NULL', 28)}`] as const];
       return columns[at]?.isKey ? [[name, value] as const] : [];
     });
     return `${{ insert: '+', update: '~', delete: '-', truncate: '-' }[kind]} ${table}: ${itemText(fields) || kind.toUpperCase()}`;

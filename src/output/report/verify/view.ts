@@ -1,8 +1,8 @@
 import { limits } from '../../../common/base/limits.js';
 import type { Language } from '../../../common/model/text.js';
-import { hanging, paragraph, wrapValue } from '../../../common/text/layout.js';
-import { type Paint, paintFor } from '../../../common/text/paint.js';
-import { visible } from '../../../common/text/visible.js';
+import { wrapHanging, wrapParagraph, wrapValue } from '../../../common/text/layout.js';
+import { createPalette, type Palette } from '../../../common/text/paint.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
 import type { Service } from '../../../verify/service-file/service.js';
 import { verify as en, type VerifyWording } from '../../wording/en/verify.js';
 import { verify as ru } from '../../wording/ru/verify.js';
@@ -46,7 +46,7 @@ const maxLogLineLength = 300;
 /** Formats text with the language, width and colors of one report. Its methods escape the text passed to them. */
 export class ReportView {
   readonly words: VerifyWording;
-  readonly paint: Paint;
+  readonly paint: Palette;
   readonly columns: number;
 
   constructor(
@@ -55,7 +55,7 @@ export class ReportView {
     { columns, color }: Pick<TextOptions, 'columns' | 'color'> = { columns: 80, color: 0 },
   ) {
     this.words = verifyWordings[lang];
-    this.paint = paintFor(color);
+    this.paint = createPalette(color);
     this.columns = Math.max(limits.minimumColumns, columns);
   }
 
@@ -64,28 +64,28 @@ export class ReportView {
   }
 
   prose(text: string, indent = 2): string[] {
-    return paragraph(text, indent, this.columns);
+    return wrapParagraph(text, indent, this.columns);
   }
 
   item(text: string, indent = 2): string[] {
-    return hanging(text, indent, this.columns);
+    return wrapHanging(text, indent, this.columns);
   }
 
   /** Like {@link item}, but keeps the spaces of a value. */
   data(text: string, indent = 4): string[] {
-    const rows = wrapValue(visible(text), this.columns - indent - 2);
+    const rows = wrapValue(escapeControlChars(text), this.columns - indent - 2);
     return rows.map((row, index) => (' '.repeat(index === 0 ? indent : indent + 2) + row).trimEnd());
   }
 
   /** Formats code without wrapping, so that the user can copy it. */
   code(lines: readonly string[], indent = 4): string[] {
-    return lines.map((line) => ' '.repeat(indent) + this.paint.code(visible(line)));
+    return lines.map((line) => ' '.repeat(indent) + this.paint.code(escapeControlChars(line)));
   }
 
   log(lines: readonly string[]): string[] {
     if (lines.length === 0) return this.prose(this.words.noLog);
     const wrapped = lines.map((line) =>
-      wrapValue(visible(cut(line.replaceAll('\t', '  '), maxLogLineLength)), this.columns - 6),
+      wrapValue(escapeControlChars(ellipsize(line.replaceAll('\t', '  '), maxLogLineLength)), this.columns - 6),
     );
     while (wrapped.length > 1 && wrapped.flat().length > maxLogRows) wrapped.shift();
     const rows = wrapped.flat();
@@ -98,6 +98,6 @@ export class ReportView {
   }
 }
 
-export function cut(text: string, length: number): string {
+export function ellipsize(text: string, length: number): string {
   return text.length <= length ? text : `${text.slice(0, length - 1).replace(/\p{Surrogate}$/u, '')}…`;
 }

@@ -1,4 +1,4 @@
-import { align, commonEnds } from '../../../common/base/align.js';
+import { align, commonAffixLengths } from '../../../common/base/align.js';
 import type { ShownCounts } from '../limits.js';
 import type { TraceWords } from '../words/trace-en.js';
 
@@ -44,7 +44,7 @@ function compare(expected: readonly string[], found: readonly string[], maxPairs
 /** The longest common subsequence. That is quadratic, so long inputs use only their common prefix and suffix. */
 function commonLines(first: readonly string[], second: readonly string[], maxPairs: number): string[] {
   if (first.length * second.length > maxPairs) {
-    const [start, end] = commonEnds(first, second, Object.is);
+    const [start, end] = commonAffixLengths(first, second, Object.is);
     return [...first.slice(0, start), ...first.slice(first.length - end)];
   }
   const pairs = align(first, second, (one, other) => (one === other ? 1 : -1), maxPairs);

@@ -1,5 +1,5 @@
 import { INVARIANTS } from '../../../common/model/names.js';
-import { visibleLines } from '../../../common/text/visible.js';
+import { escapeMultiline } from '../../../common/text/visible.js';
 import type { CheckedInvariant, Run } from '../../../simulator/engine/run.js';
 import { eventsOf } from '../../../simulator/trace/steps.js';
 import type { ProblemDocument } from '../../json-trace/document.js';
@@ -27,7 +27,7 @@ export function runFindings(runs: readonly Run[], wording: ProblemWords, shown: 
     return [...invariantFindings(run, wording, shown), ...problems].map(({ code, line, text }) => ({
       code,
       line,
-      text: visibleLines(name === null ? text : wording.atEnd.inBranch(name, text)),
+      text: escapeMultiline(name === null ? text : wording.atEnd.inBranch(name, text)),
     }));
   });
 }

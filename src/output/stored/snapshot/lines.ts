@@ -1,10 +1,10 @@
 /** Layout helpers for snapshots. They never wrap, so a changed word changes only one line. */
 import { padEnd, widthOf } from '../../../common/text/layout.js';
-import { visible } from '../../../common/text/visible.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
 
 /** Escapes a text, collapses repeated spaces and drops a leading one. */
 export function collapseSpaces(text: string): string {
-  return visible(text).replace(/ +/g, ' ').replace(/^ /, '');
+  return escapeControlChars(text).replace(/ +/g, ' ').replace(/^ /, '');
 }
 
 export function line(indent: number, text: string): string {
@@ -13,11 +13,11 @@ export function line(indent: number, text: string): string {
 
 /** Keeps the spaces of a diff line, which starts with `- `, `+ ` or two spaces. */
 export function differenceLine(indent: number, text: string): string {
-  return /^(?:[-+] | {2})/.test(text) ? ' '.repeat(indent) + visible(text) : line(indent, text);
+  return /^(?:[-+] | {2})/.test(text) ? ' '.repeat(indent) + escapeControlChars(text) : line(indent, text);
 }
 
 export function cell(value: string | null): string {
-  return value === null ? 'NULL' : visible(value);
+  return value === null ? 'NULL' : escapeControlChars(value);
 }
 
 export interface MarkedRow {
@@ -28,7 +28,7 @@ export interface MarkedRow {
 
 /** Renders a table with two spaces between columns. */
 export function renderTable(indent: number, header: readonly string[], body: readonly MarkedRow[]): string[] {
-  const rows: MarkedRow[] = [{ cells: header.map(visible) }, ...body];
+  const rows: MarkedRow[] = [{ cells: header.map(escapeControlChars) }, ...body];
   const count = Math.max(...rows.map(({ cells }) => cells.length));
   if (count === 0) return [];
   const widths = Array.from({ length: count }, (_, column) =>

@@ -4,7 +4,7 @@ import { recordName } from '../../../common/model/record.js';
 import { parseRowCount } from '../../../common/model/sql.js';
 import { padEnd } from '../../../common/text/layout.js';
 import { statementFrame } from '../../../common/text/statement-frame.js';
-import { visible } from '../../../common/text/visible.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
 import type { OperationDone, RecordConcluded, StepBegan } from '../../../simulator/trace/event.js';
 import type { CheckpointStatus } from '../../../simulator/trace/step-facts.js';
 import { storedLimits } from '../limits.js';
@@ -96,7 +96,7 @@ function alignColumns(name: string, reply: string, note: string): string[] {
   const head = ' '.repeat(nameColumn) + padEnd(name, replyColumn - nameColumn);
   if (note === '') return [head + collapseSpaces(reply)];
   const width = noteColumn - replyColumn - 1;
-  const padded = padEnd(visible(reply), width);
+  const padded = padEnd(escapeControlChars(reply), width);
   if (padded.length > width) return [head + collapseSpaces(reply), ' '.repeat(replyColumn) + collapseSpaces(note)];
   return [`${head}${padded} ${collapseSpaces(note)}`];
 }

@@ -2,7 +2,7 @@
 
 import { recordName } from '../../../common/model/record.js';
 import { padEnd, widthOf } from '../../../common/text/layout.js';
-import { shellWord } from '../../../common/text/visible.js';
+import { quoteForPosix } from '../../../common/text/visible.js';
 import { hasExpectationsFor, runningVariants } from '../../../simulator/engine/participants/running-variants.js';
 import type { CheckedInvariant, Run } from '../../../simulator/engine/run.js';
 import { overallVerdict } from '../../../simulator/engine/run.js';
@@ -161,6 +161,6 @@ function closingLines({ scenario, variant }: Played, runs: readonly Run[]): stri
     wording.run[overall],
     ...(variant === null || hasExpectationsFor(scenario, variant) ? [] : [wording.noExpectationsFor(variant)]),
     ...branches.map((text) => line(0, text)),
-    `${wording.again} inbox-sim run ${shellWord(scenario.id)}${variant === null ? '' : ` --variant ${variant}`}`,
+    `${wording.again} inbox-sim run ${quoteForPosix(scenario.id)}${variant === null ? '' : ` --variant ${variant}`}`,
   ];
 }

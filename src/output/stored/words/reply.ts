@@ -2,7 +2,7 @@ import { type BuiltInOperation, isSqlOperation, type Operation } from '../../../
 import type { StatementKind } from '../../../common/model/operations.js';
 import { recordName } from '../../../common/model/record.js';
 import { parseRowCount } from '../../../common/model/sql.js';
-import { visible } from '../../../common/text/visible.js';
+import { escapeControlChars } from '../../../common/text/visible.js';
 import { statementKindOf } from '../../../simulator/programs/operations.js';
 import type { OperationDone, RecordRef } from '../../../simulator/trace/event.js';
 import { storedLimits } from '../limits.js';
@@ -69,7 +69,7 @@ export function replyOf(event: OperationDone): Reply {
           : [error?.code, errorDetail, producerState].filter(Boolean).join('; '),
       ];
     case 'waiting':
-      if (blockedBy) return [`blocked (by ${blockedBy.map(visible).join(', ')})`];
+      if (blockedBy) return [`blocked (by ${blockedBy.map(escapeControlChars).join(', ')})`];
       return ['under way', server === 'pending' ? 'the server has nothing of it yet' : bothSides];
   }
 }

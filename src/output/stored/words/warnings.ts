@@ -1,7 +1,7 @@
 // The English texts in the `notes` of `runScenario()`. The command line prints the same ones.
 
 import type { DiagnosticArgs, DiagnosticCode, WarningArgs } from '../../../common/model/diagnostic.js';
-import type { Found } from '../../../common/model/expected.js';
+import type { FoundValue } from '../../../common/model/expected.js';
 
 /** The words around the warnings. `further` replaces those over the display limit, and `explain` is the last line. */
 export const aroundWarnings = {
@@ -109,7 +109,7 @@ export const warnings: { readonly [C in keyof WarningArgs]: (args: WarningArgs[C
     'nothing is judged here, so that every run is inconclusive; add "invariants", "end" or an "expect"',
 };
 
-export function describeFound(found: Exclude<Found, null>): string {
+export function describeFound(found: Exclude<FoundValue, null>): string {
   if (typeof found !== 'string') return `"${found.text}"`;
   const kinds = {
     mapping: 'a mapping',

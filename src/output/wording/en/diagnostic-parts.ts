@@ -1,7 +1,7 @@
 import { limits } from '../../../common/base/limits.js';
 import type { FileProblem, ImpossibleFault } from '../../../common/model/diagnostic.js';
 import type { Expected, NameKind, PlainExpectation } from '../../../common/model/expected.js';
-import type { NotSimulated, SettingConflict } from '../../../common/model/kafka-setting.js';
+import type { NotSimulatedReason, SettingConflict } from '../../../common/model/kafka-setting.js';
 import { describeFound } from '../../stored/words/warnings.js';
 import { yamlParts } from './diagnostic-yaml.js';
 
@@ -236,7 +236,7 @@ export const parts = {
     'said-by-scenario': 'the scenario defines this; set "group" on the process or actor, and list topics in "topics"',
     'share-groups': 'it is for share groups (KIP-932), and the simulation has only consumer groups',
     uncompressed: 'records are stored uncompressed here',
-  } satisfies Record<NotSimulated, string>,
+  } satisfies Record<NotSimulatedReason, string>,
   conflict: {
     heartbeat: 'heartbeat.interval.ms must be lower than session.timeout.ms',
     'session-timeout':

@@ -1,5 +1,5 @@
 import type { OddCharacter, YamlProblem } from '../../../common/model/diagnostic.js';
-import { codePoint } from '../../../common/text/code-point.js';
+import { formatCodePoint } from '../../../common/text/code-point.js';
 
 /** Message fragments for YAML syntax errors. */
 export const yamlParts = {
@@ -41,7 +41,7 @@ export const yamlParts = {
         '\u2014': 'an em dash',
         '\u2022': 'a bullet',
       }[character] ?? 'a look-alike character'
-    } (${codePoint(character)})`,
+    } (${formatCodePoint(character)})`,
   oddCharacterFix: {
     blank: 'type an ordinary space',
     unseen: 'delete this invisible character',

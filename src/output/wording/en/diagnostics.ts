@@ -1,6 +1,6 @@
 import { limits } from '../../../common/base/limits.js';
 import type { DiagnosticArgs, DiagnosticCode } from '../../../common/model/diagnostic.js';
-import { codePoint } from '../../../common/text/code-point.js';
+import { formatCodePoint } from '../../../common/text/code-point.js';
 import { aroundWarnings, warnings } from '../../stored/words/warnings.js';
 import { parts } from './diagnostic-parts.js';
 import { describeMistakenWord } from './not-a-step.js';
@@ -20,7 +20,7 @@ const sentences: { readonly [C in DiagnosticCode]: (args: DiagnosticArgs[C]) => 
   'unquoted-text': ({ rest }) =>
     `"${rest}" is read as a key without a value, because a comma ends a string inside braces; if it is part of the string before it, quote the whole string`,
   'look-alike-letter': ({ name, meant, letter, alphabet }) =>
-    `the "${letter}" (${codePoint(letter)}) in "${name}" is a ${alphabet === 'cyrillic' ? 'Cyrillic' : 'Latin'} letter, while ${meant} has a ${alphabet === 'cyrillic' ? 'Latin' : 'Cyrillic'} one that looks the same; retype it`,
+    `the "${letter}" (${formatCodePoint(letter)}) in "${name}" is a ${alphabet === 'cyrillic' ? 'Cyrillic' : 'Latin'} letter, while ${meant} has a ${alphabet === 'cyrillic' ? 'Latin' : 'Cyrillic'} one that looks the same; retype it`,
   'actor-runs': ({ actor, example }) =>
     `${actor} is an actor and has no program to run; write each operation as a step, such as "${actor}: ${example}"`,
   'operation-as-sql': ({ actor, found, right }) =>

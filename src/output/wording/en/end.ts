@@ -1,15 +1,15 @@
-import { placeText } from '../../../common/model/place-text.js';
+import { formatLocation } from '../../../common/model/place-text.js';
 import { notExercisedSentences } from '../../../simulator/invariants/registry.js';
 
 /** Subjects of expectations that have no keyword in the scenario language. */
 export const subjects = {
-  offset: (group: string, partition: string) => `offset of ${group} in ${placeText(partition, 'en', 'inside')}`,
-  lag: (group: string, partition: string) => `lag of ${group} in ${placeText(partition, 'en', 'inside')}`,
+  offset: (group: string, partition: string) => `offset of ${group} in ${formatLocation(partition, 'en', 'inside')}`,
+  lag: (group: string, partition: string) => `lag of ${group} in ${formatLocation(partition, 'en', 'inside')}`,
   lsn: (database: string) => `LSN of ${database}`,
   members: (group: string) => `members of ${group}`,
   /** `key` is a key of the scenario language. */
   keyOf: (key: string, name: string) => `${key} of ${name}`,
-  keyOfPartition: (key: string, partition: string) => `${key} of ${placeText(partition, 'en', 'inside')}`,
+  keyOfPartition: (key: string, partition: string) => `${key} of ${formatLocation(partition, 'en', 'inside')}`,
   violatesFor: (variant: string) => `violates, ${variant}`,
 };
 

@@ -1,5 +1,5 @@
 import type { TransactionOperation } from '../../../common/model/names.js';
-import type { PlaceForm } from '../../../common/model/place-text.js';
+import type { PhraseForm } from '../../../common/model/place-text.js';
 import type { LogCompacted, PartitionReplica } from '../../../simulator/trace/log-event.js';
 import type { ProducerState, TransactionOutcome } from '../../../simulator/trace/transaction-event.js';
 import { pluralize } from './pluralize.js';
@@ -23,7 +23,7 @@ export const kafka = {
     offline: 'no leader',
   },
 
-  topic: (name: string, _form: PlaceForm) => `topic ${name}`,
+  topic: (name: string, _form: PhraseForm) => `topic ${name}`,
   registered: (id: string, owner: string, epoch: number) =>
     `the broker assigns the id ${id} to ${owner}, with epoch ${epoch}`,
   fences: (id: string, owner: string, epoch: number, previous: string) =>

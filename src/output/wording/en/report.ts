@@ -1,6 +1,6 @@
 import type { FaultKind } from '../../../common/model/fault.js';
 import type { InvariantVerdict, Operation } from '../../../common/model/names.js';
-import { placeText } from '../../../common/model/place-text.js';
+import { formatLocation } from '../../../common/model/place-text.js';
 import type { RunVerdict } from '../../../simulator/engine/run.js';
 import type { ProgramFailed } from '../../../simulator/trace/program-event.js';
 import type { StepSkipped } from '../../../simulator/trace/skip-event.js';
@@ -98,13 +98,13 @@ export const en = {
   unmetInRebalance: (group: string, expected: string, owners: string) =>
     `group ${group} is still rebalancing (expected ${expected}${owners && `; not yet revoked from ${owners}`}). Use "advance" to let it finish; each member must poll to rejoin.`,
   unmetRows: (line: number, subject: string) =>
-    `line ${line}: ${placeText(subject, 'en', 'alone')} (- expected, + found):`,
+    `line ${line}: ${formatLocation(subject, 'en', 'alone')} (- expected, + found):`,
   line: (line: number, what: string) => `line ${line}: ${what}`,
   subjects,
   /** `found` is an error code. */
   unexpectedError: (found: string) => `no error expected, found ${found}`,
   unmet: (subject: string, expected: string, found: string) =>
-    `${placeText(subject, 'en', 'alone')}: expected ${expected}, found ${found}`,
+    `${formatLocation(subject, 'en', 'alone')}: expected ${expected}, found ${found}`,
   unfired: (line: number, step: number, operation: Operation, kind: FaultKind, occurrence: number) =>
     `line ${line}: the fault ${kind} of step ${step} never triggered: no ${operation} number ${occurrence} was sent`,
   skippedStep: (line: string, step: number, why: StepSkipped['why']) =>

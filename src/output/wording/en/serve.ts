@@ -1,4 +1,4 @@
-import { type PartitionPlace, type PlaceForm, partitionText, recordText } from '../../../common/model/place-text.js';
+import { type PartitionRef, type PhraseForm, partitionText, recordText } from '../../../common/model/place-text.js';
 import type { CompactionCause, TransactionEndCause } from '../../../servers/kafka/broker/broker-event.js';
 import type { TransactionOutcome } from '../../../servers/kafka/protocol/transactions.js';
 import type { UnavailableReason } from '../../../servers/wire/kafka/forward/cluster-unavailable.js';
@@ -16,8 +16,8 @@ export const serve = {
   facts: brokerFacts,
   sides,
   places: {
-    partition: (place: PartitionPlace, form: PlaceForm) => partitionText(place, 'en', form),
-    records: (place: PartitionPlace, first: number, last = first): string =>
+    partition: (place: PartitionRef, form: PhraseForm) => partitionText(place, 'en', form),
+    records: (place: PartitionRef, first: number, last = first): string =>
       first === last
         ? recordText({ ...place, offset: first }, 'en')
         : `records ${first} to ${last} of ${partitionText(place, 'en', 'inside')}`,

@@ -1,4 +1,4 @@
-import { codePoint } from '../../../common/text/code-point.js';
+import { formatCodePoint } from '../../../common/text/code-point.js';
 import type * as en from '../en/diagnostic-yaml.js';
 
 /** Message fragments for YAML syntax errors. */
@@ -39,7 +39,7 @@ export const yamlParts = {
         '\u2014': 'длинное тире',
         '\u2022': 'маркер списка',
       }[character] ?? 'символ, похожий на другой'
-    } (${codePoint(character)})`,
+    } (${formatCodePoint(character)})`,
   oddCharacterFix: {
     blank: 'поставьте обычный пробел',
     unseen: 'удалите этот невидимый символ',

@@ -1,6 +1,6 @@
 import { limits } from '../../../common/base/limits.js';
 import type { DiagnosticArgs } from '../../../common/model/diagnostic.js';
-import { codePoint } from '../../../common/text/code-point.js';
+import { formatCodePoint } from '../../../common/text/code-point.js';
 import type { en } from '../en/diagnostics.js';
 import { parts } from './diagnostic-parts.js';
 import { describeMistakenWord } from './not-a-step.js';
@@ -32,7 +32,7 @@ export const ru = {
     'unquoted-text': ({ rest }) =>
       `«${rest}» читается как ключ без значения: в фигурных скобках запятая обрывает строку; если это часть строки, возьмите всю строку в кавычки`,
     'look-alike-letter': ({ name, meant, letter, alphabet }) =>
-      `буква «${letter}» (${codePoint(letter)}) в «${name}» ${alphabet === 'cyrillic' ? 'кириллическая' : 'латинская'}, а в ${meant} на её месте похожая ${alphabet === 'cyrillic' ? 'латинская' : 'кириллическая'}; наберите её заново`,
+      `буква «${letter}» (${formatCodePoint(letter)}) в «${name}» ${alphabet === 'cyrillic' ? 'кириллическая' : 'латинская'}, а в ${meant} на её месте похожая ${alphabet === 'cyrillic' ? 'латинская' : 'кириллическая'}; наберите её заново`,
     'actor-runs': ({ actor, example }) =>
       `${actor} — актор, программы у него нет; каждая его операция — отдельный шаг, например "${actor}: ${example}"`,
     'operation-as-sql': ({ actor, found, right }) => `«${found}» — не SQL и не операция; напишите "${actor}: ${right}"`,

@@ -1,14 +1,14 @@
-import { placeText } from '../../../common/model/place-text.js';
+import { formatLocation } from '../../../common/model/place-text.js';
 import { notExercisedSentences } from '../../../simulator/invariants/registry.js';
 import type * as en from '../en/end.js';
 
 export const subjects = {
-  offset: (group, partition) => `offset группы ${group} в ${placeText(partition, 'ru', 'inside')}`,
-  lag: (group, partition) => `lag группы ${group} в ${placeText(partition, 'ru', 'inside')}`,
+  offset: (group, partition) => `offset группы ${group} в ${formatLocation(partition, 'ru', 'inside')}`,
+  lag: (group, partition) => `lag группы ${group} в ${formatLocation(partition, 'ru', 'inside')}`,
   lsn: (database) => `LSN базы ${database}`,
   members: (group) => `участники группы ${group}`,
   keyOf: (key, name) => `${key} для ${name}`,
-  keyOfPartition: (key, partition) => `${key} для ${placeText(partition, 'ru', 'inside')}`,
+  keyOfPartition: (key, partition) => `${key} для ${formatLocation(partition, 'ru', 'inside')}`,
   violatesFor: (variant) => `violates для варианта ${variant}`,
 } satisfies typeof en.subjects;
 

@@ -1,4 +1,4 @@
-import { placeText } from '../../../common/model/place-text.js';
+import { formatLocation } from '../../../common/model/place-text.js';
 import type { en } from '../en/report.js';
 import { programFailureText } from '../program-failure.js';
 import { readableEvidence } from '../readable-evidence.js';
@@ -82,11 +82,12 @@ export const ru = {
   brokenOnPurpose: 'Именно эту проблему сценарий и должен был показать.',
   unmetInRebalance: (group, expected, owners) =>
     `в группе ${group} ещё идёт ребаланс (ожидалось ${expected}${owners && `; ещё не отозваны у ${owners}`}). Дождитесь его конца шагом "advance"; каждый участник должен сделать poll.`,
-  unmetRows: (line, subject) => `строка ${line}: ${placeText(subject, 'ru', 'alone')} (- ожидалось, + получено):`,
+  unmetRows: (line, subject) => `строка ${line}: ${formatLocation(subject, 'ru', 'alone')} (- ожидалось, + получено):`,
   line: (line, what) => `строка ${line}: ${what}`,
   subjects,
   unexpectedError: (found) => `ошибки не ожидалось, получено ${found}`,
-  unmet: (subject, expected, found) => `${placeText(subject, 'ru', 'alone')}: ожидалось ${expected}, получено ${found}`,
+  unmet: (subject, expected, found) =>
+    `${formatLocation(subject, 'ru', 'alone')}: ожидалось ${expected}, получено ${found}`,
   unfired: (line, step, operation, kind, occurrence) =>
     `строка ${line}: сбой ${kind} шага ${step} не сработал: операции ${operation} номер ${occurrence} не было`,
   skippedStep: (line, step, why) =>

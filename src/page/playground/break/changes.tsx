@@ -1,5 +1,5 @@
 import { downloadScenario } from '../write/files.js';
-import type { Editing } from './editing.js';
+import type { EditContext } from './editing.js';
 import { useRequest } from './use-request.js';
 
 const noticeKinds = {
@@ -18,7 +18,7 @@ export function Verdict({
   choices: { verdict, violation },
   picture: { end },
   undoFrom,
-}: Editing) {
+}: EditContext) {
   if (!verdict) return null;
   const seeEnd = () => {
     setPanelLarge(false);
@@ -41,7 +41,7 @@ export function Verdict({
   );
 }
 
-export function Changes({ playground, lang, words, choices, goTo, undoFrom }: Editing) {
+export function Changes({ playground, lang, words, choices, goTo, undoFrom }: EditContext) {
   const { isBusy, error, start } = useRequest(playground.spec);
   const keep = (use: (text: string) => unknown) =>
     start(() => playground.client.call('keep', playground.spec, { lang }).then(use));

@@ -5,14 +5,14 @@ import type { Playground } from '../use-playground.js';
 import { labels } from './labels.js';
 import { addEdit } from './selection.js';
 
-export type Editing = ReturnType<typeof createEditing>;
+export type EditContext = ReturnType<typeof createEditContext>;
 
 export function choicesIn(played: PlaygroundRunResult | null, { spec }: Playground): Choices | undefined {
   return played?.choices.find(({ branch }) => branch === spec.branch) ?? played?.choices[0];
 }
 
 /** Creates the state and actions shared by the panel's components. */
-export function createEditing(playground: Playground, choices: Choices) {
+export function createEditContext(playground: Playground, choices: Choices) {
   const { playback, spec, lang } = playground;
   /** Jumps to the moment of `edit`, or to its point if the edit was removed. */
   const show = (edits: readonly Edit[], edit: Edit | undefined) => {

@@ -1,9 +1,9 @@
 import type { Choices, FaultTarget } from '../../../app/playground/choices.js';
 import { type FaultKind, isDelay } from '../../../common/model/fault.js';
-import type { Editing } from './editing.js';
+import type { EditContext } from './editing.js';
 import { targetOn } from './selection.js';
 
-export function Faults({ playground, words, choices, picture, at, goTo, add }: Editing) {
+export function Faults({ playground, words, choices, picture, at, goTo, add }: EditContext) {
   const { screen } = playground.playback;
   const { moments } = picture;
   const target = targetOn(screen, choices, picture);

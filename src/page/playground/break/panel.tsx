@@ -2,16 +2,16 @@ import './break.css';
 import { maxEdits } from '../../../simulator/stepping/edit.js';
 import type { Playground } from '../use-playground.js';
 import { Changes, Verdict } from './changes.js';
-import { choicesIn, createEditing } from './editing.js';
+import { choicesIn, createEditContext } from './editing.js';
 import { Faults } from './faults.js';
 import { labels } from './labels.js';
-import { Crashed, Processes } from './processes.js';
+import { Processes, RestartPrompt } from './processes.js';
 import { Sql } from './sql.js';
 
 export function BreakPanel({ playground }: { playground: Playground }) {
   const words = labels[playground.lang];
   const choices = choicesIn(playground.played, playground);
-  const editing = choices && createEditing(playground, choices);
+  const editing = choices && createEditContext(playground, choices);
   const { length } = playground.spec.edits;
   return (
     <div class="break" data-playing={playground.isPlaying}>
@@ -27,7 +27,7 @@ export function BreakPanel({ playground }: { playground: Playground }) {
       {choices?.notes.map((note) => (
         <p class="lab-hint">{note[playground.lang]}</p>
       ))}
-      {editing && length > 0 && <Crashed {...editing} />}
+      {editing && length > 0 && <RestartPrompt {...editing} />}
       {editing && <Processes {...editing} />}
       <Sql playground={playground} />
       {editing && length > 0 && <Changes {...editing} />}

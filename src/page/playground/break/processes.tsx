@@ -1,5 +1,5 @@
 import type { InsertionPoint } from '../../../app/playground/choices.js';
-import type { Editing } from './editing.js';
+import type { EditContext } from './editing.js';
 import { gapAfter } from './selection.js';
 
 /** Groups the actions available between two operations by participant. A crashed participant can only restart. */
@@ -11,7 +11,7 @@ function byProcess({ actions }: InsertionPoint) {
   }));
 }
 
-export function Processes({ words, choices, picture, at, goTo, add }: Editing) {
+export function Processes({ words, choices, picture, at, goTo, add }: EditContext) {
   const gap = gapAfter(at, choices);
   if (!gap) return null;
   const requests = new Map(choices.targets.map(({ moment, name }) => [moment, name]));
@@ -62,7 +62,7 @@ export function Processes({ words, choices, picture, at, goTo, add }: Editing) {
 }
 
 /** Offers to restart a process whose next steps would be skipped. */
-export function Crashed({ words, choices, at, add }: Editing) {
+export function RestartPrompt({ words, choices, at, add }: EditContext) {
   const gap = gapAfter(at, choices);
   if (!gap) return null;
   const next = choices.gaps[choices.gaps.indexOf(gap) + 1] ?? gap;

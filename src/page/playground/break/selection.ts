@@ -6,14 +6,14 @@ import { type Edit, pointKey } from '../../../simulator/stepping/edit.js';
 import type { Screen } from '../../player/screens.js';
 
 /** The best operations for a first fault, because their failure leaves the client unsure of the result. */
-const suggested = ['commit', 'commit-transaction', 'effect', 'commit-offset', 'produce'];
+const suggestedOperations = ['commit', 'commit-transaction', 'effect', 'commit-offset', 'produce'];
 
 /**
  * Suggests a fault target. Prefers programs to scripted actors, which do not retry and so often leave nothing to check.
  */
 function suggestedTarget(targets: readonly FaultTarget[], cast: Picture['cast']): FaultTarget | undefined {
   const programs = cast.filter((member) => member.kind === 'participant' && member.variant !== null);
-  const ranked = suggested.flatMap((name) => targets.filter(({ at }) => at.operation === name));
+  const ranked = suggestedOperations.flatMap((name) => targets.filter(({ at }) => at.operation === name));
   return ranked.find(({ at }) => programs.some(({ id }) => id === at.actor)) ?? ranked[0] ?? targets[0];
 }
 

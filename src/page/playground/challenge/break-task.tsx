@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks';
 import type {
-  OperationPlace,
+  OperationLocator,
   PageChallenge,
   PageMove,
   PageOperation,
@@ -12,11 +12,11 @@ import type { ChallengeLabels } from './labels.js';
 import { describeFirstViolation, faultMoments } from './shown-run.js';
 import type { Game } from './use-challenge.js';
 import { type Turn, useMoves } from './use-moves.js';
-import { AfterWin, FinalRows, Verdict, Watch, WatchRun } from './verdict.js';
+import { AfterWin, FinalRows, JumpButtons, Verdict, WatchRun } from './verdict.js';
 
 type Props = { readonly game: Game; readonly challenge: PageChallenge & { readonly kind: 'break' } };
 
-const keyOf = ({ step, actor, operation, nth }: OperationPlace) => [step, actor, operation, nth].join(' ');
+const keyOf = ({ step, actor, operation, nth }: OperationLocator) => [step, actor, operation, nth].join(' ');
 const nameOf = ({ at, sql }: Pick<PageOperation, 'at' | 'sql'>, words: ChallengeLabels) =>
   sql ?? words.requests[at.operation] ?? at.operation;
 const unitName = ({ at, record }: Pick<PageOperation, 'at' | 'record'>, words: ChallengeLabels) =>
@@ -142,7 +142,7 @@ function Result({ game, challenge, turn, undo }: Props & { readonly turn: Turn; 
       {!isWon && harm && <p>{`${words.otherHarm} ${harm[lang]}`}</p>}
       <FinalRows game={game} picture={picture} />
       {isWon && <AfterWin game={game} />}
-      <Watch game={game} />
+      <JumpButtons game={game} />
       {undoButton}
     </Verdict>
   );

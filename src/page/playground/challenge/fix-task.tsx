@@ -6,7 +6,7 @@ import { FoldedPart, Hints, Listing, SyntaxReference } from './help.js';
 import { describeFirstViolation, faultMoments } from './shown-run.js';
 import { type AttackResult, useAttack } from './use-attack.js';
 import type { Game } from './use-challenge.js';
-import { AfterWin, FinalRows, Verdict, Watch, WatchRun } from './verdict.js';
+import { AfterWin, FinalRows, JumpButtons, Verdict, WatchRun } from './verdict.js';
 
 export function FixTask({ game }: { game: Game }) {
   const { challenge, client, words, lang, work, isStored, changeWork } = game;
@@ -113,7 +113,7 @@ function Result({ game, result, isOutdated }: { game: Game; result: AttackResult
           <FinalRows game={game} picture={picture} />
         </>
       )}
-      {picture && <Watch game={game} />}
+      {picture && <JumpButtons game={game} />}
     </Verdict>
   );
 }

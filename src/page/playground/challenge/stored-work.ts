@@ -1,6 +1,6 @@
 import { isObject } from '../../../simulator/course/progress.js';
 
-export interface Work {
+export interface ChallengeWork {
   /** The edited texts, by part id. A missing part still has its starter text. */
   readonly texts: Readonly<Record<string, string>>;
   /** The number of hints revealed. */
@@ -16,7 +16,7 @@ export class StoredWork {
   ) {}
 
   /** Reads the saved work. Returns empty work if the storage is blocked or corrupted. */
-  read(): Work {
+  read(): ChallengeWork {
     try {
       const { texts, hints } = JSON.parse(this.storage().getItem(this.key) ?? '{}');
       const valid = Object.entries(isObject(texts) ? texts : {}).filter(
@@ -29,7 +29,7 @@ export class StoredWork {
   }
 
   /** Saves the work. Returns false if the browser rejects the write. */
-  write(work: Work): boolean {
+  write(work: ChallengeWork): boolean {
     try {
       this.storage().setItem(this.key, JSON.stringify(work));
       return true;

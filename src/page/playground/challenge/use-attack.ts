@@ -2,12 +2,12 @@ import { useRef, useState } from 'preact/hooks';
 import type { FixAttemptResult } from '../../../app/playground/challenge.js';
 import { labels } from './labels.js';
 import { faultMoments } from './shown-run.js';
-import type { Work } from './stored-work.js';
+import type { ChallengeWork } from './stored-work.js';
 import type { Game } from './use-challenge.js';
 
 export interface AttackResult extends FixAttemptResult {
   /** The texts that this attack tested. */
-  readonly texts: Work['texts'];
+  readonly texts: ChallengeWork['texts'];
 }
 
 export function useAttack({ client, source, lang, start: first, work: { texts }, show, win }: Game) {

@@ -2,14 +2,14 @@ import { useEffect, useMemo, useState } from 'preact/hooks';
 import { present } from '../../../common/base/assert.js';
 import type { PageChallenge } from '../../../output/json-trace/page-challenge.js';
 import type { Picture } from '../../../output/picture/picture.js';
-import { challengeStatus, rememberSolution, rememberWin } from '../../course/lesson-page.js';
+import { challengeStatus, markSolutionSeen, recordWin } from '../../course/lesson-page.js';
 import { useAddress } from '../../player/use-address.js';
 import { usePlayback } from '../../player/use-playback.js';
 import { PlaygroundClient } from '../client/client.js';
 import type { PlaygroundData } from '../state/run-set.js';
 import { labels } from './labels.js';
 import { type Caption, shownRun } from './shown-run.js';
-import { StoredWork, type Work } from './stored-work.js';
+import { type ChallengeWork, StoredWork } from './stored-work.js';
 
 /** The state and actions shared by the components of a challenge page. */
 export type Game = ReturnType<typeof useChallenge>;
@@ -50,11 +50,11 @@ export function useChallenge(data: PlaygroundData, challenge: PageChallenge) {
       setAt(String(screen));
     },
     win() {
-      rememberWin(course);
+      recordWin(course);
       setRecord(challengeStatus(course));
     },
     openSolution() {
-      rememberSolution(course);
+      markSolutionSeen(course);
       setRecord(challengeStatus(course));
     },
   };
@@ -64,7 +64,7 @@ function useWork(key: string) {
   const [store] = useState(() => new StoredWork(key));
   const [work, setWork] = useState(() => store.read());
   const [isStored, setStored] = useState(true);
-  const changeWork = (change: Partial<Work>) => {
+  const changeWork = (change: Partial<ChallengeWork>) => {
     setWork({ ...work, ...change });
     setStored(store.write({ ...work, ...change }));
   };

@@ -9,7 +9,7 @@ import { Prose } from '../../popup/terms.js';
 import { faultMoments } from './shown-run.js';
 import type { Game } from './use-challenge.js';
 
-const looks = {
+const verdictStyles = {
   won: ['done', '✓'],
   lost: ['error', '✗'],
   mistake: ['error', '!'],
@@ -20,7 +20,7 @@ const shownRows = 5;
 const nameOf = ({ label, title }: PathLink) => (title === label ? label : `${label}: ${title}`);
 
 interface VerdictProps {
-  readonly end: keyof typeof looks;
+  readonly end: keyof typeof verdictStyles;
   readonly title: string;
   /** The result scrolls into view whenever this value changes; null disables scrolling. */
   readonly result: unknown;
@@ -32,7 +32,7 @@ export function Verdict({ end, title, result, children }: VerdictProps) {
   useLayoutEffect(() => {
     if (result) box.current?.scrollIntoView({ block: 'nearest' });
   }, [result]);
-  const [kind, sign] = looks[end];
+  const [kind, sign] = verdictStyles[end];
   return (
     <div class="lab-notice challenge-verdict" data-kind={kind} data-result={end} ref={box}>
       <h3>
@@ -91,7 +91,7 @@ export function FinalRows({ game: { words }, picture }: { game: Game; picture: P
 }
 
 /** Buttons that jump to the run's start, first fault and end in the diagram. */
-export function Watch({ game: { words, playback, goTo, setView } }: { game: Game }) {
+export function JumpButtons({ game: { words, playback, goTo, setView } }: { game: Game }) {
   const [fault] = faultMoments(playback.run.picture);
   const places = [['start', '0'], ...(fault ? [['fault', String(fault)] as const] : []), ['end', 'end']] as const;
   const watch = (screen: string) => {

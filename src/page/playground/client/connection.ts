@@ -13,7 +13,7 @@ import type { Downloads } from './downloads.js';
  * The heartbeat timeout. A worker that answers no ping for this long is stuck in a loop, or was silently killed by the
  * browser.
  */
-const silentSeconds = 60;
+const watchdogSeconds = 60;
 const pingSeconds = 5;
 
 interface Listener {
@@ -26,7 +26,7 @@ export class Connection {
   #worker: Worker | null = null;
   #listener: Listener | null;
   readonly #unsent: ToSimulator[] = [];
-  readonly #silence = new Countdown(silentSeconds, () => this.#listener?.onFailure('stuck'));
+  readonly #watchdog = new Countdown(watchdogSeconds, () => this.#listener?.onFailure('stuck'));
   readonly #nextPing = new Countdown(pingSeconds, () => this.send({ kind: 'ping' }));
 
   constructor(
@@ -51,7 +51,7 @@ export class Connection {
   close(): void {
     this.#listener = null;
     this.#worker?.terminate();
-    this.#silence.stop();
+    this.#watchdog.stop();
     this.#nextPing.stop();
   }
 
@@ -73,7 +73,7 @@ export class Connection {
   }
 
   #resetWatchdog(): void {
-    this.#silence.restart();
+    this.#watchdog.restart();
     this.#nextPing.restart();
   }
 

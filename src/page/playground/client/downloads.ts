@@ -2,7 +2,7 @@ import { Countdown } from '../worker/countdown.js';
 import { type Bytes, type Manifest, postgresAssets, SimulatorStopped, toEndReason } from '../worker/messages.js';
 
 /** Downloads time out if none of them receives data for this long. */
-const silentSeconds = 30;
+const idleTimeoutSeconds = 30;
 
 /** Fetches and decompresses the workers' files, and caches them so that a new worker can start offline. */
 export class Downloads {
@@ -10,7 +10,7 @@ export class Downloads {
   readonly #files = new Map<string, Promise<Blob>>();
   readonly #received = new Map<string, number>();
   readonly #running = new Set<AbortController>();
-  readonly #silence = new Countdown(silentSeconds, () => {
+  readonly #idleTimer = new Countdown(idleTimeoutSeconds, () => {
     for (const controller of this.#running) controller.abort();
   });
   #sizes: Manifest['sizes'] = {};
@@ -63,23 +63,23 @@ export class Downloads {
   async #fetch(name: string): Promise<Blob> {
     const controller = new AbortController();
     this.#running.add(controller);
-    this.#silence.restart();
+    this.#idleTimer.restart();
     try {
       const { ok, body, headers } = await fetch(new URL(name, this.folder), { signal: controller.signal });
       // Some hosts and captive portals return an HTML page for every URL.
       if (!ok || !body || headers.get('Content-Type')?.startsWith('text/html')) throw new SimulatorStopped('download');
-      const reader = (await unzipped(body)).getReader();
+      const reader = (await gunzipIfNeeded(body)).getReader();
       const chunks: Bytes[] = [];
       for (let next = await reader.read(); !next.done; next = await reader.read()) {
         chunks.push(next.value);
         this.#received.set(name, (this.#received.get(name) ?? 0) + next.value.length);
-        this.#silence.restart();
+        this.#idleTimer.restart();
         this.onProgress();
       }
       return new Blob(chunks);
     } finally {
       this.#running.delete(controller);
-      if (this.#running.size === 0) this.#silence.stop();
+      if (this.#running.size === 0) this.#idleTimer.stop();
     }
   }
 }
@@ -88,7 +88,7 @@ export class Downloads {
  * Decompresses the body if it is gzipped. The file name is not reliable: if a host serves `.gz` with a
  * Content-Encoding, the browser has already decompressed it.
  */
-async function unzipped(body: ReadableStream<Bytes>): Promise<ReadableStream<Bytes>> {
+async function gunzipIfNeeded(body: ReadableStream<Bytes>): Promise<ReadableStream<Bytes>> {
   const [start, whole] = body.tee();
   const reader = start.getReader();
   const { value } = await reader.read();

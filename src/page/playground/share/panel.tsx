@@ -1,5 +1,5 @@
 import { useRef, useState } from 'preact/hooks';
-import { addressUrl } from '../../player/use-address.js';
+import { buildUrl } from '../../player/use-address.js';
 import { TOO_LONG } from '../state/link.js';
 import type { Playground } from '../use-playground.js';
 import { classifyHost, frameCode } from './addresses.js';
@@ -18,7 +18,7 @@ export function SharePanel({ playground: { store, lang, playback } }: { playgrou
         {words.tooLong}
       </p>
     );
-  const link = addressUrl({ own, run: run.id, vs: other?.id ?? '', at: isFromStart ? '0' : screen.id, lang });
+  const link = buildUrl({ own, run: run.id, vs: other?.id ?? '', at: isFromStart ? '0' : screen.id, lang });
   link.searchParams.delete('embed');
   const reach = classifyHost(link);
   return (

@@ -1,7 +1,7 @@
 import type { PlaygroundRunResult } from '../../../app/playground/play.js';
 import type { RunSpec, Source } from '../../../app/playground/run-spec.js';
 import { sharedLength } from '../../player/align.js';
-import type { Address } from '../../player/use-address.js';
+import type { UrlState } from '../../player/use-address.js';
 import { type Draft, Drafts } from './drafts.js';
 import { LinkError, packRun, TOO_LONG, unpackRun } from './link.js';
 import {
@@ -32,7 +32,7 @@ export interface TextState {
 }
 
 export interface PlaygroundState extends TextState {
-  readonly address: Address;
+  readonly address: UrlState;
   readonly set: RunSet;
   /** Set while the URL refers to a run that is not loaded. The page then shows no run. */
   readonly opening: { readonly source?: Source } | null;
@@ -119,7 +119,7 @@ export class PlaygroundStore {
       });
       const own = await this.pack(run.spec);
       signal.throwIfAborted();
-      const at = (typeof target === 'function' ? target(played) : target) ?? this.placeIn(run);
+      const at = (typeof target === 'function' ? target(played) : target) ?? this.lastSharedScreen(run);
       const leavesDraft = isNewSource && !isTyped;
       if (leavesDraft) this.typed = [];
       const address = { ...this.state.address, own, run: run.id, vs: '', at };
@@ -137,7 +137,7 @@ export class PlaygroundStore {
   }
 
   /** Handles navigation in the player. Leaving an edited run discards it, but the browser's Back button restores it. */
-  update(change: Address): void {
+  update(change: UrlState): void {
     const address = { ...this.state.address, ...change };
     const changed = changedRun(this.state.set);
     if (change.run !== undefined) this.cancel();
@@ -171,7 +171,7 @@ export class PlaygroundStore {
     const { run, state } = this;
     const set = state.origin === 'page' ? withoutChange(state.set) : this.stored;
     const lesson = findRun(set, run.original?.id ?? run.id);
-    const at = state.opening ? '0' : this.placeIn(lesson);
+    const at = state.opening ? '0' : this.lastSharedScreen(lesson);
     this.cancel();
     this.typed = [];
     this.set({ ...this.lessonAt({ ...state.address, own: '', run: lesson.id, vs: '', at }), set });
@@ -212,7 +212,7 @@ export class PlaygroundStore {
     this.onChange();
   }
 
-  private async dropChange(address: Address): Promise<void> {
+  private async dropChange(address: UrlState): Promise<void> {
     const set = withoutChange(this.state.set);
     await this.attempt(async (_, signal) => {
       const own = await this.pack(findRun(set, address.run).spec);
@@ -250,7 +250,7 @@ export class PlaygroundStore {
   }
 
   /** Returns the last screen, up to the current one, that `run` shares with the current run. */
-  private placeIn({ picture }: PlaygroundRun): string {
+  private lastSharedScreen({ picture }: PlaygroundRun): string {
     const { at = '0' } = this.state.address;
     const shared = sharedLength(this.run.picture.moments, picture.moments);
     return at === 'end' ? at : String(Math.min(shared, Number.parseInt(at, 10) - Number(/\D$/.test(at)) || 0));
@@ -276,7 +276,7 @@ export class PlaygroundStore {
     return isSameSource(source, this.stored.source);
   }
 
-  private lessonAt(address: Address): PlaygroundState {
+  private lessonAt(address: UrlState): PlaygroundState {
     const idle = { opening: null, isPlaying: false, error: null };
     return { address, set: this.stored, origin: 'page', draft: null, isOutdated: false, ...idle };
   }

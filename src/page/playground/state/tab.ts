@@ -1,5 +1,5 @@
 import type { RunSpec } from '../../../app/playground/run-spec.js';
-import { type Address, readAddress, writeAddress } from '../../player/use-address.js';
+import { readUrlState, type UrlState, writeUrlState } from '../../player/use-address.js';
 
 /** The origin of the displayed scenario. */
 export type Origin = 'page' | 'own' | 'search' | 'link';
@@ -16,13 +16,13 @@ export interface EntryState {
 
 /** The browser APIs in which the playground stores its state. */
 export interface Tab {
-  read(): { readonly address: Address; readonly state: EntryState };
-  write(address: Address, state: EntryState, isNewEntry: boolean): void;
+  read(): { readonly address: UrlState; readonly state: EntryState };
+  write(address: UrlState, state: EntryState, isNewEntry: boolean): void;
   storage(): Pick<Storage, 'getItem' | 'setItem'>;
 }
 
 export const browserTab: Tab = {
-  read: () => ({ address: readAddress(), state: history.state ?? {} }),
-  write: writeAddress,
+  read: () => ({ address: readUrlState(), state: history.state ?? {} }),
+  write: writeUrlState,
   storage: () => localStorage,
 };

@@ -21,7 +21,7 @@ export const platform: Platform = {
   parentThread: async () => connectToSimulator(),
   // Each worker has its own origin.
   canShareWasm: false,
-  variable: () => undefined,
+  getEnv: () => undefined,
   // The playground does not call the library.
   warn: () => {},
   pgliteVersion: () => manifest.pgliteVersion,

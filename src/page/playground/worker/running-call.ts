@@ -18,9 +18,9 @@ const graceSeconds = { run: 1, search: 10 };
 export class RunningCall {
   readonly #controller = new AbortController();
   #engine: Promise<PostgresEngine> | null = null;
-  #endTurn = () => {};
+  #release = () => {};
   /** The grace period timer; null until the call acquires PostgreSQL. */
-  #grace: Countdown | null = null;
+  #graceTimer: Countdown | null = null;
   #isCancelled = false;
 
   constructor(
@@ -50,32 +50,32 @@ export class RunningCall {
       const detail = error instanceof Error ? error.message : String(error);
       this.send({ kind: 'failed', id, failure: this.#interruption() ?? this.#classifyFailure(error), detail });
     } finally {
-      this.#grace?.stop();
-      this.#endTurn();
+      this.#graceTimer?.stop();
+      this.#release();
     }
   }
 
   abort(): void {
     this.#controller.abort();
-    this.#grace?.restart();
+    this.#graceTimer?.restart();
   }
 
   async #waitForEngine(isSearch: boolean): Promise<PostgresEngine> {
     const { signal } = this.#controller;
     signal.throwIfAborted();
     const finished = new Promise<void>((resolve) => {
-      this.#endTurn = resolve;
+      this.#release = resolve;
     });
     const engine = await Promise.race([
-      this.postgres.takeTurn(toEngineLimits(isSearch ? withoutScenarioTimeout({}) : {}), finished),
+      this.postgres.acquire(toEngineLimits(isSearch ? withoutScenarioTimeout({}) : {}), finished),
       new Promise<never>((_, reject) => signal.addEventListener('abort', () => reject(signal.reason))),
     ]);
-    this.#grace = new Countdown(isSearch ? graceSeconds.search : graceSeconds.run, () => {
+    this.#graceTimer = new Countdown(isSearch ? graceSeconds.search : graceSeconds.run, () => {
       this.#isCancelled = true;
       this.postgres.discard();
       // Release PostgreSQL now. The call may not send another statement for a while, and it cannot access the
       // replacement server.
-      this.#endTurn();
+      this.#release();
     });
     // Another call may have changed the language in the meantime.
     setLanguage(this.call.lang);
@@ -88,7 +88,7 @@ export class RunningCall {
    */
   #interruption(): FailureKind | null {
     if (this.#isCancelled) return 'cancelled';
-    const failure = this.#grace && this.postgres.failure;
+    const failure = this.#graceTimer && this.postgres.failure;
     return failure === 'memory' || failure === 'memory-limit' ? failure : null;
   }
 
@@ -97,6 +97,6 @@ export class RunningCall {
     if (this.#controller.signal.aborted) return 'cancelled';
     const reason = toEndReason(error);
     if (error instanceof SimulatorStopped || reason === 'memory') return reason;
-    return (this.#grace && this.postgres.failure) ?? 'bug';
+    return (this.#graceTimer && this.postgres.failure) ?? 'bug';
   }
 }

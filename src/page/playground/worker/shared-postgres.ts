@@ -46,11 +46,11 @@ export class SharedPostgres {
    * Waits for earlier calls and for PostgreSQL to start. The caller has exclusive use until `finished` resolves.
    * @throws SimulatorStopped
    */
-  takeTurn(limits: Partial<EngineLimits>, finished: Promise<void>): Promise<PostgresEngine> {
+  acquire(limits: Partial<EngineLimits>, finished: Promise<void>): Promise<PostgresEngine> {
     // Calls that wait for the same start share its failure, instead of each trying again.
-    const turn = Promise.all([this.#started(), this.#queue]).then(async () => {
+    const turn = Promise.all([this.#ensureStarted(), this.#queue]).then(async () => {
       if (this.failure) this.discard();
-      const server = await this.#started();
+      const server = await this.#ensureStarted();
       server.setLimits({ ...timeLimits, ...limits });
       this.onState('ready');
       return { server, about: null, warning: null, close: async () => {} };
@@ -65,7 +65,7 @@ export class SharedPostgres {
     this.#server = null;
   }
 
-  #started(): Promise<PgliteServer> {
+  #ensureStarted(): Promise<PgliteServer> {
     this.#server ??= this.#start().catch((error) => {
       const reason = this.failure ?? toEndReason(error);
       this.#server = null;

@@ -44,7 +44,7 @@ scope.onmessage = ({ data: message }: MessageEvent<ToSimulator>) => {
       return downloads.get(message.id)?.(message.assets);
     case 'start':
       // A failure reaches the page through the PostgreSQL state message.
-      return postgres.takeTurn({}, Promise.resolve()).catch(() => {});
+      return postgres.acquire({}, Promise.resolve()).catch(() => {});
     case 'ping':
       return send({ kind: 'pong' });
   }

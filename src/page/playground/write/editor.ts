@@ -13,14 +13,14 @@ import { hangingIndent } from './hanging-indent.js';
 import { labels, type Notice } from './labels.js';
 import { restoreHistory, saveHistory } from './saved-history.js';
 import { markStep, shownStep } from './shown-step.js';
-import { type Complete, suggestions } from './suggestions.js';
+import { type CompletionProvider, suggestions } from './suggestions.js';
 import { tabKey } from './tab-key.js';
 import { changedPart, indentAfter } from './text-edits.js';
 import { theme } from './theme.js';
 import { findTranslations } from './translations.js';
 
 export interface EditorOptions {
-  readonly complete: Complete;
+  readonly complete: CompletionProvider;
   /** Called for the user's changes only. */
   onChange(text: string): void;
   onNotice(notice: Notice): void;

@@ -5,11 +5,11 @@ import type { Playground } from '../use-playground.js';
 import { Editor } from './editor.js';
 import { readScenarioFile } from './files.js';
 import { labels, type Notice } from './labels.js';
-import { type RunWithLines, samePlace, shownLine } from './place.js';
+import { matchingScreen, type RunWithLines, shownLine } from './place.js';
 import { ProblemList } from './problem-list.js';
 import { Toolbar } from './toolbar.js';
 import { useLiveRun } from './use-live-run.js';
-import { type Texts, useTexts } from './use-texts.js';
+import { type ScenarioTexts, useTexts } from './use-texts.js';
 import './write.css';
 
 export function WritePanel({ playground }: { playground: Playground }) {
@@ -21,7 +21,7 @@ export function WritePanel({ playground }: { playground: Playground }) {
   );
 }
 
-function Workspace({ playground, texts }: { playground: Playground; texts: Texts }) {
+function Workspace({ playground, texts }: { playground: Playground; texts: ScenarioTexts }) {
   const { lang, playback, played, spec } = playground;
   const words = labels[lang];
   const { host, editor, notice, openFile } = useEditor(playground, texts.inEditor);
@@ -29,7 +29,7 @@ function Workspace({ playground, texts }: { playground: Playground; texts: Texts
   const lines = played && spec.edits.length === 0 ? findBranch(played, spec.branch).lines : [];
   const shown = { moments: playback.run.picture.moments, lines };
   const { status, problems, retry } = useLiveRun(playground, texts, (next) =>
-    samePlace(playback.screen, shown, findBranch(next, spec.branch), editor?.markedLine ?? null),
+    matchingScreen(playback.screen, shown, findBranch(next, spec.branch), editor?.markedLine ?? null),
   );
   useStepMark(editor, shownLine(shown, playback.screen), texts, playground.panel === 'write');
   useFirstScroll(editor, shownLine(shown, playback.screen) ?? lines[0] ?? null);
@@ -91,7 +91,7 @@ function useEditor(playground: Playground, text: string) {
  * Highlights the current step. `line` refers to the text shown in the diagram. While the editor's text differs, the
  * highlight only follows the edits.
  */
-function useStepMark(editor: Editor | null, line: number | null, texts: Texts, isOpen: boolean): void {
+function useStepMark(editor: Editor | null, line: number | null, texts: ScenarioTexts, isOpen: boolean): void {
   const isCurrent = texts.inEditor === texts.inPicture;
   const last = useRef({ line, text: texts.inPicture });
   useLayoutEffect(() => {

@@ -7,14 +7,14 @@ export interface RunWithLines {
   readonly lines: readonly (number | null)[];
 }
 
-type Place = Pick<Screen, 'kind' | 'at'>;
+type ScreenPosition = Pick<Screen, 'kind' | 'at'>;
 
 /** The index of the moment that a screen shows or asks about. */
-function momentAt({ kind, at: [count = 0] }: Place): number {
+function momentAt({ kind, at: [count = 0] }: ScreenPosition): number {
   return kind === 'question' ? count : count - 1;
 }
 
-export function shownLine({ moments, lines }: RunWithLines, screen: Place): number | null {
+export function shownLine({ moments, lines }: RunWithLines, screen: ScreenPosition): number | null {
   const moment = screen.kind === 'end' ? undefined : moments[momentAt(screen)];
   return (moment && lines[moment.step - 1]) ?? null;
 }
@@ -23,7 +23,12 @@ export function shownLine({ moments, lines }: RunWithLines, screen: Place): numb
  * Finds the screen in a new run that corresponds to the current one. `line` is the current step's line in the new text,
  * so steps may be added or removed above it.
  */
-export function samePlace(screen: Place, before: RunWithLines, after: RunWithLines, line: number | null): string {
+export function matchingScreen(
+  screen: ScreenPosition,
+  before: RunWithLines,
+  after: RunWithLines,
+  line: number | null,
+): string {
   if (screen.kind === 'end') return 'end';
   const index = momentAt(screen);
   const step = before.moments[index]?.step;

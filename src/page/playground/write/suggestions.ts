@@ -7,10 +7,10 @@ import {
 import type { Extension } from '@codemirror/state';
 import type { Completion, Suggestion } from '../../../app/playground/complete.js';
 
-export type Complete = (text: string, offset: number) => Promise<Completion>;
+export type CompletionProvider = (text: string, offset: number) => Promise<Completion>;
 
 /** The autocomplete extension. Calls `onNone` if the user requests suggestions and there are none. */
-export function suggestions(complete: Complete, onNone: () => void): Extension {
+export function suggestions(complete: CompletionProvider, onNone: () => void): Extension {
   const source: CompletionSource = async (context) => {
     const { state, pos, explicit } = context;
     if (!explicit && !context.matchBefore(/[\p{L}\p{N}_.]-?$|[-:{,] $|[[{]$/u)) return null;

@@ -4,7 +4,7 @@ import type { TextProblem } from '../../../app/playground/text-problem.js';
 import { PlaygroundError } from '../client/playground-error.js';
 import type { Playground } from '../use-playground.js';
 import type { WriteLabels } from './labels.js';
-import type { Texts } from './use-texts.js';
+import type { ScenarioTexts } from './use-texts.js';
 
 const TYPING_PAUSE_MS = 350;
 
@@ -15,9 +15,9 @@ interface Check {
   readonly result: 'played' | 'wrong' | 'broken' | 'displaced';
 }
 
-interface Latest {
+interface LatestProps {
   readonly playground: Playground;
-  readonly texts: Texts;
+  readonly texts: ScenarioTexts;
   placeIn(played: PlaygroundRunResult): string;
 }
 
@@ -29,7 +29,7 @@ export interface LiveRun {
 }
 
 /** Validates and runs the editor's text whenever the user stops typing. */
-export function useLiveRun(playground: Playground, texts: Texts, placeIn: Latest['placeIn']): LiveRun {
+export function useLiveRun(playground: Playground, texts: ScenarioTexts, placeIn: LatestProps['placeIn']): LiveRun {
   const latest = useRef({ playground, texts, placeIn });
   latest.current = { playground, texts, placeIn };
   const [lastCheck, setCheck] = useState<Check | null>(null);
@@ -80,7 +80,7 @@ export function useLiveRun(playground: Playground, texts: Texts, placeIn: Latest
   return { status: statusNow(), problems, retry: check?.result === 'broken' ? retry : null };
 }
 
-async function checkAndRun(latest: { readonly current: Latest }, signal: AbortSignal): Promise<Check> {
+async function checkAndRun(latest: { readonly current: LatestProps }, signal: AbortSignal): Promise<Check> {
   const { client, lang, spec, store } = latest.current.playground;
   const text = latest.current.texts.inEditor;
   const source = { ...('text' in spec.source && spec.source), text };

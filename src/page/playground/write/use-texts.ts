@@ -3,13 +3,13 @@ import { normalizeSource } from '../../../common/yaml/normalize-source.js';
 import { usePlaygroundStatus } from '../client/status.js';
 import type { Playground } from '../use-playground.js';
 
-export interface Texts {
+export interface ScenarioTexts {
   readonly inEditor: string;
   readonly inPicture: string;
 }
 
 /** Returns the scenario texts in the editor and in the diagram, or null while the lesson's text is loading. */
-export function useTexts({ client, lang, lesson, spec: { source }, draft }: Playground): Texts | null {
+export function useTexts({ client, lang, lesson, spec: { source }, draft }: Playground): ScenarioTexts | null {
   const [lessonText, setLessonText] = useState<string | null>(null);
   const hasEnded = usePlaygroundStatus(client).kind === 'ended';
   const [tried] = useState({ once: false });

@@ -16,7 +16,7 @@ export interface StoredBatch {
 }
 
 /** A batch with precomputed index fields, so that lookups do not have to read records or scan the log. */
-export interface Entry extends StoredBatch, SegmentEntry {
+export interface BatchEntry extends StoredBatch, SegmentEntry {
   /** The total size of the preceding batches. The origin is arbitrary, so only differences are meaningful. */
   readonly position: number;
   /** An upper bound for all timestamps up to and including this batch. */
@@ -24,7 +24,7 @@ export interface Entry extends StoredBatch, SegmentEntry {
 }
 
 /** Stores a partition's batches, with lookups by offset and timestamp. */
-export class BatchLog extends OffsetLog<Entry> {
+export class BatchLog extends OffsetLog<BatchEntry> {
   constructor() {
     super(({ offset }) => offset, lastOffsetIn);
   }
@@ -35,13 +35,13 @@ export class BatchLog extends OffsetLog<Entry> {
   }
 
   /** Builds the entry for appending `stored` to the log. */
-  nextEntry(stored: StoredBatch): Entry {
+  nextEntry(stored: StoredBatch): BatchEntry {
     return buildEntry(stored, this.entries.at(-1));
   }
 
   /** Replaces the batches below `offset` with `kept`. */
   replaceBelow(offset: number, kept: readonly StoredBatch[]): void {
-    const entries: Entry[] = [];
+    const entries: BatchEntry[] = [];
     for (const stored of [...kept, ...this.between(offset)]) entries.push(buildEntry(stored, entries.at(-1)));
     this.replace(entries);
   }
@@ -50,7 +50,7 @@ export class BatchLog extends OffsetLog<Entry> {
   read(offset: number, limit: number, maxBytes: number, firstAlwaysFits: boolean) {
     const batches: RecordBatch[] = [];
     let bytes = 0;
-    for (let entry = this.#first(offset, limit); entry; entry = this.#first(lastOffsetIn(entry) + 1, limit)) {
+    for (let entry = this.#firstEntry(offset, limit); entry; entry = this.#firstEntry(lastOffsetIn(entry) + 1, limit)) {
       if (bytes + entry.bytes > maxBytes && !(firstAlwaysFits && bytes === 0)) break;
       batches.push(entry.batch);
       bytes += entry.bytes;
@@ -63,7 +63,7 @@ export class BatchLog extends OffsetLog<Entry> {
    * larger.
    */
   readableBytes(offset: number, limit: number, maxBytes: number): number {
-    const first = this.#first(offset, limit);
+    const first = this.#firstEntry(offset, limit);
     if (!first) return 0;
     const end = this.firstFrom(limit)?.position ?? endPositionOf(this.entries.at(-1));
     return Math.min(end - first.position, Math.max(maxBytes, first.bytes));
@@ -73,7 +73,7 @@ export class BatchLog extends OffsetLog<Entry> {
   firstRecordSince(timestamp: Instant): RecordPosition | null {
     const { entries } = this;
     for (let index = this.countBelow(timestamp, ({ newest }) => newest); index < entries.length; index++) {
-      const entry = entries[index] as Entry;
+      const entry = entries[index] as BatchEntry;
       if (entry.timestamp < timestamp) continue;
       const record = this.#readableRecords(entry).find((each) => each.timestamp >= timestamp);
       if (record) return record;
@@ -98,19 +98,19 @@ export class BatchLog extends OffsetLog<Entry> {
   }
 
   /** The entry that spans `offset`, or else the next one; undefined if it is not below `limit`. */
-  #first(offset: number, limit: number): Entry | undefined {
+  #firstEntry(offset: number, limit: number): BatchEntry | undefined {
     const entry = this.firstFrom(offset);
     return entry && lastOffsetIn(entry) < limit ? entry : undefined;
   }
 
-  #readableRecords({ batch }: Entry): RecordPosition[] {
+  #readableRecords({ batch }: BatchEntry): RecordPosition[] {
     return (batch.marker ? [{ offsetDelta: 0, timestamp: batch.marker.timestamp }] : batch.records)
       .map(({ offsetDelta, timestamp }) => ({ offset: batch.baseOffset + offsetDelta, timestamp }))
       .filter(({ offset }) => offset >= this.start && offset < this.highWatermark);
   }
 }
 
-function buildEntry({ batch: given, transaction }: StoredBatch, previous: Entry | undefined): Entry {
+function buildEntry({ batch: given, transaction }: StoredBatch, previous: BatchEntry | undefined): BatchEntry {
   const batch = given.encoded && !(given instanceof LazyBatch) ? new LazyBatch(given, given.encoded) : given;
   const timestamp = maxTimestampOf(batch);
   const newest = Math.max(previous?.newest ?? timestamp, timestamp);
@@ -118,10 +118,10 @@ function buildEntry({ batch: given, transaction }: StoredBatch, previous: Entry 
   return { batch, transaction, offset: batch.baseOffset, bytes: batchBytes(batch), timestamp, position, newest };
 }
 
-function lastOffsetIn({ batch }: Entry): number {
+function lastOffsetIn({ batch }: BatchEntry): number {
   return lastOffsetOf(batch);
 }
 
-function endPositionOf(entry: Entry | undefined): number {
+function endPositionOf(entry: BatchEntry | undefined): number {
   return entry ? entry.position + entry.bytes : 0;
 }

@@ -165,4 +165,4 @@ type UntimedEvent =
 /** An event that the broker emits, regardless of which client caused it. The engine converts these to trace events. */
 export type BrokerEvent = UntimedEvent & { readonly at: Instant };
 
-export type Emit = (change: UntimedEvent, at: Instant) => void;
+export type EmitEvent = (change: UntimedEvent, at: Instant) => void;

@@ -1,5 +1,5 @@
 import type { BrokerConfig } from '../config/broker-config.js';
-import type { Emit } from './broker-event.js';
+import type { EmitEvent } from './broker-event.js';
 import type { GroupCoordinator } from './group-coordinator.js';
 import type { MemoryBudget } from './memory.js';
 import type { OffsetStore } from './offset-store.js';
@@ -17,6 +17,6 @@ export interface BrokerState {
   readonly outages: Outages;
   readonly replies: ReplyQueue;
   readonly memory: MemoryBudget;
-  readonly emit: Emit;
+  readonly emit: EmitEvent;
   readonly transactions: TransactionCoordinator;
 }

@@ -6,7 +6,7 @@ import { configure } from '../config/settings.js';
 import { scenarioSetup } from '../config/topic-setup.js';
 import type { Api, Endpoint, Request, Respond } from '../protocol/api.js';
 import type { RecordBatch } from '../protocol/record-batch.js';
-import type { BrokerEvent, Emit, GroupView, ReplicationView } from './broker-event.js';
+import type { BrokerEvent, EmitEvent, GroupView, ReplicationView } from './broker-event.js';
 import type { BrokerState } from './broker-state.js';
 import type { CommittedOffset } from './committed-offset.js';
 import { cleanerCheck } from './compaction/cleaner.js';
@@ -42,7 +42,7 @@ export class Broker implements Endpoint {
   /** @throws KafkaRefusal ConfigException */
   constructor(overrides: BrokerOverrides = {}, startedAt: Instant = 0, readEventId: EventIdReader = extractEventId) {
     const config = configure(brokerSettings, overrides);
-    const emit: Emit = (change, at) => void this.#events.push({ ...change, at });
+    const emit: EmitEvent = (change, at) => void this.#events.push({ ...change, at });
     const replies = new ReplyQueue();
     this.outages = new Outages(readEventId);
     const offsets = new OffsetStore();
@@ -169,7 +169,8 @@ export class Broker implements Endpoint {
     const { topics, offsets, coordinator } = this.#state;
     for (const { name } of topics.all()) for (const log of this.partitions(name)) log.deleteBefore(log.highWatermark);
     for (const { group } of coordinator.groups().map((each) => each.view()))
-      for (const committed of offsets.of(group)) if (!keeps(group, committed.topic)) offsets.delete(group, committed);
+      for (const committed of offsets.forGroup(group))
+        if (!keeps(group, committed.topic)) offsets.delete(group, committed);
   }
 
   /** Returns the transactions in the `Ongoing` state. */
@@ -251,12 +252,12 @@ export class Broker implements Endpoint {
 
   /** Returns the name of the topic with this id, or null if there is none. */
   topicName(topicId: string): string | null {
-    return this.#state.topics.withId(topicId)?.name ?? null;
+    return this.#state.topics.findById(topicId)?.name ?? null;
   }
 
   /** Returns the topic's id, or null if the topic does not exist. */
   topicId(topic: string): string | null {
-    return this.#state.topics.named(topic)?.id ?? null;
+    return this.#state.topics.findByName(topic)?.id ?? null;
   }
 
   /** Returns the topic's partitions, or an empty list if the topic does not exist. */

@@ -28,7 +28,7 @@ export function fingerprintBroker(state: BrokerState, scope: FingerprintScope): 
     // If a group ever had members, its offset retention starts when it becomes empty, not at commit time.
     const isAging = scope.commitTimes && group.protocolType === null;
     const committed = offsets
-      .of(group.id)
+      .forGroup(group.id)
       .map(({ topic, partition, offset, metadata, committedAt }) => [
         `${topic}-${partition}`,
         [offset, metadata, isAging && committedAt],

@@ -1,6 +1,6 @@
 import { earliest, type Instant } from '../../../common/base/time.js';
 import type { BrokerConfig } from '../config/broker-config.js';
-import type { Emit } from './broker-event.js';
+import type { EmitEvent } from './broker-event.js';
 import { Group, sessionDeadline } from './group.js';
 import { Rebalancer } from './rebalancer.js';
 import type { ReplyQueue } from './replies.js';
@@ -14,7 +14,7 @@ export class GroupCoordinator {
   readonly #groups = new Map<string, Group>();
   #memberCount = 0;
 
-  constructor(config: BrokerConfig, emit: Emit, replies: ReplyQueue) {
+  constructor(config: BrokerConfig, emit: EmitEvent, replies: ReplyQueue) {
     this.rebalancer = new Rebalancer(config, emit, replies);
   }
 

@@ -107,7 +107,8 @@ export function memoryOfOffset(topic: string, metadata: string): number {
 }
 
 export function memoryOfState(topics: readonly Topic[], groups: readonly Group[], offsets: OffsetStore): number {
-  const ofOffsets = (group: Group) => sum(offsets.of(group.id), (each) => memoryOfOffset(each.topic, each.metadata));
+  const ofOffsets = (group: Group) =>
+    sum(offsets.forGroup(group.id), (each) => memoryOfOffset(each.topic, each.metadata));
   return (
     sum(topics, ({ name, setup, logs }) => memoryOfTopic(name, setup, 0, null) + sum(logs, memoryOfLog)) +
     sum(groups, (group) => memoryOfGroup(group) + ofOffsets(group))
@@ -121,7 +122,7 @@ export function memoryOfPendingOffset(group: string, topic: string, metadata: st
 export function memoryOfTransactions(all: Iterable<TransactionMetadata>, { pending }: OffsetStore): number {
   return sum(all, ({ transactionalId, clientId, logs, groups, firstTries }) => {
     const ofGroups = sum(groups, (group) => overhead.setting + memoryOfText(group));
-    const ofOffsets = sum(pending.of(transactionalId), ({ group, topic, metadata }) =>
+    const ofOffsets = sum(pending.forTransaction(transactionalId), ({ group, topic, metadata }) =>
       memoryOfPendingOffset(group, topic, metadata),
     );
     return (

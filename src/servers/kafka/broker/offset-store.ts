@@ -26,11 +26,11 @@ export class OffsetStore {
   deleteTopics(topics: ReadonlySet<string>): void {
     this.pending.deleteTopics(topics);
     for (const group of this.#groups.keys())
-      for (const committed of this.of(group)) if (topics.has(committed.topic)) this.delete(group, committed);
+      for (const committed of this.forGroup(group)) if (topics.has(committed.topic)) this.delete(group, committed);
   }
 
   /** The group's offsets, ordered by each partition's first commit. */
-  of(group: string): readonly CommittedOffset[] {
+  forGroup(group: string): readonly CommittedOffset[] {
     return [...(this.#groups.get(group)?.values() ?? [])];
   }
 }

@@ -4,7 +4,7 @@ import type { RecordBatch } from '../protocol/record-batch.js';
 import { toLogRecord } from '../protocol/record-text.js';
 
 /** Selects either the records with one event id or all records for one topic. The other field is null. */
-interface Target {
+interface OutageTarget {
   readonly event: string | null;
   readonly topic: string | null;
 }
@@ -19,11 +19,11 @@ export class Outages {
 
   constructor(readonly eventIdOf: EventIdReader) {}
 
-  refuse(target: Target, error: InjectedErrorOf<'produce'>): void {
+  refuse(target: OutageTarget, error: InjectedErrorOf<'produce'>): void {
     this.#refusals.set(keyOf(target), error);
   }
 
-  accept(target: Target): void {
+  accept(target: OutageTarget): void {
     this.#refusals.delete(keyOf(target));
   }
 
@@ -43,6 +43,6 @@ export class Outages {
   }
 }
 
-function keyOf({ event, topic }: Target): string {
+function keyOf({ event, topic }: OutageTarget): string {
   return JSON.stringify([event, topic]);
 }

@@ -3,7 +3,7 @@ import { type TopicConfig, topicSettings } from '../config/broker-config.js';
 import { configure } from '../config/settings.js';
 import { KafkaRefusal } from '../errors.js';
 import { lastOffsetOf, maxTimestampOf, type RecordBatch } from '../protocol/record-batch.js';
-import { BatchLog, type Entry, type RecordPosition, type StoredBatch } from './batch-log.js';
+import { type BatchEntry, BatchLog, type RecordPosition, type StoredBatch } from './batch-log.js';
 import type { TransactionName } from './broker-event.js';
 import { LeaderEpochs } from './leader-epochs.js';
 import { type BatchMetadata, ProducerState } from './producer-state.js';
@@ -95,7 +95,7 @@ export class PartitionLog {
   }
 
   /** Returns the batches that overlap the offset range [from, to). */
-  between(from: number, to?: number): readonly Entry[] {
+  between(from: number, to?: number): readonly BatchEntry[] {
     return this.#log.between(from, to);
   }
 
@@ -155,7 +155,7 @@ export class PartitionLog {
     this.#log.deleteBefore(start);
     this.#segments.dropBelow(start);
     this.transactions.forgetBelow(start);
-    this.#changed();
+    this.#notifyWatchers();
   }
 
   /** Applies retention (rules R1 to R5) and returns each move of the log start. */
@@ -181,8 +181,8 @@ export class PartitionLog {
 
   /** Pins the high watermark. Pass null to let it follow the log end. */
   holdHighWatermark(offset: number | null): void {
-    this.#log.holdAt(offset);
-    this.#changed();
+    this.#log.pinHighWatermark(offset);
+    this.#notifyWatchers();
   }
 
   /** The follower stops fetching: the high watermark stays where it is, and acks=all waits (rule P3). */
@@ -222,20 +222,20 @@ export class PartitionLog {
 
   close(): void {
     this.#isClosed = true;
-    this.#changed();
+    this.#notifyWatchers();
   }
 
-  #changed(): void {
+  #notifyWatchers(): void {
     for (const watcher of this.watchers) watcher();
   }
 
-  #write(entry: Entry, clientId: string, now: Instant): void {
+  #write(entry: BatchEntry, clientId: string, now: Instant): void {
     // Records without a timestamp use their append time for retention (`LogSegment.largestTimestamp`).
     this.#segments.write(entry.timestamp === -1 ? { ...entry, timestamp: now } : entry, now);
     this.#log.append(entry);
     this.producers.addBatch(entry.batch, clientId);
     this.transactions.add(entry.batch);
-    this.#changed();
+    this.#notifyWatchers();
   }
 
   get #name(): string {

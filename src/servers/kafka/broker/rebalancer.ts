@@ -3,7 +3,7 @@ import type { BrokerConfig } from '../config/broker-config.js';
 import type { ErrorCode } from '../errors.js';
 import type { JoinGroupReply } from '../protocol/join-group.js';
 import type { SyncGroupReply } from '../protocol/sync-group.js';
-import type { Emit, GroupState, RemovalCause } from './broker-event.js';
+import type { EmitEvent, GroupState, RemovalCause } from './broker-event.js';
 import { type Group, type Member, noBytes, sessionDeadline } from './group.js';
 import { areEqualProtocols, computeSubscribedTopics, metadataOf, selectProtocol } from './group-protocols.js';
 import type { ReplyQueue } from './replies.js';
@@ -17,7 +17,7 @@ export class Rebalancer {
 
   constructor(
     readonly config: BrokerConfig,
-    readonly emit: Emit,
+    readonly emit: EmitEvent,
     readonly replies: ReplyQueue,
   ) {}
 

@@ -36,7 +36,7 @@ function deleteOldSegments({ topics, emit }: BrokerState, now: Instant): void {
 function nextExpiry(state: BrokerState): Instant | null {
   const instants = state.coordinator.groups().flatMap((group) => {
     if (isUnused(state, group)) return Number.NEGATIVE_INFINITY;
-    return state.offsets.of(group.id).map((committed) => computeExpiry(state, group, committed));
+    return state.offsets.forGroup(group.id).map((committed) => computeExpiry(state, group, committed));
   });
   return earliest(instants);
 }
@@ -44,7 +44,7 @@ function nextExpiry(state: BrokerState): Instant | null {
 function expireOffsets(state: BrokerState, now: Instant): void {
   const { coordinator, offsets, emit } = state;
   for (const group of coordinator.groups()) {
-    for (const committed of offsets.of(group.id)) {
+    for (const committed of offsets.forGroup(group.id)) {
       const due = computeExpiry(state, group, committed);
       if (due === null || due > now) continue;
       offsets.delete(group.id, committed);
@@ -62,5 +62,5 @@ function computeExpiry({ config, offsets }: BrokerState, group: Group, committed
 }
 
 function isUnused({ offsets }: BrokerState, group: Group): boolean {
-  return group.state === 'Empty' && offsets.of(group.id).length === 0 && !offsets.pending.hasGroup(group.id);
+  return group.state === 'Empty' && offsets.forGroup(group.id).length === 0 && !offsets.pending.hasGroup(group.id);
 }

@@ -43,7 +43,7 @@ export class Segments {
   /** Appends to the active segment, after rolling it if it is too full or too old (`LogSegment.shouldRoll`). */
   write(entry: SegmentEntry, now: Instant): void {
     if (this.#shouldRoll(entry, now)) this.#roll(entry.offset, now);
-    this.#list[this.#list.length - 1] = withEntry(this.#active(), entry);
+    this.#list[this.#list.length - 1] = withEntry(this.#activeSegment(), entry);
   }
 
   /** Drops the segments that are entirely below `start`. */
@@ -98,7 +98,7 @@ export class Segments {
    * @returns the log's new base offset and the cause, for each deletion.
    */
   deleteOld(log: { readonly end: number; readonly highWatermark: number }, now: Instant): [number, RetentionCause][] {
-    if (!this.#deletes) return [];
+    if (!this.#hasDeletePolicy) return [];
     const causes = ['retention-size', 'retention-time'] as const;
     return causes.flatMap((cause): [number, RetentionCause][] => {
       const count = this.#countDeletable(log, cause === 'retention-size' ? this.#tooLarge() : this.#tooOld(now));
@@ -111,7 +111,7 @@ export class Segments {
 
   /** The earliest time at which `deleteOld` would delete a segment, possibly in the past; null for never. */
   nextDeletion(log: { readonly end: number; readonly highWatermark: number }): Instant | null {
-    if (!this.#deletes) return null;
+    if (!this.#hasDeletePolicy) return null;
     if (this.#countDeletable(log, this.#tooLarge()) > 0) return Number.NEGATIVE_INFINITY;
     // Compaction can leave a segment without batches.
     const oldest = this.#list[0]?.largestTimestamp ?? (this.#list.length > 1 ? this.#list[0]?.created : null) ?? null;
@@ -120,7 +120,7 @@ export class Segments {
     return oldest + retention + 1;
   }
 
-  get #deletes(): boolean {
+  get #hasDeletePolicy(): boolean {
     return this.config['cleanup.policy'] !== 'compact';
   }
 
@@ -157,7 +157,7 @@ export class Segments {
   }
 
   #shouldRoll({ bytes, timestamp }: SegmentEntry, now: Instant): boolean {
-    const { bytes: size, firstTimestamp, created } = this.#active();
+    const { bytes: size, firstTimestamp, created } = this.#activeSegment();
     const age = firstTimestamp === null ? now - created : timestamp - firstTimestamp;
     const { 'segment.ms': longest, 'max.compaction.lag.ms': lag, 'cleanup.policy': policy } = this.config;
     const maxAge = policy === 'delete' ? longest : Math.min(longest, lag);
@@ -166,10 +166,10 @@ export class Segments {
 
   /** Starts a new segment, unless the active one already starts at `base` and so is empty. */
   #roll(base: number, now: Instant): void {
-    if (this.#active().base !== base) this.#list.push(emptySegment(base, now));
+    if (this.#activeSegment().base !== base) this.#list.push(emptySegment(base, now));
   }
 
-  #active(): Segment {
+  #activeSegment(): Segment {
     return this.#list.at(-1) ?? emptySegment(0, 0);
   }
 }

@@ -28,16 +28,16 @@ export class Topics {
     return [...this.#byName.values()];
   }
 
-  named(name: string): Topic | undefined {
+  findByName(name: string): Topic | undefined {
     return this.#byName.get(name);
   }
 
-  withId(id: string): Topic | undefined {
+  findById(id: string): Topic | undefined {
     return this.#byId.get(id);
   }
 
   /** Finds a topic whose name is the same if `.` and `_` are treated as equal, as they are in Kafka's metrics. */
-  collidingWith(name: string): Topic | undefined {
+  findCollision(name: string): Topic | undefined {
     return this.#byMetricName.get(toMetricName(name));
   }
 

@@ -1,7 +1,7 @@
 import type { Instant } from '../../../common/base/time.js';
 import { KafkaRefusal } from '../errors.js';
 import { noMember } from '../protocol/heartbeat.js';
-import { BrokerLink, type ClientNetwork, only } from './broker-link.js';
+import { BrokerLink, type ClientNetwork, singleEntry } from './broker-link.js';
 import { sendOffsetCommit } from './offset-commit.js';
 
 /** The simulated `AdminClient`. Each method throws the broker's error as a `KafkaRefusal`. */
@@ -15,7 +15,7 @@ export class Admin {
   /** Grows the topic to `count` partitions (rule L11). */
   createPartitions(name: string, count: number, now: Instant): void {
     const { results } = this.#link.ask('CreatePartitions', { topics: [{ name, count }], validateOnly: false }, now);
-    const { errorCode, errorMessage } = only(results);
+    const { errorCode, errorMessage } = singleEntry(results);
     if (errorCode) throw new KafkaRefusal(errorCode, errorMessage ?? '');
   }
 
@@ -26,7 +26,7 @@ export class Admin {
       { topics: [{ name, partitions: [{ partitionIndex, offset }] }] },
       now,
     );
-    const { errorCode, lowWatermark } = only(only(topics).partitions);
+    const { errorCode, lowWatermark } = singleEntry(singleEntry(topics).partitions);
     if (errorCode)
       throw new KafkaRefusal(errorCode, `cannot delete the records of ${name}-${partitionIndex} before ${offset}`);
     return lowWatermark;

@@ -43,6 +43,6 @@ export class BrokerLink {
 }
 
 /** Returns the single entry of a reply. Simulated clients request one topic and partition at a time. */
-export function only<Entry>(entries: readonly Entry[]): Entry {
+export function singleEntry<Entry>(entries: readonly Entry[]): Entry {
   return present(entries[0], 'entry of a reply');
 }

@@ -1,7 +1,7 @@
 import type { Instant } from '../../../common/base/time.js';
 import type { ErrorCode } from '../errors.js';
 import type { MemberIdentity } from '../protocol/heartbeat.js';
-import { type BrokerLink, only } from './broker-link.js';
+import { type BrokerLink, singleEntry } from './broker-link.js';
 import type { TopicPartition } from './topic-partition.js';
 
 /** A commit of one offset. */
@@ -31,5 +31,5 @@ export function sendOffsetCommit(
   ];
   const sender = { groupId: group, generationIdOrMemberEpoch: generationId, memberId, groupInstanceId };
   const { topics } = link.ask('OffsetCommit', { ...sender, topics: [{ name: topic, partitions }] }, now);
-  return only(only(topics).partitions).errorCode;
+  return singleEntry(singleEntry(topics).partitions).errorCode;
 }

@@ -1,10 +1,10 @@
 import type { Instant } from '../../../common/base/time.js';
 import { KafkaRefusal } from '../errors.js';
-import { type BrokerLink, only } from './broker-link.js';
+import { type BrokerLink, singleEntry } from './broker-link.js';
 
 /** Fetches the topic's partition count from the broker. Returns 0 if the topic does not exist. */
 function partitionCount(link: BrokerLink, name: string): number {
-  return only(link.ask('Metadata', { topics: [{ name }] }).topics).partitions.length;
+  return singleEntry(link.ask('Metadata', { topics: [{ name }] }).topics).partitions.length;
 }
 
 /** @throws KafkaRefusal UNKNOWN_TOPIC_OR_PARTITION */
@@ -86,6 +86,6 @@ export class SubscribedTopics {
   }
 
   nextRefresh(now: Instant): Instant {
-    return only(this.#topics).nextRefresh(now);
+    return singleEntry(this.#topics).nextRefresh(now);
   }
 }

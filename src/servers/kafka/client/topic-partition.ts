@@ -15,6 +15,6 @@ export function comparePartitions(one: TopicPartition, other: TopicPartition): n
 }
 
 /** Returns the numbers of the partitions that belong to `topic`. */
-export function numbersIn(partitions: readonly TopicPartition[], topic: string): number[] {
+export function partitionNumbers(partitions: readonly TopicPartition[], topic: string): number[] {
   return partitions.filter((each) => each.topic === topic).map(({ partition }) => partition);
 }

@@ -1,4 +1,4 @@
-import type { NotSimulated } from '../../../common/model/kafka-setting.js';
+import type { NotSimulatedReason } from '../../../common/model/kafka-setting.js';
 import { KafkaRefusal } from '../errors.js';
 
 /** The type, default and allowed values of a setting. Durations are whole milliseconds, as in Kafka. */
@@ -17,7 +17,7 @@ export type Setting =
       /** Whether the setting accepts a comma-separated list of values. */
       readonly isList?: true;
       /** Values that are valid in Kafka but not simulated, each with the reason. */
-      readonly notSimulated?: Readonly<Record<string, NotSimulated>>;
+      readonly notSimulated?: Readonly<Record<string, NotSimulatedReason>>;
     }
   | { readonly type: 'text'; readonly default: string | null };
 
@@ -28,7 +28,7 @@ export interface Settings<T extends SettingTable = SettingTable> {
   /** The component: `topic`, `broker`, `consumer` or `producer`. */
   readonly of: string;
   readonly known: T;
-  readonly notSimulated: Readonly<Record<string, NotSimulated>>;
+  readonly notSimulated: Readonly<Record<string, NotSimulatedReason>>;
 }
 
 type ValueOf<S extends Setting> = S extends { readonly type: 'bool' }
@@ -50,7 +50,7 @@ export type Overrides<T extends SettingTable> = Partial<ResolvedConfig<T>>;
 /** `not-simulated` means that the setting or its value is valid in Kafka but unsupported here. */
 export type SettingProblem =
   | { readonly kind: 'unknown-name' }
-  | { readonly kind: 'not-simulated'; readonly setting: string; readonly reason: NotSimulated }
+  | { readonly kind: 'not-simulated'; readonly setting: string; readonly reason: NotSimulatedReason }
   | { readonly kind: 'wrong-value'; readonly expected: Setting };
 
 /** Returns the problem with a setting, or null if it is valid. Pass durations in milliseconds. */

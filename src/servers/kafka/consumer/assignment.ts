@@ -1,7 +1,7 @@
 import { present } from '../../../common/base/assert.js';
 import { earliest, type Instant } from '../../../common/base/time.js';
 import { TopicMetadata } from '../client/topic-metadata.js';
-import { numbersIn, partitionName, type TopicPartition } from '../client/topic-partition.js';
+import { partitionName, partitionNumbers, type TopicPartition } from '../client/topic-partition.js';
 import { KafkaRefusal } from '../errors.js';
 import { AssignedPartition } from './assigned-partition.js';
 import type { ConsumerEvent } from './consumer-event.js';
@@ -47,7 +47,7 @@ export class Assignment {
   ): void {
     const added = partitions.filter((each) => !this.find(each));
     for (const topic of this.fetchers.keys()) {
-      const numbers = { partitions: numbersIn(partitions, topic), added: numbersIn(added, topic) };
+      const numbers = { partitions: partitionNumbers(partitions, topic), added: partitionNumbers(added, topic) };
       this.emit({ kind: 'partitions-assigned', topic, ...numbers, ...member });
     }
     this.#replace(partitions, now);
@@ -59,7 +59,7 @@ export class Assignment {
     const revoked = this.all.filter((each) => !names.has(partitionName(each)));
     for (const each of revoked) this.#partitions.delete(partitionName(each));
     for (const topic of new Set(revoked.map((each) => each.topic))) {
-      const numbers = { partitions: numbersIn(revoked, topic), kept: numbersIn(this.all, topic) };
+      const numbers = { partitions: partitionNumbers(revoked, topic), kept: partitionNumbers(this.all, topic) };
       if (revoked.some((each) => each.topic === topic && each.isPaused)) this.#reportPaused(topic, 'rebalance');
       this.emit({ kind: 'partitions-revoked', topic, ...numbers, ...how });
     }
@@ -79,7 +79,7 @@ export class Assignment {
   }
 
   paused(topic: string): number[] {
-    return numbersIn(
+    return partitionNumbers(
       this.all.filter(({ isPaused }) => isPaused),
       topic,
     );
@@ -157,10 +157,10 @@ export class Assignment {
   #discover(now: Instant): void {
     for (const metadata of this.#metadata) {
       const { topic } = metadata;
-      if (!metadata.refreshIfExpired(now) || metadata.partitions === numbersIn(this.all, topic).length) continue;
+      if (!metadata.refreshIfExpired(now) || metadata.partitions === partitionNumbers(this.all, topic).length) continue;
       const partitions = Array.from({ length: metadata.partitions }, (_, partition) => partition);
       this.emit({ kind: 'partitions-discovered', topic, partitions });
-      const numbersOf = (name: string) => (name === topic ? partitions : numbersIn(this.all, name));
+      const numbersOf = (name: string) => (name === topic ? partitions : partitionNumbers(this.all, name));
       const topics = [...this.fetchers.keys()];
       this.#replace(
         topics.flatMap((name) => numbersOf(name).map((partition) => ({ topic: name, partition }))),

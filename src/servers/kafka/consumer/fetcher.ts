@@ -1,6 +1,6 @@
 import type { Instant } from '../../../common/base/time.js';
 import type { LogRecord } from '../../../common/model/record.js';
-import { type BrokerLink, only } from '../client/broker-link.js';
+import { type BrokerLink, singleEntry } from '../client/broker-link.js';
 import { KafkaRefusal } from '../errors.js';
 import { batchHeaderBytes } from '../protocol/batch-size.js';
 import { type FetchedPartition, isolationLevels } from '../protocol/fetch.js';
@@ -54,7 +54,7 @@ export class Fetcher {
   offsetFor(partitionIndex: number, timestamp: Instant): number | null {
     const topics = [{ name: this.topic, partitions: [{ partitionIndex, timestamp }] }];
     const reply = this.link.ask('ListOffsets', { isolationLevel: this.isolationLevel, topics });
-    const { errorCode, offset } = only(only(reply.topics).partitions);
+    const { errorCode, offset } = singleEntry(singleEntry(reply.topics).partitions);
     if (errorCode) throw new KafkaRefusal(errorCode, `${this.topic} has no partition ${partitionIndex}`);
     return offset < 0 ? null : offset;
   }
@@ -66,12 +66,12 @@ export class Fetcher {
   /** Returns an epoch's end offset in the leader's log (rule L12). */
   endOfEpoch(partition: number, leaderEpoch: number): EpochEnd {
     const topics = [{ topic: this.topic, partitions: [{ partition, leaderEpoch, currentLeaderEpoch: -1 }] }];
-    return only(only(this.link.ask('OffsetForLeaderEpoch', { topics }).topics).partitions);
+    return singleEntry(singleEntry(this.link.ask('OffsetForLeaderEpoch', { topics }).topics).partitions);
   }
 
   leaderEpoch(partition: number): number {
     const { topics } = this.link.ask('Metadata', { topics: [{ name: this.topic }] });
-    return only(topics).partitions[partition]?.leaderEpoch ?? 0;
+    return singleEntry(topics).partitions[partition]?.leaderEpoch ?? 0;
   }
 
   /**
@@ -109,7 +109,7 @@ export class Fetcher {
   #fetchOffset(partition: number, requireStable: boolean) {
     const topics = [{ name: this.topic, partitionIndexes: [partition] }];
     const { groups } = this.link.ask('OffsetFetch', { requireStable, groups: [{ groupId: this.group, topics }] });
-    return only(only(only(groups).topics).partitions);
+    return singleEntry(singleEntry(singleEntry(groups).topics).partitions);
   }
 
   #fetch(partition: number, fetchOffset: number, maxBytes: number, currentLeaderEpoch: number): FetchedPartition {
@@ -118,7 +118,7 @@ export class Fetcher {
       { topic, partitions: [{ partition, currentLeaderEpoch, fetchOffset, partitionMaxBytes: maxBytes }] },
     ];
     const { responses } = this.link.ask('Fetch', { maxWaitMs: 0, minBytes: 1, maxBytes, isolationLevel, topics });
-    return only(only(responses).partitions);
+    return singleEntry(singleEntry(responses).partitions);
   }
 }
 

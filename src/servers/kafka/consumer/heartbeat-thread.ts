@@ -59,7 +59,7 @@ export class HeartbeatThread {
 
   /** If a heartbeat was missed, it is due now and the timer restarts. The caller decides whether to {@link resume}. */
   thaw(now: Instant): void {
-    if (now >= this.#beatAfter(this.#frozenSince)) {
+    if (now >= this.#heartbeatAfter(this.#frozenSince)) {
       this.#since = now;
       this.#overdue = true;
     }
@@ -69,10 +69,10 @@ export class HeartbeatThread {
 
   nextDue(now: Instant): Instant {
     const from = Math.max(this.#ranUntil, now);
-    return this.#overdue ? from : this.#beatAfter(from);
+    return this.#overdue ? from : this.#heartbeatAfter(from);
   }
 
-  #beatAfter(instant: Instant): Instant {
+  #heartbeatAfter(instant: Instant): Instant {
     return this.#since + (Math.floor((instant - this.#since) / this.interval) + 1) * this.interval;
   }
 }

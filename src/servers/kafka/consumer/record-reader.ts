@@ -1,8 +1,8 @@
 import { present } from '../../../common/base/assert.js';
 import type { Instant } from '../../../common/base/time.js';
 import type { LogRecord } from '../../../common/model/record.js';
-import { BrokerLink, type ClientNetwork, only } from '../client/broker-link.js';
-import { numbersIn, type TopicPartition } from '../client/topic-partition.js';
+import { BrokerLink, type ClientNetwork, singleEntry } from '../client/broker-link.js';
+import { partitionNumbers, type TopicPartition } from '../client/topic-partition.js';
 import { type ConsumerConfig, configureConsumer } from '../config/client-config.js';
 import { KafkaRefusal } from '../errors.js';
 import { isolationLevels } from '../protocol/fetch.js';
@@ -38,7 +38,7 @@ export abstract class RecordReader {
     const isolationLevel = isolationLevels[this.config['isolation.level']];
     const fetchers = new Map(topics.map((topic) => [topic, new Fetcher(this.link, group, topic, isolationLevel)]));
     this.partitions = new Assignment(fetchers, parseOffsetReset(options.reset), this.emit);
-    this.firstTopic = only(topics);
+    this.firstTopic = singleEntry(topics);
     this.#lastRead = { topic: this.firstTopic, partition: -1 };
   }
 
@@ -49,7 +49,7 @@ export abstract class RecordReader {
 
   /** Returns the assigned partition numbers in one topic. */
   assignment(topic = this.firstTopic): readonly number[] {
-    return numbersIn(this.partitions.all, topic);
+    return partitionNumbers(this.partitions.all, topic);
   }
 
   /** The next offset to fetch; null if the partition is not assigned or has no position yet. */

@@ -1,6 +1,6 @@
 import type { Instant } from '../../../common/base/time.js';
 import type { LogRecord, NewRecord } from '../../../common/model/record.js';
-import { BrokerLink, type ClientNetwork, only } from '../client/broker-link.js';
+import { BrokerLink, type ClientNetwork, singleEntry } from '../client/broker-link.js';
 import { isRetriedSend, produceException } from '../client/exceptions.js';
 import { TopicMetadata } from '../client/topic-metadata.js';
 import { partitionName } from '../client/topic-partition.js';
@@ -247,7 +247,7 @@ export class Producer {
     const topicData = [{ name: record.topic, partitionData: [{ index: record.partition, records: [batch] }] }];
     const acks = this.config.acks === 'all' ? -1 : Number(this.config.acks);
     const { responses } = this.#link.ask('Produce', { transactionalId, acks, timeoutMs: 0, topicData }, now);
-    return only(only(responses).partitionResponses);
+    return singleEntry(singleEntry(responses).partitionResponses);
   }
 
   #resolveIdentity(enqueued: EnqueuedRecord): BatchIdentity {

@@ -3,13 +3,13 @@ import type { BatchIdentity } from '../protocol/record-batch.js';
 
 export type ProducerIdentity = Omit<BatchIdentity, 'baseSequence'>;
 
-interface Send {
+interface SendState {
   readonly record: TopicPartition;
   readonly send: number;
 }
 
 /** The sequence numbers of one partition. */
-interface Numbering {
+interface PartitionSequence {
   readonly producer: ProducerIdentity;
   epoch: number;
   next: number;
@@ -19,17 +19,19 @@ interface Numbering {
 
 /** Numbers the sends of an idempotent producer (rule P6). */
 export class Sequences {
-  readonly #partitions = new Map<string, Numbering>();
+  readonly #partitions = new Map<string, PartitionSequence>();
 
   /**
    * Assigns the next sequence number to a new send, and the original number to a retry. Numbering restarts at 0 when
    * the coordinator issues a new epoch.
    */
-  assignIdentity({ record, send }: Send, producer: ProducerIdentity): BatchIdentity {
+  assignIdentity({ record, send }: SendState, producer: ProducerIdentity): BatchIdentity {
     const { producerId, producerEpoch } = producer;
     const known = this.#partitions.get(partitionName(record));
     const isCurrent = known?.producer.producerId === producerId && known.producer.producerEpoch === producerEpoch;
-    const numbering: Numbering = isCurrent ? known : { producer, epoch: producerEpoch, next: 0, sends: new Map() };
+    const numbering: PartitionSequence = isCurrent
+      ? known
+      : { producer, epoch: producerEpoch, next: 0, sends: new Map() };
     this.#partitions.set(partitionName(record), numbering);
     const numbered = numbering.sends.get(send) ?? {
       epoch: numbering.epoch,
@@ -40,13 +42,13 @@ export class Sequences {
     return { producerId, producerEpoch: numbered.epoch, baseSequence: numbered.sequence };
   }
 
-  settle({ record, send }: Send): void {
+  settle({ record, send }: SendState): void {
     const numbered = this.#partitions.get(partitionName(record))?.sends.get(send);
     if (numbered) numbered.settled = true;
   }
 
   /** Whether a later send to the same partition was already appended or abandoned. */
-  isOvertaken({ record, send }: Send): boolean {
+  isOvertaken({ record, send }: SendState): boolean {
     const sends = this.#partitions.get(partitionName(record))?.sends ?? [];
     return [...sends].some(([number, { settled }]) => number > send && settled);
   }
@@ -54,7 +56,7 @@ export class Sequences {
   /**
    * Starts a new epoch for the partition and renumbers the remaining sends, including this one unless it is abandoned.
    */
-  renumber({ record, send: number }: Send, isAbandoned: boolean): void {
+  renumber({ record, send: number }: SendState, isAbandoned: boolean): void {
     const numbering = this.#partitions.get(partitionName(record));
     const cause = numbering?.sends.get(number);
     if (!numbering || !cause) return;

@@ -1,5 +1,5 @@
 import type { Instant } from '../../../common/base/time.js';
-import { type BrokerLink, only } from '../client/broker-link.js';
+import { type BrokerLink, singleEntry } from '../client/broker-link.js';
 import type { GroupMetadata } from '../client/offset-commit.js';
 import type { TopicPartition } from '../client/topic-partition.js';
 import type { ProducerConfig } from '../config/client-config.js';
@@ -137,7 +137,7 @@ export class Transactions {
       const isClear = this.#sendLateOffsets(now) && (!isEnd || this.records.flush(now));
       this.#throwError();
       unanswered = this.#clientState;
-      const code = isClear ? this.#ask(call, isLocal, now) : 'REQUEST_TIMED_OUT';
+      const code = isClear ? this.#sendRequest(call, isLocal, now) : 'REQUEST_TIMED_OUT';
       if (code) throw new KafkaRefusal(code, `the broker answers ${code}`, refuse(code));
     };
     return { isLocal, send, timeOut, refuse };
@@ -219,7 +219,7 @@ export class Transactions {
     return true;
   }
 
-  #ask(call: TransactionCall, isLocal: boolean, now: Instant): ErrorCode {
+  #sendRequest(call: TransactionCall, isLocal: boolean, now: Instant): ErrorCode {
     if (call.name === 'send-offsets') return this.#commitOffsets(call, now);
     if (isLocal) {
       this.#update({ state: 'ready' });
@@ -243,7 +243,9 @@ export class Transactions {
       partitions: [{ partitionIndex: partition, committedOffset: offset, committedMetadata: metadata }],
     }));
     const reply = this.link.ask('TxnOffsetCommit', { ...this.#sender(), ...group, topics }, now);
-    return reply.topics.map(({ partitions }) => only(partitions).errorCode).find((code) => code !== null) ?? null;
+    return (
+      reply.topics.map(({ partitions }) => singleEntry(partitions).errorCode).find((code) => code !== null) ?? null
+    );
   }
 
   #sender() {

@@ -113,7 +113,7 @@ function parseValues(table: ReplicaTable, text: string): Row {
 
 function insertSql(table: ReplicaTable, row: Row): string {
   if (table.stored.length === 0) return `INSERT INTO ${table.target} DEFAULT VALUES`;
-  const values = table.stored.map((column) => constant(valueIn(table, row, column)));
+  const values = table.stored.map((column) => toSqlLiteral(valueIn(table, row, column)));
   return `INSERT INTO ${table.target} (${table.stored.map(identifier).join(', ')}) OVERRIDING SYSTEM VALUE
     VALUES (${values.join(', ')})`;
 }
@@ -121,7 +121,7 @@ function insertSql(table: ReplicaTable, row: Row): string {
 /** A WHERE condition for the row that prints as `text`. Without a primary key, it picks one of the identical rows. */
 function rowCondition(table: ReplicaTable, text: string): string {
   const row = parseValues(table, text);
-  const byKey = table.key.map((column) => `"!".${identifier(column)} = ${constant(valueIn(table, row, column))}`);
+  const byKey = table.key.map((column) => `"!".${identifier(column)} = ${toSqlLiteral(valueIn(table, row, column))}`);
   if (byKey.length > 0) return byKey.join(' AND ');
   return `("!".tableoid, "!".ctid) = (SELECT "?".tableoid, "?".ctid FROM ${table.source} "?"
     WHERE ${rowTextSql('"?"')} = ${literal(text)} LIMIT 1)`;
@@ -131,7 +131,7 @@ function valueIn(table: ReplicaTable, row: Row, column: string): SqlValue {
   return row[table.columns.indexOf(column)] ?? null;
 }
 
-function constant(value: SqlValue): string {
+function toSqlLiteral(value: SqlValue): string {
   return value === null ? 'NULL' : literal(value);
 }
 

@@ -1,6 +1,6 @@
 import { present } from '../../../common/base/assert.js';
 import type { BackendReply } from '../backend-reply.js';
-import type { Converted, SessionResult } from '../database.js';
+import type { ConversionResult, SessionResult } from '../database.js';
 import { holdsAnonymousRecords, recordsToText } from './binary-records.js';
 
 /** A query that converts its one parameter. */
@@ -10,7 +10,7 @@ export interface Conversion {
   readonly value: string | Uint8Array;
 }
 
-type Convert = (conversion: Conversion) => Promise<Converted<string>>;
+type Convert = (conversion: Conversion) => Promise<ConversionResult<string>>;
 
 /** name, text, unknown, char(n) and varchar: their binary format is their text in UTF-8. */
 const textTypes = [19, 25, 705, 1042, 1043];
@@ -24,7 +24,11 @@ const toTextSql = `SELECT $1 FROM pg_catalog.set_config('extra_float_digits', '1
 
 const utf8 = new TextDecoder('utf-8', { ignoreBOM: true });
 
-export async function convertToText(type: number, value: Uint8Array, convert: Convert): Promise<Converted<string>> {
+export async function convertToText(
+  type: number,
+  value: Uint8Array,
+  convert: Convert,
+): Promise<ConversionResult<string>> {
   const text = textTypes.includes(type) && !value.includes(0) ? utf8.decode(value) : null;
   // PostgreSQL reports the error for invalid bytes.
   if (text !== null && !text.includes('\ufffd')) return { kind: 'done', value: text };
@@ -33,7 +37,11 @@ export async function convertToText(type: number, value: Uint8Array, convert: Co
   return records ?? convert({ text: toTextSql, type, value });
 }
 
-export async function convertToBinary(type: number, value: string, convert: Convert): Promise<Converted<Uint8Array>> {
+export async function convertToBinary(
+  type: number,
+  value: string,
+  convert: Convert,
+): Promise<ConversionResult<Uint8Array>> {
   if (textTypes.includes(type)) return { kind: 'done', value: new TextEncoder().encode(value) };
   const hex = await convert({ text: toHexSql, type, value });
   if (hex.kind === 'error') return hex;
@@ -67,7 +75,7 @@ export async function withTextRows(
   return { ...sent, answer: { kind: 'done', result: { ...result, rows, rawRows: result.rows } } };
 }
 
-export function toConversionResult({ failure, results }: BackendReply): Converted<string> {
+export function toConversionResult({ failure, results }: BackendReply): ConversionResult<string> {
   if (failure) return { kind: 'error', failure };
   return { kind: 'done', value: present(results[0]?.rows[0]?.[0], 'converted value') };
 }

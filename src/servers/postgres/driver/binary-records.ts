@@ -1,9 +1,9 @@
 // PostgreSQL sends anonymous records in the binary format, but cannot read them back. That format names the type of each
 // field, so the fields are converted one by one and joined as `record_out` and `array_out` do.
 
-import type { Converted } from '../database.js';
+import type { ConversionResult } from '../database.js';
 
-type ToText = (type: number, value: Uint8Array) => Promise<Converted<string>>;
+type ToText = (type: number, value: Uint8Array) => Promise<ConversionResult<string>>;
 
 const [record, recordArray] = [2249, 2287];
 
@@ -16,7 +16,7 @@ export async function recordsToText(
   type: number,
   bytes: Uint8Array,
   toText: ToText,
-): Promise<Converted<string> | null> {
+): Promise<ConversionResult<string> | null> {
   const { items, join } = readItems(type, bytes) ?? {};
   if (!items || !join) return null;
   const texts: (string | null)[] = [];

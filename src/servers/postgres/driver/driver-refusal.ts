@@ -3,7 +3,7 @@ import type { SqlValue } from '../../../common/model/sql.js';
 import { blockTokens } from '../sql/code.js';
 import { findRefusal, type Refusal, refusedCallIn } from '../sql/refusal.js';
 import { splitStatements } from '../sql/split.js';
-import { type Assignment, parseSet, setConfigCalls } from './set-command.js';
+import { parseSet, type SettingAssignment, setConfigCalls } from './set-command.js';
 
 /**
  * Restrictions that are skipped for drivers: settings are checked by name below, drivers get PostgreSQL's real ids, and
@@ -36,7 +36,7 @@ export function checkDriverSql(text: string, parameters: readonly SqlValue[]): D
   return null;
 }
 
-function checkAssignment({ name, value }: Assignment): DriverRefusal | null {
+function checkAssignment({ name, value }: SettingAssignment): DriverRefusal | null {
   const words = `SET ${name}`;
   if (name === 'role' || name === 'session_authorization') return { code: 'role', words };
   if (name === 'search_path') return { code: 'search-path', words };

@@ -3,7 +3,7 @@ import type { Token } from '../sql/lexer.js';
 import { isOperator, isWord } from '../sql/split.js';
 
 /** A setting name and value, both in lowercase. */
-export interface Assignment {
+export interface SettingAssignment {
   readonly name: string;
   /** The items of a list are joined by commas. */
   readonly value: string;
@@ -16,7 +16,7 @@ const settingOfKeyword = new Map([
 ]);
 
 /** Reads a SET, or a RESET as SET ... TO DEFAULT. Null for other statements. */
-export function parseSet(tokens: readonly Token[]): Assignment | null {
+export function parseSet(tokens: readonly Token[]): SettingAssignment | null {
   if (!isWord(tokens[0], 'set', 'reset')) return null;
   const [name = '', ...values] = tokens
     .slice(1)
@@ -25,7 +25,7 @@ export function parseSet(tokens: readonly Token[]): Assignment | null {
   return { name: settingOfKeyword.get(name) ?? name, value: isWord(tokens[0], 'reset') ? 'default' : values.join(',') };
 }
 
-export function setConfigCalls(tokens: readonly Token[], parameters: readonly SqlValue[]): Assignment[] {
+export function setConfigCalls(tokens: readonly Token[], parameters: readonly SqlValue[]): SettingAssignment[] {
   // A statement that is only described has no values yet.
   const resolveArgument = (token: Token | undefined) =>
     (token?.kind === 'parameter' ? parameters[Number(token.text.slice(1)) - 1] : token?.value)?.toLowerCase() ??

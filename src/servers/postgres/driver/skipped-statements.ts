@@ -2,7 +2,7 @@ import type { SqlValue } from '../../../common/model/sql.js';
 import type { TableRows } from '../database.js';
 import type { Token } from '../sql/lexer.js';
 import { isOperator, isWord, splitStatements } from '../sql/split.js';
-import { type Assignment, parseSet, setConfigCalls } from './set-command.js';
+import { parseSet, type SettingAssignment, setConfigCalls } from './set-command.js';
 
 /**
  * Returns the command tag to fake for a statement that is not allowed here but would be a no-op on the handler's own
@@ -41,7 +41,7 @@ function createsIfMissing(tokens: readonly Token[], object: string): boolean {
   return ['create', object, 'if', 'not', 'exists'].every((word, at) => isWord(tokens[at], word));
 }
 
-function changesNothing({ name, value }: Assignment): boolean {
+function changesNothing({ name, value }: SettingAssignment): boolean {
   // The handler has no other schemas, and PostgreSQL ignores nonexistent ones.
   if (name === 'search_path') return value === 'default' || /(?:^|,)\s*("?)public\1\s*(?:,|$)/.test(value);
   if (name === 'role' || name === 'session_authorization') return value === 'default' || value === 'none';

@@ -1,7 +1,7 @@
 import { blankOut } from '../sql/blank-out.js';
 import { type Span, tokenize } from '../sql/lexer.js';
 
-interface Markers {
+interface SectionMarkers {
   readonly up?: RegExp;
   readonly down: RegExp;
   /**
@@ -11,7 +11,7 @@ interface Markers {
 }
 
 /** The marker comments that migration tools use to start the up and down sections of a file. */
-const tools: readonly Markers[] = [
+const tools: readonly SectionMarkers[] = [
   // goose, sql-migrate and dbmate
   { up: /^--\s*(?:\+(?:goose|migrate)\s+|migrate:)up\b/i, down: /^--\s*(?:\+(?:goose|migrate)\s+|migrate:)down\b/i },
   // tern

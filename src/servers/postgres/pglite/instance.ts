@@ -5,7 +5,7 @@ import type { RowChange } from '../../../common/model/sql.js';
 import { CaptureReader } from '../changes/capture-reader.js';
 import { CommitLog } from '../changes/commit-log.js';
 import { PgliteReplicas } from '../changes/pglite-replicas.js';
-import { type Converted, EngineRefusal, type SavedState, type TableRows } from '../database.js';
+import { type ConversionResult, EngineRefusal, type SavedState, type TableRows } from '../database.js';
 import { checkDefinition } from '../definition-failed.js';
 import type { Conversion } from '../driver/binary-format.js';
 import type { ReplyLimits } from '../reply-reader.js';
@@ -154,7 +154,7 @@ export class Instance {
     this.#sessions.set(id, newSessionState(id, name, database, this.#database(database), isDriver));
   }
 
-  convert(id: number, conversion: Conversion): Converted<string> {
+  convert(id: number, conversion: Conversion): ConversionResult<string> {
     return convertValue(this.#scheduler, this.#session(id), conversion);
   }
 

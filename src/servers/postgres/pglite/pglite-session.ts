@@ -1,6 +1,6 @@
 import type { RowChange } from '../../../common/model/sql.js';
 import { BaseSession } from '../base-session.js';
-import type { Converted, DriverSession, ResumedStatement, Session, SessionResult } from '../database.js';
+import type { ConversionResult, DriverSession, ResumedStatement, Session, SessionResult } from '../database.js';
 import type { Conversion } from '../driver/binary-format.js';
 import type { DriverSql } from '../driver/driver-sql.js';
 import type { SessionCall } from '../session-call.js';
@@ -42,7 +42,7 @@ export class PgliteSession extends BaseSession implements DriverSession {
     return this.#resolveSessions(await this.#request('closeSession', this.#id));
   }
 
-  protected convert(conversion: Conversion): Promise<Converted<string>> {
+  protected convert(conversion: Conversion): Promise<ConversionResult<string>> {
     return this.#request('convert', this.#id, conversion);
   }
 

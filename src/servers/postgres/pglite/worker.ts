@@ -14,7 +14,7 @@ import {
   type WorkerStarted,
 } from './worker-messages.js';
 
-type Starting = Promise<{ readonly instance: Instance; readonly fromArchive: boolean }>;
+type StartupPromise = Promise<{ readonly instance: Instance; readonly fromArchive: boolean }>;
 
 // No top-level await: a browser runs this file as a classic script.
 void platform.parentThread().then((parent) => {
@@ -30,7 +30,7 @@ void platform.parentThread().then((parent) => {
   parent.onMessage((request) => void handleRequest(parent, started, request as WorkerRequest));
 });
 
-async function handleRequest(parent: ParentThread, started: Starting, request: WorkerRequest): Promise<void> {
+async function handleRequest(parent: ParentThread, started: StartupPromise, request: WorkerRequest): Promise<void> {
   const { id, method, args } = request;
   let reply: WorkerReply;
   try {
@@ -45,7 +45,7 @@ async function handleRequest(parent: ParentThread, started: Starting, request: W
 }
 
 /** Starts PostgreSQL. No reference to the archive is kept, so its memory is freed after startup. */
-async function start({ useArchive, limits, module }: WorkerStart): Starting {
+async function start({ useArchive, limits, module }: WorkerStart): StartupPromise {
   const archive = useArchive ? readArchive() : null;
   const open = async (from: typeof archive) =>
     new Instance(await Backend.start(from, readWaitOffset(), module), from !== null, limits);

@@ -2,7 +2,7 @@ import { assert, present } from '../../../common/base/assert.js';
 import type { Row, RowChange } from '../../../common/model/sql.js';
 import { captureColumns, toRowChanges } from '../changes/row-changes.js';
 import {
-  type Converted,
+  type ConversionResult,
   EngineBroken,
   EngineRefusal,
   LimitExceeded,
@@ -72,7 +72,10 @@ export class CallExecutor {
     return opened;
   }
 
-  async #convert({ database, executor }: ServerSession, { text, type, value }: Conversion): Promise<Converted<string>> {
+  async #convert(
+    { database, executor }: ServerSession,
+    { text, type, value }: Conversion,
+  ): Promise<ConversionResult<string>> {
     const converter = this.#converters.get(database) ?? new ServerSession('conversions', database, executor, null);
     this.#converters.set(database, converter);
     const { connection } = await this.#connect(converter);

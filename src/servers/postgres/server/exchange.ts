@@ -9,7 +9,7 @@ type ParameterListener = (message: { dataTypeIDs: number[] }) => void;
 type SettingListener = (message: { parameterName: string; parameterValue: string }) => void;
 
 /** The part of the low-level connection of `pg` that is used here. */
-interface Wire {
+interface PgConnection {
   readonly stream: { cork(): void; uncork(): void; write(bytes: Uint8Array): void };
   query(text: string): void;
   parse(message: { text: string; types: readonly number[] }): void;
@@ -67,7 +67,7 @@ export class Exchange {
   }
 
   submit(connection: unknown): void {
-    const wire = connection as Wire;
+    const wire = connection as PgConnection;
     const { kind, text, values = [], types = [], binaryColumns = [] } = this.query;
     let parameterTypes: readonly number[] | null = null;
     const onParameters: ParameterListener = ({ dataTypeIDs }) => {
@@ -139,7 +139,7 @@ export class Exchange {
 
   /** Fails COPY ... FROM STDIN, as there is no data. The server ignores Sync during COPY, so it is sent again. */
   handleCopyInResponse(connection: unknown): void {
-    const wire = connection as Wire;
+    const wire = connection as PgConnection;
     wire.sendCopyFail('no data');
     if (this.query.kind === 'statement') wire.sync();
   }

@@ -2,7 +2,7 @@ import type { Instant } from '../../../common/base/time.js';
 import type { Row, RowChange } from '../../../common/model/sql.js';
 import type { BackendReply } from '../backend-reply.js';
 import { BaseSession } from '../base-session.js';
-import type { Converted, DriverSession, ResumedStatement, SessionResult } from '../database.js';
+import type { ConversionResult, DriverSession, ResumedStatement, SessionResult } from '../database.js';
 import type { Conversion } from '../driver/binary-format.js';
 import type { DriverSql } from '../driver/driver-sql.js';
 import type { SessionCall } from '../session-call.js';
@@ -44,7 +44,7 @@ export interface SentCall extends SentStatement {
 /** Executes the calls of a {@link ServerSession}. */
 export interface SessionExecutor {
   call(session: ServerSession, call: SessionCall): Promise<SessionResult>;
-  convert(session: ServerSession, conversion: Conversion): Promise<Converted<string>>;
+  convert(session: ServerSession, conversion: Conversion): Promise<ConversionResult<string>>;
   uncommitted(session: ServerSession): Promise<readonly RowChange[]>;
   cancel(session: ServerSession, code: string, message: string): Promise<readonly ResumedStatement[]>;
   close(session: ServerSession): Promise<readonly ResumedStatement[]>;
@@ -76,7 +76,7 @@ export class ServerSession extends BaseSession implements DriverSession {
     return this.executor.call(this, call);
   }
 
-  protected convert(conversion: Conversion): Promise<Converted<string>> {
+  protected convert(conversion: Conversion): Promise<ConversionResult<string>> {
     return this.executor.convert(this, conversion);
   }
 

@@ -4,7 +4,7 @@
 
 import { type Instant, isoInstant } from '../../../common/base/time.js';
 import { type SqlFailure, textOffset } from '../../../common/model/sql.js';
-import { calledAt, codeTokens, findBodies, isString, maxCodeDepth, offsetsIn } from '../sql/code.js';
+import { codeTokens, createOffsetMapper, findBodies, functionNameAt, isString, maxCodeDepth } from '../sql/code.js';
 import type { Span, Token } from '../sql/lexer.js';
 import { isOperator, isWord, splitStatements } from '../sql/split.js';
 import { clockFunctions, clockKeywords } from './clock-functions.js';
@@ -80,7 +80,7 @@ function editsIn(tokens: readonly Token[], scope: Scope): Edit[] {
 /** Returns the edits for code inside a string: a function body or dynamic SQL. */
 function editsInString(string: Token, outer: Scope): Edit[] {
   if (outer.depth === maxCodeDepth) return [];
-  const offsetOf = offsetsIn(string);
+  const offsetOf = createOffsetMapper(string);
   const edits = editsIn(codeTokens(string.value), { ...outer, storedAt: null, depth: outer.depth + 1 });
   return edits.map(({ start, end, text }) => ({
     start: string.start + offsetOf(start),
@@ -104,7 +104,7 @@ function keywordEdit(tokens: readonly Token[], index: number, { schema }: Scope)
 
 function callEdit(tokens: readonly Token[], index: number, { schema, hasOwnPath }: Scope): Edit | null {
   const [token, qualifier] = [tokens[index], tokens[index - 2]];
-  if (!token || !clockFunctions.has(calledAt(tokens, index))) return null;
+  if (!token || !clockFunctions.has(functionNameAt(tokens, index))) return null;
   const isQualified = isOperator(tokens[index - 1], '.');
   if (isQualified ? qualifier?.value !== 'pg_catalog' : !hasOwnPath) return null;
   if (token.value === 'age' && !hasOneArgument(tokens, index + 1)) return null;

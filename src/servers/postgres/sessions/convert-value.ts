@@ -1,4 +1,4 @@
-import type { Converted } from '../database.js';
+import type { ConversionResult } from '../database.js';
 import { type Conversion, toConversionResult } from '../driver/binary-format.js';
 import { identifier } from '../sql/quote.js';
 import type { SessionScheduler } from './session-scheduler.js';
@@ -15,7 +15,7 @@ export function convertValue(
   scheduler: SessionScheduler,
   session: SessionState,
   { text, type, value }: Conversion,
-): Converted<string> {
+): ConversionResult<string> {
   const { backend, now } = scheduler.services;
   const failedAt = scheduler.failedSavepoint;
   // The error has already undone everything since that savepoint.

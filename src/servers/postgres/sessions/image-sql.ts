@@ -49,7 +49,7 @@ function parseRow(table: TableFacts, text: string): Row {
 function insertStatement(table: TableFacts, rows: readonly Row[]): RestoreStatement {
   const list = table.insertable.length === 0 ? '' : ` (${table.insertable.map(identifier).join(', ')})`;
   const values = rows.map(
-    (row) => `(${table.insertable.map((column) => constant(valueIn(table, row, column))).join(', ')})`,
+    (row) => `(${table.insertable.map((column) => toSqlLiteral(valueIn(table, row, column))).join(', ')})`,
   );
   const text =
     table.insertable.length === 0
@@ -59,7 +59,9 @@ function insertStatement(table: TableFacts, rows: readonly Row[]): RestoreStatem
 }
 
 function assignments(table: TableFacts, row: Row): string {
-  return table.updatable.map((column) => `${identifier(column)} = ${constant(valueIn(table, row, column))}`).join(', ');
+  return table.updatable
+    .map((column) => `${identifier(column)} = ${toSqlLiteral(valueIn(table, row, column))}`)
+    .join(', ');
 }
 
 /** Matches the row whose text form is `text`: by key or, in a table without one, any one identical row. */
@@ -76,7 +78,7 @@ function rowCondition(table: TableFacts, text: string): string {
 
 function keyCondition(table: TableFacts, values: readonly SqlValue[]): string {
   return table.key
-    .map((column, index) => `"!".${identifier(column)} = ${constant(values[index] ?? null)}`)
+    .map((column, index) => `"!".${identifier(column)} = ${toSqlLiteral(values[index] ?? null)}`)
     .join(' AND ');
 }
 
@@ -84,7 +86,7 @@ function valueIn(table: TableFacts, row: Row, column: string): SqlValue {
   return row[table.columns.indexOf(column)] ?? null;
 }
 
-function constant(value: SqlValue): string {
+function toSqlLiteral(value: SqlValue): string {
   return value === null ? 'NULL' : literal(value);
 }
 
@@ -99,7 +101,7 @@ function lockStatement({ table, ctid, key, strength, isKeptByUpdate }: RowLock):
 
 /** The capture trigger is disabled too, so its rows are restored explicitly. */
 function captureStatement(changes: readonly Row[]): RestoreStatement {
-  const values = changes.map((change) => `(${change.slice(0, 6).map(constant).join(', ')})`).join(', ');
+  const values = changes.map((change) => `(${change.slice(0, 6).map(toSqlLiteral).join(', ')})`).join(', ');
   return {
     text: `INSERT INTO inbox_sim.capture (seq, database, relation, kind, before, after) OVERRIDING SYSTEM VALUE VALUES ${values}`,
     rows: changes.length,

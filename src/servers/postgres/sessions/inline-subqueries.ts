@@ -1,7 +1,7 @@
 import type { Backend } from '../pglite/backend.js';
 import type { SessionCall } from '../session-call.js';
 import type { Token } from '../sql/lexer.js';
-import { isPlain } from '../sql/plain-sql.js';
+import { isPlainSql } from '../sql/plain-sql.js';
 import { literal } from '../sql/quote.js';
 import { isOperator, isWord, type StatementTokens, splitStatements } from '../sql/split.js';
 import { parseWaitingForm, type WaitingForm, withUsedParameters } from './waiting-form.js';
@@ -30,7 +30,7 @@ export function inlineSubqueries(backend: Backend, call: SessionCall): SessionCa
   let at = 0;
   for (const { start, end } of subqueries) {
     const tokens = statement.tokens.filter((token) => token.start >= start && token.end <= end);
-    const rows = isPlain(tokens, 0, true) ? evaluateToValues(backend, call.text.slice(start, end), call) : null;
+    const rows = isPlainSql(tokens, 0, true) ? evaluateToValues(backend, call.text.slice(start, end), call) : null;
     if (rows === null) return null;
     text += call.text.slice(at, start) + rows;
     at = end;

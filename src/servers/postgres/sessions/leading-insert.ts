@@ -1,5 +1,5 @@
 import type { Token } from '../sql/lexer.js';
-import { isPlain } from '../sql/plain-sql.js';
+import { isPlainSql } from '../sql/plain-sql.js';
 import { isOperator, isWord, splitStatements } from '../sql/split.js';
 import { computeDepths, type InsertForm, parseWaitingForm } from './waiting-form.js';
 
@@ -20,19 +20,19 @@ export function parseLeadingInsert(text: string): InsertForm | null {
   const target = rest.slice(0, select);
   const insertsElsewhere =
     isWord(rest[0], 'insert') && !target.some(({ value }) => value === form.table || value === 'values');
-  if (select < 0 || (select > 0 && !insertsElsewhere) || !readsOnly(rest.slice(select), name.value)) return null;
+  if (select < 0 || (select > 0 && !insertsElsewhere) || !readsOnlyFrom(rest.slice(select), name.value)) return null;
   return { ...form, isLeading: true };
 }
 
 /** Whether `name` is the only source of the query, and no expression can yield a row without reading it. */
-function readsOnly(tokens: readonly Token[], name: string): boolean {
+function readsOnlyFrom(tokens: readonly Token[], name: string): boolean {
   const query = withoutFromOfFunctions(tokens);
   const from = query.findIndex((token) => isWord(token, 'from'));
   const [source, next] = [query[from + 1], query[from + 2]];
   const endsSource = !next || isOperator(next, ')') || isWord(next, 'where', 'on', 'returning');
   const hasMore = query.some((token, at) => at !== from && isWord(token, 'from', 'table', 'union', 'or', 'case'));
   const isLazy = computeDepths(query)[from] !== 0 && query.some((token) => isWord(token, 'coalesce'));
-  return from > 0 && source?.value === name && endsSource && !hasMore && !isLazy && isPlain(query, 0, true);
+  return from > 0 && source?.value === name && endsSource && !hasMore && !isLazy && isPlainSql(query, 0, true);
 }
 
 /** Drops the FROM in calls such as `extract(epoch FROM at)`, where it does not introduce a table. */

@@ -1,7 +1,7 @@
 import { assert } from '../../../common/base/assert.js';
 import type { Instant } from '../../../common/base/time.js';
 import type { SessionCall } from '../session-call.js';
-import { someCode } from '../sql/code.js';
+import { someCodeToken } from '../sql/code.js';
 import { isWord, splitStatements } from '../sql/split.js';
 import type { TableLock, TransactionImage } from './transaction-image.js';
 import { takesSnapshot } from './transaction-modes.js';
@@ -14,7 +14,7 @@ interface Savepoint {
 
 /** Whether `text` has a clause such as FOR UPDATE. A statement without one may still lock rows in a function. */
 export function hasLockingClause(text: string): boolean {
-  return someCode(
+  return someCodeToken(
     text,
     (tokens, at) => isWord(tokens[at], 'for') && isWord(tokens[at + 1], 'update', 'no', 'share', 'key'),
   );

@@ -1,7 +1,7 @@
 import { isServerOnly } from '../../../common/model/refusal.js';
 import { EngineRefusal } from '../database.js';
 import type { SessionCall } from '../session-call.js';
-import { codeTokens, someCode } from '../sql/code.js';
+import { codeTokens, someCodeToken } from '../sql/code.js';
 import { isName } from '../sql/defined-tables.js';
 import type { Token } from '../sql/lexer.js';
 import { describeStatement } from '../sql/statement.js';
@@ -46,5 +46,5 @@ export function findServerOnlyWords(text: string, isDriver = false): string | nu
 /** The reason to reject a statement while another session has an open transaction; null if it may run. */
 export function checkConcurrentStatement(text: string): 'views' | null {
   const isView = (token: Token | undefined) => isName(token) && sessionViews.test(token.value);
-  return /pg_/i.test(text) && someCode(text, (tokens, index) => isView(tokens[index])) ? 'views' : null;
+  return /pg_/i.test(text) && someCodeToken(text, (tokens, index) => isView(tokens[index])) ? 'views' : null;
 }

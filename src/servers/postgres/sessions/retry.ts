@@ -4,7 +4,7 @@ import { EngineRefusal } from '../database.js';
 import type { SessionCall } from '../session-call.js';
 import { identifier, literal } from '../sql/quote.js';
 import { changedSequences, maxSequences, readSequences, setSequences } from './sequences.js';
-import type { SessionScheduler, Turn } from './session-scheduler.js';
+import type { CallOutcome, SessionScheduler } from './session-scheduler.js';
 import type { SessionServices } from './session-services.js';
 import type { BlockedStatement, SessionState } from './session-state.js';
 import { findRows, type TargetRows } from './target-rows.js';
@@ -18,7 +18,7 @@ export function retryStatement(
   scheduler: SessionScheduler,
   session: SessionState,
   blocked: BlockedStatement,
-): Turn {
+): CallOutcome {
   const { backend, identity, parking } = services;
   const { call, rows, clock, sequencesBefore: sequences, parent } = blocked;
   const refusal = (kind: UnsupportedWait['kind'], words = '') =>
@@ -61,7 +61,7 @@ function lockSkippedRows(
   session: SessionState,
   rows: TargetRows,
   call: SessionCall,
-  { result }: Turn,
+  { result }: CallOutcome,
 ): void {
   const { form, keys, table } = rows;
   if (keys.length === 0 || result.answer?.kind !== 'done') return;

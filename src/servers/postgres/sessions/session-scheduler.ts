@@ -19,7 +19,7 @@ import { probeTableWait, type TableWait } from './table-probe.js';
 import { maySetModes, restartBeforeQuery } from './transaction-modes.js';
 
 /** The result of running one call of a session. */
-export interface Turn {
+export interface CallOutcome {
   readonly result: Omit<SessionResult, 'resumed' | 'answer'> & { readonly answer: SessionResult['answer'] | null };
   /** Set if the call has to wait. Its changes are then rolled back, and `answer` is null. */
   readonly wait: Wait | null;
@@ -128,7 +128,7 @@ export class SessionScheduler {
   }
 
   /** Runs one call. `clock` is the time at which the session sent it. */
-  run(session: SessionState, call: SessionCall, clock: Instant): Turn {
+  run(session: SessionState, call: SessionCall, clock: Instant): CallOutcome {
     const command = this.#active === session ? null : parseTransactionEnd(call);
     if (command && session.transaction?.image) return this.#endParked(session, command);
     const image = session.transaction?.image;
@@ -156,13 +156,13 @@ export class SessionScheduler {
   }
 
   /** Raises 40P01 in PostgreSQL, so that the victim's transaction is really aborted. */
-  raiseDeadlock(session: SessionState, clock: Instant): Turn {
+  raiseDeadlock(session: SessionState, clock: Instant): CallOutcome {
     const parameters = session.isDriver ? ['deadlock detected'] : [];
     return this.run(session, { kind: 'raise', text: '40P01', parameters }, clock);
   }
 
   /** Commits or rolls back a parked transaction without unparking it. */
-  #endParked(session: SessionState, command: 'COMMIT' | 'ROLLBACK'): Turn {
+  #endParked(session: SessionState, command: 'COMMIT' | 'ROLLBACK'): CallOutcome {
     const { backend, identity, parking, captureReader } = this.services;
     const { database, transaction } = session;
     this.parkActive(session.name);
@@ -262,7 +262,7 @@ export class SessionScheduler {
 }
 
 /** Describes a COMMIT or ROLLBACK without unparking the transaction, which may not be possible. */
-function describeEnd(aborted: boolean): Turn {
+function describeEnd(aborted: boolean): CallOutcome {
   const answer = { kind: 'done', result: driverResult(describedResult([], null, [])) } as const;
   return {
     result: { answer, changes: [], transaction: aborted ? 'aborted' : 'open' },

@@ -1,6 +1,6 @@
 import type { SessionCall } from '../session-call.js';
 import { type Token, tokenize } from '../sql/lexer.js';
-import { isPlain } from '../sql/plain-sql.js';
+import { isPlainSql } from '../sql/plain-sql.js';
 import { isOperator, isWord, splitStatements } from '../sql/split.js';
 import { type LockStrength, lockStrengths } from './row-locks.js';
 
@@ -100,7 +100,7 @@ function parseInsert(text: string, tokens: readonly Token[]): InsertForm | null 
   if (!table) return null;
   const depths = computeDepths(tokens);
   const values = tokens.findIndex((token, index) => depths[index] === 0 && isWord(token, 'values'));
-  if (values < 0 || !isPlain(tokens, values)) return null;
+  if (values < 0 || !isPlainSql(tokens, values)) return null;
   const end = tokens.findIndex(
     (token, index) => index > values && depths[index] === 0 && isWord(token, 'on', 'returning'),
   );
@@ -134,7 +134,7 @@ function parseUpdate(text: string, tokens: readonly Token[]): RowsForm | null {
   const findTopLevel = (...words: string[]) =>
     tokens.findIndex((token, index) => index > table.next && depths[index] === 0 && isWord(token, ...words));
   const set = tokens.slice(table.next + 1, indexOrEnd(tokens, findTopLevel('where', 'returning')));
-  if (findTopLevel('from') >= 0 || !isPlain(tokens, table.next)) return null;
+  if (findTopLevel('from') >= 0 || !isPlainSql(tokens, table.next)) return null;
   const setColumns = set.flatMap((token, index) => {
     const startsTarget = index === 0 || isOperator(set[index - 1], ',') || isOperator(set[index - 1], '(');
     return startsTarget && (token.kind === 'word' || token.kind === 'identifier') ? [token.value] : [];
@@ -148,7 +148,7 @@ function parseUpdate(text: string, tokens: readonly Token[]): RowsForm | null {
 
 function parseDelete(text: string, tokens: readonly Token[]): RowsForm | null {
   const table = isWord(tokens[1], 'from') ? tableAt(tokens, 2) : null;
-  if (!table || !isPlain(tokens, table.next)) return null;
+  if (!table || !isPlainSql(tokens, table.next)) return null;
   return buildRowsForm('delete', text, tokens, table, {
     strength: 'UPDATE',
     setColumns: [],
@@ -160,7 +160,7 @@ function parseLockingRead(text: string, tokens: readonly Token[]): RowsForm | nu
   const depths = computeDepths(tokens);
   const from = tokens.findIndex((token, index) => depths[index] === 0 && isWord(token, 'from'));
   const table = from < 0 ? null : tableAt(tokens, from + 1);
-  if (!table || !isPlain(tokens, 1)) return null;
+  if (!table || !isPlainSql(tokens, 1)) return null;
   const lock = tokens.findIndex((token, index) => index > from && depths[index] === 0 && isWord(token, 'for'));
   const strength = lock < 0 ? null : strengthAt(tokens, lock + 1);
   const hasOneTable = lock === table.next || isWord(tokens[table.next], 'where', 'order', 'limit', 'fetch');
@@ -246,5 +246,7 @@ function isAdvisory(tokens: readonly Token[]): boolean {
   const [, name, opening] = tokens;
   const functions = ['pg_advisory_xact_lock', 'pg_advisory_xact_lock_shared'];
   const closing = computeDepths(tokens).indexOf(0, 3);
-  return isWord(name, ...functions) && isOperator(opening, '(') && isPlain(tokens, 2) && closing === tokens.length - 1;
+  return (
+    isWord(name, ...functions) && isOperator(opening, '(') && isPlainSql(tokens, 2) && closing === tokens.length - 1
+  );
 }

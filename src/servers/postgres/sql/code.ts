@@ -20,7 +20,7 @@ export function findBodies(tokens: readonly Token[]): Token[] {
 }
 
 /** Returns a function that converts an offset in the value of a string to an offset in the string's text. */
-export function offsetsIn({ kind, text, value }: Token): (offset: number) => number {
+export function createOffsetMapper({ kind, text, value }: Token): (offset: number) => number {
   const opening = text.indexOf(kind === 'string' ? "'" : '$', kind === 'string' ? 0 : 1) + 1;
   if (kind !== 'string' || !value.includes("'")) return (offset) => opening + offset;
   const offsets = [opening];
@@ -37,7 +37,7 @@ export function offsetsIn({ kind, text, value }: Token): (offset: number) => num
  */
 export function blockTokens({ tokens }: Pick<StatementTokens, 'tokens'>): Token[] {
   return findBodies(tokens).flatMap((body) => {
-    const offsetOf = offsetsIn(body);
+    const offsetOf = createOffsetMapper(body);
     return codeTokens(body.value).map((token) => {
       const [start, end] = [offsetOf(token.start), offsetOf(token.end)];
       return { ...token, text: body.text.slice(start, end), start: body.start + start, end: body.start + end };
@@ -64,7 +64,7 @@ export const maxCodeDepth = 4;
  * Whether `test` matches any executable token in `text`: in a statement, in a body, or in any string inside a body that
  * uses dynamic SQL. `tokens` is the enclosing statement or body.
  */
-export function someCode(
+export function someCodeToken(
   text: string,
   test: (tokens: readonly Token[], index: number, isBody: boolean) => boolean,
 ): boolean {
@@ -80,7 +80,7 @@ export function someCode(
 }
 
 /** Returns the name of the function called at `index`, or an empty string if the token is not a call. */
-export function calledAt(tokens: readonly Token[], index: number): string {
+export function functionNameAt(tokens: readonly Token[], index: number): string {
   const token = tokens[index];
   const isName = token?.kind === 'word' || token?.kind === 'identifier';
   if (!isName || !isOperator(tokens[index + 1], '(')) return '';
@@ -90,5 +90,5 @@ export function calledAt(tokens: readonly Token[], index: number): string {
 
 /** Whether `text` may call a function whose name matches. */
 export function mayCall(text: string, name: RegExp): boolean {
-  return someCode(text, (tokens, index) => name.test(calledAt(tokens, index)));
+  return someCodeToken(text, (tokens, index) => name.test(functionNameAt(tokens, index)));
 }

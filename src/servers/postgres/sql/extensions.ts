@@ -27,7 +27,7 @@ export interface Extension extends Span {
 }
 
 /** The name in a CREATE EXTENSION; null for other statements. */
-export function createdExtension(tokens: readonly Token[]): Token | null {
+export function parseCreateExtension(tokens: readonly Token[]): Token | null {
   if (!isWord(tokens[0], 'create') || !isWord(tokens[1], 'extension')) return null;
   const name = tokens[skipModifiers(tokens, 2)];
   // Without a semicolon, the next statement would be removed together with this one.
@@ -39,7 +39,7 @@ export function createdExtension(tokens: readonly Token[]): Token | null {
 export function splitExtensions(definition: string): { extensions: Extension[]; sql: string } {
   if (!/extension/i.test(definition)) return { extensions: [], sql: definition };
   const extensions = splitStatements(definition).flatMap(({ tokens, start, end }) => {
-    const name = createdExtension(tokens)?.value;
+    const name = parseCreateExtension(tokens)?.value;
     if (name === undefined) return [];
     return (name === 'earthdistance' ? ['cube', name] : [name]).map((each) => ({ name: each, start, end }));
   });

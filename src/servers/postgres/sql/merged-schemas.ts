@@ -28,7 +28,7 @@ export class MergedSchemas {
 
   constructor(statements: readonly StatementTokens[]) {
     for (const { tokens } of statements) {
-      const name = createdSchema(tokens);
+      const name = parseCreateSchema(tokens);
       if (name !== null && name !== 'public') this.names.add(name);
     }
     if (this.names.size === 0) return;
@@ -75,7 +75,7 @@ export class MergedSchemas {
     const last = tokens.at(-1)?.value ?? '';
     if (isWord(tokens[0], 'drop')) return isWord(tokens[1], 'schema') && this.names.has(last);
     const isMove = isWord(tokens[0], 'alter') && isWord(tokens.at(-3), 'set') && isWord(tokens.at(-2), 'schema');
-    return isMove ? last === 'public' || this.names.has(last) : createdSchema(tokens) !== null;
+    return isMove ? last === 'public' || this.names.has(last) : parseCreateSchema(tokens) !== null;
   }
 
   /** Finds these schemas' qualifiers in a statement and its function body. Strings that are data stay as they are. */
@@ -116,7 +116,7 @@ export function isObjectName(tokens: readonly Token[], index: number): boolean {
 /**
  * Returns the name in a CREATE SCHEMA. Returns null for other statements, and if the statement also creates objects.
  */
-function createdSchema(tokens: readonly Token[]): string | null {
+function parseCreateSchema(tokens: readonly Token[]): string | null {
   if (!isWord(tokens[0], 'create') || !isWord(tokens[1], 'schema')) return null;
   const [name, ...rest] = tokens.slice(skipModifiers(tokens, 2));
   const isPlain = rest.length === 0 || (rest.length === 2 && isWord(rest[0], 'authorization'));

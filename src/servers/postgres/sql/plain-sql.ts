@@ -59,7 +59,7 @@ const multiRowKeywords = [
  * Whether the tokens from `start` on call only plain functions and stay within one table. With `isQuery`, joins,
  * subqueries and aggregates are allowed, but row locks such as FOR UPDATE are not.
  */
-export function isPlain(tokens: readonly Token[], start: number, isQuery = false): boolean {
+export function isPlainSql(tokens: readonly Token[], start: number, isQuery = false): boolean {
   return tokens.every((token, index) => {
     if (index < start) return true;
     if (isQuery && isWord(token, 'for') && isWord(tokens[index + 1], 'update', 'share', 'no', 'key')) return false;

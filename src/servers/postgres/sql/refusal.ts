@@ -2,8 +2,8 @@
 // make runs differ.
 
 import type { RefusalCode } from '../../../common/model/refusal.js';
-import { calledAt } from './code.js';
-import { createdExtension, extensionBundles } from './extensions.js';
+import { functionNameAt } from './code.js';
+import { extensionBundles, parseCreateExtension } from './extensions.js';
 import type { Span, Token } from './lexer.js';
 import { isOperator, isWord, type StatementTokens } from './split.js';
 import { losesIdType } from './transaction-ids.js';
@@ -81,7 +81,7 @@ export function refusedCallIn(tokens: readonly Token[], allowed: readonly Refusa
     const next = tokens[index + 1];
     if (isWord(token, 'session') && isWord(next, 'authorization'))
       return refuse('role', tokens.slice(index, index + 2));
-    const code = checkCall(calledAt(tokens, index), tokens, index);
+    const code = checkCall(functionNameAt(tokens, index), tokens, index);
     if (code && !allowed.includes(code)) return { code, words: token.value, start: token.start, end: token.end };
   }
   return null;
@@ -119,7 +119,7 @@ function checkSchemaChange(tokens: readonly Token[], place: SqlContext): Refusal
   const [first] = tokens;
   let words = tokens.slice(0, 2);
   if (place === 'definition' && isWord(first, 'create') && isWord(tokens[1], 'extension')) {
-    const name = createdExtension(tokens);
+    const name = parseCreateExtension(tokens);
     // A statement without a readable name is a syntax error, which PostgreSQL reports.
     if (!name || extensionBundles.has(name.value)) return null;
     return { ...refuse('extension', [...words, name]), words: `CREATE EXTENSION ${name.text}` };

@@ -1,6 +1,6 @@
 // Conservative checks for SQL that changes settings, also in function bodies.
 
-import { calledAt, findBodies, isDynamicSql, someCode } from './code.js';
+import { findBodies, functionNameAt, isDynamicSql, someCodeToken } from './code.js';
 import type { Token } from './lexer.js';
 import { isOperator, isWord } from './split.js';
 
@@ -32,9 +32,9 @@ const isArbitrary: Check = (tokens, index, isBody) =>
   (isWord(tokens[index], 'session') && isWord(tokens[index + 1], 'authorization')) ||
   tokens[settingAt(tokens, index)]?.value.toLowerCase() === 'session_authorization' ||
   (callsSetConfig(tokens, index, isBody) && tokens[index + 2]?.value.toLowerCase() === 'session_authorization') ||
-  /^ts_(?:stat|rewrite)$|_to_xml/.test(calledAt(tokens, index));
+  /^ts_(?:stat|rewrite)$|_to_xml/.test(functionNameAt(tokens, index));
 
-const callsSetConfig: Check = (tokens, index) => calledAt(tokens, index) === 'set_config';
+const callsSetConfig: Check = (tokens, index) => functionNameAt(tokens, index) === 'set_config';
 
 /** SQL that may set a custom setting, that is, one with a dot in its name. */
 const setsCustom: Check = (tokens, index, isBody) => {
@@ -62,7 +62,7 @@ const mayConcernSettings = /set|execute|do|create|session|ts_|_to_xml|alter|owne
 function anyOf(text: string, checks: readonly Check[]): boolean {
   return (
     mayConcernSettings.test(text) &&
-    someCode(text, (tokens, index, isBody) => checks.some((check) => check(tokens, index, isBody)))
+    someCodeToken(text, (tokens, index, isBody) => checks.some((check) => check(tokens, index, isBody)))
   );
 }
 

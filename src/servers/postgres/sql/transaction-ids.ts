@@ -1,4 +1,4 @@
-import { calledAt, isString, someCode } from './code.js';
+import { functionNameAt, isString, someCodeToken } from './code.js';
 import { isName } from './defined-tables.js';
 import type { Span, Token } from './lexer.js';
 import { isOperator, isWord } from './split.js';
@@ -28,10 +28,10 @@ const idWords = new Set([
 export function usesTransactionIds(text: string): boolean {
   return (
     /xid|xact|snapshot|xmin|xmax/i.test(text) &&
-    someCode(text, (tokens, index) => {
+    someCodeToken(text, (tokens, index) => {
       const token = tokens[index];
       if (!token || isString(token)) return false;
-      if (idWords.has(token.value) || idFunctions.test(calledAt(tokens, index))) return true;
+      if (idWords.has(token.value) || idFunctions.test(functionNameAt(tokens, index))) return true;
       return token.value === 'xid' && isTypeAt(tokens, index);
     })
   );

@@ -1,4 +1,4 @@
-import { calledAt } from './code.js';
+import { functionNameAt } from './code.js';
 import type { Span, Token } from './lexer.js';
 import { isOperator } from './split.js';
 
@@ -18,7 +18,7 @@ export function findUnrepeatable(tokens: readonly Token[]): Span[] {
 }
 
 function isUnrepeatable(tokens: readonly Token[], index: number): boolean {
-  const name = calledAt(tokens, index);
+  const name = functionNameAt(tokens, index);
   if (name !== 'gen_random_uuid') return unrepeatableFunctions.has(name);
   // A qualified call bypasses the search path, and therefore the deterministic replacement.
   return isOperator(tokens[index - 1], '.') && tokens[index - 2]?.value === 'pg_catalog';

@@ -53,7 +53,7 @@ export interface Nodes {
 }
 
 /** Which of the topics and groups created by the run were removed from a real cluster, and which remain. */
-export interface Cleanup {
+export interface CleanupResult {
   readonly removed: { readonly topics: readonly string[]; readonly groups: readonly string[] };
   readonly left: { readonly topics: readonly string[]; readonly groups: readonly string[] };
 }
@@ -87,5 +87,5 @@ export interface Cluster {
   /** Aborts a transaction immediately and fences its producer, as if `transaction.timeout.ms` had expired. */
   timeOut(transaction: OpenTransaction): Promise<void>;
   /** Cleans up within a few seconds. Resolves to null if there is nothing to clean up. */
-  close(): Promise<Cleanup | null>;
+  close(): Promise<CleanupResult | null>;
 }

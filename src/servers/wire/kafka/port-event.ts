@@ -17,7 +17,7 @@ export type Refusal =
   | { readonly reason: 'foreign'; readonly what: 'topic' | 'group'; readonly name: string };
 
 /** What the broker did with a request that had a fault injected. The client's view follows from the fault kind. */
-export type BrokerSide =
+export type BrokerOutcome =
   | { readonly did: 'nothing' }
   | { readonly did: 'applied' }
   | { readonly did: 'refused'; readonly error: string };
@@ -31,11 +31,11 @@ export type PortEvent =
   | { readonly kind: 'broker'; readonly event: BrokerEvent }
   /** `clientId` is null if the client has not sent it yet. */
   | { readonly kind: 'refused'; readonly clientId: string | null; readonly refusal: Refusal }
-  | ({ readonly kind: 'fault'; readonly broker: BrokerSide } & FaultContext)
+  | ({ readonly kind: 'fault'; readonly broker: BrokerOutcome } & FaultContext)
   /**
    * A held request reached the broker, or a held reply was released. The client may have disconnected in the meantime.
    */
-  | ({ readonly kind: 'released'; readonly broker: BrokerSide; readonly clientWaits: boolean } & FaultContext)
+  | ({ readonly kind: 'released'; readonly broker: BrokerOutcome; readonly clientWaits: boolean } & FaultContext)
   /** A connection to the real cluster failed. `detail` is Node's error message. */
   | { readonly kind: 'cluster-unreachable'; readonly address: string; readonly detail: string }
   /** An internal error in inbox-sim closed one connection. */

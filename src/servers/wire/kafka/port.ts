@@ -3,7 +3,7 @@ import { type AddressInfo, createServer, type Server, type Socket } from 'node:n
 import { ArmedFaults } from '../armed-faults.js';
 import { ByteBudget } from './byte-budget.js';
 import { ClientConnection, type ConnectionHost } from './client-connection.js';
-import { type Address, type Cleanup, type Cluster, ConnectionLost } from './cluster.js';
+import { type Address, type CleanupResult, type Cluster, ConnectionLost } from './cluster.js';
 import { type KafkaFaults, matchesRule } from './faults/fault-rule.js';
 import type { PortEvent } from './port-event.js';
 import { type PortLimits, portLimits } from './port-limits.js';
@@ -25,7 +25,7 @@ export interface KafkaPort {
   /** Simulates a broker restart: closes all existing and new connections until the returned function is called. */
   startOutage(): () => void;
   /** Closes the listeners immediately, and then the cluster. */
-  close(): Promise<Cleanup | null>;
+  close(): Promise<CleanupResult | null>;
 }
 
 /**
@@ -38,7 +38,7 @@ export async function openKafkaPort({ port, cluster, onEvent, limits: changed }:
   const connections = new Set<ClientConnection>();
   const brokerListeners = new Map<number, Promise<Address>>();
   let isAway = false;
-  let closing: Promise<Cleanup | null> | null = null;
+  let closing: Promise<CleanupResult | null> | null = null;
 
   function accept(socket: Socket, nodeId: number | null): void {
     if (isAway) return void socket.destroy();
@@ -77,7 +77,7 @@ export async function openKafkaPort({ port, cluster, onEvent, limits: changed }:
   const host: ConnectionHost = { address, limits, listenerFor, report: onEvent, cluster, faults, budget };
   cluster.attach(host);
 
-  function close(): Promise<Cleanup | null> {
+  function close(): Promise<CleanupResult | null> {
     for (const server of servers) server.close();
     for (const connection of connections) connection.abort();
     faults.drop();

@@ -25,7 +25,7 @@ const verbs = ['create', 'alter', 'drop', 'grant', 'revoke', 'reassign', 'commen
 const shownChars = 120;
 
 /** Rewrites the statements in `text` that would have effects outside the database. All other bytes are unchanged. */
-export function confine(text: string, targetDatabase: TargetDatabase, onRewrite: RewriteListener): string {
+export function confineSql(text: string, targetDatabase: TargetDatabase, onRewrite: RewriteListener): string {
   if (!firstWords.test(text) && !(targetDatabase.role && superuserSetting.test(text))) return text;
   return replaceEach(text, splitStatements(text), (statement) =>
     isWord(statement.tokens[0], 'do') && !targetDatabase.ownsServer
@@ -39,7 +39,7 @@ export function confine(text: string, targetDatabase: TargetDatabase, onRewrite:
 }
 
 /** Formats the start of a statement as one line for display. */
-export function shownStatement(sql: string): string {
+export function formatStatement(sql: string): string {
   let [shown, at] = ['', 0];
   for (const token of tokenize(sql)) {
     if (token.kind === 'comment') continue;
@@ -51,7 +51,7 @@ export function shownStatement(sql: string): string {
 }
 
 function reportRewrite(replacement: Replacement | null, sql: string, onRewrite: RewriteListener): string | null {
-  if (replacement) onRewrite({ kind: replacement[0], statement: shownStatement(sql) });
+  if (replacement) onRewrite({ kind: replacement[0], statement: formatStatement(sql) });
   return replacement?.[1] ?? null;
 }
 

@@ -12,7 +12,7 @@ export interface RawSession {
 }
 
 /** The `pg` connection internals needed to take over its login. */
-interface Internals {
+interface PgInternals {
   readonly stream: Socket;
   startup(parameters: { readonly user: string }): void;
   attachListeners(stream: { on(event: string, listener: (chunk: Buffer) => void): void }): void;
@@ -32,7 +32,7 @@ export async function openRawSession(
     connectionTimeoutMillis: connectMilliseconds(address),
     keepAlive: true,
   });
-  const { connection } = client as unknown as { connection: Internals };
+  const { connection } = client as unknown as { connection: PgInternals };
   const chunks: Buffer[] = [];
   let parse: (chunk: Buffer) => void = () => {};
   const read = (chunk: Buffer) => {

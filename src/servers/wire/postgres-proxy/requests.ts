@@ -1,6 +1,6 @@
 import { headerBytes, messageType } from '../../postgres/framing.js';
 import { encodeMessage } from '../postgres-framing/messages.js';
-import { confine } from './confine.js';
+import { confineSql } from './confine.js';
 import { brokenMessage, noReplication } from './proxy-event.js';
 import { withDatabaseName } from './replication/database-name.js';
 import { createsSlot } from './replication/slot-names.js';
@@ -28,7 +28,7 @@ export function readRequest(message: Buffer, upstream: Upstream, shownDatabase: 
   // Latin-1 preserves the bytes of any client encoding.
   const sent = message.toString('latin1', start, end);
   if (!upstream.ownsServer && createsSlot(sent)) throw noReplication();
-  const confined = confine(
+  const confined = confineSql(
     shownDatabase === null ? sent : withDatabaseName(sent, shownDatabase),
     upstream,
     ({ kind, statement }) => upstream.rewrites.add({ kind, statement: Buffer.from(statement, 'latin1').toString() }),

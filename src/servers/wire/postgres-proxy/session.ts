@@ -72,7 +72,7 @@ export class Session {
     this.#commits = new CommitInterceptor(host, {
       ...ends,
       clientWaits: () => this.#client.isWaiting,
-      place: () => this.#place(),
+      place: () => this.#commitPosition(),
     });
     this.#slots = new SlotSession(host, { ...ends, hasEnded: () => server.socket.destroyed }, isReplication);
   }
@@ -138,7 +138,7 @@ export class Session {
     this.#client.add(errorMessage(error.severity, error.code, error.message, error));
   }
 
-  #place(): CommitContext['place'] {
+  #commitPosition(): CommitContext['place'] {
     const types = this.#hasBegun ? null : this.#client.typesSinceWrite();
     if (types === null) return 'commit';
     // A ParseComplete, or the tag of a second statement.

@@ -34,7 +34,7 @@ export class ClientSocket {
       nextChunk: () => this.nextChunk(),
       notPostgres: fatalError,
       broken: (text) => fatalError('08P01', text),
-      tooLarge: (size, maxBytes) => tooLarge(size - headerBytes, maxBytes - headerBytes, hints),
+      tooLarge: (size, maxBytes) => tooLargeError(size - headerBytes, maxBytes - headerBytes, hints),
     };
     this.reader = new MessageReader(source, headerBytes + wireLimits.messageBytes);
     socket.on('data', (chunk: Buffer) => {
@@ -113,7 +113,7 @@ export class ClientSocket {
   }
 }
 
-function tooLarge(bytes: number, maxBytes: number, hints: WireHints): Error {
+function tooLargeError(bytes: number, maxBytes: number, hints: WireHints): Error {
   const hint = maxBytes === wireLimits.messageBytes ? hints.messageSize : undefined;
   return fatalError('54000', `message of ${bytes} bytes exceeds the limit of ${maxBytes} bytes`, hint);
 }

@@ -13,24 +13,24 @@ export interface ConnectionNames {
   readonly processId: number;
 }
 
-type Kind = keyof ConnectionNames;
+type NameKind = keyof ConnectionNames;
 
 interface Edit extends Span {
   readonly text: string;
 }
 
-const keywords = new Map<string, Kind>([
+const keywords = new Map<string, NameKind>([
   ...['current_user', 'session_user', 'current_role', 'user'].map((word) => [word, 'user'] as const),
   ['current_catalog', 'database'],
 ]);
-const functions = new Map<string, Kind>([
+const functions = new Map<string, NameKind>([
   ['current_database', 'database'],
   ['pg_backend_pid', 'processId'],
 ]);
 const realSql = { user: 'current_user', database: 'current_database()', processId: 'pg_backend_pid()' };
 
 /** The catalog columns that hold each name, and the relations with those columns. */
-const catalogColumns: readonly (readonly [Kind, column: RegExp, relation: RegExp])[] = [
+const catalogColumns: readonly (readonly [NameKind, column: RegExp, relation: RegExp])[] = [
   ['database', /^(?:\w+_catalog|catalog_name)$/, /^information_schema$/],
   ['database', /^datname$/, /^pg_(?:database|stat_\w+)$/],
   ['user', /^(?:rolname|usename)$/, /^pg_(?:roles|user|stat_activity)$/],
@@ -44,8 +44,8 @@ export function withConnectionNames(text: string, names: ConnectionNames): strin
   const [first] = tokens;
   let edits: Edit[] = [];
   if (isWord(first, 'set')) edits = ownRoleEdits(tokens, names.user);
-  if (isWord(first, 'select', 'values')) edits = answerEdits(tokens, names);
-  if (isWord(first, 'select', 'with') && hasFromClause(tokens)) edits.push(...searchEdits(tokens, names));
+  if (isWord(first, 'select', 'values')) edits = resultEdits(tokens, names);
+  if (isWord(first, 'select', 'with') && hasFromClause(tokens)) edits.push(...filterEdits(tokens, names));
   const sorted = edits.toSorted((one, other) => one.start - other.start);
   const parts = sorted.map((edit, index) => text.slice(sorted[index - 1]?.end ?? 0, edit.start) + edit.text);
   return parts.join('') + text.slice(sorted.at(-1)?.end ?? 0);
@@ -62,7 +62,7 @@ function ownRoleEdits(tokens: readonly Token[], user: string): Edit[] {
  * Replaces names that are only returned to the client: every occurrence in a query without tables, and otherwise only
  * whole result columns.
  */
-function answerEdits(tokens: readonly Token[], names: ConnectionNames): Edit[] {
+function resultEdits(tokens: readonly Token[], names: ConnectionNames): Edit[] {
   const readsTables = hasFromClause(tokens);
   const calls: string[] = [];
   let isSelectList = true;
@@ -84,7 +84,7 @@ function answerEdits(tokens: readonly Token[], names: ConnectionNames): Edit[] {
 }
 
 /** Maps the connection's name to the real name in conditions such as `table_catalog = $1`. */
-function searchEdits(tokens: readonly Token[], names: ConnectionNames): Edit[] {
+function filterEdits(tokens: readonly Token[], names: ConnectionNames): Edit[] {
   const columns = catalogColumns.filter(([, , relation]) => tokens.some(({ value }) => relation.test(value)));
   return tokens.flatMap((token, at) => {
     const found = nameAt(tokens, at);
@@ -100,7 +100,7 @@ function searchEdits(tokens: readonly Token[], names: ConnectionNames): Edit[] {
 }
 
 /** Matches a keyword or function call at index `at` that returns one of the names, and returns its token range. */
-function nameAt(tokens: readonly Token[], at: number): { kind: Kind; first: number; last: number } | null {
+function nameAt(tokens: readonly Token[], at: number): { kind: NameKind; first: number; last: number } | null {
   const [token, before] = [tokens[at], tokens[at - 1]];
   if (token?.kind !== 'word' || isWord(before, 'as')) return null;
   const isQualified = isOperator(before, '.');
@@ -123,10 +123,10 @@ function hasFromClause(tokens: readonly Token[]): boolean {
   });
 }
 
-function typeOf(kind: Kind): string {
+function typeOf(kind: NameKind): string {
   return kind === 'processId' ? 'int4' : 'name';
 }
 
-function constant(kind: Kind, names: ConnectionNames): string {
+function constant(kind: NameKind, names: ConnectionNames): string {
   return `${literal(String(names[kind]))}::${typeOf(kind)}`;
 }

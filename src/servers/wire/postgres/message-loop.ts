@@ -16,7 +16,7 @@ const answeredWithReady = [sync, 'Q', 'F'];
 /**
  * Handles an authenticated client's messages until it sends Terminate. Throws if the connection ends in any other way.
  */
-export async function answerMessages(client: ClientSocket, session: WireSession): Promise<void> {
+export async function runMessageLoop(client: ClientSocket, session: WireSession): Promise<void> {
   const handlers = handlersFor(client, session);
   const sendReady = () => {
     client.send(readyForQuery(session.host.transaction));

@@ -6,7 +6,7 @@ import type { Language } from '../../../common/model/text.js';
 import { authenticationOk, backendKeyData, errorResponse, parameterStatus } from './backend-messages.js';
 import { ClientSocket } from './client-socket.js';
 import { HostCalls } from './host-calls.js';
-import { answerMessages } from './message-loop.js';
+import { runMessageLoop } from './message-loop.js';
 import { SessionSettings } from './session-settings.js';
 import { type Credentials, readStartup } from './startup.js';
 import { Disconnected, fatalError, WireError } from './wire-error.js';
@@ -100,7 +100,7 @@ class Connections {
       await settings.start();
       for (const [name, value] of await settings.takeChanges()) client.send(parameterStatus(name, value));
       client.send(backendKeyData(processId, secret));
-      await answerMessages(client, new WireSession(calls, this.hints, settings));
+      await runMessageLoop(client, new WireSession(calls, this.hints, settings));
     } finally {
       this.sessions.delete(processId);
       calls.close();

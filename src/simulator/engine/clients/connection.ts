@@ -23,7 +23,7 @@ interface Backend {
 }
 
 /** Why the server ended a session, and whether a transaction was open in it. */
-interface Kill {
+interface SessionTermination {
   readonly failure: Failure;
   readonly inTransaction: boolean;
 }
@@ -40,8 +40,8 @@ type State =
   /** The session ends as soon as the requests in flight have arrived. */
   | { readonly kind: 'closing'; readonly backend: Backend; readonly lostInTransaction: boolean }
   /** The server has ended the session. The client finds out with its next request. */
-  | { readonly kind: 'killed'; readonly kill: Kill }
-  | { readonly kind: 'closed'; readonly kill: Kill | null; readonly lostInTransaction: boolean };
+  | { readonly kind: 'killed'; readonly kill: SessionTermination }
+  | { readonly kind: 'closed'; readonly kill: SessionTermination | null; readonly lostInTransaction: boolean };
 
 const adminShutdown: Failure = {
   code: '57P01',
@@ -73,7 +73,7 @@ export class Connection {
     return 'backend' in this.#state ? this.#state.backend : null;
   }
 
-  get #kill(): Kill | null {
+  get #kill(): SessionTermination | null {
     return 'kill' in this.#state ? this.#state.kill : null;
   }
 
@@ -163,7 +163,7 @@ export class Connection {
   }
 
   /** Records that the client detected the connection loss. Later calls have no effect. */
-  lose(lostInTransaction: boolean): void {
+  markLost(lostInTransaction: boolean): void {
     const state = this.#state;
     if (state.kind === 'open') this.#state = { kind: 'lost', backend: state.backend, lostInTransaction };
     else if (state.kind === 'killed') this.#state = { kind: 'closed', kill: state.kill, lostInTransaction };
@@ -178,7 +178,7 @@ export class Connection {
   async close(): Promise<void> {
     // Two connection losses may be detected at the same time, and the first may have unblocked this session.
     if (this.lockWaits.hasResult(this.session)) this.lockWaits.recordResults();
-    this.lose(this.inTransaction);
+    this.markLost(this.inTransaction);
     const backend = this.#backend;
     if (!backend) return;
     const { lostInTransaction } = this;
@@ -194,7 +194,7 @@ export class Connection {
     await this.#endSession(lost ? { kind: 'closed', kill, lostInTransaction } : { kind: 'killed', kill });
     if (!blocked) return;
     // A client that waits for a reply gets the error at once.
-    this.lose(blocked.statement.leavesTransactionOpen());
+    this.markLost(blocked.statement.leavesTransactionOpen());
     this.lockWaits.addContinuation(blocked.onRelease(failureResult(failure)));
   }
 

@@ -5,14 +5,14 @@ import type { TopicPartition } from '../../../servers/kafka/client/topic-partiti
 import { Consumer } from '../../../servers/kafka/consumer/consumer.js';
 import type { ConsumerEvent } from '../../../servers/kafka/consumer/consumer-event.js';
 import type { ConsumerSpec, GroupSpec } from '../../scenario/setup.js';
-import type { Selection } from '../../scenario/steps/consuming.js';
+import type { PartitionSelection } from '../../scenario/steps/consuming.js';
 import type { RecordConcluded, TraceEvent } from '../../trace/event.js';
 import type { OffsetCommitted } from '../../trace/store-event.js';
 import { topicsOf } from '../../trace/world-event.js';
 import { offsetCommittedEvent } from '../world/broker-events.js';
 import type { KafkaWorld } from '../world/kafka-world.js';
 
-type ConcludedRecord = Omit<LogRecord, 'timestamp'>;
+type HandledRecord = Omit<LogRecord, 'timestamp'>;
 
 /**
  * A participant's Kafka consumer, which lasts until the participant crashes or stops. Wraps the client and copies its
@@ -115,24 +115,27 @@ export class ConsumerSession {
   }
 
   /** The assigned partitions that a step selects. */
-  selected({ topic, partition }: Omit<Selection, 'actor'>, among = this.client.assigned()): TopicPartition[] {
+  selectPartitions(
+    { topic, partition }: Omit<PartitionSelection, 'actor'>,
+    among = this.client.assigned(),
+  ): TopicPartition[] {
     return among.filter(
       (each) => (topic ?? each.topic) === each.topic && (partition ?? each.partition) === each.partition,
     );
   }
 
   /** @throws KafkaRefusal if the selection names a partition that is not assigned. */
-  setPaused(call: 'pause' | 'resume', selection: Selection): void {
+  setPaused(call: 'pause' | 'resume', selection: PartitionSelection): void {
     const { topic, partition } = selection;
     this.client[call](
-      partition === null ? this.selected(selection) : [{ topic: topic ?? this.group.topic, partition }],
+      partition === null ? this.selectPartitions(selection) : [{ topic: topic ?? this.group.topic, partition }],
     );
     this.recordEvents();
   }
 
   /** Adds the participant's outcome for a record to the trace. */
   conclude(
-    record: ConcludedRecord,
+    record: HandledRecord,
     outcome: Outcome,
     unit = 0,
     error: Pick<RecordConcluded, 'errorFrom' | 'reason'> = { errorFrom: null, reason: null },

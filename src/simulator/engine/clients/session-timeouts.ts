@@ -1,6 +1,6 @@
 import type { Instant } from '../../../common/base/time.js';
 import type { Session, SessionResult } from '../../../servers/postgres/database.js';
-import { calledAt, someCode } from '../../../servers/postgres/sql/code.js';
+import { functionNameAt, someCodeToken } from '../../../servers/postgres/sql/code.js';
 import { isWord, splitStatements } from '../../../servers/postgres/sql/split.js';
 import { describeStatement } from '../../../servers/postgres/sql/statement.js';
 import type { Failure } from '../operations/server-call.js';
@@ -42,14 +42,14 @@ export interface Timeout {
 function findTimeoutSettings(statement: string): TimeoutSetting[] | null {
   if (!/_timeout|pg_settings|show/i.test(statement)) return null;
   const isNamed = (name: string) =>
-    someCode(statement, (tokens, index) => {
+    someCodeToken(statement, (tokens, index) => {
       if (tokens[index]?.value.toLowerCase() !== name) return false;
-      const isArgument = /^(?:set_config|current_setting)$/.test(calledAt(tokens, index - 2));
+      const isArgument = /^(?:set_config|current_setting)$/.test(functionNameAt(tokens, index - 2));
       const isCommand = isWord(tokens[index - 1], 'local', 'session', 'show', 'reset', 'set');
       return isArgument || (isCommand && !isWord(tokens[0], 'update', 'insert', 'with'));
     });
   const named = settings.filter(isNamed);
-  const readsAll = isNamed('all') || someCode(statement, (tokens, index) => isWord(tokens[index], 'pg_settings'));
+  const readsAll = isNamed('all') || someCodeToken(statement, (tokens, index) => isWord(tokens[index], 'pg_settings'));
   return named.length > 0 || readsAll ? named : null;
 }
 

@@ -5,7 +5,7 @@ import type { QueryAnswered } from '../../trace/store-event.js';
 import { ScenarioFailed, type ScenarioProblem } from '../scenario-failed.js';
 
 /** SQLSTATE read_only_sql_transaction. */
-const readOnly = '25006';
+const readOnlySqlState = '25006';
 
 /**
  * Runs the query of an invariant that the scenario defines. The transaction is read-only because a rollback does not
@@ -21,7 +21,10 @@ export async function queryInvariant(invariant: CustomInvariantSpec, database: D
     new ScenarioFailed(`invariants: ${invariant.name}`, invariant.line, problem, { text: invariant.sql, position });
   if (answer.kind === 'error') {
     const { message, position, code } = answer.failure;
-    throw toError(code === readOnly ? { kind: 'changes-something', message } : { kind: 'postgres', message }, position);
+    throw toError(
+      code === readOnlySqlState ? { kind: 'changes-something', message } : { kind: 'postgres', message },
+      position,
+    );
   }
   assert(answer.kind === 'done', 'an invariant query is blocked although no transaction is open');
   // COMMIT, SET and the like are not queries. A SELECT without columns is one.

@@ -59,7 +59,7 @@ function topicsOfGroup(name: string, { groups }: WorldState): readonly string[] 
 /** Formats a partition list, with topic names only if there are several topics. */
 function printPartitions(partitions: ExpectedPartitions, topics: readonly string[]): string {
   const names = topics.flatMap((topic) =>
-    sorted(partitions.filter((each) => (each.topic ?? topic) === topic).map(({ partition }) => partition)).map(
+    sortNumbers(partitions.filter((each) => (each.topic ?? topic) === topic).map(({ partition }) => partition)).map(
       (partition) => (topics.length > 1 ? `${topic}-${partition}` : partition),
     ),
   );
@@ -67,9 +67,9 @@ function printPartitions(partitions: ExpectedPartitions, topics: readonly string
 }
 
 function printNumbers(numbers: readonly number[]): string {
-  return sorted(numbers).join(', ') || '-';
+  return sortNumbers(numbers).join(', ') || '-';
 }
 
-function sorted(numbers: readonly number[]): number[] {
+function sortNumbers(numbers: readonly number[]): number[] {
   return numbers.toSorted((one, other) => one - other);
 }

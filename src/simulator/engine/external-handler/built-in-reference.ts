@@ -5,8 +5,8 @@ import { isApplied } from '../../../common/model/names.js';
 import { recordName } from '../../../common/model/record.js';
 import {
   type BuiltInReference,
+  type BuiltInResult,
   compareWithBuiltIn,
-  type Handling,
   matchesBuiltIn,
   type ReferenceRow,
   recordContentKey,
@@ -28,11 +28,11 @@ import { World, type WorldOptions } from '../world/world.js';
  * How many leading records to replay even if they were never delivered. They still show whether the built-in variant
  * can run.
  */
-const undeliveredRecords = 10;
-const cachedReferences = 100;
+const maxUndeliveredRecords = 10;
+const maxCachedReferences = 100;
 
 /** Cached because `check` and `explore` replay the same records many times. */
-const cache = new WeakMap<object, Map<string, ReadonlyMap<string, Handling>>>();
+const cache = new WeakMap<object, Map<string, ReadonlyMap<string, BuiltInResult>>>();
 
 /**
  * Checks `matches-built-in` for a finished run. Returns no verdicts if there are no external handlers. Close the world
@@ -49,7 +49,7 @@ export async function checkExternalHandlers({ options }: World): Promise<NamedVe
   for (const specs of teams.values()) {
     const spec = present(specs[0], 'process');
     const processes = specs.map(({ name }) => name);
-    const handlings = await computeHandlings(
+    const handlings = await computeBuiltInResults(
       spec,
       selectRecords(processes, topicsOf(groupOf(spec, branch)), recorder.events),
       options,
@@ -86,15 +86,15 @@ function selectRecords(
   const all = eventsOf(trace, 'record-appended').filter(
     ({ record }) => topics.includes(record.topic) && delivered.size > 0,
   );
-  const wanted = all.filter(({ record }, index) => index < undeliveredRecords || delivered.has(recordName(record)));
+  const wanted = all.filter(({ record }, index) => index < maxUndeliveredRecords || delivered.has(recordName(record)));
   return [...new Map(wanted.map((each) => [recordContentKey(each.record), each])).values()];
 }
 
-async function computeHandlings(
+async function computeBuiltInResults(
   spec: ProcessSpec,
   records: readonly RecordAppended[],
   options: WorldOptions,
-): Promise<ReadonlyMap<string, Handling>> {
+): Promise<ReadonlyMap<string, BuiltInResult>> {
   const database = present(
     options.scenario.databases.find(({ name }) => name === spec.database),
     'database',
@@ -102,10 +102,10 @@ async function computeHandlings(
   const { schema, bindings, rows } = database;
   const contents = records.map(({ record, event }) => [recordContentKey(record), event]);
   const key = JSON.stringify([spec.program, schema, bindings, rows, contents]);
-  const known = cache.get(options.server) ?? new Map<string, ReadonlyMap<string, Handling>>();
+  const known = cache.get(options.server) ?? new Map<string, ReadonlyMap<string, BuiltInResult>>();
   cache.set(options.server, known);
   const handlings = known.get(key) ?? classify(await replayAll(spec, records, options), schema.kind === 'built-in');
-  if (known.size < cachedReferences) known.set(key, handlings);
+  if (known.size < maxCachedReferences) known.set(key, handlings);
   return handlings;
 }
 
@@ -209,7 +209,7 @@ const builtInInsert = /^INSERT INTO (\w+) ?\((.*?)\)\s+VALUES \((.*)\)/;
  * Classifies records by how the built-in variant handled them. That variant defines a valid event only for the built-in
  * schema and format. With another schema, it can detect only that a value is not a JSON object.
  */
-function classify(executed: readonly ReplayedRecord[], isBuiltInSchema: boolean): Map<string, Handling> {
+function classify(executed: readonly ReplayedRecord[], isBuiltInSchema: boolean): Map<string, BuiltInResult> {
   const storesSome = executed.some(({ error }) => !error);
   const hasItsFormat = ({ appended: { record, event } }: ReplayedRecord) => {
     const object = parseObject(record.value);
@@ -217,7 +217,7 @@ function classify(executed: readonly ReplayedRecord[], isBuiltInSchema: boolean)
   };
   const knowsFormat = isBuiltInSchema && (storesSome || executed.every(hasItsFormat));
   return new Map(
-    executed.map(({ appended: { record }, rows, error }): [string, Handling] => {
+    executed.map(({ appended: { record }, rows, error }): [string, BuiltInResult] => {
       if (!error) return [recordContentKey(record), { kind: 'valid', rows }];
       const isInvalid = knowsFormat ? error.isData : storesSome && record.value !== null && !parseObject(record.value);
       return [recordContentKey(record), isInvalid ? { kind: 'invalid' } : { kind: 'fails', error: error.text }];

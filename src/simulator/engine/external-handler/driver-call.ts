@@ -37,14 +37,18 @@ export interface DriverHost {
   refuse(refusal: EngineRefusal): ErrorReply;
 }
 
-export const cancelled: Failure = {
+export const queryCanceledFailure: Failure = {
   code: '57014',
   constraint: null,
   position: null,
   message: 'canceling statement due to user request',
 };
 
-const completionUnknown: Failure = { ...cancelled, code: '40003', message: 'no reply to COMMIT came in time' };
+const completionUnknown: Failure = {
+  ...queryCanceledFailure,
+  code: '40003',
+  message: 'no reply to COMMIT came in time',
+};
 
 /** A statement sent by an external handler's database driver. */
 export class DriverCall extends SqlCall implements ProgramCall {
@@ -91,7 +95,7 @@ export class DriverCall extends SqlCall implements ProgramCall {
 
   /** @throws EngineRefusal */
   applyOrThrow(): Promise<ServerResult> {
-    return this.sent.isCancelled ? this.refuse(cancelled.code) : super.apply();
+    return this.sent.isCancelled ? this.refuse(queryCanceledFailure.code) : super.apply();
   }
 
   /** Turns a refusal into an SQL error for the program. */

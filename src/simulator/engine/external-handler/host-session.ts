@@ -8,7 +8,7 @@ import type {
 import type { SqlResult } from '../../../common/model/sql.js';
 import { type DriverSession, EngineRefusal } from '../../../servers/postgres/database.js';
 import { toHostResult, toStatementShape } from '../../../servers/postgres/driver/driver-reply.js';
-import { cancelled, type DriverHost, type DriverRequest } from './driver-call.js';
+import { type DriverHost, type DriverRequest, queryCanceledFailure } from './driver-call.js';
 import type { DriverConnection } from './driver-sessions.js';
 import type { Task } from './task-queue.js';
 
@@ -88,7 +88,7 @@ export class QueuedSession implements HostSession {
   async interruptWait(): Promise<void> {
     if (!this.driver?.connection.blocked || !this.pending || !(this.pending.isCancelled || this.#isClosed)) return;
     const { lockWaits } = this.host.world;
-    lockWaits.addResumed(await this.driver.session.cancel(cancelled.code, cancelled.message));
+    lockWaits.addResumed(await this.driver.session.cancel(queryCanceledFailure.code, queryCanceledFailure.message));
     lockWaits.recordResults();
   }
 

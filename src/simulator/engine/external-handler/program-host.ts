@@ -1,7 +1,7 @@
 import { platform } from '#platform';
 import { present } from '../../../common/base/assert.js';
 import { limits } from '../../../common/base/limits.js';
-import { type EventIdPlaces, extractEventId } from '../../../common/model/event-id.js';
+import { type EventIdPaths, extractEventId } from '../../../common/model/event-id.js';
 import type { ExternalHandler, ProgramAnswer, RunningProgram } from '../../../common/model/external-handler.js';
 import { recordName } from '../../../common/model/record.js';
 import type { Database, EngineRefusal } from '../../../servers/postgres/database.js';
@@ -18,7 +18,7 @@ import { ProgramStopped } from './program-stopped.js';
 import { type ErrorReply, refusalReply } from './refusal-reply.js';
 import { type StatementHost, StatementRunner, type Turn } from './statement-runner.js';
 import { type Task, TaskQueue } from './task-queue.js';
-import { Triage } from './triage.js';
+import { StatementClassifier } from './triage.js';
 
 const { externalHandler: bounds } = limits;
 
@@ -30,7 +30,7 @@ export class ProgramHost implements StatementHost {
   readonly connections: ProgramConnections;
   isBetweenRecords = true;
   readonly tasks = new TaskQueue();
-  readonly triage: Triage;
+  readonly triage: StatementClassifier;
   readonly #statements = new StatementRunner(this);
   #running: RunningProgram | null = null;
   #turn: Turn | null = null;
@@ -48,7 +48,7 @@ export class ProgramHost implements StatementHost {
   ) {
     this.connections = new ProgramConnections(spec.name);
     const tables = () => [...(world.recorder.monitor.world.databases.get(database.name)?.values() ?? [])];
-    this.triage = new Triage(program, () => tables().map(({ info }) => info), programOf(spec).statements);
+    this.triage = new StatementClassifier(program, () => tables().map(({ info }) => info), programOf(spec).statements);
   }
 
   get turn(): Turn {
@@ -102,7 +102,7 @@ export class ProgramHost implements StatementHost {
     return this.#statements.serve(session, request);
   }
 
-  async #handle(consumed: ConsumedRecord, places: EventIdPlaces | undefined, turn: Turn): Promise<ProgramAnswer> {
+  async #handle(consumed: ConsumedRecord, places: EventIdPaths | undefined, turn: Turn): Promise<ProgramAnswer> {
     const { topic, partition, offset, key, value, headers } = consumed;
     // A strict decoder would reject an unknown key, so send headers only to a program that needs them.
     const needsHeaders = places?.some((place) => place.startsWith('header'));

@@ -9,7 +9,7 @@ import type { DriverConnection, ProgramCall } from './driver-sessions.js';
 import type { QueuedSession, SessionHost } from './host-session.js';
 import type { ProgramConnections } from './program-connections.js';
 import type { TaskQueue } from './task-queue.js';
-import type { Triage } from './triage.js';
+import type { StatementClassifier } from './triage.js';
 
 /** The current unit of work. */
 export interface Turn {
@@ -24,7 +24,7 @@ export interface Turn {
 export interface StatementHost extends SessionHost {
   readonly turn: Turn;
   readonly tasks: TaskQueue;
-  readonly triage: Triage;
+  readonly triage: StatementClassifier;
   readonly connections: ProgramConnections;
   fail(problem: ProgramProblem): never;
 }
@@ -101,10 +101,10 @@ export class StatementRunner {
     this.host.turn.waitedMilliseconds = 0;
     for (const other of this.host.connections.otherTransactions(driver)) {
       // The handler sent BEGIN on one connection and then continued on another.
-      if (other.current.isEmpty) await this.#adopt(other);
+      if (other.current.isEmpty) await this.#attributeToHandler(other);
       else other.current.staysOpen = true;
     }
-    const failed = await this.#adopt(driver);
+    const failed = await this.#attributeToHandler(driver);
     if (failed) return request.reply(failed.errorReply);
     await this.#send(new DriverCall(this.host, driver, request, triaged));
   }
@@ -113,7 +113,7 @@ export class StatementRunner {
    * Attributes the transaction to the handler, and traces the statements that already ran. Returns the BEGIN call if a
    * fault hit it.
    */
-  async #adopt(driver: DriverConnection): Promise<ProgramCall | null> {
+  async #attributeToHandler(driver: DriverConnection): Promise<ProgramCall | null> {
     const { current, connection } = driver;
     this.host.connections.nameSession(connection);
     this.host.connections.latest = connection;

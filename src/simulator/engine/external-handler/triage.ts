@@ -20,7 +20,7 @@ type StatementRole = StatementClassification['role'];
 const programsWithBackgroundWork = new WeakSet<ExternalHandler>();
 
 /** Classifies a program's statements. Each start of the program gets a new instance. */
-export class Triage {
+export class StatementClassifier {
   /** Whether the program has handled a record. Until then, it may still be starting up. */
   hasHandled = false;
   #isBeginExpected = false;

@@ -3,7 +3,7 @@ import type { LogRecord, PartitionOffset } from '../../../common/model/record.js
 import { pollException } from '../../../servers/kafka/client/exceptions.js';
 import type { SentCommit } from '../../../servers/kafka/client/offset-commit.js';
 import type { ConsumedRecord } from '../../programs/ports.js';
-import type { Selection } from '../../scenario/steps/consuming.js';
+import type { PartitionSelection } from '../../scenario/steps/consuming.js';
 import type { RecordRef } from '../../trace/event.js';
 import type { EmptyFetchReason } from '../../trace/group-event.js';
 import type { ConsumerSession } from '../clients/consumer-session.js';
@@ -41,7 +41,7 @@ export class FetchCall extends KafkaCall {
   constructor(
     readonly consumer: ConsumerSession,
     readonly max: number,
-    readonly selection: Omit<Selection, 'actor'>,
+    readonly selection: Omit<PartitionSelection, 'actor'>,
     /** An actor gets a list. A program gets one record, with the log start offset from the fetch response. */
     readonly shape: 'one' | 'many',
   ) {
@@ -53,7 +53,7 @@ export class FetchCall extends KafkaCall {
     const { world, max } = this;
     const now = world.now();
     this.consumer.poll();
-    const ready = this.consumer.selected(this.selection, client.readyPartitions(now));
+    const ready = this.consumer.selectPartitions(this.selection, client.readyPartitions(now));
     world.recordKafkaEvents();
     if (ready.length === 0) {
       client.waitInPoll();
@@ -79,7 +79,7 @@ export class FetchCall extends KafkaCall {
     const { client, group } = this.consumer;
     const state = client.membershipState;
     if (state === 'joining' || state === 'syncing') return { kind: 'rebalance', group: group.name };
-    for (const { topic, partition } of this.consumer.selected(this.selection)) {
+    for (const { topic, partition } of this.consumer.selectPartitions(this.selection)) {
       const kind = client.emptyFetchReason(partition, topic);
       if (kind !== null && kind !== 'transaction') return { kind, topic, partition };
       const offset = client.position(partition, topic);

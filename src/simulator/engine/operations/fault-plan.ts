@@ -23,7 +23,7 @@ export class FaultPlan {
     return index < 0 ? null : (this.#unfired.splice(index, 1)[0]?.fault ?? null);
   }
 
-  unfired(): readonly PlannedFault[] {
+  unfiredFaults(): readonly PlannedFault[] {
     return this.#unfired;
   }
 }

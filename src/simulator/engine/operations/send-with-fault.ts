@@ -1,7 +1,7 @@
 import { effectOnRequest, isCrash } from '../../../common/model/fault.js';
 import type { ClientView } from '../../trace/event.js';
 import type { Recorder } from '../recorder.js';
-import type { InFlight } from '../world/in-flight.js';
+import type { InFlightMessages } from '../world/in-flight.js';
 import type { LockWaits } from '../world/lock-waits.js';
 import type { FaultPlan } from './fault-plan.js';
 import { operationEvent, type ResultTiming, type SentOperation } from './operation-event.js';
@@ -17,7 +17,7 @@ export type ClientResult =
 
 export interface OperationWorld {
   readonly recorder: Recorder;
-  readonly inFlight: InFlight;
+  readonly inFlight: InFlightMessages;
   readonly lockWaits: LockWaits;
   now(): number;
 }

@@ -1,6 +1,6 @@
 import type { Arrival } from '../../../common/model/fault.js';
 import type { SlotOperation } from '../../../common/model/names.js';
-import type { Slot, Slots, Stream } from '../world/slots.js';
+import type { Slot, SlotStream, Slots } from '../world/slots.js';
 import { replicationDriver } from './client-library.js';
 import { type ClientLibrary, failureResult, type ServerCall, type ServerResult, successResult } from './server-call.js';
 
@@ -13,7 +13,7 @@ abstract class SlotCall implements ServerCall {
   constructor(
     readonly world: { readonly slots: Slots },
     readonly owner: string,
-    readonly stream: Stream,
+    readonly stream: SlotStream,
   ) {}
 
   abstract execute(slot: Slot): ServerResult;
@@ -56,7 +56,7 @@ export class ReadChangesCall extends SlotCall {
   constructor(
     world: { readonly slots: Slots },
     owner: string,
-    stream: Stream,
+    stream: SlotStream,
     readonly maxRows: number,
   ) {
     super(world, owner, stream);
@@ -76,7 +76,7 @@ export class ConfirmCall extends SlotCall {
   constructor(
     world: { readonly slots: Slots },
     owner: string,
-    stream: Stream,
+    stream: SlotStream,
     readonly position: number,
   ) {
     super(world, owner, stream);

@@ -103,14 +103,14 @@ export class SqlCall implements ServerCall {
     const result = this.handleAnswer(await session.raise(code));
     if (endsTransaction) this.connection.inTransaction = false;
     if (closesSession(code)) {
-      this.connection.lose(this.leavesTransactionOpen());
+      this.connection.markLost(this.leavesTransactionOpen());
       await this.connection.close();
     }
     return result;
   }
 
   async loseConnection(noticed: Arrival | undefined): Promise<void> {
-    this.connection.lose(this.leavesTransactionOpen());
+    this.connection.markLost(this.leavesTransactionOpen());
     if (noticed)
       this.world.inFlight.add(this.connection.owner, noticed, this.world.now(), () => this.connection.close());
     else await this.connection.close();
@@ -124,7 +124,7 @@ export class SqlCall implements ServerCall {
   #failIfEnded(): ServerResult | null {
     const { connection } = this;
     if (connection.killed) {
-      connection.lose(this.leavesTransactionOpen());
+      connection.markLost(this.leavesTransactionOpen());
       return failureResult(connection.killed);
     }
     // The server may have noticed a lost connection and closed the session before this request arrived.

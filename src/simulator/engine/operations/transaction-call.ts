@@ -15,9 +15,9 @@ export class TransactionCall extends KafkaCall {
     ...clientWithPrepare(() => {
       this.#request = this.producer.client.transactions.prepare(this.call);
     }),
-    sendsNothing: () => this.#prepared().isLocal,
+    sendsNothing: () => this.#preparedRequest().isLocal,
     noReply: () => {
-      this.#prepared().timeOut();
+      this.#preparedRequest().timeOut();
       return kafkaClient.noReply();
     },
   };
@@ -35,13 +35,13 @@ export class TransactionCall extends KafkaCall {
   }
 
   execute(): ServerResult {
-    this.#prepared().send(this.world.now());
+    this.#preparedRequest().send(this.world.now());
     return successResult(this.#summary());
   }
 
   /** A retriable error represents all retries within `max.block.ms`, although the clock does not advance. */
   async refuse(code: string): Promise<ServerResult> {
-    return injectedFailure(code, this.#prepared().refuse(code));
+    return injectedFailure(code, this.#preparedRequest().refuse(code));
   }
 
   #summary(): OperationResult {
@@ -55,7 +55,7 @@ export class TransactionCall extends KafkaCall {
     return { kind: 'offsets', group: call.group.groupId, offsets };
   }
 
-  #prepared(): TransactionRequest {
+  #preparedRequest(): TransactionRequest {
     return present(this.#request, 'transaction request');
   }
 }

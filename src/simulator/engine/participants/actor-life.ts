@@ -1,9 +1,9 @@
 import type { LogRecord } from '../../../common/model/record.js';
 import type { ProducerSession } from '../clients/producer-session.js';
 import type { ActorMemory } from './memory.js';
-import type { Life } from './participant.js';
+import type { Incarnation } from './participant.js';
 
-export interface ActorLife extends Life {
+export interface ActorIncarnation extends Incarnation {
   readonly memory: ActorMemory;
   readonly producer: ProducerSession;
   lastFetched: LogRecord | null;

@@ -15,7 +15,7 @@ import { evaluateItemAccess, type ItemAccess, missingColumn } from '../operation
 import { type ClientResult, sendWithFault } from '../operations/send-with-fault.js';
 import { type ActorRequest, runActorStep } from '../steps/actor-steps.js';
 import { currentStepOrigin, type StepOrigin, skipStep } from '../steps/skip-step.js';
-import type { ActorLife } from './actor-life.js';
+import type { ActorIncarnation } from './actor-life.js';
 import {
   ActorMemory,
   evaluate,
@@ -25,13 +25,13 @@ import {
   NoValue,
   type Scope,
 } from './memory.js';
-import { type Life, type LifeState, Participant, type ParticipantWorld } from './participant.js';
+import { type Incarnation, Participant, type ParticipantStatus, type ParticipantWorld } from './participant.js';
 
 interface StepInProgress {
   readonly step: Step & ActorAction;
   readonly origin: StepOrigin;
   readonly plan: FaultPlan;
-  readonly life: ActorLife;
+  readonly life: ActorIncarnation;
   readonly onFaultError: (() => void) | undefined;
   /** The step's `writes` and `reads`, evaluated for the current iteration of `each`. */
   items: ItemAccess | undefined;
@@ -47,7 +47,7 @@ type Requests = Iterator<ActorRequest | null, void>;
  * A participant without a program: the steps script each of its operations. steps/actor-steps.ts turns a step type into
  * requests. This class sends them and handles the modifiers `each`, `as`, `concludes`, `writes` and `reads`.
  */
-export class Actor extends Participant<ActorLife> {
+export class Actor extends Participant<ActorIncarnation> {
   constructor(
     world: ParticipantWorld,
     readonly spec: ActorSpec,
@@ -57,7 +57,7 @@ export class Actor extends Participant<ActorLife> {
     super(world, spec, databases, group);
   }
 
-  protected createLife({ consumer, connections, gate }: Life): ActorLife {
+  protected createLife({ consumer, connections, gate }: Incarnation): ActorIncarnation {
     const memory = new ActorMemory(this.spec.memory);
     const producer = new ProducerSession(this.world, this.name, this.spec.producer);
     return { consumer, connections, gate, memory, producer, lastFetched: null, waitingSessions: new Set() };
@@ -94,7 +94,7 @@ export class Actor extends Participant<ActorLife> {
    * Returns the actor's state as it applies to `action`. A pending reply blocks only steps that use the same database
    * session or producer.
    */
-  stateFor(action: ActorAction): LifeState {
+  stateFor(action: ActorAction): ParticipantStatus {
     const { state } = this;
     if (state !== 'waiting') return state;
     const isHeld =
@@ -173,7 +173,7 @@ export class Actor extends Participant<ActorLife> {
       progress.items = step.writes || step.reads ? evaluateItemAccess(step, scope) : undefined;
       yield* runActorStep(step.action, step, { world: this.world, life, scope, remember });
       // `concludes` does not apply to a failed iteration, unless the step expects errors.
-      if (!progress.failed || expectsErrors(step)) conclude(progress, scope);
+      if (!progress.failed || expectsErrors(step)) reportStepOutcome(progress, scope);
     }
   }
 
@@ -184,10 +184,10 @@ export class Actor extends Participant<ActorLife> {
       await yieldIfDue();
       const request = next.value;
       if (!request) continue;
-      const unfiredBefore = plan.unfired().length;
+      const unfiredBefore = plan.unfiredFaults().length;
       const receive = (result: ClientResult) => {
         // An error is expected if a fault hit the request.
-        if (result.kind === 'error' && plan.unfired().length === unfiredBefore) progress.failed = true;
+        if (result.kind === 'error' && plan.unfiredFaults().length === unfiredBefore) progress.failed = true;
         else if (result.kind === 'error') progress.onFaultError?.();
         this.#handleResult(progress, request, result);
       };
@@ -250,7 +250,7 @@ function blockedBy(action: ActorAction): string | null {
 
 function createScope(
   { recorder }: ParticipantWorld,
-  { memory, lastFetched }: ActorLife,
+  { memory, lastFetched }: ActorIncarnation,
   item: MemoryValue | null,
 ): Scope {
   return { memory, item, lastFetched, eventIdOf: (record) => recorder.eventIdOf(record) };
@@ -265,7 +265,7 @@ function storeResult(progress: StepInProgress, value: MemoryValue): void {
   progress.hasStored = true;
 }
 
-function conclude({ step, life }: StepInProgress, scope: Scope): void {
+function reportStepOutcome({ step, life }: StepInProgress, scope: Scope): void {
   const { concludes } = step;
   if (!concludes) return;
   const [item] = scope.item?.kind === 'records' ? scope.item.records : [];

@@ -1,5 +1,5 @@
 import { present } from '../../../common/base/assert.js';
-import { memberOf, parseExactly } from '../../../common/model/json.js';
+import { getJsonField, parseLossless } from '../../../common/model/json.js';
 import type { LogRecord, NewRecord } from '../../../common/model/record.js';
 import type { Row } from '../../../common/model/sql.js';
 import {
@@ -278,6 +278,6 @@ function memberText(value: string | null, path: readonly string[]): string | nul
   if (found === null) return null;
   // JavaScript rounds a 64-bit id.
   if (Number.isInteger(found) && !Number.isSafeInteger(found))
-    return String(path.reduce(memberOf, parseExactly(value ?? '')));
+    return String(path.reduce(getJsonField, parseLossless(value ?? '')));
   return typeof found === 'string' ? found : JSON.stringify(found);
 }

@@ -12,10 +12,10 @@ import { FreezeGate } from './freeze-gate.js';
 export type ParticipantWorld = KafkaWorld & SqlWorld;
 
 /** Only a `ready` participant can act. The others need a restart, a reply or a thaw. */
-export type LifeState = 'dead' | 'waiting' | 'frozen' | 'ready';
+export type ParticipantStatus = 'dead' | 'waiting' | 'frozen' | 'ready';
 
 /** A participant's state from a start to the next crash or stop. Nothing in it survives a restart. */
-export interface Life {
+export interface Incarnation {
   readonly consumer: ConsumerSession | null;
   readonly producer?: ProducerSession | null;
   readonly connections: Connections;
@@ -26,7 +26,7 @@ export interface Life {
  * The lifecycle shared by actors and processes: start, crash or stop, freeze and thaw. Reconnection is handled by
  * `Connections`.
  */
-export abstract class Participant<L extends Life> {
+export abstract class Participant<L extends Incarnation> {
   readonly name: string;
   readonly #consumerSpec: ConsumerSpec | null;
   #life: L | null = null;
@@ -45,11 +45,11 @@ export abstract class Participant<L extends Life> {
   /** Whether the participant waits for a reply, frozen or not. */
   abstract get waiting(): boolean;
 
-  protected abstract createLife(common: Life): L;
+  protected abstract createLife(common: Incarnation): L;
 
   protected abstract startConsumer(consumer: ConsumerSession): void;
 
-  get state(): LifeState {
+  get state(): ParticipantStatus {
     if (!this.#life) return 'dead';
     if (this.#life.gate.frozen) return 'frozen';
     return this.waiting ? 'waiting' : 'ready';

@@ -22,8 +22,8 @@ import { ProduceCall } from '../operations/produce-call.js';
 import type { ServerCall } from '../operations/server-call.js';
 import { ConfirmCall, ReadChangesCall } from '../operations/slot-calls.js';
 import { SqlCall, type SqlRequest, transactionRequest } from '../operations/sql-call.js';
-import type { Slots, Stream } from '../world/slots.js';
-import type { Life, ParticipantWorld } from './participant.js';
+import type { SlotStream, Slots } from '../world/slots.js';
+import type { Incarnation, ParticipantWorld } from './participant.js';
 
 export interface ProcessWorld extends ParticipantWorld {
   advance(milliseconds: number): Promise<void>;
@@ -32,17 +32,17 @@ export interface ProcessWorld extends ParticipantWorld {
 }
 
 /** The state behind a program's ports. A Kafka client that the program does not need is null. */
-export interface Clients extends Life {
+export interface Clients extends Incarnation {
   readonly producer: ProducerSession | null;
   /** An incoming request that the program has not taken yet. */
   request: Request | null;
-  readonly stream: Stream;
+  readonly stream: SlotStream;
   /** The ids generated in the current unit of work. */
   ids: readonly string[];
 }
 
 /** The process that owns the ports. */
-export interface Owner {
+export interface PortOwner {
   readonly name: string;
   readonly world: ProcessWorld;
   readonly topic: string | null;
@@ -51,7 +51,7 @@ export interface Owner {
 type Send = (call: ServerCall) => Promise<unknown>;
 
 /** Builds a program's ports. Every request goes through `send`, so the engine decides when it runs. */
-export function createPorts(owner: Owner, clients: Clients, send: Send): Omit<Ports, 'conclude'> {
+export function createPorts(owner: PortOwner, clients: Clients, send: Send): Omit<Ports, 'conclude'> {
   const { name, world } = owner;
   const deadLetter = clients.consumer?.group.deadLetter;
   return {
@@ -77,7 +77,7 @@ export function createPorts(owner: Owner, clients: Clients, send: Send): Omit<Po
   };
 }
 
-function sqlClient({ world }: Owner, { connections }: Clients, send: Send): SqlClient {
+function sqlClient({ world }: PortOwner, { connections }: Clients, send: Send): SqlClient {
   const sql = async (request: SqlRequest): Promise<SqlResult> => {
     // A program's COMMIT or ROLLBACK belongs to the connection of its BEGIN, so it never reconnects.
     const connection = endsTransaction(request)
@@ -98,7 +98,7 @@ function endsTransaction({ name }: SqlRequest): boolean {
   return name === 'commit' || name === 'rollback';
 }
 
-function consumerClient({ name, world }: Owner, clients: Clients, send: Send): ConsumerClient {
+function consumerClient({ name, world }: PortOwner, clients: Clients, send: Send): ConsumerClient {
   const consumer = () => present(clients.consumer, `consumer of ${name}`);
   return {
     eventId: clients.consumer ? world.recorder.eventIdPlacesOf(clients.consumer.group) : undefined,
@@ -109,7 +109,7 @@ function consumerClient({ name, world }: Owner, clients: Clients, send: Send): C
   };
 }
 
-function producerClient({ name, world, topic }: Owner, clients: Clients, send: Send): ProducerClient {
+function producerClient({ name, world, topic }: PortOwner, clients: Clients, send: Send): ProducerClient {
   const producer = () => present(clients.producer, `producer of ${name}`);
   const deliver = async (event: string | null, getRecord: () => EnqueuedRecord) =>
     void (await send(new ProduceCall(world, producer(), event, getRecord, false)));
@@ -128,7 +128,7 @@ function producerClient({ name, world, topic }: Owner, clients: Clients, send: S
   };
 }
 
-function changeStream({ name, world }: Owner, { stream }: Clients, send: Send): ChangeStream {
+function changeStream({ name, world }: PortOwner, { stream }: Clients, send: Send): ChangeStream {
   return {
     read: async (rows) =>
       (await send(new ReadChangesCall(world, name, stream, rows))) as readonly CommittedTransaction[],

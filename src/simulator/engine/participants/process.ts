@@ -3,11 +3,11 @@ import { yieldIfDue } from '../../../common/base/event-loop.js';
 import { BUILT_IN_OPERATIONS, type Operation, type Outcome } from '../../../common/model/names.js';
 import type { Database } from '../../../servers/postgres/database.js';
 import type { ConsumedRecord, Ports, Request } from '../../programs/ports.js';
-import type { UnitEnd } from '../../programs/program.js';
+import type { WorkResult } from '../../programs/program.js';
 import { programOf } from '../../programs/registry.js';
 import type { ResolvedVariant } from '../../programs/resolve-variant.js';
 import type { GroupSpec, ProcessSpec } from '../../scenario/setup.js';
-import type { Until } from '../../scenario/steps/world/run.js';
+import type { StopCondition } from '../../scenario/steps/world/run.js';
 import type { Connection } from '../clients/connection.js';
 import type { ConsumerSession } from '../clients/consumer-session.js';
 import { ProducerSession } from '../clients/producer-session.js';
@@ -16,36 +16,36 @@ import { ProgramHost } from '../external-handler/program-host.js';
 import { FaultPlan } from '../operations/fault-plan.js';
 import { type ClientResult, sendWithFault } from '../operations/send-with-fault.js';
 import type { ServerCall } from '../operations/server-call.js';
-import { type Life, Participant } from './participant.js';
+import { type Incarnation, Participant } from './participant.js';
 import { type Clients, createPorts, type ProcessWorld } from './process-ports.js';
-import { type Signal, UnitOfWork } from './unit-of-work.js';
+import { type ProgramSignal, UnitOfWork } from './unit-of-work.js';
 
-interface ProcessLife extends Clients {
+interface ProcessIncarnation extends Clients {
   readonly memory: unknown;
   readonly host: ProgramHost | null;
   unit: UnitOfWork | null;
   /** The request that the paused program sends next. */
-  pausedCall: (Signal & { readonly kind: 'call' }) | null;
+  pausedCall: (ProgramSignal & { readonly kind: 'call' }) | null;
   /** Whether the program waits for the reply to a delayed or blocked request. */
   waiting: boolean;
   /** Where to pause, and how many operations of that name the program has reached so far. */
   pause: { readonly until: Pause; seen: number } | null;
   /** See `whenResumed`. */
-  onResumed: ((end: RunEnd) => Promise<void>) | null;
+  onResumed: ((end: UnitRunResult) => Promise<void>) | null;
 }
 
-export interface VolatileState extends Pick<ProcessLife, 'memory' | 'stream' | 'request' | 'ids'> {
+export interface VolatileState extends Pick<ProcessIncarnation, 'memory' | 'stream' | 'request' | 'ids'> {
   readonly connection: Connection | null;
 }
 
 /** Pause before a given operation, or before the next one of any kind. */
-export type Pause = Exclude<Until, 'idle'> | 'next';
+export type Pause = Exclude<StopCondition, 'idle'> | 'next';
 
 /** Why `runUnit` returned. */
-export type RunEnd = UnitEnd | 'dead' | 'waiting' | 'paused';
+export type UnitRunResult = WorkResult | 'dead' | 'waiting' | 'paused';
 
 /** A participant that runs a program, one unit of work at a time. */
-export class Process extends Participant<ProcessLife> {
+export class Process extends Participant<ProcessIncarnation> {
   #lastUnit = 0;
   /** The id of the operation that caused each error, for errors that the program passes to `conclude`. */
   readonly #errorSources = new WeakMap<object, number>();
@@ -60,7 +60,7 @@ export class Process extends Participant<ProcessLife> {
     super(world, spec, new Map(database ? [['', database]] : []), group);
   }
 
-  protected createLife({ consumer, connections, gate }: Life): ProcessLife {
+  protected createLife({ consumer, connections, gate }: Incarnation): ProcessIncarnation {
     const { spec, world } = this;
     const database = this.databases.get('');
     return {
@@ -138,20 +138,20 @@ export class Process extends Participant<ProcessLife> {
   }
 
   /** Runs the program until its unit of work ends, it dies, it has to wait, or it reaches the operation `until`. */
-  async runUnit(plan: FaultPlan, until: Pause | null): Promise<RunEnd> {
+  async runUnit(plan: FaultPlan, until: Pause | null): Promise<UnitRunResult> {
     const life = this.requireLife();
     const { variant, programOptions } = this.program;
     life.pause = until && { until, seen: 0 };
     life.unit ??= new UnitOfWork(++this.#lastUnit, (send) =>
-      variant.unit(this.#ports(life, send), life.memory, programOptions),
+      variant.unit(this.#buildPorts(life, send), life.memory, programOptions),
     );
     return this.#runProgram(plan, life, life.unit);
   }
 
-  async #runProgram(plan: FaultPlan, life: ProcessLife, unit: UnitOfWork): Promise<RunEnd> {
+  async #runProgram(plan: FaultPlan, life: ProcessIncarnation, unit: UnitOfWork): Promise<UnitRunResult> {
     const { pause } = life;
     for (;;) {
-      const signal: Signal = life.pausedCall ?? (await unit.next());
+      const signal: ProgramSignal = life.pausedCall ?? (await unit.next());
       if (signal.kind === 'failed') throw signal.error;
       if (signal.kind === 'ended') {
         this.world.driverSessions.throwRefusal();
@@ -192,9 +192,9 @@ export class Process extends Participant<ProcessLife> {
 
   /** Continues the program after a late reply. */
   async #resume(
-    life: ProcessLife,
+    life: ProcessIncarnation,
     unit: UnitOfWork,
-    signal: Signal & { kind: 'call' },
+    signal: ProgramSignal & { kind: 'call' },
     result: ClientResult,
     plan: FaultPlan,
   ): Promise<void> {
@@ -211,20 +211,20 @@ export class Process extends Participant<ProcessLife> {
   }
 
   /** Calls `onResumed` once the waiting program has continued and its run has ended. A crash drops the callback. */
-  whenResumed(onResumed: (end: RunEnd) => Promise<void>): void {
+  whenResumed(onResumed: (end: UnitRunResult) => Promise<void>): void {
     this.requireLife().onResumed = onResumed;
   }
 
-  #ports(life: ProcessLife, send: (call: ServerCall) => Promise<unknown>): Ports {
+  #buildPorts(life: ProcessIncarnation, send: (call: ServerCall) => Promise<unknown>): Ports {
     const { name, world, spec } = this;
     return {
       ...createPorts({ name, world, topic: spec.topic }, life, send),
       ownHandler: life.host?.handler(send),
-      conclude: (record, outcome, error) => this.#conclude(record, outcome, error),
+      conclude: (record, outcome, error) => this.#reportOutcome(record, outcome, error),
     };
   }
 
-  #conclude(record: ConsumedRecord, outcome: Outcome, error: unknown): void {
+  #reportOutcome(record: ConsumedRecord, outcome: Outcome, error: unknown): void {
     const source = typeof error === 'object' && error !== null ? this.#errorSources.get(error) : undefined;
     present(this.requireLife().consumer, `consumer of ${this.name}`).conclude(record, outcome, this.#lastUnit, {
       errorFrom: error === undefined ? null : (source ?? 'other'),
@@ -248,7 +248,7 @@ function assertDeclared(spec: ProcessSpec, { name }: ServerCall): void {
 }
 
 /** Counts a request and returns whether to pause before it. */
-function reachesPause(pause: NonNullable<ProcessLife['pause']>, { name }: ServerCall): boolean {
+function reachesPause(pause: NonNullable<ProcessIncarnation['pause']>, { name }: ServerCall): boolean {
   const { until } = pause;
   return until === 'next' || (name === until.operation && ++pause.seen === until.occurrence);
 }

@@ -1,11 +1,11 @@
-import type { UnitEnd } from '../../programs/program.js';
+import type { WorkResult } from '../../programs/program.js';
 import type { ClientResult } from '../operations/send-with-fault.js';
 import type { ServerCall } from '../operations/server-call.js';
 
 /** The next thing a program does: send a request, finish its unit of work, or throw. */
-export type Signal =
+export type ProgramSignal =
   | { readonly kind: 'call'; readonly call: ServerCall; settle(result: ClientResult): void }
-  | { readonly kind: 'ended'; readonly end: UnitEnd }
+  | { readonly kind: 'ended'; readonly end: WorkResult }
   | { readonly kind: 'failed'; readonly error: unknown };
 
 /**
@@ -13,12 +13,12 @@ export type Signal =
  * request from `next()` and decides when to settle that promise.
  */
 export class UnitOfWork {
-  readonly #signals: Signal[] = [];
+  readonly #signals: ProgramSignal[] = [];
   #wake: (() => void) | null = null;
 
   constructor(
     readonly number: number,
-    start: (send: (call: ServerCall) => Promise<unknown>) => Promise<UnitEnd>,
+    start: (send: (call: ServerCall) => Promise<unknown>) => Promise<WorkResult>,
   ) {
     start((call) => this.#send(call)).then(
       (end) => this.#push({ kind: 'ended', end }),
@@ -26,7 +26,7 @@ export class UnitOfWork {
     );
   }
 
-  async next(): Promise<Signal> {
+  async next(): Promise<ProgramSignal> {
     for (;;) {
       const signal = this.#signals.shift();
       if (signal) return signal;
@@ -49,7 +49,7 @@ export class UnitOfWork {
     });
   }
 
-  #push(signal: Signal): void {
+  #push(signal: ProgramSignal): void {
     this.#signals.push(signal);
     this.#wake?.();
     this.#wake = null;

@@ -13,7 +13,7 @@ import { ProduceCall } from '../operations/produce-call.js';
 import type { ServerCall } from '../operations/server-call.js';
 import { SqlCall, type SqlRequest } from '../operations/sql-call.js';
 import { TransactionCall } from '../operations/transaction-call.js';
-import type { ActorLife } from '../participants/actor-life.js';
+import type { ActorIncarnation } from '../participants/actor-life.js';
 import { evaluate, evaluateNumber, evaluateQueued, type MemoryValue, type Scope } from '../participants/memory.js';
 import type { ParticipantWorld } from '../participants/participant.js';
 
@@ -25,7 +25,7 @@ export interface ActorRequest {
 
 interface Context {
   readonly world: ParticipantWorld;
-  readonly life: ActorLife;
+  readonly life: ActorIncarnation;
   readonly scope: Scope;
   /** Stores a result under the step's `as` name, if it has one. */
   remember(value: MemoryValue): void;
@@ -191,6 +191,6 @@ function* evaluateOffsets(
   }
 }
 
-function requireConsumer({ consumer }: ActorLife): ConsumerSession {
+function requireConsumer({ consumer }: ActorIncarnation): ConsumerSession {
   return present(consumer, 'consumer');
 }

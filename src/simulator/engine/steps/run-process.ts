@@ -1,19 +1,19 @@
 import { limits } from '../../../common/base/limits.js';
 import { isApplied } from '../../../common/model/names.js';
 import { recordName } from '../../../common/model/record.js';
-import type { Until } from '../../scenario/steps/world/run.js';
+import type { StopCondition } from '../../scenario/steps/world/run.js';
 import type { FaultPlan } from '../operations/fault-plan.js';
-import type { Process, RunEnd } from '../participants/process.js';
+import type { Process, UnitRunResult } from '../participants/process.js';
 import { type StepOrigin, skipStep } from './skip-step.js';
 
 /** Runs one unit of work, or pauses it before the operation `until`. */
 export async function runOneUnit(
   process: Process,
   plan: FaultPlan,
-  until: Exclude<Until, 'idle'> | null,
+  until: Exclude<StopCondition, 'idle'> | null,
   origin: StepOrigin,
 ): Promise<void> {
-  const onEnd = (end: RunEnd) => {
+  const onEnd = (end: UnitRunResult) => {
     if (end === 'waiting') process.whenResumed(async (later) => onEnd(later));
     // Record a skip if the unit ended without reaching `until`. A crash does not count: the step's fault caused it.
     else if (until && end !== 'paused' && end !== 'dead') {

@@ -17,10 +17,10 @@ interface Context {
   readonly plan: FaultPlan;
 }
 
-type Done = void | Promise<void>;
+type StepCompletion = void | Promise<void>;
 
 /** One function per step type in `WORLD_STEPS`. */
-const worldSteps: { readonly [W in WorldStep]: (step: Step & { action: W }, context: Context) => Done } = {
+const worldSteps: { readonly [W in WorldStep]: (step: Step & { action: W }, context: Context) => StepCompletion } = {
   async run(step, { world, plan }) {
     const process = present(world.processes.get(step.actor), `process ${step.actor}`);
     if (process.state !== 'ready') return skipStep(world.recorder, { why: process.state, subject: step.actor });
@@ -103,7 +103,11 @@ const worldSteps: { readonly [W in WorldStep]: (step: Step & { action: W }, cont
 };
 
 /** `word` repeats `step.action` so that TypeScript can match the step to its function. */
-export function runWorldStep<W extends WorldStep>(word: W, step: Step & { action: W }, context: Context): Done {
+export function runWorldStep<W extends WorldStep>(
+  word: W,
+  step: Step & { action: W },
+  context: Context,
+): StepCompletion {
   return worldSteps[word](step, context);
 }
 

@@ -10,7 +10,7 @@ interface Message {
 }
 
 /** Delayed requests, late replies and connection losses that the server has yet to notice, in order of sending. */
-export class InFlight {
+export class InFlightMessages {
   #messages: Message[] = [];
 
   add(sender: string, arrival: Arrival, now: Instant, arrive: () => Promise<void>): void {

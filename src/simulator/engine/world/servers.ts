@@ -13,7 +13,7 @@ import type { Recorder } from '../recorder.js';
 import { takeBrokerEvents } from './broker-events.js';
 import { compareTables } from './compare-tables.js';
 import { type CreatedDatabase, createDatabase, type Definition, resolveSchema } from './databases.js';
-import { InFlight } from './in-flight.js';
+import { InFlightMessages } from './in-flight.js';
 import { commitInitialOffsets } from './initial-offsets.js';
 import { appendInitialRecords } from './initial-records.js';
 import { LockWaits } from './lock-waits.js';
@@ -45,7 +45,7 @@ export class Servers implements ProcessWorld {
   readonly recorder: Recorder;
   readonly broker: Broker;
   readonly network: Network;
-  readonly inFlight = new InFlight();
+  readonly inFlight = new InFlightMessages();
   readonly lockWaits = new LockWaits();
   readonly driverSessions: DriverSessions = new DriverSessions(this);
   readonly replication: Replication;

@@ -11,7 +11,7 @@ export interface Slot {
 }
 
 /** A connection to a slot and how far it has read. A new connection starts after the confirmed position. */
-export interface Stream {
+export interface SlotStream {
   /** The connected slot; null while disconnected. */
   slot: Slot | null;
   position: number;

@@ -10,7 +10,7 @@ import type { Schedule, ScheduledStep } from '../../scenario/generate/schedule.j
 import { loadScenario } from '../../scenario/load.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { type RunSetup, runsBuggyVariant } from '../free-run/setup.js';
-import type { TimeUse } from '../free-run/time-use.js';
+import type { TimeDependence } from '../free-run/time-use.js';
 import { CachingServerPool } from '../reply-cache/caching-server-pool.js';
 import { type Description, describeRun } from './description.js';
 import { describeFinalState } from './final-state.js';
@@ -138,7 +138,7 @@ function* shrinkCandidates({ steps, without }: Schedule, setup: RunSetup, mayDro
 async function loadAndRun(
   text: string,
   serverFor: ServerFor,
-  time?: TimeUse,
+  time?: TimeDependence,
 ): Promise<GeneratedRun | 'refused' | null> {
   const loaded = loadScenario(text);
   if (loaded.kind !== 'scenario') return null;

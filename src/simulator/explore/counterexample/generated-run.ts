@@ -5,7 +5,7 @@ import type { ScheduledStep } from '../../scenario/generate/schedule.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { KafkaLosses } from '../free-run/kafka-losses.js';
 import type { RunSetup } from '../free-run/setup.js';
-import type { TimeUse } from '../free-run/time-use.js';
+import type { TimeDependence } from '../free-run/time-use.js';
 
 /** A schedule that was run as an ordinary scenario. */
 export interface GeneratedRun {
@@ -16,7 +16,11 @@ export interface GeneratedRun {
 }
 
 /** Runs the only branch of a generated scenario. */
-export async function runGenerated(scenario: Scenario, server: DatabaseServer, time?: TimeUse): Promise<GeneratedRun> {
+export async function runGenerated(
+  scenario: Scenario,
+  server: DatabaseServer,
+  time?: TimeDependence,
+): Promise<GeneratedRun> {
   const losses = new KafkaLosses(time?.offsetsExpire ?? false);
   const run = await runBranch(scenario, present(scenario.branches[0], 'branch'), server, {
     onEvent: (event, world) => losses.observe(event, world),

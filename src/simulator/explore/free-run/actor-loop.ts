@@ -70,7 +70,7 @@ export class ActorLoop {
 
   get fingerprint(): unknown {
     const { queue, ...round } = this.#round;
-    const sent = this.#sent && [this.#sent.scripted.index, this.#sent.fault?.unfired()];
+    const sent = this.#sent && [this.#sent.scripted.index, this.#sent.fault?.unfiredFaults()];
     const isOver = this.#mustRestart || (this.plan.role !== null && !this.#unit);
     const replies = isOver ? null : this.replies.fingerprint(this.actor.name, 0);
     const position = [this.#unitIndex, queue.length, queue[0]?.index];

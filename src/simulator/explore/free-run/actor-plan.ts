@@ -94,12 +94,13 @@ function canRecover(
 ): boolean {
   const has = (test: (step: Step) => boolean) => script.some(({ step }) => test(step));
   // The script hard-codes which pass sees the duplicate, so neither pass is valid after a different crash.
-  if (script.some(endsLife) && script.some(({ step }, at) => ignoresConflict(step, script[at + 1]?.step))) return false;
+  if (script.some(isCrashOrRestart) && script.some(({ step }, at) => ignoresConflict(step, script[at + 1]?.step)))
+    return false;
   if (role !== 'writer') return true;
   // This writer only supplies input to the programs: under any fault, that input is either fully written or absent.
   if (hasProcesses && isOneTransaction(script)) return false;
   // A relay that never queries its outbox cannot tell what is left to send.
-  if (has(isSend) && !has(inserts) && has((step) => isOutbox(stepTable(step) ?? ''))) return false;
+  if (has(isSend) && !has(isInsertStep) && has((step) => isOutbox(stepTable(step) ?? ''))) return false;
   return has((step) => step.action === 'effect' || step.action === 'commit-transaction' || mayWrite(step));
 }
 
@@ -127,7 +128,7 @@ function findOutboxQueries(script: readonly ScriptedStep[], { isOutbox }: ActorC
   const found = script.flatMap(({ step: send }, at) => {
     if (!isSend(send)) return [];
     const names = namesReadBy(send);
-    const queries = script.slice(0, at).filter(({ step }) => !inserts(step) && sqlWords(step).some(isOutbox));
+    const queries = script.slice(0, at).filter(({ step }) => !isInsertStep(step) && sqlWords(step).some(isOutbox));
     const supplier = queries.findLast(({ step }) => step.as !== null && names.includes(step.as));
     return supplier ?? queries.findLast(({ step }) => !mayWrite(step)) ?? [];
   });
@@ -138,7 +139,7 @@ function splitIntoUnits(script: readonly ScriptedStep[], polls: readonly Scripte
   const starts = new Set(polls.map((poll) => findUnitStart(script, poll)));
   const groups: ScriptedStep[][] = [];
   for (const [at, each] of script.entries()) {
-    if (at === 0 || starts.has(at) || endsLife(each) || endsLife(script[at - 1])) groups.push([]);
+    if (at === 0 || starts.has(at) || isCrashOrRestart(each) || isCrashOrRestart(script[at - 1])) groups.push([]);
     groups.at(-1)?.push(each);
   }
   return groups.map((steps) => {
@@ -153,8 +154,9 @@ function splitIntoUnits(script: readonly ScriptedStep[], polls: readonly Scripte
  */
 function findUnitStart(script: readonly ScriptedStep[], poll: ScriptedStep): number {
   const before = script.slice(0, script.indexOf(poll));
-  const afterRestart = before.findLastIndex((each) => endsLife(each) || each.step.action === 'init-transactions') + 1;
-  const isFirstWork = before.slice(afterRestart).every(({ step }) => !isSend(step) && !inserts(step));
+  const afterRestart =
+    before.findLastIndex((each) => isCrashOrRestart(each) || each.step.action === 'init-transactions') + 1;
+  const isFirstWork = before.slice(afterRestart).every(({ step }) => !isSend(step) && !isInsertStep(step));
   if (poll.step.action === 'sql' && isFirstWork) return afterRestart;
   const last = (...words: string[]) =>
     before.findLastIndex(({ step }) => words.includes(stepVerb(step) ?? step.action));
@@ -176,7 +178,7 @@ function canLoop(unit: ActorUnit | undefined, { topics, isOutbox }: ActorContext
   const steps = unit.steps.map(({ step }) => step);
   if (!steps.flatMap(namesReadBy).includes(unit.poll.step.as ?? '')) return false;
   return !steps.some((step) => {
-    if (unit.role === 'relay') return inserts(step) && isOutbox(stepTable(step) ?? '');
+    if (unit.role === 'relay') return isInsertStep(step) && isOutbox(stepTable(step) ?? '');
     return (
       step.action === 'seek' || commitsFixedOffset(step) || ('record' in step && topics.includes(step.record.topic))
     );
@@ -201,11 +203,11 @@ function preparesClient(step: Step): boolean {
   return sqlWords(step)[0] === 'set' || (stepVerb(step) === 'select' && step.as !== null);
 }
 
-function endsLife(scripted: ScriptedStep | undefined): boolean {
+function isCrashOrRestart(scripted: ScriptedStep | undefined): boolean {
   return scripted?.step.action === 'crash' || scripted?.step.action === 'restart';
 }
 
-function inserts(step: Step): boolean {
+function isInsertStep(step: Step): boolean {
   return sqlWords(step).includes('insert');
 }
 

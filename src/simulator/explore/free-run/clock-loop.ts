@@ -5,8 +5,8 @@ import type { World } from '../../engine/world/world.js';
 import type { RunNote, TraceEvent } from '../../trace/event.js';
 import { fetchedRecords } from '../../trace/fetched-records.js';
 import type { LocalState } from './run-state.js';
-import type { Advance } from './script.js';
-import type { TimeUse } from './time-use.js';
+import type { ClockAdvance } from './script.js';
+import type { TimeDependence } from './time-use.js';
 
 /**
  * The clock as a participant in a free run: its moves are the scenario's `advance` steps. It also fingerprints the
@@ -20,15 +20,15 @@ export class ClockLoop {
 
   constructor(
     readonly world: World,
-    readonly advances: readonly Advance[],
-    readonly time: TimeUse,
+    readonly advances: readonly ClockAdvance[],
+    readonly time: TimeDependence,
   ) {}
 
   get hasEnded(): boolean {
     return this.#hasEnded;
   }
 
-  get next(): Advance | undefined {
+  get next(): ClockAdvance | undefined {
     return this.#hasEnded ? undefined : this.advances[this.#taken];
   }
 
@@ -48,7 +48,7 @@ export class ClockLoop {
   }
 
   /** Takes the next `advance` step, or the given one again. */
-  async advance(again?: Advance): Promise<void> {
+  async advance(again?: ClockAdvance): Promise<void> {
     const { milliseconds } = again ?? present(this.advances[this.#taken++], 'advance step');
     this.#frozen.push(this.time.timedClients.filter((name) => this.world.participant(name).state === 'frozen'));
     await this.world.advance(milliseconds);

@@ -30,14 +30,14 @@ import {
   readsChanges,
   type SharedState,
 } from './run-state.js';
-import type { Advance, Script } from './script.js';
-import type { TimeUse } from './time-use.js';
+import type { ClockAdvance, Script } from './script.js';
+import type { TimeDependence } from './time-use.js';
 
 /** What the participants of a free run do. */
 export interface RunPlan {
   readonly script: Script;
   readonly plans: ReadonlyMap<string, ActorPlan>;
-  readonly time: TimeUse;
+  readonly time: TimeDependence;
   /** The processes that may get a failed record again without a restart. */
   readonly redelivered: readonly string[];
 }
@@ -176,12 +176,12 @@ export class FreeRun {
     else if (action === 'arrival') await this.world.inFlight.deliverNextFrom(actor);
     else if (action === 'restart') await (this.#actors.get(actor) ?? this.#loopOf(actor)).restart();
     else if (action === 'redeliver') this.#loopOf(actor).redeliver();
-    else await this.#loopOf(actor).operate(fault);
+    else await this.#loopOf(actor).sendNextOperation(fault);
     return { ...(await this.#settle(actor, from)), stepFaults };
   }
 
   /** Advances the clock by an `advance` step's duration, outside the schedule. */
-  async advanceAgain(advance: Advance): Promise<void> {
+  async advanceAgain(advance: ClockAdvance): Promise<void> {
     const from = this.world.recorder.events.length;
     await this.clock.advance(advance);
     await this.#settle(clockName, from);

@@ -8,7 +8,7 @@ import { restartPosition } from '../../trace/restart-position.js';
 import type { WorldState } from '../../trace/world-state.js';
 
 /** Evidence that has nothing to do with the records that a group reads. */
-const outsideKafka: readonly EvidenceCode[] = [
+const nonKafkaCodes: readonly EvidenceCode[] = [
   'lost-before-publish',
   'never-published',
   'lost-tombstone',
@@ -18,7 +18,7 @@ const outsideKafka: readonly EvidenceCode[] = [
   'unfinished',
 ];
 /** Evidence of duplicates, which an unread record cannot cause. */
-const duplicates: readonly EvidenceCode[] = [
+const duplicateCodes: readonly EvidenceCode[] = [
   'rows-of-one-fact',
   'calls-for-one-fact',
   'records-of-one-fact',
@@ -27,7 +27,7 @@ const duplicates: readonly EvidenceCode[] = [
 ];
 
 export function concernsRecords({ evidence }: NamedVerdict): boolean {
-  return evidence.some(({ code }) => !outsideKafka.includes(code));
+  return evidence.some(({ code }) => !nonKafkaCodes.includes(code));
 }
 
 /**
@@ -109,7 +109,7 @@ export class KafkaLosses {
 
   /** Whether retention or offset expiration caused this violation at the end of a run. */
   explains({ name, evidence }: Pick<NamedVerdict, 'name' | 'evidence'>, world: WorldState): boolean {
-    if (evidence.some(({ code }) => outsideKafka.includes(code) || duplicates.includes(code))) return false;
+    if (evidence.some(({ code }) => nonKafkaCodes.includes(code) || duplicateCodes.includes(code))) return false;
     const hasLoss =
       this.#hasSkipped || listGroupPartitions(world).some((place) => this.#skipsAfterRestart(place, world));
     if (name === 'drained') return hasLoss || this.#expired.size > 0;

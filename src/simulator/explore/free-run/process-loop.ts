@@ -4,7 +4,7 @@ import type { FaultKind } from '../../../common/model/fault.js';
 import { isApplied } from '../../../common/model/names.js';
 import { recordName } from '../../../common/model/record.js';
 import { FaultPlan } from '../../engine/operations/fault-plan.js';
-import type { Process, RunEnd } from '../../engine/participants/process.js';
+import type { Process, UnitRunResult } from '../../engine/participants/process.js';
 import type { Request } from '../../programs/ports.js';
 import type { RecordRef, TraceEvent } from '../../trace/event.js';
 import { createFault } from './move.js';
@@ -84,7 +84,7 @@ export class ProcessLoop {
   }
 
   /** Sends the next operation, with the fault if one is given. */
-  async operate(kind: FaultKind | null): Promise<void> {
+  async sendNextOperation(kind: FaultKind | null): Promise<void> {
     const { process } = this;
     const { name } = present(process.nextCall, `operation of ${process.name}`);
     const faults = kind === null ? [] : [{ line: 0, operation: name, fault: createFault(kind, name), occurrence: 1 }];
@@ -113,7 +113,7 @@ export class ProcessLoop {
     this.#failed = event.outcome === 'unknown' ? [...others, event.record] : others;
   }
 
-  #afterRun(end: RunEnd): void {
+  #afterRun(end: UnitRunResult): void {
     if (end === 'waiting') this.process.whenResumed(async (later) => this.#afterRun(later));
     if (end === 'paused' || end === 'waiting') return;
     const hadFault = this.#hadFault;

@@ -6,7 +6,7 @@ import type { OperationDone, RunNote, TraceEvent } from '../../trace/event.js';
 import type { MoveAction, OptionalAction, StepFaultPoint } from './move.js';
 import type { LogEnds, Position } from './positions.js';
 import type { Script } from './script.js';
-import type { TimeUse } from './time-use.js';
+import type { TimeDependence } from './time-use.js';
 
 /** The state outside PostgreSQL that all participants share, such as Kafka's logs and committed offsets. */
 export interface SharedState {
@@ -56,7 +56,7 @@ export interface LocalState {
 }
 
 /** The parts of the broker's state that can affect this run. */
-export function computeBrokerScope({ steps }: Script, time: TimeUse): FingerprintScope {
+export function computeBrokerScope({ steps }: Script, time: TimeDependence): FingerprintScope {
   // Only `ack` sends a record with a previously assigned sequence number. Any other send uses the next number.
   const retrying = [...steps].filter(([, own]) => own.some(({ step }) => step.action === 'ack'));
   return {

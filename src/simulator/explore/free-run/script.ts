@@ -15,7 +15,7 @@ export interface ScriptedStep {
 }
 
 /** An `advance` step. */
-export interface Advance {
+export interface ClockAdvance {
   /** The index of the step in its branch. */
   readonly index: number;
   readonly milliseconds: number;
@@ -27,7 +27,7 @@ export interface Script {
   readonly steps: ReadonlyMap<string, readonly ScriptedStep[]>;
   /** The client requests to each process, in order. */
   readonly requests: ReadonlyMap<string, readonly Request[]>;
-  readonly advances: readonly Advance[];
+  readonly advances: readonly ClockAdvance[];
   /** Steps that belong to no participant, such as `broker`. A free run does not take them. */
   readonly omitted: readonly Step[];
 }
@@ -43,7 +43,7 @@ const redundantSteps = ['check', 'say', 'run', ...lifeCycleSteps] as const;
 export function buildScript({ actors }: Scenario, { steps }: BranchSpec): Script {
   const scripts = new Map<string, ScriptedStep[]>(actors.map(({ name }) => [name, []]));
   const requests = new Map<string, Request[]>();
-  const advances: Advance[] = [];
+  const advances: ClockAdvance[] = [];
   const omitted: Step[] = [];
   const members = findGroupMembers(steps);
   for (const [index, step] of steps.entries()) {

@@ -13,7 +13,7 @@ import { planActors } from './actor-plan.js';
 import { FreeRun, type RunPlan } from './free-run.js';
 import { KafkaLosses } from './kafka-losses.js';
 import { buildScript } from './script.js';
-import { analyzeTimeUse } from './time-use.js';
+import { analyzeTimeDependence } from './time-use.js';
 
 /** Everything needed to start a free run, any number of times. */
 export interface RunSetup extends RunPlan {
@@ -74,7 +74,7 @@ export function prepareSetup(base: BaseScenario): RunSetup {
     ]),
   );
   const script = { ...original, requests: reloaded.requests, steps: reindexed };
-  const time = analyzeTimeUse(scenario, branch, script.advances, text);
+  const time = analyzeTimeDependence(scenario, branch, script.advances, text);
   return { base, scenario, branch, script, plans: planActors(scenario, branch, script), time, redelivered: [] };
 }
 

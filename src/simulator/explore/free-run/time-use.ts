@@ -5,9 +5,9 @@ import { brokerSettings, topicSettings } from '../../../servers/kafka/config/bro
 import { configure } from '../../../servers/kafka/config/settings.js';
 import type { BranchSpec, Scenario } from '../../scenario/scenario.js';
 import type { ActorSpec, ProcessSpec } from '../../scenario/setup.js';
-import type { Advance } from './script.js';
+import type { ClockAdvance } from './script.js';
 
-export interface TimeUse {
+export interface TimeDependence {
   /** Whether anything reads the clock. If not, an `advance` step gives the same result wherever it is scheduled. */
   readonly matters: boolean;
   /** Whether SQL or a program may read the clock. */
@@ -31,12 +31,12 @@ const readsClock =
   /\b(?:now|today|tomorrow|yesterday|age|timeofday|timestamp|extension|processed_at)\b|current_(?:time|date)|localtime|_timestamp|uuid_?(?:v|gen)|timeout|sleep/i;
 
 /** Analyzes how a scenario depends on time. `text` is the scenario's YAML with its schemas inline. */
-export function analyzeTimeUse(
+export function analyzeTimeDependence(
   scenario: Scenario,
   { groups }: BranchSpec,
-  advances: readonly Advance[],
+  advances: readonly ClockAdvance[],
   text: string,
-): TimeUse {
+): TimeDependence {
   const passes = advances.length > 0;
   const total = advances.reduce((sum, { milliseconds }) => sum + milliseconds, 0);
   const resetByTime = groups.filter(({ reset }) => reset.startsWith('by_duration')).map(({ name }) => name);

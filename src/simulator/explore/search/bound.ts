@@ -5,7 +5,7 @@ import { whyImpossible } from '../../scenario/grammar/fault.js';
 import { createFault, type Move, type StepFaultPoint } from '../free-run/move.js';
 
 /** Limits the faults in a schedule. An exploration is exhaustive only within its bound. */
-export interface Bound {
+export interface FaultBound {
   readonly faults: readonly FaultKind[];
   /** The maximum number of faults per schedule, including crashes. */
   readonly maxFaults: number;
@@ -27,7 +27,7 @@ export function countFault({ faults, crashes }: FaultsUsed, { fault }: Move): Fa
 export function withFaults(
   move: Move,
   used: FaultsUsed,
-  { faults, maxFaults, crashes }: Bound,
+  { faults, maxFaults, crashes }: FaultBound,
   site?: StepFaultPoint,
 ): Move[] {
   const operation = site?.operation ?? allOperations.find((name) => name === move.action);

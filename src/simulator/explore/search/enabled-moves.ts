@@ -2,12 +2,12 @@ import type { FreeRun } from '../free-run/free-run.js';
 import type { Move, MoveAction, StepFaultPoint } from '../free-run/move.js';
 import { hasNothingToFetch } from '../free-run/positions.js';
 import type { LocalState, ParticipantSessions, SharedState } from '../free-run/run-state.js';
-import { type Bound, type FaultsUsed, withFaults } from './bound.js';
+import { type FaultBound, type FaultsUsed, withFaults } from './bound.js';
 
 export class EnabledMoves {
   readonly #moveLists = new Map<string, readonly Move[]>();
 
-  constructor(readonly bound: Bound) {}
+  constructor(readonly bound: FaultBound) {}
 
   /** The enabled moves in the current state of `run`. */
   inRun(run: FreeRun, faultsUsed: FaultsUsed): Move[] {

@@ -7,7 +7,7 @@ import { noFaultsUsed } from './bound.js';
 import { EnabledMoves } from './enabled-moves.js';
 
 /** The result at the end of a schedule. */
-export interface EndCheck {
+export interface FinalCheckResult {
   /** The violated invariants, excluding those in `unavoidable`. */
   readonly violated: readonly string[];
   /** The invariants violated because of Kafka retention or an expired offset. */
@@ -17,7 +17,7 @@ export interface EndCheck {
 }
 
 /** Drains the run and checks its invariants. The run cannot continue afterwards. */
-export async function finishAndCheck(run: FreeRun): Promise<EndCheck> {
+export async function finishAndCheck(run: FreeRun): Promise<FinalCheckResult> {
   const all = await drainAndFindViolations(run);
   const unavoidable = all.filter((verdict) => run.losses.explains(verdict, run.world.recorder.monitor.world));
   const avoidable = all.filter((verdict) => !unavoidable.includes(verdict));

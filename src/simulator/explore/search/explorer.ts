@@ -6,7 +6,7 @@ import { type Move, moveText } from '../free-run/move.js';
 import { isDatabaseOnly } from '../free-run/run-state.js';
 import { type RunSetup, startRun } from '../free-run/setup.js';
 import type { StateTracker } from '../reply-cache/server-state.js';
-import { type Bound, noFaultsUsed } from './bound.js';
+import { type FaultBound, noFaultsUsed } from './bound.js';
 import type { Chooser } from './chooser.js';
 import { finishAndCheck } from './end-check.js';
 import { equalsIgnoringServer, StateInterner } from './global-state.js';
@@ -29,7 +29,7 @@ export class Explorer {
   private constructor(
     readonly setup: RunSetup,
     readonly server: DatabaseServer & StateTracker,
-    bound: Bound,
+    bound: FaultBound,
     run: FreeRun,
   ) {
     this.interner = new StateInterner(server);
@@ -38,7 +38,7 @@ export class Explorer {
     this.#unusedRun = run;
   }
 
-  static async open(setup: RunSetup, server: DatabaseServer & StateTracker, bound: Bound): Promise<Explorer> {
+  static async open(setup: RunSetup, server: DatabaseServer & StateTracker, bound: FaultBound): Promise<Explorer> {
     if (!setup.time.inSql) server.stopClock();
     return new Explorer(setup, server, bound, await startRun(setup, server));
   }

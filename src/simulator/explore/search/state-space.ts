@@ -1,9 +1,9 @@
 import { limits } from '../../../common/base/limits.js';
 import type { EngineRefusal } from '../../../servers/postgres/database.js';
 import type { PendingQuery } from '../reply-cache/server-state.js';
-import { type Bound, countFault, type FaultsUsed } from './bound.js';
+import { countFault, type FaultBound, type FaultsUsed } from './bound.js';
 import { EnabledMoves } from './enabled-moves.js';
-import type { EndCheck } from './end-check.js';
+import type { FinalCheckResult } from './end-check.js';
 import type { GlobalState } from './global-state.js';
 import type { Edge, State } from './state-graph.js';
 import type { ExecutedMove, MoveFailure, TransitionCache } from './transition-cache.js';
@@ -22,7 +22,7 @@ export interface SearchEdge extends Edge {
 }
 
 /** The invariants violated at an end state after the drain, or the reason why PostgreSQL refused to finish the run. */
-export type EndVerdict = Omit<EndCheck, 'verdicts'> | EngineRefusal['reason'];
+export type EndVerdict = Omit<FinalCheckResult, 'verdicts'> | EngineRefusal['reason'];
 
 /** The state graph found so far. It runs nothing itself: it grows from cached transitions and reported moves. */
 export class StateSpace {
@@ -40,7 +40,7 @@ export class StateSpace {
 
   constructor(
     readonly transitions: TransitionCache,
-    bound: Bound,
+    bound: FaultBound,
   ) {
     this.#enabled = new EnabledMoves(bound);
   }

@@ -32,8 +32,8 @@ function overwrites({ writes }: Resources, other: Resources): boolean {
   return writes.some((name) => other.writes.includes(name) || other.reads.includes(name));
 }
 
-const reading = (...reads: string[]): Resources => ({ reads, writes: [] });
-const writing = (...writes: string[]): Resources => ({ reads: [], writes });
+const readFootprint = (...reads: string[]): Resources => ({ reads, writes: [] });
+const writeFootprint = (...writes: string[]): Resources => ({ reads: [], writes });
 
 /** Calls `take`, which must run `move`, and returns the move's footprint. */
 export async function measureFootprint(run: FreeRun, move: Move, take: () => Promise<void>): Promise<Footprint> {
@@ -83,18 +83,19 @@ function footprintBefore(run: FreeRun, move: Move): Footprint {
   // Any operation may read the clock.
   if (world.inFlight.size > 0 || actor === clockName || isOptional(move)) return 'everything';
   const { databases, group, consumer } = world.participant(actor);
-  const itself = writing(`participant ${actor}`);
-  if (!world.processes.has(actor)) return group || databases.size > 0 ? 'everything' : union([itself, writing('log')]);
+  const itself = writeFootprint(`participant ${actor}`);
+  if (!world.processes.has(actor))
+    return group || databases.size > 0 ? 'everything' : union([itself, writeFootprint('log')]);
   const positions = run.localStateOf(actor).fetchPositions ?? [];
   if (positions.some(({ offset }) => offset === null)) return 'everything';
   const starts =
     action === 'restart' ||
     positions.some(({ topic, partition }) => consumer?.client.position(partition, topic) === null);
-  const start = group?.reset === 'earliest' ? reading('offsets') : reading('offsets', 'log');
+  const start = group?.reset === 'earliest' ? readFootprint('offsets') : readFootprint('offsets', 'log');
   // With several topics, which record is next also depends on the rotation between topics.
   if (group?.topics) return 'everything';
   // A fetch looks only at the next record of each partition.
-  const records = positions.map((position) => reading(recordAt(position, run)));
+  const records = positions.map((position) => readFootprint(recordAt(position, run)));
   return union([itself, ...records, ...(starts ? [start] : [])]);
 }
 
@@ -111,12 +112,13 @@ function eventFootprint(event: TraceEvent, run: FreeRun): Footprint {
       const { name, actor, client } = event;
       const sender = `participant ${actor}`;
       // BEGIN takes neither a snapshot nor a lock.
-      if (name === 'fetch' || name === 'commit-offset' || (name === 'begin' && client === 'ok')) return writing(sender);
-      if (name === 'produce') return writing(sender, 'log');
-      return isSqlOperation(name) ? writing(sender, ...databasesOf(actor)) : 'everything';
+      if (name === 'fetch' || name === 'commit-offset' || (name === 'begin' && client === 'ok'))
+        return writeFootprint(sender);
+      if (name === 'produce') return writeFootprint(sender, 'log');
+      return isSqlOperation(name) ? writeFootprint(sender, ...databasesOf(actor)) : 'everything';
     }
     case 'rows-committed':
-      return writing(`database ${event.database}`, ...ordered);
+      return writeFootprint(`database ${event.database}`, ...ordered);
     case 'concluded':
       return { reads: databasesOf(event.process), writes: ['outcomes', ...ordered] };
     case 'offset-committed': {
@@ -126,16 +128,16 @@ function eventFootprint(event: TraceEvent, run: FreeRun): Footprint {
     }
     case 'record-appended': {
       const { topic, partition, offset } = event.record;
-      return writing('log', recordAt({ log: `${topic}-${partition}`, offset }, run));
+      return writeFootprint('log', recordAt({ log: `${topic}-${partition}`, offset }, run));
     }
     case 'record-queued':
-      return writing('log');
+      return writeFootprint('log');
     case 'process':
-      return writing(`participant ${event.name}`, ...(event.state === 'started' ? [] : databasesOf(event.name)));
+      return writeFootprint(`participant ${event.name}`, ...(event.state === 'started' ? [] : databasesOf(event.name)));
     case 'position-moved':
-      return writing(`participant ${event.process}`);
+      return writeFootprint(`participant ${event.process}`);
     case 'program-log':
-      return reading();
+      return readFootprint();
     case 'world-began':
     case 'step-began':
     case 'session-ended':

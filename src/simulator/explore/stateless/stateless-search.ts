@@ -9,7 +9,7 @@ import { ScheduleRecorder } from '../counterexample/schedule-recorder.js';
 import { type FreeRun, StepNotReady } from '../free-run/free-run.js';
 import { type Move, moveText } from '../free-run/move.js';
 import { type RunSetup, startRun } from '../free-run/setup.js';
-import { type Bound, countFault, noFaultsUsed } from '../search/bound.js';
+import { countFault, type FaultBound, noFaultsUsed } from '../search/bound.js';
 import type { Chooser } from '../search/chooser.js';
 import { EnabledMoves } from '../search/enabled-moves.js';
 import { finishAndCheck } from '../search/end-check.js';
@@ -29,7 +29,7 @@ export interface ViolatingSchedule {
 }
 
 export interface SearchOptions {
-  readonly bound: Bound;
+  readonly bound: FaultBound;
   /** If given, it picks every move, and replaces the systematic search. */
   readonly chooser?: Chooser | undefined;
   /** Called with each run that reaches its end, before the drain. */
@@ -102,7 +102,7 @@ export class StatelessSearch {
   async #runAttempt(attempt: Attempt): Promise<void> {
     const { plan, moves } = attempt;
     const path = pathTo(plan.node);
-    this.#arrive(attempt);
+    this.#visitNode(attempt);
     while (attempt.node.moves.length > 0) {
       if (moves.length >= limits.explore.moves) return void this.endless++;
       const edge = path[moves.length] ?? (await this.#choose(attempt, plan.guide[moves.length - path.length]));
@@ -158,16 +158,16 @@ export class StatelessSearch {
     moves.push(move);
     if (edge.footprint || this.options.chooser) {
       await recorder.take(move);
-      return this.#arrive(attempt);
+      return this.#visitNode(attempt);
     }
     const footprint = await measureFootprint(recorder.run, move, () => recorder.take(move));
-    this.#arrive(attempt);
+    this.#visitNode(attempt);
     this.tree.recordMove(edge, footprint, plan.distance);
     return true;
   }
 
   /** Records the observations at a new node. At a known node, returns whether the run matches them. */
-  #arrive({ node, moves, recorder: { run } }: Attempt): boolean {
+  #visitNode({ node, moves, recorder: { run } }: Attempt): boolean {
     const observed = observe(run);
     if (!node.observed) {
       node.moves = this.#enabled.inRun(run, moves.reduce(countFault, noFaultsUsed));

@@ -2,7 +2,7 @@ import type { WorldState } from '../../trace/world-state.js';
 import { addEvidence, newFindings, notExercisedVerdict, toVerdict } from '../findings.js';
 import type { DataInvariantTexts, Evidence, Invariant, Verdict } from '../invariant.js';
 import {
-  type Fields,
+  type FieldReader,
   fieldsKey,
   isOlder,
   isSameValue,
@@ -102,7 +102,7 @@ function checkCopy(spec: CopySpec, state: State, world: WorldState): Verdict<Cod
         code: 'source-repeats-key',
         args: { ...names, key: valuesText(row.fields, keyNames) },
       });
-    newest.set(key, older && !older.isDeleted ? merge(older, row, fieldNames(spec, world)) : row);
+    newest.set(key, older && !older.isDeleted ? mergeVersions(older, row, fieldNames(spec, world)) : row);
   }
   const sourceHas = (name: string) => all.length === 0 || all.some(({ fields }) => fields(name) !== undefined);
   const lacking = [...(spec.columns ?? []).map(({ from }) => from), ...(version === null ? [] : [version])].filter(
@@ -150,14 +150,14 @@ function fieldNames(spec: CopySpec, world: WorldState): string[] {
 }
 
 /** Merges two row versions. A field that the newer event omits keeps its older value. */
-function merge(older: Version, newer: Version, names: readonly string[]): Version {
+function mergeVersions(older: Version, newer: Version, names: readonly string[]): Version {
   const values = new Map(names.map((name) => [name, (newer.fields(name) === undefined ? older : newer).fields(name)]));
   return { ...newer, fields: (name) => values.get(name) };
 }
 
 /** Extracts row versions from a topic. A tombstone deletes every earlier version with the same record key. */
 function versionsInTopic(history: TopicHistory, keyNames: readonly string[], world: WorldState): Version[] {
-  const byRecordKey = new Map<string | null, Fields[]>();
+  const byRecordKey = new Map<string | null, FieldReader[]>();
   return distinctEvents(history, world).flatMap(({ record: { topic, partition, offset, key, value } }): Version[] => {
     const step = world.partition(topic, partition).atIncludingRemoved(offset)?.step ?? 0;
     const earlier = byRecordKey.get(key) ?? [];
@@ -215,7 +215,7 @@ function* findDifferences(
 }
 
 /** The values that differ, on each side; null if there are none. */
-function compareRow(copy: Fields, source: Fields, columns: readonly ColumnPair[]) {
+function compareRow(copy: FieldReader, source: FieldReader, columns: readonly ColumnPair[]) {
   const differing = columns.filter(({ column, from }) => {
     const value = source(from);
     return value !== undefined && !isSameValue(copy(column) ?? null, value);

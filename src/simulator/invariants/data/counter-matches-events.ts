@@ -4,7 +4,7 @@ import type { CheckedEvent } from '../checked-event.js';
 import { addEvidence, newFindings, notExercisedVerdict, toVerdict } from '../findings.js';
 import type { DataInvariantTexts, Invariant, Verdict } from '../invariant.js';
 import { formatDecimal, parseDecimal } from './decimal.js';
-import { type Fields, fieldsKey, parseFields, readNamedRows, valuesText } from './fields.js';
+import { type FieldReader, fieldsKey, parseFields, readNamedRows, valuesText } from './fields.js';
 import { type InTransit, replicaLag, unfinishedClient, unpublishedEvent, unreadEvents } from './in-transit.js';
 import { type CounterSpec, tableName } from './spec.js';
 import { changesTopic, deadLetteredEvents, distinctEvents, type TopicHistory, trackTopic } from './topic-events.js';
@@ -117,7 +117,7 @@ function checkCounter(spec: CounterSpec, state: State, world: WorldState): Verdi
   const values = readNamedRows(world, spec.counter).flatMap(({ fields }) => fields(column) ?? []);
   const text = values.find((value) => parseDecimal(value) === null);
   if (text !== undefined) return notExercisedVerdict({ code: 'counter-not-a-number', args: { counter, found: text } });
-  const tallies = addUp(spec, state, world);
+  const tallies = tallyByKey(spec, state, world);
   if (tallies.every(({ events, deadLettered }) => events.length + deadLettered.length === 0)) {
     const names = [...spec.key.map(({ from }) => from), spec.add ?? [], spec.subtract ?? []].flat().join(', ');
     return notExercisedVerdict({ code: 'no-event-to-count', args: { topic, names } });
@@ -142,10 +142,10 @@ function checkCounter(spec: CounterSpec, state: State, world: WorldState): Verdi
 }
 
 /** Rows with the same key are summed, so a sharded counter or a ledger works too. A missing row counts as 0. */
-function addUp(spec: CounterSpec, state: State, world: WorldState): Tally[] {
+function tallyByKey(spec: CounterSpec, state: State, world: WorldState): Tally[] {
   const { database, table, column } = spec.counter;
   const tallies = new Map<string | null, Tally>();
-  const tallyOf = (fields: Fields, side: 'column' | 'from') => {
+  const tallyOf = (fields: FieldReader, side: 'column' | 'from') => {
     const names = spec.key.map((pair) => pair[side]);
     const key = fieldsKey(fields, names);
     const tally = tallies.get(key) ?? new Tally(valuesText(fields, names));
@@ -154,7 +154,7 @@ function addUp(spec: CounterSpec, state: State, world: WorldState): Tally[] {
   };
   const { columns } = world.table(database, table).info;
   for (const row of state.initialRows ?? []) {
-    const fields: Fields = (name) => row[columns.indexOf(name)];
+    const fields: FieldReader = (name) => row[columns.indexOf(name)];
     tallyOf(fields, 'column').start += parseDecimal(fields(column)) ?? 0n;
   }
   for (const { fields, step } of readNamedRows(world, spec.counter)) {
@@ -176,7 +176,7 @@ function addUp(spec: CounterSpec, state: State, world: WorldState): Tally[] {
 }
 
 /** Returns the amount that an event adds, or null if it has none, such as an event of another type. */
-function eventAmount({ add, subtract }: CounterSpec, fields: Fields): bigint | null {
+function eventAmount({ add, subtract }: CounterSpec, fields: FieldReader): bigint | null {
   if (add === null && subtract === null) return parseDecimal('1');
   const [plus, minus] = [add, subtract].map((name) => (name === null ? null : parseDecimal(fields(name))));
   return plus === null && minus === null ? null : (plus ?? 0n) - (minus ?? 0n);

@@ -3,7 +3,7 @@ import type { Evidence } from '../invariant.js';
 import { type EvidenceCode, InvariantMonitor } from '../registry.js';
 import type { CheckedRun } from './checked-run.js';
 
-type Piece = Evidence<EvidenceCode>;
+type EvidenceItem = Evidence<EvidenceCode>;
 
 /**
  * The work budget for one pass. A verdict's cost is proportional to the trace length, so a trace shorter than the
@@ -13,7 +13,7 @@ const workPerPass = 400_000;
 
 /** A search interval: the violation first appears at a trace index in (after, upTo]. */
 interface Interval {
-  readonly piece: Piece;
+  readonly piece: EvidenceItem;
   after: number;
   upTo: number;
 }
@@ -22,7 +22,7 @@ interface Interval {
  * For each piece of evidence, returns the index of the event from which the invariant reports it continuously, checking
  * each trace prefix as if it were a complete run. A long trace is sampled, and each pass narrows the intervals.
  */
-export function locateByReplay({ trace, branch }: CheckedRun, name: string, pieces: readonly Piece[]): number[] {
+export function locateByReplay({ trace, branch }: CheckedRun, name: string, pieces: readonly EvidenceItem[]): number[] {
   // Remaining work is a violation only after the drain.
   if (name === 'drained') return pieces.map(() => trace.length - 1);
   const builtIn = branch.invariants.filter((each) => each === name);
@@ -30,7 +30,7 @@ export function locateByReplay({ trace, branch }: CheckedRun, name: string, piec
   if (builtIn.length + data.length === 0) return pieces.map((piece) => causeInStep(piece, trace));
   const intervals = pieces.map((piece): Interval => ({ piece, after: -1, upTo: trace.length - 1 }));
   for (let open = intervals; open.length > 0; open = open.filter(({ after, upTo }) => upTo - after > 1))
-    narrow(open, new InvariantMonitor(builtIn, [], data), trace);
+    narrowIntervals(open, new InvariantMonitor(builtIn, [], data), trace);
   return intervals.map(({ piece, upTo }) =>
     piece.code === 'copy-differs' ? locateStaleCopy(piece, upTo, trace) : upTo,
   );
@@ -41,7 +41,7 @@ export function locateByReplay({ trace, branch }: CheckedRun, name: string, piec
  * write to either. A write that overwrites the newest values is incorrect immediately, even while offsets are
  * uncommitted.
  */
-function locateStaleCopy(piece: Piece, detectedAt: number, trace: readonly TraceEvent[]): number {
+function locateStaleCopy(piece: EvidenceItem, detectedAt: number, trace: readonly TraceEvent[]): number {
   const writtenAt = causeInStep(piece, trace);
   const write = trace[writtenAt];
   const newest = piece.args.newest?.split(', ').map((pair) => pair.slice(pair.indexOf('=') + 1)) ?? [];
@@ -51,7 +51,11 @@ function locateStaleCopy(piece: Piece, detectedAt: number, trace: readonly Trace
   return replacesNewest ? writtenAt : Math.max(writtenAt, detectedAt);
 }
 
-function narrow(intervals: readonly Interval[], monitor: InvariantMonitor, trace: readonly TraceEvent[]): void {
+function narrowIntervals(
+  intervals: readonly Interval[],
+  monitor: InvariantMonitor,
+  trace: readonly TraceEvent[],
+): void {
   const samples = Math.max(8, Math.floor(workPerPass / trace.length));
   const passes = intervals.map((interval) => {
     const { after, upTo } = interval;
@@ -72,7 +76,7 @@ function narrow(intervals: readonly Interval[], monitor: InvariantMonitor, trace
 }
 
 /** Returns a key that is stable while a violation persists. Counts, offsets and even the cause of a loss may change. */
-function violationKey({ code, step, args }: Piece): string {
+function violationKey({ code, step, args }: EvidenceItem): string {
   if (code.startsWith('lost-') || code === 'never-published')
     return JSON.stringify([args.group, args.event === '-' ? args.record : args.event]);
   if (code === 'rows-of-one-event' || code === 'marker-without-row' || code === 'row-without-marker')
@@ -82,7 +86,7 @@ function violationKey({ code, step, args }: Piece): string {
 }
 
 /** Finds the last commit in the evidence's step, or the step's last outcome if the evidence concerns an outcome. */
-function causeInStep({ step, args }: Piece, trace: readonly TraceEvent[]): number {
+function causeInStep({ step, args }: EvidenceItem, trace: readonly TraceEvent[]): number {
   if (step === 0) return 0;
   const began = trace.findIndex((event) => event.kind === 'step-began' && event.step === step);
   const ended = trace.findIndex((event) => event.kind === 'step-ended' && event.step === step);

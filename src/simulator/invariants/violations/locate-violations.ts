@@ -5,13 +5,13 @@ import { locateByQueries } from './by-queries.js';
 import { locateByReplay } from './by-replay.js';
 import type { CheckedRun } from './checked-run.js';
 import { findSecondWriteFailure } from './second-write.js';
-import { findSubjects, type Subjects } from './subjects.js';
+import { type AffectedData, findAffectedData } from './subjects.js';
 
 /**
  * A piece of evidence, with the point at which it became permanent and the data it concerns. Used in reports, but not
  * in stored output.
  */
-export interface LocatedViolation extends Subjects {
+export interface LocatedViolation extends AffectedData {
   readonly invariant: string;
   readonly evidence: Evidence<EvidenceCode>;
   /**
@@ -45,7 +45,7 @@ function computeLocations(run: CheckedRun): LocatedViolation[] {
     });
   });
   dated.sort((one, other) => one.at - other.at);
-  const subjects = findSubjects(dated, run);
+  const subjects = findAffectedData(dated, run);
   return dated.map(({ invariant, evidence, at }, index) => ({
     invariant,
     evidence,

@@ -6,7 +6,7 @@ import type { EvidenceCode } from '../registry.js';
  * Evidence that the first of two writes happened but the second did not. A fault-free run also passes through this
  * state.
  */
-const halfDone: readonly EvidenceCode[] = [
+const partialWriteCodes: readonly EvidenceCode[] = [
   'marker-without-row',
   'row-without-marker',
   'lost-behind-offset',
@@ -31,7 +31,7 @@ export function findSecondWriteFailure(
   index: number,
   trace: readonly TraceEvent[],
 ): number {
-  if (!halfDone.includes(code)) return index;
+  if (!partialWriteCodes.includes(code)) return index;
   const next = trace.findIndex(({ kind }, at) => at >= index && (kind === 'operation' || kind === 'step-began'));
   const write = trace[next];
   if (write?.kind !== 'operation') return index;

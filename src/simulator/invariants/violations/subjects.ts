@@ -3,7 +3,7 @@ import type { Row } from '../../../common/model/sql.js';
 import type { RecordRef } from '../../trace/event.js';
 import type { TableRows } from '../../trace/table-rows.js';
 import { WorldState } from '../../trace/world-state.js';
-import { type Fields, parseFields, valuesText } from '../data/fields.js';
+import { type FieldReader, parseFields, valuesText } from '../data/fields.js';
 import { type DataInvariantSpec, type TableRef, tableName } from '../data/spec.js';
 import type { Evidence, EvidenceArgs } from '../invariant.js';
 import { rowText } from '../matches-built-in.js';
@@ -11,7 +11,7 @@ import { isSettled } from '../transactions.js';
 import { lastQueryResult, namesTable } from './by-queries.js';
 import type { CheckedRun, InvariantQuery } from './checked-run.js';
 
-export interface Subjects {
+export interface AffectedData {
   /** The committed rows, with their values after the event. */
   readonly rows: readonly { readonly database: string; readonly table: string; readonly values: Row }[];
   /** The records concerned, which may no longer be in the log. */
@@ -32,7 +32,7 @@ type LocatedEvidence = {
  * Finds the rows, records and calls that each piece of evidence concerns, as of its event. `located` must be in trace
  * order.
  */
-export function findSubjects(located: readonly LocatedEvidence[], run: CheckedRun): Subjects[] {
+export function findAffectedData(located: readonly LocatedEvidence[], run: CheckedRun): AffectedData[] {
   const world = new WorldState();
   let applied = 0;
   return located.map((piece) => {
@@ -50,7 +50,7 @@ export function findSubjects(located: readonly LocatedEvidence[], run: CheckedRu
   });
 }
 
-function eventSubjects(args: EvidenceArgs, world: WorldState): Partial<Subjects> {
+function eventSubjects(args: EvidenceArgs, world: WorldState): Partial<AffectedData> {
   const { event = '', table, record, effect, found, where, via } = args;
   if (effect !== undefined) return { calls: findCalls(effect, [event], world) };
   const rows = listTables(world)
@@ -70,8 +70,9 @@ function eventSubjects(args: EvidenceArgs, world: WorldState): Partial<Subjects>
   return { rows, records: world.recordsOf(event).filter(isThere).slice(0, 1).map(recordLocation) };
 }
 
-function dataSubjects(spec: DataInvariantSpec, { code, args }: Evidence, world: WorldState): Partial<Subjects> {
-  const has = (names: readonly string[]) => (fields: Fields) => valuesText(fields, names) === (args.fact ?? args.key);
+function dataSubjects(spec: DataInvariantSpec, { code, args }: Evidence, world: WorldState): Partial<AffectedData> {
+  const has = (names: readonly string[]) => (fields: FieldReader) =>
+    valuesText(fields, names) === (args.fact ?? args.key);
   const recordsIn = (topic: string, names: readonly string[]) =>
     (world.partitions.get(topic) ?? [])
       .flatMap(({ records }) => records.map(({ record }) => record))
@@ -103,7 +104,7 @@ function querySubjects(
   { number, at }: LocatedEvidence,
   run: CheckedRun,
   world: WorldState,
-): Partial<Subjects> {
+): Partial<AffectedData> {
   const { columns = [], rows = [] } = lastQueryResult(query.name, run.trace) ?? {};
   const tables = listTables(world).filter(
     ({ database, table }) => database === query.database && namesTable(query, table),
@@ -115,7 +116,7 @@ function querySubjects(
   );
   const matching = tables.flatMap((ref) => {
     const shared = columns.flatMap((name, index) => (ref.rows.info.columns.includes(name) ? [{ name, index }] : []));
-    const agrees = (fields: Fields) => shared.every(({ name, index }) => fields(name) === rows[number]?.[index]);
+    const agrees = (fields: FieldReader) => shared.every(({ name, index }) => fields(name) === rows[number]?.[index]);
     return shared.length === 0 ? [] : rowsWhere(ref, world, agrees);
   });
   const inWritten = matching.filter(({ table }) => written.some((row) => row.table === table));
@@ -132,7 +133,11 @@ function listTables(world: WorldState): (TableRef & { readonly rows: TableRows }
   );
 }
 
-function rowsWhere({ database, table }: TableRef, world: WorldState, test: (row: Fields) => boolean): Subjects['rows'] {
+function rowsWhere(
+  { database, table }: TableRef,
+  world: WorldState,
+  test: (row: FieldReader) => boolean,
+): AffectedData['rows'] {
   const rows = world.table(database, table);
   return [...rows.rows()]
     .filter(({ values }) => test((name) => values[rows.info.columns.indexOf(name)]))
@@ -143,6 +148,6 @@ function findCalls(name: string, events: readonly string[], { ledger }: WorldSta
   return ledger.flatMap(({ effect, event }, index) => (effect === name && events.includes(event ?? '') ? [index] : []));
 }
 
-function recordLocation({ topic, partition, offset }: LogRecord): Subjects['records'][number] {
+function recordLocation({ topic, partition, offset }: LogRecord): AffectedData['records'][number] {
   return { topic, partition, offset };
 }

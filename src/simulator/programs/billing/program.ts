@@ -2,7 +2,7 @@ import {
   type ConsumerMemory,
   consume,
   newConsumerMemory,
-  type OffsetDesign,
+  type OffsetCommitStrategy,
   type OnUnknown,
 } from '../history/consumer.js';
 import { onUnknown } from '../history/program.js';
@@ -10,7 +10,7 @@ import { enumOption } from '../option.js';
 import { asVariant, type Program, type ProgramVariant } from '../program.js';
 import { chargeOnce, type Deduplication } from './charge.js';
 
-const remembers = enumOption(
+const deduplicationOption = enumOption(
   'remembers',
   { en: 'what billing remembers about earlier charges', ru: 'что billing помнит о прошлых списаниях' },
   {
@@ -19,7 +19,11 @@ const remembers = enumOption(
   } satisfies Record<Deduplication, unknown>,
 );
 
-const offsetDesign: OffsetDesign = { commitOffset: 'after', checkpoint: 'contiguous', unknownResolves: false };
+const commitStrategy: OffsetCommitStrategy = {
+  commitOffset: 'after',
+  checkpoint: 'contiguous',
+  unknownResolves: false,
+};
 
 type BillingVariant = Pick<ProgramVariant, 'name' | 'correct' | 'summary' | 'exemptFrom' | 'programOptions' | 'sends'>;
 
@@ -53,7 +57,7 @@ export const billing: Program = {
     ru: 'читает события о заказах и списывает деньги',
   },
   ports: ['database', 'consumer', 'effects'],
-  programOptions: [onUnknown, remembers],
+  programOptions: [onUnknown, deduplicationOption],
   statements: { tryInbox: { kind: 'marker', isFollowUp: true } },
   sends: { begin: 1, tryInbox: 1, commit: 1, rollback: 1, fetch: 1, 'commit-offset': 1, effect: 1 },
   defaultVariant: 'charge-once',
@@ -63,7 +67,7 @@ export const billing: Program = {
       claims: [],
       newMemory: newConsumerMemory,
       unit: (ports, memory, programOptions) =>
-        consume(ports, memory, offsetDesign, programOptions['on-unknown'] as OnUnknown, (record) =>
+        consume(ports, memory, commitStrategy, programOptions['on-unknown'] as OnUnknown, (record) =>
           chargeOnce(ports, record, programOptions.remembers as Deduplication),
         ),
     }),

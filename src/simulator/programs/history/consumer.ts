@@ -1,14 +1,14 @@
 // The consumer loop: fetch, handle, commit the offset. Billing and inventory use it too.
 
 import type { ConsumedRecord, ConsumerPorts, Ports, SqlClient } from '../ports.js';
-import type { UnitEnd } from '../program.js';
+import type { WorkResult } from '../program.js';
 import { requireEventId } from '../require-event-id.js';
 import { type Checkpoint, type CheckpointRule, markFetched, markResolved, newCheckpoint } from './checkpoint.js';
 import type { HandlerResult } from './process-once.js';
 import { decodeHistoryEvent, type HistoryEvent, type HistoryRepository } from './repository.js';
 
 /** The offset commit strategy. */
-export interface OffsetDesign {
+export interface OffsetCommitStrategy {
   /**
    * Whether the offset is committed after or before the record is handled. `before` is a deliberate bug (at-most-once
    * delivery).
@@ -20,7 +20,7 @@ export interface OffsetDesign {
 }
 
 /** The behavior that differs between History consumer variants. See `variants.ts`. */
-export interface ConsumerDesign extends OffsetDesign {
+export interface ConsumerStrategy extends OffsetCommitStrategy {
   /** The outcome of a record that is not a valid event. */
   readonly unreadable: 'unknown' | 'rejected';
   handle(repository: HistoryRepository, event: HistoryEvent): Promise<HandlerResult>;
@@ -40,12 +40,12 @@ export function newConsumerMemory(): ConsumerMemory {
 }
 
 /** One unit of work of the History consumer. */
-export function consumeHistoryOnce(
+export function consumeNextHistoryEvent(
   ports: ConsumerPorts,
   memory: ConsumerMemory,
-  design: ConsumerDesign,
+  design: ConsumerStrategy,
   onUnknown: OnUnknown,
-): Promise<UnitEnd> {
+): Promise<WorkResult> {
   return consume(ports, memory, design, onUnknown, (record) => decodeAndHandle(ports, record, design));
 }
 
@@ -60,10 +60,10 @@ export function consumeHistoryOnce(
 export async function consume(
   ports: Pick<Ports, 'consumer' | 'deadLetters' | 'conclude'>,
   memory: ConsumerMemory,
-  design: OffsetDesign,
+  design: OffsetCommitStrategy,
   onUnknown: OnUnknown,
   handleRecord: (record: ConsumedRecord) => Promise<HandlerResult>,
-): Promise<UnitEnd> {
+): Promise<WorkResult> {
   if (memory.stopped) return 'stopped';
   const record = await fetchNext(ports);
   if (!record) return 'idle';
@@ -104,7 +104,7 @@ async function fetchNext(ports: Pick<Ports, 'consumer'>): Promise<ConsumedRecord
 async function decodeAndHandle(
   ports: ConsumerPorts,
   record: ConsumedRecord,
-  design: ConsumerDesign,
+  design: ConsumerStrategy,
 ): Promise<HandlerResult> {
   let event: HistoryEvent;
   try {

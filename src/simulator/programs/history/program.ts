@@ -1,6 +1,6 @@
 import { enumOption } from '../option.js';
 import { asVariant, type Program } from '../program.js';
-import { type ConsumerMemory, consumeHistoryOnce, newConsumerMemory, type OnUnknown } from './consumer.js';
+import { type ConsumerMemory, consumeNextHistoryEvent, newConsumerMemory, type OnUnknown } from './consumer.js';
 import { historyVariants } from './variants.js';
 
 export const onUnknown = enumOption(
@@ -37,7 +37,7 @@ export const history: Program = {
       ...variant,
       newMemory: newConsumerMemory,
       unit: (ports, memory, programOptions) =>
-        consumeHistoryOnce(ports, memory, design, programOptions['on-unknown'] as OnUnknown),
+        consumeNextHistoryEvent(ports, memory, design, programOptions['on-unknown'] as OnUnknown),
     }),
   ),
 };

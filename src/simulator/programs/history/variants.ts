@@ -2,13 +2,13 @@ import type { ProgramVariant } from '../program.js';
 import { unprotectedHistory } from '../schemas.js';
 import * as wrong from './buggy-handlers.js';
 import { checkThenInsertRepository } from './check-then-insert.js';
-import type { ConsumerDesign } from './consumer.js';
+import type { ConsumerStrategy } from './consumer.js';
 import { processHistoryOnce } from './process-once.js';
 import { sqlHistoryRepository } from './repository.js';
 
-type HistoryVariant = Omit<ProgramVariant, 'newMemory' | 'unit'> & { readonly design: ConsumerDesign };
+type HistoryVariant = Omit<ProgramVariant, 'newMemory' | 'unit'> & { readonly design: ConsumerStrategy };
 
-const correctDesign: ConsumerDesign = {
+const correctStrategy: ConsumerStrategy = {
   handle: processHistoryOnce,
   repository: sqlHistoryRepository,
   unreadable: 'unknown',
@@ -26,7 +26,7 @@ export const historyVariants: readonly HistoryVariant[] = [
       en: 'saves the event id with the row to deduplicate, then commits the offset',
       ru: 'сохраняет строку вместе с id события, чтобы отсеять дубль, потом коммитит offset',
     },
-    design: correctDesign,
+    design: correctStrategy,
     claims: contract,
   },
   {
@@ -36,7 +36,7 @@ export const historyVariants: readonly HistoryVariant[] = [
       en: 'commits the inbox row first, then the history row in a second transaction',
       ru: 'сначала коммитит запись в inbox, затем строку истории второй транзакцией',
     },
-    design: { ...correctDesign, handle: wrong.splitInboxFirst },
+    design: { ...correctStrategy, handle: wrong.splitInboxFirst },
     claims: [],
     sends: { begin: 2, commit: 2 },
   },
@@ -47,7 +47,7 @@ export const historyVariants: readonly HistoryVariant[] = [
       en: 'writes the history row before the inbox row, in its own transaction; the foreign key rejects it',
       ru: 'пишет историю отдельной транзакцией раньше записи в inbox и получает ошибку внешнего ключа',
     },
-    design: { ...correctDesign, handle: wrong.splitHistoryFirst },
+    design: { ...correctStrategy, handle: wrong.splitHistoryFirst },
     claims: [],
     sends: { begin: 2, commit: 2 },
   },
@@ -58,7 +58,7 @@ export const historyVariants: readonly HistoryVariant[] = [
       en: 'has no inbox, so every delivery adds a row',
       ru: 'работает без inbox: каждая доставка добавляет строку',
     },
-    design: { ...correctDesign, handle: wrong.noInbox },
+    design: { ...correctStrategy, handle: wrong.noInbox },
     claims: [],
     sends: { tryInbox: 0 },
     schema: unprotectedHistory,
@@ -70,7 +70,7 @@ export const historyVariants: readonly HistoryVariant[] = [
       en: 'checks for the inbox row with a SELECT, then inserts it',
       ru: 'ищет запись в inbox через SELECT, а потом вставляет её',
     },
-    design: { ...correctDesign, repository: checkThenInsertRepository },
+    design: { ...correctStrategy, repository: checkThenInsertRepository },
     claims: [],
     sends: { sql: 1 },
   },
@@ -81,7 +81,7 @@ export const historyVariants: readonly HistoryVariant[] = [
       en: 'commits the offset before it stores the event',
       ru: 'коммитит offset до записи в базу',
     },
-    design: { ...correctDesign, commitOffset: 'before' },
+    design: { ...correctStrategy, commitOffset: 'before' },
     claims: contract,
   },
   {
@@ -91,7 +91,7 @@ export const historyVariants: readonly HistoryVariant[] = [
       en: 'commits the offset after the last processed record, even if an earlier outcome is unknown',
       ru: 'коммитит offset по последней обработанной записи, даже если результат более ранней неизвестен',
     },
-    design: { ...correctDesign, checkpoint: 'highest' },
+    design: { ...correctStrategy, checkpoint: 'highest' },
     claims: contract,
   },
   {
@@ -101,7 +101,7 @@ export const historyVariants: readonly HistoryVariant[] = [
       en: 'treats an unknown outcome as success and commits the offset',
       ru: 'считает неизвестный результат успехом и коммитит offset',
     },
-    design: { ...correctDesign, unknownResolves: true },
+    design: { ...correctStrategy, unknownResolves: true },
     claims: contract,
   },
   {
@@ -111,7 +111,7 @@ export const historyVariants: readonly HistoryVariant[] = [
       en: 'treats "no rows" from tryInbox as an error',
       ru: 'считает пустой ответ tryInbox ошибкой',
     },
-    design: { ...correctDesign, handle: wrong.noRowsIsError },
+    design: { ...correctStrategy, handle: wrong.noRowsIsError },
     claims: contract,
   },
   {
@@ -121,7 +121,7 @@ export const historyVariants: readonly HistoryVariant[] = [
       en: 'saves the history row even if the inbox row already exists',
       ru: 'пишет строку истории, даже если запись в inbox уже есть',
     },
-    design: { ...correctDesign, handle: wrong.saveAfterFalse },
+    design: { ...correctStrategy, handle: wrong.saveAfterFalse },
     claims: contract,
   },
   {
@@ -131,7 +131,7 @@ export const historyVariants: readonly HistoryVariant[] = [
       en: 'always calls rollback, even after a successful commit',
       ru: 'всегда вызывает rollback, даже после успешного commit',
     },
-    design: { ...correctDesign, handle: wrong.rollbackAfterCommit },
+    design: { ...correctStrategy, handle: wrong.rollbackAfterCommit },
     claims: contract,
   },
   {
@@ -141,7 +141,7 @@ export const historyVariants: readonly HistoryVariant[] = [
       en: 'never calls rollback, so a duplicate leaves the transaction open',
       ru: 'не вызывает rollback, и после дубля транзакция остаётся открытой',
     },
-    design: { ...correctDesign, handle: wrong.noRollback },
+    design: { ...correctStrategy, handle: wrong.noRollback },
     claims: contract,
     sends: { rollback: 0 },
   },
@@ -152,7 +152,7 @@ export const historyVariants: readonly HistoryVariant[] = [
       en: 'wraps the repository error instead of returning it unchanged',
       ru: 'оборачивает ошибку репозитория, а не возвращает её как есть',
     },
-    design: { ...correctDesign, handle: wrong.wrappedError },
+    design: { ...correctStrategy, handle: wrong.wrappedError },
     claims: contract,
   },
   {
@@ -162,7 +162,7 @@ export const historyVariants: readonly HistoryVariant[] = [
       en: "works like inbox, but sends an unreadable record to the group's dead-letter topic, if there is one",
       ru: 'работает как inbox, а нечитаемую запись отправляет в DLQ, если у группы задан dead-letter',
     },
-    design: { ...correctDesign, unreadable: 'rejected' },
+    design: { ...correctStrategy, unreadable: 'rejected' },
     claims: contract,
     sends: { produce: 1 },
   },

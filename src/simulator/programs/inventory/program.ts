@@ -2,7 +2,7 @@ import {
   type ConsumerMemory,
   consume,
   newConsumerMemory,
-  type OffsetDesign,
+  type OffsetCommitStrategy,
   type OnUnknown,
 } from '../history/consumer.js';
 import type { HandlerResult } from '../history/process-once.js';
@@ -21,7 +21,11 @@ import {
 } from './handlers.js';
 import { decodeOrderPlaced, sqlInventoryRepository } from './repository.js';
 
-const offsetDesign: OffsetDesign = { commitOffset: 'after', checkpoint: 'contiguous', unknownResolves: false };
+const commitStrategy: OffsetCommitStrategy = {
+  commitOffset: 'after',
+  checkpoint: 'contiguous',
+  unknownResolves: false,
+};
 
 interface InventoryVariant extends Pick<ProgramVariant, 'name' | 'correct' | 'summary' | 'schema' | 'sends'> {
   readonly handle: Handler;
@@ -125,7 +129,7 @@ export const inventory: Program = {
       claims: [],
       newMemory: newConsumerMemory,
       unit: (ports, memory, programOptions) =>
-        consume(ports, memory, offsetDesign, programOptions['on-unknown'] as OnUnknown, (record) =>
+        consume(ports, memory, commitStrategy, programOptions['on-unknown'] as OnUnknown, (record) =>
           decodeAndHandle(ports, record, handler),
         ),
     }),

@@ -1,7 +1,7 @@
 import { withEventId } from '../../../common/model/event-id.js';
 import type { NewRecord } from '../../../common/model/record.js';
 import type { Ports, ProducerClient, Request, SqlClient } from '../ports.js';
-import type { UnitEnd } from '../program.js';
+import type { WorkResult } from '../program.js';
 
 /**
  * How the service writes to PostgreSQL and Kafka. A dual write is unsafe, because no transaction covers both systems.
@@ -19,7 +19,7 @@ const saveOutboxStatement = `INSERT INTO outbox (id, aggregate_type, aggregate_i
 VALUES (gen_random_uuid(), 'order', $1, 'OrderPlaced', $2)`;
 
 /** Handles the next order request. After a failure, the client may retry with the same order. */
-export async function placeOrderOnce(ports: OrderPorts, write: WriteStrategy): Promise<UnitEnd> {
+export async function handleNextOrder(ports: OrderPorts, write: WriteStrategy): Promise<WorkResult> {
   const request = ports.requests.next();
   if (!request) return 'idle';
   try {

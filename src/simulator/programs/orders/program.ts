@@ -1,7 +1,7 @@
 import { enumOption } from '../option.js';
 import { asVariant, type Program, type ProgramVariant } from '../program.js';
 import type { SchemaAddition } from '../schemas.js';
-import { placeOrderOnce, type WriteStrategy } from './place-order.js';
+import { handleNextOrder, type WriteStrategy } from './place-order.js';
 
 const write = enumOption(
   'write',
@@ -76,7 +76,7 @@ export const orderService: Program = {
       ...variant,
       claims: [],
       newMemory: () => null,
-      unit: (ports, _memory, programOptions) => placeOrderOnce(ports, programOptions.write as WriteStrategy),
+      unit: (ports, _memory, programOptions) => handleNextOrder(ports, programOptions.write as WriteStrategy),
     }),
   ),
 };

@@ -34,10 +34,10 @@ export function conflict(programOptions: OptionValues, given: readonly string[])
       },
     };
   }
-  return unmetRequirement(programOptions, given) ?? tooManyPolls(programOptions, given);
+  return findUnmetRequirement(programOptions, given) ?? checkPollLimit(programOptions, given);
 }
 
-function unmetRequirement(programOptions: OptionValues, given: readonly string[]): OptionConflict | null {
+function findUnmetRequirement(programOptions: OptionValues, given: readonly string[]): OptionConflict | null {
   const unmet = requirements.find(
     ({ knob, other, values }) => given.includes(knob) && !values.includes(programOptions[other] ?? ''),
   );
@@ -51,7 +51,7 @@ function unmetRequirement(programOptions: OptionValues, given: readonly string[]
   };
 }
 
-function tooManyPolls(programOptions: OptionValues, given: readonly string[]): OptionConflict | null {
+function checkPollLimit(programOptions: OptionValues, given: readonly string[]): OptionConflict | null {
   if (
     !given.includes('gap-timeout') ||
     Number(programOptions['gap-timeout']) <= maxPollsPerGap * Number(programOptions.interval)

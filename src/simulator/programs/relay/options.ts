@@ -1,7 +1,7 @@
 import type { RecordsPerRow } from '../../../common/model/outbox-records.js';
 import { durationOption, enumOption, type OptionValues, type ProgramOption, rowCountOption } from '../option.js';
 import type { EventIdSource } from './outbox.js';
-import type { MarkAfter, MarkTiming, RelayDesign } from './relay.js';
+import type { MarkAfter, MarkTiming, RelayConfig } from './relay.js';
 import { claim, flag, gapAwareCursor, idCursor, type PollingStrategy, timestampCursor, xmin } from './strategies.js';
 
 /** The polling strategies. `cdc` is null because it does not poll. */
@@ -142,7 +142,7 @@ export const relayOptions = [
   startAfterTime,
 ];
 
-export function toRelayDesign(programOptions: OptionValues): RelayDesign {
+export function toRelayConfig(programOptions: OptionValues): RelayConfig {
   const timeout = programOptions['gap-timeout'];
   return {
     polling:

@@ -1,8 +1,8 @@
 import { asVariant, type OperationCounts, type Program, type ProgramVariant } from '../program.js';
 import { conflict } from './conflicts.js';
-import { relayOptions, startSql, toRelayDesign } from './options.js';
-import { newRelayMemory, type RelayMemory, relayOnce } from './relay.js';
-import { additions } from './strategies.js';
+import { relayOptions, startSql, toRelayConfig } from './options.js';
+import { newRelayMemory, type RelayMemory, relayNextBatch } from './relay.js';
+import { schemaAdditions } from './strategies.js';
 
 type RelayVariant = Pick<ProgramVariant, 'name' | 'correct' | 'summary' | 'programOptions' | 'addition' | 'sends'>;
 
@@ -55,7 +55,7 @@ const variants: readonly RelayVariant[] = [
       ru: 'берёт строки с номером больше, чем у последней отправленной',
     },
     programOptions: { strategy: 'id-cursor' },
-    addition: additions['id-cursor'],
+    addition: schemaAdditions['id-cursor'],
     sends: autocommitPolling,
   },
   {
@@ -66,7 +66,7 @@ const variants: readonly RelayVariant[] = [
       ru: 'берёт строки, созданные позже последней отправленной',
     },
     programOptions: { strategy: 'timestamp-cursor' },
-    addition: additions['timestamp-cursor'],
+    addition: schemaAdditions['timestamp-cursor'],
     sends: autocommitPolling,
   },
   {
@@ -77,7 +77,7 @@ const variants: readonly RelayVariant[] = [
       ru: 'берёт строки из транзакций, которые старше всех открытых',
     },
     programOptions: { strategy: 'xmin' },
-    addition: additions.xmin,
+    addition: schemaAdditions.xmin,
     sends: autocommitPolling,
   },
   {
@@ -98,7 +98,7 @@ const variants: readonly RelayVariant[] = [
       ru: 'читает закоммиченные строки из слота репликации и подтверждает позицию после ack',
     },
     programOptions: { strategy: 'cdc' },
-    addition: additions.cdc,
+    addition: schemaAdditions.cdc,
     sends: { begin: 0, poll: 0, mark: 0, commit: 0, rollback: 0 },
   },
 ];
@@ -128,7 +128,7 @@ export const relay: Program = {
       ...variant,
       claims: [],
       newMemory: newRelayMemory,
-      unit: (ports, memory, programOptions) => relayOnce(ports, memory, toRelayDesign(programOptions)),
+      unit: (ports, memory, programOptions) => relayNextBatch(ports, memory, toRelayConfig(programOptions)),
     }),
   ),
   conflict,

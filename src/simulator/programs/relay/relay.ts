@@ -1,7 +1,7 @@
 import type { Instant } from '../../../common/base/time.js';
 import { type RecordsPerRow, toRecords } from '../../../common/model/outbox-records.js';
 import type { CommittedTransaction, OutboxRow, Ports, QueuedRecord } from '../ports.js';
-import type { UnitEnd } from '../program.js';
+import type { WorkResult } from '../program.js';
 import { type GapMemory, rowsBeforeGap } from './gaps.js';
 import { type EventIdSource, toOutboxRows } from './outbox.js';
 import type { PollingStrategy } from './strategies.js';
@@ -12,7 +12,7 @@ export type MarkTiming = 'after-ack' | 'before-send' | 'on-enqueue';
 /** With `after-ack`, which ack marks a row that produces several records. Only `last-record` is safe. */
 export type MarkAfter = 'last-record' | 'first-record';
 
-export interface RelayDesign {
+export interface RelayConfig {
   /** The polling strategy; null if the relay streams from a replication slot instead. */
   readonly polling: PollingStrategy | null;
   /** The maximum number of rows per poll, or per read from the slot. */
@@ -37,7 +37,7 @@ export function newRelayMemory(): RelayMemory {
 }
 
 /** One unit of work: publishes one batch in order. After a failure, the next unit retries the unmarked rows. */
-export async function relayOnce(ports: RelayPorts, memory: RelayMemory, design: RelayDesign): Promise<UnitEnd> {
+export async function relayNextBatch(ports: RelayPorts, memory: RelayMemory, design: RelayConfig): Promise<WorkResult> {
   if (!design.polling) return streamChanges(ports, design);
   await ports.clock.sleepUntil(memory.nextPoll);
   const end = await poll(ports, memory, design, design.polling);
@@ -48,9 +48,9 @@ export async function relayOnce(ports: RelayPorts, memory: RelayMemory, design: 
 async function poll(
   ports: RelayPorts,
   memory: RelayMemory,
-  design: RelayDesign,
+  design: RelayConfig,
   polling: PollingStrategy,
-): Promise<UnitEnd> {
+): Promise<WorkResult> {
   const { sql, clock } = ports;
   const { gapTimeout } = polling;
   const queued: QueuedRecord[] = [];
@@ -82,7 +82,7 @@ async function poll(
  */
 async function publishRow(
   ports: RelayPorts,
-  { mark: markTiming, markAfter, eventId, records: perRow }: RelayDesign,
+  { mark: markTiming, markAfter, eventId, records: perRow }: RelayConfig,
   row: OutboxRow,
   mark: (row: OutboxRow) => Promise<void>,
   queued: QueuedRecord[],
@@ -110,7 +110,7 @@ async function publishRow(
 }
 
 /** Publishes the next transactions from the replication slot and confirms each as a whole. */
-async function streamChanges(ports: RelayPorts, design: RelayDesign): Promise<UnitEnd> {
+async function streamChanges(ports: RelayPorts, design: RelayConfig): Promise<WorkResult> {
   const { changes } = ports;
   const queued: QueuedRecord[] = [];
   let published = 0;
@@ -132,7 +132,7 @@ async function streamChanges(ports: RelayPorts, design: RelayDesign): Promise<Un
 /** Like `publishRow`, but confirms the position instead of marking rows. Returns false if it stays unconfirmed. */
 async function publishTransaction(
   ports: RelayPorts,
-  design: RelayDesign,
+  design: RelayConfig,
   { position, rows }: CommittedTransaction,
   queued: QueuedRecord[],
 ): Promise<boolean> {

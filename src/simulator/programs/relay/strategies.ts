@@ -93,7 +93,7 @@ function withoutPublishedFlag(sql: string, tables: readonly string[]): SchemaAdd
 const cursorTable = ['relay_cursor'];
 
 /** Schema changes by strategy name. `flag` and `claim` need none. */
-export const additions = {
+export const schemaAdditions = {
   'id-cursor': withoutPublishedFlag(
     'CREATE TABLE relay_cursor (last_seq bigint NOT NULL);\nINSERT INTO relay_cursor VALUES (0);',
     cursorTable,

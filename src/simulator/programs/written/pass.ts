@@ -15,7 +15,7 @@ const errorMatchers: Readonly<Record<ErrorKind, (code: string) => boolean>> = {
   'any error': () => true,
 };
 
-export class Pass {
+export class CodeExecution {
   /** The rows changed and the records sent in this pass. */
   readonly work: unknown[] = [];
   #inTransaction = false;

@@ -3,9 +3,9 @@
 import { present } from '../../../common/base/assert.js';
 import type { LocalText } from '../../../common/model/text.js';
 import type { ConsumedRecord, Ports } from '../ports.js';
-import { asVariant, type Program, type UnitEnd } from '../program.js';
+import { asVariant, type Program, type WorkResult } from '../program.js';
 import { type Code, type CodeRole, parseCode } from './code.js';
-import { type Fields, Pass } from './pass.js';
+import { CodeExecution, type Fields } from './pass.js';
 
 interface Memory {
   /** What a poller did in its last pass, and how many consecutive passes found work. */
@@ -23,7 +23,7 @@ const maxBusyPasses = 20;
  * Handles one record, which is redelivered after an error. A failed offset commit is not retried, because the next
  * commit covers it.
  */
-async function handleRecord(ports: Ports, code: Code): Promise<UnitEnd> {
+async function handleRecord(ports: Ports, code: Code): Promise<WorkResult> {
   const { consumer } = ports;
   const record = await consumer.fetch().catch(() => null);
   if (!record) return 'idle';
@@ -34,7 +34,7 @@ async function handleRecord(ports: Ports, code: Code): Promise<UnitEnd> {
     if (isLast) ports.conclude(record, 'applied');
     await consumer.commitOffset(topic, partition, offset + 1).catch(() => {});
   };
-  const error = await new Pass(ports, recordFields(record), commitOffset).run(code);
+  const error = await new CodeExecution(ports, recordFields(record), commitOffset).run(code);
   if (!hasConcluded) ports.conclude(record, error ? 'unknown' : 'applied', error ?? undefined);
   try {
     if (error) consumer.seek(topic, partition, offset);
@@ -57,15 +57,15 @@ function recordFields({ value, key, partition, offset }: ConsumedRecord): Fields
 }
 
 /** Handles one request. If it fails, the client gets an error and does not retry. */
-async function handleRequest(ports: Ports, code: Code): Promise<UnitEnd> {
+async function handleRequest(ports: Ports, code: Code): Promise<WorkResult> {
   const request = ports.requests.next();
-  if (request) await new Pass(ports, request).run(code);
+  if (request) await new CodeExecution(ports, request).run(code);
   return request ? 'handled' : 'idle';
 }
 
-async function poll(ports: Ports, code: Code, memory: Memory): Promise<UnitEnd> {
+async function poll(ports: Ports, code: Code, memory: Memory): Promise<WorkResult> {
   if (memory.busyPasses > maxBusyPasses) return 'stopped';
-  const pass = new Pass(ports, {});
+  const pass = new CodeExecution(ports, {});
   const error = await pass.run(code);
   const work = pass.work.length === 0 || error ? '' : JSON.stringify(pass.work);
   const passes = work === memory.lastWork ? maxBusyPasses : memory.busyPasses;
@@ -93,7 +93,7 @@ function defineWrittenProgram(
   role: CodeRole,
   summary: LocalText,
   own: Pick<Program, 'ports' | 'sends' | 'request'>,
-  unit: (ports: Ports, code: Code, memory: Memory) => Promise<UnitEnd>,
+  unit: (ports: Ports, code: Code, memory: Memory) => Promise<WorkResult>,
 ): Program {
   const variant = asVariant<Memory>({
     ...{ name: `own-${role}`, correct: true, claims: [] },

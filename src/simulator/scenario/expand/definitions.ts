@@ -7,7 +7,7 @@ import { type IncludedFile, pairsOf, type Reader, valueNode } from '../../../com
 import type { Read, Rule } from '../../../common/yaml/rules.js';
 import { parseYaml } from '../../../common/yaml/syntax.js';
 import { definitionFields } from '../grammar/definitions.js';
-import { includedFile } from '../grammar/included-file.js';
+import { includedFileGrammar } from '../grammar/included-file.js';
 import type { ReadFile } from '../link/databases.js';
 import { childOf, textOf } from './nodes.js';
 import { mergeSetup, type SharedSetup } from './shared-setup.js';
@@ -18,7 +18,7 @@ export interface Definitions {
   readonly sharedSetup: SharedSetup | undefined;
 }
 
-type ReadIncluded = Read<typeof includedFile> & { readonly root: Node };
+type ParsedIncluded = Read<typeof includedFileGrammar> & { readonly root: Node };
 
 /** Collects the definitions, variants and setup of a scenario and of the files that it includes. */
 export function readDefinitions(root: Node, reader: Reader, readFile: ReadFile): Definitions {
@@ -26,7 +26,7 @@ export function readDefinitions(root: Node, reader: Reader, readFile: ReadFile):
     const node = childOf(root, key);
     return (node && rule.read(node, reader)) ?? [];
   };
-  const included: ReadIncluded[] = [];
+  const included: ParsedIncluded[] = [];
   for (const name of own('include', definitionFields.include)) {
     if (reader.files.some((file) => file.name.value === name.value)) continue;
     const found = readFile(name.value);
@@ -51,22 +51,22 @@ export function readDefinitions(root: Node, reader: Reader, readFile: ReadFile):
   const variants = included.flatMap((file) => file.variants ?? []);
   const roots = included.map((file) => file.root);
   return {
-    define: merge('definition', define, own('define', definitionFields.define), reader),
-    variants: merge('variant', variants, own('variants', definitionFields.variants), reader),
+    define: mergeEntries('definition', define, own('define', definitionFields.define), reader),
+    variants: mergeEntries('variant', variants, own('variants', definitionFields.variants), reader),
     sharedSetup: roots.length > 0 ? mergeSetup(root, roots, reader) : undefined,
   };
 }
 
-function readIncluded({ text, offset }: IncludedFile, reader: Reader): ReadIncluded | undefined {
+function readIncluded({ text, offset }: IncludedFile, reader: Reader): ParsedIncluded | undefined {
   const { document, diagnostics, lost } = parseYaml(text);
-  for (const { code, span, args } of [...diagnostics, ...lost]) reader.report(code, shift(span, offset), args);
+  for (const { code, span, args } of [...diagnostics, ...lost]) reader.report(code, shiftSpan(span, offset), args);
   if (!document?.contents) return undefined;
   visit(document, {
     Node: (_, node) => {
       if (node.range) node.range = [node.range[0] + offset, node.range[1] + offset, node.range[2] + offset];
     },
   });
-  const read = includedFile.read(document.contents, reader);
+  const read = includedFileGrammar.read(document.contents, reader);
   return read && { ...read, root: document.contents };
 }
 
@@ -74,7 +74,12 @@ function readIncluded({ text, offset }: IncludedFile, reader: Reader): ReadInclu
  * Merges included entries with the scenario's entries, which override them. Two included files must not define the same
  * name.
  */
-function merge<T>(what: 'definition' | 'variant', included: Entry<T>[], own: Entry<T>[], reader: Reader): Entry<T>[] {
+function mergeEntries<T>(
+  what: 'definition' | 'variant',
+  included: Entry<T>[],
+  own: Entry<T>[],
+  reader: Reader,
+): Entry<T>[] {
   const byName = new Map<string, Entry<T>>();
   for (const entry of included) {
     const { value: name, span } = entry.name;
@@ -85,7 +90,7 @@ function merge<T>(what: 'definition' | 'variant', included: Entry<T>[], own: Ent
   return [...byName.values()];
 }
 
-function shift({ start, end }: Span, offset: number): Span {
+function shiftSpan({ start, end }: Span, offset: number): Span {
   return { start: start + offset, end: end + offset };
 }
 
@@ -107,6 +112,6 @@ export function detectFileKind(source: string): 'scenario' | 'definitions' | 'se
   const startsProgram = processes.some((pair) => pairsOf(valueNode(pair)).some(({ key }) => textOf(key) === 'run'));
   if (startsProgram || has('input')) return 'service';
   const isIncluded =
-    pairs.length > 0 && keys.every((key) => key === 'include' || Object.hasOwn(includedFile.fields, key));
+    pairs.length > 0 && keys.every((key) => key === 'include' || Object.hasOwn(includedFileGrammar.fields, key));
   return isIncluded ? 'definitions' : 'unknown';
 }

@@ -1,6 +1,6 @@
 import { isSeq, type Node, Pair } from 'yaml';
 import { isCrash } from '../../../common/model/fault.js';
-import { nearest } from '../../../common/yaml/nearest.js';
+import { findSimilarNames } from '../../../common/yaml/nearest.js';
 import {
   type Located,
   type NodePair,
@@ -163,7 +163,7 @@ export function reportUnknownStep(name: Located<string>, names: string[], of: st
     what: 'step',
     name: name.value,
     of,
-    nearest: reader.isAtLimit('unknown-name') ? [] : nearest(name.value, known),
+    nearest: reader.isAtLimit('unknown-name') ? [] : findSimilarNames(name.value, known),
     known: truncateNames(known),
   });
 }

@@ -2,22 +2,22 @@ import { isSeq, type Node } from 'yaml';
 import { limits } from '../../../common/base/limits.js';
 import type { Entry } from '../../../common/yaml/collections.js';
 import { type Located, pairsOf, type Reader, valueNode } from '../../../common/yaml/reader.js';
-import { type ReadScenario, scenario as scenarioRule } from '../grammar/scenario.js';
+import { type ParsedScenario, scenario as scenarioRule } from '../grammar/scenario.js';
 import { defaultVariantName } from '../variants.js';
 import type { Definitions } from './definitions.js';
 import { childOf, mapValues, newMap, textOf } from './nodes.js';
 import { ExpansionBudget, findActorUse, StepExpander } from './steps.js';
 
-export interface ReadVariant {
+export interface ParsedVariant {
   readonly name: Located<string>;
   /** The names of the definitions that the variant replaces. */
   readonly replaces: readonly string[];
-  readonly read: ReadScenario;
+  readonly read: ParsedScenario;
 }
 
 export interface ExpandedScenario {
-  readonly read: ReadScenario;
-  readonly variants: readonly ReadVariant[];
+  readonly read: ParsedScenario;
+  readonly variants: readonly ParsedVariant[];
   readonly hasDefinitions: boolean;
 }
 
@@ -48,7 +48,7 @@ export function readExpanded(
   const read = readWith([], null);
   if (!read) return undefined;
   const known = new Set(define.map(({ name }) => name.value));
-  const readVariants: ReadVariant[] = [];
+  const readVariants: ParsedVariant[] = [];
   for (const { name, value } of variants) {
     if (name.value === defaultVariantName) return reader.report('reserved-name', name.span, { name: name.value });
     if (readVariants.length === limits.variants) return reader.wrongValue(name.span, 'fewer-variants');

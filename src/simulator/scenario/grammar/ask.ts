@@ -3,16 +3,16 @@ import type { Quiz } from '../../../common/model/text.js';
 import {
   list,
   localText,
-  located,
   mapping,
   type ReadText,
   required,
   toLocalText,
+  withSpan,
 } from '../../../common/yaml/collections.js';
 import { pairsOf } from '../../../common/yaml/reader.js';
 import { described, integer, type Rule } from '../../../common/yaml/rules.js';
 
-export interface ReadAsk {
+export interface ParsedAsk {
   readonly question: ReadText;
   readonly quiz: Quiz | null;
   /** All of the question's texts, for translation warnings. */
@@ -21,14 +21,14 @@ export interface ReadAsk {
 
 const fields = {
   question: required(localText),
-  answers: required(described('The choices that --predict offers.', located(list(localText)))),
+  answers: required(described('The choices that --predict offers.', withSpan(list(localText)))),
   right: required(described('The number of the correct answer, counting from 1.', integer(1, limits.answers))),
   because: required(described('Why that answer is correct.', localText)),
 };
 const withAnswers = mapping(fields);
 
 /** A question for the user: plain text, or multiple choice. */
-export const ask: Rule<ReadAsk> = {
+export const ask: Rule<ParsedAsk> = {
   expects: localText.expects,
   schema: { oneOf: [localText.schema, withAnswers.schema] },
   read: (node, reader) => {

@@ -4,12 +4,12 @@ import {
   entries,
   list,
   localText,
-  located,
   mapping,
   oneOrMore,
   optional,
   required,
   withAlias,
+  withSpan,
 } from '../../../common/yaml/collections.js';
 import { described, integer, oneOf, orNothing, type Read, type Rule, text } from '../../../common/yaml/rules.js';
 
@@ -35,7 +35,7 @@ const move = mapping({
 const solution = mapping({
   moves: key(
     'The faults that violate the invariant in "break". Their count is shown as the minimum needed.',
-    located(list(move)),
+    withSpan(list(move)),
   ),
   schema: key(
     'The fixed SQL, by database. The student may edit the listed schemas. An empty value means that the starter SQL is already correct.',
@@ -69,4 +69,4 @@ export const challenge = mapping({
   solution: requiredKey('The reference solution.', solution),
 });
 
-export type ReadChallenge = Read<typeof challenge>;
+export type ParsedChallenge = Read<typeof challenge>;

@@ -1,7 +1,7 @@
 import { isScalar } from 'yaml';
 import { entries } from '../../../common/yaml/collections.js';
 import { type Located, sourceOf, spanOf } from '../../../common/yaml/reader.js';
-import { matching, type Rule } from '../../../common/yaml/rules.js';
+import { type Rule, textMatching } from '../../../common/yaml/rules.js';
 
 /** A setting's value as text. `linkConfig` parses it, because its type depends on the setting. */
 const setting: Rule<Located<string>> = {
@@ -12,4 +12,4 @@ const setting: Rule<Located<string>> = {
 };
 
 /** Settings under their Kafka names. */
-export const config = entries(matching(/^[a-z][a-z0-9._]*$/, 'setting-name'), setting);
+export const config = entries(textMatching(/^[a-z][a-z0-9._]*$/, 'setting-name'), setting);

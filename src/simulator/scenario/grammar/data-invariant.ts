@@ -1,16 +1,16 @@
 import { isMap, isScalar } from 'yaml';
 import { entries, mapping, oneOrMore, optional, required } from '../../../common/yaml/collections.js';
 import { pairsOf, sourceOf, spanOf } from '../../../common/yaml/reader.js';
-import { described, matching, type Read, type Rule, text } from '../../../common/yaml/rules.js';
+import { described, type Read, type Rule, text, textMatching } from '../../../common/yaml/rules.js';
 import { type ColumnPair, DATA_INVARIANTS } from '../../invariants/data/spec.js';
 import { topicName } from './names.js';
 
-export const invariantName = matching(/^[a-z][a-z0-9-]{0,63}$/, 'invariant-name');
+export const invariantName = textMatching(/^[a-z][a-z0-9-]{0,63}$/, 'invariant-name');
 
 const name = optional(
   described('The name in reports and in "violates". Needed to use the invariant twice.', invariantName),
 );
-const table = matching(/^[^.]+\.[^.]+$/, 'database-table');
+const table = textMatching(/^[^.]+\.[^.]+$/, 'database-table');
 const sameNames = oneOrMore(text);
 const otherNames = entries(text, text);
 
@@ -61,7 +61,7 @@ const fact = mapping({
 
 const counter = mapping({
   counter: required(
-    described('The counter, as database.table.column.', matching(/^[^.]+\.[^.]+\.[^.]+$/, 'database-table-column')),
+    described('The counter, as database.table.column.', textMatching(/^[^.]+\.[^.]+\.[^.]+$/, 'database-table-column')),
   ),
   topic: required(described('The topic whose events are counted.', topicName)),
   add: optional(described('The field that an event adds. Without "add" and "subtract", each event adds 1.', text)),
@@ -82,10 +82,10 @@ const dataInvariant = mapping({
   'counter-matches-events': optional(described('A counter equals the sum of the events in a topic.', counter)),
 });
 
-export type ReadDataInvariant = Read<typeof dataInvariant>;
+export type ParsedDataInvariant = Read<typeof dataInvariant>;
 
 /** Adds the data invariants to `other`, the rule for the remaining items of `invariants`. */
-export function orDataInvariant<T>(other: Rule<T>): Rule<T | ReadDataInvariant> {
+export function orDataInvariant<T>(other: Rule<T>): Rule<T | ParsedDataInvariant> {
   return {
     expects: other.expects,
     schema: { oneOf: [other.schema, { ...dataInvariant.schema, minProperties: 1, maxProperties: 1 }] },

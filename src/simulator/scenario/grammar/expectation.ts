@@ -6,22 +6,22 @@ import {
   entries,
   list,
   listOr,
-  located,
   mapping,
   oneOrMore,
   optional,
   scalarOr,
+  withSpan,
 } from '../../../common/yaml/collections.js';
 import { spanOf } from '../../../common/yaml/reader.js';
 import {
   described,
   integer,
-  matching,
   oneOf,
   type Read,
   type Rule,
   sqlValue,
   text,
+  textMatching,
 } from '../../../common/yaml/rules.js';
 import { byTopic } from './by-topic.js';
 import { brokerId, databaseName, name, numberOrNone, offset, partition, partitionKey, topicName } from './names.js';
@@ -104,14 +104,14 @@ const replicas = mapping({
   leader: optional(
     described(
       'The broker that leads the partition, or "-" if it is offline.',
-      matching(/^([1-9]\d?|-)$/, 'broker-or-none'),
+      textMatching(/^([1-9]\d?|-)$/, 'broker-or-none'),
     ),
   ),
   'in-sync': optional(described('All brokers in the in-sync set, in any order.', list(brokerId))),
   'log-end': optional(
     described(
       'The log end offset of each listed broker: {1: 3, 2: 0}.',
-      entries(matching(/^[1-9]\d?$/, brokerId.expects), offset),
+      entries(textMatching(/^[1-9]\d?$/, brokerId.expects), offset),
     ),
   ),
 });
@@ -139,7 +139,7 @@ export const violates: Rule<{
 };
 
 const stateFields = {
-  tables: optional(entries(matching(/^[^.]+\.[^.]+$/, 'database-table'), list(expectedRow))),
+  tables: optional(entries(textMatching(/^[^.]+\.[^.]+$/, 'database-table'), list(expectedRow))),
   offsets: optional(numbersByPartition),
   lag: optional(numbersByPartition),
   log: optional(
@@ -165,8 +165,8 @@ const stateFields = {
       entries(topicName, entries(partitionKey, replicas)),
     ),
   ),
-  lsn: optional(entries(databaseName, matching(/^[0-9A-F]{1,8}\/[0-9A-F]{1,8}$/, 'lsn'))),
-  ledger: optional(located(list(list(sqlValue)))),
+  lsn: optional(entries(databaseName, textMatching(/^[0-9A-F]{1,8}\/[0-9A-F]{1,8}$/, 'lsn'))),
+  ledger: optional(withSpan(list(list(sqlValue)))),
   violates: optional(violates),
 };
 
@@ -176,14 +176,14 @@ export const stateExpectation = mapping(stateFields);
 /** The value of `expect`. */
 export const stepExpectation = mapping({
   outcome: optional(oneOf('outcome', OUTCOMES)),
-  rows: optional(located(list(expectedRow))),
+  rows: optional(withSpan(list(expectedRow))),
   count: optional(integer(0, limits.engine.rowsPerAnswer)),
   tag: optional(text),
-  error: optional(located(oneOrMore(text))),
+  error: optional(withSpan(oneOrMore(text))),
   constraint: optional(text),
-  blocked: optional(located(oneOrMore(text))),
-  resumed: optional(located(listOr(list(text), entries(name, integer(0, limits.engine.rowsPerAnswer))))),
-  records: optional(located(list(record))),
+  blocked: optional(withSpan(oneOrMore(text))),
+  resumed: optional(withSpan(listOr(list(text), entries(name, integer(0, limits.engine.rowsPerAnswer))))),
+  records: optional(withSpan(list(record))),
   client: optional(oneOf('client-view', ['ok', 'error', 'no-reply', 'crashed', 'not-sent', 'waiting'])),
   server: optional(oneOf('server-view', ['done', 'nothing', 'refused', 'pending', 'blocked'])),
   ...stateFields,

@@ -18,7 +18,7 @@ import {
 import { isKafkaOperation, type Operation, SLOT_OPERATIONS } from '../../../common/model/names.js';
 import { closesSession } from '../../../common/model/sql.js';
 import { type Field, mapping, optional } from '../../../common/yaml/collections.js';
-import { nearest } from '../../../common/yaml/nearest.js';
+import { findSimilarNames } from '../../../common/yaml/nearest.js';
 import {
   type Located,
   type NodePair,
@@ -134,7 +134,7 @@ function faultNames(node: Node): Node[] {
   const pairs = pairsOf(node);
   const kind = pairs.find(({ key }) => wordOf(key) === 'kind');
   if (kind) return [valueNode(kind)];
-  const others = pairs.filter(({ key }) => nearest(wordOf(key), optionKeys).length === 0);
+  const others = pairs.filter(({ key }) => findSimilarNames(wordOf(key), optionKeys).length === 0);
   return others.every(isUnknownFaultKey) ? others.map(({ key }) => key) : [];
 }
 
@@ -147,7 +147,7 @@ function isUnknownFaultKey(pair: NodePair): boolean {
     !isFaultKind(key) &&
     !allOperations.includes(key) &&
     isScalar(value) &&
-    nearest(wordOf(value), FAULT_KINDS).length === 0
+    findSimilarNames(wordOf(value), FAULT_KINDS).length === 0
   );
 }
 

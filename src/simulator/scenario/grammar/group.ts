@@ -1,11 +1,11 @@
 import { RESET_POLICIES } from '../../../common/model/names.js';
-import { entries, list, located, mapping, optional } from '../../../common/yaml/collections.js';
+import { entries, list, mapping, optional, withSpan } from '../../../common/yaml/collections.js';
 import type { Located } from '../../../common/yaml/reader.js';
-import { described, matching, type Read, type Rule } from '../../../common/yaml/rules.js';
+import { described, type Read, type Rule, textMatching } from '../../../common/yaml/rules.js';
 import { byTopic } from './by-topic.js';
 import { offset, partitionKey, topicName } from './names.js';
 
-const reset = matching(new RegExp(`^(${RESET_POLICIES.join('|')}|by_duration:P[0-9DTHMS.]+)$`), 'reset-policy');
+const reset = textMatching(new RegExp(`^(${RESET_POLICIES.join('|')}|by_duration:P[0-9DTHMS.]+)$`), 'reset-policy');
 
 /** The keys of a group that a branch can override. */
 export const groupStart = {
@@ -13,12 +13,12 @@ export const groupStart = {
   committed: optional(byTopic(entries(partitionKey, offset))),
 };
 
-const written = mapping({
+const groupMapping = mapping({
   topic: optional(topicName),
   topics: optional(
     described(
       'Several topics, in place of "topic". Every consumer of the group reads them all.',
-      located(list(topicName)),
+      withSpan(list(topicName)),
     ),
   ),
   ...groupStart,
@@ -30,15 +30,17 @@ const written = mapping({
   ),
 });
 
-type ReadGroup = Omit<Read<typeof written>, 'topic' | 'topics'> & { readonly topics: readonly Located<string>[] };
+type ParsedGroup = Omit<Read<typeof groupMapping>, 'topic' | 'topics'> & {
+  readonly topics: readonly Located<string>[];
+};
 
 /** Reads `topic` as a list of one topic. */
-export const group: Rule<ReadGroup> = {
-  expects: written.expects,
-  schema: { ...written.schema, oneOf: [{ required: ['topic'] }, { required: ['topics'] }] },
+export const group: Rule<ParsedGroup> = {
+  expects: groupMapping.expects,
+  schema: { ...groupMapping.schema, oneOf: [{ required: ['topic'] }, { required: ['topics'] }] },
   read: (node, reader) => {
     const errors = reader.errorCount;
-    const read = written.read(node, reader);
+    const read = groupMapping.read(node, reader);
     if (!read) return undefined;
     const { topic, topics, span } = read;
     if (topic && topics) return reader.wrongValue(topics.span, 'topic-or-topics');

@@ -3,7 +3,7 @@ import { scenario } from './scenario.js';
 
 const { databases, topics, events, groups, processes, actors, invariants, define, variants } = scenario.fields;
 
-export const includedFile = mapping({
+export const includedFileGrammar = mapping({
   databases,
   topics,
   events,

@@ -44,7 +44,7 @@ const fieldsByPort: Readonly<Record<PortName, Readonly<Record<string, Field<unkn
 };
 
 /** A process as written. Its program decides which keys are allowed. */
-export interface ReadProcess {
+export interface ParsedProcess {
   readonly program: Located<string>;
   readonly variant?: Located<string> | undefined;
   readonly database?: Located<string> | undefined;
@@ -100,7 +100,7 @@ const anyProgramRule = mapping({
 const optionNames = new Set(programs.flatMap(({ programOptions }) => programOptions.map((option) => option.name)));
 
 /** Reads a process with the keys of its program, or of all programs if the program is unknown. */
-export const process: Rule<ReadProcess> = {
+export const process: Rule<ParsedProcess> = {
   expects: anyProgramRule.expects,
   schema: anyProgramRule.schema,
   read: (node, reader) => {
@@ -112,7 +112,7 @@ export const process: Rule<ReadProcess> = {
       const value = optionNames.has(option) ? (read[option] as Located<string> | undefined) : undefined;
       return value ? [{ name: { value: option, span: value.span }, value }] : [];
     });
-    return { ...read, programOptions } as unknown as ReadProcess;
+    return { ...read, programOptions } as unknown as ParsedProcess;
   },
 };
 

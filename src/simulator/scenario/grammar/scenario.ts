@@ -1,7 +1,7 @@
 import { isMap } from 'yaml';
 import { limits } from '../../../common/base/limits.js';
 import { parseDuration } from '../../../common/base/time.js';
-import { eventIdPlacePattern } from '../../../common/model/event-id.js';
+import { eventIdPathPattern } from '../../../common/model/event-id.js';
 import { INVARIANTS } from '../../../common/model/names.js';
 import { TABLE_ROLES } from '../../../common/model/sql.js';
 import {
@@ -21,11 +21,11 @@ import {
   described,
   duration,
   integer,
-  matching,
   type Read,
   type Rule,
   sqlValue,
   text,
+  textMatching,
 } from '../../../common/yaml/rules.js';
 import { challenge } from './challenge.js';
 import { config } from './config.js';
@@ -33,7 +33,7 @@ import { invariantName, orDataInvariant } from './data-invariant.js';
 import { definitionFields } from './definitions.js';
 import { row, stateExpectation } from './expectation.js';
 import { group, groupStart } from './group.js';
-import { actorName, brokerId, databaseName, name, rememberedName, topicName } from './names.js';
+import { actorName, brokerId, databaseName, name, topicName, variableName } from './names.js';
 import { consumerFields, process } from './process.js';
 import { initialRecords, recordFields } from './record.js';
 import { schemaSource } from './schema-source.js';
@@ -43,7 +43,7 @@ import { steps } from './step.js';
 
 const eventIdPlace = described(
   'The location of the event id in a record: value.eventId, value.meta.id, header.ce_id or key. The default is value.event_id.',
-  matching(eventIdPlacePattern, 'event-id-place'),
+  textMatching(eventIdPathPattern, 'event-id-place'),
 );
 
 const pendingColumns = oneOrMore(text);
@@ -113,10 +113,10 @@ const database = mapping({
 
 const actor = mapping({
   database: optional(databaseName),
-  sessions: optional(entries(rememberedName, databaseName)),
+  sessions: optional(entries(variableName, databaseName)),
   ...consumerFields,
   producer: optional(config),
-  memory: optional(entries(rememberedName, sqlValue)),
+  memory: optional(entries(variableName, sqlValue)),
 });
 
 const customInvariant = mapping({
@@ -137,7 +137,7 @@ export const branch = mapping({
 });
 
 export const scenario = mapping({
-  id: required(matching(/^[a-z0-9][a-z0-9-]{0,63}$/, 'scenario-id'), noName),
+  id: required(textMatching(/^[a-z0-9][a-z0-9-]{0,63}$/, 'scenario-id'), noName),
   title: optional(localText),
   teaches: optional(localText),
   challenge: optional(
@@ -175,5 +175,5 @@ export const scenario = mapping({
   end: optional(stateExpectation),
 });
 
-export type ReadScenario = Read<typeof scenario>;
-export type ReadBranch = Read<typeof branch>;
+export type ParsedScenario = Read<typeof scenario>;
+export type ParsedBranch = Read<typeof branch>;

@@ -18,7 +18,7 @@ import { ask } from './ask.js';
 import { stepExpectation } from './expectation.js';
 import { faultSchema } from './fault.js';
 import { readsItem, writesItem } from './item.js';
-import { partition, rememberedName } from './names.js';
+import { partition, variableName } from './names.js';
 import { use } from './use.js';
 import { template, value } from './values.js';
 
@@ -26,9 +26,9 @@ import { template, value } from './values.js';
 const rawFault: Rule<Node> = { expects: 'fault', schema: faultSchema, read: (node) => node };
 
 const modifierRules = {
-  as: described('The name under which the actor saves the rows or records of this step.', rememberedName),
+  as: described('The name under which the actor saves the rows or records of this step.', variableName),
   params: described('The values of $1, $2, ...', list(value)),
-  each: described('Runs the operation once for each row or record saved under this name.', rememberedName),
+  each: described('Runs the operation once for each row or record saved under this name.', variableName),
   fault: described('Injects a fault into an operation of this step.', rawFault),
   'first-partition': described('The partition that this step fetches from first, if it has a record.', partition),
   expect: described('The expected result of this step, and the expected state after it.', stepExpectation),
@@ -51,18 +51,18 @@ type Modifiers = {
 };
 
 /** The action of a step before linking. `written` is the value that the step type's grammar returned. */
-export type ReadAction = (
+export type ParsedAction = (
   | { readonly kind: 'world'; readonly word: WorldStep; readonly written: unknown }
   | { readonly kind: 'actor'; readonly word: ActorStep; readonly written: unknown }
   /** Either the key or the operation is wrong. Only the linker knows the participants, so it decides which. */
   | { readonly kind: 'unknown'; readonly value: Node; readonly operation: Located<string> | undefined }
 ) & { readonly key: Located<string>; readonly span: Span };
 
-export interface ReadStep {
+export interface ParsedStep {
   readonly node: Node;
   readonly span: Span;
   /** Undefined if the action is missing, invalid or not the only one. */
-  readonly action: ReadAction | undefined;
+  readonly action: ParsedAction | undefined;
   /** All keys that are not modifiers. The linker reports an error if there are several. */
   readonly actions: readonly Located<string>[];
   readonly modifiers: Modifiers;
@@ -94,7 +94,7 @@ const sqlSchema: JsonSchema = {
   else: { enum: [...bareWords, ...oneWordStatements] },
 };
 
-export const step: Rule<ReadStep> = {
+export const step: Rule<ParsedStep> = {
   expects: 'step',
   schema: stepSchema(),
   read: (node, reader) => {
@@ -125,14 +125,14 @@ export const step: Rule<ReadStep> = {
   },
 };
 
-function readAction(key: Located<string>, node: Node, reader: Reader): ReadAction | undefined {
+function readAction(key: Located<string>, node: Node, reader: Reader): ParsedAction | undefined {
   const span = spanOf(node);
   const word = WORLD_STEPS.find((candidate) => candidate === key.value);
   if (word !== undefined) {
     const written = worldStepType(word).grammar.read(node, reader);
     return written === undefined ? undefined : { kind: 'world', word, key, written, span };
   }
-  const readActorWord = (word: ActorStep, value: Node): ReadAction | undefined => {
+  const readActorWord = (word: ActorStep, value: Node): ParsedAction | undefined => {
     const written = actorStepType(word).grammar.read(value, reader);
     return written === undefined ? undefined : { kind: 'actor', word, key, written, span };
   };

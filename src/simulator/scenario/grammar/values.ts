@@ -1,6 +1,6 @@
 import { isMap, isScalar, isSeq, type Node, type Scalar } from 'yaml';
 import type { Span } from '../../../common/model/diagnostic.js';
-import type { Found } from '../../../common/model/expected.js';
+import type { FoundValue } from '../../../common/model/expected.js';
 import {
   describeNode,
   isRestOfText,
@@ -55,12 +55,12 @@ export function isJson(payload: Payload): payload is JsonTemplate {
   return payload !== null && 'json' in payload;
 }
 
-export interface ReadPayload {
+export interface ParsedPayload {
   readonly payload: Payload;
   readonly span: Span;
   /** An `event_id` that is not a string. By default, invariants treat such a record as having no event. */
   readonly oddEventId?:
-    | { readonly span: Span; readonly isNumber: boolean; readonly found: NonNullable<Found> }
+    | { readonly span: Span; readonly isNumber: boolean; readonly found: NonNullable<FoundValue> }
     | undefined;
 }
 
@@ -68,7 +68,7 @@ export interface ReadPayload {
  * A record's value: a mapping or list becomes JSON, text stays as it is, and null is a tombstone. A nested number or
  * boolean keeps its type only if JSON spells it the same way: 900 stays a number, 0900 becomes the string "0900".
  */
-export const payload: Rule<ReadPayload> = {
+export const payload: Rule<ParsedPayload> = {
   expects: 'payload',
   schema: { type: ['object', 'array', 'string', 'number', 'boolean', 'null'] },
   read: (node, reader) => {
@@ -83,7 +83,7 @@ export const payload: Rule<ReadPayload> = {
   },
 };
 
-function findOddEventId(node: Node): ReadPayload['oddEventId'] {
+function findOddEventId(node: Node): ParsedPayload['oddEventId'] {
   const pair = pairsOf(node).find(({ key }) => isScalar(key) && sourceOf(key) === 'event_id');
   const id = pair && valueNode(pair);
   if (!id || (isScalar(id) && id.value !== null && !isJsonLiteral(id))) return undefined;

@@ -2,15 +2,15 @@ import { RESERVED_WORDS } from '../../../common/model/names.js';
 import type { Located } from '../../../common/yaml/reader.js';
 import { eachName } from '../../../common/yaml/template.js';
 import { topicsOf } from '../../trace/world-event.js';
-import type { ReadProcess } from '../grammar/process.js';
-import type { ReadScenario } from '../grammar/scenario.js';
+import type { ParsedProcess } from '../grammar/process.js';
+import type { ParsedScenario } from '../grammar/scenario.js';
 import type { ActorSpec, ConfigValues, ConsumerSpec } from '../setup.js';
 import { allowsSessionTimeout, linkConfig } from './config.js';
 import type { SymbolTable } from './symbol-table.js';
 
-type ReadActor = NonNullable<ReadScenario['actors']>[number];
+type ParsedActor = NonNullable<ParsedScenario['actors']>[number];
 
-export function linkActors(read: ReadScenario, symbols: SymbolTable): ActorSpec[] {
+export function linkActors(read: ParsedScenario, symbols: SymbolTable): ActorSpec[] {
   symbols.checkNameClashes(
     'process-or-actor',
     read.actors ?? [],
@@ -19,7 +19,7 @@ export function linkActors(read: ReadScenario, symbols: SymbolTable): ActorSpec[
   return (read.actors ?? []).flatMap((entry) => linkActor(entry, symbols) ?? []);
 }
 
-function linkActor({ name, value }: ReadActor, symbols: SymbolTable): ActorSpec | undefined {
+function linkActor({ name, value }: ParsedActor, symbols: SymbolTable): ActorSpec | undefined {
   const { reader } = symbols;
   checkReserved(name, symbols);
   const sessions: [string, string][] = value.database ? [['', value.database.value]] : [];
@@ -47,7 +47,7 @@ function linkActor({ name, value }: ReadActor, symbols: SymbolTable): ActorSpec 
   };
 }
 
-type ReadConsumer = Pick<ReadProcess, 'partitions' | 'subscribe' | 'discover-partitions' | 'consumer'> & {
+type ParsedConsumer = Pick<ParsedProcess, 'partitions' | 'subscribe' | 'discover-partitions' | 'consumer'> & {
   readonly group: Located<string>;
 };
 
@@ -56,7 +56,7 @@ type ReadConsumer = Pick<ReadProcess, 'partitions' | 'subscribe' | 'discover-par
  * topic.
  */
 export function linkConsumer(
-  { group: name, partitions, subscribe, 'discover-partitions': discovers, consumer }: ReadConsumer,
+  { group: name, partitions, subscribe, 'discover-partitions': discovers, consumer }: ParsedConsumer,
   symbols: SymbolTable,
 ): ConsumerSpec | undefined {
   const { reader } = symbols;
@@ -88,7 +88,7 @@ export function linkConsumer(
 /** Links a subscriber's settings, and reports a session timeout that the broker would reject. */
 function linkSubscriberConfig(
   group: Located<string>,
-  given: ReadConsumer['consumer'],
+  given: ParsedConsumer['consumer'],
   symbols: SymbolTable,
 ): ConfigValues {
   const config = linkConfig('consumer', given, symbols.reader);

@@ -5,7 +5,7 @@ import { toLocalText } from '../../../common/yaml/collections.js';
 import type { Located, Reader } from '../../../common/yaml/reader.js';
 import { CodeProblem, type CodeRole, parseCode } from '../../programs/written/code.js';
 import type { Challenge, ChallengeMove, ChallengePart } from '../challenge.js';
-import type { ReadChallenge } from '../grammar/challenge.js';
+import type { ParsedChallenge } from '../grammar/challenge.js';
 import type { Scenario } from '../scenario.js';
 
 const allFaults: readonly FaultKind[] = FAULT_KINDS.filter((kind) => !isDelay(kind));
@@ -41,7 +41,7 @@ export function checkCode({ value, span }: Located<string>, program: string, rea
   }
 }
 
-export function linkChallenge(read: ReadChallenge, scenario: Scenario, reader: Reader): Challenge {
+export function linkChallenge(read: ParsedChallenge, scenario: Scenario, reader: Reader): Challenge {
   const { solution } = read;
   const wrong = (span: Span, text: LocalText) => reader.report('wrong-challenge', span, { why: text });
   const heading = (span: Span): Span => ({ start: span.start, end: span.start + 1 });
@@ -77,7 +77,7 @@ export function linkChallenge(read: ReadChallenge, scenario: Scenario, reader: R
 }
 
 /** Lists the challenge's parts, placing each database before the first process that uses it. */
-function linkParts({ solution }: ReadChallenge, { databases, processes }: Scenario, reader: Reader): ChallengePart[] {
+function linkParts({ solution }: ParsedChallenge, { databases, processes }: Scenario, reader: Reader): ChallengePart[] {
   const starts = {
     schema: new Map(databases.flatMap(({ name, schema }) => (schema.kind === 'custom' ? [[name, schema.sql]] : []))),
     code: new Map(

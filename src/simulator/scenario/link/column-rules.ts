@@ -24,14 +24,15 @@ export function parseColumnRules(definition: string, table: string): Map<string,
     if (keyword < 0 || tokens[at]?.value !== table) continue;
     const rest = tokens.slice(at + 1);
     if (isWord(tokens[0], 'alter')) {
-      for (const action of splitAtCommas(rest)) alter(columns, action);
+      for (const action of splitAtCommas(rest)) applyAlterAction(columns, action);
     } else if (isWord(tokens[0], 'drop')) columns.clear();
-    else if (isWord(tokens[0], 'create')) for (const part of splitColumnList(rest)) define(columns, part);
+    else if (isWord(tokens[0], 'create'))
+      for (const part of splitColumnList(rest)) applyColumnDefinition(columns, part);
   }
   return columns;
 }
 
-function define(columns: Map<string, ColumnRules>, [name, ...rest]: readonly Token[]): void {
+function applyColumnDefinition(columns: Map<string, ColumnRules>, [name, ...rest]: readonly Token[]): void {
   if (!isName(name) || isWord(name, ...constraintWords)) return;
   // `NOT NULL` inside CHECK (...) is not a column constraint.
   const words = outsideParentheses(rest);
@@ -44,10 +45,10 @@ function define(columns: Map<string, ColumnRules>, [name, ...rest]: readonly Tok
   });
 }
 
-function alter(columns: Map<string, ColumnRules>, action: readonly Token[]): void {
+function applyAlterAction(columns: Map<string, ColumnRules>, action: readonly Token[]): void {
   const [verb] = action;
   const tokens = action.slice(skipModifiers(action, isWord(action[1], 'column') ? 2 : 1));
-  if (isWord(verb, 'add')) define(columns, tokens);
+  if (isWord(verb, 'add')) applyColumnDefinition(columns, tokens);
   const [name, change, subject] = tokens;
   const rules = columns.get(name?.value ?? '');
   if (!name || !rules) return;

@@ -2,14 +2,14 @@ import type { Span } from '../../../common/model/diagnostic.js';
 import { INVARIANTS } from '../../../common/model/names.js';
 import type { Located } from '../../../common/yaml/reader.js';
 import type { DataInvariantKind, DataInvariantSpec, TableRef } from '../../invariants/data/spec.js';
-import type { ReadDataInvariant } from '../grammar/data-invariant.js';
+import type { ParsedDataInvariant } from '../grammar/data-invariant.js';
 import type { SymbolTable } from './symbol-table.js';
 
-type Declared<Kind extends DataInvariantKind> = NonNullable<ReadDataInvariant[Kind]>;
+type Declared<Kind extends DataInvariantKind> = NonNullable<ParsedDataInvariant[Kind]>;
 
 /** Resolves tables and topics. The engine checks the columns, because only PostgreSQL knows them all. */
 export function linkDataInvariant(
-  read: ReadDataInvariant,
+  read: ParsedDataInvariant,
   takenNames: readonly string[],
   symbols: SymbolTable,
 ): DataInvariantSpec | undefined {

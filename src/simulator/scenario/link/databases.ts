@@ -7,7 +7,7 @@ import { adaptDefinition, unqualifierFor, withoutPsqlCommands } from '../../../s
 import { MergedSchemas } from '../../../servers/postgres/sql/merged-schemas.js';
 import { splitStatements } from '../../../servers/postgres/sql/split.js';
 import { builtInSchemas } from '../../programs/schemas.js';
-import type { ReadScenario } from '../grammar/scenario.js';
+import type { ParsedScenario } from '../grammar/scenario.js';
 import type { DatabaseSpec, SchemaSource } from '../setup.js';
 import { linkRows } from './rows.js';
 import { linkSchema, locateInFiles, type WrittenSchema } from './schema-source.js';
@@ -16,13 +16,13 @@ import type { DatabaseSymbol, SymbolTable } from './symbol-table.js';
 
 export type { ReadFile };
 
-type ReadDatabase = NonNullable<ReadScenario['databases']>[number];
+type ParsedDatabase = NonNullable<ParsedScenario['databases']>[number];
 
 const reservedDatabases = ['public', 'postgres', 'information_schema', 'inbox_sim'];
 
 /** Returns the databases and the contents of their schema files. Also sets `symbols.databases`. */
 export function linkDatabases(
-  read: ReadScenario,
+  read: ParsedScenario,
   symbols: SymbolTable,
   readFile: ReadFile,
 ): { readonly databases: readonly DatabaseSpec[]; readonly files: readonly string[] } {
@@ -63,8 +63,8 @@ interface LinkedDatabase {
 
 /** Links a primary database. If its schema comes from a file, appends the file contents to `files`. */
 function linkPrimary(
-  { name, value }: ReadDatabase,
-  read: ReadScenario,
+  { name, value }: ParsedDatabase,
+  read: ParsedScenario,
   files: string[],
   readFile: ReadFile,
   reader: Reader,
@@ -92,8 +92,8 @@ function linkPrimary(
 
 /** Links a replica. Returns undefined if the entry is not a replica or its primary is invalid. */
 function linkReplica(
-  { name, value }: ReadDatabase,
-  entries: readonly ReadDatabase[],
+  { name, value }: ParsedDatabase,
+  entries: readonly ParsedDatabase[],
   primaries: readonly LinkedDatabase[],
   reader: Reader,
 ): LinkedDatabase | undefined {
@@ -151,9 +151,9 @@ function linkTables(schema: SchemaSource | undefined, at: WrittenSchema, reader:
 }
 
 function linkRoles(
-  roles: NonNullable<ReadDatabase['value']['roles']>,
+  roles: NonNullable<ParsedDatabase['value']['roles']>,
   tables: readonly string[] | null,
-  read: ReadScenario,
+  read: ParsedScenario,
   reader: Reader,
 ): RoleBinding[] {
   const groups = (read.groups ?? []).map(({ name }) => name.value);

@@ -14,13 +14,13 @@ import { RESULT_KEYS, type ResultKey } from '../steps/step-type.js';
 import { linkKafkaState, linkPartitions } from './kafka-expectation.js';
 import type { SymbolTable } from './symbol-table.js';
 
-type ReadState = Read<typeof stateExpectation>;
-export type ReadStepExpectation = Read<typeof stepExpectation>;
-type ReadRow = NonNullable<ReadStepExpectation['rows']>['value'][number];
-type ReadRecord = NonNullable<ReadStepExpectation['records']>['value'][number];
-type ReadPartitionValues = NonNullable<ReadState['offsets']>;
+type ParsedState = Read<typeof stateExpectation>;
+export type ParsedStepExpectation = Read<typeof stepExpectation>;
+type ParsedRow = NonNullable<ParsedStepExpectation['rows']>['value'][number];
+type ParsedRecord = NonNullable<ParsedStepExpectation['records']>['value'][number];
+type ParsedPartitionValues = NonNullable<ParsedState['offsets']>;
 
-export function linkState(read: Omit<ReadState, 'span'>, symbols: SymbolTable): StateExpectation {
+export function linkState(read: Omit<ParsedState, 'span'>, symbols: SymbolTable): StateExpectation {
   const { reader } = symbols;
   return {
     tables: (read.tables ?? []).map(({ name, value }) => {
@@ -64,7 +64,7 @@ export function linkState(read: Omit<ReadState, 'span'>, symbols: SymbolTable): 
   };
 }
 
-export function linkStepExpectation(read: ReadStepExpectation, symbols: SymbolTable): StepExpectation {
+export function linkStepExpectation(read: ParsedStepExpectation, symbols: SymbolTable): StepExpectation {
   const { reader } = symbols;
   for (const by of read.blocked?.value ?? [])
     if (by.value !== anySession && by.value !== 'false') checkSession(by, symbols);
@@ -93,7 +93,7 @@ export function linkStepExpectation(read: ReadStepExpectation, symbols: SymbolTa
 
 /** Reports keys of `expect` that the step type `action` can never satisfy. */
 export function checkResultKeys(
-  expect: ReadStepExpectation,
+  expect: ParsedStepExpectation,
   allowed: readonly ResultKey[],
   action: string,
   reader: Reader,
@@ -123,13 +123,13 @@ function toExpected<T, V>(
   return located ? { line: reader.lineOf(located), value: convert(located.value) } : null;
 }
 
-function toExpectedRow(row: ReadRow): ExpectedRow {
+function toExpectedRow(row: ParsedRow): ExpectedRow {
   // An empty mapping and an empty list both become an empty row.
   const named = row.flatMap((cell) => ('name' in cell ? [[cell.name.value, cell.value.sql] as const] : []));
   return named.length > 0 ? Object.fromEntries(named) : row.flatMap((cell) => ('sql' in cell ? [cell.sql] : []));
 }
 
-function toExpectedRecord(record: ReadRecord): ExpectedRecord {
+function toExpectedRecord(record: ParsedRecord): ExpectedRecord {
   if ('sql' in record) return { event: record.sql };
   const { event, topic, partition, offset, key, value, timestamp, marker, transaction } = record;
   return {
@@ -145,7 +145,7 @@ function toExpectedRecord(record: ReadRecord): ExpectedRecord {
   };
 }
 
-function linkPartitionValues(groups: ReadPartitionValues, symbols: SymbolTable): ExpectedPartitionValue[] {
+function linkPartitionValues(groups: ParsedPartitionValues, symbols: SymbolTable): ExpectedPartitionValue[] {
   return groups.flatMap(({ name: group, value: topics }) => {
     symbols.group(group);
     return topics.flatMap(({ name: topic, value: partitions }) => {
@@ -165,7 +165,7 @@ function linkPartitionValues(groups: ReadPartitionValues, symbols: SymbolTable):
 }
 
 /** Accepts only invariants that the scenario lists: others are never evaluated, so they cannot be violated. */
-function linkViolations(read: NonNullable<ReadState['violates']>, symbols: SymbolTable): ExpectedViolations {
+function linkViolations(read: NonNullable<ParsedState['violates']>, symbols: SymbolTable): ExpectedViolations {
   const linkNames = (names: readonly Located<string>[]) => names.flatMap((name) => symbols.invariant(name) ?? []);
   const byVariant = new Map<string, readonly string[]>();
   for (const { name, value } of read.byVariant) {

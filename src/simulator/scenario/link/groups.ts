@@ -1,14 +1,14 @@
 import type { ResetPolicy } from '../../../common/model/names.js';
 import type { Located } from '../../../common/yaml/reader.js';
 import { topicsOf } from '../../trace/world-event.js';
-import type { ReadBranch, ReadScenario } from '../grammar/scenario.js';
+import type { ParsedBranch, ParsedScenario } from '../grammar/scenario.js';
 import type { GroupSpec } from '../setup.js';
 import { splitByTopic } from './by-topic.js';
 import { findByName, type SymbolTable } from './symbol-table.js';
 
-type ReadGroup = NonNullable<ReadScenario['groups']>[number]['value'];
+type ParsedGroup = NonNullable<ParsedScenario['groups']>[number]['value'];
 
-export function linkGroups(read: ReadScenario, symbols: SymbolTable): GroupSpec[] {
+export function linkGroups(read: ParsedScenario, symbols: SymbolTable): GroupSpec[] {
   return (read.groups ?? []).flatMap(({ name, value }) => {
     const { reset, committed, 'dead-letter': deadLetter } = value;
     const topics = linkGroupTopics(value, symbols);
@@ -29,7 +29,7 @@ export function linkGroups(read: ReadScenario, symbols: SymbolTable): GroupSpec[
 }
 
 /** Resolves a group's topics. Returns an empty list after reporting an error. */
-function linkGroupTopics({ topics }: ReadGroup, symbols: SymbolTable): string[] {
+function linkGroupTopics({ topics }: ParsedGroup, symbols: SymbolTable): string[] {
   const seen = new Set<string>();
   const valid = topics.filter((topic) => {
     if (seen.has(topic.value))
@@ -41,7 +41,7 @@ function linkGroupTopics({ topics }: ReadGroup, symbols: SymbolTable): string[] 
 }
 
 /** The scenario's groups with a branch's overrides applied. */
-export function overrideGroups(changes: NonNullable<ReadBranch['groups']>, symbols: SymbolTable): GroupSpec[] {
+export function overrideGroups(changes: NonNullable<ParsedBranch['groups']>, symbols: SymbolTable): GroupSpec[] {
   for (const { name } of changes) symbols.group(name);
   return symbols.groups.map((group) => {
     const change = changes.find(({ name }) => name.value === group.name)?.value;
@@ -55,7 +55,7 @@ export function overrideGroups(changes: NonNullable<ReadBranch['groups']>, symbo
 }
 
 function linkCommitted(
-  committed: NonNullable<ReadGroup['committed']>,
+  committed: NonNullable<ParsedGroup['committed']>,
   topics: readonly string[],
   symbols: SymbolTable,
 ): GroupSpec['committed'] {

@@ -10,16 +10,16 @@ import { configure } from '../../../servers/kafka/config/settings.js';
 import { KafkaRefusal } from '../../../servers/kafka/errors.js';
 import { createBatch } from '../../../servers/kafka/protocol/record-text.js';
 import type { initialRecords } from '../grammar/record.js';
-import type { ReadScenario } from '../grammar/scenario.js';
+import type { ParsedScenario } from '../grammar/scenario.js';
 import { constantPayload, type Payload } from '../grammar/values.js';
 import { type InitialRecord, isCompacted, type TopicSpec } from '../setup.js';
 import { linkRecord } from './record.js';
 import type { SymbolTable } from './symbol-table.js';
 
-type ReadRecord = Read<typeof initialRecords>[number];
+type ParsedRecord = Read<typeof initialRecords>[number];
 
 /** The topics with their `records`. Link the events first. */
-export function withInitialRecords(read: ReadScenario, symbols: SymbolTable): TopicSpec[] {
+export function withInitialRecords(read: ParsedScenario, symbols: SymbolTable): TopicSpec[] {
   const recordsByTopic = new Map(read.topics?.map(({ name, value }) => [name.value, value.records]));
   checkTotal(
     [...recordsByTopic.values()].flatMap((records) => records ?? []),
@@ -33,7 +33,7 @@ export function withInitialRecords(read: ReadScenario, symbols: SymbolTable): To
   });
 }
 
-function checkTotal(records: readonly ReadRecord[], { reader }: SymbolTable): void {
+function checkTotal(records: readonly ParsedRecord[], { reader }: SymbolTable): void {
   let total = 0;
   for (const { count, span } of records) {
     total += count?.value ?? 1;
@@ -42,7 +42,7 @@ function checkTotal(records: readonly ReadRecord[], { reader }: SymbolTable): vo
   }
 }
 
-function linkInitialRecord(written: ReadRecord, topic: TopicSpec, symbols: SymbolTable): InitialRecord | undefined {
+function linkInitialRecord(written: ParsedRecord, topic: TopicSpec, symbols: SymbolTable): InitialRecord | undefined {
   const { reader } = symbols;
   const { span } = written;
   const checkReferences = (template: ValueTemplate, at: Span) => {

@@ -5,10 +5,10 @@ import type { stateExpectation } from '../grammar/expectation.js';
 import { splitByTopic } from './by-topic.js';
 import { findByName, type SymbolTable } from './symbol-table.js';
 
-type ReadState = Omit<Read<typeof stateExpectation>, 'span'>;
-type ReadPartitions = NonNullable<ReadState['paused']>[number]['value'];
+type ParsedState = Omit<Read<typeof stateExpectation>, 'span'>;
+type ParsedPartitions = NonNullable<ParsedState['paused']>[number]['value'];
 
-export function linkKafkaState(read: ReadState, symbols: SymbolTable): KafkaExpectation {
+export function linkKafkaState(read: ParsedState, symbols: SymbolTable): KafkaExpectation {
   return {
     lastStableOffset: linkOffsets(read['last-stable-offset'], symbols),
     highWatermark: linkOffsets(read['high-watermark'], symbols),
@@ -19,14 +19,14 @@ export function linkKafkaState(read: ReadState, symbols: SymbolTable): KafkaExpe
 }
 
 /** A consumer's partitions, for every topic of its group. */
-export function linkPartitions(read: ReadPartitions, group: string, symbols: SymbolTable): ExpectedPartitions {
+export function linkPartitions(read: ParsedPartitions, group: string, symbols: SymbolTable): ExpectedPartitions {
   const spec = findByName(symbols.groups, group);
   return splitByTopic(read, spec ? topicsOf(spec) : [], symbols, '[0]').flatMap(({ topic, value }) =>
     value.map((partition) => ({ ...(spec?.topics && { topic }), partition: partition.value })),
   );
 }
 
-function linkOffsets(topics: ReadState['high-watermark'] = [], symbols: SymbolTable): ExpectedOffset[] {
+function linkOffsets(topics: ParsedState['high-watermark'] = [], symbols: SymbolTable): ExpectedOffset[] {
   return topics.flatMap(({ name: topic, value: partitions }) => {
     if (!symbols.topic(topic)) return [];
     return partitions.map(({ name, value }) => {
@@ -41,7 +41,7 @@ function linkOffsets(topics: ReadState['high-watermark'] = [], symbols: SymbolTa
   });
 }
 
-function linkPaused(consumers: ReadState['paused'] = [], symbols: SymbolTable): KafkaExpectation['paused'] {
+function linkPaused(consumers: ParsedState['paused'] = [], symbols: SymbolTable): KafkaExpectation['paused'] {
   const { reader } = symbols;
   return consumers.flatMap(({ name, value }) => {
     const participant = symbols.participant(name);
@@ -56,7 +56,7 @@ function linkPaused(consumers: ReadState['paused'] = [], symbols: SymbolTable): 
   });
 }
 
-function linkReplicas(topics: ReadState['replicas'] = [], symbols: SymbolTable): KafkaExpectation['replicas'] {
+function linkReplicas(topics: ParsedState['replicas'] = [], symbols: SymbolTable): KafkaExpectation['replicas'] {
   const { reader } = symbols;
   return topics.flatMap(({ name: topic, value: partitions }) => {
     const spec = symbols.topic(topic);
@@ -83,7 +83,10 @@ function linkReplicas(topics: ReadState['replicas'] = [], symbols: SymbolTable):
   });
 }
 
-function linkTransactions(ids: ReadState['transactions'] = [], symbols: SymbolTable): KafkaExpectation['transactions'] {
+function linkTransactions(
+  ids: ParsedState['transactions'] = [],
+  symbols: SymbolTable,
+): KafkaExpectation['transactions'] {
   const { reader, actors } = symbols;
   const known =
     ids.length === 0

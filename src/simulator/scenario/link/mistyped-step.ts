@@ -1,6 +1,6 @@
 import { ACTOR_STEPS, type ActorStep } from '../../../common/model/names.js';
 import { whyNotAStep } from '../../../common/model/not-a-step.js';
-import { nearest } from '../../../common/yaml/nearest.js';
+import { findSimilarNames } from '../../../common/yaml/nearest.js';
 import type { Located, Reader } from '../../../common/yaml/reader.js';
 import type { ActorSpec } from '../setup.js';
 import { bareOperations } from './not-sql.js';
@@ -74,7 +74,7 @@ export function reportMistypedStep({ value, span }: Located<string>, spec: Actor
 function isUnknownOperation(found: string, hasDatabase: boolean): boolean {
   const isSingle = !found.includes(' ');
   if (isSingle && !hasDatabase && !/^(?:end|analy[sz]e|checkpoint|vacuum|select)$/i.test(found)) return true;
-  const [near] = nearest(toStepSpelling(found), operationWords);
+  const [near] = findSimilarNames(toStepSpelling(found), operationWords);
   // A short word such as END is within a small edit distance of many others.
   return near !== undefined && found.length >= 4 && near.length - found.length <= 2;
 }

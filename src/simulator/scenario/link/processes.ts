@@ -4,8 +4,8 @@ import { formatOptionValue, type OptionValues } from '../../programs/option.js';
 import type { Program } from '../../programs/program.js';
 import { programOf, programs } from '../../programs/registry.js';
 import { type ResolvedVariant, resolveVariant, variantOptionNames } from '../../programs/resolve-variant.js';
-import type { ReadProcess } from '../grammar/process.js';
-import type { ReadScenario } from '../grammar/scenario.js';
+import type { ParsedProcess } from '../grammar/process.js';
+import type { ParsedScenario } from '../grammar/scenario.js';
 import type { ProcessSpec } from '../setup.js';
 import { checkReserved, linkConsumer } from './actors.js';
 import { checkCode } from './challenge.js';
@@ -14,7 +14,7 @@ import { requireDeadLetter } from './groups.js';
 import { checkSharedDatabases } from './shared-databases.js';
 import type { DatabaseSymbol, SymbolTable } from './symbol-table.js';
 
-export function linkProcesses(read: ReadScenario, symbols: SymbolTable): ProcessSpec[] {
+export function linkProcesses(read: ParsedScenario, symbols: SymbolTable): ProcessSpec[] {
   const processes = (read.processes ?? []).flatMap((entry) => linkProcess(entry, symbols) ?? []);
   checkSharedDatabases(processes, read.processes ?? [], symbols.reader);
   checkStartValues(processes, read.processes ?? [], symbols);
@@ -24,7 +24,7 @@ export function linkProcesses(read: ReadScenario, symbols: SymbolTable): Process
 /** Reports processes that store different start values in the same database. */
 function checkStartValues(
   processes: readonly ProcessSpec[],
-  entries: readonly Entry<ReadProcess>[],
+  entries: readonly Entry<ParsedProcess>[],
   { reader }: SymbolTable,
 ): void {
   for (const spec of processes) {
@@ -48,7 +48,7 @@ function checkStartValues(
   }
 }
 
-function linkProcess({ name, value }: Entry<ReadProcess>, symbols: SymbolTable): ProcessSpec | undefined {
+function linkProcess({ name, value }: Entry<ParsedProcess>, symbols: SymbolTable): ProcessSpec | undefined {
   const { reader } = symbols;
   checkReserved(name, symbols);
   const program = programs.find((candidate) => candidate.name === value.program.value);
@@ -88,14 +88,14 @@ function linkProcess({ name, value }: Entry<ReadProcess>, symbols: SymbolTable):
   };
 }
 
-function requireCode({ programOptions, program }: ReadProcess, reader: Reader): void {
+function requireCode({ programOptions, program }: ParsedProcess, reader: Reader): void {
   const code = programOptions.find(({ name }) => name.value === 'code')?.value;
   if (code) checkCode(code, program.value, reader);
   else reader.report('missing-key', program.span, { keys: ['code'] });
 }
 
 function checkVariant(
-  variant: NonNullable<ReadProcess['variant']>,
+  variant: NonNullable<ParsedProcess['variant']>,
   { variants }: Program,
   { reader }: SymbolTable,
 ): void {
@@ -109,7 +109,7 @@ function checkVariant(
 
 /** Reports conflicting options, pointing at the one to change. */
 function checkOptions(
-  value: ReadProcess,
+  value: ParsedProcess,
   program: Program,
   { variant, programOptions }: ResolvedVariant,
   { reader }: SymbolTable,

@@ -3,7 +3,7 @@ import type { Span } from '../../../common/model/diagnostic.js';
 import { type Read, unsignedInteger } from '../../../common/yaml/rules.js';
 import { type Template, templateText, type ValueTemplate } from '../../../common/yaml/template.js';
 import type { sentRecord } from '../grammar/record.js';
-import { isJson, type Payload, type ReadPayload } from '../grammar/values.js';
+import { isJson, type ParsedPayload, type Payload } from '../grammar/values.js';
 import type { ActorContext } from '../steps/step-type.js';
 import { findByName, type SymbolTable } from './symbol-table.js';
 
@@ -57,7 +57,7 @@ export function linkRecord(written: Read<typeof sentRecord>, context: RecordCont
 }
 
 /** Warns about an `event_id` that is not a string, unless the topic stores its id elsewhere or accepts numbers. */
-export function warnOfOddEventId({ oddEventId: id }: ReadPayload, topic: string, symbols: SymbolTable): void {
+export function warnOfOddEventId({ oddEventId: id }: ParsedPayload, topic: string, symbols: SymbolTable): void {
   if (!id || findByName(symbols.topics, topic)?.eventId) return;
   if (id.isNumber) symbols.reader.report('numeric-event-id', id.span, {});
   else symbols.reader.report('no-event-id', id.span, { found: id.found });

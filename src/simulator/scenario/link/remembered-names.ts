@@ -1,5 +1,5 @@
 import type { Span } from '../../../common/model/diagnostic.js';
-import { nearest } from '../../../common/yaml/nearest.js';
+import { findSimilarNames } from '../../../common/yaml/nearest.js';
 import { type Located, truncateNames } from '../../../common/yaml/reader.js';
 import { eachName, type Reference, referencesOf, type ValueTemplate } from '../../../common/yaml/template.js';
 import type { SymbolTable } from './symbol-table.js';
@@ -8,7 +8,7 @@ import type { SymbolTable } from './symbol-table.js';
  * The names that each actor has defined with `memory` or `as`, up to the step being linked. A crash does not remove
  * names here, because a restart may bring them back.
  */
-export class RememberedNames {
+export class ActorVariables {
   readonly #names = new Map<string, Set<string>>();
 
   /** The `as` names of invalid steps. */
@@ -50,7 +50,7 @@ export class RememberedNames {
     return reader.report('not-remembered', span, {
       actor,
       name,
-      nearest: nearest(name, known),
+      nearest: findSimilarNames(name, known),
       known: truncateNames(known),
     });
   }

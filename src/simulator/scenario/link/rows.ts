@@ -3,15 +3,15 @@ import { type Located, type Reader, spanFrom } from '../../../common/yaml/reader
 import { findDefinedTables } from '../../../servers/postgres/sql/defined-tables.js';
 import type { Token } from '../../../servers/postgres/sql/lexer.js';
 import { isWord, splitStatements } from '../../../servers/postgres/sql/split.js';
-import type { ReadScenario } from '../grammar/scenario.js';
+import type { ParsedScenario } from '../grammar/scenario.js';
 import type { SeedRow } from '../setup.js';
 import { splitColumnList } from './column-rules.js';
 
-type ReadRows = NonNullable<NonNullable<ReadScenario['databases']>[number]['value']['rows']>;
+type ParsedRows = NonNullable<NonNullable<ParsedScenario['databases']>[number]['value']['rows']>;
 
 /** Links the seed rows of a database. `definition` is the schema's SQL; null for a built-in schema. */
 export function linkRows(
-  rows: ReadRows,
+  rows: ParsedRows,
   tables: readonly string[] | null,
   definition: string | null,
   reader: Reader,

@@ -10,8 +10,8 @@ import { DATA_INVARIANTS, type DataInvariantSpec } from '../../invariants/data/s
 import { programOf } from '../../programs/registry.js';
 import type { ExpandedScenario } from '../expand/scenario.js';
 import { emptyStateExpectation } from '../expectation.js';
-import type { ReadBranch, ReadScenario } from '../grammar/scenario.js';
-import type { ReadStep } from '../grammar/step.js';
+import type { ParsedBranch, ParsedScenario } from '../grammar/scenario.js';
+import type { ParsedStep } from '../grammar/step.js';
 import { constantPayload, type Payload } from '../grammar/values.js';
 import type { BranchSpec, Scenario } from '../scenario.js';
 import type { ActorSpec, CustomInvariantSpec, EventSpec } from '../setup.js';
@@ -31,12 +31,12 @@ import { StepLinker } from './steps.js';
 import { SymbolTable } from './symbol-table.js';
 import { linkTopics } from './topics.js';
 
-type ReadInvariant = NonNullable<ReadBranch['invariants']>[number];
+type ParsedInvariant = NonNullable<ParsedBranch['invariants']>[number];
 
 /** Turns the grammar's output into a `Scenario`: resolves names and applies defaults. Errors go to `reader`. */
 export class Linker {
   readonly symbols: SymbolTable;
-  readonly read: ReadScenario;
+  readonly read: ParsedScenario;
   #stepCount = 0;
 
   constructor(
@@ -97,7 +97,7 @@ export class Linker {
     };
   }
 
-  #linkBranches(read: ReadScenario): BranchSpec[] {
+  #linkBranches(read: ParsedScenario): BranchSpec[] {
     const main = { title: undefined, groups: undefined, invariants: undefined, steps: undefined, end: undefined };
     if (!read.branches || read.branches.length === 0) return [this.#linkBranch(read, null, main)];
     return read.branches.flatMap(({ name, value }) => {
@@ -108,7 +108,7 @@ export class Linker {
     });
   }
 
-  #linkBranch(read: ReadScenario, name: string | null, branch: Omit<ReadBranch, 'span'>): BranchSpec {
+  #linkBranch(read: ParsedScenario, name: string | null, branch: Omit<ParsedBranch, 'span'>): BranchSpec {
     const { symbols } = this;
     const end = branch.end ?? read.end;
     const groups = overrideGroups(branch.groups ?? [], symbols);
@@ -128,7 +128,7 @@ export class Linker {
     };
   }
 
-  #linkEvent({ name, value }: NonNullable<ReadScenario['events']>[number]): EventSpec | undefined {
+  #linkEvent({ name, value }: NonNullable<ParsedScenario['events']>[number]): EventSpec | undefined {
     const { symbols, reader } = this;
     const topic = symbols.topic(value.topic);
     if (!topic) return reader.markBroken(name.value);
@@ -163,7 +163,7 @@ export class Linker {
   /** The names that produce or enqueue in some step but have no definition. */
   #findImplicitProducers(): string[] {
     const { expanded, symbols } = this;
-    const all: ReadStep[] = [expanded, ...expanded.variants].flatMap(({ read }) => [
+    const all: ParsedStep[] = [expanded, ...expanded.variants].flatMap(({ read }) => [
       ...(read.steps ?? []),
       ...(read.branches ?? []).flatMap(({ value }) => value.steps ?? []),
     ]);
@@ -180,7 +180,7 @@ export class Linker {
 
   /** Links a branch's invariants and sets `symbols.invariants`, the names that `violates` may use. */
   #linkInvariants(
-    read: readonly ReadInvariant[],
+    read: readonly ParsedInvariant[],
   ): Pick<BranchSpec, 'invariants' | 'dataInvariants' | 'customInvariants'> {
     const { symbols, reader } = this;
     const before = reader.diagnostics.length;
@@ -213,7 +213,7 @@ export class Linker {
     return { invariants, dataInvariants, customInvariants };
   }
 
-  #linkCustomInvariant(item: Extract<ReadInvariant, { sql: unknown }>): CustomInvariantSpec | undefined {
+  #linkCustomInvariant(item: Extract<ParsedInvariant, { sql: unknown }>): CustomInvariantSpec | undefined {
     const { symbols, reader } = this;
     const { name, sql, database, message } = item;
     if ((INVARIANTS as readonly string[]).includes(name.value)) {

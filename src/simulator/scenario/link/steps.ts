@@ -12,19 +12,19 @@ import {
 import { whyNotAStep } from '../../../common/model/not-a-step.js';
 import { parseSessionName } from '../../../common/model/session-name.js';
 import { toLocalText } from '../../../common/yaml/collections.js';
-import { nearest } from '../../../common/yaml/nearest.js';
+import { findSimilarNames } from '../../../common/yaml/nearest.js';
 import { type Located, pairsOf, type Reader, spanOf } from '../../../common/yaml/reader.js';
 import { eachName } from '../../../common/yaml/template.js';
 import { topicsOf } from '../../trace/world-event.js';
 import { type FaultContext, readFaults } from '../grammar/fault.js';
-import { operationWords, type ReadAction, type ReadStep } from '../grammar/step.js';
-import type { Conclusion, Step } from '../scenario.js';
+import { operationWords, type ParsedAction, type ParsedStep } from '../grammar/step.js';
+import type { DeclaredOutcome, Step } from '../scenario.js';
 import { actorStepType, type StepAction, stepType, worldStepType } from '../steps/registry.js';
 import { type LinkContext, RESTRICTED_MODIFIERS, type RestrictedModifier } from '../steps/step-type.js';
 import { checkResultKeys, linkStepExpectation } from './expectation.js';
 import { requireDeadLetter } from './groups.js';
 import { findOperationByName } from './mistyped-step.js';
-import { RememberedNames } from './remembered-names.js';
+import { ActorVariables } from './remembered-names.js';
 import { findByName, type SymbolTable } from './symbol-table.js';
 
 const millisecondsPerDay = 86_400_000;
@@ -44,17 +44,17 @@ interface LinkedAction {
  */
 export class StepLinker {
   readonly #reader: Reader;
-  readonly #remembered: RememberedNames;
+  readonly #remembered: ActorVariables;
   /** The step index of each label. */
   readonly #labels = new Map<string, number>();
   #elapsedMilliseconds = 0;
 
   constructor(readonly symbols: SymbolTable) {
     this.#reader = symbols.reader;
-    this.#remembered = new RememberedNames(symbols);
+    this.#remembered = new ActorVariables(symbols);
   }
 
-  link(steps: readonly ReadStep[]): Step[] {
+  link(steps: readonly ParsedStep[]): Step[] {
     for (const [index, { modifiers }] of steps.entries()) {
       const label = modifiers.label?.read;
       if (!label) continue;
@@ -67,7 +67,7 @@ export class StepLinker {
     return steps.flatMap((step, index) => this.#linkStep(step, index) ?? []);
   }
 
-  #linkStep(step: ReadStep, index: number): Step | undefined {
+  #linkStep(step: ParsedStep, index: number): Step | undefined {
     this.#reader.stepOffset = step.span.start;
     const linked = this.#buildStep(step, index);
     this.#reader.stepOffset = null;
@@ -76,11 +76,11 @@ export class StepLinker {
     return linked;
   }
 
-  #buildStep(step: ReadStep, index: number): Step | undefined {
+  #buildStep(step: ParsedStep, index: number): Step | undefined {
     const { actions, modifiers } = step;
     const [first, second] = actions;
     const misspeltModifier = second
-      ? actions.find(({ value }) => !this.#isAction(value) && nearest(value, STEP_MODIFIERS).length > 0)
+      ? actions.find(({ value }) => !this.#isAction(value) && findSimilarNames(value, STEP_MODIFIERS).length > 0)
       : undefined;
     if (misspeltModifier) return this.#reader.unknownKey(misspeltModifier, STEP_MODIFIERS);
     if (second) {
@@ -101,7 +101,7 @@ export class StepLinker {
     return (WORLD_STEPS as readonly string[]).includes(key) || this.symbols.isParticipant(key.split('.')[0] ?? '');
   }
 
-  #linkAction({ action, modifiers }: ReadStep): LinkedAction | undefined {
+  #linkAction({ action, modifiers }: ParsedStep): LinkedAction | undefined {
     if (!action) return undefined;
     const context = { symbols: this.symbols, reader: this.#reader, span: action.span };
     if (action.kind === 'world') {
@@ -116,8 +116,8 @@ export class StepLinker {
   }
 
   #linkActorAction(
-    { word, key, written }: ReadAction & { readonly kind: 'actor' },
-    { each, params, expect }: ReadStep['modifiers'],
+    { word, key, written }: ParsedAction & { readonly kind: 'actor' },
+    { each, params, expect }: ParsedStep['modifiers'],
     context: LinkContext,
   ): LinkedAction | undefined {
     const { symbols, reader } = context;
@@ -177,7 +177,7 @@ export class StepLinker {
       return this.#reader.report('unknown-name', operation.span, {
         what: 'operation',
         name: operation.value,
-        nearest: meant && operations.includes(meant) ? [meant] : nearest(operation.value, operations),
+        nearest: meant && operations.includes(meant) ? [meant] : findSimilarNames(operation.value, operations),
         known: operations,
       });
     }
@@ -187,7 +187,7 @@ export class StepLinker {
     return this.#reader.wrongType(value, expected);
   }
 
-  #linkModifiers({ modifiers, span }: ReadStep, linked: LinkedAction | undefined, index: number) {
+  #linkModifiers({ modifiers, span }: ParsedStep, linked: LinkedAction | undefined, index: number) {
     const reader = this.#reader;
     const forbidden = linked?.forbiddenModifiers ?? [];
     for (const modifier of forbidden) {
@@ -196,12 +196,12 @@ export class StepLinker {
     }
     // Skip the misplaced modifiers reported above.
     const accepted = Object.entries(modifiers).filter(([key]) => !forbidden.some((modifier) => modifier === key));
-    const { fault, expect, as, each, concludes, writes, reads, ask, say, label }: ReadStep['modifiers'] =
+    const { fault, expect, as, each, concludes, writes, reads, ask, say, label }: ParsedStep['modifiers'] =
       Object.fromEntries(accepted);
     const actor = linked && 'actor' in linked.action ? linked.action.actor : null;
     if (as?.read.value === eachName) reader.report('reserved-name', as.read.span, { name: eachName });
     const conclusion =
-      concludes && actor !== null ? this.#linkConclusion(concludes, actor, each?.read ?? null, span) : null;
+      concludes && actor !== null ? this.#linkOutcome(concludes, actor, each?.read ?? null, span) : null;
     if (each && actor !== null)
       this.#remembered.check(actor, { name: each.read.value, path: [] }, each.read.span, null);
     if (as && actor !== null) this.#remembered.add(actor, as.read.value);
@@ -221,7 +221,7 @@ export class StepLinker {
     };
   }
 
-  #linkFirstPartition(given: ReadStep['modifiers']['first-partition'], { action, name, operations }: LinkedAction) {
+  #linkFirstPartition(given: ParsedStep['modifiers']['first-partition'], { action, name, operations }: LinkedAction) {
     if (!given) return null;
     const { symbols } = this;
     if (!('actor' in action) || !operations.includes('fetch')) {
@@ -234,12 +234,12 @@ export class StepLinker {
     return given.read.value;
   }
 
-  #linkConclusion(
-    { key, read }: NonNullable<ReadStep['modifiers']['concludes']>,
+  #linkOutcome(
+    { key, read }: NonNullable<ParsedStep['modifiers']['concludes']>,
     actor: string,
     each: Located<string> | null,
-    span: ReadStep['span'],
-  ): Conclusion {
+    span: ParsedStep['span'],
+  ): DeclaredOutcome {
     const consumer = this.symbols.actor(actor)?.consumer;
     if (!consumer) this.#reader.report('actor-lacks', key.span, { actor, lack: 'record', action: key.value });
     else if (read.outcome.value === 'rejected') requireDeadLetter(read.outcome, actor, consumer.group, this.symbols);
@@ -249,8 +249,8 @@ export class StepLinker {
   }
 
   #linkItems(
-    writes: NonNullable<ReadStep['modifiers']['writes']>['read'] | undefined,
-    reads: NonNullable<ReadStep['modifiers']['reads']>['read'] | undefined,
+    writes: NonNullable<ParsedStep['modifiers']['writes']>['read'] | undefined,
+    reads: NonNullable<ParsedStep['modifiers']['reads']>['read'] | undefined,
     actor: string | null,
     each: Located<string> | null,
   ): Pick<Step, 'writes' | 'reads'> {
@@ -276,7 +276,7 @@ export class StepLinker {
     };
   }
 
-  #checkClock(milliseconds: number, { span }: ReadStep): void {
+  #checkClock(milliseconds: number, { span }: ParsedStep): void {
     this.#elapsedMilliseconds += milliseconds;
     if (this.#elapsedMilliseconds > limits.clockDays * millisecondsPerDay) {
       this.#reader.wrongValue(span, { is: 'at-most-days', count: limits.clockDays });

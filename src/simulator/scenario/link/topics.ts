@@ -1,13 +1,13 @@
-import { defaultEventIdPlace, type EventIdPlaces } from '../../../common/model/event-id.js';
+import { defaultEventIdPath, type EventIdPaths } from '../../../common/model/event-id.js';
 import type { Reader } from '../../../common/yaml/reader.js';
-import type { ReadScenario } from '../grammar/scenario.js';
+import type { ParsedScenario } from '../grammar/scenario.js';
 import type { TopicSpec } from '../setup.js';
 import { linkConfig } from './config.js';
 
 const replicaSettings = ['min.insync.replicas', 'unclean.leader.election.enable'];
 
 /** The topics without their `records`. */
-export function linkTopics(read: ReadScenario, reader: Reader): TopicSpec[] {
+export function linkTopics(read: ParsedScenario, reader: Reader): TopicSpec[] {
   const places = eventIdPlaces(read);
   return (read.topics ?? []).map(({ name, value }) => {
     const eventId = places.get(name.value);
@@ -30,7 +30,7 @@ export function linkTopics(read: ReadScenario, reader: Reader): TopicSpec[] {
  * groups' topics, because it receives their records. The default location is tried last, in case the consumer wrapped
  * the record.
  */
-function eventIdPlaces({ topics = [], groups = [] }: ReadScenario): Map<string, EventIdPlaces> {
+function eventIdPlaces({ topics = [], groups = [] }: ParsedScenario): Map<string, EventIdPaths> {
   const written = new Map(
     topics.flatMap(({ name, value }) => (value['event-id'] ? [[name.value, value['event-id'].value]] : [])),
   );
@@ -41,14 +41,14 @@ function eventIdPlaces({ topics = [], groups = [] }: ReadScenario): Map<string, 
     for (const { value: topic } of value.topics)
       deadLetterTopics.set(topic, [...(deadLetterTopics.get(topic) ?? []), target]);
   }
-  const places = new Map<string, EventIdPlaces>();
+  const places = new Map<string, EventIdPaths>();
   for (const [topic, place] of written) {
     places.set(topic, [place]);
     // A retry topic may have a dead-letter topic too. The loop also visits the topics that it adds.
     const inheritingTopics = new Set(deadLetterTopics.get(topic));
     for (const heir of inheritingTopics) {
       const inherited = (places.get(heir) ?? []).slice(0, -1);
-      places.set(heir, [...new Set([...inherited, place]), defaultEventIdPlace]);
+      places.set(heir, [...new Set([...inherited, place]), defaultEventIdPath]);
       for (const next of deadLetterTopics.get(heir) ?? []) inheritingTopics.add(next);
     }
   }

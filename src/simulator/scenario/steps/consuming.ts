@@ -66,7 +66,7 @@ export const selectionFields = { partition: optional(partition), topic: optional
  * A subset of a consumer's partitions. A null field matches everything. A partition without a topic refers to the
  * group's only topic.
  */
-export interface Selection {
+export interface PartitionSelection {
   readonly actor: string;
   readonly topic: string | null;
   readonly partition: number | null;
@@ -75,7 +75,7 @@ export interface Selection {
 export function linkSelection(
   { topic, partition }: Partial<FieldValues<typeof selectionFields>>,
   context: ActorContext,
-): Selection | undefined {
+): PartitionSelection | undefined {
   const consumer = findConsumer(context);
   if (!consumer || !checkAssigned(partition, consumer, context.reader)) return undefined;
   if ((topic || partition) && linkTopic(topic, consumer, context) === undefined) return undefined;
@@ -85,7 +85,7 @@ export function linkSelection(
 
 type SelectionSubject = Pick<StepSubject, 'topic' | 'partition'>;
 
-export function selectionSubject({ topic, partition }: Selection): SelectionSubject {
+export function selectionSubject({ topic, partition }: PartitionSelection): SelectionSubject {
   return { ...(partition !== null && { partition }), ...(topic !== null && { topic }) };
 }
 

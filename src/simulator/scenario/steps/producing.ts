@@ -9,13 +9,13 @@ import type { EventSpec } from '../setup.js';
 import type { ActorContext } from './step-type.js';
 
 /** The action of `produce` and `enqueue`. */
-export interface Send {
+export interface SendAction {
   readonly actor: string;
   readonly record: RecordTemplate;
   readonly count: number;
 }
 
-export function linkSend(written: Read<typeof sentRecord>, context: ActorContext): Send | undefined {
+export function linkSend(written: Read<typeof sentRecord>, context: ActorContext): SendAction | undefined {
   const record = linkRecord(written, context);
   return record && { actor: context.actor, record, count: written.count?.value ?? 1 };
 }
@@ -26,12 +26,12 @@ export function linkQueued(name: Located<string>, { actor, remembered }: ActorCo
   return remembered.has(actor, queue) ? { actor, name: name.value } : remembered.reportMissing(actor, queue, name.span);
 }
 
-export function sendText({ record, count }: Send, events: readonly EventSpec[]): string {
+export function sendText({ record, count }: SendAction, events: readonly EventSpec[]): string {
   return `${recordText(record, events)}${count > 1 ? ` x ${count}` : ''}`;
 }
 
 /** Names the record by its event, or else by its topic and key. */
-export function sendSubject({ record: { event, topic, key }, count }: Send) {
+export function sendSubject({ record: { event, topic, key }, count }: SendAction) {
   return { event: event ?? (key === null ? topic : `${topic} ${templateText(key)}`), ...(count > 1 ? { count } : {}) };
 }
 

@@ -6,7 +6,7 @@ import type { Rule } from '../../../common/yaml/rules.js';
 import type { ValueTemplate } from '../../../common/yaml/template.js';
 import type { StepSubject } from '../../trace/event.js';
 import type { StepEvents } from '../../trace/steps.js';
-import type { RememberedNames } from '../link/remembered-names.js';
+import type { ActorVariables } from '../link/remembered-names.js';
 import type { SymbolTable } from '../link/symbol-table.js';
 import type { EventSpec } from '../setup.js';
 
@@ -80,7 +80,7 @@ export interface ActorContext extends LinkContext {
   readonly word: ActorStep;
   /** The values of the `params` modifier. */
   readonly params: readonly ValueTemplate[];
-  readonly remembered: RememberedNames;
+  readonly remembered: ActorVariables;
   /** Whether the step's `expect` has `error` or `client`. */
   readonly expectsError: boolean;
   /** Reports each `${name}` in the template that the actor has not defined by this step. */

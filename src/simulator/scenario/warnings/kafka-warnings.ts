@@ -1,7 +1,7 @@
-import type { TransactionOrder } from '../../../common/model/not-a-step.js';
+import type { TransactionPhase } from '../../../common/model/not-a-step.js';
 import type { Reader } from '../../../common/yaml/reader.js';
 import { topicSettings } from '../../../servers/kafka/config/broker-config.js';
-import type { ReadScenario } from '../grammar/scenario.js';
+import type { ParsedScenario } from '../grammar/scenario.js';
 import { findByName } from '../link/symbol-table.js';
 import type { Scenario, Step } from '../scenario.js';
 import { isCompacted } from '../setup.js';
@@ -42,7 +42,7 @@ export function warnOfTransactionOrder(steps: readonly StepPair[], { actors }: S
   }
 }
 
-function whyRejected(state: State, needs: State): TransactionOrder {
+function whyRejected(state: State, needs: State): TransactionPhase {
   if (state === 'new') return 'not-initialized';
   if (needs === 'new') return 'initialized';
   return state === 'open' ? 'open' : 'not-open';
@@ -51,7 +51,7 @@ function whyRejected(state: State, needs: State): TransactionOrder {
 const rollSettings = ['segment.ms', 'segment.bytes', 'max.compaction.lag.ms'];
 
 /** Warns about a compacted topic whose only segment never rolls, even though the scenario advances the clock. */
-export function warnOfIdleCleaner({ topics, branches }: Scenario, read: ReadScenario, reader: Reader): void {
+export function warnOfIdleCleaner({ topics, branches }: Scenario, read: ParsedScenario, reader: Reader): void {
   for (const { name, config, records = [] } of topics.filter(isCompacted)) {
     const steps = branches.flatMap((branch) => branch.steps);
     const sent = steps.flatMap((step) => ('record' in step && step.record.topic === name ? step.record : []));

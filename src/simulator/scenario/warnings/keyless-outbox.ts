@@ -2,13 +2,13 @@ import type { Reader } from '../../../common/yaml/reader.js';
 import { adaptDefinition } from '../../../servers/postgres/sql/adapted-sql.js';
 import { findDefinedTables } from '../../../servers/postgres/sql/defined-tables.js';
 import { splitStatements } from '../../../servers/postgres/sql/split.js';
-import type { ReadScenario } from '../grammar/scenario.js';
+import type { ParsedScenario } from '../grammar/scenario.js';
 import type { Scenario } from '../scenario.js';
 
 const keyColumns = ['ticket_id', 'aggregate_id'];
 
 /** Warns about a relay whose records all get a null key. */
-export function warnOfKeylessOutbox({ processes, databases }: Scenario, read: ReadScenario, reader: Reader): void {
+export function warnOfKeylessOutbox({ processes, databases }: Scenario, read: ParsedScenario, reader: Reader): void {
   for (const { name } of read.processes ?? []) {
     const spec = processes.find((each) => each.name === name.value);
     // The elements of a fan-out may have their own keys.

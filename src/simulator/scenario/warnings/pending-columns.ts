@@ -1,12 +1,12 @@
 import type { Reader } from '../../../common/yaml/reader.js';
 import { adaptDefinition } from '../../../servers/postgres/sql/adapted-sql.js';
 import { builtInSchemas } from '../../programs/schemas.js';
-import type { ReadScenario } from '../grammar/scenario.js';
+import type { ParsedScenario } from '../grammar/scenario.js';
 import { type ColumnRules, parseColumnRules } from '../link/column-rules.js';
 import type { Scenario } from '../scenario.js';
 
 /** Warns about a `pending` column that must be NULL for a row to be pending, but is not NULL in a new row. */
-export function warnOfPendingColumns({ databases }: Scenario, read: ReadScenario, reader: Reader): void {
+export function warnOfPendingColumns({ databases }: Scenario, read: ParsedScenario, reader: Reader): void {
   for (const { name, value } of read.databases ?? []) {
     const schema = databases.find((database) => database.name === name.value)?.schema;
     for (const { table, pending = [] } of value.roles?.source ?? []) {

@@ -1,6 +1,6 @@
 import type { Span } from '../../../common/model/diagnostic.js';
 import type { Reader } from '../../../common/yaml/reader.js';
-import type { ReadScenario } from '../grammar/scenario.js';
+import type { ParsedScenario } from '../grammar/scenario.js';
 import { constantPayload } from '../grammar/values.js';
 import type { TopicSpec } from '../setup.js';
 import type { StepPair } from './step-warnings.js';
@@ -53,7 +53,7 @@ export function warnOfSharedIds(sends: readonly Send[], reader: Reader): void {
   }
 }
 
-export function initialSends(topics: readonly TopicSpec[], read: ReadScenario, reader: Reader): Send[] {
+export function initialSends(topics: readonly TopicSpec[], read: ParsedScenario, reader: Reader): Send[] {
   return topics.flatMap(({ name, records = [] }) => {
     const written = read.topics?.find((topic) => topic.name.value === name)?.value.records;
     return records.flatMap((record, index) => {

@@ -1,8 +1,8 @@
 import type { Entry, ReadText } from '../../../common/yaml/collections.js';
 import type { Reader } from '../../../common/yaml/reader.js';
 import type { ExpandedScenario } from '../expand/scenario.js';
-import type { ReadScenario } from '../grammar/scenario.js';
-import type { ReadStep } from '../grammar/step.js';
+import type { ParsedScenario } from '../grammar/scenario.js';
+import type { ParsedStep } from '../grammar/step.js';
 import { constantPayload } from '../grammar/values.js';
 import { findByName } from '../link/symbol-table.js';
 import type { BranchSpec, Scenario, Step } from '../scenario.js';
@@ -42,7 +42,7 @@ export function addWarnings(scenario: Scenario, { read, variants }: ExpandedScen
 }
 
 /** The steps of each branch, shared ones first. Without errors every step was linked, so the indexes match. */
-function branchSteps({ branches }: Scenario, read: ReadScenario, variant?: string): StepPair[][] {
+function branchSteps({ branches }: Scenario, read: ParsedScenario, variant?: string): StepPair[][] {
   const ownSteps = new Map(read.branches?.map(({ name, value }) => [name.value, value.steps]));
   return branches.map((branch) => {
     const own = (branch.name === null ? undefined : ownSteps.get(branch.name)) ?? [];
@@ -54,7 +54,7 @@ function branchSteps({ branches }: Scenario, read: ReadScenario, variant?: strin
   });
 }
 
-function warnOfUnused(all: readonly StepPair[], scenario: Scenario, read: ReadScenario, reader: Reader): void {
+function warnOfUnused(all: readonly StepPair[], scenario: Scenario, read: ParsedScenario, reader: Reader): void {
   const produced = new Set(all.flatMap(({ step }) => ('record' in step && step.record.event) || []));
   // An inline record may carry the same event id.
   const { topics, events } = scenario;
@@ -111,7 +111,7 @@ interface NamedText {
   readonly text: ReadText;
 }
 
-function collectTexts(read: ReadScenario): NamedText[] {
+function collectTexts(read: ParsedScenario): NamedText[] {
   const branches = (read.branches ?? []).map(({ value }) => value);
   const texts: NamedText[] = [
     ...(read.title ? [{ what: 'title', text: read.title }] : []),
@@ -120,7 +120,7 @@ function collectTexts(read: ReadScenario): NamedText[] {
   for (const item of [read, ...branches].flatMap(({ invariants }) => invariants ?? [])) {
     if ('message' in item) texts.push({ what: 'message', text: item.message });
   }
-  const steps: ReadStep[] = [...(read.steps ?? [])];
+  const steps: ParsedStep[] = [...(read.steps ?? [])];
   for (const branch of branches) {
     if (branch.title) texts.push({ what: 'title', text: branch.title });
     steps.push(...(branch.steps ?? []));

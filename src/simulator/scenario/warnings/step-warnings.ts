@@ -2,7 +2,7 @@ import { isMap, isScalar, isSeq, type Node } from 'yaml';
 import type { DiagnosticArgs, Span } from '../../../common/model/diagnostic.js';
 import { FAULT_KINDS, isCrash } from '../../../common/model/fault.js';
 import { pairsOf, type Reader, sourceOf, spanOf, valueNode } from '../../../common/yaml/reader.js';
-import type { ReadStep } from '../grammar/step.js';
+import type { ParsedStep } from '../grammar/step.js';
 import { findByName } from '../link/symbol-table.js';
 import { maxSendsInUnit } from '../max-sends.js';
 import type { PlannedFault, Step } from '../scenario.js';
@@ -10,7 +10,7 @@ import type { ProcessSpec } from '../setup.js';
 
 /** A step before and after linking. */
 export interface StepPair {
-  readonly read: ReadStep;
+  readonly read: ParsedStep;
   readonly step: Step;
 }
 
@@ -94,7 +94,7 @@ function alwaysCrashes(step: Step): boolean {
 }
 
 /** Pairs each fault with its span. Relies on `step.faults` being in source order. */
-function locateFaults({ modifiers }: ReadStep, step: Step): { planned: PlannedFault; span: Span }[] {
+function locateFaults({ modifiers }: ParsedStep, step: Step): { planned: PlannedFault; span: Span }[] {
   const { fault } = modifiers;
   if (!fault) return [];
   const nodes = faultNodes(fault.read);

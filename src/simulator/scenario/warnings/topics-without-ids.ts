@@ -1,7 +1,7 @@
 import type { NewRecord } from '../../../common/model/record.js';
 import type { Reader } from '../../../common/yaml/reader.js';
 import { findMissingIds, type TopicContents } from '../../invariants/missing-ids.js';
-import type { ReadScenario } from '../grammar/scenario.js';
+import type { ParsedScenario } from '../grammar/scenario.js';
 import { constantPayload, isJson } from '../grammar/values.js';
 import { findByName } from '../link/symbol-table.js';
 import type { Scenario } from '../scenario.js';
@@ -12,7 +12,7 @@ import { findEventId, withPlaceholders } from './written-ids.js';
 export function warnOfTopicsWithoutIds(
   scenario: Scenario,
   steps: readonly StepPair[],
-  read: ReadScenario,
+  read: ParsedScenario,
   reader: Reader,
 ): void {
   const { branches } = scenario;

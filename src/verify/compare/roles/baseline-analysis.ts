@@ -75,7 +75,7 @@ export class BaselineAnalysis {
     for (const run of observations.runs)
       for (const [index, state] of run.entries())
         for (const table of index > 0 ? state.tables : []) this.learnDeltas(run[index - 1], table, index - 1);
-    this.followCommits();
+    this.indexCommits();
     for (const table of this.tables) this.addUnseenRows(table, first[0]);
   }
 
@@ -126,7 +126,7 @@ export class BaselineAnalysis {
     }
   }
 
-  private followCommits(): void {
+  private indexCommits(): void {
     const current = new Map<string, NewRow>();
     for (const commit of this.observations.commits) {
       const names = [...new Set(commit.map(({ table }) => table))];

@@ -60,7 +60,7 @@ export class ComparisonRules {
     return this.match(names.map(duplicatesEntry), (entry, own) => entry === own);
   }
 
-  unused(): string[] {
+  unusedEntries(): string[] {
     return this.entries.filter((entry) => !this.used.has(entry));
   }
 

@@ -40,7 +40,7 @@ export class ConsumedRecords {
   }
 
   /** Returns the records fetched before the row was inserted. Accepts the first or last version of a new row. */
-  before(row: Entry): ReadonlySet<Entry> {
+  fetchedBefore(row: Entry): ReadonlySet<Entry> {
     return this.byRow.get(row) ?? new Set();
   }
 

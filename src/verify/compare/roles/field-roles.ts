@@ -14,7 +14,7 @@ import { wordsIn } from './words.js';
 
 type InferredRole = readonly [FieldRole['kind'], FieldRole['source']];
 
-const work: InferredRole = ['work', 'observation'];
+const businessRole: InferredRole = ['work', 'observation'];
 
 export function inferFieldRole(entry: Entry, leaf: Leaf, evidence: RoleEvidence): InferredRole {
   const { observed, generated } = evidence;
@@ -35,7 +35,7 @@ export function inferFieldRole(entry: Entry, leaf: Leaf, evidence: RoleEvidence)
     !isReferencedElsewhere(entry, values, evidence)
   )
     return ['bookkeeping', 'name'];
-  if (isFromInput || leaf.column?.isKey) return work;
+  if (isFromInput || leaf.column?.isKey) return businessRole;
   if (steps.length === 0 && !observed.isComputed(entry, leaf) && isBookkeepingName(leaf.name))
     return ['bookkeeping', 'name'];
   const [word, second] = wordsIn(entry, values[0] ?? leaf);
@@ -47,7 +47,7 @@ export function inferFieldRole(entry: Entry, leaf: Leaf, evidence: RoleEvidence)
   if (isUnexplained && /^\d+$/.test(word.leaf.text ?? '') && isIdName(leaf.name)) return ['number-id', 'name'];
   return steps.length === 0 && values.every(({ text }) => text === null || text === '')
     ? ['unset', 'observation']
-    : work;
+    : businessRole;
 }
 
 /**
@@ -110,7 +110,7 @@ function inferMessageColumnRole(
   if (/^time/.test(leaf.column?.type ?? '') || parts.some(({ kind }) => kind === 'time'))
     return [isChanged || parts.length > 0 ? 'stamp' : 'bookkeeping', source];
   // A status shows whether the work is still pending, so it is always compared.
-  if (isChanged && lasts.every(({ type, text }) => type !== 'number' && /^\D+$/.test(text ?? ''))) return work;
+  if (isChanged && lasts.every(({ type, text }) => type !== 'number' && /^\D+$/.test(text ?? ''))) return businessRole;
   if (parts.some(({ kind }) => kind !== 'text') || lasts.every(({ text }) => isTrivialValue(text)))
     return ['bookkeeping', source];
   // A value that differs from row to row is computed from the input.

@@ -1,6 +1,6 @@
 import { isBinary } from '../binary.js';
 import { type Entry, fieldKey, type Leaf } from '../entries.js';
-import { anyTime, cellIds, idPart, literal, normalizeCell, type Part, wildcardPart } from '../facts.js';
+import { anyTimePart, cellIds, idPart, literalPart, normalizeCell, type ValuePart, wildcardPart } from '../facts.js';
 import { addTo, groupBy, isSameMultiset } from '../groups.js';
 import { DAY } from '../known-values.js';
 import { normalizeId, parseEpoch, type Token } from '../scan.js';
@@ -10,7 +10,7 @@ import { isIdName } from './names.js';
 import { Sequences } from './sequences.js';
 import { allWords, type Word, wordsIn, wordText } from './words.js';
 
-type ParsedWord = Word & { readonly parts: readonly Part[] };
+type ParsedWord = Word & { readonly parts: readonly ValuePart[] };
 
 const isEnumWord = (word: string): boolean =>
   /^\P{L}?([\p{Lu}_.-]+|(\p{Lu}?[\p{Ll}_.-]{2,})+|\p{Ll})\P{L}?$/u.test(word) && !/\d/.test(word);
@@ -41,7 +41,7 @@ export class GeneratedValues {
     this.learnWords(runs);
   }
 
-  splitValue(entry: Entry, leaf: Leaf): Part[] {
+  splitValue(entry: Entry, leaf: Leaf): ValuePart[] {
     const { knownValues } = this.observed;
     return wordsIn(entry, leaf).flatMap((word) => {
       const [kind, text, parts] = [this.kindBySlot.get(word.slot), wordText(word), this.splitByFormat(word)];
@@ -54,15 +54,15 @@ export class GeneratedValues {
     });
   }
 
-  private splitByFormat(word: Word): Part[] {
+  private splitByFormat(word: Word): ValuePart[] {
     const { knownValues } = this.observed;
     return word.tokens.map((token, at) => {
       const { text } = token;
       if (token.kind === 'time') return this.timePart(word, text, token.instant, token.isDate);
-      if (token.kind === 'id') return knownValues.has(token.id) ? literal(text) : idPart('id', text, token.id);
-      if (token.kind === 'text') return literal(text);
+      if (token.kind === 'id') return knownValues.has(token.id) ? literalPart(text) : idPart('id', text, token.id);
+      if (token.kind === 'text') return literalPart(text);
       const isLong = text.length >= 8 && !knownValues.has(text);
-      return this.sequences.classifyToken(word, at) ?? (isLong ? this.longNumberPart(word, at) : literal(text));
+      return this.sequences.classifyToken(word, at) ?? (isLong ? this.longNumberPart(word, at) : literalPart(text));
     });
   }
 
@@ -70,13 +70,13 @@ export class GeneratedValues {
    * Interprets a long number as a time, or as an id like `order_1790000000000`. Snowflake ids are learned from the
    * baseline instead.
    */
-  private longNumberPart(word: Word, at: number): Part {
+  private longNumberPart(word: Word, at: number): ValuePart {
     const { text = '' } = word.tokens[at] ?? {};
     const instant = compactInstant(text) ?? parseEpoch(text);
-    if (instant === null || this.fixedTimes.has(fieldKey(word.entry, word.leaf))) return literal(text);
+    if (instant === null || this.fixedTimes.has(fieldKey(word.entry, word.leaf))) return literalPart(text);
     const distance = Math.abs(instant - this.startedAt);
     const isRecent = distance < 2 * DAY;
-    if (text.length === 8) return isRecent ? this.timePart(word, text, instant, true) : literal(text);
+    if (text.length === 8) return isRecent ? this.timePart(word, text, instant, true) : literalPart(text);
     const prefix = /\p{L}{1,20}[_-]?$/u.exec(word.tokens[at - 1]?.text ?? '')?.[0] ?? '';
     if (isRecent && (prefix !== '' || word.leaf.column?.isKey || isIdName(word.leaf.name))) {
       // Time-based ids may collide if they have second precision, or millisecond precision and no prefix.
@@ -86,17 +86,17 @@ export class GeneratedValues {
     // A Snowflake id also parses as micro- or nanoseconds. Treat such a number as a time only if it is recent or a
     // whole number of days from now.
     const isTime = isRecent || !/^\d{15,}$/.test(text) || (distance + 60_000) % DAY < 120_000;
-    return isTime ? this.timePart(word, text, instant, false) : literal(text);
+    return isTime ? this.timePart(word, text, instant, false) : literalPart(text);
   }
 
-  private timePart({ entry, leaf }: Word, text: string, instant: number, isDate: boolean): Part {
+  private timePart({ entry, leaf }: Word, text: string, instant: number, isDate: boolean): ValuePart {
     const { knownValues } = this.observed;
-    if (Number.isNaN(instant)) return knownValues.has(text) ? literal(text) : anyTime(text);
+    if (Number.isNaN(instant)) return knownValues.has(text) ? literalPart(text) : anyTimePart(text);
     // Go uses the zero time in place of null.
     if (knownValues.hasInstant(instant) || instant < DAY || this.fixedTimes.has(fieldKey(entry, leaf)))
-      return literal(text);
-    if (isDate) return this.hasMidnightPassed() ? anyTime(text) : literal(text);
-    return { ...anyTime(text), instant };
+      return literalPart(text);
+    if (isDate) return this.hasMidnightPassed() ? anyTimePart(text) : literalPart(text);
+    return { ...anyTimePart(text), instant };
   }
 
   /** Whether the date has changed since the baseline runs, in UTC or in the local time zone. */

@@ -129,7 +129,7 @@ export class MessageTables {
       const isJoined = rows.some(({ insertedWith }) => insertedWith.some(isQueue));
       const isTailed = isPolled && !isMarked && !isJoined && isInsertedWithWork && !observed.isUpdated(table);
       const source = isTailed ? 'likeness' : this.isNamedOutbox(table) ? 'name' : null;
-      const isPointer = isRelayed && rows.every((row) => this.pointsToSent(row, taken));
+      const isPointer = isRelayed && rows.every((row) => this.referencesSentRow(row, taken));
       return (isSent || isPointer) && source ? ({ kind: 'outbox', source, holdsOnlyMessages: false } as const) : null;
     }
     const holdsOnlyMessages = holdsAll
@@ -143,7 +143,7 @@ export class MessageTables {
   }
 
   /** Whether the row refers to another row of the same commit, and that row shares a value with a sent message. */
-  private pointsToSent({ last, insertedWith }: NewRow, taken: ReadonlyMap<Entry, number>): boolean {
+  private referencesSentRow({ last, insertedWith }: NewRow, taken: ReadonlyMap<Entry, number>): boolean {
     const { messages, observed } = this;
     const share = (one: Entry, other: Entry) =>
       [...messages.entryLinks(one)].some((link) => messages.entryLinks(other).has(link));

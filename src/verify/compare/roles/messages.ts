@@ -92,7 +92,7 @@ export class MessageIndex {
 
   /** Returns the sent messages that share a value with the row and may originate from it, rarest shared value first. */
   findRelatedMessages(row: Entry): Entry[] {
-    const arrived = this.consumed.before(row);
+    const arrived = this.consumed.fetchedBefore(row);
     const later = (sent: readonly Entry[] = []) =>
       arrived.size > 0 ? sent.filter((each) => !arrived.has(each)) : sent;
     const groups = [...this.entryLinks(row)].map((value) => later(this.sentByValue.get(value)));
@@ -104,7 +104,7 @@ export class MessageIndex {
 
   /** Finds the consumed record from which the row got this generated id. Applies only with several databases. */
   findSourceRecord(row: Entry, link: string): Entry | undefined {
-    const arrived = this.consumed.before(row);
+    const arrived = this.consumed.fetchedBefore(row);
     return isInputLink(link) ? undefined : this.sentByValue.get(link)?.find((each) => arrived.has(each));
   }
 
@@ -153,7 +153,9 @@ export class MessageIndex {
     // Use the first row: a later one may share a value with a message that the table's own service sent earlier.
     const first = observed.newRows.get(row.place.name)?.[0]?.first ?? row;
     const links = [...this.entryLinks(first)];
-    const sources = [...consumed.before(first)].filter((each) => links.some((link) => this.entryLinks(each).has(link)));
+    const sources = [...consumed.fetchedBefore(first)].filter((each) =>
+      links.some((link) => this.entryLinks(each).has(link)),
+    );
     const others = [
       row.place,
       ...sources.map(({ place }) => place),

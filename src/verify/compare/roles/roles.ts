@@ -1,7 +1,7 @@
 import type { Table } from '../../model/state.js';
 import type { Place } from '../difference.js';
 import { type Entry, fieldKey, type Leaf, placeKey } from '../entries.js';
-import type { Fact, Part } from '../facts.js';
+import type { Fact, ValuePart } from '../facts.js';
 import { isTrivialValue } from '../known-values.js';
 import type { BaselineAnalysis } from './baseline-analysis.js';
 import { callSignature, inferCallRole } from './call-roles.js';
@@ -126,7 +126,7 @@ export class Roles {
   }
 
   /** Splits a value into generated ids, sequence values, times and literal text. */
-  splitValue(entry: Entry, leaf: Leaf): Part[] {
+  splitValue(entry: Entry, leaf: Leaf): ValuePart[] {
     return this.evidence.generated.splitValue(entry, leaf);
   }
 
@@ -276,7 +276,7 @@ export class Roles {
       // Such rows appear only after a fault, which this verification may not have injected.
       const namesRows = (entry: string) =>
         tables.some(({ name, columns }) => columns.some((column) => entry.startsWith(`${name}.${column.name}=`)));
-      return list.unused().filter((entry) => !namesRows(entry));
+      return list.unusedEntries().filter((entry) => !namesRows(entry));
     };
     return (['ignore', 'compare'] as const).flatMap((list) => unused(this[list]).map((entry) => ({ list, entry })));
   }

@@ -4,7 +4,7 @@
 
 import type { Column, Shift, Table } from '../../model/state.js';
 import type { Entry } from '../entries.js';
-import { idPart, literal, type Part } from '../facts.js';
+import { idPart, literalPart, type ValuePart } from '../facts.js';
 import { addTo, groupBy } from '../groups.js';
 import { parseEpoch } from '../scan.js';
 import { type BaselineAnalysis, distinctEntries } from './baseline-analysis.js';
@@ -14,12 +14,12 @@ import { allWords, type Word } from './words.js';
 type Origin = { readonly kind: 'sequence'; readonly name: string; readonly last: bigint } | { readonly kind: 'offset' };
 
 /** One integer of the shifted run. Its origin is null if it has the same value as in the first run. */
-interface Example {
+interface ShiftSample {
   readonly origin: Origin | null;
   readonly entry: Entry;
 }
 
-interface Integer {
+interface IntegerToken {
   readonly slot: string;
   readonly value: bigint;
   readonly entry: Entry;
@@ -34,16 +34,16 @@ const MAX_TOKENS = 64;
  * Whether the integer could be a sequence value or an offset. Timestamps are excluded, because two of them may differ
  * by exactly a shift amount by chance.
  */
-const isCountable = (text: string) => /^\d{1,30}$/.test(text) && (text.length < 13 || parseEpoch(text) === null);
+const mayBeCounter = (text: string) => /^\d{1,30}$/.test(text) && (text.length < 13 || parseEpoch(text) === null);
 
 function tokenSlot({ slot, tokens }: Word, at: number): string {
   return `${slot} ${tokens.map(({ kind, text }) => (kind === 'text' ? text : '#')).join('')} ${at}`;
 }
 
-function extractIntegers(entries: readonly Entry[]): Integer[] {
+function extractIntegers(entries: readonly Entry[]): IntegerToken[] {
   return allWords(entries).flatMap((word) =>
     word.tokens.flatMap(({ kind, text }, at) =>
-      kind === 'digits' && isCountable(text) && word.tokens.length <= MAX_TOKENS
+      kind === 'digits' && mayBeCounter(text) && word.tokens.length <= MAX_TOKENS
         ? { slot: tokenSlot(word, at), value: BigInt(text), entry: word.entry }
         : [],
     ),
@@ -54,7 +54,7 @@ function extractIntegers(entries: readonly Entry[]): Integer[] {
 export class Sequences {
   /** Whether the service generates a numeric key that was not affected by shifting the sequences. */
   readonly hasUnshiftedKeys: boolean;
-  private readonly examples = new Map<string, Example[]>();
+  private readonly examples = new Map<string, ShiftSample[]>();
   /** Maps a `table.column` key to its sequence, or to a placeholder name if its source is unknown. */
   private readonly keys = new Map<string, string>();
 
@@ -72,20 +72,20 @@ export class Sequences {
   }
 
   /** Returns the part for the word's token at index `at`, or null if it does not come from a sequence or an offset. */
-  classifyToken(word: Word, at: number): Part | null {
+  classifyToken(word: Word, at: number): ValuePart | null {
     const { text = '' } = word.tokens[at] ?? {};
     if (!/^\d{1,30}$/.test(text) || word.tokens.length > MAX_TOKENS) return null;
     const [value, slot] = [BigInt(text), tokenSlot(word, at)];
     const origin = this.findOrigin(slot, word.entry);
     if (origin?.kind === 'offset') return idPart('offset', text, `${slot} ${value}`);
-    if (origin) return value > origin.last ? idPart('sequence', text, `${origin.name} ${value}`) : literal(text);
+    if (origin) return value > origin.last ? idPart('sequence', text, `${origin.name} ${value}`) : literalPart(text);
     const { column, field } = word.leaf;
     const isColumn = column !== null && field === column.name && word.tokens.length === 1;
     return isColumn ? this.declaredPart(word.entry.place.name, column, text) : null;
   }
 
   /** Uses the schema: the column has a sequence, is a key that the service generates, or refers to such a column. */
-  private declaredPart(table: string, column: Column, text: string): Part | null {
+  private declaredPart(table: string, column: Column, text: string): ValuePart | null {
     const { observed } = this;
     const target = column.references ?? { table, column: column.name };
     const columns = observed.tables.find(({ name }) => name === target.table)?.columns;
@@ -103,7 +103,7 @@ export class Sequences {
     // type.
     const texts = new Set(entry.leaves.map(({ field, text }) => `${field}=${text}`));
     const fields = new Set(entry.leaves.map(({ field }) => field));
-    const similarity = (example: Example) =>
+    const similarity = (example: ShiftSample) =>
       example.entry.leaves.reduce(
         (sum, { field, text }) =>
           sum + Number(fields.has(field)) + Number(!/\d/.test(text ?? '0') && texts.has(`${field}=${text}`)),
@@ -112,7 +112,7 @@ export class Sequences {
     return examples.reduce((best, other) => (similarity(other) > similarity(best) ? other : best)).origin;
   }
 
-  private learn(shifted: readonly Integer[], shift: Shift): void {
+  private learn(shifted: readonly IntegerToken[], shift: Shift): void {
     const origins = new Map<bigint, Origin>([[BigInt(shift.offsets), { kind: 'offset' }]]);
     for (const { name, last, steps } of shift.sequences) {
       const origin = { kind: 'sequence', name, last } as const;
@@ -121,7 +121,7 @@ export class Sequences {
     const plain = groupBy(extractIntegers(this.observed.entries[0] ?? []), ({ slot }) => slot);
     for (const [slot, integers] of groupBy(shifted, (integer) => integer.slot)) {
       const values = new Set(plain.get(slot)?.map(({ value }) => value));
-      const byOrigin = new Map<Origin | null, Example[]>();
+      const byOrigin = new Map<Origin | null, ShiftSample[]>();
       for (const { value, entry } of integers) {
         const origin = values.has(value) ? null : [...origins].find(([step]) => values.has(value - step))?.[1];
         if (origin !== undefined) addTo(byOrigin, origin, { origin, entry });

@@ -1,6 +1,6 @@
 import { isBinary } from '../binary.js';
 import { type Entry, fieldKey, type Leaf } from '../entries.js';
-import { scan, type Token } from '../scan.js';
+import { scanTokens, type Token } from '../scan.js';
 
 /**
  * One word of a value. The checker learns what varies word by word, so that a random word does not hide an amount next
@@ -17,7 +17,7 @@ export interface Word {
 export const wordText = ({ tokens }: Word): string => tokens.map(({ text }) => text).join('');
 
 export function wordsIn(entry: Entry, leaf: Leaf): Word[] {
-  const words = split(leaf);
+  const words = tokenizeWords(leaf);
   const field = fieldKey(entry, leaf);
   return words.map((tokens, index) => ({ entry, leaf, slot: `${field} ${index}/${words.length}`, tokens }));
 }
@@ -26,10 +26,10 @@ export function allWords(entries: readonly Entry[]): Word[] {
   return entries.flatMap((entry) => entry.leaves.flatMap((leaf) => wordsIn(entry, leaf)));
 }
 
-function split({ text, type, field }: Leaf): Token[][] {
+function tokenizeWords({ text, type, field }: Leaf): Token[][] {
   if (text === null || text === '') return [];
   if (type === 'word') return [[{ kind: 'text', text }]];
-  const tokens = scan(text);
+  const tokens = scanTokens(text);
   if (isBinary(text)) return [tokens];
   const isPath = field === 'request' || /^(https?:\/)?\/[^+=]*$/.test(text);
   const gaps = isPath ? /([\s/]+)/ : /([\s,;"'()<>{}]+)/;

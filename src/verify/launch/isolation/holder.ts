@@ -8,10 +8,10 @@ import { mkdirSync, realpathSync, type Stats, statSync, writeFileSync } from 'no
 import { createServer, type Server, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { connectToLoopback } from '../loopback.js';
-import type { Programs } from './programs.js';
+import type { ProgramPaths } from './programs.js';
 
-export interface Layout {
-  readonly programs: Programs;
+export interface NamespaceConfig {
+  readonly programs: ProgramPaths;
   /** A scratch folder for the holder. */
   readonly folder: string;
   readonly hiddenFolders: readonly string[];
@@ -19,7 +19,7 @@ export interface Layout {
 }
 
 export type HolderTask =
-  | { readonly prepare: Layout }
+  | { readonly prepare: NamespaceConfig }
   | { readonly listen: number }
   /** Closes the holder's handles to the listeners, which would otherwise accept some of the connections. */
   | { readonly release: true }
@@ -37,7 +37,7 @@ function run(program: string, ...args: string[]): void {
   execFileSync(program, args, { stdio: ['ignore', 'ignore', 'pipe'] });
 }
 
-function bringUpLoopback({ programs: { ip, mount }, folder }: Layout): void {
+function bringUpLoopback({ programs: { ip, mount }, folder }: NamespaceConfig): void {
   if (ip !== null) {
     run(ip, 'link', 'set', 'lo', 'up');
     // With AI_ADDRCONFIG, glibc does not resolve `localhost` to IPv4 if 127.0.0.1 is the only configured address.
@@ -68,7 +68,7 @@ function resolveRealPaths(paths: readonly string[], isWanted: (stats: Stats) => 
   return [...new Set(found)];
 }
 
-function hide({ programs: { mount }, folder, hiddenFolders, hiddenSockets }: Layout): void {
+function hideHostSockets({ programs: { mount }, folder, hiddenFolders, hiddenSockets }: NamespaceConfig): void {
   for (const path of resolveRealPaths(hiddenFolders, (stats) => stats.isDirectory()))
     run(mount, '-n', '-t', 'tmpfs', 'tmpfs', path);
   const visible = () => resolveRealPaths(hiddenSockets, (stats) => stats.isSocket());
@@ -88,7 +88,7 @@ function reply(message: HolderReply, handle?: Server | Socket): void {
   process.send?.(message, handle, {}, () => {});
 }
 
-async function perform(id: number, task: HolderTask): Promise<void> {
+async function runTask(id: number, task: HolderTask): Promise<void> {
   if ('connect' in task) return reply({ id }, (await connectToLoopback(task.connect)) ?? undefined);
   if ('listen' in task) {
     const listener = createServer();
@@ -99,12 +99,12 @@ async function perform(id: number, task: HolderTask): Promise<void> {
   if ('release' in task) for (const listener of listeners.splice(0)) listener.close();
   else {
     bringUpLoopback(task.prepare);
-    hide(task.prepare);
+    hideHostSockets(task.prepare);
   }
   return reply({ id });
 }
 
 process.on('disconnect', () => process.exit());
 process.on('message', ({ id, task }: { id: number; task: HolderTask }) => {
-  perform(id, task).catch(({ message }: Error) => reply({ id, failure: message }));
+  runTask(id, task).catch(({ message }: Error) => reply({ id, failure: message }));
 });

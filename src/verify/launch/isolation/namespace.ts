@@ -6,17 +6,17 @@ import { openRunFolder } from '../run-folder.js';
 import { bridge } from './bridge.js';
 import type { HolderReply, HolderTask } from './holder.js';
 import { hostSockets, postgresFolders } from './host-sockets.js';
-import { CannotIsolate, findPrograms, type Programs } from './programs.js';
+import { CannotIsolate, findPrograms, type ProgramPaths } from './programs.js';
 import type { Routes } from './routes.js';
 
 const holderScript = fileURLToPath(new URL('./holder.js', import.meta.url));
-const keptErrorChars = 1000;
+const maxErrorChars = 1000;
 
 const isolationError = (detail: string) => new CannotIsolate({ reason: 'refused', detail: detail.trim() });
 
 /** A network namespace with only a loopback device, and a mount namespace that hides the host's Unix sockets. */
 export class Namespace {
-  readonly #programs: Programs;
+  readonly #programs: ProgramPaths;
   readonly #holder: ChildProcess;
   /** Resolves to the holder's error output or exit status when it exits. */
   readonly #ended: Promise<string>;
@@ -24,7 +24,7 @@ export class Namespace {
   readonly #bridges: (() => void)[] = [];
   #tasks = 0;
 
-  private constructor(programs: Programs) {
+  private constructor(programs: ProgramPaths) {
     this.#programs = programs;
     const args = ['--user', '--map-root-user', '--net', '--mount', process.execPath, holderScript];
     this.#holder = spawn(programs.unshare, args, {
@@ -36,7 +36,7 @@ export class Namespace {
     });
     let errors = '';
     this.#holder.stderr?.setEncoding('utf8').on('data', (text: string) => {
-      errors = (errors + text).slice(0, keptErrorChars);
+      errors = (errors + text).slice(0, maxErrorChars);
     });
     this.#ended = new Promise((resolve) => {
       this.#holder.on('error', ({ message }) => resolve(message));
@@ -49,7 +49,7 @@ export class Namespace {
   }
 
   /** `folder` must exist, and the caller removes it. @throws CannotIsolate */
-  static async open(folder: string, routes: Routes, programs?: Programs): Promise<Namespace> {
+  static async open(folder: string, routes: Routes, programs?: ProgramPaths): Promise<Namespace> {
     if (process.platform !== 'linux') throw new CannotIsolate({ reason: 'not-linux' });
     const namespace = new Namespace(programs ?? findPrograms());
     try {

@@ -5,7 +5,7 @@ import { delimiter, isAbsolute, join } from 'node:path';
 const systemFolders = ['/usr/bin', '/bin', '/usr/sbin', '/sbin'];
 
 /** The absolute paths of the programs that isolation runs. A command's own PATH may lack them. */
-export interface Programs {
+export interface ProgramPaths {
   readonly unshare: string;
   readonly nsenter: string;
   readonly mount: string;
@@ -26,7 +26,7 @@ export class CannotIsolate extends Error {
 }
 
 /** @throws CannotIsolate */
-export function findPrograms(folders = [...(process.env.PATH ?? '').split(delimiter), ...systemFolders]): Programs {
+export function findPrograms(folders = [...(process.env.PATH ?? '').split(delimiter), ...systemFolders]): ProgramPaths {
   const find = (name: string) =>
     folders
       .filter((folder) => isAbsolute(folder))

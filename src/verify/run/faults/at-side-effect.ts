@@ -7,7 +7,7 @@ import { sideEffectKey, toCommitEffect } from '../../model/side-effect.js';
 import { outageAttempts, timing } from '../../model/timing.js';
 import { isBackground } from '../../plan/fault-points.js';
 import { Injection, type InjectionContext } from './injection.js';
-import { whileHeld } from './while-held.js';
+import { runWhileHeld } from './while-held.js';
 
 /**
  * A non-retriable error, so that it reaches the application. The client library would handle a retriable one itself.
@@ -143,7 +143,7 @@ export class SideEffectInjection extends Injection {
     if (kind === 'kill') this.runInBackground(harness.restart('killed'));
     else if (kind === 'kill-process' && process !== undefined) this.runInBackground(this.#killSingleProcess(process));
     else if (kind === 'outage') this.runInBackground(this.#runOutage());
-    else if (fault === 'delay') this.runInBackground(whileHeld(this.fault, this.context));
+    else if (fault === 'delay') this.runInBackground(runWhileHeld(this.fault, this.context));
   }
 
   /**

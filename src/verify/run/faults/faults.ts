@@ -7,7 +7,7 @@ import { RejectedWriteInjection, StatementInjection } from './at-statement.js';
 import { Injection, type InjectionContext } from './injection.js';
 
 /** A malformed record. The value is not JSON, and its first byte rules out Protobuf and the Schema Registry format. */
-export const garbage = { key: 'inbox-sim', value: '?not a message' };
+export const malformedRecord = { key: 'inbox-sim', value: '?not a message' };
 
 /** The faults of one run. Each is armed when the previous one fires. */
 export class FaultSequence {
@@ -37,7 +37,8 @@ export class FaultSequence {
   /** Arms the first fault, and resolves when its input can be sent. */
   async arm(): Promise<void> {
     const injection = this.#armNext();
-    if (injection instanceof RestartInjection || injection instanceof GarbageInjection) await injection.inject();
+    if (injection instanceof RestartInjection || injection instanceof MalformedRecordInjection)
+      await injection.inject();
   }
 
   #armNext(): Injection | null {
@@ -62,7 +63,7 @@ function createInjection(fault: Fault, context: InjectionContext): Injection {
     case 'server-restart':
       return new RestartInjection(context, fault);
     case 'garbage':
-      return new GarbageInjection(context, fault);
+      return new MalformedRecordInjection(context, fault);
     default:
       return new SideEffectInjection(context, fault);
   }
@@ -100,7 +101,7 @@ class RestartInjection extends Injection {
   }
 }
 
-class GarbageInjection extends Injection {
+class MalformedRecordInjection extends Injection {
   constructor(
     context: InjectionContext,
     readonly fault: PoisonFault,
@@ -116,7 +117,12 @@ class GarbageInjection extends Injection {
     const { harness } = this.context;
     const next = harness.service.input[this.fault.input] as SendInput;
     harness.journal.add({ kind: 'garbage', topic: next.topic });
-    await harness.client.produce({ ...next, ...garbage, partition: harness.client.partitionOf(next), headers: [] });
+    await harness.client.produce({
+      ...next,
+      ...malformedRecord,
+      partition: harness.client.partitionOf(next),
+      headers: [],
+    });
     this.recordHit();
   }
 }

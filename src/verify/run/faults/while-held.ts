@@ -7,7 +7,10 @@ import { isBackground } from '../../plan/fault-points.js';
 import { addSecondInstance } from '../second-instance.js';
 import type { InjectionContext } from './injection.js';
 
-export async function whileHeld({ kind, site: { change } }: SideEffectFault, context: InjectionContext): Promise<void> {
+export async function runWhileHeld(
+  { kind, site: { change } }: SideEffectFault,
+  context: InjectionContext,
+): Promise<void> {
   const { harness, baseline } = context;
   const release = () => {
     harness.journal.add({ kind: 'fault', change, fault: 'released' });
@@ -69,7 +72,10 @@ async function takeOver({ harness, baseline, stall }: InjectionContext): Promise
   await harness.startSecondInstance(true);
   // Startup, such as a migration, may block on a lock that the frozen instance holds.
   const mayStart = () => journal.idleFor < (journal.logins === 0 ? harness.service.startTimeout : 3 * stall);
-  await harness.waitWhile(async () => (await harness.notReady()) !== null && mayStart(), harness.service.startTimeout);
+  await harness.waitWhile(
+    async () => (await harness.readinessProblem()) !== null && mayStart(),
+    harness.service.startTimeout,
+  );
   journal.markActive();
   // `Goal.reach` polls the tables meanwhile, which detects progress. The wait has a timeout, because the second
   // instance may stay busy while the first holds its lock.

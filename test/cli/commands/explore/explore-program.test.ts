@@ -2,13 +2,13 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { shellWord } from '../../../../src/common/text/visible.js';
+import { quoteForPosix } from '../../../../src/common/text/visible.js';
 import { cli, inFolder } from '../../../support/cli.js';
 import { sharedServer } from '../../../support/embedded-server.js';
 import { historyWorld } from '../../../support/explore.js';
 
 const script = fileURLToPath(new URL('../../../support/programs/history.mjs', import.meta.url));
-const correct = [process.execPath, script].map(shellWord).join(' ');
+const correct = [process.execPath, script].map(quoteForPosix).join(' ');
 
 test('finds a bug in an external handler, and the token and the saved scenario fail until it is fixed', {
   tags: 'slow',

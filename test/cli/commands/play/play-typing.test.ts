@@ -5,11 +5,11 @@ import { parse } from 'yaml';
 import { buildExamples } from '../../../../src/cli/commands/play/typed-hints.js';
 import { readStep } from '../../../../src/cli/commands/play/typed-step.js';
 import { cli, inFolder } from '../../../support/cli.js';
-import { scenarioOf, smallWorld } from '../../../support/play.js';
+import { loadValidScenario, smallWorld } from '../../../support/play.js';
 
 const actors =
   'actors: {C1: {group: g, database: history}, reboot: {database: history}, T: {group: g, producer: {transactional.id: t}}}';
-const scenario = scenarioOf(smallWorld('  - run: p', actors));
+const scenario = loadValidScenario(smallWorld('  - run: p', actors));
 const stepOf = (line: string): unknown => parse(readStep(line, scenario, () => 0).yaml);
 
 /** A step, then the ways to type it. */
@@ -75,7 +75,7 @@ test('every suggested example is a valid step', () => {
   const { 'recreate-slot': _, rebalance: __, ...examples } = buildExamples(scenario);
   const steps = Object.values(examples).flatMap((line) => (line ? `  - ${JSON.stringify(stepOf(line))}` : []));
   expect(
-    scenarioOf(
+    loadValidScenario(
       smallWorld(steps.join('\n'), 'actors: {guest: {group: g}, T: {group: g, producer: {transactional.id: t}}}'),
     ).branches[0]?.steps,
   ).toHaveLength(steps.length);

@@ -1,11 +1,11 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { cli, type Ended, inFolder } from '../../../support/cli.js';
+import { type CliResult, cli, inFolder } from '../../../support/cli.js';
 import { SimulatedTerminal } from '../../../support/terminal.js';
 
 /** Types lines into a sandbox without a terminal. */
-function typed(cwd: string, lines: readonly string[], ...args: string[]): Promise<Ended> {
+function typed(cwd: string, lines: readonly string[], ...args: string[]): Promise<CliResult> {
   return cli(['play', ...args], { cwd, input: lines.map((line) => `${line}\n`).join('') });
 }
 

@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { cli, type Ended, inFolder } from '../../../support/cli.js';
+import { type CliResult, cli, inFolder } from '../../../support/cli.js';
 import { SimulatedTerminal } from '../../../support/terminal.js';
 
 /** Runs a scenario with the lines of a pipe as answers. */
-function answered(lines: string, ...args: string[]): Promise<Ended> {
+function answered(lines: string, ...args: string[]): Promise<CliResult> {
   return cli(['run', 'commit-lost-in-network', '--predict', ...args], { input: lines });
 }
 

@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, expect, test, vi } from 'vitest';
-import { followSteps } from '../../../../src/cli/commands/run/run-progress.js';
+import { showStepProgress } from '../../../../src/cli/commands/run/run-progress.js';
 import { bin, ended, inFolder } from '../../../support/cli.js';
 
 const { stderr } = Object.getOwnPropertyDescriptors(process);
@@ -23,7 +23,7 @@ function writtenDuring(
   Object.defineProperty(process, 'stderr', { value: { isTTY, write, columns }, configurable: true });
   vi.stubEnv('TERM', term);
   vi.useFakeTimers();
-  const progress = followSteps(() => 'step 3', hasExternalHandler);
+  const progress = showStepProgress(() => 'step 3', hasExternalHandler);
   vi.advanceTimersByTime(milliseconds);
   progress.end();
   vi.advanceTimersByTime(60_000);

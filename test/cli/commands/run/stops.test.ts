@@ -4,7 +4,7 @@ import { Ajv } from 'ajv';
 import { afterAll, describe, expect, test } from 'vitest';
 import { traceSchema } from '../../../../src/output/json-trace/document-schema.js';
 import { type DatabaseServer, EngineBroken, type Session } from '../../../../src/servers/postgres/database.js';
-import { cli, type Ended, inFolder } from '../../../support/cli.js';
+import { type CliResult, cli, inFolder } from '../../../support/cli.js';
 import { play, smallWorld } from '../../../support/play.js';
 import { openServer } from '../../../support/server.js';
 import { withSlowRows } from '../../../support/slow.js';
@@ -30,7 +30,7 @@ end: {tables: {shop.t: [[1]]}}
 `;
 }
 
-function run(text: string, ...flags: string[]): Promise<Ended> {
+function run(text: string, ...flags: string[]): Promise<CliResult> {
   return inFolder(async (folder) => {
     writeFileSync(join(folder, 'own.yaml'), text);
     return cli(['run', 'own.yaml', '--tables', 'none', ...flags], { cwd: folder });

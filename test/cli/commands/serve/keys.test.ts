@@ -4,7 +4,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { Legend } from '../../../../src/cli/commands/serve/legend.js';
 import { LANGUAGES } from '../../../../src/common/model/text.js';
 import { widthOf } from '../../../../src/common/text/layout.js';
-import { paintFor } from '../../../../src/common/text/paint.js';
+import { createPalette } from '../../../../src/common/text/paint.js';
 import { serveWordings } from '../../../../src/output/report/serve/port-narrator.js';
 import { OnTerminal } from '../../../support/pty.js';
 import { SimulatedTerminal, Terminal, terminalEnvironment } from '../../../support/terminal.js';
@@ -81,7 +81,7 @@ test('keys arm, release, disarm and expire in both keyboard layouts, and q leave
 });
 
 test.each(LANGUAGES)('the legend fits any terminal, and takes six rows of 80 columns, in %s', (lang) => {
-  const legend = new Legend(serveWordings[lang].legend, paintFor(0));
+  const legend = new Legend(serveWordings[lang].legend, createPalette(0));
   const armed = Array(30).fill({ operation: 'join', group: '\u001b[2J漢字'.repeat(20), fault: { kind: 'lost-reply' } });
   const members = Array(12).fill({ name: '漢'.repeat(100), group: 'g', memberId: 'm', clientId: 'c' });
   expect(legend.rows({ armed, held: 3, members: null }, 80, 24)).toHaveLength(6);

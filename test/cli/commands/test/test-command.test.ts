@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { declaredCases } from '../../../../src/simulator/suite/cases.js';
 import { bundledChallengeIds, bundledScenarios, bundledText } from '../../../support/bundled.js';
-import { bin, cli, type Ended, ended, inFolder } from '../../../support/cli.js';
+import { bin, type CliResult, cli, ended, inFolder } from '../../../support/cli.js';
 import { withPosixRows } from '../../../support/tagged-rows.js';
 
 const root = fileURLToPath(new URL('../../../../', import.meta.url));
@@ -30,7 +30,7 @@ const endless = 'DO $$ BEGIN LOOP END LOOP; END $$';
 /** Runs `inbox-sim test` in a folder that holds `files`. */
 function suite(
   files: Readonly<Record<string, string>>,
-  use: (run: (...args: string[]) => Promise<Ended>, folder: string) => Promise<void>,
+  use: (run: (...args: string[]) => Promise<CliResult>, folder: string) => Promise<void>,
 ): Promise<void> {
   return inFolder(async (folder) => {
     for (const [name, text] of Object.entries(files)) {
@@ -312,7 +312,7 @@ describe('failures', () => {
     await suite(files, async (run) => {
       await run('.');
       const one = await run('.', '--reporter', 'json');
-      const untimed = (end: Ended) => ({ ...end, out: end.out.replace(/"durationMs": \d+/g, '') });
+      const untimed = (end: CliResult) => ({ ...end, out: end.out.replace(/"durationMs": \d+/g, '') });
       expect(untimed(await run('.', '--reporter', 'json', '--workers', '2'))).toEqual(untimed(one));
       expect(JSON.parse(one.out)).toMatchObject({ totals: { passed: 5, failed: 1 } });
     });

@@ -10,7 +10,7 @@ import { programs } from '../../../../src/simulator/programs/registry.js';
 import { runAllBranches } from '../../../../src/simulator/suite/run-all-branches.js';
 import { bundledText } from '../../../support/bundled.js';
 import { isWider } from '../../../support/line-width.js';
-import { scenarioOf, smallWorld } from '../../../support/play.js';
+import { loadValidScenario, smallWorld } from '../../../support/play.js';
 import { openServer } from '../../../support/server.js';
 
 let server: PgliteServer;
@@ -20,7 +20,7 @@ beforeAll(() => {
 afterAll(() => server.close());
 
 async function compared(text: string, names: readonly [string, string], lang: Language = 'en'): Promise<Comparison> {
-  const scenario = scenarioOf(text);
+  const scenario = loadValidScenario(text);
   const variant = (wanted: string) => {
     const found = programs.flatMap(({ variants }) => variants).find(({ name }) => name === wanted);
     if (!found) throw new Error(`no program has the variant ${wanted}`);

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { Row } from '../../../../src/common/model/sql.js';
 import type { PictureChange } from '../../../../src/output/picture/picture.js';
 import { renderMarkdown } from '../../../../src/output/report/formats/markdown.js';
-import { codeBlock, plain } from '../../../../src/output/report/formats/markdown-text.js';
+import { codeBlock, escapeInline } from '../../../../src/output/report/formats/markdown-text.js';
 import { renderMermaid } from '../../../../src/output/report/formats/mermaid.js';
 import { renderSvg } from '../../../../src/output/report/formats/svg.js';
 import { becomes, both, commit, event, pictureOf, transaction } from './made-up-picture.js';
@@ -160,7 +160,7 @@ describe('Markdown', () => {
     ['1. a\n# b', '1\\. a \\# b'],
     ['- [a](b) _c_ event_id $1', '\\- \\[a\\](b) \\_c\\_ event_id \\$1'],
   ])('escapes %j', (text, expected) => {
-    expect(plain(text)).toBe(expected);
+    expect(escapeInline(text)).toBe(expected);
   });
 
   it('keeps a fence inside a statement', () => {

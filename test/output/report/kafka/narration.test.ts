@@ -5,8 +5,8 @@ import { buildPicture } from '../../../../src/output/report/picture/picture.js';
 import { generateQuestions } from '../../../../src/output/report/predict/question.js';
 import { renderText } from '../../../../src/output/report/run-report/render.js';
 import type { PgliteServer } from '../../../../src/servers/postgres/pglite/pglite-server.js';
-import { scenarioOf } from '../../../support/play.js';
-import { played } from '../../../support/played.js';
+import { loadValidScenario } from '../../../support/play.js';
+import { runCached } from '../../../support/played.js';
 import { openServer } from '../../../support/server.js';
 
 let server: PgliteServer;
@@ -16,8 +16,8 @@ beforeAll(() => {
 afterAll(() => server.close());
 
 async function reportOf(id: string) {
-  const scenario = scenarioOf(readFileSync(new URL(`${id}.yaml`, import.meta.url), 'utf8'));
-  const runs = await played(scenario, null, server, { withPicture: true });
+  const scenario = loadValidScenario(readFileSync(new URL(`${id}.yaml`, import.meta.url), 'utf8'));
+  const runs = await runCached(scenario, null, server, { withPicture: true });
   return { scenario, runs, options: { target: `${id}.yaml`, variant: null, lang: 'en' } } as const;
 }
 

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { LANGUAGES, type Language } from '../../../../src/common/model/text.js';
-import { paintFor } from '../../../../src/common/text/paint.js';
+import { createPalette } from '../../../../src/common/text/paint.js';
 import { PortNarrator } from '../../../../src/output/report/serve/port-narrator.js';
 import { renderServeLine } from '../../../../src/output/report/serve/serve-line.js';
 import type { BrokerEvent } from '../../../../src/servers/kafka/broker/broker-event.js';
 import { encodeAssignment } from '../../../../src/servers/kafka/protocol/consumer-protocol.js';
 import { createBatch, textToBytes } from '../../../../src/servers/kafka/protocol/record-text.js';
 import type { LinkFault, RequestSummary } from '../../../../src/servers/wire/kafka/faults/fault-rule.js';
-import type { BrokerSide, PortEvent, Refusal } from '../../../../src/servers/wire/kafka/port-event.js';
+import type { BrokerOutcome, PortEvent, Refusal } from '../../../../src/servers/wire/kafka/port-event.js';
 import { portLimits } from '../../../../src/servers/wire/kafka/port-limits.js';
 
 type WithoutTime<Event> = Event extends unknown ? Omit<Event, 'at'> : never;
@@ -89,7 +89,7 @@ const requests = {
   join: { operation: 'join', clientId: 'app', group: 'billing', partitions: [] },
 } satisfies Record<string, RequestSummary>;
 
-function fault(request: RequestSummary, met: LinkFault, side: BrokerSide, clientWaits?: boolean): PortEvent {
+function fault(request: RequestSummary, met: LinkFault, side: BrokerOutcome, clientWaits?: boolean): PortEvent {
   const common = { rule: { operation: request.operation, fault: met }, request, broker: side };
   return clientWaits === undefined ? { kind: 'fault', ...common } : { kind: 'released', clientWaits, ...common };
 }
@@ -192,7 +192,7 @@ function narrate(lang: Language, now = () => noon) {
   return (...events: readonly PortEvent[]) =>
     events
       .flatMap((event) => narrator.describe(event)?.() ?? [])
-      .flatMap((line) => renderServeLine(line, paintFor(0), (text) => [text]));
+      .flatMap((line) => renderServeLine(line, createPalette(0), (text) => [text]));
 }
 
 test.each(LANGUAGES)('every kind of line, in %s', async (lang) => {

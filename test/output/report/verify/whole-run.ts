@@ -13,7 +13,7 @@ import {
   type Feed,
   type Schedule,
   type SideEffectFault,
-  serial,
+  serialFeed,
 } from '../../../../src/verify/model/schedule.js';
 import { changes, differs, made, sitesOf } from './made.js';
 import { sketches } from './sketches.js';
@@ -35,7 +35,7 @@ const baselineSummary: BaselineSummary = {
   warnings: [{ kind: 'unsent-outbox', table: 'audit_outbox' }],
 };
 
-const ofKind = (kind: Schedule['kind'], faults: readonly Fault[], feed = serial): Schedule[] =>
+const ofKind = (kind: Schedule['kind'], faults: readonly Fault[], feed = serialFeed): Schedule[] =>
   faults.map((fault, at) => ({ id: `${kind}-${at + 1}`, kind, feed, faults: [fault] }));
 const at = (kind: SideEffectFault['kind'], sites: readonly FaultPoint[]) => sites.map((site) => ({ kind, site }));
 const work = numbered.filter(({ change }) => change.kind !== 'offset-commit');
@@ -43,7 +43,7 @@ const work = numbered.filter(({ change }) => change.kind !== 'offset-commit');
 const schedules: Schedule[] = [
   ...numbered.flatMap((site, index) =>
     (['kill', 'lost-request', 'lost-reply', 'error'] as const).map((kind, letter) => ({
-      ...{ id: `${index + 1}${'abcd'[letter]}`, kind, feed: serial },
+      ...{ id: `${index + 1}${'abcd'[letter]}`, kind, feed: serialFeed },
       faults: [{ kind, site }],
     })),
   ),
@@ -76,7 +76,7 @@ const schedules: Schedule[] = [
     { kind: 'garbage', input: 0 },
     { kind: 'refusal', input: 0, shape, value: 'e1' },
   ]),
-  { id: '1a+1a', kind: 'recovery', feed: serial, faults: at('kill', numbered.slice(0, 2)) },
+  { id: '1a+1a', kind: 'recovery', feed: serialFeed, faults: at('kill', numbered.slice(0, 2)) },
 ];
 
 const question = { entry: 'stock.attempts', isByName: true, differences: [differs.field('attempts', '2', '1')] };

@@ -10,7 +10,7 @@ import type { PostgresServer } from '../../../../src/servers/postgres/server/pos
 import { runBranch } from '../../../../src/simulator/engine/run.js';
 import { blocked, done } from '../../../support/answers.js';
 import { type EmbeddedServer, sharedServer } from '../../../support/embedded-server.js';
-import { scenarioOf, smallWorld } from '../../../support/play.js';
+import { loadValidScenario, smallWorld } from '../../../support/play.js';
 
 let embedded: EmbeddedServer;
 beforeAll(async () => {
@@ -117,7 +117,7 @@ describe('nothing is left on the server', () => {
     await expect(server.createDatabase('shop', 'CREATE TABLE t(id int); CREAT')).rejects.toThrow('42601');
     await server.reset();
     expect(await found()).toEqual(onlyViews);
-    const scenario = scenarioOf(smallWorld('  - P: {produce: e1}\n  - run: p', 'actors: {P: {}}'));
+    const scenario = loadValidScenario(smallWorld('  - P: {produce: e1}\n  - run: p', 'actors: {P: {}}'));
     const [branch] = scenario.branches;
     if (!branch) throw new Error('no branch');
     await runBranch(scenario, branch, server);

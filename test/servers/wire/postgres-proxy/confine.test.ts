@@ -1,8 +1,9 @@
 import { expect, it } from 'vitest';
-import { confine } from '../../../../src/servers/wire/postgres-proxy/confine.js';
+import { confineSql } from '../../../../src/servers/wire/postgres-proxy/confine.js';
 
 const nothing = "DO 'BEGIN END'";
-const on = (ownsServer: boolean, sql: string) => confine(sql, { database: 'ours', ownsServer, role: null }, () => {});
+const on = (ownsServer: boolean, sql: string) =>
+  confineSql(sql, { database: 'ours', ownsServer, role: null }, () => {});
 
 it.each([
   'CREATE DATABASE shop',
@@ -76,7 +77,7 @@ it('reports each rewrite without passwords', () => {
   const told: string[] = [];
   const sql = `SELECT 1; CREATE USER anna /* app */\n PASSWORD 'secret'; ALTER TABLE a OWNER TO anna;
     DO 'BEGIN EXECUTE ''ALTER ROLE anna PASSWORD ''''secret''''''; END'`;
-  confine(sql, { database: 'ours', ownsServer: false, role: null }, (each) =>
+  confineSql(sql, { database: 'ours', ownsServer: false, role: null }, (each) =>
     told.push(`${each.kind}: ${each.statement}`),
   );
   expect(told).toEqual([

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { renderText } from '../../../../src/output/report/run-report/render.js';
 import type { Run } from '../../../../src/simulator/engine/run.js';
-import { operationLines, play, scenarioOf } from '../../../support/play.js';
+import { loadValidScenario, operationLines, play } from '../../../support/play.js';
 import { openServer } from '../../../support/server.js';
 
 const server = openServer();
@@ -128,7 +128,7 @@ test("the assignment is the coordinator's, whatever a zombie believes", async ()
 
 test('only the last state that a group has at one instant is printed', async () => {
   const text = members('  - C2: join\n  - advance: 3s\n  - C1: {fetch: 1}');
-  const scenario = scenarioOf(text);
+  const scenario = loadValidScenario(text);
   const run = await play(server, text);
   const options = { target: 'members', variant: null, lang: 'en' } as const;
   const printed = renderText({ scenario, runs: [run], options }, { columns: 80, color: 0, tables: 'none' });
@@ -164,7 +164,7 @@ test('an auto-commit is reported in the poll that sends it', async () => {
   const run = await play(server, text);
   expect(run.world.committed('g', 't', 0)).toBe(1);
   const options = { target: 'members', variant: null, lang: 'en' } as const;
-  const report = { scenario: scenarioOf(text), runs: [run], options };
+  const report = { scenario: loadValidScenario(text), runs: [run], options };
   const printed = renderText(report, { columns: 80, color: 0, tables: 'none' });
   expect(printed).toContain('nothing new\n   the client of C1 commits offset 1 of t partition 0 in the background\n');
 });

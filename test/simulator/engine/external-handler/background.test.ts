@@ -15,7 +15,7 @@ import {
   inboxHandler,
   queryOn,
 } from '../../../support/fake-program.js';
-import { operationLines, outcomes, scenarioOf, smallWorld } from '../../../support/play.js';
+import { loadValidScenario, operationLines, outcomes, smallWorld } from '../../../support/play.js';
 import { openServer } from '../../../support/server.js';
 
 const server = openServer();
@@ -26,7 +26,7 @@ const send = 'publisher: {produce: e1}';
 
 function playOwn(steps: readonly string[], handler: FakeHandler): Promise<Run> {
   const text = smallWorld([send, ...steps].map((step) => `  - {${step}}\n`).join(''), setup);
-  const scenario = withExternalHandlers(scenarioOf(text), new Map([['p', fakeProgram(handler)]]));
+  const scenario = withExternalHandlers(loadValidScenario(text), new Map([['p', fakeProgram(handler)]]));
   return runBranch(scenario, present(scenario.branches[0], 'branch'), server);
 }
 

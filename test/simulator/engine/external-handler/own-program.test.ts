@@ -13,7 +13,7 @@ import {
   saveHistory,
   tryInbox,
 } from '../../../support/fake-program.js';
-import { operationLines, outcomes, play, scenarioOf, smallWorld, stores } from '../../../support/play.js';
+import { loadValidScenario, operationLines, outcomes, play, smallWorld, stores } from '../../../support/play.js';
 import { openServer } from '../../../support/server.js';
 
 let server: PgliteServer;
@@ -31,7 +31,7 @@ const lockMarker = ['A: BEGIN', `A: "INSERT INTO inbox VALUES ('e1')"`];
 /** Also checks that no program outlives the run. */
 async function playOwn(text: string, handler?: FakeHandler, options?: RunOptions) {
   const program = fakeProgram(handler);
-  const scenario = withExternalHandlers(scenarioOf(text), new Map([['p', program]]));
+  const scenario = withExternalHandlers(loadValidScenario(text), new Map([['p', program]]));
   const run = await runBranch(scenario, present(scenario.branches[0], 'branch'), server, options).finally(() =>
     expect(program.kills).toBe(program.starts),
   );
@@ -203,7 +203,7 @@ test('a rejection reaches the handler with a hint, and stops the run even if the
 });
 
 test('only a consumer process can be replaced', () => {
-  const scenario = scenarioOf(
+  const scenario = loadValidScenario(
     world('run: p')
       .replace('processes: {', '$&r: {program: relay, database: o, topic: t}, ')
       .replace('databases: {', '$&o: {schema: orders}, '),
@@ -280,7 +280,7 @@ test.each([
 test('a program that the drain restarts just after its lock wait does not continue', async () => {
   const lesson = readFileSync(new URL('../../../../scenarios/concurrent-duplicate.yaml', import.meta.url), 'utf8');
   const programs = new Map(['history-1', 'history-2'].map((name) => [name, fakeProgram()]));
-  const scenario = withExternalHandlers(scenarioOf(lesson), programs);
+  const scenario = withExternalHandlers(loadValidScenario(lesson), programs);
   const branch = present(scenario.branches[0], 'branch');
   const steps = branch.steps.slice(
     0,

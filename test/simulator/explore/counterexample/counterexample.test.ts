@@ -1,13 +1,13 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { DatabaseServer, SessionResult } from '../../../../src/servers/postgres/database.js';
 import { applyReplayToken, encodeReplayToken } from '../../../../src/simulator/explore/replay.js';
-import type { Bound } from '../../../../src/simulator/explore/search/bound.js';
+import type { FaultBound } from '../../../../src/simulator/explore/search/bound.js';
 import { createSeededChooser } from '../../../../src/simulator/explore/search/seeded-chooser.js';
 import { loadScenario } from '../../../../src/simulator/scenario/load.js';
 import { bundledText } from '../../../support/bundled.js';
 import { explored } from '../../../support/explore.js';
 import { lyingOnce } from '../../../support/lying-server.js';
-import { scenarioOf, smallWorld } from '../../../support/play.js';
+import { loadValidScenario, smallWorld } from '../../../support/play.js';
 import { openServer } from '../../../support/server.js';
 
 let server: DatabaseServer;
@@ -16,8 +16,8 @@ beforeAll(() => {
 });
 afterAll(() => server.close());
 
-const oneCrash: Bound = { faults: ['crash-before', 'crash-after'], maxFaults: 1, crashes: 1 };
-const noFaults: Bound = { faults: [], maxFaults: 0, crashes: 0 };
+const oneCrash: FaultBound = { faults: ['crash-before', 'crash-after'], maxFaults: 1, crashes: 1 };
+const noFaults: FaultBound = { faults: [], maxFaults: 0, crashes: 0 };
 
 describe('a counterexample', () => {
   test('is confirmed on PostgreSQL itself, which exposes a wrong cached reply', async () => {
@@ -90,7 +90,7 @@ steps: [{P: {produce: e1}}, {P: {produce: e2}}, ${steps}]`;
 
 describe('a token', () => {
   const source = bundledText('split-transaction-bug');
-  const scenario = scenarioOf(source);
+  const scenario = loadValidScenario(source);
   const steps = [
     { step: 0 },
     { run: 'history', faults: [{ operation: 'commit', occurrence: 1, fault: { kind: 'crash-after' } }] },
@@ -121,7 +121,7 @@ describe('a token', () => {
 
   test('is rejected if the scenario has been edited since', () => {
     const edited = `${source}\n# one more line\n`;
-    expect(applyReplayToken(edited, scenarioOf(edited), token)).toEqual({ problem: 'other-scenario' });
+    expect(applyReplayToken(edited, loadValidScenario(edited), token)).toEqual({ problem: 'other-scenario' });
   });
 });
 

@@ -4,7 +4,7 @@ import type { DatabaseServer } from '../../../../src/servers/postgres/database.j
 import { prepareSetup } from '../../../../src/simulator/explore/free-run/setup.js';
 import { CachingServer } from '../../../../src/simulator/explore/reply-cache/caching-server.js';
 import type { StateTracker } from '../../../../src/simulator/explore/reply-cache/server-state.js';
-import type { Bound } from '../../../../src/simulator/explore/search/bound.js';
+import type { FaultBound } from '../../../../src/simulator/explore/search/bound.js';
 import { Explorer } from '../../../../src/simulator/explore/search/explorer.js';
 import { collectUnavoidable, countSchedules, postOrder } from '../../../../src/simulator/explore/search/state-graph.js';
 import { consumer, outbox, steps } from '../../../support/actor-services.js';
@@ -16,7 +16,7 @@ import {
   produce,
   rightCopier,
 } from '../../../support/kafka-services.js';
-import { scenarioOf, smallWorld } from '../../../support/play.js';
+import { loadValidScenario, smallWorld } from '../../../support/play.js';
 import { openServer } from '../../../support/server.js';
 import { withSlowRows } from '../../../support/slow.js';
 import * as timed from '../../../support/timed-scenarios.js';
@@ -27,7 +27,7 @@ beforeAll(() => {
 });
 afterAll(() => server.close());
 
-const noFaults: Bound = { faults: [], maxFaults: 0, crashes: 0 };
+const noFaults: FaultBound = { faults: [], maxFaults: 0, crashes: 0 };
 
 /** A server whose states never merge, so every schedule is run separately to its end. */
 function naively(plain: DatabaseServer): DatabaseServer & StateTracker {
@@ -51,8 +51,8 @@ function naively(plain: DatabaseServer): DatabaseServer & StateTracker {
   }) as DatabaseServer & StateTracker;
 }
 
-async function explored(source: string, bound: Bound, on: DatabaseServer & StateTracker, processes = 1) {
-  const scenario = scenarioOf(source);
+async function explored(source: string, bound: FaultBound, on: DatabaseServer & StateTracker, processes = 1) {
+  const scenario = loadValidScenario(source);
   const [branch] = scenario.branches;
   const world = { source, scenario, branch: branch?.name ?? null, variant: null, processes };
   const explorer = await Explorer.open(prepareSetup(world), on, bound);
@@ -238,7 +238,7 @@ describe('an exploration', () => {
     expect(quick.states).toBeLessThan(naive.states);
   });
 
-  const crash: Bound = { faults: ['crash-after'], maxFaults: 1, crashes: 1 };
+  const crash: FaultBound = { faults: ['crash-after'], maxFaults: 1, crashes: 1 };
 
   const { fetch, save, commitOffset } = copySteps;
   const reader = ['P: init-transactions', ...inTransaction(1, 'abort'), produce(2), fetch, save, commitOffset];

@@ -10,7 +10,7 @@ import { Explorer } from '../../../../src/simulator/explore/search/explorer.js';
 import type { GlobalState } from '../../../../src/simulator/explore/search/global-state.js';
 import type { SearchState } from '../../../../src/simulator/explore/search/state-space.js';
 import { bundledText } from '../../../support/bundled.js';
-import { scenarioOf } from '../../../support/play.js';
+import { loadValidScenario } from '../../../support/play.js';
 import { openServer } from '../../../support/server.js';
 import { withSlowRows } from '../../../support/slow.js';
 
@@ -44,7 +44,7 @@ describe('a cached move has the same result as an executed one', () => {
     ['inbox-forgets-first', null, 1],
   ] as const)('%s with %s', async (id, variant, processes) => {
     const source = bundledText(id);
-    const scenario = scenarioOf(source);
+    const scenario = loadValidScenario(source);
     const branch = present(scenario.branches[0], 'branch').name;
     const stage = prepareSetup({ source, scenario, branch, variant, processes });
     const remembered = new CachingServer(server);

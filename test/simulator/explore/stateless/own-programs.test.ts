@@ -15,7 +15,7 @@ import { StatelessSearch } from '../../../../src/simulator/explore/stateless/sta
 import { eventsOf } from '../../../../src/simulator/trace/steps.js';
 import { historyWorld } from '../../../support/explore.js';
 import { type FakeHandler, fakeProgram, inboxHandler, saveHistory, tryInbox } from '../../../support/fake-program.js';
-import { scenarioOf } from '../../../support/play.js';
+import { loadValidScenario } from '../../../support/play.js';
 import { openServer } from '../../../support/server.js';
 import { withSlowRows } from '../../../support/slow.js';
 
@@ -26,7 +26,7 @@ beforeAll(() => {
 afterAll(() => server.close());
 
 const source = historyWorld([0]);
-const base = { source, scenario: scenarioOf(source), branch: null, variant: null, processes: 1 };
+const base = { source, scenario: loadValidScenario(source), branch: null, variant: null, processes: 1 };
 const boundOf = (...faults: FaultKind[]) => ({ faults, maxFaults: 1, crashes: 1 });
 
 async function explored(handler: FakeHandler, options: Partial<StatelessOptions> = {}, changes = {}) {
@@ -92,7 +92,7 @@ test('the first schedule of two processes finds SELECT, then INSERT', { tags: 's
     'CREATE TABLE inbox (event_id text); CREATE TABLE history_events (event_id text, a text, b text, c text, d text)';
   const roles = '{marker: inbox, effect: history_events}';
   const keyless = source.replace('schema: history', `schema: "${tables}", roles: ${roles}`);
-  const changes = { source: keyless, scenario: scenarioOf(keyless), processes: 2 };
+  const changes = { source: keyless, scenario: loadValidScenario(keyless), processes: 2 };
   const found = await explored(handler, { shouldStop: ({ played }) => played >= 1 }, changes);
   expect([evaluateExploration(found), found.counterexample?.faults]).toEqual(['not-as-expected', 0]);
   expect(found.text).toContain('SELECT, then INSERT');
@@ -119,7 +119,7 @@ function withCleaner() {
   const text = `${source}  - cleaner: DELETE FROM inbox\nactors: {cleaner: {database: history}}\n`
     .replace('schema: history', `schema: "${tables}", roles: {marker: inbox, effect: history_events}`)
     .replace(/invariants: .*/, 'invariants: [one-row-per-event]');
-  return { source: text, scenario: scenarioOf(text) };
+  return { source: text, scenario: loadValidScenario(text) };
 }
 
 const correctHandlers: Record<string, FakeHandler> = {
@@ -217,7 +217,7 @@ function highestOffset(): FakeHandler {
   };
 }
 
-const worldOf = (text: string) => ({ source: text, scenario: scenarioOf(text) });
+const worldOf = (text: string) => ({ source: text, scenario: loadValidScenario(text) });
 
 test('a failed record is redelivered without a restart', async () => {
   const twoEvents = worldOf(historyWorld([0, 0]));

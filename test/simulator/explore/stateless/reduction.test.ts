@@ -14,7 +14,7 @@ import {
 import type { SearchState } from '../../../../src/simulator/explore/search/state-space.js';
 import { StatelessSearch } from '../../../../src/simulator/explore/stateless/stateless-search.js';
 import { historyWorld } from '../../../support/explore.js';
-import { scenarioOf } from '../../../support/play.js';
+import { loadValidScenario } from '../../../support/play.js';
 import { openServer } from '../../../support/server.js';
 import { withSlowRows } from '../../../support/slow.js';
 
@@ -39,7 +39,7 @@ withSlowRows(test, { except: ['split-inbox-first'] }).each(cases)(
   'the reduction loses no end state: %s, %i processes, %j, %j',
   async (variant, processes, partitions, faults, time) => {
     const source = historyWorld(partitions) + (time ? `  - advance: ${time}\n` : '');
-    const setup = prepareSetup({ source, scenario: scenarioOf(source), branch: null, variant, processes });
+    const setup = prepareSetup({ source, scenario: loadValidScenario(source), branch: null, variant, processes });
     const bound = { faults, maxFaults: 1, crashes: 1 };
     const cached = new CachingServer(server);
     const all = await Explorer.open(setup, cached, bound);

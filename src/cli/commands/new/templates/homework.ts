@@ -3,7 +3,7 @@
 import { posix } from 'node:path';
 import { Bug } from '../../../../common/base/assert.js';
 import type { Language } from '../../../../common/model/text.js';
-import { notWritten } from '../../check/unwritten-handler.js';
+import { notWrittenPrefix } from '../../check/unwritten-handler.js';
 import { examples } from '../examples.js';
 import { russianComments, taskLines } from './homework-texts.js';
 import type { ExampleName } from './template.js';
@@ -35,7 +35,7 @@ const handlerStubs: Readonly<Record<ExampleName, HandlerStub>> = {
 export function homeworkFile(name: ExampleName, file: string, source: string, language: Language): string {
   const { handler } = examples[name];
   const { comment, body } = handlerStubs[name];
-  const reason = notWritten + posix.basename(handler);
+  const reason = notWrittenPrefix + posix.basename(handler);
   let text = source.replaceAll('\r\n', '\n');
   if (file === handler) {
     const { before, signature, after } = splitAtHandler(name, text);

@@ -3,7 +3,7 @@ import { verifyPage as en, type VerifyPageWording } from '../../../wording/en/ve
 import { verifyPage as ru } from '../../../wording/ru/verify-page.js';
 import type { FoundBug } from '../bugs.js';
 import type { VerificationResult } from '../verdict.js';
-import { cut, type ReportSubject, ReportView } from '../view.js';
+import { ellipsize, type ReportSubject, ReportView } from '../view.js';
 import type { EmbeddedTimelines } from './timelines.js';
 
 export const pageWordings: Readonly<Record<Language, VerifyPageWording>> = { en, ru };
@@ -15,7 +15,7 @@ interface Results {
 }
 
 /** Disables line wrapping, which is left to the browser. */
-const unwrapped = { columns: 100_000, color: 0 } as const;
+const noWrapOptions = { columns: 100_000, color: 0 } as const;
 const longestTarget = 200;
 
 /** One verification in one language. */
@@ -27,11 +27,11 @@ export class PageView extends ReportView {
     lang: Language,
     readonly results: Results,
   ) {
-    super(subject, lang, unwrapped);
+    super(subject, lang, noWrapOptions);
     this.page = pageWordings[lang];
   }
 
   get title(): string {
-    return this.page.title(cut(this.subject.invocation.target, longestTarget));
+    return this.page.title(ellipsize(this.subject.invocation.target, longestTarget));
   }
 }

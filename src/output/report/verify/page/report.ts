@@ -9,7 +9,7 @@ import { explainIncompleteRun, verificationStatus } from '../verdict.js';
 import { bugCards } from './bug-cards.js';
 import { mapMarkup } from './map.js';
 import { type PageView, pageWordings } from './page-view.js';
-import { comparedMarkup, coverageMarkup, questionsMarkup, setupErrorMarkup, warningsMarkup } from './remarks.js';
+import { coverageMarkup, ignoredItemsMarkup, questionsMarkup, setupErrorMarkup, warningsMarkup } from './remarks.js';
 
 export function reportMarkup(view: PageView): Markup {
   const { page, lang, title } = view;
@@ -21,7 +21,7 @@ export function reportMarkup(view: PageView): Markup {
     questions: questionsMarkup(view),
     warnings: warningsMarkup(view),
     tried: coverageMarkup(view),
-    compared: comparedMarkup(view),
+    compared: ignoredItemsMarkup(view),
   };
   const names = (Object.keys(contents) as (keyof typeof contents)[]).filter((name) => contents[name].length > 0);
   const languages = LANGUAGES.filter((each) => each !== lang).map(

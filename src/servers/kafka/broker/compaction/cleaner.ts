@@ -7,7 +7,7 @@ import { PeriodicCheck } from '../periodic-check.js';
 import { compact } from './compact.js';
 
 /** A candidate compaction round, which cleans the log up to the end of one dirty segment. */
-interface Round {
+interface CandidateRound {
   readonly end: number;
   /** When `min.compaction.lag.ms` has passed for all its segments. */
   readonly allowedFrom: Instant;
@@ -34,7 +34,7 @@ export function cleanerCheck({ topics, config, emit }: BrokerState, startedAt: I
 }
 
 /** Lists the candidate rounds. They exclude the active segment and everything beyond the last stable offset. */
-function planRounds(log: PartitionLog): Round[] {
+function planRounds(log: PartitionLog): CandidateRound[] {
   if (log.isOffline) return [];
   const { 'min.compaction.lag.ms': minLag, 'max.compaction.lag.ms': maxLag } = log.config;
   const segments = log.segments();
@@ -45,7 +45,7 @@ function planRounds(log: PartitionLog): Round[] {
   const cleanCount = segments.length - 1 - dirty.length;
   const cleanBytes = segments.slice(0, cleanCount).reduce((sum, { bytes }) => sum + bytes, 0);
   const { lastStableOffset } = log;
-  const rounds: Round[] = [];
+  const rounds: CandidateRound[] = [];
   let allowedFrom = Number.NEGATIVE_INFINITY;
   let dirtyBytes = 0;
   for (const [index, { bytes, largestTimestamp }] of dirty.entries()) {

@@ -72,7 +72,7 @@ function classifyBatches(log: PartitionLog, entries: readonly StoredBatch[], end
   });
 }
 
-interface Round {
+interface CompactionRound {
   /** The last offset of each key in the dirty part. */
   readonly latest: ReadonlyMap<string, number>;
   readonly removed: Removal[];
@@ -82,7 +82,7 @@ interface Round {
   readonly status: BatchStatus;
 }
 
-function cleanMarker(batch: RecordBatch, { status, removed, now, horizon }: Round): RecordBatch | null {
+function cleanMarker(batch: RecordBatch, { status, removed, now, horizon }: CompactionRound): RecordBatch | null {
   if (status !== 'spent') return batch;
   if (batch.deleteHorizon === undefined) return { ...batch, deleteHorizon: horizon };
   if (now < batch.deleteHorizon) return batch;
@@ -91,7 +91,10 @@ function cleanMarker(batch: RecordBatch, { status, removed, now, horizon }: Roun
 }
 
 /** Compacts a batch's records. Returns null if none remain. */
-function cleanRecords(batch: RecordBatch, { latest, status, removed, now, horizon }: Round): RecordBatch | null {
+function cleanRecords(
+  batch: RecordBatch,
+  { latest, status, removed, now, horizon }: CompactionRound,
+): RecordBatch | null {
   const findRemovalCause = ({ key, value }: BatchRecord, offset: number): CompactionCause | null => {
     if (status === 'aborted') return 'aborted';
     if (key && offset < (latest.get(keyDecoder.decode(key)) ?? offset)) return 'superseded';

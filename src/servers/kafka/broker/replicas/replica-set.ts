@@ -99,7 +99,7 @@ export class ReplicaSet {
     for (const replica of this.all) replica.state = this.nodeStates.get(replica.node) ?? 'running';
     this.#shrink((replica) => !isUp(replica));
     const isLed = this.#leader !== null && isUp(this.#leader);
-    const election = isLed ? null : this.#electLeader(this.#candidate(), now);
+    const election = isLed ? null : this.#electLeader(this.#pickCandidate(), now);
     this.#replicate(now);
     return election;
   }
@@ -133,7 +133,7 @@ export class ReplicaSet {
     for (const replica of leaving) replica.isEligible = this.isUnderMinimum;
   }
 
-  #candidate(): Replica | undefined {
+  #pickCandidate(): Replica | undefined {
     const mayBeUnclean = this.log.config['unclean.leader.election.enable'];
     const up = this.all.filter(isUp);
     return up.find((each) => each.isInSync) ?? up.find((each) => each.isEligible) ?? (mayBeUnclean ? up[0] : undefined);

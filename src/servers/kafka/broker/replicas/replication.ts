@@ -1,7 +1,7 @@
 // Applies replica changes and emits the resulting events.
 
 import { earliest, type Instant } from '../../../../common/base/time.js';
-import type { Emit } from '../broker-event.js';
+import type { EmitEvent } from '../broker-event.js';
 import type { BrokerState } from '../broker-state.js';
 import type { PartitionLog } from '../partition-log.js';
 import { PeriodicCheck } from '../periodic-check.js';
@@ -29,7 +29,7 @@ export function changeReplicas(
 function reportLog(
   { topic, partition }: PartitionLog,
   { truncated, restored }: Election,
-  emit: Emit,
+  emit: EmitEvent,
   now: Instant,
 ): void {
   if (truncated.to < truncated.from) emit({ kind: 'log-truncated', topic, partition, ...truncated }, now);

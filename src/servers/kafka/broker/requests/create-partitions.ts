@@ -15,7 +15,7 @@ export function createPartitions(
     const { name, count, assignments } = entry;
     const failure = (errorCode: BrokerErrorName, errorMessage: string) => ({ name, errorCode, errorMessage });
     if (isRepeated) return failure('INVALID_REQUEST', 'the request names the topic twice');
-    const topic = topics.named(name);
+    const topic = topics.findByName(name);
     if (!topic) return failure('UNKNOWN_TOPIC_OR_PARTITION', `there is no topic ${name.slice(0, 249)}`);
     const { length } = topic.logs;
     const added = count - length;

@@ -52,12 +52,12 @@ function create(state: BrokerState, { body, clientId, now }: Request<'CreateTopi
 }
 
 function checkName({ topics }: BrokerState, name: string): void {
-  if (topics.named(name)) throw new KafkaRefusal('TOPIC_ALREADY_EXISTS', `Topic '${name}' already exists.`);
+  if (topics.findByName(name)) throw new KafkaRefusal('TOPIC_ALREADY_EXISTS', `Topic '${name}' already exists.`);
   if (!topicNamePattern.test(name)) {
     const message = 'a topic name has 1 to 249 Latin letters, digits, ".", "_" or "-", and is not "." or ".."';
     throw new KafkaRefusal('INVALID_TOPIC_EXCEPTION', message);
   }
-  const other = topics.collidingWith(name);
+  const other = topics.findCollision(name);
   if (other) throw new KafkaRefusal('INVALID_TOPIC_EXCEPTION', `${name} collides with the topic ${other.name}`);
 }
 

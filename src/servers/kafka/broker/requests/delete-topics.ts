@@ -14,7 +14,7 @@ export function deleteTopics(
     const failure = (errorCode: ErrorCode, errorMessage: string) => ({ name, topicId, errorCode, errorMessage });
     if ((name === null) === (topicId === null)) return failure('INVALID_REQUEST', 'give either a name or an id');
     if (isRepeated) return failure('INVALID_REQUEST', 'the request names the topic twice');
-    const topic = name === null ? topics.withId(topicId ?? '') : topics.named(name);
+    const topic = name === null ? topics.findById(topicId ?? '') : topics.findByName(name);
     if (!topic)
       return failure(name === null ? 'UNKNOWN_TOPIC_ID' : 'UNKNOWN_TOPIC_OR_PARTITION', 'there is no such topic');
     topics.delete(topic);

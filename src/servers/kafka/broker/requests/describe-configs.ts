@@ -33,7 +33,7 @@ export function describeConfigs(state: BrokerState, { body }: Request<'DescribeC
     if (resourceType !== resourceTypes.topic)
       return failure('INVALID_REQUEST', 'only topics and the broker have settings');
     if (!topicNamePattern.test(resourceName)) return failure('INVALID_TOPIC_EXCEPTION', 'no topic can have this name');
-    const topic = state.topics.named(resourceName);
+    const topic = state.topics.findByName(resourceName);
     return topic
       ? success(describeSetup(topic.setup))
       : failure('UNKNOWN_TOPIC_OR_PARTITION', 'there is no such topic');

@@ -6,7 +6,7 @@ import type { BrokerState } from '../broker-state.js';
 import type { PartitionLog } from '../partition-log.js';
 
 /** A requested partition, with its log as resolved when the request arrived. */
-interface Source {
+interface FetchSource {
   readonly asked: FetchPartition;
   readonly log: PartitionLog | undefined;
 }
@@ -32,7 +32,7 @@ export function fetch(state: BrokerState, { body, now }: Request<'Fetch'>, respo
 }
 
 /** Counts bytes without reading a batch (`DelayedFetch.tryComplete`). */
-function isReady(sources: readonly Source[], minBytes: number, isCommittedOnly: boolean): boolean {
+function isReady(sources: readonly FetchSource[], minBytes: number, isCommittedOnly: boolean): boolean {
   let bytes = 0;
   for (const { asked, log } of sources) {
     if (!log || validateFetch(asked, log)) return true;
@@ -43,12 +43,12 @@ function isReady(sources: readonly Source[], minBytes: number, isCommittedOnly: 
 }
 
 function read(
-  topics: readonly { topic: string; sources: readonly Source[] }[],
+  topics: readonly { topic: string; sources: readonly FetchSource[] }[],
   maxBytes: number,
   isCommittedOnly: boolean,
 ): FetchReply {
   let total = 0;
-  const readPartition = ({ asked, log }: Source): FetchedPartition => {
+  const readPartition = ({ asked, log }: FetchSource): FetchedPartition => {
     const { partition: partitionIndex, fetchOffset, partitionMaxBytes } = asked;
     const errorCode = log ? validateFetch(asked, log) : 'UNKNOWN_TOPIC_OR_PARTITION';
     if (!log || errorCode)

@@ -13,7 +13,7 @@ export function metadata(state: BrokerState, request: Request<'Metadata'>): Repl
   if (asked === null) return { topics: state.topics.all().map(describe) };
   const names = [...new Set(asked.map(({ name }) => name))];
   const topics = names.map((name) => {
-    const topic = state.topics.named(name);
+    const topic = state.topics.findByName(name);
     if (topic) return describe(topic);
     const errorCode: ErrorCode = topicNamePattern.test(name) ? 'UNKNOWN_TOPIC_OR_PARTITION' : 'INVALID_TOPIC_EXCEPTION';
     return { errorCode, name, topicId: null, partitions: [] };

@@ -7,7 +7,7 @@ import { distinct } from './distinct.js';
 export function offsetFetch({ offsets }: BrokerState, { body }: Request<'OffsetFetch'>): Reply<'OffsetFetch'> {
   const groups = distinct(body.groups, ({ groupId }) => groupId).map(({ entry: { groupId, topics } }) => ({
     groupId,
-    topics: (topics ?? groupByTopic(offsets.of(groupId))).map(({ name, partitionIndexes }) => ({
+    topics: (topics ?? groupByTopic(offsets.forGroup(groupId))).map(({ name, partitionIndexes }) => ({
       name,
       partitions: [...new Set(partitionIndexes)].map((partitionIndex) => {
         const isUnstable =

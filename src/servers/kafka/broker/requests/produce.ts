@@ -7,7 +7,7 @@ import type { ProducedPartition } from '../../protocol/produce.js';
 import type { BatchRecord, RecordBatch } from '../../protocol/record-batch.js';
 import type { BrokerState } from '../broker-state.js';
 import { memoryMessage, memoryOfText, overhead } from '../memory.js';
-import { admit, checkFirstSequence } from '../transactions/admission.js';
+import { checkFirstSequence, verifyBatch } from '../transactions/admission.js';
 
 /** Returns the current reply for one partition, which is REQUEST_TIMED_OUT while replication is pending. */
 type CurrentReply = () => ProducedPartition;
@@ -51,7 +51,7 @@ function append(
   const failure = (errorCode: ErrorCode, errorMessage: string | null = null, logStartOffset = -1): CurrentReply => {
     return () => ({ index, errorCode, baseOffset: -1, logAppendTimeMs: -1, logStartOffset, errorMessage });
   };
-  const { logs, setup } = topics.named(topic) ?? {};
+  const { logs, setup } = topics.findByName(topic) ?? {};
   const log = logs?.[index];
   if (!log || !setup) return failure('UNKNOWN_TOPIC_OR_PARTITION');
   if (acks !== 0 && acks !== 1 && acks !== -1) return failure('INVALID_REQUIRED_ACKS');
@@ -61,10 +61,11 @@ function append(
   const size = batch.encoded?.bytes.length ?? 0;
   if (size > setup.maxBatchBytes)
     return failure('MESSAGE_TOO_LARGE', `a batch of ${size} bytes exceeds max.message.bytes=${setup.maxBatchBytes}`);
-  if (!isWellNumbered(batch)) return failure('INVALID_RECORD', 'the records of a batch are numbered from 0', log.start);
+  if (!hasValidOffsets(batch))
+    return failure('INVALID_RECORD', 'the records of a batch are numbered from 0', log.start);
   const refusal = outages.findInjectedError(topic, index, batch);
   if (refusal) return failure(refusal, injectedMessage);
-  const { errorCode: notAdmitted, transaction } = admit(state, request, log, batch);
+  const { errorCode: notAdmitted, transaction } = verifyBatch(state, request, log, batch);
   if (notAdmitted) return failure(notAdmitted);
   if (acks === -1 && log.replicas?.isUnderMinimum)
     return failure('NOT_ENOUGH_REPLICAS', 'fewer replicas are in sync than min.insync.replicas', log.start);
@@ -106,7 +107,7 @@ function checkRecords({ records }: RecordBatch, { maxRecordAge, isCompacted, con
 }
 
 /** A producer cannot choose offsets or leave gaps (`LogValidator`). */
-function isWellNumbered({ baseOffset, records, lastOffsetDelta, producerId, baseSequence }: RecordBatch): boolean {
+function hasValidOffsets({ baseOffset, records, lastOffsetDelta, producerId, baseSequence }: RecordBatch): boolean {
   if (baseOffset !== 0 || (producerId >= 0 && baseSequence < 0)) return false;
   const count = records.length;
   return count > 0 && count === lastOffsetDelta + 1 && records.every(({ offsetDelta }, index) => offsetDelta === index);

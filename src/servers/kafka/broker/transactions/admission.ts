@@ -8,7 +8,7 @@ import type { TransactionName } from '../broker-event.js';
 import type { BrokerState } from '../broker-state.js';
 import { overhead } from '../memory.js';
 import type { PartitionLog } from '../partition-log.js';
-import type { Targets } from './transaction-coordinator.js';
+import type { TxnTargets } from './transaction-coordinator.js';
 
 /** The first API versions that support TRANSACTION_ABORTABLE. */
 const abortableErrorVersions = { Produce: 11, TxnOffsetCommit: 4 };
@@ -18,7 +18,7 @@ export function verifyWithCoordinator(
   { transactions }: BrokerState,
   request: Request<'Produce'> | Request<'TxnOffsetCommit'>,
   sender: TransactionalProducer,
-  targets: Targets,
+  targets: TxnTargets,
 ): BrokerErrorName | null {
   const { api, apiVersion = Number.MAX_SAFE_INTEGER, now } = request;
   const error = usesTransactionV2(request)
@@ -29,7 +29,7 @@ export function verifyWithCoordinator(
 }
 
 /** Checks whether a batch may be added to its transaction. Non-transactional batches are always allowed. */
-export function admit(
+export function verifyBatch(
   state: BrokerState,
   request: Request<'Produce'>,
   log: PartitionLog,

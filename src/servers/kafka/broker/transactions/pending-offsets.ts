@@ -26,7 +26,7 @@ export class PendingOffsets {
     return this.#byGroup.has(group);
   }
 
-  of(transactionalId: string): readonly PendingOffset[] {
+  forTransaction(transactionalId: string): readonly PendingOffset[] {
     return [...(this.#byTransaction.get(transactionalId)?.values() ?? [])];
   }
 
@@ -52,7 +52,7 @@ export class PendingOffsets {
 
   /** Removes the offsets of a transaction, and returns those that become the committed ones. */
   end(transactionalId: string, isCommitted: boolean): PendingOffset[] {
-    const all = this.of(transactionalId);
+    const all = this.forTransaction(transactionalId);
     const winners = isCommitted ? all.filter((each) => this.#canWin(transactionalId, each)) : [];
     for (const pending of winners) this.supersede(pending.group, pending, transactionalId);
     for (const pending of all) this.#delete(transactionalId, pending);
@@ -61,12 +61,12 @@ export class PendingOffsets {
 
   deleteTopics(topics: ReadonlySet<string>): void {
     for (const transactionalId of this.#byTransaction.keys())
-      for (const pending of this.of(transactionalId))
+      for (const pending of this.forTransaction(transactionalId))
         if (topics.has(pending.topic)) this.#delete(transactionalId, pending);
   }
 
   fingerprint(transactionalId: string): unknown {
-    const entries = this.of(transactionalId).map((each) => [
+    const entries = this.forTransaction(transactionalId).map((each) => [
       keyOf(each.group, each),
       [each.offset, each.metadata, [...(this.#sendersOf(each.group, each) ?? [])]],
     ]);

@@ -2,14 +2,14 @@ import type { Instant } from '../../../../common/base/time.js';
 import type { BrokerErrorName } from '../../errors.js';
 import type { RecordBatch } from '../../protocol/record-batch.js';
 import type { TransactionalProducer, TransactionOutcome } from '../../protocol/transactions.js';
-import type { Emit, TransactionEndCause } from '../broker-event.js';
+import type { EmitEvent, TransactionEndCause } from '../broker-event.js';
 import { type MemoryBudget, memoryOfText, overhead } from '../memory.js';
 import type { OffsetStore } from '../offset-store.js';
 import type { PartitionLog } from '../partition-log.js';
 import { lastUsableEpoch, TransactionMetadata, type WrittenMarker } from './transaction-metadata.js';
 
 /** The partitions and group that a transaction writes to. */
-export interface Targets {
+export interface TxnTargets {
   readonly logs?: readonly PartitionLog[];
   readonly group?: string;
 }
@@ -23,7 +23,7 @@ export class TransactionCoordinator {
   constructor(
     readonly offsets: OffsetStore,
     readonly memory: MemoryBudget,
-    readonly emit: Emit,
+    readonly emit: EmitEvent,
   ) {}
 
   newProducerId(): number {
@@ -53,7 +53,7 @@ export class TransactionCoordinator {
   }
 
   /** Adds to the sender's transaction, which begins with its first partition or group (rule X3). */
-  add(sender: TransactionalProducer, { logs = [], group }: Targets, now: Instant): BrokerErrorName | null {
+  add(sender: TransactionalProducer, { logs = [], group }: TxnTargets, now: Instant): BrokerErrorName | null {
     const producer = this.#current(sender);
     if (typeof producer === 'string') return producer;
     const added = logs.filter((log) => !producer.logs.has(log));
@@ -71,7 +71,7 @@ export class TransactionCoordinator {
   }
 
   /** Checks that the sender has added the targets to its transaction. */
-  verify(sender: TransactionalProducer, { logs = [], group }: Targets): BrokerErrorName | null {
+  verify(sender: TransactionalProducer, { logs = [], group }: TxnTargets): BrokerErrorName | null {
     const producer = this.#current(sender);
     if (typeof producer === 'string') return producer;
     const hasAll = logs.every((log) => producer.logs.has(log)) && (group === undefined || producer.groups.has(group));

@@ -1,7 +1,7 @@
 // Encodes member subscriptions, and computes the leader's assignment from them.
 
 import { present } from '../../../../common/base/assert.js';
-import { numbersIn } from '../../client/topic-partition.js';
+import { partitionNumbers } from '../../client/topic-partition.js';
 import { decodeSubscription, encodeAssignment, encodeSubscription } from '../../protocol/consumer-protocol.js';
 import type { JoinedMember, JoinGroupReply } from '../../protocol/join-group.js';
 import { bytesToText, textToBytes } from '../../protocol/record-text.js';
@@ -52,7 +52,7 @@ export function assignGroup(
   const assignment = present(assignors[protocolName ?? ''], 'assignor')(subscribers, counts);
   return subscribers.map(({ memberId, topics }) => {
     const numbers = (topic: string) =>
-      numbersIn(assignment.get(memberId) ?? [], topic).sort((one, other) => one - other);
+      partitionNumbers(assignment.get(memberId) ?? [], topic).sort((one, other) => one - other);
     return { memberId, assignment: encodeAssignment(new Map(topics.map((topic) => [topic, numbers(topic)]))) };
   });
 }

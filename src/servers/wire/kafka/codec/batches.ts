@@ -52,10 +52,10 @@ export interface PackedBatch extends Omit<RecordBatch, 'records'> {
  * Splits off the complete v2 batches at the start of `bytes` without validating them. A fetch may end in the middle of
  * a batch.
  */
-export function packedBatches(bytes: Uint8Array): PackedBatch[] {
+export function splitBatches(bytes: Uint8Array): PackedBatch[] {
   const batches: PackedBatch[] = [];
   const reader = new ByteReader(bytes);
-  while (reader.left >= batchHeaderBytes && bytes[reader.at + headerOffsets.magic] === 2) {
+  while (reader.remaining >= batchHeaderBytes && bytes[reader.at + headerOffsets.magic] === 2) {
     const start = reader.at;
     const baseOffset = reader.int64();
     const end = start + headerOffsets.leaderEpoch + reader.int32();
@@ -88,7 +88,7 @@ export function packedBatches(bytes: Uint8Array): PackedBatch[] {
  * @throws BrokenBatch
  */
 export async function decodeBatches(bytes: Uint8Array, maxUnpackedBytes: number): Promise<RecordBatch[]> {
-  const packed = packedBatches(bytes);
+  const packed = splitBatches(bytes);
   const rest = bytes.subarray(packed.reduce((sum, batch) => sum + batch.bytes.length, 0));
   const magic = rest[headerOffsets.magic];
   if (magic === 0 || magic === 1) throw new BrokenBatch('INVALID_RECORD', `the message format is v${magic}, not v2`);
@@ -96,7 +96,7 @@ export async function decodeBatches(bytes: Uint8Array, maxUnpackedBytes: number)
   const budget = { bytes: maxUnpackedBytes, items: maxBatchItems };
   const batches: RecordBatch[] = [];
   for (const batch of packed) {
-    check(batch);
+    validateBatch(batch);
     const body = await unpack(
       batch.attributes & flags.compression,
       batch.bytes.subarray(batchHeaderBytes),
@@ -119,7 +119,7 @@ export async function decodeBatches(bytes: Uint8Array, maxUnpackedBytes: number)
   return batches;
 }
 
-function check({ bytes, crc, attributes }: PackedBatch): void {
+function validateBatch({ bytes, crc, attributes }: PackedBatch): void {
   if (crc32c(bytes.subarray(headerOffsets.attributes)) !== crc)
     throw new BrokenBatch('CORRUPT_MESSAGE', 'the CRC of a batch is wrong');
   if (attributes & flags.control) throw new BrokenBatch('INVALID_RECORD', 'a client may not write control records');
@@ -157,9 +157,9 @@ export function encodeBatches(batches: readonly RecordBatch[], leaderEpoch = 0, 
     writer.int32(batch.baseSequence);
     writer.int32(written.length);
     writer.bytes(records);
-    writer.setInt32(start + headerOffsets.crc, crc32c(writer.written(start + headerOffsets.attributes)));
+    writer.setInt32(start + headerOffsets.crc, crc32c(writer.writtenBytes(start + headerOffsets.attributes)));
   }
-  return writer.written();
+  return writer.writtenBytes();
 }
 
 function encodeAttributes(batch: RecordBatch): number {

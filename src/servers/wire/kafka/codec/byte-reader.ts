@@ -13,14 +13,14 @@ export class ByteReader {
     this.#bytes = Buffer.from(this.#memory, this.#start, bytes.length);
   }
 
-  get left(): number {
+  get remaining(): number {
     return this.#bytes.length - this.at;
   }
 
   /** Skips bytes and returns their start offset. */
   skip(size: number): number {
     if (size < 0) throw new BrokenMessage('a length is negative');
-    if (size > this.left) throw new BrokenMessage('unexpected end of data');
+    if (size > this.remaining) throw new BrokenMessage('unexpected end of data');
     this.at += size;
     return this.at - size;
   }

@@ -65,7 +65,7 @@ export class ByteWriter {
   }
 
   /** A view of what has been written since `start`. */
-  written(start = 0): Uint8Array {
+  writtenBytes(start = 0): Uint8Array {
     return new Uint8Array(this.#bytes.buffer, this.#bytes.byteOffset + start, this.#length - start);
   }
 

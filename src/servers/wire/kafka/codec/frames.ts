@@ -107,5 +107,5 @@ function writeFrame(write: (writer: StructWriter) => void): Uint8Array {
   writer.int32(0);
   write(writer);
   writer.setInt32(0, writer.length - 4);
-  return writer.written();
+  return writer.writtenBytes();
 }

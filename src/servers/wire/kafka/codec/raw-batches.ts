@@ -7,8 +7,8 @@ import {
   maxTimestampOf,
   type RecordBatch,
 } from '../../../kafka/protocol/record-batch.js';
-import { decodeBatches, encodeBatches, flags, headerOffsets, packedBatches } from './batches.js';
-import { unpackAgain } from './compression/unpack.js';
+import { decodeBatches, encodeBatches, flags, headerOffsets, splitBatches } from './batches.js';
+import { unpackSync } from './compression/unpack.js';
 import { crc32c } from './crc32c.js';
 import { decodeRecords } from './records.js';
 
@@ -17,8 +17,8 @@ class RawBatch implements EncodedBatch {
   constructor(readonly bytes: Uint8Array) {}
 
   readRecords(): readonly BatchRecord[] {
-    return packedBatches(this.bytes).flatMap(({ attributes, count, baseTimestamp, bytes }) => {
-      const body = unpackAgain(attributes & flags.compression, bytes.subarray(batchHeaderBytes));
+    return splitBatches(this.bytes).flatMap(({ attributes, count, baseTimestamp, bytes }) => {
+      const body = unpackSync(attributes & flags.compression, bytes.subarray(batchHeaderBytes));
       return decodeRecords(body, count, (delta) => baseTimestamp + delta, { items: Number.POSITIVE_INFINITY });
     });
   }
@@ -28,7 +28,7 @@ class RawBatch implements EncodedBatch {
    * supports.
    */
   rewrite(batch: RecordBatch): EncodedBatch {
-    const isCompressed = packedBatches(this.bytes).some(({ attributes }) => attributes & flags.compression);
+    const isCompressed = splitBatches(this.bytes).some(({ attributes }) => attributes & flags.compression);
     return new RawBatch(new Uint8Array(encodeBatches([batch], 0, isCompressed)));
   }
 }
@@ -39,7 +39,7 @@ class RawBatch implements EncodedBatch {
  */
 export async function decodeForStorage(bytes: Uint8Array, maxUnpackedBytes: number): Promise<RecordBatch[]> {
   const batches = await decodeBatches(bytes, maxUnpackedBytes);
-  const copies = packedBatches(bytes).map((packed) => new RawBatch(new Uint8Array(packed.bytes)));
+  const copies = splitBatches(bytes).map((packed) => new RawBatch(new Uint8Array(packed.bytes)));
   return batches.map((batch, index) => ({ ...batch, encoded: copies[index] as RawBatch }));
 }
 
@@ -50,14 +50,14 @@ export function encodeStoredBatches(batches: readonly RecordBatch[]): Uint8Array
   let start = 0;
   for (const [index, batch] of batches.entries()) {
     const end = start + (parts[index]?.length ?? 0);
-    stamp(all.subarray(start, end), batch);
+    writeBrokerFields(all.subarray(start, end), batch);
     start = end;
   }
   return all;
 }
 
 /** Writes the broker-assigned header fields (`LogValidator`). The CRC does not cover the offset or the epoch. */
-function stamp(bytes: Buffer, batch: RecordBatch): void {
+function writeBrokerFields(bytes: Buffer, batch: RecordBatch): void {
   bytes.writeBigInt64BE(BigInt(batch.baseOffset));
   bytes.writeInt32BE(batch.leaderEpoch ?? 0, headerOffsets.leaderEpoch);
   const sent = bytes.readInt16BE(headerOffsets.attributes);

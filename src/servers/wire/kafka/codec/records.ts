@@ -35,12 +35,13 @@ export function decodeRecords(
     records.push({ offsetDelta, timestamp, key, value, headers: readHeaders(reader, budget) });
     if (reader.at !== end) throw new BrokenMessage('a record does not match its declared size');
   }
-  if (reader.left > 0) throw new BrokenMessage(`the batch has more than the ${count} records that it declares`);
+  if (reader.remaining > 0) throw new BrokenMessage(`the batch has more than the ${count} records that it declares`);
   return records;
 }
 
 function spend(budget: ItemBudget, count: number, reader: ByteReader): void {
-  if (count < 0 || count > reader.left) throw new BrokenMessage(`${reader.left} bytes cannot hold ${count} items`);
+  if (count < 0 || count > reader.remaining)
+    throw new BrokenMessage(`${reader.remaining} bytes cannot hold ${count} items`);
   budget.items -= count;
   if (budget.items < 0) throw new BrokenBatch('MESSAGE_TOO_LARGE', 'there are too many records and headers');
 }
@@ -72,9 +73,9 @@ export function encodeRecords(records: readonly BatchRecord[], baseTimestamp: nu
       writeField(bodies, Buffer.from(header.key));
       writeField(bodies, header.value);
     }
-    writeField(all, bodies.written(start));
+    writeField(all, bodies.writtenBytes(start));
   }
-  return all.written();
+  return all.writtenBytes();
 }
 
 function writeField(writer: ByteWriter, field: Uint8Array | null): void {

@@ -15,7 +15,7 @@ export class StructReader extends ByteReader {
 
   struct({ isFlexible, plain, tagged, defaults }: Layout): Struct {
     const struct = { ...defaults };
-    for (const slot of plain) struct[slot.name] = this.#field(slot, isFlexible);
+    for (const slot of plain) struct[slot.name] = this.#readField(slot, isFlexible);
     if (isFlexible) this.taggedFields(tagged, struct);
     return struct;
   }
@@ -27,24 +27,24 @@ export class StructReader extends ByteReader {
       const size = this.unsignedVarint();
       const end = this.at + size;
       const slot = known.find((each) => each.tag === tag);
-      if (slot !== undefined) struct[slot.name] = this.#field(slot, true);
+      if (slot !== undefined) struct[slot.name] = this.#readField(slot, true);
       this.skip(end - this.at);
     }
   }
 
-  #field(slot: FieldLayout, isFlexible: boolean): unknown {
-    if (!slot.isArray) return this.#item(slot, slot.isNullable, isFlexible);
+  #readField(slot: FieldLayout, isFlexible: boolean): unknown {
+    if (!slot.isArray) return this.#readItem(slot, slot.isNullable, isFlexible);
     const count = isFlexible ? this.unsignedVarint() - 1 : this.int32();
     if (count < 0) return nullIn(slot, slot.isNullable);
-    if (count > this.left) throw new BrokenMessage(`${slot.name} has ${count} items in ${this.left} bytes`);
+    if (count > this.remaining) throw new BrokenMessage(`${slot.name} has ${count} items in ${this.remaining} bytes`);
     this.#items += count;
     if (this.#items > this.maxItems) throw new BrokenMessage(`the lists have more than ${this.maxItems} items`);
     const items: unknown[] = [];
-    while (items.length < count) items.push(this.#item(slot, false, isFlexible));
+    while (items.length < count) items.push(this.#readItem(slot, false, isFlexible));
     return items;
   }
 
-  #item(slot: FieldLayout, isNullable: boolean, isFlexible: boolean): unknown {
+  #readItem(slot: FieldLayout, isNullable: boolean, isFlexible: boolean): unknown {
     switch (slot.type) {
       case 'bool':
         return this.int8() !== 0;

@@ -4,16 +4,16 @@ import { type FieldLayout, type Layout, maxStringBytes, type Struct } from './la
 
 export class StructWriter extends ByteWriter {
   struct({ isFlexible, plain, tagged }: Layout, draft: Struct): void {
-    for (const slot of plain) this.#field(slot, draft[slot.name], isFlexible);
+    for (const slot of plain) this.#writeField(slot, draft[slot.name], isFlexible);
     if (!isFlexible) return;
     const given = tagged.filter((slot) => !isDefault(slot, draft[slot.name]));
     this.unsignedVarint(given.length);
     for (const slot of given) {
       const field = new StructWriter();
-      field.#field(slot, draft[slot.name], true);
+      field.#writeField(slot, draft[slot.name], true);
       this.unsignedVarint(Number(slot.tag));
       this.unsignedVarint(field.length);
-      this.bytes(field.written());
+      this.bytes(field.writtenBytes());
     }
   }
 
@@ -25,19 +25,19 @@ export class StructWriter extends ByteWriter {
     if (text !== null) this.text(text, size);
   }
 
-  #field(slot: FieldLayout, given: unknown, isFlexible: boolean): void {
+  #writeField(slot: FieldLayout, given: unknown, isFlexible: boolean): void {
     const value = (given === undefined ? slot.default : given) ?? (slot.isNullable ? null : slot.empty);
     if (slot.isArray) {
       const items = value as readonly unknown[] | null;
-      this.#size(items, isFlexible);
-      for (const item of items ?? []) this.#item(slot, item, isFlexible);
+      this.#writeSize(items, isFlexible);
+      for (const item of items ?? []) this.#writeItem(slot, item, isFlexible);
       return;
     }
     if (slot.type === 'struct' && slot.isNullable) this.int8(value === null ? -1 : 1);
-    this.#item(slot, value, isFlexible);
+    this.#writeItem(slot, value, isFlexible);
   }
 
-  #item({ name, type, layout }: FieldLayout, value: unknown, isFlexible: boolean): void {
+  #writeItem({ name, type, layout }: FieldLayout, value: unknown, isFlexible: boolean): void {
     switch (type) {
       case 'bool':
         this.int8(value ? 1 : 0);
@@ -53,7 +53,7 @@ export class StructWriter extends ByteWriter {
         break;
       case 'bytes':
       case 'records':
-        this.#size(value as Uint8Array | null, isFlexible);
+        this.#writeSize(value as Uint8Array | null, isFlexible);
         if (value !== null) this.bytes(value as Uint8Array);
         break;
       case 'struct':
@@ -64,7 +64,7 @@ export class StructWriter extends ByteWriter {
     }
   }
 
-  #size(value: { readonly length: number } | null, isFlexible: boolean): void {
+  #writeSize(value: { readonly length: number } | null, isFlexible: boolean): void {
     const size = value === null ? -1 : value.length;
     if (isFlexible) this.unsignedVarint(size + 1);
     else this.int32(size);

@@ -1,8 +1,8 @@
 import type { AnyReply } from '../cluster.js';
 import { errorName } from '../codec/error-codes.js';
-import type { BrokerSide } from '../port-event.js';
+import type { BrokerOutcome } from '../port-event.js';
 
-export function classifyBrokerReply(reply: AnyReply): BrokerSide {
+export function classifyBrokerReply(reply: AnyReply): BrokerOutcome {
   const error = findFirstError(reply);
   return error === null ? { did: 'applied' } : { did: 'refused', error };
 }

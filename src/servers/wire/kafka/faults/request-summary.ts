@@ -1,4 +1,4 @@
-import { flags, packedBatches } from '../codec/batches.js';
+import { flags, splitBatches } from '../codec/batches.js';
 import type { WireRequest } from '../codec/frames.js';
 import type { Draft, ReplyBody } from '../codec/messages.js';
 import type { RequestSummary } from './fault-rule.js';
@@ -74,6 +74,6 @@ export function summarizeFetch(
 
 /** Finds the last record offset from the batch headers. Skips transaction markers and batches emptied by compaction. */
 function lastOffsetIn(records: Uint8Array): number | null {
-  const last = packedBatches(records).findLast(({ attributes, count }) => count > 0 && !(attributes & flags.control));
+  const last = splitBatches(records).findLast(({ attributes, count }) => count > 0 && !(attributes & flags.control));
   return last ? last.baseOffset + last.lastOffsetDelta : null;
 }

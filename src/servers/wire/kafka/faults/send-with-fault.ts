@@ -3,7 +3,7 @@ import { type AnyReply, ConnectionLost } from '../cluster.js';
 import { errorReply } from '../codec/error-reply.js';
 import type { WireRequest } from '../codec/frames.js';
 import type { Draft, ReplyBody } from '../codec/messages.js';
-import type { BrokerSide, PortEvent } from '../port-event.js';
+import type { BrokerOutcome, PortEvent } from '../port-event.js';
 import { classifyBrokerReply } from './broker-side.js';
 import type { FaultRule, KafkaFaults, RequestSummary } from './fault-rule.js';
 import { summarizeFetch, summarizeRequest, type TopicNames } from './request-summary.js';
@@ -17,7 +17,7 @@ export interface Link {
   clientWaits(): boolean;
 }
 
-const nothing: BrokerSide = { did: 'nothing' };
+const nothing: BrokerOutcome = { did: 'nothing' };
 
 /**
  * Sends a request to the cluster and returns its reply, injecting the fault of the first matching rule.
@@ -42,8 +42,8 @@ async function inject(
   { faults, report, clientWaits }: Link,
 ): Promise<AnyReply> {
   const { fault } = hit.rule;
-  const fired = (broker: BrokerSide) => report({ kind: 'fault', broker, ...hit });
-  const released = (broker: BrokerSide) => report({ kind: 'released', broker, clientWaits: clientWaits(), ...hit });
+  const fired = (broker: BrokerOutcome) => report({ kind: 'fault', broker, ...hit });
+  const released = (broker: BrokerOutcome) => report({ kind: 'released', broker, clientWaits: clientWaits(), ...hit });
   switch (fault.kind) {
     case 'lost-request':
       fired(nothing);

@@ -1,11 +1,11 @@
-import type { Emit } from '../../../kafka/broker/broker-event.js';
+import type { EmitEvent } from '../../../kafka/broker/broker-event.js';
 import type { ErrorName } from '../codec/error-codes.js';
 import { errorReply } from '../codec/error-reply.js';
 import type { WireRequest } from '../codec/frames.js';
 import type { ApiName, Draft, ReplyBody, RequestBody } from '../codec/messages.js';
 
 /** Reports a change in the cluster. */
-export type EmitChange = (change: Parameters<Emit>[0]) => void;
+export type EmitChange = (change: Parameters<EmitEvent>[0]) => void;
 
 /** Whether the part of a request for one topic or group may be forwarded. It is allowed if `error` is null. */
 export interface AccessDecision {

@@ -3,7 +3,7 @@ import type { WireRequest } from '../codec/frames.js';
 import { noUuid } from '../codec/messages.js';
 import { type AccessDecision, sendAllowed } from './access-decision.js';
 import { internalVersions } from './brokers.js';
-import { type Exchange, type Handlers, reportForeignAccess, withProxyAddress } from './exchange.js';
+import { type ForwardContext, type Handlers, reportForeignAccess, withProxyAddress } from './exchange.js';
 import { byName, type TopicName } from './owned-topics.js';
 
 const topicResource = 2;
@@ -101,7 +101,7 @@ export const adminRequests: Handlers<
 /** Auto-creates topics explicitly. If the cluster auto-created them, we could not prove that this run owns them. */
 async function createOnFirstUse(
   { clientId, body }: WireRequest<'Metadata'>,
-  { topics }: Exchange<'Metadata'>,
+  { topics }: ForwardContext<'Metadata'>,
   asked: readonly TopicName[],
 ): Promise<readonly AccessDecision[]> {
   const verdicts = await topics.authorize(asked);

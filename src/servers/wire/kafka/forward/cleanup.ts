@@ -1,14 +1,14 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type Cleanup, ConnectionLost } from '../cluster.js';
+import { type CleanupResult, ConnectionLost } from '../cluster.js';
 import { errorName } from '../codec/error-codes.js';
-import type { Forwarding } from './exchange.js';
+import type { ForwardingState } from './exchange.js';
 import { forwardLimits } from './forward-limits.js';
 import { byName } from './owned-topics.js';
 
 const attempts = 5;
 
 /** Deletes the resources that the run provably created, and closes all connections. */
-export async function cleanUp(forwarding: Forwarding): Promise<Cleanup> {
+export async function cleanUp(forwarding: ForwardingState): Promise<CleanupResult> {
   const { brokers, topics, groups, transactions } = forwarding;
   const removed = { topics: [] as string[], groups: [] as string[] };
   let doubtful = topics.unconfirmed;
@@ -62,7 +62,7 @@ async function retry(step: () => Promise<boolean>): Promise<void> {
   }
 }
 
-async function removeGroup({ brokers, groups }: Forwarding, groupId: string, removed: string[]): Promise<void> {
+async function removeGroup({ brokers, groups }: ForwardingState, groupId: string, removed: string[]): Promise<void> {
   const finding = await groups.inspect(groupId);
   if (finding.is !== 'own') return;
   // DescribeGroups omits a member that received an id but has not joined with it, yet that member keeps the group in

@@ -11,7 +11,7 @@ import type { OwnedTopics } from './owned-topics.js';
 import type { OwnedTransactions } from './owned-transactions.js';
 
 /** The state shared by all connections to one real cluster. */
-export interface Forwarding {
+export interface ForwardingState {
   readonly brokers: Brokers;
   readonly topics: OwnedTopics;
   readonly groups: OwnedGroups;
@@ -22,7 +22,7 @@ export interface Forwarding {
 }
 
 /** The context for forwarding one client request. */
-export interface Exchange<A extends ApiName> extends Forwarding {
+export interface ForwardContext<A extends ApiName> extends ForwardingState {
   readonly host: PortHost;
   /** Sends the request on the client's own connection, with these fields replaced. */
   send(changes?: Draft<RequestBody<A>>, version?: number): Promise<ReplyBody<A>>;
@@ -31,14 +31,14 @@ export interface Exchange<A extends ApiName> extends Forwarding {
 
 export type Handler<A extends ApiName> = (
   request: WireRequest<A>,
-  exchange: Exchange<A>,
+  exchange: ForwardContext<A>,
 ) => Promise<Draft<ReplyBody<A>>>;
 
 export type Handlers<Names extends ApiName> = { readonly [A in Names]: Handler<A> };
 
 /** Reports each attempt to access a topic or group that the run does not own, and returns its input. */
 export function reportForeignAccess(
-  { refuse }: Pick<Exchange<ApiName>, 'refuse'>,
+  { refuse }: Pick<ForwardContext<ApiName>, 'refuse'>,
   verdicts: readonly AccessDecision[],
 ) {
   for (const { foreign } of verdicts) if (foreign) refuse({ reason: 'foreign', ...foreign });
@@ -47,7 +47,7 @@ export function reportForeignAccess(
 
 /** Replaces a broker's address with the address of its local proxy listener. */
 export async function withProxyAddress<Node extends Address & { readonly nodeId: number }>(
-  { brokers, host }: Pick<Exchange<ApiName>, 'brokers' | 'host'>,
+  { brokers, host }: Pick<ForwardContext<ApiName>, 'brokers' | 'host'>,
   node: Node,
 ): Promise<Node> {
   if (node.nodeId < 0 || node.port <= 0) return { ...node, host: '', port: -1 };

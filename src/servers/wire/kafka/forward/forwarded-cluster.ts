@@ -6,7 +6,7 @@ import { addressText } from './broker-socket.js';
 import { Brokers } from './brokers.js';
 import { cleanUp } from './cleanup.js';
 import { discoverCluster } from './discovery.js';
-import type { Forwarding } from './exchange.js';
+import type { ForwardingState } from './exchange.js';
 import { ForwardedConnection } from './forwarded-connection.js';
 import { GroupEvents } from './group-events.js';
 import { LogEvents } from './log-events.js';
@@ -31,7 +31,7 @@ export async function forwardedCluster(bootstrap: Address): Promise<Cluster> {
   const groups = new OwnedGroups(brokers, topics, before.groups);
   const groupEvents = new GroupEvents(notify);
   const transactions = new OwnedTransactions(brokers, notify);
-  const forwarding: Forwarding = {
+  const forwarding: ForwardingState = {
     brokers,
     topics,
     groups,
@@ -63,14 +63,17 @@ export async function forwardedCluster(bootstrap: Address): Promise<Cluster> {
 }
 
 /** Sends LeaveGroup on the member's behalf. If the cluster is unreachable, the member stays in the group. */
-async function expire({ brokers, groups, groupEvents }: Forwarding, { group, memberId }: GroupMember): Promise<void> {
+async function expire(
+  { brokers, groups, groupEvents }: ForwardingState,
+  { group, memberId }: GroupMember,
+): Promise<void> {
   if (!groups.memberIdsOf(group).includes(memberId)) return;
   try {
     const coordinator = await brokers.requestFromAny('FindCoordinator', { key: group });
     if (coordinator.errorCode !== 0) return;
     const reply = await brokers.request(coordinator, 'LeaveGroup', { groupId: group, members: [{ memberId }] });
     const error = errorName(reply.errorCode || (reply.members[0]?.errorCode ?? 0));
-    if (error === null || error === 'UNKNOWN_MEMBER_ID') groupEvents.removed(group, memberId, 'session-timeout');
+    if (error === null || error === 'UNKNOWN_MEMBER_ID') groupEvents.onRemove(group, memberId, 'session-timeout');
   } catch (error) {
     if (!(error instanceof ConnectionLost)) throw error;
   }

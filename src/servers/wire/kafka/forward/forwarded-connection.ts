@@ -4,7 +4,7 @@ import type { WireRequest } from '../codec/frames.js';
 import type { ApiName, Draft, ReplyBody } from '../codec/messages.js';
 import { adminRequests } from './admin-requests.js';
 import type { BrokerSocket } from './broker-socket.js';
-import type { Forwarding, Handler, Handlers } from './exchange.js';
+import type { ForwardingState, Handler, Handlers } from './exchange.js';
 import { forwardLimits } from './forward-limits.js';
 import { groupRequests } from './group-requests.js';
 import { recordRequests } from './record-requests.js';
@@ -33,7 +33,7 @@ export class ForwardedConnection implements ClusterConnection {
   #isClosed = false;
 
   constructor(
-    readonly forwarding: Forwarding,
+    readonly forwarding: ForwardingState,
     readonly host: PortHost,
     readonly nodeId: number | null,
     readonly disconnect: () => void,
@@ -58,14 +58,14 @@ export class ForwardedConnection implements ClusterConnection {
       host: this.host,
       refuse: (refusal) => this.host.report({ kind: 'refused', clientId, refusal }),
       send: async (changes, version = request.version) => {
-        this.#socket ??= this.forwarding.brokers.connect(this.nodeId, () => this.#ended());
+        this.#socket ??= this.forwarding.brokers.connect(this.nodeId, () => this.#onClosed());
         const changed = { ...body, ...changes } as NonNullable<typeof changes>;
         return this.#socket.send<A>({ api, version, clientId, body: changed }, replyTimeoutFor(request as WireRequest));
       },
     });
   }
 
-  #ended(): void {
+  #onClosed(): void {
     const isIdle = this.#current === null && !this.#isClosed;
     if (isIdle) this.disconnect();
   }

@@ -29,11 +29,11 @@ export class GroupEvents {
     );
   }
 
-  joined({ clientId, body }: WireRequest<'JoinGroup'>, reply: ReplyBody<'JoinGroup'>): void {
+  onJoin({ clientId, body }: WireRequest<'JoinGroup'>, reply: ReplyBody<'JoinGroup'>): void {
     const { groupId, groupInstanceId: instanceId, protocolType } = body;
     const { errorCode, memberId, generationId: generation, protocolName, leader } = reply;
     if (errorCode !== 0) {
-      this.answered(body, errorCode);
+      this.onReply(body, errorCode);
       return;
     }
     const known = this.#groups.get(groupId);
@@ -58,8 +58,8 @@ export class GroupEvents {
     if (state === 'Stable' ? isNew : memberId === leader) this.#change(group, state);
   }
 
-  synced(request: RequestBody<'SyncGroup'>, { errorCode }: ReplyBody<'SyncGroup'>): void {
-    this.answered(request, errorCode);
+  onSync(request: RequestBody<'SyncGroup'>, { errorCode }: ReplyBody<'SyncGroup'>): void {
+    this.onReply(request, errorCode);
     const group = this.#groups.get(request.groupId);
     if (errorCode !== 0 || group?.state !== 'CompletingRebalance') return;
     if (request.memberId !== group.leader || request.generationId !== group.generation) return;
@@ -70,21 +70,21 @@ export class GroupEvents {
   }
 
   /** Checks the error code in the reply to any member request, to detect an expired session. */
-  answered({ groupId, memberId }: { readonly groupId: string; readonly memberId: string }, errorCode: number): void {
-    if (errorName(errorCode) === 'UNKNOWN_MEMBER_ID') this.removed(groupId, memberId, 'session-timeout');
+  onReply({ groupId, memberId }: { readonly groupId: string; readonly memberId: string }, errorCode: number): void {
+    if (errorName(errorCode) === 'UNKNOWN_MEMBER_ID') this.onRemove(groupId, memberId, 'session-timeout');
   }
 
-  left({ version, body }: WireRequest<'LeaveGroup'>, reply: ReplyBody<'LeaveGroup'>): void {
+  onLeave({ version, body }: WireRequest<'LeaveGroup'>, reply: ReplyBody<'LeaveGroup'>): void {
     if (reply.errorCode !== 0) return;
     const members = [...(this.#groups.get(body.groupId)?.members.values() ?? [])];
     const gone = version < 3 ? [{ memberId: body.memberId, groupInstanceId: null, errorCode: 0 }] : reply.members;
     for (const { memberId, groupInstanceId, errorCode } of gone) {
       const id = memberId || members.find(({ instanceId }) => instanceId && instanceId === groupInstanceId)?.memberId;
-      if (errorCode === 0 && id) this.removed(body.groupId, id, 'left');
+      if (errorCode === 0 && id) this.onRemove(body.groupId, id, 'left');
     }
   }
 
-  removed(groupId: string, memberId: string, cause: RemovalCause): void {
+  onRemove(groupId: string, memberId: string, cause: RemovalCause): void {
     const group = this.#groups.get(groupId);
     if (!group?.members.has(memberId)) return;
     this.#drop(groupId, memberId, cause);
@@ -118,7 +118,7 @@ export class GroupEvents {
     });
   }
 
-  deleted(groupId: string): void {
+  onDelete(groupId: string): void {
     const group = this.#groups.get(groupId);
     if (group) this.#change({ ...group, members: new Map() }, 'Dead');
     this.#groups.delete(groupId);

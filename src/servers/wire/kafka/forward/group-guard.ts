@@ -3,10 +3,10 @@
 import type { ErrorName } from '../codec/error-codes.js';
 import type { ApiName, ReplyBody, RequestBody } from '../codec/messages.js';
 import type { AccessDecision } from './access-decision.js';
-import { type Exchange, reportForeignAccess } from './exchange.js';
+import { type ForwardContext, reportForeignAccess } from './exchange.js';
 import type { OwnedGroups } from './owned-groups.js';
 
-export type AuthorizationContext = Pick<Exchange<ApiName>, 'groups' | 'topics' | 'refuse'>;
+export type AuthorizationContext = Pick<ForwardContext<ApiName>, 'groups' | 'topics' | 'refuse'>;
 type Options = Parameters<OwnedGroups['authorize']>[2];
 type Commit = RequestBody<'OffsetCommit' | 'TxnOffsetCommit'>;
 
@@ -42,7 +42,7 @@ export function commitError(exchange: AuthorizationContext, { groupId, memberId,
  * group.
  */
 export function acceptedOffsets(
-  { topics, groupEvents }: Pick<Exchange<ApiName>, 'topics' | 'groupEvents'>,
+  { topics, groupEvents }: Pick<ForwardContext<ApiName>, 'topics' | 'groupEvents'>,
   body: Commit,
   reply: ReplyBody<'OffsetCommit' | 'TxnOffsetCommit'>,
 ) {
@@ -55,7 +55,7 @@ export function acceptedOffsets(
     const topic = topics.find(answered);
     return answered.partitions.flatMap(({ partitionIndex: partition, errorCode }) => {
       const offset = offsets.get(`${answered.name || answered.topicId} ${partition}`);
-      groupEvents.answered(body, errorCode);
+      groupEvents.onReply(body, errorCode);
       return topic && offset !== undefined && errorCode === 0 ? { topic, partition, offset } : [];
     });
   });

@@ -41,7 +41,7 @@ export const groupRequests: Handlers<
     const error = await errorFor(exchange, groupId, null, memberId);
     if (error) return errorReply<'JoinGroup'>(request, error);
     const reply = await exchange.groups.join(groupId, { clientId: request.clientId, memberId }, () => exchange.send());
-    exchange.groupEvents.joined(request, reply);
+    exchange.groupEvents.onJoin(request, reply);
     return reply;
   },
 
@@ -49,7 +49,7 @@ export const groupRequests: Handlers<
     const error = await errorFor(exchange, request.body.groupId, 'UNKNOWN_MEMBER_ID', request.body.memberId);
     if (error) return errorReply<'SyncGroup'>(request, error);
     const reply = await exchange.send();
-    exchange.groupEvents.synced(request.body, reply);
+    exchange.groupEvents.onSync(request.body, reply);
     return reply;
   },
 
@@ -57,7 +57,7 @@ export const groupRequests: Handlers<
     const error = await errorFor(exchange, request.body.groupId, 'UNKNOWN_MEMBER_ID', request.body.memberId);
     if (error) return errorReply<'Heartbeat'>(request, error);
     const reply = await exchange.send();
-    exchange.groupEvents.answered(request.body, reply.errorCode);
+    exchange.groupEvents.onReply(request.body, reply.errorCode);
     return reply;
   },
 
@@ -65,7 +65,7 @@ export const groupRequests: Handlers<
     const error = await errorFor(exchange, request.body.groupId, 'UNKNOWN_MEMBER_ID');
     if (error) return errorReply<'LeaveGroup'>(request, error);
     const reply = await exchange.send();
-    exchange.groupEvents.left(request, reply);
+    exchange.groupEvents.onLeave(request, reply);
     return reply;
   },
 
@@ -122,7 +122,7 @@ export const groupRequests: Handlers<
       const reply = await exchange.send({ groupsNames });
       for (const { groupId } of reply.results.filter(({ errorCode }) => errorCode === 0)) {
         exchange.groups.forget(groupId);
-        exchange.groupEvents.deleted(groupId);
+        exchange.groupEvents.onDelete(groupId);
       }
       return reply;
     });

@@ -24,7 +24,7 @@ export class LogEvents {
   constructor(readonly emit: EmitChange) {}
 
   /** Handles a Produce reply. A broker sends the same reply for a duplicate batch as for the original. */
-  produced(
+  onProduce(
     clientId: string,
     topic: Topic,
     { index, baseOffset, logAppendTimeMs }: PartitionResponse,
@@ -32,7 +32,7 @@ export class LogEvents {
     transactionOf: () => TransactionName | undefined,
   ): void {
     const place = { clientId, topic: topic.name, partition: index };
-    if (sent.producerId >= 0 && this.#isRepeated(`${topic.topicId} ${index} ${sent.producerId} ${baseOffset}`)) {
+    if (sent.producerId >= 0 && this.#isDuplicate(`${topic.topicId} ${index} ${sent.producerId} ${baseOffset}`)) {
       this.emit({ kind: 'batch-repeated', ...place, baseOffset });
       return;
     }
@@ -46,7 +46,7 @@ export class LogEvents {
     this.emit({ kind: 'batch-appended', ...place, batch: { ...sent, baseOffset, ...stamped }, ...transactionOf() });
   }
 
-  #isRepeated(key: string): boolean {
+  #isDuplicate(key: string): boolean {
     const [newer, older] = this.#batches;
     if (newer.has(key) || older.has(key)) return true;
     if (newer.add(key).size >= rememberedBatches / 2) this.#batches = [new Set(), newer];
@@ -54,7 +54,7 @@ export class LogEvents {
   }
 
   /** Handles a DeleteRecords reply. Retention also moves the log start offset, but no reply shows when or why. */
-  recordsDeleted({ name, topicId }: Topic, partition: number, to: number): void {
+  onRecordsDeleted({ name, topicId }: Topic, partition: number, to: number): void {
     const key = `${topicId} ${partition}`;
     const from = this.#logStarts.get(key) ?? 0;
     if (to <= from) return;

@@ -150,20 +150,20 @@ export class OwnedGroups {
     const own = this.#owned.get(group);
     const isBeingCreated = own !== undefined && own.writes > 0;
     const coordinator = await this.brokers.requestFromAny('FindCoordinator', { key: group });
-    if (coordinator.errorCode !== 0) return unknown(coordinator.errorCode);
+    if (coordinator.errorCode !== 0) return unknownInspection(coordinator.errorCode);
     const [described] = (await this.brokers.request(coordinator, 'DescribeGroups', { groups: [group] })).groups;
-    if (described?.errorCode !== 0) return unknown(described?.errorCode ?? -1);
+    if (described?.errorCode !== 0) return unknownInspection(described?.errorCode ?? -1);
     const { groupState, members } = described;
     if (groupState === 'Dead') {
       if (isBeingCreated) return { is: 'own', coordinator, members };
       // DescribeGroups gives the same response for a group that does not use the classic protocol.
       const { errorCode, groups } = await this.brokers.request(coordinator, 'ListGroups', {});
-      if (errorCode !== 0) return unknown(errorCode);
+      if (errorCode !== 0) return unknownInspection(errorCode);
       return { is: groups.some(({ groupId }) => groupId === group) ? 'foreign' : 'absent' };
     }
     if (!own || !members.every((member) => isOwnMember(own, member))) return { is: 'foreign' };
     const offsets = await this.brokers.request(coordinator, 'OffsetFetch', { groupId: group, topics: null });
-    if (offsets.errorCode !== 0) return unknown(offsets.errorCode);
+    if (offsets.errorCode !== 0) return unknownInspection(offsets.errorCode);
     const isOwn = offsets.topics.every(({ name }) => this.topics.hasCreated(name));
     return isOwn ? { is: 'own', coordinator, members } : { is: 'foreign' };
   }
@@ -177,6 +177,6 @@ function isOwnMember({ memberIds, unansweredJoins }: OwnedGroup, { memberId, cli
   return memberIds.has(memberId) || [...unansweredJoins].some((join) => join.clientId === clientId);
 }
 
-function unknown(errorCode: number): GroupInspection {
+function unknownInspection(errorCode: number): GroupInspection {
   return { is: 'unknown', error: errorName(errorCode) ?? 'UNKNOWN_SERVER_ERROR' };
 }

@@ -7,7 +7,7 @@ import { errorReply } from '../codec/error-reply.js';
 import type { WireRequest } from '../codec/frames.js';
 import type { Draft, ReplyBody, RequestBody } from '../codec/messages.js';
 import { sendAllowed } from './access-decision.js';
-import { type Exchange, type Handlers, reportForeignAccess, withProxyAddress } from './exchange.js';
+import { type ForwardContext, type Handlers, reportForeignAccess, withProxyAddress } from './exchange.js';
 import { byName } from './owned-topics.js';
 
 type ProducedTopics = RequestBody<'Produce'>['topicData'];
@@ -75,7 +75,7 @@ export const recordRequests: Handlers<'Produce' | 'Fetch' | 'ListOffsets' | 'Off
         for (const { name, partitions } of reply.topics) {
           const topic = exchange.topics.find(byName(name));
           for (const { partitionIndex, lowWatermark, errorCode } of partitions)
-            if (topic && errorCode === 0) exchange.logEvents.recordsDeleted(topic, partitionIndex, lowWatermark);
+            if (topic && errorCode === 0) exchange.logEvents.onRecordsDeleted(topic, partitionIndex, lowWatermark);
         }
         return reply;
       });
@@ -89,7 +89,7 @@ export const recordRequests: Handlers<'Produce' | 'Fetch' | 'ListOffsets' | 'Off
  */
 async function produce(
   request: WireRequest<'Produce'>,
-  exchange: Exchange<'Produce'>,
+  exchange: ForwardContext<'Produce'>,
   allowed: ProducedTopics,
 ): Promise<Draft<ReplyBody<'Produce'>>> {
   const { clientId, version, body } = request;
@@ -114,7 +114,7 @@ async function produce(
       const batch = batches.get(`${topicId} ${stored.index}`);
       if (!batch || stored.errorCode !== 0) continue;
       const transactionOf = () => (batch.isTransactional ? transactions.recordWrite(id) : undefined);
-      exchange.logEvents.produced(clientId, { name, topicId }, stored, batch, transactionOf);
+      exchange.logEvents.onProduce(clientId, { name, topicId }, stored, batch, transactionOf);
     }
     const partitionResponses = response.partitionResponses.map((stored) =>
       version < produceById && errorName(stored.errorCode) === 'UNKNOWN_TOPIC_ID'

@@ -3,7 +3,7 @@ import { errorReply } from '../codec/error-reply.js';
 import type { WireRequest } from '../codec/frames.js';
 import type { Draft, ReplyBody } from '../codec/messages.js';
 import { sendAllowed } from './access-decision.js';
-import { type Exchange, type Handlers, reportForeignAccess, withProxyAddress } from './exchange.js';
+import { type ForwardContext, type Handlers, reportForeignAccess, withProxyAddress } from './exchange.js';
 import { acceptedOffsets, commitError, errorFor } from './group-guard.js';
 import { byName } from './owned-topics.js';
 
@@ -87,7 +87,7 @@ export const transactionRequests: Handlers<
 
 export async function findTransactionCoordinator(
   request: WireRequest<'FindCoordinator'>,
-  exchange: Exchange<'FindCoordinator'>,
+  exchange: ForwardContext<'FindCoordinator'>,
 ): Promise<Draft<ReplyBody<'FindCoordinator'>>> {
   const { transactions } = exchange;
   const { key, coordinatorKeys } = request.body;

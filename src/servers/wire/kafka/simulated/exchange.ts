@@ -8,7 +8,7 @@ import { type ApiName, type Draft, noUuid, type ReplyBody, type RequestBody } fr
 import type { Refusal } from '../port-event.js';
 
 /** The context for converting one request. */
-export interface Exchange {
+export interface RequestContext {
   readonly version: number;
   readonly host: Pick<PortHost, 'address' | 'limits' | 'listenerFor'>;
   readonly topics: Pick<Broker, 'topicId' | 'topicName' | 'nodeCount'>;
@@ -17,7 +17,10 @@ export interface Exchange {
 }
 
 /** Converts a request of any version to the simulated broker's format, and converts the reply back. */
-export type Converter<A extends ApiName> = (body: RequestBody<A>, exchange: Exchange) => Promise<Draft<ReplyBody<A>>>;
+export type Converter<A extends ApiName> = (
+  body: RequestBody<A>,
+  exchange: RequestContext,
+) => Promise<Draft<ReplyBody<A>>>;
 
 export function withErrorNumber<Part extends { readonly errorCode: ErrorCode }>(
   part: Part,
@@ -32,12 +35,12 @@ export function withErrorNumbersByTopic<Fields extends { readonly errorCode: Err
 /**
  * Newer versions identify a topic by id. An unknown id resolves to the empty string, which is never a valid topic name.
  */
-export function resolveTopicName({ topics }: Exchange, name: string, topicId: string): string {
+export function resolveTopicName({ topics }: RequestContext, name: string, topicId: string): string {
   return topicId === noUuid ? name : (topics.topicName(topicId) ?? '');
 }
 
 /** Returns a partition's error code, accounting for a topic that was requested by an unknown id. */
-export function errorFor({ topics }: Exchange, topicId: string, error: ErrorCode): number {
+export function errorFor({ topics }: RequestContext, topicId: string, error: ErrorCode): number {
   const isUnknownId =
     error === 'UNKNOWN_TOPIC_OR_PARTITION' && topicId !== noUuid && topics.topicName(topicId) === null;
   return errorNumber(isUnknownId ? 'UNKNOWN_TOPIC_ID' : error);

@@ -4,7 +4,7 @@
 import { nodeId } from '../../../kafka/protocol/describe-configs.js';
 import { errorNumber } from '../codec/error-codes.js';
 import { coordinatorTypes, noUuid } from '../codec/messages.js';
-import { type Converter, type Exchange, withErrorNumber } from './exchange.js';
+import { type Converter, type RequestContext, withErrorNumber } from './exchange.js';
 
 const clusterId = 'inbox-sim-kafka-brokeQ';
 const endpointTypes = { broker: 1, controller: 2 };
@@ -56,7 +56,7 @@ export const metadata: Converter<'Metadata'> = async (body, exchange) => {
 /**
  * Lists the nodes. Each needs its own address: kafkajs treats nodes with the same address as one, and drops records.
  */
-function listNodes({ topics, host }: Exchange) {
+function listNodes({ topics, host }: RequestContext) {
   const ids = Array.from({ length: topics.nodeCount }, (_, index) => nodeId + index);
   return Promise.all(
     ids.map(async (id) => ({ nodeId: id, ...(id === nodeId ? host.address : await host.listenerFor(id)) })),
@@ -64,7 +64,7 @@ function listNodes({ topics, host }: Exchange) {
 }
 
 /** If a request has any id, Kafka ignores its names (`KafkaApis.handleTopicMetadataRequest`). */
-function resolve(asked: readonly { name: string | null; topicId: string }[], { topics }: Exchange) {
+function resolve(asked: readonly { name: string | null; topicId: string }[], { topics }: RequestContext) {
   const ids = [...new Set(asked.map(({ topicId }) => topicId))].filter((id) => id !== noUuid);
   const names = ids.length > 0 ? ids.flatMap((id) => topics.topicName(id) ?? []) : asked.map(({ name }) => name ?? '');
   return { names, unknownIds: ids.filter((id) => topics.topicName(id) === null) };

@@ -5,8 +5,8 @@ import { errorNumber } from '../codec/error-codes.js';
 import { noUuid, type RequestBody } from '../codec/messages.js';
 import {
   type Converter,
-  type Exchange,
   errorFor,
+  type RequestContext,
   resolveTopicName,
   withErrorNumber,
   withErrorNumbersByTopic,
@@ -64,7 +64,7 @@ export const offsetFetch: Converter<'OffsetFetch'> = async (body, exchange) => {
 };
 
 /** Splits the requested topics into those to pass to the broker, and error replies for unknown topic ids. */
-function splitUnknownTopics(asked: RequestBody<'OffsetFetch'>['groups'][number]['topics'], exchange: Exchange) {
+function splitUnknownTopics(asked: RequestBody<'OffsetFetch'>['groups'][number]['topics'], exchange: RequestContext) {
   const named = asked?.map((topic) => ({ ...topic, name: resolveTopicName(exchange, topic.name, topic.topicId) }));
   const isUnknown = ({ name, topicId }: { name: string; topicId: string }) => name === '' && topicId !== noUuid;
   const failure = { committedOffset: -1, metadata: '', errorCode: errorNumber('UNKNOWN_TOPIC_ID') };

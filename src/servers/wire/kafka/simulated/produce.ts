@@ -4,7 +4,7 @@ import { maxBatchItems } from '../codec/batches.js';
 import { BrokenBatch } from '../codec/codec-errors.js';
 import { errorNumber } from '../codec/error-codes.js';
 import { decodeForStorage } from '../codec/raw-batches.js';
-import { type Converter, type Exchange, errorFor, resolveTopicName } from './exchange.js';
+import { type Converter, errorFor, type RequestContext, resolveTopicName } from './exchange.js';
 
 /** The remaining budget for decompressing and parsing one request's records. */
 interface Budget {
@@ -69,7 +69,7 @@ async function decode(bytes: Uint8Array, budget: Budget): Promise<RecordBatch[]>
   return batches;
 }
 
-function report({ errorName, message }: BrokenBatch, { refused }: Exchange): void {
+function report({ errorName, message }: BrokenBatch, { refused }: RequestContext): void {
   if (errorName === 'MESSAGE_TOO_LARGE') refused({ reason: 'limit', limit: 'unpackedBytes' });
   else refused({ reason: 'broken-batch', detail: message });
 }

@@ -11,7 +11,7 @@ const tickPause = { factor: 10, least: 2, most: 100 };
  * Drives the broker's timers from the system clock with a single Node timer. A tick scans every partition and group, so
  * ticks are throttled rather than run for every request. Timers may therefore fire slightly late, as on a real broker.
  */
-export class RealTime {
+export class RealTimeTicker {
   #timer: NodeJS.Timeout | undefined;
   /** Measured on the monotonic `performance` clock. */
   #pausedUntil = 0;

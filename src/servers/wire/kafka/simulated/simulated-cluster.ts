@@ -14,13 +14,13 @@ import {
 import type { WireRequest } from '../codec/frames.js';
 import { type ApiName, apiNames, apis } from '../codec/messages.js';
 import type { Refusal } from '../port-event.js';
-import { type Converter, type Exchange, withErrorNumber } from './exchange.js';
+import { type Converter, type RequestContext, withErrorNumber } from './exchange.js';
 import { describeGroups, joinGroup, leaveGroup, syncGroup } from './groups.js';
 import { deleteRecords, fetch, listOffsets, offsetForLeaderEpoch } from './logs.js';
 import { describeCluster, findCoordinator, metadata } from './nodes.js';
 import { offsetCommit, offsetFetch } from './offsets.js';
 import { produce } from './produce.js';
-import { RealTime } from './real-time.js';
+import { RealTimeTicker } from './real-time.js';
 import { createPartitions, createTopics, deleteTopics, describeConfigs } from './topics.js';
 import { addPartitionsToTxn, txnOffsetCommit } from './transactions.js';
 
@@ -73,7 +73,7 @@ class SimulatedCluster implements Cluster {
     set: (node, state) => this.#time.run((now) => this.#broker.setNode(node, state, now)),
   };
   readonly #broker: Broker;
-  readonly #time: RealTime;
+  readonly #time: RealTimeTicker;
   #attachedTo: PortHost | undefined;
   #isClosed = false;
   /** Whether the broker hit its memory limit during the current request. */
@@ -81,7 +81,7 @@ class SimulatedCluster implements Cluster {
 
   constructor(broker: Broker) {
     this.#broker = broker;
-    this.#time = new RealTime(broker, () => {
+    this.#time = new RealTimeTicker(broker, () => {
       for (const event of broker.takeEvents()) this.#host.report({ kind: 'broker', event });
     });
   }
@@ -114,7 +114,7 @@ class SimulatedCluster implements Cluster {
           host: this.#host,
           topics: this.#broker,
           ask: (api, body) => ask(request, api, body),
-          refused: (refusal) => this.#refused(request, refusal),
+          refused: (refusal) => this.#reportRefusal(request, refusal),
         }),
       close: () => {
         isOpen = false;
@@ -160,15 +160,15 @@ class SimulatedCluster implements Cluster {
     const { clientId, version: apiVersion } = sender;
     this.#wasFull = false;
     this.#time.run((now) => this.#broker.handle({ api, apiVersion, clientId, now, body }, respond));
-    if (this.#wasFull) this.#refused(sender, { reason: 'limit', limit: 'storedBytes' });
+    if (this.#wasFull) this.#reportRefusal(sender, { reason: 'limit', limit: 'storedBytes' });
   }
 
-  #refused({ clientId }: WireRequest, refusal: Refusal): void {
+  #reportRefusal({ clientId }: WireRequest, refusal: Refusal): void {
     this.#host.report({ kind: 'refused', clientId, refusal });
   }
 }
 
-function convert<A extends ApiName>(request: WireRequest<A>, exchange: Exchange): Promise<AnyReply> {
+function convert<A extends ApiName>(request: WireRequest<A>, exchange: RequestContext): Promise<AnyReply> {
   const converter: Converter<A> | undefined = converters[request.api];
   return present(converter, `converter of ${request.api}`)(request.body, exchange);
 }

@@ -125,10 +125,10 @@ export class SlotSession {
     } else if (notice[0] === 'confirmed') {
       const [call, position] = [this.#endCall(), parseLsn(notice[2] ?? '0/0')];
       if (call?.slot) await this.#afterConfirm(call.slot, position, call.rule);
-      else if (slot) this.#updateSlot(slot, () => slot.confirmed(position));
+      else if (slot) this.#updateSlot(slot, () => slot.markConfirmed(position));
     } else if (notice[0] === 'read' && notice[2] !== null) {
       if (!slot) return void (await slots.open(notice[1], notice[3]));
-      slot.confirmed(parseLsn(notice[2]));
+      slot.markConfirmed(parseLsn(notice[2]));
       slots.emit('read', slot);
     } else if (slot && notice[0] === 'change') {
       if (slot.trackMessage(parseLsn(notice[2]), Buffer.from(notice[3], 'hex'))) slots.emit('sent', slot);
@@ -188,7 +188,7 @@ export class SlotSession {
    */
   async #afterConfirm(slot: Slot, position: bigint, rule: ConfirmRule | null): Promise<boolean> {
     const { slots, report } = this.host;
-    slot.confirmed(position);
+    slot.markConfirmed(position);
     slots.emit('confirmed', slot);
     if (rule?.fault.kind !== 'lost-reply' && rule?.fault.kind !== 'late-reply') return true;
     const goesOn = rule.fault.kind === 'late-reply' && slots.faults.hold(rule.fault.milliseconds);

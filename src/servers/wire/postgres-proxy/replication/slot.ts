@@ -99,7 +99,7 @@ export class Slot {
     return [...this.#sent, ...this.#unsent].some((each) => each <= position);
   }
 
-  confirmed(position: bigint): void {
+  markConfirmed(position: bigint): void {
     this.#confirmed = position;
     this.markDecoded(position);
     for (const each of this.#sent) if (each <= position) this.#sent.delete(each);

@@ -58,7 +58,7 @@ export class Slots {
     const slot = this.#slots.get(name) ?? new Slot(slotPrefix(this.upstream.database) + name, name, source, published);
     [slot.source, slot.published] = [source, published];
     this.#slots.set(name, slot);
-    slot.confirmed(parseLsn(position));
+    slot.markConfirmed(parseLsn(position));
     this.emit('read', slot);
     return slot;
   }

@@ -1,9 +1,9 @@
-import { described, nothing } from '../../../../common/yaml/rules.js';
+import { described, emptyValue } from '../../../../common/yaml/rules.js';
 import { findSubscriber } from '../consuming.js';
 import { defineActorStep, REQUEST_KEYS } from '../step-type.js';
 
 export const join = defineActorStep({
-  grammar: described('Subscribes: the consumer asks to become a member of its group.', nothing),
+  grammar: described('Subscribes: the consumer asks to become a member of its group.', emptyValue),
   canStandAlone: true,
   link: (_, context) => findSubscriber(context) && { actor: context.actor },
   modifiers: ['fault', 'each', 'concludes'],

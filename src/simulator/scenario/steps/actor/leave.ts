@@ -1,9 +1,9 @@
-import { described, nothing } from '../../../../common/yaml/rules.js';
+import { described, emptyValue } from '../../../../common/yaml/rules.js';
 import { findSubscriber } from '../consuming.js';
 import { defineActorStep, REQUEST_KEYS } from '../step-type.js';
 
 export const leave = defineActorStep({
-  grammar: described('The consumer leaves its group.', nothing),
+  grammar: described('The consumer leaves its group.', emptyValue),
   canStandAlone: true,
   link: (_, context) => findSubscriber(context) && { actor: context.actor },
   modifiers: ['fault', 'each', 'concludes'],

@@ -1,7 +1,7 @@
 import type { TransactionOperation } from '../../../../common/model/names.js';
 import type { LocalText } from '../../../../common/model/text.js';
 import { mapping, shorthand } from '../../../../common/yaml/collections.js';
-import { described, nothing } from '../../../../common/yaml/rules.js';
+import { described, emptyValue } from '../../../../common/yaml/rules.js';
 import { operationsSentByStep } from '../../../trace/steps.js';
 import { linkOffsets, offsetFields, offsetsScript, offsetsSubject, offsetsText } from '../committing.js';
 import { type ActorContext, defineActorStep, REQUEST_KEYS } from '../step-type.js';
@@ -14,7 +14,7 @@ function findTransactional({ symbols, reader, key, actor, word }: ActorContext):
 
 function defineBareStep(word: TransactionOperation | 'begin-transaction', description: string, heading: LocalText) {
   return defineActorStep({
-    grammar: described(description, nothing),
+    grammar: described(description, emptyValue),
     canStandAlone: true,
     link: (_, context) => findTransactional(context),
     modifiers: ['fault', 'concludes'],

@@ -16,7 +16,7 @@ import type { ProcessSpec } from '../../setup.js';
 import { defineWorldStep, type LinkContext, RESULT_KEYS } from '../step-type.js';
 
 /** Where a `run` step stops: when the process has nothing left to do, or before it sends an operation. */
-export type Until = 'idle' | { readonly operation: Operation; readonly occurrence: number };
+export type StopCondition = 'idle' | { readonly operation: Operation; readonly occurrence: number };
 
 const untilRule = shorthand(
   'operation',
@@ -104,7 +104,7 @@ function linkUntil(
   { operation, occurrence }: Read<typeof untilRule>,
   sent: readonly Operation[],
   reader: Reader,
-): Until | undefined {
+): StopCondition | undefined {
   if (operation.value === 'idle')
     return occurrence ? reader.wrongValue(occurrence.span, 'occurrence-of-operation') : 'idle';
   if (!sent.includes(operation.value)) return reader.unknownName('end-of-run', operation, ['idle', ...sent]);
@@ -133,7 +133,7 @@ function linkRequest(
   return Object.fromEntries(request.map(({ name, value }) => [name.value, value.value]));
 }
 
-function untilText(until: Until): string {
+function untilText(until: StopCondition): string {
   if (until === 'idle') return until;
   return until.occurrence > 1 ? `${until.operation} (#${until.occurrence})` : until.operation;
 }

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { present } from '../../../../../src/common/base/assert.js';
 import { bytesToText } from '../../../../../src/servers/kafka/protocol/record-text.js';
 import type { Address } from '../../../../../src/servers/wire/kafka/cluster.js';
-import { decodeBatches, packedBatches } from '../../../../../src/servers/wire/kafka/codec/batches.js';
+import { decodeBatches, splitBatches } from '../../../../../src/servers/wire/kafka/codec/batches.js';
 import { errorName } from '../../../../../src/servers/wire/kafka/codec/error-codes.js';
 import {
   type ApiName,
@@ -120,7 +120,7 @@ export class Interview {
 }
 
 async function batchesIn(bytes: Uint8Array): Promise<unknown[]> {
-  const batches = packedBatches(bytes).map(async ({ baseOffset, attributes, maxTimestamp, bytes: own }) => {
+  const batches = splitBatches(bytes).map(async ({ baseOffset, attributes, maxTimestamp, bytes: own }) => {
     const [batch] = await decodeBatches(own, 2 ** 20);
     const values = batch?.records.map(({ value }) => value?.subarray(0, 8));
     return { baseOffset, leaderEpoch: Buffer.from(own).readInt32BE(12), attributes, maxTimestamp, values };

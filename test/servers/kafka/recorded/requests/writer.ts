@@ -7,7 +7,7 @@ import {
   encodeBatches,
   flags,
   type PackedBatch,
-  packedBatches,
+  splitBatches,
 } from '../../../../../src/servers/wire/kafka/codec/batches.js';
 import { unpack } from '../../../../../src/servers/wire/kafka/codec/compression/unpack.js';
 import { errorName } from '../../../../../src/servers/wire/kafka/codec/error-codes.js';
@@ -93,7 +93,7 @@ export async function readLog(broker: Interview, { topicId }: Topic, isolationLe
     const topics = [{ topicId, partitions: [{ partition: 0, fetchOffset, partitionMaxBytes: 100_000 }] }];
     const { responses } = await broker.send('Fetch', { isolationLevel, maxBytes: 100_000, topics });
     const reply = present(responses[0]?.partitions[0], 'partition');
-    const packed = packedBatches(reply.records ?? new Uint8Array());
+    const packed = splitBatches(reply.records ?? new Uint8Array());
     for (const batch of packed) batches.push(await batchText(batch));
     for (const { firstOffset } of reply.abortedTransactions ?? []) aborted.add(firstOffset);
     const last = packed.at(-1);

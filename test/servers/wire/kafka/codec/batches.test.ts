@@ -9,7 +9,7 @@ import {
   decodeBatches,
   encodeBatches,
   maxBatchItems,
-  packedBatches,
+  splitBatches,
 } from '../../../../../src/servers/wire/kafka/codec/batches.js';
 import { BrokenBatch } from '../../../../../src/servers/wire/kafka/codec/codec-errors.js';
 import { crc32c } from '../../../../../src/servers/wire/kafka/codec/crc32c.js';
@@ -152,7 +152,7 @@ describe('batches', () => {
 
   it('in a fetch response expose their offsets even if the last batch is truncated', () => {
     const fetched = Buffer.concat([recorded.lz4!, recorded.control!, none.subarray(0, 70)]);
-    const offsets = packedBatches(fetched).map(({ baseOffset, lastOffsetDelta }) => [baseOffset, lastOffsetDelta]);
+    const offsets = splitBatches(fetched).map(({ baseOffset, lastOffsetDelta }) => [baseOffset, lastOffsetDelta]);
     expect(offsets).toEqual([
       [40, 2],
       [0, 0],

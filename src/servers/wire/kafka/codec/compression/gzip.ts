@@ -1,5 +1,5 @@
 import { gunzipSync } from 'node:zlib';
-import { checkSize, tooLarge } from './size-limit.js';
+import { checkSize, tooLargeError } from './size-limit.js';
 
 export function unpack(packed: Uint8Array, limit: number): Uint8Array {
   checkSize(1, limit);
@@ -7,6 +7,6 @@ export function unpack(packed: Uint8Array, limit: number): Uint8Array {
     // Without the copy, a small batch would keep zlib's whole chunk in memory.
     return new Uint8Array(gunzipSync(packed, { maxOutputLength: Math.min(limit, 2 ** 31) }));
   } catch (error) {
-    throw (error as NodeJS.ErrnoException).code === 'ERR_BUFFER_TOO_LARGE' ? tooLarge(limit) : error;
+    throw (error as NodeJS.ErrnoException).code === 'ERR_BUFFER_TOO_LARGE' ? tooLargeError(limit) : error;
   }
 }

@@ -44,7 +44,7 @@ function measureBlock(block: Uint8Array, start: number): number {
     const literals = readLength(token >> 4, reader);
     reader.skip(literals);
     end += literals;
-    if (reader.left === 0) return end;
+    if (reader.remaining === 0) return end;
     const distance = reader.littleEndian(2);
     if (distance === 0 || distance > end) throw new BrokenMessage('a match starts outside the output');
     end += 4 + readLength(token & 0x0f, reader);

@@ -1,9 +1,9 @@
 import { BrokenBatch } from '../codec-errors.js';
 
-export function tooLarge(limit: number): BrokenBatch {
+export function tooLargeError(limit: number): BrokenBatch {
   return new BrokenBatch('MESSAGE_TOO_LARGE', `the records take more than ${limit} bytes when unpacked`);
 }
 
 export function checkSize(size: number, limit: number): void {
-  if (size > limit) throw tooLarge(limit);
+  if (size > limit) throw tooLargeError(limit);
 }

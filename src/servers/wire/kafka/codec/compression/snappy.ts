@@ -32,5 +32,5 @@ function* readBlocks(packed: Uint8Array): Generator<Uint8Array> {
   if (!xerialMagic.equals(packed.subarray(0, xerialMagic.length))) return yield packed;
   const reader = new ByteReader(packed);
   reader.skip(xerialMagic.length + 8);
-  while (reader.left > 0) yield reader.bytes(reader.int32());
+  while (reader.remaining > 0) yield reader.bytes(reader.int32());
 }

@@ -36,6 +36,6 @@ export async function unpack(compression: number, packed: Uint8Array, limit: num
  * Decompresses synchronously. Use only for bytes that `unpack` already accepted, so that the library is loaded and the
  * size is checked.
  */
-export function unpackAgain(compression: number, packed: Uint8Array): Uint8Array {
+export function unpackSync(compression: number, packed: Uint8Array): Uint8Array {
   return loaded.get(compression)?.(packed, 2 ** 31 - 1) ?? packed;
 }

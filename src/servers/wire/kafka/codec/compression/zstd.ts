@@ -14,7 +14,7 @@ const maxBlockBytes = 128 * 1024;
 export function unpack(packed: Uint8Array, limit: number): Uint8Array {
   const reader = new ByteReader(packed);
   let bound = 0;
-  while (reader.left > 0) bound += frameBound(reader);
+  while (reader.remaining > 0) bound += frameBound(reader);
   // The library never exceeds the given output size. It returns no bytes if that size is too small or the data is
   // corrupt.
   const room = Math.min(bound, limit);
