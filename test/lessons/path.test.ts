@@ -5,7 +5,7 @@ import { buildPicture } from '../../src/output/report/picture/picture.js';
 import { renderText } from '../../src/output/report/run-report/render.js';
 import { buildScreens } from '../../src/page/player/screens.js';
 import { bundledScenario } from '../support/bundled.js';
-import { runCached } from '../support/played.js';
+import { runCached } from '../support/cached-run.js';
 import { openServer } from '../support/server.js';
 
 const PATH = [

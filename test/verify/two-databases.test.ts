@@ -17,7 +17,7 @@ import { DatabaseGroup } from '../../src/verify/database/database-group.js';
 import { type Databases, openDatabases } from '../../src/verify/database/databases.js';
 import type { CannotVerify, VerifyOptions } from '../../src/verify/model/result.js';
 import type { Service } from '../../src/verify/service-file/service.js';
-import { ofFile } from '../output/report/verify/made.js';
+import { ofFile } from '../output/report/verify/result-fixtures.js';
 import { inFolder, program } from '../support/cli.js';
 import { type OwnServer, startServer } from '../support/embedded-server.js';
 import { skipWithoutNamespaces } from '../support/namespaces.js';

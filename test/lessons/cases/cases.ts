@@ -3,8 +3,8 @@ import { afterAll, expect, test } from 'vitest';
 import { traceDocument } from '../../../src/output/report/json-trace.js';
 import { renderSnapshot } from '../../../src/output/stored/snapshot/snapshot.js';
 import { overallVerdict } from '../../../src/simulator/engine/run.js';
+import { runCached } from '../../support/cached-run.js';
 import { expectPicturesToFit } from '../../support/picture.js';
-import { runCached } from '../../support/played.js';
 import { openServer } from '../../support/server.js';
 import { realFailures } from '../../support/suite.js';
 

@@ -5,8 +5,8 @@ import { QUESTION_KINDS } from '../../../src/output/wording/question-kinds.js';
 import type { DatabaseServer } from '../../../src/servers/postgres/database.js';
 import { runAllBranches } from '../../../src/simulator/suite/run-all-branches.js';
 import { bundledScenarios } from '../../support/bundled.js';
+import { runCached } from '../../support/cached-run.js';
 import { loadValidScenario, smallWorld } from '../../support/play.js';
-import { runCached } from '../../support/played.js';
 import { openServer } from '../../support/server.js';
 
 let server: DatabaseServer;

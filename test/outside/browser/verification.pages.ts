@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 import type { Language } from '../../../src/common/model/text.js';
 import { renderVerificationHtml } from '../../../src/output/report/verify/page/document.js';
 import type { VerificationResult } from '../../../src/output/report/verify/verdict.js';
-import { ofFile } from '../../output/report/verify/made.js';
+import { ofFile } from '../../output/report/verify/result-fixtures.js';
 import { hostileRun, hostileText, wholeRun } from '../../output/report/verify/whole-run.js';
 import { axeFindings, laptop, phone, sidewaysScroll, useBrowser } from './browser.js';
 import { tempFolder } from './files.js';

@@ -2,7 +2,7 @@ import { afterAll, describe, expect, test } from 'vitest';
 import { INVARIANTS } from '../../../src/common/model/names.js';
 import type { Run } from '../../../src/simulator/engine/run.js';
 import { InvariantMonitor } from '../../../src/simulator/invariants/registry.js';
-import { runCached } from '../../support/played.js';
+import { runCached } from '../../support/cached-run.js';
 import { openServer } from '../../support/server.js';
 import { withSlowRows } from '../../support/slow.js';
 import { casesIn, realFailures } from '../../support/suite.js';

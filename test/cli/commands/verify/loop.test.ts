@@ -7,7 +7,7 @@ import { expect, test } from 'vitest';
 import { LastFailures } from '../../../../src/cli/commands/verify/last-failures.js';
 import { emptyComparisonSummary, type ScheduleResult } from '../../../../src/verify/model/result.js';
 import type { Schedule } from '../../../../src/verify/model/schedule.js';
-import { changes, made, ofFile, sitesOf } from '../../../output/report/verify/made.js';
+import { changes, made, ofFile, sitesOf } from '../../../output/report/verify/result-fixtures.js';
 import { sketches } from '../../../output/report/verify/sketches.js';
 import { inFolder, program } from '../../../support/cli.js';
 import { sharedServer } from '../../../support/embedded-server.js';

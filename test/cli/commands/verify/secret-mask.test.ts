@@ -4,7 +4,7 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { secretMask } from '../../../../src/cli/commands/verify/secret-mask.js';
 import { openVerifyOutputs } from '../../../../src/cli/commands/verify/verify-outputs.js';
 import { CannotVerify } from '../../../../src/verify/model/result.js';
-import { made, ofFile, service } from '../../../output/report/verify/made.js';
+import { made, ofFile, service } from '../../../output/report/verify/result-fixtures.js';
 import { sketches } from '../../../output/report/verify/sketches.js';
 import { cli, inFolder } from '../../../support/cli.js';
 import { writeFiles } from '../../../support/write-files.js';

@@ -12,7 +12,7 @@ import { ReportView } from '../../../../src/output/report/verify/view.js';
 import { ClusterUnavailable } from '../../../../src/servers/wire/kafka/forward/cluster-unavailable.js';
 import { KafkaWriteFailed } from '../../../../src/servers/wire/kafka/internal-client.js';
 import { UnknownSchedule } from '../../../../src/verify/model/result.js';
-import { made, ofFile } from '../../../output/report/verify/made.js';
+import { made, ofFile } from '../../../output/report/verify/result-fixtures.js';
 import { sketches } from '../../../output/report/verify/sketches.js';
 import { cli, inFolder, program } from '../../../support/cli.js';
 import { sharedServer } from '../../../support/embedded-server.js';

@@ -5,8 +5,8 @@ import { buildPicture } from '../../../../src/output/report/picture/picture.js';
 import { generateQuestions } from '../../../../src/output/report/predict/question.js';
 import { renderText } from '../../../../src/output/report/run-report/render.js';
 import type { PgliteServer } from '../../../../src/servers/postgres/pglite/pglite-server.js';
+import { runCached } from '../../../support/cached-run.js';
 import { loadValidScenario } from '../../../support/play.js';
-import { runCached } from '../../../support/played.js';
 import { openServer } from '../../../support/server.js';
 
 let server: PgliteServer;

@@ -17,7 +17,7 @@ import { type ReportSubject, ReportView } from '../../../../src/output/report/ve
 import { emptyComparisonSummary, type Finding, type ScheduleResult } from '../../../../src/verify/model/result.js';
 import type { KnownBug } from '../../../../src/verify/service-file/service.js';
 import { inFolder } from '../../../support/cli.js';
-import { changes, differs, does, made, ofFile, type Sketch } from './made.js';
+import { changes, differs, does, made, ofFile, type Sketch } from './result-fixtures.js';
 import { sketches } from './sketches.js';
 
 const { baselineSummary } = made(sketches['no-inbox']);

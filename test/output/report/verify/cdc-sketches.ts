@@ -1,4 +1,4 @@
-import { changes, differs, does, rows, type Sketch } from './made.js';
+import { changes, differs, does, rows, type Sketch } from './result-fixtures.js';
 
 const { withOutbox, produce } = changes;
 const confirm = { kind: 'confirm', source: 'events' } as const;

@@ -16,7 +16,7 @@ import {
   emptyComparisonSummary,
   type ScheduleResult,
 } from '../../../../src/verify/model/result.js';
-import { does, made, ofFile } from './made.js';
+import { does, made, ofFile } from './result-fixtures.js';
 import { sketches } from './sketches.js';
 import { hostileRun, hostileText, wholeRun } from './whole-run.js';
 

@@ -33,7 +33,7 @@ import {
 import { root } from '../../../project/docs/pages.js';
 import { inFolder } from '../../../support/cli.js';
 import { isWider } from '../../../support/line-width.js';
-import { changes, differs, does, made, ofCommand, ofFile, rows, sitesOf } from './made.js';
+import { changes, differs, does, made, ofCommand, ofFile, rows, sitesOf } from './result-fixtures.js';
 import { sketches } from './sketches.js';
 
 const verbose: ReportSubject = { ...ofFile, isVerbose: true };

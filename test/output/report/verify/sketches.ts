@@ -1,7 +1,7 @@
 import type { SuggestedFix } from '../../../../src/output/report/verify/fix-lessons.js';
 import { cdcSketches } from './cdc-sketches.js';
-import { changes, differs, does, rows, type Sketch } from './made.js';
 import { overlapSketches } from './overlap-sketches.js';
+import { changes, differs, does, rows, type Sketch } from './result-fixtures.js';
 
 const { work, marker, marked, claim, offset, order, withOutbox, mark, produce, call } = changes;
 const worker = { kind: 'commit', writes: [{ table: 'inbox', kind: 'update' }, ...work.writes] } as const;

@@ -15,7 +15,7 @@ import {
   type SideEffectFault,
   serialFeed,
 } from '../../../../src/verify/model/schedule.js';
-import { changes, differs, made, sitesOf } from './made.js';
+import { changes, differs, made, sitesOf } from './result-fixtures.js';
 import { sketches } from './sketches.js';
 
 const consumer = [changes.work, changes.offset];
