@@ -29,9 +29,9 @@ export const challengeTexts = {
     en: `The invariant ${name} had nothing to check in this run, so the code is incomplete.`,
     ru: `Инварианту ${name} в этом прогоне нечего проверять: код не выполняет нужную работу.`,
   }),
-  tooLong: (most: number) => ({
-    en: `the text may have at most ${most} characters`,
-    ru: `в тексте может быть не больше ${most} символов`,
+  tooLong: (max: number) => ({
+    en: `the text may have at most ${max} characters`,
+    ru: `в тексте может быть не больше ${max} символов`,
   }),
   noValue: (name: string, known: string) => ({
     en: `:${name} has no value here; you can use ${known}, and the columns that an earlier statement returned`,

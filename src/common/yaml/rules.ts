@@ -47,16 +47,16 @@ export function textMatching(pattern: RegExp, expects: Expected): Rule<Located<s
 }
 
 /** An integer from `least` to `most`, inclusive. */
-export function integer(least: number, most: number): Rule<Located<number>> {
-  const expects: Expected = { is: 'whole', least, most };
+export function integer(least: number, max: number): Rule<Located<number>> {
+  const expects: Expected = { is: 'whole', least, most: max };
   return {
     expects,
-    schema: { type: 'integer', minimum: least, maximum: most },
+    schema: { type: 'integer', minimum: least, maximum: max },
     read: (node, reader) => {
       if (!isScalar(node)) return reader.wrongType(node, expects);
       const source = sourceOf(node);
       const value = signedInteger.test(source) ? Number(source) : Number.NaN;
-      if (value >= least && value <= most) return { value, span: spanOf(node) };
+      if (value >= least && value <= max) return { value, span: spanOf(node) };
       return reader.wrongValue(spanOf(node), expects, source);
     },
   };

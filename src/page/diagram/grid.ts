@@ -7,7 +7,7 @@ type Widths = readonly [least: number, enough: number, most: number];
 
 const gap: Widths = [58, 58, 100];
 const padding = 24;
-const clamp = (least: number, value: number, most: number) => Math.max(least, Math.min(value, most));
+const clamp = (least: number, value: number, max: number) => Math.max(least, Math.min(value, max));
 
 function measureCard(member: PictureNode, room: ReservedSpace): Widths {
   if (member.kind === 'participant') return [130, 130, 290];
@@ -48,9 +48,9 @@ export function computeGrid(
     })
     .slice(1);
   const total = (index: 0 | 1 | 2) => tracks.reduce((sum, widths) => sum + widths[index], 0);
-  const track = ([least, enough, most]: Widths) => {
+  const track = ([least, enough, max]: Widths) => {
     const share = (enough - least) / (total(1) - total(0) || 1);
-    return `minmax(min(${enough}px, ${least}px + ${share} * (100cqw - ${total(0)}px)), ${most}fr)`;
+    return `minmax(min(${enough}px, ${least}px + ${share} * (100cqw - ${total(0)}px)), ${max}fr)`;
   };
   return { tracks: tracks.map(track).join(' '), least: total(0), most: total(2) };
 }

@@ -31,7 +31,7 @@ export function describeColumns(names: readonly string[], rows: readonly Row[], 
     const isFolded = (value: SqlValue) => value !== null && value.length > maxCharacters && value.startsWith('{');
     const shorten = (value: SqlValue) =>
       isFolded(value) ? '{…}' : shortenIds(value ?? 'NULL').replace(timestamp, days.size > 1 ? '$1 $2' : '$2');
-    const longest = values.reduce((most, value) => Math.max(most, shorten(value).length), 0);
+    const longest = values.reduce((max, value) => Math.max(max, shorten(value).length), 0);
     const text = Math.max(Math.min(longest, maxCharacters) * pixels.value, name.length * pixels.heading);
     const reasons = [
       index === Math.max(0, names.indexOf('event_id')),

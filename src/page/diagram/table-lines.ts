@@ -91,7 +91,7 @@ export function buildTableNotes(scene: Scene, { database, name, rows, breaches }
 
 /** Picks the visible lines: the most recently changed ones and their nearest neighbors. */
 export function selectVisibleLines(lines: readonly Line[]): Line[] {
-  const latest = lines.reduce((most, { at }) => Math.max(most, at), 0);
+  const latest = lines.reduce((max, { at }) => Math.max(max, at), 0);
   const focus = lines.findLastIndex(({ at }) => at === latest);
   const distance = (line: Line, index: number) =>
     Math.abs(index - focus) + (line.at === latest || line.breach ? 0 : lines.length);

@@ -41,10 +41,10 @@ export class CourseLinker {
     private readonly sources: LessonSources,
   ) {}
 
-  link(read: ParsedCourse): Course | undefined {
-    const { id, title, about, path, chapters, twins = [], homework } = read;
+  link(parsed: ParsedCourse): Course | undefined {
+    const { id, title, about, path, chapters, twins = [], homework } = parsed;
     const { reader } = this;
-    if (!this.#checkSizes(read)) return undefined;
+    if (!this.#checkSizes(parsed)) return undefined;
     const stops = path?.value ?? [];
     const tasks = [...stops.flatMap((stop) => stop.homework?.value ?? []), ...(homework?.value ?? [])];
     // Reserve these ids: `list` and the table of contents use them alongside the chapter ids.

@@ -97,10 +97,10 @@ function statementValues({ sql }: OperationDone): string[] {
 function detectWrongConnection({ statements }: Delivery): Detection {
   const sessionsOf = (...names: string[]) =>
     new Set(statements.flatMap(({ name, ofProgram }) => (ofProgram && names.includes(name) ? ofProgram.session : [])));
-  const [writers, begun] = [sessionsOf('tryInbox', 'saveHistory'), sessionsOf('begin')];
+  const [writers, started] = [sessionsOf('tryInbox', 'saveHistory'), sessionsOf('begin')];
   // A single statement needs no transaction.
-  const needsBoth = sessionsOf('saveHistory').size > 0 && begun.size > 0;
-  return writers.size > 1 || (needsBoth && [...writers].some((each) => !begun.has(each))) ? 'other-connection' : null;
+  const needsBoth = sessionsOf('saveHistory').size > 0 && started.size > 0;
+  return writers.size > 1 || (needsBoth && [...writers].some((each) => !started.has(each))) ? 'other-connection' : null;
 }
 
 function detectTransactionBug({ statements, commits, outcome, wasStored }: Delivery): Detection {

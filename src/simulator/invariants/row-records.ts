@@ -103,11 +103,11 @@ export function checkRowRecords({ versions, logs }: RowRecords, world: WorldStat
   for (const { event, all } of rows.sort(
     (one, other) => Number(one.position < other.position) - Number(one.position > other.position),
   )) {
-    const begun = all.filter(
+    const started = all.filter(
       (parts) => parts.length === 0 || parts.some((part) => part.value !== null && positionsOf(part).length > 0),
     );
     let missing: MissingRecord | null | undefined;
-    for (const parts of begun) if (missing !== null) missing = findMissing(parts, positionsOf);
+    for (const parts of started) if (missing !== null) missing = findMissing(parts, positionsOf);
     if (missing !== undefined) results.set(event, missing);
   }
   return results;

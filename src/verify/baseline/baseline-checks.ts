@@ -79,7 +79,7 @@ function findRepublishedEvents({ input, ignore }: Service, start: State, end: St
     start.records.some((each) => each.topic === topic);
   return [...groupBy(end.records, ({ topic }) => topic)].flatMap(([topic, records]) => {
     const same = groupBy(records, ({ key, value }) => JSON.stringify([key, value]));
-    const copies = [...same.values()].reduce((most, { length }) => Math.max(most, length), 0);
+    const copies = [...same.values()].reduce((max, { length }) => Math.max(max, length), 0);
     return copies > Math.max(2, input.length) && !isIgnored(topic) ? { kind: 'sent-again', topic, copies } : [];
   });
 }

@@ -16,7 +16,7 @@ export interface InputScope extends Pick<Service, 'topics' | 'processes' | 'help
   readonly files: ServiceFiles;
   readonly reader: Reader;
   /** Links a command and validates its templates, except references to saved values. */
-  command(read: ParsedCommand): Command;
+  command(parsed: ParsedCommand): Command;
 }
 
 /** The input scope plus the names saved by earlier inputs. */
@@ -46,7 +46,7 @@ export function linkInput(items: Located<readonly ParsedInput[]>, inputScope: In
 /** Returns the names of the saved values that the templates use, and reports undefined ones. */
 function findSavedReferences(
   texts: readonly (Template | null)[],
-  read: Pick<ParsedInput, 'span'>,
+  parsed: Pick<ParsedInput, 'span'>,
   { saved, reader }: Scope,
 ): string[] {
   const names = new Set(
@@ -54,7 +54,7 @@ function findSavedReferences(
   );
   return [...names].map((name) => {
     const used = name.slice('saved.'.length);
-    if (!saved.has(used)) reportTemplate(name, templateProblems.notSaved([...saved]), read.span, reader);
+    if (!saved.has(used)) reportTemplate(name, templateProblems.notSaved([...saved]), parsed.span, reader);
     return used;
   });
 }
@@ -77,9 +77,10 @@ function resolveIfStatic<Linked extends SendInput | HttpInput>(
   return uses.length === 0 ? fillSavedValues(input, new Map()) : { ...input, uses, ...(syntax && { syntax }) };
 }
 
-function textOrBytes(read: Located<string | null> | ParsedBytes | undefined, scope: Scope): Content | null {
-  if (!read || 'value' in read) return typeof read?.value === 'string' ? { text: read.value, isBinary: false } : null;
-  return linkBytes(read, scope.files, scope.reader);
+function textOrBytes(parsed: Located<string | null> | ParsedBytes | undefined, scope: Scope): Content | null {
+  if (!parsed || 'value' in parsed)
+    return typeof parsed?.value === 'string' ? { text: parsed.value, isBinary: false } : null;
+  return linkBytes(parsed, scope.files, scope.reader);
 }
 
 function linkSend(send: ParsedSend, scope: Scope): SendInput[] {
@@ -178,21 +179,21 @@ function formText(template: Template): Template {
   return parts.map((part) => (typeof part === 'string' ? encodeURIComponent(part) : referenceText(part))).join('');
 }
 
-function linkRun(read: ParsedInput & ParsedCommand, scope: Scope): RunInput {
+function linkRun(parsed: ParsedInput & ParsedCommand, scope: Scope): RunInput {
   const { processes } = scope;
-  const command = scope.command(read);
+  const command = scope.command(parsed);
   const texts = [command.run, command.cwd, ...Object.values(command.env)];
   const [own, shared] = [texts.flatMap(templateNames), Object.values(scope.env).flatMap(templateNames)];
   const isNamedIn = (names: readonly string[]) => (process: { readonly name: string }) =>
     names.some((name) => name.startsWith(`processes.${process.name}.`) || (name === 'port' && processes.length === 1));
   const named = processes.filter(isNamedIn(own));
   const to = named.length > 0 ? named : processes.filter((each) => each.port !== null || isNamedIn(shared)(each));
-  const uses = findSavedReferences(texts, read, scope);
+  const uses = findSavedReferences(texts, parsed, scope);
   return {
     ...{ kind: 'run', ...command, to: to.map(({ name }) => name) },
-    idempotent: read.idempotent?.value ?? false,
-    atomic: read.atomic?.value ?? null,
+    idempotent: parsed.idempotent?.value ?? false,
+    atomic: parsed.atomic?.value ?? null,
     ...(uses.length > 0 && { uses }),
-    ...linkSaves(read.save, scope),
+    ...linkSaves(parsed.save, scope),
   };
 }

@@ -19,21 +19,21 @@ export const contentTypes = {
  * Checks that exactly one of the keys is present. An invalid key also looks missing, but is not reported a second time.
  */
 export function hasOneOf<T extends { readonly span: Span }>(
-  read: T,
+  parsed: T,
   keys: readonly (keyof T & string)[],
   reader: Reader,
 ): boolean {
-  const count = keys.filter((key) => read[key] !== undefined).length;
-  if (count > 1 || (count === 0 && !reader.hasReportedIn(read.span)))
-    reader.wrongValue(read.span, expected.oneOf(keys));
+  const count = keys.filter((key) => parsed[key] !== undefined).length;
+  if (count > 1 || (count === 0 && !reader.hasReportedIn(parsed.span)))
+    reader.wrongValue(parsed.span, expected.oneOf(keys));
   return count === 1;
 }
 
 /** Reads binary content from `base64` or `file`. On failure, reports an error and returns null. */
-export function linkBytes(read: ParsedBytes, files: ServiceFiles, reader: Reader): Content | null {
-  if (!hasOneOf(read, ['base64', 'file'], reader)) return null;
-  const bytes = read.file ? files.bytes(read.file) : fromBase64(read.base64?.value ?? '');
-  if (!bytes && read.base64) reader.wrongValue(read.base64.span, expected.base64);
+export function linkBytes(parsed: ParsedBytes, files: ServiceFiles, reader: Reader): Content | null {
+  if (!hasOneOf(parsed, ['base64', 'file'], reader)) return null;
+  const bytes = parsed.file ? files.bytes(parsed.file) : fromBase64(parsed.base64?.value ?? '');
+  if (!bytes && parsed.base64) reader.wrongValue(parsed.base64.span, expected.base64);
   return bytes ? bytesToContent(bytes) : null;
 }
 

@@ -28,21 +28,21 @@ export function linkRoutes(stub: ParsedStub | null, scope: StubScope): Route[] {
 }
 
 function linkResponse(
-  read: ParsedStubResponse | null,
+  parsed: ParsedStubResponse | null,
   { templates, files, reader }: StubScope,
 ): Omit<Route, 'method' | 'path'> {
-  const [, second] = bodyKeys.flatMap((key) => read?.[key] ?? []);
+  const [, second] = bodyKeys.flatMap((key) => parsed?.[key] ?? []);
   if (second) reader.wrongValue(second.span, expected.atMostOneOf(bodyKeys));
-  const written = read?.json ?? read?.body;
+  const written = parsed?.json ?? parsed?.body;
   for (const name of new Set(templateNames(written?.value ?? '')))
     for (const { why } of findTemplateProblems(`\${${name}}`, templates, 'file'))
       if (written) reportTemplate(name, why, written.span, reader);
-  const bytes = read?.file && files.bytes(read.file);
+  const bytes = parsed?.file && files.bytes(parsed.file);
   const { text, isBinary } = bytes ? bytesToContent(bytes) : { text: written?.value ?? '{}', isBinary: false };
-  const isJson = read?.file ? /\.json$/i.test(read.file.value) : !read?.body;
+  const isJson = parsed?.file ? /\.json$/i.test(parsed.file.value) : !parsed?.body;
   return {
-    status: read?.status?.value ?? 200,
-    contentType: read?.['content-type']?.value ?? contentTypes[isJson ? 'json' : isBinary ? 'bytes' : 'body'],
+    status: parsed?.status?.value ?? 200,
+    contentType: parsed?.['content-type']?.value ?? contentTypes[isJson ? 'json' : isBinary ? 'bytes' : 'body'],
     body: text,
     isBinary,
   };

@@ -26,78 +26,78 @@ export class ServiceLinker {
   /** The names in all templates so far. */
   readonly #templateNames = new Set<string>();
 
-  constructor(read: ParsedService, reader: Reader, host: LoaderHost) {
-    this.#parsed = read;
+  constructor(parsed: ParsedService, reader: Reader, host: LoaderHost) {
+    this.#parsed = parsed;
     this.#reader = reader;
     this.#files = new ServiceFiles(host, reader);
     this.#folder = host.absolutePath('.');
-    this.#databases = new DatabaseLinker(read, reader);
+    this.#databases = new DatabaseLinker(parsed, reader);
     this.#setupSteps = this.#databases.setup();
     this.#scope = {
       databases: this.#databases.names,
-      processes: read.processes.value.map(({ name }) => name.value),
-      helpers: read.processes.value.flatMap(({ name, value }) => (value.helper?.value ? name.value : [])),
-      stubs: (read.stubs?.value ?? []).map(({ name }) => name.value),
-      hasPostgres: read.databases !== undefined || !(read.postgres && 'value' in read.postgres),
+      processes: parsed.processes.value.map(({ name }) => name.value),
+      helpers: parsed.processes.value.flatMap(({ name, value }) => (value.helper?.value ? name.value : [])),
+      stubs: (parsed.stubs?.value ?? []).map(({ name }) => name.value),
+      hasPostgres: parsed.databases !== undefined || !(parsed.postgres && 'value' in parsed.postgres),
       hasVariable: (name) => host.hasVariable(name),
       isBroken: (name) => reader.isBroken(name),
     };
   }
 
   link(file: string | null): Service | undefined {
-    const [read, reader] = [this.#parsed, this.#reader];
+    const [parsed, reader] = [this.#parsed, this.#reader];
     const { processes, stubs, hasPostgres } = this.#scope;
-    if (processes.length > serviceLimits.processes) return reader.wrongValue(read.processes.span, expected.processes);
-    if (read.stubs && stubs.length > serviceLimits.stubs) return reader.wrongValue(read.stubs.span, expected.stubs);
-    if (processes.length === 0 && !reader.hasReportedIn(read.processes.span))
-      reader.wrongValue(read.processes.span, expected.processes);
+    if (processes.length > serviceLimits.processes) return reader.wrongValue(parsed.processes.span, expected.processes);
+    if (parsed.stubs && stubs.length > serviceLimits.stubs) return reader.wrongValue(parsed.stubs.span, expected.stubs);
+    if (processes.length === 0 && !reader.hasReportedIn(parsed.processes.span))
+      reader.wrongValue(parsed.processes.span, expected.processes);
     if (
       processes.length > 0 &&
       this.#scope.helpers.length === processes.length &&
-      !reader.hasReportedIn(read.processes.span)
+      !reader.hasReportedIn(parsed.processes.span)
     )
-      reader.wrongValue(read.processes.span, expected.underTest);
-    const topics = (read.topics ?? []).map(({ name, value }) => ({
+      reader.wrongValue(parsed.processes.span, expected.underTest);
+    const topics = (parsed.topics ?? []).map(({ name, value }) => ({
       name: name.value,
       partitions: value.partitions?.value ?? serviceDefaults.partitions,
     }));
-    const postgres = read.postgres && !('value' in read.postgres) ? read.postgres : undefined;
+    const postgres = parsed.postgres && !('value' in parsed.postgres) ? parsed.postgres : undefined;
     return {
       file,
       folder: this.#folder,
-      ...(read.databases && { databases: this.#databases.names }),
+      ...(parsed.databases && { databases: this.#databases.names }),
       topics,
       ...this.#linkSections(topics),
-      ignore: (read.ignore ?? []).map(({ value }) => value),
-      compare: (read.compare ?? []).map(({ value }) => value),
-      ordered: (read.topics ?? []).flatMap(({ name, value }) => (value.ordered?.value ? name.value : [])),
-      elsewhere: { relay: read.relay !== undefined, offsets: read.offsets !== undefined },
-      allowsMultipleInstances: read.instances?.value !== 1,
-      poison: read['on-poison']?.value ?? null,
-      known: (read.known ?? []).map((bug) => ({
+      ignore: (parsed.ignore ?? []).map(({ value }) => value),
+      compare: (parsed.compare ?? []).map(({ value }) => value),
+      ordered: (parsed.topics ?? []).flatMap(({ name, value }) => (value.ordered?.value ? name.value : [])),
+      elsewhere: { relay: parsed.relay !== undefined, offsets: parsed.offsets !== undefined },
+      allowsMultipleInstances: parsed.instances?.value !== 1,
+      poison: parsed['on-poison']?.value ?? null,
+      known: (parsed.known ?? []).map((bug) => ({
         is: bug.is.map(({ value }) => value),
         in: (bug.in ?? []).map(({ value }) => value),
         after: bug.after.map(({ value }) => value),
       })),
-      isolate: read.isolate?.value ?? false,
+      isolate: parsed.isolate?.value ?? false,
       postgres: {
         port: this.#linkPort(postgres?.port),
         connects: hasPostgres ? (postgres?.connects?.value ?? 'at-start') : 'never',
       },
-      kafka: { port: this.#linkPort(read.kafka?.port) },
-      recoveryTimeout: read['recovery-timeout'] ?? serviceDefaults.recoveryTimeout,
-      startTimeout: read['start-timeout'] ?? serviceDefaults.startTimeout,
+      kafka: { port: this.#linkPort(parsed.kafka?.port) },
+      recoveryTimeout: parsed['recovery-timeout'] ?? serviceDefaults.recoveryTimeout,
+      startTimeout: parsed['start-timeout'] ?? serviceDefaults.startTimeout,
       // This must be evaluated after all files have been read.
       sources: this.#files.sources,
-      parallel: read.parallel?.value ?? true,
+      parallel: parsed.parallel?.value ?? true,
     };
   }
 
   /** Links the sections that can refer to each other's addresses. */
   #linkSections(topics: Service['topics']) {
-    const [read, scope] = [this.#parsed, { files: this.#files, reader: this.#reader }];
-    const [setup, env, files] = [this.#linkSetup(), this.#linkEnv(read.env), this.#configFiles()];
-    const all = read.processes.value.map(
+    const [parsed, scope] = [this.#parsed, { files: this.#files, reader: this.#reader }];
+    const [setup, env, files] = [this.#linkSetup(), this.#linkEnv(parsed.env), this.#configFiles()];
+    const all = parsed.processes.value.map(
       ({ name, value }): ServiceProcess => ({
         name: name.value,
         ...this.#linkCommand(
@@ -109,7 +109,7 @@ export class ServiceLinker {
         port: this.#linkPort(value.port),
       }),
     );
-    const stubs = (read.stubs?.value ?? []).map(({ name, value }) => ({
+    const stubs = (parsed.stubs?.value ?? []).map(({ name, value }) => ({
       name: name.value,
       port: this.#linkPort(value?.port),
       routes: linkRoutes(value, { ...scope, templates: this.#scope }),
@@ -118,7 +118,7 @@ export class ServiceLinker {
     const others = all.filter((each) => !processes.includes(each)).map((each) => ({ ...each, listens: false }));
     const command = (each: ParsedCommand) =>
       this.#linkCommand(each, this.#databases.resolveForCommand(each.database), 'input');
-    const input = linkInput(read.input, { ...scope, topics, processes, helpers: others, env, command });
+    const input = linkInput(parsed.input, { ...scope, topics, processes, helpers: others, env, command });
     const listens = ({ name, port, run, env: own }: ServiceProcess) =>
       port !== null ||
       [run, ...Object.values(own)].flatMap(templateNames).includes('port') ||

@@ -22,8 +22,8 @@ export function loadService(file: string, source: string, host: LoaderHost): Loa
   if (opened.kind === 'diagnostics')
     return { ...opened, diagnostics: opened.diagnostics.map((each) => improveDiagnostic(each, text)) };
   const { root, reader, lost } = opened;
-  const read = serviceFileGrammar.read(root, reader);
-  const service = read && new ServiceLinker(read, reader, host).link(file);
+  const parsed = serviceFileGrammar.read(root, reader);
+  const service = parsed && new ServiceLinker(parsed, reader, host).link(file);
   reader.diagnostics.push(...lost);
   if (reader.errorCount > 0) reportOddCharacters(text, reader);
   return toLoadResult(service, reader);

@@ -14,12 +14,12 @@ import type { VerifyFlags } from './verify-flags.js';
 
 export interface VerifyOutputs {
   /** Writes the next section of each text report. */
-  print(piece: (report: TextReport) => string): void;
+  print(renderSection: (report: TextReport) => string): void;
   /**
    * Completes and flushes all reports. Pass null for `--list`, which has no summary.
    * @throws UsageError if writing fails.
    */
-  finish(ending: VerificationResult | null): Promise<void>;
+  finish(verification: VerificationResult | null): Promise<void>;
   abandon(): void;
 }
 
@@ -41,7 +41,7 @@ export function openVerifyOutputs(subject: ReportSubject, flags: VerifyFlags, la
   const { invocation, service } = subject;
   const inputs = [invocation.target, ...service.sources, ...findCommandPaths(service).files];
   const mask = secretMask(service);
-  const rules = { inputs, force: flags.force };
+  const overwritePolicy = { inputs, force: flags.force };
   const isPage = flags.format === 'html';
   const targets = flags.reporter ?? [{ reporter: 'default', file: isPage ? null : (flags.out ?? null) }];
   const stream = isPage && flags.out === undefined ? process.stderr : process.stdout;
@@ -53,36 +53,38 @@ export function openVerifyOutputs(subject: ReportSubject, flags: VerifyFlags, la
         mask,
       ),
       output:
-        file === null ? standardOutput(stream) : openNamedOutput(flags.reporter ? '--reporter' : '--out', file, rules),
+        file === null
+          ? standardOutput(stream)
+          : openNamedOutput(flags.reporter ? '--reporter' : '--out', file, overwritePolicy),
     }));
   const suite = openSuiteOutputs(
     targets.filter(({ reporter }) => reporter !== 'default'),
-    rules,
+    overwritePolicy,
     lang,
   );
   const openPage = () =>
-    flags.out === undefined ? standardOutput(process.stdout) : openNamedOutput('--out', flags.out, rules);
+    flags.out === undefined ? standardOutput(process.stdout) : openNamedOutput('--out', flags.out, overwritePolicy);
   const page: Output | null = isPage ? openPage() : null;
-  const finishPage = async (ending: VerificationResult) => {
+  const finishPage = async (verification: VerificationResult) => {
     if (!page) return;
     const { renderVerificationHtml } = await import('../../../output/report/verify/page/document.js');
-    page.write(renderVerificationHtml(ending, subject, lang));
+    page.write(renderVerificationHtml(verification, subject, lang));
     await page.finish();
     const { out } = flags;
     if (out !== undefined) print(({ view }) => `\n${view.prose(view.words.pageWritten(out), 0).join('\n')}\n`);
   };
-  const print: VerifyOutputs['print'] = (piece) => {
-    for (const { report, output } of texts) output.write(escapeCiCommands(piece(report)));
+  const print: VerifyOutputs['print'] = (renderSection) => {
+    for (const { report, output } of texts) output.write(escapeCiCommands(renderSection(report)));
   };
   return {
     print,
     async finish(unmasked) {
       if (!unmasked) return void (await Promise.all(texts.map(({ output }) => output.finish())));
       print((report) => report.end(unmasked));
-      const ending = mask(unmasked);
-      await finishPage(ending);
+      const verification = mask(unmasked);
+      await finishPage(verification);
       for (const { output } of texts) await output.finish();
-      const summary = toSuiteSummary(ending, new ReportView(subject, lang));
+      const summary = toSuiteSummary(verification, new ReportView(subject, lang));
       suite.begin(summary.results.length + summary.notRun.length + (summary.skipped?.length ?? 0));
       for (const result of summary.results) suite.caseEnded(result);
       suite.end(summary);

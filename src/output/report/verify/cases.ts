@@ -18,8 +18,8 @@ import { formatBaselineWarning, lateWarnings, questionDetails } from './warnings
  * Creates one case per schedule, plus one for the whole run if it failed outside any schedule. `view` must have colors
  * disabled.
  */
-export function toSuiteSummary(ending: VerificationResult, view: ReportView): SuiteSummary {
-  const { baselineSummary, schedules, results: played, stoppedBy } = ending;
+export function toSuiteSummary(verification: VerificationResult, view: ReportView): SuiteSummary {
+  const { baselineSummary, schedules, results: played, stoppedBy } = verification;
   const file = view.subject.invocation.target;
   const toCase = (schedule: Schedule) => ({ name: `${schedule.id}: ${scheduleText(schedule, view)}`, file });
   const joinText = (sentence: string, details: readonly string[] = []) =>
@@ -60,14 +60,14 @@ export function toSuiteSummary(ending: VerificationResult, view: ReportView): Su
   }
   for (const { code, sentence, details } of [
     ...(baselineSummary?.warnings.map((each) => formatBaselineWarning(each, view)) ?? []),
-    ...lateWarnings(ending, view),
+    ...lateWarnings(verification, view),
   ]) {
     const [name, text] = [escapeControlChars(sentence), joinText(sentence, details)];
     if (isStrict)
       results.push({ name, file, status: 'failed', snapshot: null, findings: [toFinding(code, text, name)] });
     else skipped.push({ name, file, code, text });
   }
-  const status = verificationStatus(ending, view.subject);
+  const status = verificationStatus(verification, view.subject);
   if (
     stoppedBy !== 'interrupt' &&
     status !== 'passed' &&
@@ -75,7 +75,7 @@ export function toSuiteSummary(ending: VerificationResult, view: ReportView): Su
   ) {
     const text = stoppedBy
       ? joinText(setupErrorSentence(stoppedBy, view), setupErrorDetails(stoppedBy, view))
-      : joinText(explainIncompleteRun(ending, view) ?? '');
+      : joinText(explainIncompleteRun(verification, view) ?? '');
     const code = status === 'inconclusive' ? 'out-of-time' : status === 'failed' ? 'without-fault' : 'cannot-verify';
     results.push({ name: view.words.wholeRun, file, status, snapshot: null, findings: [toFinding(code, text, code)] });
   }

@@ -22,11 +22,11 @@ import { lateWarnings, questionLines, warningLines } from './warnings.js';
 const normalizationReasons: readonly IgnoredItem['why'][] = ['id', 'sequence', 'time'];
 const shownIds = 24;
 
-export function closingLines(ending: VerificationResult, view: ReportView): string[] {
-  const { baselineSummary, schedules, results, setAside } = ending;
+export function closingLines(verification: VerificationResult, view: ReportView): string[] {
+  const { baselineSummary, schedules, results, setAside } = verification;
   const { words, subject, paint } = view;
   const bugs = groupIntoBugs(results, baselineSummary, subject);
-  const shortfall = explainIncompleteRun(ending, view);
+  const shortfall = explainIncompleteRun(verification, view);
   const isReplay = subject.replay !== null;
   const hasTotal = schedules.length > (isReplay ? 1 : 0);
   // A pass needs the lists of what was tried and compared. After a failure they would push the bugs off the screen.
@@ -41,8 +41,10 @@ export function closingLines(ending: VerificationResult, view: ReportView): stri
   ];
   const paragraphs = [
     showsAll || isReplay ? ignoredItemLines(setAside, view).map(paint.quiet) : [],
-    !isReplay && results.some(hasFired) && (showsAll || shortfall) ? coverageLines(ending, view).map(paint.quiet) : [],
-    lateWarnings(ending, view).flatMap((each) => warningLines(each, view)),
+    !isReplay && results.some(hasFired) && (showsAll || shortfall)
+      ? coverageLines(verification, view).map(paint.quiet)
+      : [],
+    lateWarnings(verification, view).flatMap((each) => warningLines(each, view)),
     hasTotal ? outcomeListLines(results, bugs, view) : [],
     ...(subject.isVerbose || isReplay ? [] : questionLines(results, view)),
     ...(baselineSummary ? bugParagraphs(reportedBugs, baselineSummary, view) : []),
@@ -50,32 +52,32 @@ export function closingLines(ending: VerificationResult, view: ReportView): stri
       ...(isReplay || advice.length === 0 ? [] : view.prose(advice.join(' '), 0).map(paint.quiet)),
       ...(shortfall === null ? [] : view.prose(shortfall, 0).map(paint.warning)),
       ...(hasTotal && subject.part ? view.prose(words.parts[subject.part], 0).map(paint.warning) : []),
-      ...(hasTotal ? totalLines(ending, bugs, view) : []),
+      ...(hasTotal ? totalLines(verification, bugs, view) : []),
     ],
   ];
   return paragraphs.flatMap((lines) => (lines.length > 0 ? ['', ...lines] : []));
 }
 
-function totalLines(ending: VerificationResult, bugs: readonly FoundBug[], view: ReportView): string[] {
-  const { severity, text } = overallVerdict(ending, bugs, view);
+function totalLines(verification: VerificationResult, bugs: readonly FoundBug[], view: ReportView): string[] {
+  const { severity, text } = overallVerdict(verification, bugs, view);
   const { sign, color } = severityStyle(severity, view);
   return view.item(`${sign} ${text}`, 0).map(color);
 }
 
 /** Returns the verdict of the whole run with labeled counts, failures first. */
 export function overallVerdict(
-  ending: VerificationResult,
+  verification: VerificationResult,
   bugs: readonly FoundBug[],
   view: ReportView,
 ): { severity: Severity; text: string } {
-  const { schedules, results } = ending;
+  const { schedules, results } = verification;
   const { words, subject } = view;
   const count = (severity: Severity) => results.filter((each) => effectiveSeverity(bugs, each) === severity).length;
   const [failed, warned, passed, known] = [count('failed'), count('warning'), count('passed'), count('known')];
-  const others = countGeneralWarnings(ending, subject);
+  const others = countGeneralWarnings(verification, subject);
   const suspected = results.filter((each) => outcomeName(each) === 'suspected').length;
   const notRun = schedules.length - failed - warned - passed - known - suspected;
-  const status = verificationStatus(ending, subject);
+  const status = verificationStatus(verification, subject);
   const hasWarnings = warned + others > 0;
   const passSeverity = hasWarnings || known > 0 ? 'warning' : 'passed';
   const [failedBugs = 0, knownBugs = 0] = ['failed', 'known'].map(

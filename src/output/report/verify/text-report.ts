@@ -119,16 +119,16 @@ export class TextReport {
     ]);
   }
 
-  end(ending: VerificationResult): string {
+  end(verification: VerificationResult): string {
     const { view } = this;
-    const { stoppedBy } = ending;
-    if (stoppedBy === null || stoppedBy === 'interrupt') return joinLines(closingLines(ending, view));
+    const { stoppedBy } = verification;
+    if (stoppedBy === null || stoppedBy === 'interrupt') return joinLines(closingLines(verification, view));
     const heading = view.item(`✗ ${setupErrorSentence(stoppedBy, view)}`, 0).map(view.paint.bad);
-    const warnings = lateWarnings({ ...ending, unusedEntries: [] }, view).flatMap((each) => [
+    const warnings = lateWarnings({ ...verification, unusedEntries: [] }, view).flatMap((each) => [
       '',
       ...warningLines(each, view),
     ]);
-    const summary = ending.results.length > 0 ? closingLines(ending, view) : warnings;
+    const summary = verification.results.length > 0 ? closingLines(verification, view) : warnings;
     return joinLines([...summary, '', ...heading, ...setupErrorDetails(stoppedBy, view)]);
   }
 }

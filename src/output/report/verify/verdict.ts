@@ -19,13 +19,13 @@ export interface VerificationResult extends ComparisonSummary {
 }
 
 /** Counts the warnings that are not tied to a schedule. */
-export function countGeneralWarnings(ending: VerificationResult, subject: ReportSubject): number {
-  const { baselineSummary, refused, unusedEntries } = ending;
+export function countGeneralWarnings(verification: VerificationResult, subject: ReportSubject): number {
+  const { baselineSummary, refused, unusedEntries } = verification;
   return (
     (baselineSummary?.warnings.length ?? 0) +
     refused.length +
     unusedEntries.length +
-    findStaleKnownBugs(ending, subject).length
+    findStaleKnownBugs(verification, subject).length
   );
 }
 
@@ -45,13 +45,14 @@ export function findStaleKnownBugs(
  * Returns the overall status. A finding fails the run even if the time budget ran out. A run in which no fault was
  * injected does not pass.
  */
-export function verificationStatus(ending: VerificationResult, subject: ReportSubject): CaseStatus {
-  const { baselineSummary, results, stoppedBy } = ending;
+export function verificationStatus(verification: VerificationResult, subject: ReportSubject): CaseStatus {
+  const { baselineSummary, results, stoppedBy } = verification;
   if (stoppedBy !== null && stoppedBy !== 'interrupt') return isFinding(stoppedBy.setupError) ? 'failed' : 'invalid';
   const bugs = groupIntoBugs(results, baselineSummary, subject);
   const found = results.map((each) => effectiveSeverity(bugs, each));
   if (found.includes('failed')) return 'failed';
-  if (subject.isStrict && (found.includes('warning') || countGeneralWarnings(ending, subject) > 0)) return 'failed';
+  if (subject.isStrict && (found.includes('warning') || countGeneralWarnings(verification, subject) > 0))
+    return 'failed';
   if (baselineSummary === null || stoppedBy !== null || found.includes('inconclusive')) return 'inconclusive';
   return results.some(hasFired) ? 'passed' : 'invalid';
 }

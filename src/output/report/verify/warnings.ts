@@ -46,8 +46,8 @@ export function formatBaselineWarning(warning: BaselineWarning, view: ReportView
 }
 
 /** The warnings that are known only at the end of the run. */
-export function lateWarnings(ending: VerificationResult, view: ReportView): Warning[] {
-  const { refused, unusedEntries } = ending;
+export function lateWarnings(verification: VerificationResult, view: ReportView): Warning[] {
+  const { refused, unusedEntries } = verification;
   const { words } = view;
   const [database] = multiDatabaseNames(view.service);
   const hintFor = (entry: string) =>
@@ -61,7 +61,7 @@ export function lateWarnings(ending: VerificationResult, view: ReportView): Warn
       ({ list, entry }) =>
         ({ code: 'unused-entry', sentence: words.unusedEntry(entry, list) + hintFor(entry) }) as const,
     ),
-    ...findStaleKnownBugs(ending, view.subject).map(
+    ...findStaleKnownBugs(verification, view.subject).map(
       (line) => ({ code: 'unused-entry', sentence: words.bug.staleLine(knownText(line)) }) as const,
     ),
   ].map((warning) => ({ ...warning, details: [] }));

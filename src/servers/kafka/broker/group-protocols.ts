@@ -22,8 +22,8 @@ export function selectProtocol(group: Group): string | null {
     const vote = protocols.find(isShared);
     if (vote) votes.set(vote.name, (votes.get(vote.name) ?? 0) + 1);
   }
-  const most = Math.max(...votes.values());
-  return [...votes.keys()].find((name) => votes.get(name) === most) ?? null;
+  const max = Math.max(...votes.values());
+  return [...votes.keys()].find((name) => votes.get(name) === max) ?? null;
 }
 
 /** The member's metadata for the group's protocol. */

@@ -111,7 +111,7 @@ export class Group {
   }
 
   get rebalanceTimeout(): number {
-    return [...this.members.values()].reduce((most, { rebalanceTimeout }) => Math.max(most, rebalanceTimeout), 0);
+    return [...this.members.values()].reduce((max, { rebalanceTimeout }) => Math.max(max, rebalanceTimeout), 0);
   }
 
   get allHaveJoined(): boolean {

@@ -61,12 +61,12 @@ export class MemoryBudget {
   /** Reserves memory, or returns false if the limit would be exceeded. */
   reserve(bytes: number, purpose: 'logs' | 'groups'): boolean {
     if (!this.#limit || bytes <= 0) return true;
-    const most = this.#limit.bytes * (purpose === 'logs' ? shareOfLogs : 1) - bytes;
-    if (this.#reserved > most && !this.#isMeasured) {
+    const max = this.#limit.bytes * (purpose === 'logs' ? shareOfLogs : 1) - bytes;
+    if (this.#reserved > max && !this.#isMeasured) {
       this.#reserved = this.measure();
       this.#isMeasured = true;
     }
-    const fits = this.#reserved <= most;
+    const fits = this.#reserved <= max;
     if (fits) this.#reserved += bytes;
     else this.#limit.onRefusal();
     return fits;

@@ -27,8 +27,8 @@ export const codeTexts = {
   }),
   unclosed: { en: 'a quote or a comment is not closed', ru: 'не закрыта кавычка или комментарий' },
   refused: (words: string) => ({ en: `the simulator does not run ${words}`, ru: `симулятор не выполняет ${words}` }),
-  tooLong: (most: number) => ({
-    en: `the code may have at most ${most} lines`,
-    ru: `в коде может быть не больше ${most} строк`,
+  tooLong: (max: number) => ({
+    en: `the code may have at most ${max} lines`,
+    ru: `в коде может быть не больше ${max} строк`,
   }),
 } satisfies Record<string, LocalText | ((arg: never) => LocalText)>;

@@ -84,7 +84,7 @@ function applyParams(
     if (!step.node || (steps.length > 1 && childOf(step.node, 'params'))) continue;
     const count = tokenize(step.sql)
       .filter(({ kind }) => kind === 'parameter')
-      .reduce((most, { start, end }) => Math.max(most, Number(step.sql.slice(start + 1, end))), 0);
+      .reduce((max, { start, end }) => Math.max(max, Number(step.sql.slice(start + 1, end))), 0);
     if (count === 0) continue;
     setModifier(step, new Pair(pair.key, newList(values.items.slice(0, count) as Node[], values)));
     isUsed = true;

@@ -10,13 +10,13 @@ import type { SymbolTable } from './symbol-table.js';
 
 type ParsedActor = NonNullable<ParsedScenario['actors']>[number];
 
-export function linkActors(read: ParsedScenario, symbols: SymbolTable): ActorSpec[] {
+export function linkActors(parsed: ParsedScenario, symbols: SymbolTable): ActorSpec[] {
   symbols.checkNameClashes(
     'process-or-actor',
-    read.actors ?? [],
+    parsed.actors ?? [],
     symbols.processes.map(({ name }) => name),
   );
-  return (read.actors ?? []).flatMap((entry) => linkActor(entry, symbols) ?? []);
+  return (parsed.actors ?? []).flatMap((entry) => linkActor(entry, symbols) ?? []);
 }
 
 function linkActor({ name, value }: ParsedActor, symbols: SymbolTable): ActorSpec | undefined {

@@ -3,17 +3,17 @@ import type { SymbolTable } from './symbol-table.js';
 
 /** The value for each topic of a group. Only a group with one topic may leave its name out; `example` shows a value. */
 export function splitByTopic<T extends readonly unknown[]>(
-  read: ByTopic<T>,
+  parsed: ByTopic<T>,
   topics: readonly string[],
   { reader }: SymbolTable,
   example: string,
 ): { readonly topic: string; readonly value: T }[] {
   const [first = ''] = topics;
-  if ('plain' in read) {
-    if (topics.length <= 1 || read.plain.length === 0) return [{ topic: first, value: read.plain }];
-    return reader.wrongValue(read.span, { is: 'by-topic', example: `{${first}: ${example}}` }) ?? [];
+  if ('plain' in parsed) {
+    if (topics.length <= 1 || parsed.plain.length === 0) return [{ topic: first, value: parsed.plain }];
+    return reader.wrongValue(parsed.span, { is: 'by-topic', example: `{${first}: ${example}}` }) ?? [];
   }
-  return read.byTopic.flatMap(({ name, value }) =>
+  return parsed.byTopic.flatMap(({ name, value }) =>
     topics.includes(name.value)
       ? { topic: name.value, value }
       : (reader.unknownName('topic-of-group', name, topics) ?? []),

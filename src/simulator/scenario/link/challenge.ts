@@ -41,24 +41,29 @@ export function checkCode({ value, span }: Located<string>, program: string, rea
   }
 }
 
-export function linkChallenge(read: ParsedChallenge, scenario: Scenario, reader: Reader): Challenge {
-  const { solution } = read;
+export function linkChallenge(parsed: ParsedChallenge, scenario: Scenario, reader: Reader): Challenge {
+  const { solution } = parsed;
   const wrong = (span: Span, text: LocalText) => reader.report('wrong-challenge', span, { why: text });
   const heading = (span: Span): Span => ({ start: span.start, end: span.start + 1 });
   const common = {
-    goal: toLocalText(read.goal),
-    hints: (read.hints ?? []).map(toLocalText),
-    faults: read.faults?.map(({ value }) => value) ?? allFaults,
-    parts: linkParts(read, scenario, reader),
+    goal: toLocalText(parsed.goal),
+    hints: (parsed.hints ?? []).map(toLocalText),
+    faults: parsed.faults?.map(({ value }) => value) ?? allFaults,
+    parts: linkParts(parsed, scenario, reader),
   };
   const steps = scenario.branches.flatMap((branch) => branch.steps);
   const isActor = (name: string) => scenario.actors.some((actor) => actor.name === name);
   if (steps.some((step) => 'actor' in step && isActor(step.actor) && step.action !== 'produce'))
-    wrong(heading(read.span), why.noActors);
+    wrong(heading(parsed.span), why.noActors);
   const [written, hasTexts] = [solution.moves?.value ?? [], Boolean(solution.schema?.length || solution.code?.length)];
-  if (!read.break) {
+  if (!parsed.break) {
     if (!hasTexts || solution.moves) wrong(heading(solution.span), why.needsCode);
-    return { ...common, kind: 'mend', maxFaults: read['max-faults']?.value ?? 1, copies: read.instances?.value ?? 1 };
+    return {
+      ...common,
+      kind: 'mend',
+      maxFaults: parsed['max-faults']?.value ?? 1,
+      copies: parsed.instances?.value ?? 1,
+    };
   }
   if (hasTexts || written.length === 0 || written.length > maxMoves) wrong(heading(solution.span), why.needsMoves);
   const [first] = scenario.branches;
@@ -66,14 +71,14 @@ export function linkChallenge(read: ParsedChallenge, scenario: Scenario, reader:
     ...(first?.invariants ?? []),
     ...[...(first?.dataInvariants ?? []), ...(first?.customInvariants ?? [])].map(({ name }) => name),
   ];
-  if (!names.includes(read.break.value)) reader.unknownName('invariant', read.break, names);
+  if (!names.includes(parsed.break.value)) reader.unknownName('invariant', parsed.break, names);
   const moves = written.flatMap(({ step, operation, occurrence, fault }): ChallengeMove[] => {
     const at = first?.steps[step.value - 1];
     if (at?.action !== 'run') return wrong(step.span, why.noProcess(step.value)) ?? [];
     const place = { step: step.value, actor: at.actor, operation: operation.value, occurrence: occurrence?.value ?? 1 };
     return [{ ...place, fault: fault.value }];
   });
-  return { ...common, kind: 'break', invariant: read.break.value, solution: moves };
+  return { ...common, kind: 'break', invariant: parsed.break.value, solution: moves };
 }
 
 /** Lists the challenge's parts, placing each database before the first process that uses it. */

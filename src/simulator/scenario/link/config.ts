@@ -37,9 +37,9 @@ export function linkConfig(
   const values: Record<string, string | number | boolean> = {};
   for (const { name, value } of given ?? []) {
     const setting = Object.hasOwn(settings.known, name.value) ? settings.known[name.value] : undefined;
-    const read = setting ? parseSetting(name.value, setting, value.value) : value.value;
-    const problem = reclassifyByPrefix(validateSetting(settings, name.value, read), name.value);
-    if (!problem) values[name.value] = read;
+    const parsed = setting ? parseSetting(name.value, setting, value.value) : value.value;
+    const problem = reclassifyByPrefix(validateSetting(settings, name.value, parsed), name.value);
+    if (!problem) values[name.value] = parsed;
     else if (problem.kind === 'unknown-name') reader.unknownName('setting', name, Object.keys(settings.known));
     else if (problem.kind === 'not-simulated') {
       const { reason } = problem;

@@ -9,11 +9,11 @@ type Declared<Kind extends DataInvariantKind> = NonNullable<ParsedDataInvariant[
 
 /** Resolves tables and topics. The engine checks the columns, because only PostgreSQL knows them all. */
 export function linkDataInvariant(
-  read: ParsedDataInvariant,
+  parsed: ParsedDataInvariant,
   takenNames: readonly string[],
   symbols: SymbolTable,
 ): DataInvariantSpec | undefined {
-  const { 'copy-matches-source': copy, 'once-per-fact': fact, 'counter-matches-events': counter } = read;
+  const { 'copy-matches-source': copy, 'once-per-fact': fact, 'counter-matches-events': counter } = parsed;
   const spec = copy
     ? linkCopy(copy, symbols)
     : fact
@@ -21,30 +21,30 @@ export function linkDataInvariant(
       : counter && linkCounter(counter, symbols);
   if (!spec) return undefined;
   const { name, kind } = spec;
-  const { span } = read[kind]?.name ?? read;
+  const { span } = parsed[kind]?.name ?? parsed;
   if (INVARIANTS.some((builtIn) => builtIn === name)) return symbols.reader.report('reserved-name', span, { name });
   return takenNames.includes(name) ? symbols.reader.wrongValue(span, 'name-of-second-invariant') : spec;
 }
 
-function linkCopy(read: Declared<'copy-matches-source'>, symbols: SymbolTable): DataInvariantSpec | undefined {
-  const { source, topic, key, span } = read;
+function linkCopy(parsed: Declared<'copy-matches-source'>, symbols: SymbolTable): DataInvariantSpec | undefined {
+  const { source, topic, key, span } = parsed;
   if (source && topic) return symbols.reader.wrongValue(topic.span, 'source-or-topic');
   if (topic) symbols.topic(topic);
   const from = source ? linkTable(source, symbols) : topic && { topic: topic.value };
   if (!from) return reportMissing(span, ['source', 'topic'], symbols);
   if (key.length === 0) return reportMissing(span, ['key'], symbols);
   return {
-    ...declaration('copy-matches-source', read, symbols),
-    copy: linkTable(read.copy, symbols),
+    ...declaration('copy-matches-source', parsed, symbols),
+    copy: linkTable(parsed.copy, symbols),
     source: from,
     key,
-    columns: read.columns ?? null,
-    version: read.version?.value ?? null,
+    columns: parsed.columns ?? null,
+    version: parsed.version?.value ?? null,
   };
 }
 
-function linkFact(read: Declared<'once-per-fact'>, symbols: SymbolTable): DataInvariantSpec | undefined {
-  const { table, effect, output, fact, topic, span } = read;
+function linkFact(parsed: Declared<'once-per-fact'>, symbols: SymbolTable): DataInvariantSpec | undefined {
+  const { table, effect, output, fact, topic, span } = parsed;
   const [, second] = [table, effect, output].filter((each) => each !== undefined);
   if (second) return symbols.reader.wrongValue(second.span, 'table-or-effect');
   if (output) symbols.topic(output);
@@ -58,29 +58,29 @@ function linkFact(read: Declared<'once-per-fact'>, symbols: SymbolTable): DataIn
   if (topic) symbols.topic(topic);
   const fields = fact.map(({ from }) => from);
   return {
-    ...declaration('once-per-fact', read, symbols),
+    ...declaration('once-per-fact', parsed, symbols),
     target,
     fact: effect ? fields : fact.map(({ column }) => column),
     source: topic ? { topic: topic.value, fields } : null,
   };
 }
 
-function linkCounter(read: Declared<'counter-matches-events'>, symbols: SymbolTable): DataInvariantSpec {
-  const { value, span } = read.counter;
+function linkCounter(parsed: Declared<'counter-matches-events'>, symbols: SymbolTable): DataInvariantSpec {
+  const { value, span } = parsed.counter;
   const dot = value.lastIndexOf('.');
-  symbols.topic(read.topic);
+  symbols.topic(parsed.topic);
   return {
-    ...declaration('counter-matches-events', read, symbols),
+    ...declaration('counter-matches-events', parsed, symbols),
     counter: { ...linkTable({ value: value.slice(0, dot), span }, symbols), column: value.slice(dot + 1) },
-    topic: read.topic.value,
-    key: read.key ?? [],
-    add: read.add?.value ?? null,
-    subtract: read.subtract?.value ?? null,
+    topic: parsed.topic.value,
+    key: parsed.key ?? [],
+    add: parsed.add?.value ?? null,
+    subtract: parsed.subtract?.value ?? null,
   };
 }
 
-function declaration<Kind extends DataInvariantKind>(kind: Kind, read: Declared<Kind>, { reader }: SymbolTable) {
-  return { kind, name: read.name?.value ?? kind, line: reader.lineOf(read) };
+function declaration<Kind extends DataInvariantKind>(kind: Kind, parsed: Declared<Kind>, { reader }: SymbolTable) {
+  return { kind, name: parsed.name?.value ?? kind, line: reader.lineOf(parsed) };
 }
 
 function linkTable(name: Located<string>, symbols: SymbolTable): TableRef {

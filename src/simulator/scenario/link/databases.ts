@@ -22,18 +22,18 @@ const reservedDatabases = ['public', 'postgres', 'information_schema', 'inbox_si
 
 /** Returns the databases and the contents of their schema files. Also sets `symbols.databases`. */
 export function linkDatabases(
-  read: ParsedScenario,
+  parsed: ParsedScenario,
   symbols: SymbolTable,
   readFile: ReadFile,
 ): { readonly databases: readonly DatabaseSpec[]; readonly files: readonly string[] } {
   const { reader } = symbols;
-  const firstOverLimit = read.databases?.[limits.databases];
+  const firstOverLimit = parsed.databases?.[limits.databases];
   if (firstOverLimit) reader.wrongValue(firstOverLimit.name.span, { is: 'at-most-databases', count: limits.databases });
   const files: string[] = [];
-  const entries = read.databases ?? [];
+  const entries = parsed.databases ?? [];
   const primaries = entries
     .filter(({ value }) => !value['replica-of'])
-    .map((entry) => linkPrimary(entry, read, files, readFile, reader));
+    .map((entry) => linkPrimary(entry, parsed, files, readFile, reader));
   const replicas = entries.flatMap((entry) => linkReplica(entry, entries, primaries, reader) ?? []);
   for (const { name } of entries) {
     if (reservedDatabases.includes(name.value) || name.value.startsWith('pg_')) {
@@ -64,7 +64,7 @@ interface LinkedDatabase {
 /** Links a primary database. If its schema comes from a file, appends the file contents to `files`. */
 function linkPrimary(
   { name, value }: ParsedDatabase,
-  read: ParsedScenario,
+  parsed: ParsedScenario,
   files: string[],
   readFile: ReadFile,
   reader: Reader,
@@ -84,7 +84,7 @@ function linkPrimary(
       line: reader.lineOf(name),
       schema: schema ?? { kind: 'custom', sql: '', from: null, files: [] },
       replica: null,
-      bindings: value.roles ? linkRoles(value.roles, tables, read, reader) : null,
+      bindings: value.roles ? linkRoles(value.roles, tables, parsed, reader) : null,
       rows: linkRows(value.rows ?? [], tables, schema?.kind === 'custom' ? adaptDefinition(schema.sql) : null, reader),
     },
   };
@@ -153,10 +153,10 @@ function linkTables(schema: SchemaSource | undefined, at: WrittenSchema, reader:
 function linkRoles(
   roles: NonNullable<ParsedDatabase['value']['roles']>,
   tables: readonly string[] | null,
-  read: ParsedScenario,
+  parsed: ParsedScenario,
   reader: Reader,
 ): RoleBinding[] {
-  const groups = (read.groups ?? []).map(({ name }) => name.value);
+  const groups = (parsed.groups ?? []).map(({ name }) => name.value);
   return TABLE_ROLES.flatMap((role) =>
     (roles[role] ?? []).map((binding): RoleBinding => {
       const { table, event, pending, group } = binding;

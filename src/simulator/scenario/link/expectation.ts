@@ -20,17 +20,17 @@ type ParsedRow = NonNullable<ParsedStepExpectation['rows']>['value'][number];
 type ParsedRecord = NonNullable<ParsedStepExpectation['records']>['value'][number];
 type ParsedPartitionValues = NonNullable<ParsedState['offsets']>;
 
-export function linkState(read: Omit<ParsedState, 'span'>, symbols: SymbolTable): StateExpectation {
+export function linkState(parsed: Omit<ParsedState, 'span'>, symbols: SymbolTable): StateExpectation {
   const { reader } = symbols;
   return {
-    tables: (read.tables ?? []).map(({ name, value }) => {
+    tables: (parsed.tables ?? []).map(({ name, value }) => {
       const [database = '', table = ''] = name.value.split('.');
       symbols.checkTable(name, database, table);
       return { line: reader.lineOf(name), database, table, rows: value.map(toExpectedRow) };
     }),
-    offsets: linkPartitionValues(read.offsets ?? [], symbols),
-    lag: linkPartitionValues(read.lag ?? [], symbols),
-    log: (read.log ?? []).flatMap(({ name: topic, value }) => {
+    offsets: linkPartitionValues(parsed.offsets ?? [], symbols),
+    lag: linkPartitionValues(parsed.lag ?? [], symbols),
+    log: (parsed.log ?? []).flatMap(({ name: topic, value }) => {
       if (!symbols.topic(topic)) return [];
       return value.map(({ name, value: records }) => {
         symbols.checkPartitionName(name, topic.value);
@@ -42,7 +42,7 @@ export function linkState(read: Omit<ParsedState, 'span'>, symbols: SymbolTable)
         };
       });
     }),
-    assignment: (read.assignment ?? []).flatMap(({ name, value }) => {
+    assignment: (parsed.assignment ?? []).flatMap(({ name, value }) => {
       if (!symbols.group(name)) return [];
       const members = value.map((member) => {
         if (!symbols.isParticipant(member.name.value))
@@ -51,43 +51,43 @@ export function linkState(read: Omit<ParsedState, 'span'>, symbols: SymbolTable)
       });
       return [{ line: reader.lineOf(name), group: name.value, members: Object.fromEntries(members) }];
     }),
-    ...linkKafkaState(read, symbols),
-    lsn: (read.lsn ?? []).map(({ name, value }) => {
+    ...linkKafkaState(parsed, symbols),
+    lsn: (parsed.lsn ?? []).map(({ name, value }) => {
       const database = symbols.database(name);
       if (database && !database.hasWalPosition) reader.wrongValue(name.span, 'lsn-of-replica', name.value);
       return { line: reader.lineOf(name), database: name.value, lsn: value.value };
     }),
-    ledger: toExpected(read.ledger, reader, (effects) =>
+    ledger: toExpected(parsed.ledger, reader, (effects) =>
       effects.map(([effect, event]) => ({ effect: effect?.sql ?? '', event: event?.sql ?? null })),
     ),
-    violates: read.violates ? linkViolations(read.violates, symbols) : null,
+    violates: parsed.violates ? linkViolations(parsed.violates, symbols) : null,
   };
 }
 
-export function linkStepExpectation(read: ParsedStepExpectation, symbols: SymbolTable): StepExpectation {
+export function linkStepExpectation(parsed: ParsedStepExpectation, symbols: SymbolTable): StepExpectation {
   const { reader } = symbols;
-  for (const by of read.blocked?.value ?? [])
+  for (const by of parsed.blocked?.value ?? [])
     if (by.value !== anySession && by.value !== 'false') checkSession(by, symbols);
-  for (const each of read.resumed?.value ?? []) checkSession('name' in each ? each.name : each, symbols);
+  for (const each of parsed.resumed?.value ?? []) checkSession('name' in each ? each.name : each, symbols);
   return {
-    outcome: toExpected(read.outcome, reader, identity<string>),
-    rows: toExpected(read.rows, reader, (rows) => rows.map(toExpectedRow)),
-    count: toExpected(read.count, reader, identity),
-    tag: toExpected(read.tag, reader, identity),
-    error: toExpected(read.error, reader, (codes) => codes.map(({ value }) => value)),
-    constraint: toExpected(read.constraint, reader, identity),
-    blocked: toExpected(read.blocked, reader, (by) =>
+    outcome: toExpected(parsed.outcome, reader, identity<string>),
+    rows: toExpected(parsed.rows, reader, (rows) => rows.map(toExpectedRow)),
+    count: toExpected(parsed.count, reader, identity),
+    tag: toExpected(parsed.tag, reader, identity),
+    error: toExpected(parsed.error, reader, (codes) => codes.map(({ value }) => value)),
+    constraint: toExpected(parsed.constraint, reader, identity),
+    blocked: toExpected(parsed.blocked, reader, (by) =>
       by.map(({ value }) => value).filter((name) => name !== anySession),
     ),
-    resumed: toExpected(read.resumed, reader, (sessions) =>
+    resumed: toExpected(parsed.resumed, reader, (sessions) =>
       sessions.map((each) =>
         'name' in each ? { session: each.name.value, rows: each.value.value } : { session: each.value, rows: null },
       ),
     ),
-    records: toExpected(read.records, reader, (records) => records.map((record) => toExpectedRecord(record))),
-    client: toExpected(read.client, reader, identity<string>),
-    server: toExpected(read.server, reader, identity<string>),
-    state: linkState(read, symbols),
+    records: toExpected(parsed.records, reader, (records) => records.map((record) => toExpectedRecord(record))),
+    client: toExpected(parsed.client, reader, identity<string>),
+    server: toExpected(parsed.server, reader, identity<string>),
+    state: linkState(parsed, symbols),
   };
 }
 
@@ -165,10 +165,10 @@ function linkPartitionValues(groups: ParsedPartitionValues, symbols: SymbolTable
 }
 
 /** Accepts only invariants that the scenario lists: others are never evaluated, so they cannot be violated. */
-function linkViolations(read: NonNullable<ParsedState['violates']>, symbols: SymbolTable): ExpectedViolations {
+function linkViolations(parsed: NonNullable<ParsedState['violates']>, symbols: SymbolTable): ExpectedViolations {
   const linkNames = (names: readonly Located<string>[]) => names.flatMap((name) => symbols.invariant(name) ?? []);
   const byVariant = new Map<string, readonly string[]>();
-  for (const { name, value } of read.byVariant) {
+  for (const { name, value } of parsed.byVariant) {
     symbols.checkVariant(name);
     byVariant.set(name.value, linkNames(value));
   }
@@ -176,9 +176,9 @@ function linkViolations(read: NonNullable<ParsedState['violates']>, symbols: Sym
     (name) => name !== undefined && byVariant.has(name),
   );
   return {
-    line: symbols.reader.lineAt(read.span.start),
-    byDefault: read.forAllVariants
-      ? linkNames(read.forAllVariants)
+    line: symbols.reader.lineAt(parsed.span.start),
+    byDefault: parsed.forAllVariants
+      ? linkNames(parsed.forAllVariants)
       : ((scenarioVariant === undefined ? undefined : byVariant.get(scenarioVariant)) ?? []),
     byVariant: Object.fromEntries(byVariant),
   };

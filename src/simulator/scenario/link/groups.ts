@@ -8,8 +8,8 @@ import { findByName, type SymbolTable } from './symbol-table.js';
 
 type ParsedGroup = NonNullable<ParsedScenario['groups']>[number]['value'];
 
-export function linkGroups(read: ParsedScenario, symbols: SymbolTable): GroupSpec[] {
-  return (read.groups ?? []).flatMap(({ name, value }) => {
+export function linkGroups(parsed: ParsedScenario, symbols: SymbolTable): GroupSpec[] {
+  return (parsed.groups ?? []).flatMap(({ name, value }) => {
     const { reset, committed, 'dead-letter': deadLetter } = value;
     const topics = linkGroupTopics(value, symbols);
     const [topic] = topics;

@@ -19,8 +19,8 @@ import type { SymbolTable } from './symbol-table.js';
 type ParsedRecord = Read<typeof initialRecords>[number];
 
 /** The topics with their `records`. Link the events first. */
-export function withInitialRecords(read: ParsedScenario, symbols: SymbolTable): TopicSpec[] {
-  const recordsByTopic = new Map(read.topics?.map(({ name, value }) => [name.value, value.records]));
+export function withInitialRecords(parsed: ParsedScenario, symbols: SymbolTable): TopicSpec[] {
+  const recordsByTopic = new Map(parsed.topics?.map(({ name, value }) => [name.value, value.records]));
   checkTotal(
     [...recordsByTopic.values()].flatMap((records) => records ?? []),
     symbols,

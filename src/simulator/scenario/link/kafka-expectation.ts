@@ -8,20 +8,20 @@ import { findByName, type SymbolTable } from './symbol-table.js';
 type ParsedState = Omit<Read<typeof stateExpectation>, 'span'>;
 type ParsedPartitions = NonNullable<ParsedState['paused']>[number]['value'];
 
-export function linkKafkaState(read: ParsedState, symbols: SymbolTable): KafkaExpectation {
+export function linkKafkaState(parsed: ParsedState, symbols: SymbolTable): KafkaExpectation {
   return {
-    lastStableOffset: linkOffsets(read['last-stable-offset'], symbols),
-    highWatermark: linkOffsets(read['high-watermark'], symbols),
-    paused: linkPaused(read.paused, symbols),
-    replicas: linkReplicas(read.replicas, symbols),
-    transactions: linkTransactions(read.transactions, symbols),
+    lastStableOffset: linkOffsets(parsed['last-stable-offset'], symbols),
+    highWatermark: linkOffsets(parsed['high-watermark'], symbols),
+    paused: linkPaused(parsed.paused, symbols),
+    replicas: linkReplicas(parsed.replicas, symbols),
+    transactions: linkTransactions(parsed.transactions, symbols),
   };
 }
 
 /** A consumer's partitions, for every topic of its group. */
-export function linkPartitions(read: ParsedPartitions, group: string, symbols: SymbolTable): ExpectedPartitions {
+export function linkPartitions(parsed: ParsedPartitions, group: string, symbols: SymbolTable): ExpectedPartitions {
   const spec = findByName(symbols.groups, group);
-  return splitByTopic(read, spec ? topicsOf(spec) : [], symbols, '[0]').flatMap(({ topic, value }) =>
+  return splitByTopic(parsed, spec ? topicsOf(spec) : [], symbols, '[0]').flatMap(({ topic, value }) =>
     value.map((partition) => ({ ...(spec?.topics && { topic }), partition: partition.value })),
   );
 }

@@ -14,10 +14,10 @@ import { requireDeadLetter } from './groups.js';
 import { checkSharedDatabases } from './shared-databases.js';
 import type { DatabaseSymbol, SymbolTable } from './symbol-table.js';
 
-export function linkProcesses(read: ParsedScenario, symbols: SymbolTable): ProcessSpec[] {
-  const processes = (read.processes ?? []).flatMap((entry) => linkProcess(entry, symbols) ?? []);
-  checkSharedDatabases(processes, read.processes ?? [], symbols.reader);
-  checkStartValues(processes, read.processes ?? [], symbols);
+export function linkProcesses(parsed: ParsedScenario, symbols: SymbolTable): ProcessSpec[] {
+  const processes = (parsed.processes ?? []).flatMap((entry) => linkProcess(entry, symbols) ?? []);
+  checkSharedDatabases(processes, parsed.processes ?? [], symbols.reader);
+  checkStartValues(processes, parsed.processes ?? [], symbols);
   return processes;
 }
 

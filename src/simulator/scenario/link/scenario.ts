@@ -97,25 +97,25 @@ export class Linker {
     };
   }
 
-  #linkBranches(read: ParsedScenario): BranchSpec[] {
+  #linkBranches(parsed: ParsedScenario): BranchSpec[] {
     const main = { title: undefined, groups: undefined, invariants: undefined, steps: undefined, end: undefined };
-    if (!read.branches || read.branches.length === 0) return [this.#linkBranch(read, null, main)];
-    return read.branches.flatMap(({ name, value }) => {
-      this.#stepCount += (read.steps?.length ?? 0) + (value.steps?.length ?? 0) + 1;
-      if (this.#stepCount <= limits.steps) return [this.#linkBranch(read, name.value, value)];
+    if (!parsed.branches || parsed.branches.length === 0) return [this.#linkBranch(parsed, null, main)];
+    return parsed.branches.flatMap(({ name, value }) => {
+      this.#stepCount += (parsed.steps?.length ?? 0) + (value.steps?.length ?? 0) + 1;
+      if (this.#stepCount <= limits.steps) return [this.#linkBranch(parsed, name.value, value)];
       this.reader.wrongValue(name.span, { is: 'at-most-steps', count: limits.steps });
       return [];
     });
   }
 
-  #linkBranch(read: ParsedScenario, name: string | null, branch: Omit<ParsedBranch, 'span'>): BranchSpec {
+  #linkBranch(parsed: ParsedScenario, name: string | null, branch: Omit<ParsedBranch, 'span'>): BranchSpec {
     const { symbols } = this;
-    const end = branch.end ?? read.end;
+    const end = branch.end ?? parsed.end;
     const groups = overrideGroups(branch.groups ?? [], symbols);
-    const invariants = this.#linkInvariants([...(read.invariants ?? []), ...(branch.invariants ?? [])]);
+    const invariants = this.#linkInvariants([...(parsed.invariants ?? []), ...(branch.invariants ?? [])]);
     // Partitions added in one branch must not carry over to the next.
     symbols.forgetAddedPartitions();
-    const written = [...(read.steps ?? []), ...(branch.steps ?? [])];
+    const written = [...(parsed.steps ?? []), ...(branch.steps ?? [])];
     const steps = new StepLinker(symbols).link(written);
     return {
       name,
@@ -180,7 +180,7 @@ export class Linker {
 
   /** Links a branch's invariants and sets `symbols.invariants`, the names that `violates` may use. */
   #linkInvariants(
-    read: readonly ParsedInvariant[],
+    parsed: readonly ParsedInvariant[],
   ): Pick<BranchSpec, 'invariants' | 'dataInvariants' | 'customInvariants'> {
     const { symbols, reader } = this;
     const before = reader.diagnostics.length;
@@ -188,7 +188,7 @@ export class Linker {
     const customInvariants: CustomInvariantSpec[] = [];
     const dataInvariants: DataInvariantSpec[] = [];
     const names = () => [...invariants, ...[...dataInvariants, ...customInvariants].map(({ name }) => name)];
-    for (const item of read) {
+    for (const item of parsed) {
       if (!('sql' in item || 'value' in item)) {
         const spec = linkDataInvariant(item, names(), symbols);
         if (spec) dataInvariants.push(spec);
@@ -209,7 +209,7 @@ export class Linker {
       else reader.unknownName('invariant', item, [...INVARIANTS, ...DATA_INVARIANTS]);
     }
     symbols.invariants = names();
-    symbols.invariantsAreValid = reader.diagnostics.length === before && names().length >= read.length;
+    symbols.invariantsAreValid = reader.diagnostics.length === before && names().length >= parsed.length;
     return { invariants, dataInvariants, customInvariants };
   }
 

@@ -44,14 +44,14 @@ interface LinkedAction {
  */
 export class StepLinker {
   readonly #reader: Reader;
-  readonly #remembered: ActorVariables;
+  readonly #variables: ActorVariables;
   /** The step index of each label. */
   readonly #labels = new Map<string, number>();
   #elapsedMilliseconds = 0;
 
   constructor(readonly symbols: SymbolTable) {
     this.#reader = symbols.reader;
-    this.#remembered = new ActorVariables(symbols);
+    this.#variables = new ActorVariables(symbols);
   }
 
   link(steps: readonly ParsedStep[]): Step[] {
@@ -72,7 +72,7 @@ export class StepLinker {
     const linked = this.#buildStep(step, index);
     this.#reader.stepOffset = null;
     // Mark the name as broken, to avoid follow-up errors.
-    if (!linked && step.modifiers.as) this.#remembered.markBroken(step.modifiers.as.read.value);
+    if (!linked && step.modifiers.as) this.#variables.markBroken(step.modifiers.as.read.value);
     return linked;
   }
 
@@ -93,8 +93,14 @@ export class StepLinker {
     const rest = this.#linkModifiers(step, linked, index);
     if (!linked) return undefined;
     if (linked.action.action === 'advance') this.#checkClock(linked.action.milliseconds, step);
-    const included = linked.action.action === 'sql' && this.#reader.includedLineAt((step.action ?? step).span.start);
-    return { line: this.#reader.lineAt(step.span.start), ...(included && { included }), ...rest, ...linked.action };
+    const includedLine =
+      linked.action.action === 'sql' && this.#reader.includedLineAt((step.action ?? step).span.start);
+    return {
+      line: this.#reader.lineAt(step.span.start),
+      ...(includedLine && { included: includedLine }),
+      ...rest,
+      ...linked.action,
+    };
   }
 
   #isAction(key: string): boolean {
@@ -116,7 +122,7 @@ export class StepLinker {
   }
 
   #linkActorAction(
-    { word, key, written }: ParsedAction & { readonly kind: 'actor' },
+    { word, key, written: rawArgs }: ParsedAction & { readonly kind: 'actor' },
     { each, params, expect }: ParsedStep['modifiers'],
     context: LinkContext,
   ): LinkedAction | undefined {
@@ -128,16 +134,16 @@ export class StepLinker {
     if (isProcess && !actorStepType(word).acceptsProcess) {
       return reader.report('process-acts', key.span, { process: actor, action: displayName(word) });
     }
-    const remembered = this.#remembered;
-    const fields = actorStepType(word).link(written, {
+    const variables = this.#variables;
+    const fields = actorStepType(word).link(rawArgs, {
       ...context,
       key,
       actor,
       word,
-      remembered,
+      remembered: variables,
       expectsError: Boolean(expect?.read.error ?? expect?.read.client),
       params: (params?.read ?? []).map(({ template }) => template),
-      checkReferences: (template, span) => remembered.checkAll(actor, template, span, each?.read ?? null),
+      checkReferences: (template, span) => variables.checkAll(actor, template, span, each?.read ?? null),
     });
     const linked = fields && this.#toLinkedAction(word, fields);
     // A process has no named memory, and only its program decides an outcome.
@@ -202,9 +208,8 @@ export class StepLinker {
     if (as?.read.value === eachName) reader.report('reserved-name', as.read.span, { name: eachName });
     const conclusion =
       concludes && actor !== null ? this.#linkOutcome(concludes, actor, each?.read ?? null, span) : null;
-    if (each && actor !== null)
-      this.#remembered.check(actor, { name: each.read.value, path: [] }, each.read.span, null);
-    if (as && actor !== null) this.#remembered.add(actor, as.read.value);
+    if (each && actor !== null) this.#variables.check(actor, { name: each.read.value, path: [] }, each.read.span, null);
+    if (as && actor !== null) this.#variables.add(actor, as.read.value);
     if (expect && linked) checkResultKeys(expect.read, stepType(linked.action.action).expects, linked.name, reader);
     return {
       label: label?.read.value ?? null,
@@ -214,7 +219,7 @@ export class StepLinker {
       as: as?.read.value ?? null,
       each: each?.read.value ?? null,
       concludes: conclusion,
-      ...this.#linkItems(writes?.read, reads?.read, actor, each?.read ?? null),
+      ...this.#linkReadsAndWrites(writes?.read, reads?.read, actor, each?.read ?? null),
       faults: linked && fault ? readFaults(fault.read, this.#createFaultContext(linked, index), reader) : [],
       firstPartition: linked ? this.#linkFirstPartition(modifiers['first-partition'], linked) : null,
       expect: expect ? linkStepExpectation(expect.read, this.symbols) : null,
@@ -244,19 +249,19 @@ export class StepLinker {
     if (!consumer) this.#reader.report('actor-lacks', key.span, { actor, lack: 'record', action: key.value });
     else if (read.outcome.value === 'rejected') requireDeadLetter(read.outcome, actor, consumer.group, this.symbols);
     if (!read.record) return { outcome: read.outcome.value, record: null };
-    this.#remembered.checkAll(actor, read.record.template, span, each);
+    this.#variables.checkAll(actor, read.record.template, span, each);
     return { outcome: read.outcome.value, record: read.record.template };
   }
 
-  #linkItems(
+  #linkReadsAndWrites(
     writes: NonNullable<ParsedStep['modifiers']['writes']>['read'] | undefined,
     reads: NonNullable<ParsedStep['modifiers']['reads']>['read'] | undefined,
     actor: string | null,
     each: Located<string> | null,
   ): Pick<Step, 'writes' | 'reads'> {
-    const items = [writes?.item, writes?.value, reads?.item].filter((read) => read !== undefined);
+    const items = [writes?.item, writes?.value, reads?.item].filter((parsed) => parsed !== undefined);
     for (const { template, span } of items) {
-      if (actor !== null) this.#remembered.checkAll(actor, template, span, each);
+      if (actor !== null) this.#variables.checkAll(actor, template, span, each);
     }
     return {
       writes: writes ? { item: writes.item.template, value: writes.value?.template } : null,

@@ -123,7 +123,7 @@ export class SymbolTable {
   /** The topic that has the most partitions. */
   largestTopic(topics: readonly string[]): string {
     return topics.reduce(
-      (most, topic) => (this.partitionCount(topic) > this.partitionCount(most) ? topic : most),
+      (max, topic) => (this.partitionCount(topic) > this.partitionCount(max) ? topic : max),
       topics[0] ?? '',
     );
   }

@@ -7,9 +7,9 @@ import { linkConfig } from './config.js';
 const replicaSettings = ['min.insync.replicas', 'unclean.leader.election.enable'];
 
 /** The topics without their `records`. */
-export function linkTopics(read: ParsedScenario, reader: Reader): TopicSpec[] {
-  const places = eventIdPlaces(read);
-  return (read.topics ?? []).map(({ name, value }) => {
+export function linkTopics(parsed: ParsedScenario, reader: Reader): TopicSpec[] {
+  const places = eventIdPlaces(parsed);
+  return (parsed.topics ?? []).map(({ name, value }) => {
     const eventId = places.get(name.value);
     const stray = value.replicas ? undefined : value.config?.find((each) => replicaSettings.includes(each.name.value));
     // An invalid `replicas` is reported, and marks the topic as broken.

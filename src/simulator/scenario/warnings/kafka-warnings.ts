@@ -55,7 +55,7 @@ export function warnOfIdleCleaner({ topics, branches }: Scenario, read: ParsedSc
   for (const { name, config, records = [] } of topics.filter(isCompacted)) {
     const steps = branches.flatMap((branch) => branch.steps);
     const sent = steps.flatMap((step) => ('record' in step && step.record.topic === name ? step.record : []));
-    const longest = branches.reduce((most, branch) => Math.max(most, elapsedIn(branch.steps)), 0);
+    const longest = branches.reduce((max, branch) => Math.max(max, elapsedIn(branch.steps)), 0);
     // A segment's age is based on its record timestamps.
     const mayRoll =
       rollSettings.some((setting) => setting in config) ||

@@ -60,15 +60,15 @@ function whyNeverFires(
   resumesUnit: boolean,
 ): NeverFiresReason | null {
   if (step.action !== 'run') {
-    const most = maxSendsInStep(step);
-    return most !== null && occurrence > most ? { why: 'once', most } : null;
+    const maxSends = maxSendsInStep(step);
+    return maxSends !== null && occurrence > maxSends ? { why: 'once', most: maxSends } : null;
   }
   if (!process) return null;
-  const most = maxSendsInUnit(process, operation);
-  if (most === 0) return { why: 'variant', most };
+  const maxSends = maxSendsInUnit(process, operation);
+  if (maxSends === 0) return { why: 'variant', most: maxSends };
   const { until } = step;
   if (until === 'idle') return null;
-  if (most !== null && occurrence > most) return { why: 'unit', most };
+  if (maxSends !== null && occurrence > maxSends) return { why: 'unit', most: maxSends };
   if (until === null || until.operation !== operation) return null;
   // A resumed unit of work first sends the operation that it paused before.
   const before = until.occurrence - 1 + (resumesUnit ? 1 : 0);

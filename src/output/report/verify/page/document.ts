@@ -14,21 +14,26 @@ import { reportMarkup } from './report.js';
 import { selectTimelines } from './timelines.js';
 
 /** Renders the HTML report. A replay of a single schedule shows only the player. */
-export function renderVerificationHtml(ending: VerificationResult, subject: ReportSubject, lang: Language): string {
-  const { baselineSummary, results, stoppedBy } = ending;
+export function renderVerificationHtml(
+  verification: VerificationResult,
+  subject: ReportSubject,
+  lang: Language,
+): string {
+  const { baselineSummary, results, stoppedBy } = verification;
   const [first] = results;
   if (subject.replay !== null && stoppedBy === null && results.length === 1 && baselineSummary && first?.start)
     return renderSchedulePage(first, baselineSummary, subject, lang);
-  return renderVerificationPage(ending, subject, lang);
+  return renderVerificationPage(verification, subject, lang);
 }
 
 /**
  * The report is static markup. The script adds the interactive timelines, and loads the other language from a template.
  */
-function renderVerificationPage(ending: VerificationResult, subject: ReportSubject, lang: Language): string {
-  const bugs = groupIntoBugs(ending.results, ending.baselineSummary, subject);
-  const timelines = selectTimelines(ending, bugs, subject);
-  const viewIn = (language: Language) => new PageView(subject, language, { ending, bugs, timelines: timelines });
+function renderVerificationPage(verification: VerificationResult, subject: ReportSubject, lang: Language): string {
+  const bugs = groupIntoBugs(verification.results, verification.baselineSummary, subject);
+  const timelines = selectTimelines(verification, bugs, subject);
+  const viewIn = (language: Language) =>
+    new PageView(subject, language, { ending: verification, bugs, timelines: timelines });
   const view = viewIn(lang);
   const others = LANGUAGES.filter((each) => each !== lang);
   const body = html`<div id="report">${reportMarkup(view)}</div>

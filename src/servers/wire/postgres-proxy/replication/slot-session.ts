@@ -28,7 +28,12 @@ interface SessionControl extends Pick<CommitSession, 'cut' | 'endWith'> {
 }
 
 /** Byte offsets within a CopyData message. Both server message types start with the WAL position. */
-const at = { kind: headerBytes, position: headerBytes + 1, flushed: headerBytes + 9, change: headerBytes + 25 };
+const byteOffsets = {
+  kind: headerBytes,
+  position: headerBytes + 1,
+  flushed: headerBytes + 9,
+  change: headerBytes + 25,
+};
 
 /** How long to poll the server for the confirmed position. The server does not acknowledge status updates. */
 const confirmMilliseconds = 5000;
@@ -37,7 +42,7 @@ const confirmMilliseconds = 5000;
 export class SlotSession {
   readonly #prefix: string;
   #command: SlotCommand | null = null;
-  #streamed: Slot | undefined;
+  #streamingSlot: Slot | undefined;
   /**
    * The function call that is currently confirming a position. `slot` is null if the position confirms no transaction.
    */
@@ -63,14 +68,14 @@ export class SlotSession {
 
   /** Whether the request is a status update that confirms a transaction. It must then go through {@link confirm}. */
   confirms(message: Buffer): boolean {
-    if (!this.#streamed || kindOf(message) !== 'r' || message.length < at.flushed + 8) return false;
-    return this.#streamed.advances(message.readBigUInt64BE(at.flushed));
+    if (!this.#streamingSlot || kindOf(message) !== 'r' || message.length < byteOffsets.flushed + 8) return false;
+    return this.#streamingSlot.advances(message.readBigUInt64BE(byteOffsets.flushed));
   }
 
   /** Forwards a confirmation, and returns whether the session is still open. */
   async confirm(message: Buffer, send: () => Promise<void>): Promise<boolean> {
     const { slots } = this.host;
-    const [slot, position] = [this.#streamed, message.readBigUInt64BE(at.flushed)];
+    const [slot, position] = [this.#streamingSlot, message.readBigUInt64BE(byteOffsets.flushed)];
     const rule = slot ? await this.#beforeConfirm(slot) : null;
     if (rule === 'ended') return false;
     await send();
@@ -84,7 +89,7 @@ export class SlotSession {
   }
 
   get isStreaming(): boolean {
-    return this.#streamed !== undefined;
+    return this.#streamingSlot !== undefined;
   }
 
   /** Whether result rows may contain a slot name. */
@@ -96,20 +101,20 @@ export class SlotSession {
   async reply(message: Buffer): Promise<Buffer> {
     const type = messageType(message);
     if (type === 'W' && this.#command?.options) {
-      this.#streamed = await this.host.slots.open(this.#command.slot, this.#command.options);
+      this.#streamingSlot = await this.host.slots.open(this.#command.slot, this.#command.options);
       this.#countStream(1);
     }
-    if (type === 'd' && this.#streamed) await this.#onStreamMessage(this.#streamed, message);
+    if (type === 'd' && this.#streamingSlot) await this.#onStreamMessage(this.#streamingSlot, message);
     if (type === 'Z') this.endCommand();
     if (type === 'E') this.#endCall();
-    const mayName = type === 'E' ? this.host.upstream.ownsServer : type === 'D' && this.readsRows;
-    return mayName ? withoutPrefix(message, this.#prefix) : message;
+    const mayContainSlotName = type === 'E' ? this.host.upstream.ownsServer : type === 'D' && this.readsRows;
+    return mayContainSlotName ? withoutPrefix(message, this.#prefix) : message;
   }
 
   /** Must also be called when the backend exits. */
   endCommand(): void {
     this.#countStream(-1);
-    [this.#command, this.#streamed] = [null, undefined];
+    [this.#command, this.#streamingSlot] = [null, undefined];
   }
 
   async notice(hex: string): Promise<void> {
@@ -138,17 +143,17 @@ export class SlotSession {
   async #onStreamMessage(slot: Slot, message: Buffer): Promise<void> {
     const kind = kindOf(message);
     if (kind !== 'k' && kind !== 'w') return;
-    const position = message.readBigUInt64BE(at.position);
+    const position = message.readBigUInt64BE(byteOffsets.position);
     if (kind === 'k') return this.#updateSlot(slot, () => slot.markDecoded(position));
     await this.host.watcher?.change?.();
-    if (slot.trackMessage(position, message.subarray(at.change))) this.host.slots.emit('sent', slot);
+    if (slot.trackMessage(position, message.subarray(byteOffsets.change))) this.host.slots.emit('sent', slot);
     else this.host.slots.emit('lag', slot);
   }
 
   #countStream(step: 1 | -1): void {
-    if (!this.#streamed) return;
-    this.#streamed.streams += step;
-    this.host.slots.emit('lag', this.#streamed);
+    if (!this.#streamingSlot) return;
+    this.#streamingSlot.streams += step;
+    this.host.slots.emit('lag', this.#streamingSlot);
   }
 
   #updateSlot(slot: Slot, move: () => void): void {
@@ -170,13 +175,13 @@ export class SlotSession {
     const rule = faults.take(() => slot.state)?.rule ?? null;
     if (!rule || rule.fault.kind === 'lost-reply' || rule.fault.kind === 'late-reply') return rule;
     const { fault } = rule;
-    const goesOn = fault.kind === 'delay' && faults.hold(fault.milliseconds);
+    const shouldContinue = fault.kind === 'delay' && faults.hold(fault.milliseconds);
     this.host.report({
       kind: 'confirm-fault',
       rule,
       ...(fault.kind === 'error' && { code: serverErrors.shutdown.code }),
     });
-    if (await goesOn) return rule;
+    if (await shouldContinue) return rule;
     if (fault.kind === 'error') await this.session.endWith(serverErrors.shutdown);
     else this.session.cut();
     return 'ended';
@@ -191,14 +196,14 @@ export class SlotSession {
     slot.markConfirmed(position);
     slots.emit('confirmed', slot);
     if (rule?.fault.kind !== 'lost-reply' && rule?.fault.kind !== 'late-reply') return true;
-    const goesOn = rule.fault.kind === 'late-reply' && slots.faults.hold(rule.fault.milliseconds);
+    const shouldContinue = rule.fault.kind === 'late-reply' && slots.faults.hold(rule.fault.milliseconds);
     report({ kind: 'confirm-fault', rule });
-    if (await goesOn) return true;
+    if (await shouldContinue) return true;
     this.session.cut();
     return false;
   }
 }
 
 function kindOf(message: Buffer): string | null {
-  return messageType(message) === 'd' ? message.toString('latin1', at.kind, at.kind + 1) : null;
+  return messageType(message) === 'd' ? message.toString('latin1', byteOffsets.kind, byteOffsets.kind + 1) : null;
 }

@@ -148,7 +148,7 @@ function linkChange(
   for (const kind of NODE_CHANGES) {
     const broker = written[kind];
     if (!broker) continue;
-    const count = symbols.topics.reduce((most, { replicas = 0 }) => Math.max(most, replicas), 0);
+    const count = symbols.topics.reduce((max, { replicas = 0 }) => Math.max(max, replicas), 0);
     if (count === 0) return reader.wrongValue(span, 'some-replicas');
     return symbols.checkBroker(broker, count) ? { kind, broker: broker.value } : undefined;
   }

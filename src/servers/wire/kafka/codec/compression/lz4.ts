@@ -10,33 +10,33 @@ const flags = { version: 0xc0, blockChecksum: 0x10, contentSize: 0x08, dictionar
 
 export function unpack(packed: Uint8Array, limit: number): Uint8Array {
   let size = 0;
-  for (const { bytes, isStored } of readBlocks(packed))
-    size = isStored ? size + bytes.length : measureBlock(bytes, size);
+  for (const { bytes, isUncompressed } of readBlocks(packed))
+    size = isUncompressed ? size + bytes.length : findDecompressedEnd(bytes, size);
   checkSize(size, limit);
   const unpacked = new Uint8Array(size);
   let at = 0;
-  for (const { bytes, isStored } of readBlocks(packed)) {
-    if (isStored) unpacked.set(bytes, at);
-    at = isStored ? at + bytes.length : decompressBlock(bytes, unpacked, 0, bytes.length, at);
+  for (const { bytes, isUncompressed } of readBlocks(packed)) {
+    if (isUncompressed) unpacked.set(bytes, at);
+    at = isUncompressed ? at + bytes.length : decompressBlock(bytes, unpacked, 0, bytes.length, at);
   }
   return unpacked;
 }
 
 /** Yields the blocks of a frame. Checksums are skipped, because the batch CRC covers the same bytes. */
-function* readBlocks(frame: Uint8Array): Generator<{ readonly bytes: Uint8Array; readonly isStored: boolean }> {
+function* readBlocks(frame: Uint8Array): Generator<{ readonly bytes: Uint8Array; readonly isUncompressed: boolean }> {
   const reader = new ByteReader(frame);
   if (reader.littleEndian(4) !== magic) throw new BrokenMessage('not a frame');
   const descriptor = reader.uint8();
   if ((descriptor & (flags.version | flags.dictionary)) !== 0x40) throw new BrokenMessage('an unknown kind of frame');
   reader.skip(descriptor & flags.contentSize ? 10 : 2);
   for (let head = reader.littleEndian(4); head !== 0; head = reader.littleEndian(4)) {
-    yield { bytes: reader.bytes(head & 0x7fffffff), isStored: head >= 2 ** 31 };
+    yield { bytes: reader.bytes(head & 0x7fffffff), isUncompressed: head >= 2 ** 31 };
     if (descriptor & flags.blockChecksum) reader.skip(4);
   }
 }
 
 /** Returns the end offset of a block's decompressed output, given its `start` offset. */
-function measureBlock(block: Uint8Array, start: number): number {
+function findDecompressedEnd(block: Uint8Array, start: number): number {
   const reader = new ByteReader(block);
   let end = start;
   for (;;) {
@@ -53,10 +53,10 @@ function measureBlock(block: Uint8Array, start: number): number {
 
 function readLength(nibble: number, reader: ByteReader): number {
   let length = nibble;
-  for (let goesOn = nibble === 0x0f; goesOn; ) {
+  for (let shouldContinue = nibble === 0x0f; shouldContinue; ) {
     const byte = reader.uint8();
     length += byte;
-    goesOn = byte === 0xff;
+    shouldContinue = byte === 0xff;
   }
   return length;
 }
