@@ -5,7 +5,7 @@ import { eventsOf, groupBySteps } from '../../../simulator/trace/steps.js';
 import { WorldState } from '../../../simulator/trace/world-state.js';
 
 /**
- * Suggests how to redeliver a record that step `number` left with the outcome `unknown`. The consumer has read past it,
+ * Suggests how to redeliver a record whose outcome was `unknown` in the given step. The consumer has read past it,
  * so the next poll would not return it.
  */
 export function redeliveryHints(trace: readonly TraceEvent[], number: number): string[] {

@@ -3,7 +3,7 @@ import type { CaseResult } from '../../../output/report/reporters/result.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
 import type { SuiteEntry } from './suite-files.js';
 
-/** Also fails a challenge if its starting state wins, or if the author's solution does not. */
+/** Fails the test if the challenge is solved from the start, or if the author's solution does not solve it. */
 export async function withChallengeProblems(
   result: CaseResult,
   { source, suiteCase }: SuiteEntry & { readonly kind: 'case' },

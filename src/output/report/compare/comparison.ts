@@ -14,7 +14,7 @@ import { type NarratedStep, Narrator, withoutAuthor } from '../narration/narrato
 import { buildLookahead } from '../narration/violation.js';
 import { finalStateEntries, type StateEntry } from './final-state.js';
 
-/** One scenario, run with two variants of a program. */
+/** One scenario, run with two variants of a built-in program. */
 export interface Comparison {
   readonly scenario: Scenario;
   readonly variants: BothSides<Pick<ProgramVariant, 'name' | 'correct' | 'summary'>>;

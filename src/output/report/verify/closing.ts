@@ -154,8 +154,8 @@ function outcomeListLines(results: readonly ScheduleResult[], bugs: readonly Fou
       const ids = some.map(({ schedule }) => schedule.id);
       const { sign, color } = severityStyle(severity, view);
       const listed = name === 'out-of-time' ? view.truncateList(ids, shownIds) : ids;
-      const why =
-        !showsAll && (name === 'not-fired' || name === 'impossible') ? view.prose(words.warnings[name], 4) : [];
+      const hasReason = name === 'not-fired' || name === 'impossible' || name === 'no-occasion';
+      const why = !showsAll && hasReason ? view.prose(words.warnings[name], 4) : [];
       return [...view.item(`${sign} ${words.names[name]}: ${listed.join(', ')}`).map(color), ...why];
     }),
   );

@@ -60,22 +60,23 @@ export const help = {
     term: 'a term, invariant, fault, outcome or error code; omit it to list them all',
   },
   compare: {
-    about: 'run a scenario with two variants of a program and compare them',
+    about: 'run a scenario with two variants of a built-in program and compare them',
     variant: 'a variant of a program that the scenario uses',
     other: 'another variant of the same program',
   },
   explore: {
     about: 'search for the shortest failing sequence of operations and faults',
     details:
-      'explore runs the processes without following the scripted steps. It tries every interleaving of their operations and injects faults at every point. One interleaving with its faults is called a schedule. The simulated clock does not advance.',
-    variant: 'explore another variant of the program',
+      'explore runs the processes without following the scripted steps. It tries every interleaving of their operations and injects faults at every point. One interleaving with its faults is called a schedule. The simulated clock moves only in "advance" steps.',
+    variant: 'explore another variant of the built-in program',
     against: 'explore this variant too and compare the two',
     branch: 'the branch of the scenario to explore (default: the first)',
     faults: 'faults to inject: all, none or a comma-separated list',
     maxFaults: 'maximum number of faults in one schedule (default: 1)',
     crashes: 'maximum number of crashes among these faults',
-    processes: 'minimum number of processes that do the same work',
-    budget: 'stop after this many schedules or this much time (default: 10000; 1m with --program or --postgres)',
+    processes: 'minimum number of concurrent instances of a process',
+    budget:
+      'stop after this many schedules or this much time (default: 10000 schedules, or one minute with --program or --postgres)',
     sample: 'try this many random schedules instead of all',
     seed: 'seed for the random schedules',
     save: 'save the shortest failing schedule as a scenario',
@@ -174,8 +175,8 @@ export const help = {
     },
     explore: {
       ...commonExitCodes,
-      0: 'your handler or a correct variant passed, or a buggy variant failed',
-      1: 'your handler or a correct variant failed, or a buggy variant passed',
+      0: 'as expected: no violation, or one in a deliberately buggy variant',
+      1: 'unexpected: a violation, or none in a deliberately buggy variant',
       3: 'nothing was explored, or your handler is not deterministic',
     },
     check: {

@@ -1,6 +1,6 @@
 /** Help, errors and progress of `--program`. */
 export const programFlag = {
-  help: 'run your handler as the consumer; write process=command to replace one process (repeatable)',
+  help: 'run your handler as the consumer; use NAME=COMMAND to replace only the process NAME (repeatable)',
   timeoutHelp: (start: string, answer: string) =>
     `how long to wait for your handler (default: ${start} to start, ${answer} for each answer)`,
   noCommand: "Expected a command in quotes, such as 'go run ./history'.",

@@ -173,12 +173,12 @@ export const verify = {
     recovery: 'fault during recovery',
   },
   notTried: (kinds: string) =>
-    `${kinds === '' ? '' : `Not tested in this run: ${kinds}. `}Never tested: two independent faults at once, and races of three inputs. If inputs are similar, only two of them get faults. If an input repeats a side effect, at most three repetitions get faults.`,
+    `${kinds === '' ? '' : `Not tested in this run: ${kinds}. `}Never tested: two independent faults at once, and races of three inputs. Faults target only two inputs of each kind. If handling one input causes the same side effect many times, at most three of them get faults.`,
   noRoute: (stub: string, request: string) =>
     `The HTTP stub "${stub}" has no route for ${request} and returned 404. Add the route to its "routes".`,
   helpers: (names: string) =>
     `No faults were injected into helper processes (${names}), and their data is not compared.`,
-  notRepeated: 'Requests without "idempotent: true" were sent only once.',
+  notRepeated: 'Requests not marked "idempotent: true" in the service file were sent only once.',
   reused: (count: number) =>
     `The service starts slowly, so ${schedules(count)} reused a running instance. Use --fresh to start a new instance for each schedule.`,
   simulatedBroker:

@@ -73,7 +73,7 @@ export class RunningCall {
     this.#graceTimer = new Countdown(isSearch ? graceSeconds.search : graceSeconds.run, () => {
       this.#isCancelled = true;
       this.postgres.discard();
-      // Release PostgreSQL now. The call may not send another statement for a while, and it cannot access the
+      // Release PostgreSQL now, because the call may be slow to notice. This is safe: it cannot access the
       // replacement server.
       this.#release();
     });

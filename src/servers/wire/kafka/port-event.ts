@@ -16,7 +16,7 @@ export type Refusal =
   /** The request references a topic or group in the real cluster that this run did not create. */
   | { readonly reason: 'foreign'; readonly what: 'topic' | 'group'; readonly name: string };
 
-/** What the broker did with a request that had a fault injected. The client's view follows from the fault kind. */
+/** What the broker did with a request that had a fault injected. The fault kind determines what the client sees. */
 export type BrokerOutcome =
   | { readonly did: 'nothing' }
   | { readonly did: 'applied' }

@@ -40,7 +40,8 @@ interface LinkedAction {
 }
 
 /**
- * Links the steps of one branch, shared ones included. Each step type links its action; this class adds the modifiers.
+ * Resolves the names in a branch's steps, including the steps common to all branches. Each step type resolves its own
+ * action, and this class adds the modifiers.
  */
 export class StepLinker {
   readonly #reader: Reader;
@@ -129,7 +130,7 @@ export class StepLinker {
     const { symbols, reader } = context;
     const actor = word === 'sql' ? parseSessionName(key.value).actor : key.value;
     if (!symbols.isParticipant(actor)) return this.#reportUnknownKey(key);
-    // A name that is both a process and an actor is already reported. For SQL, treat it as the actor.
+    // A name clash between a process and an actor was reported earlier. For SQL, assume the actor.
     const isProcess = word === 'sql' ? !symbols.actor(actor) : findByName(symbols.processes, actor) !== undefined;
     if (isProcess && !actorStepType(word).acceptsProcess) {
       return reader.report('process-acts', key.span, { process: actor, action: displayName(word) });
@@ -146,7 +147,7 @@ export class StepLinker {
       checkReferences: (template, span) => variables.checkAll(actor, template, span, each?.read ?? null),
     });
     const linked = fields && this.#toLinkedAction(word, fields);
-    // A process has no named memory, and only its program decides an outcome.
+    // Processes have no variables and set their own outcomes, so those modifiers are forbidden.
     return linked && isProcess ? { ...linked, forbiddenModifiers: RESTRICTED_MODIFIERS } : linked;
   }
 
@@ -164,7 +165,7 @@ export class StepLinker {
     return this.#reader.unknownKey(key, [...WORLD_STEPS, ...this.symbols.participantNames()], true);
   }
 
-  /** Reports the key if it names no participant, and otherwise the operation. */
+  /** Reports an unknown participant or, if the participant exists, an unknown operation. */
   #reportUnknownAction(key: Located<string>, operation: Located<string> | undefined, value: Node) {
     const { symbols } = this;
     const [name = ''] = key.value.split('.');

@@ -70,7 +70,7 @@ function whyNeverFires(
   if (until === 'idle') return null;
   if (maxSends !== null && occurrence > maxSends) return { why: 'unit', most: maxSends };
   if (until === null || until.operation !== operation) return null;
-  // A resumed unit of work first sends the operation that it paused before.
+  // On resume, the pending operation is sent first.
   const before = until.occurrence - 1 + (resumesUnit ? 1 : 0);
   return occurrence > before ? { why: 'pause', most: before } : null;
 }

@@ -27,7 +27,7 @@ interface SessionControl extends Pick<CommitSession, 'cut' | 'endWith'> {
   hasEnded(): boolean;
 }
 
-/** Byte offsets within a CopyData message. Both server message types start with the WAL position. */
+/** Byte offsets within a CopyData message. XLogData and keepalive messages start with the WAL position. */
 const byteOffsets = {
   kind: headerBytes,
   position: headerBytes + 1,
@@ -44,7 +44,7 @@ export class SlotSession {
   #command: SlotCommand | null = null;
   #streamingSlot: Slot | undefined;
   /**
-   * The function call that is currently confirming a position. `slot` is null if the position confirms no transaction.
+   * The in-flight SQL call that advances a slot. `slot` is null if the position confirms no transaction.
    */
   #call: { readonly ticket: string; readonly slot: Slot | null; readonly rule: ConfirmRule | null } | null = null;
 
