@@ -31,7 +31,7 @@ export interface BranchResults {
   readonly refusal: UsageError | null;
 }
 
-/** Like {@link runLoadedScenario}, but a rejected branch throws only if no other branch could run. */
+/** Like {@link runLoadedScenario}, but skips unsupported branches. Throws only if no branch could run. */
 export async function runAllowedBranches(
   loaded: LoadedScenario,
   server: DatabaseServer,

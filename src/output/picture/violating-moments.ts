@@ -1,6 +1,6 @@
 import type { Moment } from './picture.js';
 
-/** Finds the moments that must not be drawn as successes: each invariant violation, and the outcome that follows it. */
+/** Finds each operation that violates an invariant, and that actor's next outcome. These are drawn as failures. */
 export function findViolatingMoments(moments: readonly Moment[]): Set<Moment> {
   const violating = new Set<Moment>();
   const violators = new Set<string | null>();

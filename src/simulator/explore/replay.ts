@@ -15,7 +15,7 @@ interface TokenPayload extends Schedule, Pick<BaseScenario, 'branch' | 'variant'
   readonly needsProgram?: true;
 }
 
-/** Encodes a schedule for `run --replay`. The token includes the scenario's hash and works only with that text. */
+/** Encodes a schedule for `run --replay`. The token is valid only while the scenario file is unchanged. */
 export function encodeReplayToken(
   { scenario, branch, variant, processes, asWritten }: BaseScenario,
   { schedule, violated }: Pick<Counterexample, 'schedule' | 'violated'>,
@@ -33,7 +33,7 @@ export function encodeReplayToken(
   return [version, scenario.hash.slice(0, hashChars), packed].join('.');
 }
 
-/** The token is malformed, has another format version, or was made for another scenario text or an external handler. */
+/** Why a replay token cannot be used. `no-token` means that it is malformed. */
 export type TokenProblem = 'no-token' | 'other-version' | 'other-scenario' | 'needs-program';
 
 /** Rewrites the scenario's source so that its steps run the token's schedule. */

@@ -10,7 +10,7 @@ import type { ScheduleRun } from './run-schedule.js';
 
 function toScheduleResult(schedule: Schedule, run: TimedRun, outcome: Outcome): ScheduleResult {
   const { start, timeline, milliseconds, questions } = run;
-  // A backlog may differ before its fault fires. That fault is then omitted from the report.
+  // A backlog run can diverge from the baseline before its fault fires. Report only faults that fired.
   const faults = 'finding' in outcome && run.hasFired ? schedule.faults.slice(0, run.faults) : schedule.faults;
   return { schedule: { ...schedule, faults }, outcome, questions, start, timeline, milliseconds };
 }
@@ -29,7 +29,7 @@ const mustFireKinds: readonly Schedule['kind'][] = [
   'two-copies',
 ];
 
-/** At or below this concurrency, starting long waits early would delay the first finding. */
+/** At or below this concurrency, the slow poison-record schedules run last, so that the first finding is not delayed. */
 const lowConcurrencyLimit = 4;
 
 export function notRunResult(schedule: Schedule, outcome: Outcome): ScheduleResult {
@@ -50,8 +50,8 @@ function faultTargetKey(schedule: Schedule): string {
 }
 
 /**
- * Whether the schedule may keep a transaction open for many seconds. A relay that locks its rows does so while a send
- * is held or keeps failing.
+ * Whether the schedule may keep a transaction open for many seconds. A relay that locks its rows keeps its
+ * transaction open while a send is delayed or keeps failing.
  */
 function mayKeepTransactionOpen({ faults }: Schedule): boolean {
   return faults.some((fault) =>

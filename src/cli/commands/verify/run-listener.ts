@@ -46,10 +46,10 @@ export class RunListener {
     onCompared: (each) => {
       this.#compared = each;
     },
-    onSuspected: (each) => this.#print((report) => report.suspected(each, present(this.#baselineSummary, 'clean run'))),
+    onSuspected: (each) => this.#print((report) => report.suspected(each, present(this.#baselineSummary, 'baseline'))),
     onResult: (each) => {
       if (!this.isOver) this.#results.set(each.schedule.id, each);
-      this.#print((report) => report.result(each, present(this.#baselineSummary, 'clean run')));
+      this.#print((report) => report.result(each, present(this.#baselineSummary, 'baseline')));
     },
   };
 

@@ -114,7 +114,7 @@ function stepsAsLines(scenario: Scenario, { steps, runs }: ComparedBranch, side:
   const narrow = sideFormat(full);
   const lines = new Map<number, string[]>();
   for (const [step, world] of narratedSteps(scenario, run)) {
-    // A check does the same in both variants, but may find different states.
+    // A `check` step has no operations to compare, but the state that it sees may differ by variant.
     const showsState = differing.has(step.began.step) || step.began.action === 'check';
     if (!showsState && (side === 'right' || isIdleDrain(step))) continue;
     const { heading, body } = stepLines(step, world, showsState ? narrow : full);

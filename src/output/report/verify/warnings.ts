@@ -1,4 +1,4 @@
-// Formats questions, and warnings that are not tied to a schedule.
+// Formats run-level warnings, and the "Is this a bug?" questions.
 
 import type { Question } from '../../../verify/compare/difference.js';
 import { groupBy } from '../../../verify/compare/groups.js';
@@ -84,7 +84,7 @@ export function questionLines(results: readonly ScheduleResult[], view: ReportVi
   });
 }
 
-/** The two values, and the `ignore` and `compare` lines that would answer the question. */
+/** Formats the baseline and actual values, and the `ignore` and `compare` lines that would answer the question. */
 export function questionDetails(asked: Question, view: ReportView): string[] {
   const { entry, isByName, isOfGrouping, command, differences } = asked;
   const { question } = view.words;

@@ -5,7 +5,7 @@ import { identifier, literal } from '../sql/quote.js';
 import type { DatabaseFacts, TableFacts } from './table-facts.js';
 import type { RowLock, SavepointLevel } from './transaction-image.js';
 
-/** A statement that restores rows or row locks of a parked transaction. */
+/** A statement that restores the rows or row locks of a transaction that was suspended for another session. */
 export interface RestoreStatement {
   readonly text: string;
   /** The expected row count; null if it is not checked. */
@@ -64,7 +64,7 @@ function assignments(table: TableFacts, row: Row): string {
     .join(', ');
 }
 
-/** Matches the row whose text form is `text`: by key or, in a table without one, any one identical row. */
+/** Matches the row whose text form is `text` by its key. If the table has no key, matches one identical row. */
 function rowCondition(table: TableFacts, text: string): string {
   const row = parseRow(table, text);
   if (table.key.length > 0)
