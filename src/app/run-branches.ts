@@ -32,7 +32,7 @@ export interface BranchResults {
 }
 
 /** Like {@link runLoadedScenario}, but skips unsupported branches. Throws only if no branch could run. */
-export async function runAllowedBranches(
+export async function runSupportedBranches(
   loaded: LoadedScenario,
   server: DatabaseServer,
   options: BranchRunOptions = {},

@@ -3,7 +3,7 @@ import type { Scenario } from '../simulator/scenario/scenario.js';
 import { declaredCases } from '../simulator/suite/cases.js';
 import type { PostgresEngine } from './engine.js';
 import type { LoadedScenario } from './load.js';
-import { type BranchResults, runAllowedBranches } from './run-branches.js';
+import { type BranchResults, runSupportedBranches } from './run-branches.js';
 
 /** The scenario as written (null), and each other variant that its `violates` names. */
 export function declaredVariants(scenario: Scenario): (string | null)[] {
@@ -22,7 +22,7 @@ export async function runVariants(
   const { scenario, file, lang } = loaded;
   const reports: (Report & BranchResults)[] = [];
   for (const variant of new Set(variants)) {
-    const executed = await runAllowedBranches(loaded, server, { variant: variant ?? undefined, withPicture: true });
+    const executed = await runSupportedBranches(loaded, server, { variant: variant ?? undefined, withPicture: true });
     reports.push({ scenario, ...executed, options: { target: file.target, variant, lang, server: about } });
   }
   return reports;

@@ -119,7 +119,7 @@ export class ScheduleRunner {
       const first = await this.#runFirst(schedule);
       if (first && first.end !== 'same') await this.#confirm(schedule, first, first.end.finding);
       this.#confirmations.cancel(schedule);
-      if (first?.end === 'same') await this.#runWithoutRestart(schedule, first);
+      if (first?.end === 'same') await this.#rerunWithDelayedRestart(schedule, first);
     } catch (error) {
       this.listener.fail(error);
     }
@@ -149,12 +149,12 @@ export class ScheduleRunner {
       if (error instanceof CannotVerify && this.executor.queue.limits.live > 1) return null;
       throw error;
     });
-    const early = first && this.#mismatchBeforeFault(first);
-    const run = first && !early ? first : await this.executor.run(schedule, { ...options, priority: 'alone' });
-    const again = this.#mismatchBeforeFault(run);
-    if (again) throw again;
+    const firstMismatch = first && this.#mismatchBeforeFault(first);
+    const run = first && !firstMismatch ? first : await this.executor.run(schedule, { ...options, priority: 'alone' });
+    const secondMismatch = this.#mismatchBeforeFault(run);
+    if (secondMismatch) throw secondMismatch;
     if (run.end !== 'same') return run;
-    if (first && first.end !== 'same' && early?.setupError.kind === 'work-varies')
+    if (first && first.end !== 'same' && firstMismatch?.setupError.kind === 'work-varies')
       this.#report(schedule, first, { kind: 'not-confirmed', finding: first.end.finding });
     else if (run.fixedByRestart) return run;
     else this.#report(schedule, run, this.#passingOutcome(schedule, run));
@@ -188,10 +188,10 @@ export class ScheduleRunner {
   }
 
   async #confirm(schedule: Schedule, first: TimedRun, finding: Finding): Promise<void> {
-    const again = (await this.#confirmations.confirm(schedule, finding)) ?? first;
-    const found = again.end !== 'same' && again.hasFired ? again.end.finding : null;
+    const secondRun = (await this.#confirmations.confirm(schedule, finding)) ?? first;
+    const found = secondRun.end !== 'same' && secondRun.hasFired ? secondRun.end.finding : null;
     if (found) this.#confirmedTargets.add(faultTargetKey(schedule));
-    if (found) this.#report(schedule, again, { kind: 'finding', finding: found });
+    if (found) this.#report(schedule, secondRun, { kind: 'finding', finding: found });
     else this.#report(schedule, first, { kind: 'not-confirmed', finding });
   }
 
@@ -199,12 +199,16 @@ export class ScheduleRunner {
    * The service recovered after our restart, but perhaps only because a lease or a backoff expired. Runs the schedule
    * again with the restart delayed to find out.
    */
-  async #runWithoutRestart(schedule: Schedule, first: TimedRun): Promise<void> {
-    const again = await this.executor.run(schedule, { priority: 'first', waitsBeforeRestart: true });
-    if (again.end !== 'same') this.#report(schedule, again, { kind: 'not-confirmed', finding: again.end.finding });
-    else if (again.fixedByRestart)
-      this.#report(schedule, again, { kind: 'needs-restart', finding: again.fixedByRestart });
-    else this.#report(schedule, again.faults < first.faults || !again.hasFired ? first : again, { kind: 'same' });
+  async #rerunWithDelayedRestart(schedule: Schedule, first: TimedRun): Promise<void> {
+    const secondRun = await this.executor.run(schedule, { priority: 'first', waitsBeforeRestart: true });
+    if (secondRun.end !== 'same')
+      this.#report(schedule, secondRun, { kind: 'not-confirmed', finding: secondRun.end.finding });
+    else if (secondRun.fixedByRestart)
+      this.#report(schedule, secondRun, { kind: 'needs-restart', finding: secondRun.fixedByRestart });
+    else
+      this.#report(schedule, secondRun.faults < first.faults || !secondRun.hasFired ? first : secondRun, {
+        kind: 'same',
+      });
   }
 
   #report(schedule: Schedule, run: TimedRun, outcome: Outcome): void {

@@ -59,9 +59,11 @@ export class Confirmations<Run extends ScheduleRun> {
     const confirmationRun = earlier.then(([isConfirmed, isTriggerConfirmed]) =>
       isConfirmed && isTriggerConfirmed ? null : this.#run(schedule, !isConfirmed),
     );
-    const confirms = (at: number) => (again: Run | null) =>
-      again === null ||
-      (again.end !== 'same' && again.hasFired && this.#confirmationKeys(schedule, again.end.finding)[at] === keys[at]);
+    const confirms = (at: number) => (secondRun: Run | null) =>
+      secondRun === null ||
+      (secondRun.end !== 'same' &&
+        secondRun.hasFired &&
+        this.#confirmationKeys(schedule, secondRun.end.finding)[at] === keys[at]);
     for (const [at, key] of keys.entries())
       this.#confirmedByKey.set(
         key,

@@ -1,7 +1,7 @@
 import { cliMessages } from '../../../app/cli-messages.js';
 import { UsageError } from '../../../app/errors.js';
 import type { LoadedScenario } from '../../../app/load.js';
-import { runAllowedBranches } from '../../../app/run-branches.js';
+import { runSupportedBranches } from '../../../app/run-branches.js';
 import { findScenarioVariant, findVariantPair } from '../../../app/variants.js';
 import { externalHandlerVariantName } from '../../../common/model/external-handler.js';
 import { compare } from '../../../output/report/compare/comparison.js';
@@ -56,7 +56,7 @@ export async function compareVariants(
   const [left, right] = resolveSides(loaded, names, flags);
   return withReportOutput(command, scenarioInputPaths(loaded), async (output) => {
     const engine = await command.engine;
-    const play = (side: Side) => runAllowedBranches(side.loaded, engine.server, { variant: side.variant });
+    const play = (side: Side) => runSupportedBranches(side.loaded, engine.server, { variant: side.variant });
     const [one, other] = [await play(left), await play(right)];
     const runs = { left: one.runs, right: other.runs };
     const refusal = one.refusal ?? other.refusal;

@@ -23,8 +23,8 @@ export function newExample(template: ExampleName | HomeworkName, id: string, fla
   const name = exampleOf(template);
   const folder = join(flags.dir, id);
   const isInGoModule = hasGoModule(realpathSync(flags.dir));
-  const beside = name === 'go' && !isInGoModule ? goModuleFiles : [];
-  const moduleCopies = beside.map((file) => ({ file, path: join(flags.dir, file) }));
+  const moduleFiles = name === 'go' && !isInGoModule ? goModuleFiles : [];
+  const moduleCopies = moduleFiles.map((file) => ({ file, path: join(flags.dir, file) }));
   const copies = [...moduleCopies, ...examples[name].files.map((file) => ({ file, path: join(folder, file) }))];
   if (pathExists(folder)) throw new UsageError(cliMessages().fileExists(escapeControlChars(folder)));
   const taken = moduleCopies.find(({ path }) => pathExists(path));

@@ -2,7 +2,7 @@ import { cliMessages } from '../../../app/cli-messages.js';
 import { abortReasonText } from '../../../app/error-texts.js';
 import { UsageError } from '../../../app/errors.js';
 import type { LoadedScenario } from '../../../app/load.js';
-import { type BranchResults, renderNotes, runAllowedBranches } from '../../../app/run-branches.js';
+import { type BranchResults, renderNotes, runSupportedBranches } from '../../../app/run-branches.js';
 import { runVariants } from '../../../app/run-variants.js';
 import { checkVariant } from '../../../app/variants.js';
 import type { Language } from '../../../common/model/text.js';
@@ -185,7 +185,7 @@ async function runQuiz({ loaded, server, flags, options, textOptions, output }: 
       ? null
       : openNamedOutput('--answers', answers, { ...flags, inputs: scenarioInputPaths(loaded) });
   try {
-    const { runs, refusal } = await runAllowedBranches(loaded, server, { variant: flags.variant });
+    const { runs, refusal } = await runSupportedBranches(loaded, server, { variant: flags.variant });
     if (refusal && !hasBranch(scenario, runs, textOptions.branch)) throw refusal;
     const { predict } = await import('./predict.js');
     const story = new RunReport(scenario, options, { ...textOptions, branch: textOptions.branch ?? 'all' });
@@ -231,7 +231,7 @@ async function streamReport(context: RunContext): Promise<BranchResults & { read
     );
   const reported = new Set<string>();
   try {
-    const { runs, refusal } = await runAllowedBranches(loaded, server, {
+    const { runs, refusal } = await runSupportedBranches(loaded, server, {
       variant: flags.variant,
       onBranchStart: (next) => {
         branch = next;

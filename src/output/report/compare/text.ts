@@ -66,14 +66,14 @@ function branchNotes(
   format: Formatter,
 ): string[] {
   const { writtenFor, notInBranch } = format.wording.comparison;
-  const written = (each: ComparedBranch) => {
+  const declaredVariants = (each: ComparedBranch) => {
     const acting = comparedProcesses(scenario, each).filter(({ name }) =>
       each.branch.steps.some((step) => 'actor' in step && step.actor === name),
     );
     return [...new Set(acting.map((spec) => processVariant(spec, undefined).variant.name))].join(', ');
   };
-  if (new Set(branches.map(written)).size < 2) return [];
-  const own = written(compared);
+  if (new Set(branches.map(declaredVariants)).size < 2) return [];
+  const own = declaredVariants(compared);
   return format
     .prose(own ? writtenFor(own, variants.left.name, variants.right.name) : notInBranch)
     .map(format.paint.warning);

@@ -42,7 +42,7 @@ export function buildBugEntry(bug: FoundBug, baselineSummary: BaselineSummary, v
   const origin = finding && findDifferenceOrigin(finding, baselineSummary, view.service);
   const differences = [
     ...new Set(
-      [origin?.differences, finding?.differences].flatMap((some) => sortByRelevance(some ?? [], baselineSummary)),
+      [origin?.differences, finding?.differences].flatMap((subset) => sortByRelevance(subset ?? [], baselineSummary)),
     ),
   ];
   const [place] = differences.map((each) => each.place.name);
@@ -177,8 +177,8 @@ function requestTexts(
   const { input: index, before, after } = splitAtFault(schedule, timeline, finding.input);
   const input = view.service.input[index];
   if (!input || input.kind === 'send') return [];
-  const responsesIn = (some: typeof after) =>
-    some.flatMap((each) => (each.kind === 'response' && each.index === index ? each : []));
+  const responsesIn = (subset: typeof after) =>
+    subset.flatMap((each) => (each.kind === 'response' && each.index === index ? each : []));
   const response = responsesIn(after)[0] ?? responsesIn(before).at(-1);
   const parts = input.kind === 'run' ? [input.run.replace(/\s+/g, ' ')] : [input.method, input.path, input.body ?? ''];
   const request = parts

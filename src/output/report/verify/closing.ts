@@ -149,9 +149,9 @@ function outcomeListLines(results: readonly ScheduleResult[], bugs: readonly Fou
     outcomeName(each) === 'question' || bugs.some(({ shown }) => shown.includes(each));
   const byName = groupBy(showsAll ? results : results.filter((each) => !isCoveredBelow(each)), outcomeName);
   return (Object.keys(severityByOutcome) as OutcomeName[]).flatMap((name) =>
-    [...groupBy(byName.get(name) ?? [], (each) => effectiveSeverity(bugs, each))].flatMap(([severity, some]) => {
+    [...groupBy(byName.get(name) ?? [], (each) => effectiveSeverity(bugs, each))].flatMap(([severity, subset]) => {
       if (name === 'same' || name === 'kept') return [];
-      const ids = some.map(({ schedule }) => schedule.id);
+      const ids = subset.map(({ schedule }) => schedule.id);
       const { sign, color } = severityStyle(severity, view);
       const listed = name === 'out-of-time' ? view.truncateList(ids, shownIds) : ids;
       const hasReason = name === 'not-fired' || name === 'impossible' || name === 'no-occasion';

@@ -41,8 +41,8 @@ export function createFixContext(
   const baselineSummary = origin?.baselineSummary ?? fullBaseline;
   const isOwn = (change: SideEffect | null) => !change || !origin?.isForeign(change);
   const { input, ...around } = splitAtFault(schedule, timeline, finding.input);
-  const [before = [], after = []] = [around.before, around.after].map((some) =>
-    some.filter((each) => isOwn(toSideEffect(each))),
+  const [before = [], after = []] = [around.before, around.after].map((subset) =>
+    subset.filter((each) => isOwn(toSideEffect(each))),
   );
   // The difference appeared before the fault, so the timeline says nothing about its cause.
   if (before.length === 0 && after.length === 0) return null;

@@ -217,7 +217,7 @@ function fixForLost(context: FixContext): SuggestedFix | null {
 
 /** Whether the record that was last fetched before the fault is fetched again. */
 function isRedelivered({ before, after }: FixContext): boolean {
-  const fetches = (some: readonly TimelineEvent[]) => some.flatMap((each) => (each.kind === 'fetched' ? each : []));
+  const fetches = (subset: readonly TimelineEvent[]) => subset.flatMap((each) => (each.kind === 'fetched' ? each : []));
   const own = fetches(before).at(-1);
   return fetches(after).some(
     ({ topic, partition, offset }) =>

@@ -50,8 +50,8 @@ export function briefTimeline(result: ScheduleResult, lastInput: number, view: R
   const { before, after } = splitAtFault(schedule, timeline, lastInput);
   const fault = timeline[timeline.length - after.length - 1];
   const read = new Set<string>();
-  const describeAll = (some: readonly TimelineEvent[]) =>
-    some.flatMap((each) => describeFault(each, view) ?? describeEvent(each, read, view) ?? []);
+  const describeAll = (subset: readonly TimelineEvent[]) =>
+    subset.flatMap((each) => describeFault(each, view) ?? describeEvent(each, read, view) ?? []);
   const begin = describeAll([...before, ...(fault ? [fault] : [])]);
   // The first fetch of a record is not worth mentioning.
   const first = before.find((each) => each.kind === 'fetched');

@@ -72,15 +72,15 @@ export function questionLines(results: readonly ScheduleResult[], view: ReportVi
   const asked = results.flatMap(({ schedule, questions }) =>
     questions.map((question) => ({ id: schedule.id, question })),
   );
-  return [...groupBy(asked, ({ question }) => question.entry).values()].flatMap((some) => {
+  return [...groupBy(asked, ({ question }) => question.entry).values()].flatMap((subset) => {
     const ids = view
       .truncateList(
-        some.map(({ id }) => id),
+        subset.map(({ id }) => id),
         shownIds,
       )
       .join(', ');
     const sentence = `${view.words.names.question} (${ids}): ${view.words.question.heading}`;
-    return some[0] ? [warningLines({ sentence, details: questionDetails(some[0].question, view) }, view)] : [];
+    return subset[0] ? [warningLines({ sentence, details: questionDetails(subset[0].question, view) }, view)] : [];
   });
 }
 
@@ -89,7 +89,7 @@ export function questionDetails(asked: Question, view: ReportView): string[] {
   const { entry, isByName, isOfGrouping, command, differences } = asked;
   const { question } = view.words;
   const why = isOfGrouping ? question.byGrouping : isByName ? question.byName : question.byLikeness;
-  const [text, harmless, work] =
+  const [text, harmless, ifBugLine] =
     command === undefined
       ? [
           `${why} ${question.settle(view.service.file)}`,
@@ -103,7 +103,7 @@ export function questionDetails(asked: Question, view: ReportView): string[] {
     ...view.prose(question.harmless),
     ...view.code([harmless]),
     ...view.prose(question.work),
-    ...view.code([work]),
+    ...view.code([ifBugLine]),
   ];
 }
 
