@@ -38,7 +38,8 @@ async function verify(folder, exitCode, ...flags) {
   const env = { ...process.env, XDG_STATE_HOME: folder };
   const args = [bin, 'verify', 'service.yaml', '--yes', '--lang', 'en', ...flags];
   const child = spawn(process.execPath, args, { cwd: folder, env, stdio: ['ignore', 'pipe', 'ignore'] });
-  const marks = { clean: /^The baseline has/, sign: /^[○✗] /, finding: /^✗ / };
+  // "The input causes" is the wording of 0.4.0, for --against.
+  const marks = { clean: /^(?:The baseline has|The input causes)/, sign: /^[○✗] /, finding: /^✗ / };
   createInterface(child.stdout).on('line', (line) => {
     lines.push(line);
     for (const [name, mark] of Object.entries(marks)) if (mark.test(line)) times[name] ??= performance.now() - begun;
