@@ -21,11 +21,26 @@ export interface ChallengeMove {
   readonly fault: FaultKind;
 }
 
+/** An attempt at a challenge: texts for a fix challenge, or moves for a break challenge. */
+export interface Solution {
+  /** By part id. A missing part keeps its starter code. */
+  readonly texts: Readonly<Record<string, string>>;
+  readonly moves: readonly ChallengeMove[];
+}
+
+/** An entry of `must-win` or `must-lose`. */
+export interface TestSolution extends Solution {
+  readonly name: string;
+  readonly mustWin: boolean;
+}
+
 export type Challenge = {
   readonly goal: LocalText;
   readonly hints: readonly LocalText[];
   readonly faults: readonly FaultKind[];
   readonly parts: readonly ChallengePart[];
+  /** Only for `inbox-sim test`. Never send them to a page. */
+  readonly testSolutions: readonly TestSolution[];
 } & (
   | { readonly kind: 'break'; readonly invariant: string; readonly solution: readonly ChallengeMove[] }
   | { readonly kind: 'mend'; readonly maxFaults: number; readonly copies: number }

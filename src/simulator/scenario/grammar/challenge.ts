@@ -32,7 +32,7 @@ const move = mapping({
   fault: requiredKey('The fault type.', faultKind),
 });
 
-const solution = mapping({
+export const solution = mapping({
   moves: key(
     'The faults that violate the invariant in "break". Their count is shown as the minimum needed.',
     withSpan(list(move)),
@@ -67,6 +67,15 @@ export const challenge = mapping({
   ),
   hints: key('Hints, shown one at a time before the solution.', list(localText)),
   solution: requiredKey('The reference solution.', solution),
+  'must-win': key(
+    'More solutions, by name. "inbox-sim test" checks that each one wins. Sites and links omit them.',
+    entries(text, solution),
+  ),
+  'must-lose': key(
+    'Incorrect solutions, by name. "inbox-sim test" checks that each one loses. Sites and links omit them.',
+    entries(text, solution),
+  ),
 });
 
+export type ParsedSolution = Read<typeof solution>;
 export type ParsedChallenge = Read<typeof challenge>;

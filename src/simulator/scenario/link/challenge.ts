@@ -2,11 +2,11 @@ import type { Span } from '../../../common/model/diagnostic.js';
 import { FAULT_KINDS, type FaultKind, isDelay } from '../../../common/model/fault.js';
 import type { LocalText } from '../../../common/model/text.js';
 import { toLocalText } from '../../../common/yaml/collections.js';
-import type { Located, Reader } from '../../../common/yaml/reader.js';
-import { CodeProblem, type CodeRole, parseCode } from '../../programs/written/code.js';
-import type { Challenge, ChallengeMove, ChallengePart } from '../challenge.js';
+import type { Reader } from '../../../common/yaml/reader.js';
+import type { Challenge, ChallengePart } from '../challenge.js';
 import type { ParsedChallenge } from '../grammar/challenge.js';
 import type { Scenario } from '../scenario.js';
+import { checkCode, linkMoves, linkTestSolutions } from './solution.js';
 
 const allFaults: readonly FaultKind[] = FAULT_KINDS.filter((kind) => !isDelay(kind));
 /** Kept small because `test` tries every shorter list of moves. */
@@ -25,31 +25,29 @@ const why = {
     en: 'an actor would continue after an error; in a challenge it may only produce, so use a process with "code"',
     ru: 'актор после ошибки пошёл бы дальше; в задаче он может только отправлять записи, поэтому возьмите процесс с "code"',
   },
-  noProcess: (step: number) => ({ en: `step ${step} runs no process`, ru: `шаг ${step} не запускает процесс` }),
   noPart: (name: string, known: string) => ({
     en: `"${name}" has no code or schema that a student could edit; editable: ${known || '-'}`,
     ru: `у «${name}» в этом сценарии нет кода или схемы, которые мог бы менять студент; они есть у: ${known || '-'}`,
   }),
 } satisfies Record<string, LocalText | ((...args: never[]) => LocalText)>;
 
-export function checkCode({ value, span }: Located<string>, program: string, reader: Reader): void {
-  try {
-    parseCode(value, program as CodeRole);
-  } catch (error) {
-    if (!(error instanceof CodeProblem)) throw error;
-    reader.report('wrong-code', span, { line: error.line, why: error.why });
-  }
-}
-
 export function linkChallenge(parsed: ParsedChallenge, scenario: Scenario, reader: Reader): Challenge {
   const { solution } = parsed;
   const wrong = (span: Span, text: LocalText) => reader.report('wrong-challenge', span, { why: text });
   const heading = (span: Span): Span => ({ start: span.start, end: span.start + 1 });
+  const faults = parsed.faults?.map(({ value }) => value) ?? allFaults;
+  const parts = linkParts(parsed, scenario, reader);
   const common = {
     goal: toLocalText(parsed.goal),
     hints: (parsed.hints ?? []).map(toLocalText),
-    faults: parsed.faults?.map(({ value }) => value) ?? allFaults,
-    parts: linkParts(parsed, scenario, reader),
+    faults,
+    parts,
+    testSolutions: linkTestSolutions(
+      parsed,
+      { kind: parsed.break ? 'break' : 'mend', faults, parts },
+      scenario,
+      reader,
+    ),
   };
   const steps = scenario.branches.flatMap((branch) => branch.steps);
   const isActor = (name: string) => scenario.actors.some((actor) => actor.name === name);
@@ -72,13 +70,7 @@ export function linkChallenge(parsed: ParsedChallenge, scenario: Scenario, reade
     ...[...(first?.dataInvariants ?? []), ...(first?.customInvariants ?? [])].map(({ name }) => name),
   ];
   if (!names.includes(parsed.break.value)) reader.unknownName('invariant', parsed.break, names);
-  const moves = written.flatMap(({ step, operation, occurrence, fault }): ChallengeMove[] => {
-    const at = first?.steps[step.value - 1];
-    if (at?.action !== 'run') return wrong(step.span, why.noProcess(step.value)) ?? [];
-    const place = { step: step.value, actor: at.actor, operation: operation.value, occurrence: occurrence?.value ?? 1 };
-    return [{ ...place, fault: fault.value }];
-  });
-  return { ...common, kind: 'break', invariant: parsed.break.value, solution: moves };
+  return { ...common, kind: 'break', invariant: parsed.break.value, solution: linkMoves(solution, scenario, reader) };
 }
 
 /** Lists the challenge's parts, placing each database before the first process that uses it. */

@@ -8,10 +8,10 @@ import type { ParsedProcess } from '../grammar/process.js';
 import type { ParsedScenario } from '../grammar/scenario.js';
 import type { ProcessSpec } from '../setup.js';
 import { checkReserved, linkConsumer } from './actors.js';
-import { checkCode } from './challenge.js';
 import { linkConfig } from './config.js';
 import { requireDeadLetter } from './groups.js';
 import { checkSharedDatabases } from './shared-databases.js';
+import { checkCode } from './solution.js';
 import type { DatabaseSymbol, SymbolTable } from './symbol-table.js';
 
 export function linkProcesses(parsed: ParsedScenario, symbols: SymbolTable): ProcessSpec[] {

@@ -1,0 +1,95 @@
+// Links the solutions that must follow a challenge's rules: `must-win`, `must-lose` and a student's solution file.
+
+import type { Span } from '../../../common/model/diagnostic.js';
+import type { LocalText } from '../../../common/model/text.js';
+import type { Located, Reader } from '../../../common/yaml/reader.js';
+import { CodeProblem, type CodeRole, parseCode } from '../../programs/written/code.js';
+import type { Challenge, ChallengeMove, Solution, TestSolution } from '../challenge.js';
+import type { ParsedChallenge, ParsedSolution } from '../grammar/challenge.js';
+import type { Scenario } from '../scenario.js';
+
+type ChallengeRules = Pick<Challenge, 'kind' | 'faults' | 'parts'>;
+
+const why = {
+  needsMoves: {
+    en: 'this challenge is solved by injecting faults, so the solution needs "moves", and no "schema" or "code"',
+    ru: 'в этой задаче нужно вносить сбои, поэтому в решении должен быть "moves" и не должно быть "schema" и "code"',
+  },
+  needsCode: {
+    en: 'this challenge is solved by editing code, so the solution needs "schema" or "code", and no "moves"',
+    ru: 'в этой задаче нужно исправить код, поэтому в решении должен быть "schema" или "code" и не должно быть "moves"',
+  },
+  notEditable: (path: string, editable: string) => ({
+    en: `${path} is not editable in this challenge; you can edit ${editable}`,
+    ru: `${path} в этой задаче менять нельзя; можно менять ${editable}`,
+  }),
+  faultNotAllowed: (fault: string, allowed: string) => ({
+    en: `this challenge does not allow ${fault}; you can inject ${allowed}`,
+    ru: `сбой ${fault} в этой задаче запрещён; разрешены: ${allowed}`,
+  }),
+  noProcess: (step: number) => ({ en: `step ${step} runs no process`, ru: `шаг ${step} не запускает процесс` }),
+} satisfies Record<string, LocalText | ((...args: never[]) => LocalText)>;
+
+export function checkCode({ value, span }: Located<string>, program: string, reader: Reader): void {
+  try {
+    parseCode(value, program as CodeRole);
+  } catch (error) {
+    if (!(error instanceof CodeProblem)) throw error;
+    reader.report('wrong-code', span, { line: error.line, why: error.why });
+  }
+}
+
+export function linkMoves({ moves }: ParsedSolution, { branches }: Scenario, reader: Reader): ChallengeMove[] {
+  return (moves?.value ?? []).flatMap(({ step, operation, occurrence, fault }): ChallengeMove[] => {
+    const at = branches[0]?.steps[step.value - 1];
+    if (at?.action !== 'run')
+      return reader.report('wrong-challenge', step.span, { why: why.noProcess(step.value) }) ?? [];
+    const place = { step: step.value, actor: at.actor, operation: operation.value, occurrence: occurrence?.value ?? 1 };
+    return [{ ...place, fault: fault.value }];
+  });
+}
+
+/** Checks that a solution changes only what a student may change. Its code is checked when it is graded. */
+export function linkSolution(
+  parsed: ParsedSolution,
+  rules: ChallengeRules,
+  scenario: Scenario,
+  reader: Reader,
+): Solution {
+  const report = (span: Span, text: LocalText) => reader.report('wrong-challenge', span, { why: text });
+  const heading = { start: parsed.span.start, end: parsed.span.start + 1 };
+  const hasTexts = Boolean(parsed.schema?.length || parsed.code?.length);
+  if (rules.kind === 'break') {
+    if (hasTexts || !parsed.moves) report(heading, why.needsMoves);
+    for (const { fault } of parsed.moves?.value ?? [])
+      if (!rules.faults.includes(fault.value))
+        report(fault.span, why.faultNotAllowed(fault.value, rules.faults.join(', ')));
+    return { texts: {}, moves: linkMoves(parsed, scenario, reader) };
+  }
+  if (!hasTexts || parsed.moves) report(heading, why.needsCode);
+  const editable = rules.parts.filter(({ solution }) => solution !== null);
+  const editablePaths = editable.map(({ kind, of }) => `${kind}.${of}`).join(', ');
+  const texts: Record<string, string> = {};
+  for (const kind of ['schema', 'code'] as const)
+    for (const { name, value } of parsed[kind] ?? []) {
+      const part = editable.find((each) => each.kind === kind && each.of === name.value);
+      if (!part) report(name.span, why.notEditable(`${kind}.${name.value}`, editablePaths || '-'));
+      else if (value) texts[part.id] = value.value.trimEnd();
+    }
+  return { texts, moves: [] };
+}
+
+export function linkTestSolutions(
+  parsed: ParsedChallenge,
+  rules: ChallengeRules,
+  scenario: Scenario,
+  reader: Reader,
+): TestSolution[] {
+  return (['must-win', 'must-lose'] as const).flatMap((key) =>
+    (parsed[key] ?? []).map(({ name, value }) => ({
+      name: name.value,
+      mustWin: key === 'must-win',
+      ...linkSolution(value, rules, scenario, reader),
+    })),
+  );
+}
