@@ -14,12 +14,34 @@ challenge:
   goal:
     en: >-
       Boris's order has no amount. billing retries it forever, which blocks all later orders. Save the full record of
-      such an order in bad_orders, and make sure that every valid order is paid exactly once. Lines after "on bad data",
-      at the end of the code, run if PostgreSQL rejects a value. :value is the full record.
+      such an order in bad_orders, and make sure that every valid order is paid exactly once. Ids can arrive out of
+      order, and a duplicate can be a day late. Lines after "on bad data", at the end of the code, run if PostgreSQL
+      rejects a value. :value is the full record.
     ru: >-
       В заказе Бориса нет суммы. billing будет ретраить его бесконечно, а все следующие заказы — ждать. Сохраняйте такие
-      заказы целиком в bad_orders, а каждый корректный заказ должен быть оплачен ровно один раз. Строки после «on bad
-      data» в конце кода выполняются, если PostgreSQL отклонил значение, а :value — это вся запись целиком.
+      заказы целиком в bad_orders, а каждый корректный заказ должен быть оплачен ровно один раз. Id могут идти не по
+      порядку, а дубль может прийти через сутки. Строки после «on bad data» в конце кода выполняются, если PostgreSQL
+      отклонил значение, а :value — это вся запись целиком.
+  scripted: [late-duplicate]
+  losses:
+    every-order-is-paid-once:
+      duplicated:
+        en: ${customer} paid ${times} for ${event_id}.
+        ru: ${customer} платит за ${event_id} ${times}.
+      missing:
+        en: ${customer} never paid for ${event_id}.
+        ru: Заказ ${event_id} (${customer}) остался неоплаченным.
+      wrong:
+        en: The payment for ${event_id} does not match what ${customer} ordered.
+        ru: Платёж за ${event_id} (${customer}) не совпадает с заказом.
+    no-lost-event:
+      missing:
+        en: ${customer}'s ${event_id} is neither paid nor saved in bad_orders.
+        ru: Заказ ${event_id} (${customer}) не оплачен и не сохранён в bad_orders.
+    drained:
+      stuck:
+        en: billing never gets past ${customer}'s ${event_id}.
+        ru: billing застрял на заказе ${event_id} (${customer}).
   hints:
     - en: >-
         Leave the code as it is, and add the line "on bad data" at its end.
@@ -59,8 +81,8 @@ topics:
 events:
   order-1: { topic: orders, value: { event_id: order-1, customer: Anna, amount: 500 } }
   order-2: { topic: orders, value: { event_id: order-2, customer: Boris, amount: null } }
-  vera-1: { topic: orders, value: { event_id: order-2, customer: Vera, amount: 200 } }
-  vera-2: { topic: orders, value: { event_id: order-7, customer: Vera, amount: 200 } }
+  vera-1: { topic: orders, value: { event_id: order-7, customer: Vera, amount: 200 } }
+  vera-2: { topic: orders, value: { event_id: order-2, customer: Vera, amount: 200 } }
   vera-3: { topic: orders, value: { event_id: order-5, customer: Vera, amount: null } }
 groups:
   billing: { topic: orders, reset: earliest, committed: { 0: 0 } }
@@ -118,3 +140,14 @@ branches:
       - run: billing
     end:
       violates: [drained]
+  late-duplicate:
+    title: { en: A duplicate a day later, ru: Дубль через сутки }
+    steps:
+      - shop: { produce: order-1 }
+      - run: billing
+      - advance: 25h
+      # A new order first, because the code may clean its inbox after it handles a record.
+      - shop: { produce: vera-1 }
+      - run: billing
+      - shop: { produce: order-1 }
+      - run: billing

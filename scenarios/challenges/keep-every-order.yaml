@@ -14,10 +14,22 @@ challenge:
   goal:
     en: >-
       Change shop so that an order is paid if, and only if, it is stored. The outbox table exists, and relay sends every
-      row in it.
+      row in it. Order ids can arrive out of order.
     ru: >-
       Измените shop так, чтобы заказ оплачивался тогда и только тогда, когда он сохранён. Таблица outbox уже есть, а
-      relay отправляет всё, что в неё попадёт.
+      relay отправляет всё, что в неё попадёт. Id заказов могут идти не по порядку.
+  scripted: [more-orders]
+  losses:
+    every-order-is-paid:
+      missing:
+        en: ${customer} never paid for ${event_id}.
+        ru: Заказ ${event_id} (${customer}) остался неоплаченным.
+      wrong:
+        en: The payment for ${event_id} does not match what ${customer} ordered.
+        ru: Платёж за ${event_id} (${customer}) не совпадает с заказом.
+      unexpected:
+        en: ${customer} paid for ${event_id}, which the shop never stored.
+        ru: ${customer} платит за ${event_id}, хотя в магазине такого заказа нет.
   hints:
     - en: >-
         There is no safe place for the "send" line: before COMMIT it may publish an order that is not stored, and after
@@ -119,3 +131,21 @@ branches:
       tables:
         shop.orders:
           - { event_id: order-7, customer: Vera, amount: 200 }
+  more-orders:
+    title: { en: Ids out of order, ru: Id не по порядку }
+    steps:
+      - run: { process: shop, request: { event_id: order-1, customer: Anna, amount: 500 } }
+      - run: relay
+      - run: billing
+      - run: { process: shop, request: { event_id: order-7, customer: Vera, amount: 200 } }
+      - run: relay
+      - run: billing
+      - run: { process: shop, request: { event_id: order-2, customer: Boris, amount: 300 } }
+      - run: relay
+      - run: billing
+    end:
+      tables:
+        shop.orders:
+          - { event_id: order-1, customer: Anna, amount: 500 }
+          - { event_id: order-7, customer: Vera, amount: 200 }
+          - { event_id: order-2, customer: Boris, amount: 300 }

@@ -4,20 +4,32 @@ title:
   ru: Исправьте relay
 teaches:
   en: >-
-    Commit sent = true only after the send succeeds. A crash in between then sends the event twice, and billing skips
-    the duplicate. This is at-least-once delivery.
+    An outbox row must stay pending until its send succeeds. A crash right after the send then publishes the event
+    twice, and billing skips the duplicate. This is at-least-once delivery.
   ru: >-
-    Коммитьте sent = true только после успешной отправки. Если relay упадёт между этими шагами, событие уйдёт дважды, а
-    billing отсеет дубль. Это доставка at-least-once.
+    Строка outbox должна числиться неотправленной, пока Kafka не подтвердит отправку. Если relay упадёт сразу после
+    этого, событие уйдёт дважды, а billing отсеет дубль. Это доставка at-least-once.
 
 challenge:
   goal:
     en: >-
       shop writes its outbox correctly, but an order can still go unpaid. Change relay so that every order is paid
-      exactly once.
+      exactly once. Order ids can arrive out of order.
     ru: >-
       shop правильно пишет в outbox, но заказ всё равно может остаться неоплаченным. Измените relay так, чтобы каждый
-      заказ был оплачен ровно один раз.
+      заказ был оплачен ровно один раз. Id заказов могут идти не по порядку.
+  scripted: [more-orders]
+  losses:
+    every-order-is-paid:
+      missing:
+        en: ${customer} never paid for ${event_id}.
+        ru: Заказ ${event_id} (${customer}) остался неоплаченным.
+      wrong:
+        en: The payment for ${event_id} does not match what ${customer} ordered.
+        ru: Платёж за ${event_id} (${customer}) не совпадает с заказом.
+      unexpected:
+        en: ${customer} paid for ${event_id}, which the shop never stored.
+        ru: ${customer} платит за ${event_id}, хотя в магазине такого заказа нет.
   hints:
     - en: A row with sent = true is never selected again. Has the event really been sent when relay sets that flag?
       ru: >-
@@ -98,13 +110,31 @@ branches:
   other-orders:
     title: { en: Other orders, ru: Другие заказы }
     steps:
-      - run: { process: shop, request: { event_id: order-7, customer: Vera, amount: 200 } }
       - run: { process: shop, request: { event_id: order-8, customer: Vera, amount: 200 } }
+      - run: { process: shop, request: { event_id: order-7, customer: Vera, amount: 200 } }
       - run: relay
       - run: billing
       - run: billing
     end:
       tables:
         shop.orders:
-          - { event_id: order-7, customer: Vera, amount: 200 }
           - { event_id: order-8, customer: Vera, amount: 200 }
+          - { event_id: order-7, customer: Vera, amount: 200 }
+  more-orders:
+    title: { en: Ids out of order, ru: Id не по порядку }
+    steps:
+      - run: { process: shop, request: { event_id: order-1, customer: Anna, amount: 500 } }
+      - run: relay
+      - run: billing
+      - run: { process: shop, request: { event_id: order-7, customer: Vera, amount: 200 } }
+      - run: relay
+      - run: billing
+      - run: { process: shop, request: { event_id: order-2, customer: Boris, amount: 300 } }
+      - run: relay
+      - run: billing
+    end:
+      tables:
+        shop.orders:
+          - { event_id: order-1, customer: Anna, amount: 500 }
+          - { event_id: order-7, customer: Vera, amount: 200 }
+          - { event_id: order-2, customer: Boris, amount: 300 }

@@ -4,20 +4,36 @@ title:
   ru: Передвиньте COMMIT
 teaches:
   en: >-
-    An inbox row means that the order is paid. That is true only if one transaction stores both the inbox row and the
-    payment. This is the transactional inbox pattern.
+    Whatever marks an order as paid must be committed together with the payment. If that marker is a row in a separate
+    table, this is called the transactional inbox pattern.
   ru: >-
-    Строка в inbox означает, что заказ оплачен. Верить ей можно, только если она закоммичена в одной транзакции с
-    платежом. Это паттерн transactional inbox.
+    Признак того, что заказ оплачен, нужно коммитить вместе с платежом. Если это строка в отдельной таблице, получается
+    паттерн transactional inbox.
 
 challenge:
   goal:
     en: >-
       Nobody pays twice here, but after a crash somebody may not pay at all. Make sure that every order is paid exactly
-      once.
+      once. Ids can arrive out of order, and a duplicate can be a day late.
     ru: >-
-      Здесь никто не платит дважды, зато после падения кто-то может не заплатить вовсе. Сделайте так, чтобы каждый
-      заказ был оплачен ровно один раз.
+      Здесь никто не платит дважды, зато после падения кто-то может не заплатить вовсе. Сделайте так, чтобы каждый заказ
+      был оплачен ровно один раз. Id могут идти не по порядку, а дубль может прийти через сутки.
+  scripted: [late-duplicate]
+  losses:
+    every-order-is-paid-once:
+      duplicated:
+        en: ${customer} paid ${times} for ${event_id}.
+        ru: ${customer} платит за ${event_id} ${times}.
+      missing:
+        en: ${customer} never paid for ${event_id}.
+        ru: Заказ ${event_id} (${customer}) остался неоплаченным.
+      wrong:
+        en: The payment for ${event_id} does not match what ${customer} ordered.
+        ru: Платёж за ${event_id} (${customer}) не совпадает с заказом.
+    drained:
+      stuck:
+        en: billing never gets past ${customer}'s ${event_id}.
+        ru: billing застрял на заказе ${event_id} (${customer}).
   hints:
     - en: Attack the code as it is, and see what the inbox contains when billing restarts.
       ru: >-
@@ -49,8 +65,8 @@ topics:
 events:
   order-1: { topic: orders, value: { event_id: order-1, customer: Anna, amount: 500 } }
   order-2: { topic: orders, value: { event_id: order-2, customer: Boris, amount: 300 } }
-  vera-1: { topic: orders, value: { event_id: order-2, customer: Vera, amount: 200 } }
-  vera-2: { topic: orders, value: { event_id: order-7, customer: Vera, amount: 200 } }
+  vera-1: { topic: orders, value: { event_id: order-7, customer: Vera, amount: 200 } }
+  vera-2: { topic: orders, value: { event_id: order-2, customer: Vera, amount: 200 } }
 groups:
   billing: { topic: orders, reset: earliest, committed: { 0: 0 } }
 processes:
@@ -89,4 +105,15 @@ branches:
       - shop: { produce: vera-1 }
       - shop: { produce: vera-2 }
       - run: billing
+      - run: billing
+  late-duplicate:
+    title: { en: A duplicate a day later, ru: Дубль через сутки }
+    steps:
+      - shop: { produce: order-2 }
+      - run: billing
+      - advance: 25h
+      # A new order first, because the code may clean its inbox after it handles a record.
+      - shop: { produce: vera-1 }
+      - run: billing
+      - shop: { produce: order-2 }
       - run: billing

@@ -4,21 +4,38 @@ title:
   ru: Спасите Бориса
 teaches:
   en: >-
-    The record still arrives twice, so billing must be an idempotent consumer. The safest deduplication is a primary key
-    that rejects a second inbox row. A SELECT check works only with a single instance of billing.
+    The record can still arrive twice, but the second delivery no longer charges anybody. Such a handler is called an
+    idempotent consumer.
   ru: >-
-    Запись по-прежнему приходит дважды, поэтому консьюмер должен быть идемпотентным. Самая надёжная дедупликация —
-    первичный ключ в inbox. Проверка через SELECT работает, только пока у billing один инстанс.
+    Запись по-прежнему может прийти дважды, но при повторной доставке деньги уже не списываются. Такой консьюмер
+    называют идемпотентным.
 
 challenge:
   goal:
     en: >-
       Change billing so that every order is paid exactly once, no matter what fails. The inbox table exists, but nothing
-      uses it yet. Lines between "if row" and "end" run only if the last statement inserted or found a row.
+      uses it yet. Ids can arrive out of order, and a duplicate can be a day late. Lines between "if row" and "end" run
+      only if the last statement inserted or found a row.
     ru: >-
-      Измените billing так, чтобы каждый заказ был оплачен ровно один раз, какой бы сбой ни случился. Таблица inbox уже есть,
-      но пока не используется. Строки между «if row» и «end» выполняются, только если последний запрос добавил или
-      нашёл строку.
+      Измените billing так, чтобы каждый заказ был оплачен ровно один раз, какой бы сбой ни случился. Таблица inbox уже
+      есть, но пока не используется. Id могут идти не по порядку, а дубль может прийти через сутки. Строки между «if
+      row» и «end» выполняются, только если последний запрос добавил или нашёл строку.
+  scripted: [late-duplicate]
+  losses:
+    every-order-is-paid-once:
+      duplicated:
+        en: ${customer} paid ${times} for ${event_id}.
+        ru: ${customer} платит за ${event_id} ${times}.
+      missing:
+        en: ${customer} never paid for ${event_id}.
+        ru: Заказ ${event_id} (${customer}) остался неоплаченным.
+      wrong:
+        en: The payment for ${event_id} does not match what ${customer} ordered.
+        ru: Платёж за ${event_id} (${customer}) не совпадает с заказом.
+    drained:
+      stuck:
+        en: billing never gets past ${customer}'s ${event_id}.
+        ru: billing застрял на заказе ${event_id} (${customer}).
   hints:
     - en: >-
         Store the event id first: INSERT INTO inbox VALUES (:event_id) ON CONFLICT DO NOTHING. For a duplicate, this
@@ -59,8 +76,8 @@ topics:
 events:
   order-1: { topic: orders, value: { event_id: order-1, customer: Anna, amount: 500 } }
   order-2: { topic: orders, value: { event_id: order-2, customer: Boris, amount: 300 } }
-  vera-1: { topic: orders, value: { event_id: order-2, customer: Vera, amount: 200 } }
-  vera-2: { topic: orders, value: { event_id: order-7, customer: Vera, amount: 200 } }
+  vera-1: { topic: orders, value: { event_id: order-7, customer: Vera, amount: 200 } }
+  vera-2: { topic: orders, value: { event_id: order-2, customer: Vera, amount: 200 } }
 groups:
   billing: { topic: orders, reset: earliest, committed: { 0: 0 } }
 processes:
@@ -95,3 +112,16 @@ branches:
       - shop: { produce: vera-2 }
       - run: billing
       - run: billing
+  late-duplicate:
+    title: { en: A duplicate a day later, ru: Дубль через сутки }
+    steps:
+      - shop: { produce: order-2 }
+      - run: billing
+      - advance: 25h
+      # A new order first, because the code may clean its inbox after it handles a record.
+      - shop: { produce: vera-1 }
+      - run: billing
+      - shop: { produce: order-2 }
+      - run: billing
+    end:
+      violates: [every-order-is-paid-once, one-row-per-event]

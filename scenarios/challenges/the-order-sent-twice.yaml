@@ -14,10 +14,26 @@ challenge:
   goal:
     en: >-
       shop sent Boris's order twice. billing has an inbox, but Boris still pays twice. Make sure that every order is
-      paid exactly once.
+      paid exactly once. Ids can arrive out of order, and a duplicate can be a day late.
     ru: >-
       shop отправил заказ Бориса дважды. У billing есть inbox, но Борис всё равно платит два раза. Сделайте так, чтобы
-      каждый заказ был оплачен ровно один раз.
+      каждый заказ был оплачен ровно один раз. Id могут идти не по порядку, а дубль может прийти через сутки.
+  scripted: [late-duplicate]
+  losses:
+    every-order-is-paid-once:
+      duplicated:
+        en: ${customer} paid ${times} for ${event_id}.
+        ru: ${customer} платит за ${event_id} ${times}.
+      missing:
+        en: ${customer} never paid for ${event_id}.
+        ru: Заказ ${event_id} (${customer}) остался неоплаченным.
+      wrong:
+        en: The payment for ${event_id} does not match what ${customer} ordered.
+        ru: Платёж за ${event_id} (${customer}) не совпадает с заказом.
+    drained:
+      stuck:
+        en: billing never gets past ${customer}'s ${event_id}.
+        ru: billing застрял на заказе ${event_id} (${customer}).
   hints:
     - en: >-
         Look at the two copies of order-2 in the log. What is the same in both, and what differs?
@@ -52,8 +68,8 @@ topics:
 events:
   order-1: { topic: orders, value: { event_id: order-1, customer: Anna, amount: 500 } }
   order-2: { topic: orders, value: { event_id: order-2, customer: Boris, amount: 300 } }
-  vera-1: { topic: orders, value: { event_id: order-2, customer: Vera, amount: 200 } }
-  vera-2: { topic: orders, value: { event_id: order-7, customer: Vera, amount: 200 } }
+  vera-1: { topic: orders, value: { event_id: order-7, customer: Vera, amount: 200 } }
+  vera-2: { topic: orders, value: { event_id: order-2, customer: Vera, amount: 200 } }
 groups:
   billing: { topic: orders, reset: earliest, committed: { 0: 0 } }
 processes:
@@ -98,6 +114,19 @@ branches:
       - shop: { produce: vera-1 }
       - run: billing
       - run: billing
+      - run: billing
+    end:
+      violates: [every-order-is-paid-once, one-row-per-event]
+  late-duplicate:
+    title: { en: A duplicate a day later, ru: Дубль через сутки }
+    steps:
+      - shop: { produce: order-2 }
+      - run: billing
+      - advance: 25h
+      # A new order first, because the code may clean its inbox after it handles a record.
+      - shop: { produce: vera-1 }
+      - run: billing
+      - shop: { produce: order-2 }
       - run: billing
     end:
       violates: [every-order-is-paid-once, one-row-per-event]

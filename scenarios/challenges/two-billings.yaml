@@ -4,21 +4,38 @@ title:
   ru: Два инстанса billing
 teaches:
   en: >-
-    A SELECT does not see another transaction's uncommitted rows, so SELECT followed by INSERT is a check-then-act race.
-    A unique key prevents it: the second INSERT waits, and then gets a conflict.
+    A SELECT does not see another transaction's uncommitted rows, so an unprotected SELECT followed by INSERT is a
+    check-then-act race. Any fix has to let only one instance at a time decide whether an event is new.
   ru: >-
-    SELECT не видит чужих незакоммиченных строк, поэтому SELECT перед INSERT — это гонка check-then-act. От неё защищает
-    уникальный ключ: второй INSERT подождёт и получит конфликт.
+    SELECT не видит чужих незакоммиченных строк, поэтому SELECT перед INSERT без защиты — это гонка check-then-act.
+    Решать, новое ли это событие, инстансы должны по очереди.
 
 challenge:
   goal:
     en: >-
       This code survives any crash. But now two instances of billing get the same record at once. Make sure that every
-      order is paid exactly once.
+      order is paid exactly once. Ids can arrive out of order, and a duplicate can be a day late.
     ru: >-
       Этот код переживает любое падение. Но теперь одну и ту же запись одновременно получают два инстанса billing.
-      Сделайте так, чтобы каждый заказ был оплачен ровно один раз.
+      Сделайте так, чтобы каждый заказ был оплачен ровно один раз. Id могут идти не по порядку, а дубль может прийти
+      через сутки.
   instances: 2
+  scripted: [late-duplicate]
+  losses:
+    every-order-is-paid-once:
+      duplicated:
+        en: ${customer} paid ${times} for ${event_id}.
+        ru: ${customer} платит за ${event_id} ${times}.
+      missing:
+        en: ${customer} never paid for ${event_id}.
+        ru: Заказ ${event_id} (${customer}) остался неоплаченным.
+      wrong:
+        en: The payment for ${event_id} does not match what ${customer} ordered.
+        ru: Платёж за ${event_id} (${customer}) не совпадает с заказом.
+    drained:
+      stuck:
+        en: billing never gets past ${customer}'s ${event_id}.
+        ru: billing застрял на заказе ${event_id} (${customer}).
   hints:
     - en: Both instances run their SELECT before either commits. What does each of them see?
       ru: Оба инстанса выполняют SELECT раньше, чем любой из них сделает COMMIT. Что увидит каждый?
@@ -51,8 +68,8 @@ topics:
   orders: { partitions: 1 }
 events:
   order-2: { topic: orders, value: { event_id: order-2, customer: Boris, amount: 300 } }
-  vera-1: { topic: orders, value: { event_id: order-2, customer: Vera, amount: 200 } }
-  vera-2: { topic: orders, value: { event_id: order-7, customer: Vera, amount: 200 } }
+  vera-1: { topic: orders, value: { event_id: order-7, customer: Vera, amount: 200 } }
+  vera-2: { topic: orders, value: { event_id: order-2, customer: Vera, amount: 200 } }
 groups:
   billing: { topic: orders, reset: earliest, committed: { 0: 0 } }
 processes:
@@ -90,4 +107,15 @@ branches:
       - shop: { produce: vera-1 }
       - shop: { produce: vera-2 }
       - run: billing
+      - run: billing
+  late-duplicate:
+    title: { en: A duplicate a day later, ru: Дубль через сутки }
+    steps:
+      - shop: { produce: order-2 }
+      - run: billing
+      - advance: 25h
+      # A new order first, because the code may clean its inbox after it handles a record.
+      - shop: { produce: vera-1 }
+      - run: billing
+      - shop: { produce: order-2 }
       - run: billing

@@ -4,20 +4,36 @@ title:
   ru: Работа и закладка
 teaches:
   en: >-
-    Committing the offset before the transaction gives at-most-once delivery: a crash can lose the order. Commit the
-    offset last to get at-least-once delivery, and let the inbox skip the duplicates.
+    Committing the offset before the payment gives at-most-once delivery: a crash can lose the order. Committing it last
+    gives at-least-once delivery, so the consumer has to skip duplicates.
   ru: >-
-    Коммит offset до коммита транзакции даёт at-most-once: при падении заказ может пропасть. Коммитьте offset последним:
-    получится at-least-once, а дубли отсеет inbox.
+    Коммит offset до коммита платежа даёт at-most-once: при падении заказ может пропасть. Если коммитить offset
+    последним, получится at-least-once, и консьюмер должен отсеивать дубли.
 
 challenge:
   goal:
     en: >-
       billing has an inbox and uses one transaction, but can still lose a payment. Make sure that every order is paid
-      exactly once.
+      exactly once. Ids can arrive out of order, and a duplicate can be a day late.
     ru: >-
-      У billing есть и inbox, и общая транзакция, но платёж всё равно может потеряться. Сделайте так, чтобы каждый
-      заказ был оплачен ровно один раз.
+      У billing есть и inbox, и общая транзакция, но платёж всё равно может потеряться. Сделайте так, чтобы каждый заказ
+      был оплачен ровно один раз. Id могут идти не по порядку, а дубль может прийти через сутки.
+  scripted: [late-duplicate]
+  losses:
+    every-order-is-paid-once:
+      duplicated:
+        en: ${customer} paid ${times} for ${event_id}.
+        ru: ${customer} платит за ${event_id} ${times}.
+      missing:
+        en: ${customer} never paid for ${event_id}.
+        ru: Заказ ${event_id} (${customer}) остался неоплаченным.
+      wrong:
+        en: The payment for ${event_id} does not match what ${customer} ordered.
+        ru: Платёж за ${event_id} (${customer}) не совпадает с заказом.
+    drained:
+      stuck:
+        en: billing never gets past ${customer}'s ${event_id}.
+        ru: billing застрял на заказе ${event_id} (${customer}).
   hints:
     - en: >-
         BEGIN and COMMIT cover only PostgreSQL. If billing crashes before COMMIT, which of its lines is not rolled back?
@@ -51,8 +67,8 @@ topics:
 events:
   order-1: { topic: orders, value: { event_id: order-1, customer: Anna, amount: 500 } }
   order-2: { topic: orders, value: { event_id: order-2, customer: Boris, amount: 300 } }
-  vera-1: { topic: orders, value: { event_id: order-2, customer: Vera, amount: 200 } }
-  vera-2: { topic: orders, value: { event_id: order-7, customer: Vera, amount: 200 } }
+  vera-1: { topic: orders, value: { event_id: order-7, customer: Vera, amount: 200 } }
+  vera-2: { topic: orders, value: { event_id: order-2, customer: Vera, amount: 200 } }
 groups:
   billing: { topic: orders, reset: earliest, committed: { 0: 0 } }
 processes:
@@ -91,4 +107,15 @@ branches:
       - shop: { produce: vera-1 }
       - shop: { produce: vera-2 }
       - run: billing
+      - run: billing
+  late-duplicate:
+    title: { en: A duplicate a day later, ru: Дубль через сутки }
+    steps:
+      - shop: { produce: order-2 }
+      - run: billing
+      - advance: 25h
+      # A new order first, because the code may clean its inbox after it handles a record.
+      - shop: { produce: vera-1 }
+      - run: billing
+      - shop: { produce: order-2 }
       - run: billing

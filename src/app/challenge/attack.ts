@@ -86,6 +86,11 @@ const cannotRun = (reason: string): AttackResult => ({
   why: reason === 'limit' ? challengeTexts.endless : challengeTexts.cannotRun(reason),
 });
 
+function requireExercised({ invariants }: Run): AttackResult | null {
+  const idle = invariants.find(({ verdict, applies }) => applies && verdict === 'not-exercised');
+  return idle ? { kind: 'undecided', why: challengeTexts.unchecked(idle.name) } : null;
+}
+
 class Attacker {
   readonly #challenge: Challenge & { readonly kind: 'mend' };
   #runCount = 0;
@@ -127,6 +132,7 @@ class Attacker {
     const lacksWork = eventsOf(withoutFaults.trace, 'expectation').some(({ met }) => !met);
     if (lacksWork || withoutFaults.invariants.some(({ verdict }) => verdict === 'violated'))
       return lost(source, branch.name, 0, stuck);
+    if (this.#challenge.scripted.some((name) => name === branch.name)) return requireExercised(withoutFaults);
     const base = { source, scenario, branch: branch.name, variant: null, processes: copies };
     const { signal } = this.options;
     const search = await explore(base, this.server, {
@@ -144,8 +150,7 @@ class Attacker {
     if (signal?.aborted) return { kind: 'undecided', why: challengeTexts.stopped };
     if (refusal || search.ends.some(({ violated }) => violated.length > 0)) return cannotRun(refusal ?? 'other');
     if (!search.complete) return { kind: 'undecided', why: challengeTexts.tooLarge };
-    const idle = withoutFaults.invariants.find(({ verdict, applies }) => applies && verdict === 'not-exercised');
-    return idle ? { kind: 'undecided', why: challengeTexts.unchecked(idle.name) } : null;
+    return requireExercised(withoutFaults);
   }
 
   /** @throws StudentCodeError */

@@ -34,6 +34,17 @@ export interface TestSolution extends Solution {
   readonly mustWin: boolean;
 }
 
+export const LOSS_KINDS = ['duplicated', 'missing', 'wrong', 'unexpected', 'stuck'] as const;
+/** What went wrong with an event in a lost challenge. */
+export type LossKind = (typeof LOSS_KINDS)[number];
+
+/** The author's sentence for one way to violate an invariant. It may contain `${name}` placeholders. */
+export interface LossMessage {
+  readonly invariant: string;
+  readonly kind: LossKind;
+  readonly text: LocalText;
+}
+
 export type Challenge = {
   readonly goal: LocalText;
   readonly hints: readonly LocalText[];
@@ -43,5 +54,14 @@ export type Challenge = {
   readonly testSolutions: readonly TestSolution[];
 } & (
   | { readonly kind: 'break'; readonly invariant: string; readonly solution: readonly ChallengeMove[] }
-  | { readonly kind: 'mend'; readonly maxFaults: number; readonly copies: number }
+  | {
+      readonly kind: 'mend';
+      readonly maxFaults: number;
+      readonly copies: number;
+      /** The branches that run only as written, without a search. */
+      readonly scripted: readonly string[];
+      readonly losses: readonly LossMessage[];
+    }
 );
+
+export type FixChallenge = Challenge & { readonly kind: 'mend' };

@@ -47,6 +47,14 @@ export const solution = mapping({
   ),
 });
 
+const lossMessages = mapping({
+  duplicated: key('An event was applied more than once.', localText),
+  missing: key('An event was never applied.', localText),
+  wrong: key('An event was stored with wrong values.', localText),
+  unexpected: key('A row exists although its source does not.', localText),
+  stuck: key('A consumer or a relay never gets past an event.', localText),
+});
+
 export const challenge = mapping({
   goal: requiredKey('What the student must achieve, in a sentence or two.', localText),
   break: key(
@@ -65,6 +73,11 @@ export const challenge = mapping({
       integer(1, 3),
     ),
   ),
+  scripted: key(
+    "Branches that run the student's code only once, as written, without a search. Use them for long inputs.",
+    oneOrMore(text),
+  ),
+  losses: key('The first sentence of a loss, by invariant and by what went wrong.', entries(text, lossMessages)),
   hints: key('Hints, shown one at a time before the solution.', list(localText)),
   solution: requiredKey('The reference solution.', solution),
   'must-win': key(

@@ -3,9 +3,9 @@ import { FAULT_KINDS, type FaultKind, isDelay } from '../../../common/model/faul
 import type { LocalText } from '../../../common/model/text.js';
 import { toLocalText } from '../../../common/yaml/collections.js';
 import type { Reader } from '../../../common/yaml/reader.js';
-import type { Challenge, ChallengePart } from '../challenge.js';
+import { type Challenge, type ChallengePart, LOSS_KINDS, type LossMessage } from '../challenge.js';
 import type { ParsedChallenge } from '../grammar/challenge.js';
-import type { Scenario } from '../scenario.js';
+import type { BranchSpec, Scenario } from '../scenario.js';
 import { checkCode, linkMoves, linkTestSolutions } from './solution.js';
 
 const allFaults: readonly FaultKind[] = FAULT_KINDS.filter((kind) => !isDelay(kind));
@@ -25,6 +25,14 @@ const why = {
     en: 'an actor would continue after an error; in a challenge it may only produce, so use a process with "code"',
     ru: 'актор после ошибки пошёл бы дальше; в задаче он может только отправлять записи, поэтому возьмите процесс с "code"',
   },
+  onlyForFix: {
+    en: 'a challenge with "break" cannot have "scripted" or "losses"',
+    ru: 'в задаче с "break" не может быть "scripted" и "losses"',
+  },
+  notLaterBranch: (known: string) => ({
+    en: `"scripted" accepts only the branches after the first one: ${known || '-'}`,
+    ru: `в "scripted" можно указать только ветки после первой: ${known || '-'}`,
+  }),
   noPart: (name: string, known: string) => ({
     en: `"${name}" has no code or schema that a student could edit; editable: ${known || '-'}`,
     ru: `у «${name}» в этом сценарии нет кода или схемы, которые мог бы менять студент; они есть у: ${known || '-'}`,
@@ -61,16 +69,38 @@ export function linkChallenge(parsed: ParsedChallenge, scenario: Scenario, reade
       kind: 'mend',
       maxFaults: parsed['max-faults']?.value ?? 1,
       copies: parsed.instances?.value ?? 1,
+      scripted: linkScripted(parsed, scenario, reader),
+      losses: linkLosses(parsed, scenario, reader),
     };
   }
   if (hasTexts || written.length === 0 || written.length > maxMoves) wrong(heading(solution.span), why.needsMoves);
-  const [first] = scenario.branches;
-  const names = [
-    ...(first?.invariants ?? []),
-    ...[...(first?.dataInvariants ?? []), ...(first?.customInvariants ?? [])].map(({ name }) => name),
-  ];
+  if (parsed.scripted || parsed.losses) wrong(heading(parsed.span), why.onlyForFix);
+  const names = scenario.branches.slice(0, 1).flatMap(listInvariants);
   if (!names.includes(parsed.break.value)) reader.unknownName('invariant', parsed.break, names);
   return { ...common, kind: 'break', invariant: parsed.break.value, solution: linkMoves(solution, scenario, reader) };
+}
+
+function listInvariants({ invariants, dataInvariants, customInvariants }: BranchSpec): string[] {
+  return [...invariants, ...[...dataInvariants, ...customInvariants].map(({ name }) => name)];
+}
+
+function linkScripted({ scripted }: ParsedChallenge, { branches }: Scenario, reader: Reader): string[] {
+  const names = branches.slice(1).map(({ name }) => name);
+  return (scripted ?? []).map(({ value, span }) => {
+    if (!names.includes(value)) reader.report('wrong-challenge', span, { why: why.notLaterBranch(names.join(', ')) });
+    return value;
+  });
+}
+
+function linkLosses({ losses }: ParsedChallenge, { branches }: Scenario, reader: Reader): LossMessage[] {
+  // The search checks `drained` even if the scenario does not list it.
+  const names = [...new Set([...branches.flatMap(listInvariants), 'drained'])];
+  return (losses ?? []).flatMap(({ name, value }) => {
+    if (!names.includes(name.value)) reader.unknownName('invariant', name, names);
+    return LOSS_KINDS.flatMap((kind) =>
+      value[kind] ? { invariant: name.value, kind, text: toLocalText(value[kind]) } : [],
+    );
+  });
 }
 
 /** Lists the challenge's parts, placing each database before the first process that uses it. */
