@@ -3,7 +3,8 @@ import { escapeControlChars } from '../../common/text/visible.js';
 import type { Report } from '../../output/report/report.js';
 import type { DatabaseServer } from '../../servers/postgres/database.js';
 import type { Run } from '../../simulator/engine/run.js';
-import { maxEdits, readEdits } from '../../simulator/stepping/edit.js';
+import { toCurrentName } from '../../simulator/scenario/former-names.js';
+import { maxEdits, readEdits, renameInEdit } from '../../simulator/stepping/edit.js';
 import { type EditedRun, uneditedRun, withEdit } from '../../simulator/stepping/edited-run.js';
 import { explainError } from '../error-texts.js';
 import { UsageError } from '../errors.js';
@@ -51,7 +52,8 @@ export async function executeSpec(spec: RunSpec, context: PlaygroundContext): Pr
   let edited = uneditedRun(base, original);
   const chain: EditedRun[] = [];
   let isKnown = known?.chain[0]?.base.branch === base.branch;
-  for (const [number, edit] of edits.entries()) {
+  for (const [number, stored] of edits.entries()) {
+    const edit = renameInEdit(stored, (name) => toCurrentName(name, scenario));
     if (signal.aborted) throw new UsageError(words.cancelled);
     const cached = known?.chain[number];
     isKnown &&= JSON.stringify(cached?.edits[number]?.edit) === JSON.stringify(edit);

@@ -52,6 +52,8 @@ export const pictureDefinitions = {
       end: ref('pictureEnd'),
     },
     {
+      intro: local,
+      alwaysShown: flag,
       terms: list(object({ term: text, name: local, text: local, forms: object({ en: list(text), ru: list(text) }) })),
       variants: list(object({ name: text, correct: flag, summary: local })),
     },

@@ -9,7 +9,11 @@ import type { TransactionOutcome } from '../../simulator/trace/transaction-event
 
 export interface Picture {
   readonly title: LocalText;
+  /** The situation, shown before the first step. */
+  readonly intro?: LocalText;
   readonly branchTitle: LocalText | null;
+  /** In a course, Next leads into this branch before it leaves the lesson. */
+  readonly alwaysShown?: boolean;
   /** A description of the variant that ran; null if there are no variants. */
   readonly variantSummary: LocalText | null;
   /** The participants and servers in data flow order: producers, then the broker, then consumers. */

@@ -41,7 +41,7 @@ function nextLesson({ course, run, other }: Playback) {
 
 /** The playback buttons. They use `aria-disabled`, because a disabled button loses focus. */
 function Controls({ playback }: { playback: Playback }) {
-  const { lang, words, screen, screens, index, go, nextBranch } = playback;
+  const { lang, words, screen, screens, index, go, continuation } = playback;
   const next = useRef<HTMLButtonElement>(null);
   const focused = document.activeElement;
   // The answer buttons disappear with their question, so move the keyboard focus to Next.
@@ -49,7 +49,7 @@ function Controls({ playback }: { playback: Playback }) {
     if (focused && !focused.isConnected) next.current?.focus({ preventScroll: true });
   });
   const last = screens.length - 1;
-  const isFinished = index === last && (!nextBranch || Boolean(playback.course));
+  const isFinished = index === last && !continuation;
   const lesson = isFinished && nextLesson(playback);
   const afterCourse = isFinished && !playback.other ? nextLink(playback.course, lang) : null;
   const address = afterCourse?.href ?? (lesson ? `${lesson.address}#lang=${lang}` : undefined);

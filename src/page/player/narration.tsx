@@ -96,7 +96,8 @@ function Start({ playback: { words, other, invitation }, run: { picture } }: Pro
     <>
       <div>
         <p class="narration-caption">{words.start}</p>
-        {!other && <h2>{invitation}</h2>}
+        {!other && <h2>{picture.intro ? <Prose text={picture.intro} /> : invitation}</h2>}
+        {!other && picture.intro && <p>{invitation}</p>}
         {!other && <p class="narration-note narration-keys">{words.keys}</p>}
         {!other && picture.terms && <p class="narration-note">{words.touchTerms}</p>}
       </div>

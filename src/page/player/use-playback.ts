@@ -64,6 +64,7 @@ export function usePlayback(page: PageData, { runs, address, update, variants, o
   const [previousBranch, nextBranch] = [-1, 1].map((distance) =>
     other ? undefined : branchAfter(runs, run, distance),
   );
+  const continuation = !page.course || nextBranch?.picture.alwaysShown ? nextBranch : undefined;
   const fork = useMemo(() => previousBranch && String(sharedMoments(previousBranch, run)), [previousBranch, run]);
   const shownAnswers = useShownAnswers(sides, screen);
   const forward = () => {
@@ -76,8 +77,9 @@ export function usePlayback(page: PageData, { runs, address, update, variants, o
     ...{ screens, screen, index, reached, answers, question, go, show, nextBranch },
     /** Whether this is the last screen that the branch shares with the one before it. */
     isAtFork: screen.id === fork,
-    /** Moves forward. Outside a course, continues from the end of a branch into the next branch. */
-    next: () => (screen.kind === 'end' && nextBranch && !page.course ? show(nextBranch) : forward()),
+    /** The branch that Next leads into from the end of this one. A course skips the optional branches. */
+    continuation,
+    next: () => (screen.kind === 'end' && continuation ? show(continuation) : forward()),
     invitation: invitation ?? labels[lang].invitation,
     /** The screen of the first difference between the sides; -1 if there is none. */
     parting: screens.findIndex(({ id }) => id === parting),

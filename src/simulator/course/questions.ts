@@ -27,13 +27,17 @@ export function questionSignature({ text, answers, right, because }: AuthoredQue
 
 /**
  * Lists a lesson's distinct questions. A question shared by several branches counts once, but branches may also ask the
- * same question with different correct answers.
+ * same question with different correct answers. `toKeyText` undoes the edits that must not change a key.
  */
-export function courseQuestions(lesson: string, written: readonly AuthoredQuestion[]): CourseQuestion[] {
+export function courseQuestions(
+  lesson: string,
+  written: readonly AuthoredQuestion[],
+  toKeyText = (text: string) => text,
+): CourseQuestion[] {
   const distinct = new Map(written.map((question) => [questionSignature(question), question]));
   const timesAsked = new Map<string, number>();
   return [...distinct].map(([signature, { text, answers, right }]) => {
-    const wording = fnv1a(normalizeTexts([text, ...answers]));
+    const wording = fnv1a(normalizeTexts([text, ...answers]).map(toKeyText));
     const count = (timesAsked.get(wording) ?? 0) + 1;
     timesAsked.set(wording, count);
     return { key: `${lesson}/${wording}${count > 1 ? `-${count}` : ''}`, signature, right };

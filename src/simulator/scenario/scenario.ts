@@ -28,6 +28,8 @@ export interface Scenario {
   readonly title: LocalText;
   /** False if the file has no title, in which case the id is used. */
   readonly hasTitle: boolean;
+  /** The situation, shown before the first step. */
+  readonly intro?: LocalText;
   readonly teaches: LocalText | null;
   readonly challenge?: Challenge;
   readonly databases: readonly DatabaseSpec[];
@@ -49,6 +51,8 @@ export interface Scenario {
 export interface BranchSpec {
   readonly name: string | null;
   readonly title: LocalText | null;
+  /** Shows the branch by default, like the first one. */
+  readonly isAlwaysShown?: true;
   readonly groups: readonly GroupSpec[];
   /** The scenario's invariants plus those of this branch. */
   readonly invariants: readonly InvariantName[];

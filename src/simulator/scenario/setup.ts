@@ -141,6 +141,8 @@ export interface ProcessSpec {
 /** A participant without a program: the steps script each of its operations. */
 export interface ActorSpec {
   readonly name: string;
+  /** The actor's name before it was renamed. */
+  readonly formerly?: string;
   /** Maps session names to databases. The default session has the name ''. */
   readonly sessions: Readonly<Record<string, string>>;
   readonly consumer: ConsumerSpec | null;

@@ -43,6 +43,13 @@ export function pointKey(at: Point | 'end'): string {
   return at === 'end' ? at : JSON.stringify([at.step, at.actor, at.operation, at.nth]);
 }
 
+/** Replaces each participant's name in an edit. */
+export function renameInEdit(edit: Edit, rename: (name: string) => string): Edit {
+  const renamed = 'process' in edit ? { ...edit, process: rename(edit.process) } : edit;
+  const { at } = edit;
+  return at === 'end' || at.actor === null ? renamed : { ...renamed, at: { ...at, actor: rename(at.actor) } };
+}
+
 /** Copies the known fields of untrusted data. Returns null unless it is a list of at most `maxEdits` edits. */
 export function readEdits(value: unknown): Edit[] | null {
   if (!Array.isArray(value) || value.length > maxEdits) return null;

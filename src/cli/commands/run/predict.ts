@@ -104,7 +104,7 @@ class QuizSession {
 
   begin(world: WorldState): void {
     const { paint, wording } = this.story.format;
-    this.#pager.add(`${[paint.heading(wording.prediction.title), ...this.story.dataFlow(world)].join('\n')}\n`);
+    this.#pager.add(`${[paint.heading(wording.prediction.title), ...this.story.overview(world)].join('\n')}\n`);
   }
 
   async showRun(run: Run, questions: readonly QuizQuestion[]): Promise<void> {

@@ -13,6 +13,7 @@ export function renderMarkdown(pictures: readonly Picture[], lang: Language): st
   const next = new Map(ends.flatMap((end) => end.next.map(({ command, text }) => [command, text] as const)));
   const blocks = [
     `# ${escapeInline(pictures[0]?.title[lang] ?? '')}`,
+    escapeInline(pictures[0]?.intro?.[lang] ?? ''),
     ...pictures.flatMap((picture) => branchBlocks(picture, lang)),
     ...new Set(ends.flatMap(({ teaches }) => quote(teaches, lang))),
     ...(next.size > 0 ? [`## ${formatMessages[lang].next}`] : []),

@@ -23,7 +23,7 @@ export function renderScript(scenario: Scenario, language: Language, columns: nu
   const variants = [...own, ...variantLines(scenario, language, columns), ...optionLines(scenario, language, columns)];
   const lines = [
     ...wrapParagraph(scenarioHeading(scenario, language), 0, columns),
-    ...(scenario.teaches ? wrapParagraph(scenario.teaches[language], 0, columns) : []),
+    ...[scenario.intro, scenario.teaches].flatMap((text) => (text ? wrapParagraph(text[language], 0, columns) : [])),
     ...(variants.length > 0 ? ['', ...variants] : []),
   ];
   lines.push(...setupLines(scenario, wording, language, columns));

@@ -50,6 +50,8 @@ export function buildPicture(report: Report, run: Run, sessions: SessionHistory)
   const cast = buildNodes(run, moments);
   const picture = {
     title: report.scenario.title,
+    ...(report.scenario.intro && { intro: report.scenario.intro }),
+    ...(run.branch.isAlwaysShown && { alwaysShown: true }),
     branchTitle: run.branch.name === null ? null : localText((format) => branchTitle(run.branch, format)),
     variantSummary: variantSummary(report, new Set(cast.map(({ id }) => id))),
     cast,

@@ -19,8 +19,9 @@ const drawnTerms: Partial<Record<PictureChange['kind'] | Role, readonly Glossary
 };
 
 /** The glossary's entries that the picture's texts and labels use, in the glossary's order. */
-export function collectTerms({ variantSummary, cast, initial, moments, end }: Picture): PictureTerm[] {
+export function collectTerms({ intro, variantSummary, cast, initial, moments, end }: Picture): PictureTerm[] {
   const texts = [
+    intro,
     variantSummary,
     end.teaches,
     ...end.invariants.map(({ text }) => text),

@@ -73,11 +73,12 @@ export class RunReport {
 
   /** Whether a branch is shown in full; the others are rows of a table. */
   shows(branch: BranchSpec): boolean {
-    const { tables, branch: wanted = tables === 'all' ? 'all' : 1 } = this.format.options;
+    const { tables, branch: wanted = tables === 'all' ? 'all' : undefined } = this.format.options;
+    if (wanted === undefined) return branch.isAlwaysShown ?? this.scenario.branches[0]?.name === branch.name;
     return wanted === 'all' || this.scenario.branches[wanted - 1]?.name === branch.name;
   }
 
-  /** Renders the title, the data flow diagram, and a note for each deliberately buggy or user-selected variant. */
+  /** Renders the title, the overview, and a note for each deliberately buggy or user-selected variant. */
   header(world: WorldState): string {
     const { scenario, options, format } = this;
     const variants = runningVariants(scenario, options.variant)
@@ -96,17 +97,15 @@ export class RunReport {
       ...(options.server ? [format.wording.atEnd.ranOn(options.server)] : []),
     ];
     const title = format.prose(scenarioHeading(scenario, options.lang), 0).map(format.paint.heading);
-    return `${[...title, ...this.dataFlow(world), ...notes.flatMap((text) => format.item(text, 0))].join('\n')}\n`;
+    return `${[...title, ...this.overview(world), ...notes.flatMap((text) => format.item(text, 0))].join('\n')}\n`;
   }
 
-  dataFlow(world: WorldState): string[] {
+  /** The intro and the data flow diagram. Neither reveals a quiz answer. */
+  overview(world: WorldState): string[] {
     const { scenario, format } = this;
-    return dataFlowLines(
-      scenario,
-      scenario.branches.filter((branch) => this.shows(branch)),
-      world,
-      format,
-    );
+    const shown = scenario.branches.filter((branch) => this.shows(branch));
+    const intro = scenario.intro ? format.prose(scenario.intro[format.language], 0) : [];
+    return [...intro, ...dataFlowLines(scenario, shown, world, format)];
   }
 
   /** Returns the branch's heading, or '' in a scenario without branches. */
@@ -147,7 +146,7 @@ export class RunReport {
     const broken = violationLines(step.violations, format);
     const stores = storeLines(step, world, this.#databases, format, broken, this.#unusedNames);
     const lines = [...heading, ...body, ...stores, ...answer];
-    const folds = format.options.branch === 'all' && format.options.tables !== 'all';
+    const folds = typeof format.options.branch !== 'number' && format.options.tables !== 'all';
     const folded = folds ? this.#shared.foldedBefore(step.began, [...heading, ...body, ...broken].join('\n')) : 0;
     if (folded === null) return emptyStep;
     const isHeadingOnly = !ask && lines.length === heading.length;
@@ -182,9 +181,9 @@ export class RunReport {
     return block([...heading, ...[...format.prose(reason), '', ...format.prose(last, 0)].map(format.paint.bad)]);
   }
 
-  /** The table that compares the branches, or '' if there is only one. */
+  /** The table that compares the branches, or '' if the default report shows them all. */
   comparison(runs: readonly Run[]): string {
-    return this.scenario.branches.length > 1
+    return this.scenario.branches.slice(1).some(({ isAlwaysShown }) => !isAlwaysShown)
       ? this.#plain(this.#section(this.format.words.allBranches, branchTable(this.scenario, runs, this.format)))
       : '';
   }

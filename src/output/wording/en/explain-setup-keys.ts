@@ -2,6 +2,7 @@
 export const setupKeys: Readonly<Record<string, string>> = {
   id: 'The name of the scenario and of its snapshots: up to 64 lowercase letters, digits and hyphens. It is the only required key.',
   title: 'The heading of the report. Without it, the report shows only the id.',
+  intro: 'The situation: who wants what, and what is at stake. It is shown before the first step, also in a quiz.',
   teaches: 'An optional conclusion, printed at the end of the report.',
   'title.en': 'The English version of a text. It needs "ru" next to it.',
   'title.ru': 'The Russian version of a text. It needs "en" next to it.',
@@ -51,12 +52,14 @@ export const setupKeys: Readonly<Record<string, string>> = {
   'processes.topic': 'The topic that the process writes to.',
   'actors.sessions':
     'Several named connections, each with its database. A step refers to one as actor.session, such as U.write.',
+  'actors.formerly': 'The previous name of a renamed actor. It keeps stored links and quiz answers valid.',
   'actors.memory': 'The initial variables of the actor.',
   'invariants.name': 'The name of a custom invariant, for reports and "violates".',
   'invariants.sql': 'The query of a custom invariant. It must return no rows.',
   'invariants.database': "The database in which the invariant's query runs.",
   'invariants.message': 'The text to print if the invariant is violated.',
   'branches.title': 'The heading of the branch.',
+  'branches.always-shown': 'If true, the branch is shown by default, like the first one. Use it for the fix of a bug.',
   'branches.groups': 'Overrides "reset" and "committed" of a group in this branch.',
   'branches.steps': 'The steps of the branch, which follow the common ones.',
   'branches.end': 'The expected final state of the branch.',

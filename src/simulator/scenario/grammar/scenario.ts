@@ -26,6 +26,7 @@ import {
   sqlValue,
   text,
   textMatching,
+  trueOrFalse,
 } from '../../../common/yaml/rules.js';
 import { challenge } from './challenge.js';
 import { config } from './config.js';
@@ -117,6 +118,7 @@ const actor = mapping({
   ...consumerFields,
   producer: optional(config),
   memory: optional(entries(variableName, sqlValue)),
+  formerly: optional(actorName),
 });
 
 const customInvariant = mapping({
@@ -130,6 +132,7 @@ const invariants = list(orDataInvariant(scalarOr({ ...text, schema: { enum: INVA
 
 export const branch = mapping({
   title: optional(localText),
+  'always-shown': optional(trueOrFalse),
   groups: optional(entries(name, mapping(groupStart))),
   invariants: optional(described('Invariants of this branch, in addition to those of the scenario.', invariants)),
   steps: optional(steps),
@@ -139,6 +142,7 @@ export const branch = mapping({
 export const scenario = mapping({
   id: required(textMatching(/^[a-z0-9][a-z0-9-]{0,63}$/, 'scenario-id'), noName),
   title: optional(localText),
+  intro: optional(localText),
   teaches: optional(localText),
   challenge: optional(
     described('Turns the scenario into a challenge: the student either breaks it or fixes its code.', challenge),

@@ -19,6 +19,16 @@ export function linkActors(parsed: ParsedScenario, symbols: SymbolTable): ActorS
   return (parsed.actors ?? []).flatMap((entry) => linkActor(entry, symbols) ?? []);
 }
 
+/** A former name must identify one participant, or a stored link would be ambiguous. */
+export function checkFormerNames({ actors = [] }: ParsedScenario, symbols: SymbolTable): void {
+  const seen = new Set<string>();
+  for (const { value: name, span } of actors.flatMap(({ value }) => value.formerly ?? [])) {
+    if (seen.has(name) || symbols.isParticipant(name))
+      symbols.reader.report('duplicate-name', span, { what: 'process-or-actor', name });
+    seen.add(name);
+  }
+}
+
 function linkActor({ name, value }: ParsedActor, symbols: SymbolTable): ActorSpec | undefined {
   const { reader } = symbols;
   checkReserved(name, symbols);
@@ -40,6 +50,7 @@ function linkActor({ name, value }: ParsedActor, symbols: SymbolTable): ActorSpe
   }
   return {
     name: name.value,
+    ...(value.formerly && { formerly: value.formerly.value }),
     sessions: Object.fromEntries(sessions),
     consumer: consumerSpec,
     producer: linkConfig('producer', value.producer, reader),

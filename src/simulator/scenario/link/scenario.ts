@@ -16,7 +16,7 @@ import { constantPayload, type Payload } from '../grammar/values.js';
 import type { BranchSpec, Scenario } from '../scenario.js';
 import type { ActorSpec, CustomInvariantSpec, EventSpec } from '../setup.js';
 import { defaultVariantName } from '../variants.js';
-import { linkActors } from './actors.js';
+import { checkFormerNames, linkActors } from './actors.js';
 import { linkChallenge } from './challenge.js';
 import { linkConfig } from './config.js';
 import { linkDataInvariant } from './data-invariants.js';
@@ -61,11 +61,13 @@ export class Linker {
     symbols.databases = symbols.databases.map((database) => withAddedTables(database, symbols.processes));
     symbols.actors = linkActors(read, symbols);
     symbols.actors = [...symbols.actors, ...this.#findImplicitProducers().map(implicitProducer)];
+    checkFormerNames(read, symbols);
     const scenario: Scenario = {
       id: read.id.value,
       hash: hashOf(files),
       title: read.title ? toLocalText(read.title) : { en: read.id.value, ru: read.id.value },
       hasTitle: read.title !== undefined,
+      ...(read.intro && { intro: toLocalText(read.intro) }),
       teaches: read.teaches ? toLocalText(read.teaches) : null,
       databases,
       topics: symbols.topics,
@@ -98,8 +100,7 @@ export class Linker {
   }
 
   #linkBranches(parsed: ParsedScenario): BranchSpec[] {
-    const main = { title: undefined, groups: undefined, invariants: undefined, steps: undefined, end: undefined };
-    if (!parsed.branches || parsed.branches.length === 0) return [this.#linkBranch(parsed, null, main)];
+    if (!parsed.branches || parsed.branches.length === 0) return [this.#linkBranch(parsed, null, {})];
     return parsed.branches.flatMap(({ name, value }) => {
       this.#stepCount += (parsed.steps?.length ?? 0) + (value.steps?.length ?? 0) + 1;
       if (this.#stepCount <= limits.steps) return [this.#linkBranch(parsed, name.value, value)];
@@ -108,7 +109,7 @@ export class Linker {
     });
   }
 
-  #linkBranch(parsed: ParsedScenario, name: string | null, branch: Omit<ParsedBranch, 'span'>): BranchSpec {
+  #linkBranch(parsed: ParsedScenario, name: string | null, branch: Partial<ParsedBranch>): BranchSpec {
     const { symbols } = this;
     const end = branch.end ?? parsed.end;
     const groups = overrideGroups(branch.groups ?? [], symbols);
@@ -120,6 +121,7 @@ export class Linker {
     return {
       name,
       title: branch.title ? toLocalText(branch.title) : null,
+      ...(branch['always-shown']?.value && { isAlwaysShown: true }),
       groups,
       ...invariants,
       steps,

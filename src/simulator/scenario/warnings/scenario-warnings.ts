@@ -115,6 +115,7 @@ function collectTexts(read: ParsedScenario): NamedText[] {
   const branches = (read.branches ?? []).map(({ value }) => value);
   const texts: NamedText[] = [
     ...(read.title ? [{ what: 'title', text: read.title }] : []),
+    ...(read.intro ? [{ what: 'intro', text: read.intro }] : []),
     ...(read.teaches ? [{ what: 'teaches', text: read.teaches } as const] : []),
   ];
   for (const item of [read, ...branches].flatMap(({ invariants }) => invariants ?? [])) {

@@ -1,0 +1,15 @@
+// Stored links, replay tokens and quiz answers identify a renamed actor by the name in its `formerly` key.
+
+import type { Scenario } from './scenario.js';
+
+type Participants = Pick<Scenario, 'actors'>;
+
+/** Returns the name unchanged unless it is an actor's former name. */
+export function toCurrentName(name: string, { actors }: Participants): string {
+  return actors.find(({ formerly }) => formerly === name)?.name ?? name;
+}
+
+/** Restores a text to how it read before the actors were renamed. */
+export function withFormerNames(text: string, { actors }: Participants): string {
+  return text.replace(/[\p{L}\p{N}_-]+/gu, (word) => actors.find(({ name }) => name === word)?.formerly ?? word);
+}
