@@ -4,7 +4,6 @@ import { textOffset } from '../../common/model/sql.js';
 import type { LocalText } from '../../common/model/text.js';
 import { problemText } from '../../output/report/errors/failures.js';
 import { wordings } from '../../output/wording/wordings.js';
-import { tokenize } from '../../servers/postgres/sql/lexer.js';
 import type { Run } from '../../simulator/engine/run.js';
 import type { ScenarioFailed } from '../../simulator/engine/scenario-failed.js';
 import {
@@ -14,11 +13,13 @@ import {
   listSqlStatements,
   parseCode,
 } from '../../simulator/programs/written/code.js';
+import { codeTexts } from '../../simulator/programs/written/code-texts.js';
 import { findErrorSection } from '../../simulator/programs/written/pass.js';
 import type { Scenario } from '../../simulator/scenario/scenario.js';
 import type { OperationDone } from '../../simulator/trace/event.js';
 import { eventsOf } from '../../simulator/trace/steps.js';
 import { availableFields } from './fields.js';
+import { explainParameterError, explainParameterInSchema, placeholders } from './parameter-errors.js';
 import { challengeTexts } from './texts.js';
 
 /** Thrown if the student's code cannot run at all. `line` is 1-based within the part. */
@@ -63,13 +64,13 @@ export function setupCodeError(
   return new StudentCodeError(
     `schema:${database.name}`,
     offset === null ? null : lineAt(sql, Math.min(offset, last)),
-    why,
+    (offset !== null && explainParameterInSchema(sql, offset)) || why,
   );
 }
 
 /** These classes of SQLSTATE mean that the statement itself is wrong, so no retry helps. */
-const invalidStatementCodes = /^(?:42|0A|3F)/;
-const normalizePlaceholders = (text: string) => text.replace(/\$\d+(?:::text(?=\s+is\s))?|(?<!:):\w+/gi, '?');
+const invalidStatementCodes = /^(?:42|0A|3F|08P01)/;
+const normalizePlaceholders = (text: string) => text.replace(placeholders, '?');
 
 /** PostgreSQL's error messages, by operation id. */
 type Messages = ReadonlyMap<number, string>;
@@ -122,15 +123,15 @@ function codeErrorAt(failed: OperationDone, messages: Messages, scenario: Scenar
   const statement = statementAt(failed, process.code);
   const offset = textOffset(text, failed.error?.position ?? 1);
   const line = statement ? statement.line + lineAt(text, offset) - 1 : null;
-  const [colon, name] = tokenize(text.slice(offset));
-  const why =
-    colon?.text === ':' && name
-      ? missingValueMessage(name.text, process.name, scenario)
-      : challengeTexts.postgres(messages.get(failed.id) ?? failed.error?.code ?? '');
+  const sqlState = failed.error?.code ?? '';
+  const message = messages.get(failed.id) ?? sqlState;
+  const details = { written: statement?.text ?? text, sent: text, offset, sqlState, message };
+  const isLateRollback =
+    sqlState === '25P01' &&
+    statement?.savepoint === 'rollback-to' &&
+    !statementAt(failed, { ...process.code, catches: [] });
+  const why = isLateRollback
+    ? codeTexts.lateRollbackTo
+    : (explainParameterError(details, availableFields(process.name, scenario)) ?? challengeTexts.postgres(message));
   return new StudentCodeError(`code:${process.name}`, line, why);
-}
-
-function missingValueMessage(name: string, process: string, scenario: Scenario): LocalText {
-  const known = availableFields(process, scenario).map((each) => `:${each}`);
-  return known.length > 0 ? challengeTexts.noValue(name, known.join(', ')) : challengeTexts.noField(name);
 }

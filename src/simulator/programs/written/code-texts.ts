@@ -13,6 +13,10 @@ export const codeTexts = {
   strayEnd: { en: 'this "end" has no matching "if" or "for"', ru: 'этот «end» не закрывает ни «if», ни «for»' },
   strayElse: { en: 'this "else" has no matching "if"', ru: 'этот «else» не относится ни к одному «if»' },
   noBegin: (verb: string) => ({ en: `${verb} needs a BEGIN above it`, ru: `перед ${verb} нужен BEGIN` }),
+  lateRollbackTo: {
+    en: 'No transaction is open here. After an error, it stays open only if the "on" section starts with ROLLBACK TO.',
+    ru: 'Здесь нет открытой транзакции. После ошибки она остаётся открытой, только если блок «on» начинается с ROLLBACK TO.',
+  },
   noOffset: {
     en: 'this program reads no records, so it has no offset to commit',
     ru: 'эта программа не читает записи, поэтому коммитить offset ей незачем',

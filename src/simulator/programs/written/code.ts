@@ -10,8 +10,15 @@ import { type Line, splitInstructions } from './lines.js';
 /** What triggers the code: a record, a request or a timer. */
 export type CodeRole = 'handler' | 'endpoint' | 'poller';
 
+type SavepointCommand = 'savepoint' | 'release' | 'rollback-to';
+
 export type Instruction = { readonly line: number } & (
-  | { readonly kind: 'sql'; readonly text: string; readonly tokens: readonly Token[] }
+  | {
+      readonly kind: 'sql';
+      readonly text: string;
+      readonly tokens: readonly Token[];
+      readonly savepoint?: SavepointCommand;
+    }
   | { readonly kind: 'begin'; readonly modes: string | null }
   | { readonly kind: 'commit' | 'rollback' | 'commit-offset' | 'send' }
   | { readonly kind: 'if'; readonly withRow: Instruction[]; readonly without: Instruction[] }
@@ -107,6 +114,8 @@ function parseInstruction({ number: line, words, text, tokens }: Line, role: Cod
   const { kind, chain, refusal } = describeStatement(text);
   if (refusal || chain) throw problem(codeTexts.refused(text.slice(refusal?.start ?? 0, refusal?.end)));
   if (kind === 'commit' || kind === 'rollback') return { line, kind };
+  if (kind === 'savepoint' || kind === 'release' || kind === 'rollback-to')
+    return { line, kind: 'sql', text, tokens, savepoint: kind };
   if (kind !== 'begin') return { line, kind: 'sql', text, tokens };
   return { line, kind, modes: text.replace(/^\w+(?:\s+(?:work|transaction))?\s*/i, '') || null };
 }
@@ -126,6 +135,7 @@ export function leavesTransactionOpen({ main, catches }: Code): boolean {
     instructions.reduce((isOpen, each) => {
       if (each.kind === 'if') return after(each.withRow, isOpen) || after(each.without, isOpen);
       if (each.kind === 'each') return isOpen || after(each.body, isOpen);
+      if (each.kind === 'sql') return isOpen || each.savepoint === 'rollback-to';
       return each.kind === 'begin' || (isOpen && each.kind !== 'commit' && each.kind !== 'rollback');
     }, wasOpen);
   return [main, ...catches.map(({ body }) => body)].some((body) => after(body, false));

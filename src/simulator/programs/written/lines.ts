@@ -43,6 +43,11 @@ export function splitInstructions(text: string): Line[] {
   });
 }
 
+/** Whether the token belongs to a DO block, as opposed to DO NOTHING, DO UPDATE or the next instruction. */
+function continuesDo({ kind, value }: Token): boolean {
+  return kind === 'dollar-string' || kind === 'string' || value === 'language';
+}
+
 /** Whether `token`, the first token on its line, starts a new instruction. */
 function startsInstruction(before: readonly Token[], token: Token, next: Token | undefined): boolean {
   let [depth, cases] = [0, 0];
@@ -53,10 +58,12 @@ function startsInstruction(before: readonly Token[], token: Token, next: Token |
     if (kind === 'word' && depth === 0) outside.push(value);
   }
   const [verb = '', word] = [outside[0], token.kind === 'word' ? token.value : ''];
+  if (verb === 'do') return !continuesDo(token);
   if (![...queries, ...otherVerbs].includes(verb)) return true;
   // An unclosed parenthesis must not swallow the COMMIT, or the error would point at a correct line.
   if (depth > 0) return ['commit', 'begin', 'send'].includes(word);
   if (word === 'on') return ['duplicate', 'bad', 'any', 'error'].includes(next?.value ?? '');
+  if (word === 'do') return next !== undefined && continuesDo(next);
   if (word === 'for') return next?.value === 'each';
   if (word === 'else' || word === 'end') return cases <= 0;
   if (!queries.includes(word)) return [...keywords, ...otherVerbs].includes(word);

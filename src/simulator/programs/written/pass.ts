@@ -31,24 +31,39 @@ export class CodeExecution {
   ) {}
 
   /**
-   * Runs the code. An error stops it, rolls back its transaction and runs the matching `on` section. Returns the error
-   * if it was not handled.
+   * Runs the code. An error stops it, rolls back its transaction and runs the matching `on` section. A section that
+   * starts with ROLLBACK TO continues the transaction instead. Returns the error if it was not handled.
    */
   async run(code: Code): Promise<SqlError | KafkaError | null> {
-    const error = await this.#attempt(code.main);
+    let error = await this.#attempt(code.main);
     const section = error && findErrorSection(error.code, code);
-    return section ? this.#attempt(section.body) : error;
+    if (section) {
+      const [first] = this.#resolveConditions(section.body);
+      if (first?.kind !== 'sql' || first.savepoint !== 'rollback-to') await this.#abandonTransaction();
+      error = await this.#attempt(section.body);
+    }
+    await this.#abandonTransaction();
+    return error;
   }
 
-  async #attempt(body: readonly Instruction[]): Promise<SqlError | KafkaError | null> {
-    const error = await this.#runBlock(body, null, body.at(-1)).then(
+  #attempt(body: readonly Instruction[]): Promise<SqlError | KafkaError | null> {
+    return this.#runBlock(body, null, body.at(-1)).then(
       () => null,
       (thrown: unknown) =>
         thrown instanceof SqlError || thrown instanceof KafkaError ? thrown : Promise.reject(thrown),
     );
-    // Roll back any open transaction, as a pool does when a connection is returned.
-    await this.#end('rollback').catch(() => {});
-    return error;
+  }
+
+  /** Rolls back any open transaction, as a pool does when a connection is returned. */
+  #abandonTransaction(): Promise<void> {
+    return this.#end('rollback').catch(() => {});
+  }
+
+  /** Replaces each `if` with the block that it would run now. */
+  #resolveConditions(body: readonly Instruction[]): Instruction[] {
+    return body.flatMap((each) =>
+      each.kind === 'if' ? this.#resolveConditions(rowCount(this.#last) > 0 ? each.withRow : each.without) : each,
+    );
   }
 
   async #runBlock(body: readonly Instruction[], row: Fields | null, last?: Instruction): Promise<void> {
@@ -78,7 +93,7 @@ export class CodeExecution {
   }
 
   /** Runs a statement. A placeholder without a value is left in the text, so that PostgreSQL rejects it. */
-  async #query({ text, tokens }: Instruction & { readonly kind: 'sql' }, row: Fields | null): Promise<void> {
+  async #query({ text, tokens, savepoint }: Instruction & { readonly kind: 'sql' }, row: Fields | null): Promise<void> {
     const known = { ...this.fields, ...this.#columns, ...row };
     const values: SqlValue[] = [];
     let [sent, from] = ['', 0];
@@ -90,7 +105,10 @@ export class CodeExecution {
       if (/^\s+is\s+(?:not\s+)?null\b/i.test(text.slice(name.end))) sent += '::text';
       from = name.end;
     }
-    this.#last = await this.ports.sql.query('sql', sent + text.slice(from), values);
+    const result = await this.ports.sql.query('sql', sent + text.slice(from), values);
+    // Like BEGIN and COMMIT, a savepoint command does not affect `if row`.
+    if (savepoint) return;
+    this.#last = result;
     this.#columns = { ...this.#columns, ...toNamedRows(this.#last)[0] };
     if (!this.#last.tag.startsWith('SELECT') && rowCount(this.#last) > 0) this.work.push([sent, values]);
   }

@@ -1,0 +1,85 @@
+// Explains errors caused by a `:name` parameter that has no value, or stands where PostgreSQL accepts none.
+
+import type { LocalText } from '../../common/model/text.js';
+import { tokenize } from '../../servers/postgres/sql/lexer.js';
+import { challengeTexts } from './texts.js';
+
+const messages = {
+  inDo: (name: string) => ({
+    en: `parameters such as ${name} do not work inside DO; write the statements without DO, and branch with "if row"`,
+    ru: `внутри DO параметры вроде ${name} не работают; напишите запросы без DO, а для ветвления используйте «if row»`,
+  }),
+  inDefinition: (name: string) => ({
+    en: `parameters such as ${name} do not work in a schema or a function body; pass the value to a function as an argument`,
+    ru: `в схеме и в теле функции параметры вроде ${name} не работают; передайте значение в функцию аргументом`,
+  }),
+  inCommand: (name: string, command: string) => ({
+    en: `parameters such as ${name} do not work in ${command}; use them in SELECT, INSERT, UPDATE, DELETE, MERGE or CALL`,
+    ru: `в ${command} параметры вроде ${name} не работают; они доступны в SELECT, INSERT, UPDATE, DELETE, MERGE и CALL`,
+  }),
+  inQuotes: (name: string) => ({
+    en: `inside quotes, ${name} is plain text, not a parameter; move it out of the quotes`,
+    ru: `в кавычках ${name} — обычный текст, а не параметр; вынесите его из кавычек`,
+  }),
+  misplaced: (name: string) => ({
+    en: `syntax error at ${name}; check the text before it. A parameter is a value: it cannot name a table or a column, or follow a type name such as INTERVAL`,
+    ru: `синтаксическая ошибка около ${name}; проверьте текст перед ним. Параметр — это значение: он не заменяет имя таблицы или колонки и не ставится после имени типа вроде INTERVAL`,
+  }),
+};
+
+/** Matches a parameter as the student writes it, or as it is sent. */
+export const placeholders = /\$\d+(?:::text(?=\s+is\s))?|(?<!:):\w+/gi;
+
+const commandsWithoutParameters =
+  /^(?:alter|comment|create|do|drop|listen|lock|notify|release|rollback|savepoint|set|truncate)$/;
+
+export interface FailedStatement {
+  readonly written: string;
+  /** The text that PostgreSQL received, with `$1` in place of each parameter that has a value. */
+  readonly sent: string;
+  /** Where PostgreSQL located the error in `sent`. */
+  readonly offset: number;
+  readonly sqlState: string;
+  readonly message: string;
+}
+
+/** Returns null if no parameter caused the error. `fields` are the names that the code can use. */
+export function explainParameterError(statement: FailedStatement, fields: readonly string[]): LocalText | null {
+  const { written, sent, offset, sqlState, message } = statement;
+  const tokens = tokenize(sent);
+  const command = tokens[0]?.value ?? '';
+  const token = tokens.find(({ end }) => offset < end);
+  const known = fields.map((field) => `:${field}`);
+  const nameAt = (start: number) => {
+    const index = [...sent.matchAll(placeholders)].findIndex((match) => match.index === start);
+    return parameterAt(written.match(placeholders)?.[index] ?? '', 0);
+  };
+  const name = nameAt(offset);
+  if (token?.kind === 'string' || token?.kind === 'dollar-string' || token?.kind === 'identifier') {
+    if (name) return command === 'do' ? messages.inDo(name) : messages.inDefinition(name);
+    const quoted = offset === token.start && token.text.match(placeholders)?.find((each) => known.includes(each));
+    return quoted ? messages.inQuotes(quoted) : null;
+  }
+  if (name && token?.kind !== 'parameter') return explainMissingValue(name, known);
+  // PostgreSQL reports no position if it finds no use for the values that were sent.
+  const rejected = sqlState === '08P01' ? nameAt(tokens.find(({ kind }) => kind === 'parameter')?.start ?? -1) : name;
+  if (!rejected) return null;
+  if (commandsWithoutParameters.test(command)) return messages.inCommand(rejected, command.toUpperCase());
+  return message.startsWith('syntax error') ? messages.misplaced(rejected) : null;
+}
+
+/** Returns null unless the schema has a parameter at `offset`, where PostgreSQL located an error. */
+export function explainParameterInSchema(sql: string, offset: number): LocalText | null {
+  const name = parameterAt(sql, offset);
+  return name ? messages.inDefinition(name) : null;
+}
+
+function parameterAt(text: string, offset: number): string | undefined {
+  return /^:\w+/.exec(text.slice(offset))?.[0];
+}
+
+function explainMissingValue(name: string, known: readonly string[]): LocalText {
+  // Other records may have a field that this one lacks.
+  const others = known.filter((each) => each !== name).join(', ');
+  return others ? challengeTexts.noValue(name.slice(1), others) : challengeTexts.noField(name.slice(1));
+}
