@@ -6,6 +6,7 @@ import { overallVerdict } from '../simulator/engine/run.js';
 import { listVariantNames } from '../simulator/suite/cases.js';
 import { filesToAttach } from './attached-files.js';
 import { catalog } from './catalog.js';
+import { withoutTestSolutions } from './challenge/public-source.js';
 import { courseMessages } from './course-messages.js';
 import type { PostgresEngine } from './engine.js';
 import { type LoadedScenario, loadFile } from './load.js';
@@ -51,5 +52,7 @@ export function toPlaygroundScenario(
 function toPlaygroundSource({ file, scenario }: LoadedScenario): PlaygroundScenario['source'] {
   const { target, text } = file;
   const isBundled = !customCourse()?.lessonPaths.has(target) && catalog().some(({ id }) => id === target);
-  return isBundled && !scenario.challenge ? { lesson: target } : { text, files: filesToAttach(file) };
+  return isBundled && !scenario.challenge
+    ? { lesson: target }
+    : { text: withoutTestSolutions(text), files: filesToAttach(file) };
 }

@@ -5,6 +5,7 @@ import { traceDocument } from '../../output/report/json-trace.js';
 import type { VariantInfo } from '../../simulator/scenario/variants.js';
 import { uneditedRun } from '../../simulator/stepping/edited-run.js';
 import { listVariantNames } from '../../simulator/suite/cases.js';
+import { withoutTestSolutions } from '../challenge/public-source.js';
 import { findScenarioVariant } from '../variants.js';
 import { type Choices, listEditChoices } from './choices.js';
 import type { PlaygroundContext } from './context.js';
@@ -24,6 +25,8 @@ export interface PlaygroundRunResult {
   readonly notices: readonly LocalText[];
   /** The editor marks for the unedited run. */
   readonly marks: RunMarks;
+  /** The text to put in a link, if the scenario has solutions that links must omit. */
+  readonly publicText?: string;
 }
 
 /** @throws UsageError or NothingPlayed */
@@ -36,7 +39,15 @@ export async function play(spec: RunSpec, context: PlaygroundContext): Promise<P
     return { name, correct, summary };
   });
   const shown = spec.edits.length === 0 ? allBranchesResult(executed) : editedBranchResult(executed);
-  return { ...shown, variants, marks: runMarks(loaded, executed.report.runs), notices: skippedEditNotices(edited) };
+  const publicText =
+    'text' in spec.source && scenario.challenge?.testSolutions.length ? withoutTestSolutions(spec.source.text) : null;
+  return {
+    ...shown,
+    ...(publicText !== null && { publicText }),
+    variants,
+    marks: runMarks(loaded, executed.report.runs),
+    notices: skippedEditNotices(edited),
+  };
 }
 
 function allBranchesResult(executed: SpecResult): Pick<PlaygroundRunResult, 'trace' | 'choices'> {

@@ -2,6 +2,7 @@
 
 import { isMap, parseDocument, Scalar } from 'yaml';
 import { normalizeSource } from './normalize-source.js';
+import { pairsOf, spanOf, valueNode } from './reader.js';
 
 type Path = readonly string[];
 
@@ -26,6 +27,23 @@ export function withKeys(source: string, values: Readonly<Record<string, unknown
     else document.set(key, value);
   }
   return document.toString({ lineWidth: 0 });
+}
+
+/** Cuts one entry and its comments out of the mapping at `path`, without reformatting the rest. */
+export function withoutEntry(source: string, path: Path, name: string): string {
+  const text = normalizeSource(source);
+  const parent = parseDocument(text).getIn(path);
+  if (!isMap(parent)) return source;
+  const pair = pairsOf(parent).find(({ key }) => String(key) === name);
+  if (!pair) return source;
+  const before = text.slice(0, spanOf(pair.key).start);
+  const after = text.slice(text.slice(0, spanOf(valueNode(pair)).end).trimEnd().length);
+  if (parent.flow) return before + after.replace(/^(?:\s|#.*)*,?/, '');
+  const lines = before.split('\n');
+  const indent = lines.pop()?.length ?? 0;
+  // A line with deeper indentation belongs to the previous entry.
+  while (new RegExp(`^ {0,${indent}}#`).test(lines.at(-1) ?? '')) lines.pop();
+  return lines.join('\n') + after.replace(new RegExp(`^.*(?:\\s*\\n {${indent + 1},}#.*)*`), '');
 }
 
 /** Returns the source range of the scalar at `path`. */

@@ -7,6 +7,7 @@ import { promisify } from 'node:util';
 import { gzip } from 'node:zlib';
 import { globSync } from 'tinyglobby';
 import { platform } from '#platform';
+import { withoutTestSolutions } from '../../../app/challenge/public-source.js';
 
 const tarBlockBytes = 512;
 
@@ -23,10 +24,15 @@ export function buildTarball(): Promise<Uint8Array> {
   const paths = globSync(['package.json', 'README.md', 'LICENSE', ...manifest.files], { cwd: root }).sort();
   const entries = paths.flatMap((path) => {
     const content =
-      path === 'package.json' ? Buffer.from(JSON.stringify(manifest, null, 2)) : readFileSync(join(root, path));
+      path === 'package.json' ? Buffer.from(JSON.stringify(manifest, null, 2)) : readPublicFile(join(root, path));
     return [tarHeader(path, content.length), content, Buffer.alloc(-content.length & (tarBlockBytes - 1))];
   });
   return promisify(gzip)(Buffer.concat([...entries, Buffer.alloc(2 * tarBlockBytes)]));
+}
+
+/** A site offers the tarball for download. */
+function readPublicFile(path: string): Buffer {
+  return path.endsWith('.yaml') ? Buffer.from(withoutTestSolutions(readFileSync(path, 'utf8'))) : readFileSync(path);
 }
 
 /** Builds a POSIX ustar header without an owner or a timestamp. */

@@ -8,6 +8,7 @@ import { promisify } from 'node:util';
 import { gzip } from 'node:zlib';
 import { platform } from '#platform';
 import { bundledPath, catalog } from '../../../app/catalog.js';
+import { withoutTestSolutions } from '../../../app/challenge/public-source.js';
 import type { PlaygroundAssets } from '../../../output/report/html/site.js';
 import { extensionBundles } from '../../../servers/postgres/sql/extensions.js';
 
@@ -21,16 +22,16 @@ export function playgroundAssets(): PlaygroundAssets {
     .sort()
     .map((name) => [name, packagePath(`dist/lab/assets/${name}`)] as const);
   const paths = [...bundles, ['data.tar.gz', packagePath(archive)] as const, ...pglitePaths()];
-  const texts = [
-    'dist/scenarios.json',
-    'dist/course.json',
-    archive.replace(/tar$/, 'json'),
-    ...catalog().map(bundledPath),
-  ];
+  const texts = ['dist/scenarios.json', 'dist/course.json', archive.replace(/tar$/, 'json')];
+  const read = (name: string) => readFileSync(packagePath(name), 'utf8');
+  const scenarios = catalog().map(bundledPath);
   const manifest = JSON.stringify({
     pgliteVersion: platform.pgliteVersion(),
     sizes: Object.fromEntries(paths.map(([name, path]) => [name, statSync(path).size])),
-    files: Object.fromEntries(texts.map((name) => [name, readFileSync(packagePath(name), 'utf8')])),
+    files: Object.fromEntries([
+      ...texts.map((name) => [name, read(name)]),
+      ...scenarios.map((name) => [name, withoutTestSolutions(read(name))]),
+    ]),
   });
   // The manifest already contains the PGlite version and the archive's hashed name, so their contents need not be
   // hashed.

@@ -53,6 +53,8 @@ export class PlaygroundStore {
   private request = new AbortController();
   /** Recently typed texts. The editor may ask to run a text that the user has since changed again. */
   private typed: readonly string[] = [];
+  /** The text to put in a link, by scenario text, where the two differ. */
+  private readonly publicTexts = new Map<string | null, string>();
 
   constructor(
     data: PlaygroundData,
@@ -246,6 +248,7 @@ export class PlaygroundStore {
   private async add(known: RunSet, spec: RunSpec, play: ExecuteRun) {
     const added = await addRun(known, spec, play);
     this.played.set(added.run, added.played);
+    if (added.played.publicText) this.publicTexts.set(textOf(spec.source), added.played.publicText);
     return added;
   }
 
@@ -257,7 +260,8 @@ export class PlaygroundStore {
   }
 
   private async pack({ source, ...rest }: RunSpec): Promise<string> {
-    if (!this.isLesson(source)) return packRun({ source, ...rest });
+    const text = this.publicTexts.get(textOf(source));
+    if (!this.isLesson(source)) return packRun({ source: text ? { ...source, text } : source, ...rest });
     return rest.edits.length > 0 ? packRun(rest) : '';
   }
 
@@ -267,7 +271,8 @@ export class PlaygroundStore {
 
   private save(isNewEntry: boolean, draft = this.state.draft): void {
     const { address, origin, opening, set } = this.state;
-    const spec = address.own === TOO_LONG ? (changedRun(set) ?? this.run).spec : undefined;
+    const isLinkPartial = address.own === TOO_LONG || this.publicTexts.has(textOf(set.source));
+    const spec = isLinkPartial ? (changedRun(set) ?? this.run).spec : undefined;
     const state = { ...(origin !== 'page' && { origin }), draft: draft?.id, spec };
     this.tab.write(address, opening ? this.tab.read().state : state, isNewEntry);
   }
