@@ -53,7 +53,8 @@ export function hasUnusedLocalCourse(): boolean {
   );
 }
 
-function readText(path: string, name: string): string {
+/** @throws UsageError */
+export function readText(path: string, name: string): string {
   const shown = escapeControlChars(name);
   let bytes: Uint8Array;
   try {

@@ -26,7 +26,7 @@ import type { MenuFlags } from './commands/menu.js';
 import { defineOpen, defineSite, type OpenFlags } from './commands/pages/page-flags.js';
 import type { PlayFlags } from './commands/play/play.js';
 import { definePlay } from './commands/play/play-flags.js';
-import { RUN_FORMATS, type RunFlags } from './commands/run/run-flags.js';
+import { RUN_FORMATS, type RunFlags, solutionConflicts } from './commands/run/run-flags.js';
 import { defineServe, type ServeFlags } from './commands/serve/serve-flags.js';
 import type { ShowFlags } from './commands/show.js';
 import { parseFilter, parseRepeat, parseReporter, parseWorkers, type TestFlags } from './commands/test/test-flags.js';
@@ -147,6 +147,8 @@ function addRun(program: Command, setExitCode: (code: number) => void): void {
       .addOption(new Option('--replay <token>', help.run.replay).conflicts('variant'))
       .addOption(new Option('--step', help.run.step).conflicts(['predict', 'replay', 'out', 'format', 'answers']))
       .addOption(new Option('--predict', help.run.predict).conflicts(['format', 'out']))
+      .addOption(new Option('--solution <file>', help.run.solution).conflicts(solutionConflicts))
+      .option('--save <file>', help.run.save)
       .option('--plain', help.run.plain)
       .option('--no-progress', courseMessages().help.noProgress)
       .addOption(

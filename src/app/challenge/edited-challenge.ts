@@ -60,7 +60,7 @@ export function applyPartTexts({ file, scenario }: LoadedScenario, texts: PartTe
 }
 
 function validatePart({ id, kind, of }: ChallengePart, text: string, { processes }: Scenario): void {
-  if (text.length > maxCharacters) throw new StudentCodeError(id, null, challengeTexts.tooLong(maxCharacters));
+  if (text.trim().length > maxCharacters) throw new StudentCodeError(id, null, challengeTexts.tooLong(maxCharacters));
   try {
     if (kind === 'code') parseCode(text, processes.find(({ name }) => name === of)?.program as CodeRole);
   } catch (error) {

@@ -1,14 +1,16 @@
-// What `test` checks in a challenge: the starting state does not win, and the author's solution does.
+// What `test` checks in a challenge: the starting state does not win, the author's solution does, and each entry of
+// `must-win` and `must-lose` gets its result.
 
 import { present } from '../../common/base/assert.js';
 import type { LocalText } from '../../common/model/text.js';
 import type { DatabaseServer } from '../../servers/postgres/database.js';
-import type { Challenge } from '../../simulator/scenario/challenge.js';
-import { withEdit } from '../../simulator/stepping/edited-run.js';
+import type { Challenge, Solution } from '../../simulator/scenario/challenge.js';
 import type { LoadedScenario } from '../load.js';
 import { type AttackResult, attack } from './attack.js';
 import type { PartTexts } from './edited-challenge.js';
-import { type BreakChallenge, moveToEdit, runWithoutMoves, scoreMoves, violatesGoal, winningMoves } from './moves.js';
+import { gradeMoves, type MovesResult } from './grade-moves.js';
+import { type BreakChallenge, runWithoutMoves, violatesGoal, winningMoves } from './moves.js';
+import { solutionMessages } from './solution-texts.js';
 import { challengeTexts } from './texts.js';
 
 export function solutionTexts({ parts }: Challenge): PartTexts {
@@ -24,25 +26,43 @@ export async function validateChallenge(loaded: LoadedScenario, server: Database
   return [
     ...(start.kind === 'lost' ? [] : [withReason(ofStart, start)]),
     ...(solved.kind === 'won' ? [] : [withReason(challengeTexts.solutionLoses, solved)]),
+    ...(await checkTestSolutions(challenge, ({ texts }) => attack(loaded, texts, server))),
   ];
 }
 
-function withReason(text: LocalText, end: AttackResult): LocalText {
+/** A solution that cannot run, or gets no verdict, neither wins nor loses. */
+async function checkTestSolutions(
+  { testSolutions }: Challenge,
+  grade: (solution: Solution) => Promise<AttackResult | MovesResult>,
+): Promise<LocalText[]> {
+  const problems: LocalText[] = [];
+  for (const solution of testSolutions) {
+    const { name, mustWin } = solution;
+    const end = await grade(solution);
+    const path = `${mustWin ? 'must-win' : 'must-lose'}.${name}`;
+    if (end.kind !== (mustWin ? 'won' : 'lost'))
+      problems.push(withReason(solutionMessages.unexpectedResult(path, end.kind), end));
+  }
+  return problems;
+}
+
+function withReason(text: LocalText, end: AttackResult | MovesResult): LocalText {
   if (!('why' in end)) return text;
-  const place = end.kind === 'mistake' && end.part ? `${end.part}${end.line === null ? '' : `:${end.line}`}: ` : '';
+  const place = 'part' in end && end.part ? `${end.part}${end.line === null ? '' : `:${end.line}`}: ` : '';
   return { en: `${text.en}\n${place}${end.why.en}`, ru: `${text.ru}\n${place}${end.why.ru}` };
 }
 
 async function validateBreakChallenge(loaded: LoadedScenario, challenge: BreakChallenge, server: DatabaseServer) {
   const start = await runWithoutMoves(loaded, server);
   if (violatesGoal(start.run, challenge)) return [challengeTexts.startWins];
-  let solved = start;
-  for (const move of challenge.solution) solved = await withEdit(solved, moveToEdit(move), server);
-  const isWhole = solved.edits.every(({ leftOut }) => leftOut === null);
-  if (!isWhole || !scoreMoves(solved, challenge).isWon) return [challengeTexts.solutionLoses];
+  const solved = await gradeMoves(start, challenge.solution, challenge, server);
+  if (solved.kind !== 'won') return [withReason(challengeTexts.solutionLoses, solved)];
   const shorter = await winningMoves(start, challenge, challenge.solution.length - 1, server);
   const written = shorter?.map(
     ({ at, fault }) => `{ step: ${at.step}, operation: ${at.operation}, occurrence: ${at.nth}, fault: ${fault} }`,
   );
-  return written ? [challengeTexts.shorter(written.join(', '))] : [];
+  return [
+    ...(written ? [challengeTexts.shorter(written.join(', '))] : []),
+    ...(await checkTestSolutions(challenge, ({ moves }) => gradeMoves(start, moves, challenge, server))),
+  ];
 }

@@ -45,7 +45,7 @@ export function playChallenge(command: Command, loaded: LoadedScenario): Promise
       if (hasRun && piped) output.write('\n');
       if (hasRun) await runToEnd(game).catch(rethrowUnlessQuit);
       if (!hasRun) showHowToPlay(command, screen);
-      else if (game.isWon) finishWin(command, loaded, game, screen);
+      else if (game.isWon) finishWin(command, loaded, game.isOwnWork, screen);
       else game.showFarewell?.();
       await screen.flush().catch(rethrowUnlessQuit);
       await output.finish();
@@ -84,11 +84,17 @@ function showHowToPlay({ file, flags }: Command, screen: Screen): void {
   ]);
 }
 
-function finishWin({ file, flags, lang }: Command, { scenario }: LoadedScenario, game: Game, screen: Screen): void {
+/** Saves the win if it is the student's own work, and shows the takeaway and the next lesson. */
+export function finishWin(
+  { file, flags, lang }: Command,
+  { scenario }: LoadedScenario,
+  isOwnWork: boolean,
+  screen: Screen,
+): void {
   const { format, texts } = screen;
-  if (game.isOwnWork) recordWin(file.target, flags);
+  if (isOwnWork) recordWin(file.target, flags);
   if (scenario.teaches) screen.show(format.prose(scenario.teaches[lang], 0));
-  if (!game.isOwnWork) screen.say(texts.solution.notStored, format.paint.warning);
+  if (!isOwnWork) screen.say(texts.solution.notStored, format.paint.warning);
   const next = nextOnPath(currentCourse(), file.target, lang).flatMap(({ command, why }) => [
     commandLine(command, flags, format),
     ...format.prose(why, 5).map(format.paint.quiet),

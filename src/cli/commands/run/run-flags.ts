@@ -4,6 +4,21 @@ import type { ProgramFlags } from '../../external-handler/program-options.js';
 
 export const RUN_FORMATS = ['text', 'json', 'html', 'svg', 'mermaid', 'markdown'] as const;
 
+/** The options that would change what `--solution` grades, or that its report does not support. */
+export const solutionConflicts = [
+  'variant',
+  'program',
+  'postgres',
+  'replay',
+  'branch',
+  'step',
+  'answers',
+  'predict',
+  'tables',
+  'sql',
+  'payloads',
+];
+
 export interface RunFlags extends LimitOptions, ProgramFlags {
   /** The last `--variant`. */
   readonly variant?: string;
@@ -28,6 +43,9 @@ export interface RunFlags extends LimitOptions, ProgramFlags {
   readonly plain?: boolean;
   /** The JSON file to write the quiz answers to. */
   readonly answers?: string;
+  /** The file with a challenge solution to grade. */
+  readonly solution?: string;
+  readonly save?: string;
   readonly course?: string;
   /** False with `--no-progress`. */
   readonly progress?: boolean;

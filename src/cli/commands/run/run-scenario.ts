@@ -53,6 +53,8 @@ interface RunContext {
 export async function runScenario(command: ScenarioCommand<RunFlags>): Promise<number> {
   const { file, flags, lang } = command;
   const original = await loadAndWarn(file, lang, flags);
+  if (flags.solution !== undefined || flags.save !== undefined)
+    return (await import('./solution/run-solution.js')).runSolution(command, original);
   if (original.scenario.challenge && !asksForReport(flags))
     return (await import('../challenge/challenge.js')).playChallenge(command, original);
   const written = flags.replay === undefined ? original : await loadReplay(original, flags.replay, flags);

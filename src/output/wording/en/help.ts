@@ -46,6 +46,8 @@ export const help = {
     replay: 'replay a schedule found by "explore" instead of the steps of the scenario',
     step: 'pause before each operation, so you can see the state, go back or inject a fault',
     predict: 'quiz: predict the result of each key step',
+    solution: 'grade a solution to a challenge without prompts: a YAML file with "schema" and "code", or with "moves"',
+    save: 'with --solution: save the failing run as a scenario',
     plain: 'use plain text prompts in --step and --predict, for screen readers',
     answers: 'like --predict, and save your answers to a JSON file',
   },
@@ -137,7 +139,7 @@ export const help = {
     about: 'create a scenario, a course, a consumer or a service from a template',
     id: 'the id of the scenario, also used as the file name; for a course, a consumer or a service, its folder (default: my-course, history or shop)',
     template:
-      'operations: actors and SQL; program: a consumer and a fault; a language name: a consumer in that language; service: a complete service in Go; course: your own course',
+      'operations: actors and SQL; program: a consumer and a fault; challenge: an exercise for students; a language name: a consumer in that language; service: a complete service in Go; course: your own course',
     dir: 'the folder for the new file',
     noInput: 'never prompt, even on a terminal',
   },
@@ -164,8 +166,9 @@ export const help = {
   exitCodes: {
     run: {
       ...commonExitCodes,
-      0: "the run matched the scenario's expectations",
-      1: "the run did not match the scenario's expectations",
+      0: "the run matched the scenario's expectations, or the solution won",
+      1: "the run did not match the scenario's expectations, or the solution lost",
+      2: 'usage error, invalid scenario, or a solution that cannot run',
       3: 'the run was inconclusive',
     },
     compare: {

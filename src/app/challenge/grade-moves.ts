@@ -1,0 +1,42 @@
+// Grades a written list of moves for a break challenge.
+
+import type { LocalText } from '../../common/model/text.js';
+import type { DatabaseServer } from '../../servers/postgres/database.js';
+import type { ChallengeMove } from '../../simulator/scenario/challenge.js';
+import { type Point, pointKey } from '../../simulator/stepping/edit.js';
+import { type EditedRun, withEdit } from '../../simulator/stepping/edited-run.js';
+import { type BreakChallenge, findMoveTargets, moveToEdit, scoreMoves } from './moves.js';
+import { solutionMessages } from './solution-texts.js';
+
+export type MovesResult =
+  | { readonly kind: 'won' | 'lost'; readonly edited: EditedRun; readonly moves: number }
+  /** The move at `index` is impossible. */
+  | { readonly kind: 'mistake'; readonly index: number; readonly why: LocalText };
+
+const describePoint = ({ operation, nth }: Point) => (nth === 1 ? `${operation}` : `${operation} (occurrence: ${nth})`);
+
+/** Applies the moves in order, starting from the run without moves. Accepts only moves that the game would offer. */
+export async function gradeMoves(
+  start: EditedRun,
+  moves: readonly ChallengeMove[],
+  challenge: BreakChallenge,
+  server: DatabaseServer,
+): Promise<MovesResult> {
+  let edited = start;
+  for (const [index, move] of moves.entries()) {
+    const edit = moveToEdit(move);
+    const targets = findMoveTargets(edited, challenge).filter(({ at }) => at.step === move.step);
+    const target = targets.find(({ at }) => pointKey(at) === pointKey(edit.at));
+    if (!target) {
+      const known = targets.map(({ at }) => describePoint(at)).join(', ');
+      return { kind: 'mistake', index, why: solutionMessages.noOperation(move.step, describePoint(edit.at), known) };
+    }
+    edited = await withEdit(edited, edit, server);
+    if (edited.edits.at(-1)?.leftOut) {
+      const known = target.faults.filter((fault) => fault !== move.fault).join(', ');
+      return { kind: 'mistake', index, why: solutionMessages.impossibleFault(move.fault, move.operation, known) };
+    }
+  }
+  const score = scoreMoves(edited, challenge);
+  return { kind: score.isWon ? 'won' : 'lost', edited, moves: score.moves };
+}

@@ -1,0 +1,124 @@
+// Reads the file of `run --solution`, and maps errors to its lines.
+
+import { isMap, stringify } from 'yaml';
+import { platform } from '#platform';
+import { present } from '../../common/base/assert.js';
+import type { Diagnostic } from '../../common/model/diagnostic.js';
+import type { Language } from '../../common/model/text.js';
+import { openDocument, reportOddCharacters, sortAndDeduplicate } from '../../common/yaml/document.js';
+import { normalizeSource } from '../../common/yaml/normalize-source.js';
+import { diagnosticSentence } from '../../output/report/errors/diagnostics.js';
+import { LineIndex } from '../../output/report/errors/line-index.js';
+import type { Challenge, Solution } from '../../simulator/scenario/challenge.js';
+import { type ParsedSolution, solution as solutionGrammar } from '../../simulator/scenario/grammar/challenge.js';
+import { linkSolution } from '../../simulator/scenario/link/solution.js';
+import { UsageError } from '../errors.js';
+import type { LoadedScenario } from '../load.js';
+import { readText } from '../scenario-files.js';
+import type { AttackResult } from './attack.js';
+import { solutionMessages } from './solution-texts.js';
+
+export interface SolutionError {
+  /** The 1-based line in the solution file; null if the error has no place in it. */
+  readonly line: number | null;
+  readonly message: string;
+}
+
+interface PartLocation {
+  readonly name: string;
+  readonly keyLine: number;
+  /** How the text's lines relate to the file's: one to one, joined by YAML, or written as escapes in quotes. */
+  readonly lines: 'same' | 'joined' | 'escaped';
+}
+
+export interface SolutionFile extends Solution {
+  readonly source: LineIndex;
+  /** By part id. */
+  readonly locations: ReadonlyMap<string, PartLocation>;
+  readonly moveLines: readonly number[];
+}
+
+export interface InvalidSolution {
+  readonly source: LineIndex;
+  readonly errors: readonly SolutionError[];
+  /** A file of the correct shape, if this one does not resemble a solution at all. */
+  readonly example?: string;
+}
+
+export function readSolutionFile(path: string, loaded: LoadedScenario): SolutionFile | InvalidSolution {
+  const { files } = platform;
+  const unreadable = (message: string) => ({ source: new LineIndex(''), errors: [{ line: null, message }] });
+  if (files.exists(path) && files.stat(path).kind !== 'file') return unreadable(solutionMessages.notFile[loaded.lang]);
+  try {
+    return parseSolution(new LineIndex(normalizeSource(readText(path, path))), loaded);
+  } catch (error) {
+    if (error instanceof UsageError) return unreadable(error.message);
+    throw error;
+  }
+}
+
+function parseSolution(source: LineIndex, { scenario, lang }: LoadedScenario): SolutionFile | InvalidSolution {
+  const challenge = present(scenario.challenge, 'challenge');
+  const invalid = (diagnostics: readonly Diagnostic[]) => ({
+    source,
+    errors: sortAndDeduplicate(diagnostics).map((each) => ({
+      line: source.at(each.span.start).line,
+      message: diagnosticSentence(each, lang),
+    })),
+  });
+  const opened = openDocument(source.text);
+  const keys = Object.keys(solutionGrammar.fields);
+  if (opened.kind === 'diagnostics') {
+    // YAML errors would not help someone who passed bare SQL.
+    const isMeantAsYaml = opened.diagnostics[0]?.code !== 'empty' && keys.some((key) => source.text.includes(key));
+    return isMeantAsYaml ? invalid(opened.diagnostics) : explainShape(source, challenge, lang);
+  }
+  const { root, reader } = opened;
+  if (!isMap(root) || !keys.some((key) => root.has(key))) return explainShape(source, challenge, lang);
+  const parsed = solutionGrammar.read(root, reader);
+  const solution = parsed && reader.errorCount === 0 && linkSolution(parsed, challenge, scenario, reader);
+  if (solution && reader.errorCount === 0) return locateSolution(solution, parsed, source);
+  reportOddCharacters(source.text, reader);
+  return invalid(reader.diagnostics);
+}
+
+function explainShape(source: LineIndex, { kind, parts, faults }: Challenge, lang: Language): InvalidSolution {
+  const starter: Record<string, object> =
+    kind === 'break' ? { moves: [{ step: 1, operation: 'commit', fault: faults[0] }] } : {};
+  for (const part of parts.filter(({ solution }) => solution !== null))
+    starter[part.kind] = { ...starter[part.kind], [part.of]: `${part.start}\n` };
+  const message = solutionMessages.wrongShape(Object.keys(starter).join(', '))[lang];
+  return { source, errors: [{ line: null, message }], example: stringify(starter, { lineWidth: 0 }) };
+}
+
+/** Pads each text with leading empty lines, so that every message about a line uses its number in the file. */
+function locateSolution(solution: Solution, parsed: ParsedSolution, source: LineIndex): SolutionFile {
+  const texts = { ...solution.texts };
+  const locations = new Map<string, PartLocation>();
+  for (const kind of ['schema', 'code'] as const)
+    for (const { name, value } of parsed[kind] ?? []) {
+      if (!value) continue;
+      const id = `${kind}:${name.value}`;
+      const written = source.text.slice(value.span.start, value.span.end);
+      const isBlock = written.startsWith('|');
+      const lines = isBlock ? 'same' : written.includes('\\n') ? 'escaped' : written.includes('\n') ? 'joined' : 'same';
+      locations.set(id, { name: name.value, keyLine: source.at(name.span.start).line, lines });
+      if (lines === 'same') texts[id] = '\n'.repeat(source.at(value.span.start).line - (isBlock ? 0 : 1)) + texts[id];
+    }
+  const moveLines = (parsed.moves?.value ?? []).map(({ span }) => source.at(span.start).line);
+  return { ...solution, texts, source, locations, moveLines };
+}
+
+export function locateCodeError(
+  { part, line, why }: AttackResult & { readonly kind: 'mistake' },
+  { locations }: SolutionFile,
+  lang: Language,
+): SolutionError[] {
+  const location = locations.get(part ?? '');
+  if (location?.lines === 'same') return [{ line: line ?? location.keyLine, message: why[lang] }];
+  // The error may be in starter code, for example if the solution's schema dropped a table that the code uses.
+  const place = part === null ? '' : `${part.replace(':', '.')}${line === null ? '' : `:${line}`}: `;
+  const error = { line: location?.keyLine ?? null, message: place + why[lang] };
+  if (location?.lines !== 'joined') return [error];
+  return [{ line: location.keyLine, message: solutionMessages.joinedLines(location.name)[lang] }, error];
+}

@@ -1,0 +1,45 @@
+import { gradeMoves } from '../../../../app/challenge/grade-moves.js';
+import { type BreakChallenge, runWithoutMoves } from '../../../../app/challenge/moves.js';
+import type { SolutionFile } from '../../../../app/challenge/solution-file.js';
+import { describeMissedGoal, finalTableLines } from '../../../../output/report/challenge/ending.js';
+import { shortTimelineLines } from '../../../../output/report/challenge/short-timeline.js';
+import { scenarioToSave } from '../../../../simulator/stepping/manual-run.js';
+import type { GameContext } from '../../challenge/game.js';
+import type { GradeOrErrors } from './grade.js';
+
+export async function gradeBreakSolution(
+  file: SolutionFile,
+  challenge: BreakChallenge,
+  context: GameContext,
+): Promise<GradeOrErrors> {
+  const { loaded, screen } = context;
+  const { format, texts } = screen;
+  const server = await context.server();
+  const start = await runWithoutMoves(loaded, server);
+  const end = await gradeMoves(start, file.moves, challenge, server);
+  if (end.kind === 'mistake')
+    return {
+      source: file.source,
+      errors: [{ line: file.moveLines[end.index] ?? null, message: end.why[loaded.lang] }],
+    };
+  const { scenario, run, base, steps } = end.edited;
+  const isWon = end.kind === 'won';
+  const fewestMoves = challenge.solution.length;
+  const message = isWon
+    ? texts.moves.won(end.moves, fewestMoves)
+    : texts.moves.missed(describeMissedGoal(run, start.run, format));
+  const toScenario = async () => {
+    const saved = await scenarioToSave({ ...base, asWritten: true }, steps, server);
+    return saved && { text: saved.text, branch: null };
+  };
+  return {
+    result: end.kind,
+    details: { message, moves: end.moves, fewestMoves },
+    show: () => {
+      screen.show(shortTimelineLines(scenario, run, 'fault', format));
+      screen.show(finalTableLines(run, format));
+      screen.say(`${isWon ? '✓' : '✗'} ${message}`, isWon ? format.paint.good : format.paint.bad);
+    },
+    ...(isWon && { toScenario }),
+  };
+}

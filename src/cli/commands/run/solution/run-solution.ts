@@ -1,0 +1,98 @@
+import { resolve } from 'node:path';
+import { readSolutionFile } from '../../../../app/challenge/solution-file.js';
+import { solutionMessages } from '../../../../app/challenge/solution-texts.js';
+import { cliMessages } from '../../../../app/cli-messages.js';
+import { UsageError } from '../../../../app/errors.js';
+import type { LoadedScenario } from '../../../../app/load.js';
+import { escapeControlChars } from '../../../../common/text/visible.js';
+import { Formatter } from '../../../../output/report/formatter.js';
+import type { Challenge } from '../../../../simulator/scenario/challenge.js';
+import { exitCodes } from '../../../exit-codes.js';
+import { openNamedOutput } from '../../../files/named-output.js';
+import { withSavedMark } from '../../../files/saved-mark.js';
+import type { Output } from '../../../output.js';
+import { scenarioInputPaths } from '../../../scenario-inputs.js';
+import { writeStderr } from '../../../stderr.js';
+import { pathArgument, suggestCommand } from '../../../suggest-command.js';
+import { createPrompter } from '../../../terminal/prompter.js';
+import { detectDisplay } from '../../../terminal/terminal.js';
+import { finishWin } from '../../challenge/challenge.js';
+import type { GameContext } from '../../challenge/game.js';
+import { Screen } from '../../challenge/screen.js';
+import { withReportOutput } from '../../report-output.js';
+import type { ScenarioCommand } from '../../scenario-command.js';
+import type { RunFlags } from '../run-flags.js';
+import type { Grade, GradeOrErrors } from './grade.js';
+import { gradeBreakSolution } from './grade-break.js';
+import { gradeFixSolution } from './grade-fix.js';
+import { renderGradeJson, showSolutionErrors } from './solution-report.js';
+
+type Command = ScenarioCommand<RunFlags>;
+
+const exitCodeByResult = { won: exitCodes.success, lost: exitCodes.unexpected, undecided: exitCodes.inconclusive };
+
+/** Implements `run --solution`, which never prompts or pauses. Returns the exit code. */
+export function runSolution(command: Command, loaded: LoadedScenario): Promise<number> {
+  const { flags, lang } = command;
+  const { solution: path, save, out } = flags;
+  const { challenge } = loaded.scenario;
+  if (path === undefined) throw new UsageError(solutionMessages.saveNeedsSolution[lang]);
+  if (!challenge) throw new UsageError(solutionMessages.notChallenge(escapeControlChars(loaded.file.target))[lang]);
+  if (flags.format !== 'text' && flags.format !== 'json')
+    throw new UsageError(solutionMessages.wrongFormat(flags.format)[lang]);
+  if (save !== undefined && out !== undefined && resolve(save) === resolve(out))
+    throw new UsageError(cliMessages().sameFile('--out', '--save'));
+  const inputs = [...scenarioInputPaths(loaded), path];
+  return withReportOutput(command, inputs, async (output) => {
+    const saveOutput = save === undefined ? null : openNamedOutput('--save', save, { ...flags, inputs });
+    try {
+      const display = detectDisplay(process.stdout, process.env, out !== undefined);
+      const screen = new Screen(
+        new Formatter(lang, { ...display, tables: 'changed' }),
+        output,
+        createPrompter(true),
+        true,
+        null,
+      );
+      const grade = await gradeFile(path, challenge, {
+        loaded,
+        screen,
+        server: async () => (await command.engine).server,
+      });
+      if (flags.format === 'json') output.write(renderGradeJson(grade, path, loaded));
+      else if ('errors' in grade) showSolutionErrors(grade, path, screen);
+      else {
+        await grade.show();
+        // A script is probably grading someone else's work, so its wins are not the user's progress.
+        if (grade.result === 'won' && process.stdout.isTTY && out === undefined)
+          finishWin(command, loaded, true, screen);
+      }
+      await screen.flush();
+      await output.finish();
+      if ('errors' in grade) return exitCodes.usage;
+      if (saveOutput) await saveFailingRun(grade, saveOutput, command);
+      return exitCodeByResult[grade.result];
+    } finally {
+      saveOutput?.abandon();
+    }
+  });
+}
+
+async function gradeFile(path: string, challenge: Challenge, context: GameContext): Promise<GradeOrErrors> {
+  const file = readSolutionFile(path, context.loaded);
+  if ('errors' in file) return file;
+  return challenge.kind === 'break'
+    ? gradeBreakSolution(file, challenge, context)
+    : gradeFixSolution(file, challenge, context);
+}
+
+async function saveFailingRun(grade: Grade, output: Output, { flags, lang }: Command): Promise<void> {
+  const scenario = await grade.toScenario?.();
+  if (!scenario) return writeStderr(`inbox-sim: ${cliMessages().nothingToSave}\n`);
+  output.write(withSavedMark(scenario.text));
+  await output.finish();
+  const path = flags.save ?? '';
+  const branch = scenario.branch === null ? '' : ` --branch ${scenario.branch}`;
+  const watch = suggestCommand(`run ${pathArgument(path)}${branch}`, { lang: flags.lang });
+  writeStderr(`${solutionMessages.saved[lang]}\n   ${escapeControlChars(watch)}\n`);
+}

@@ -1,0 +1,45 @@
+import type { InvalidSolution } from '../../../../app/challenge/solution-file.js';
+import { solutionMessages } from '../../../../app/challenge/solution-texts.js';
+import type { LoadedScenario } from '../../../../app/load.js';
+import { limits } from '../../../../common/base/limits.js';
+import { toEscapedJson } from '../../../../common/text/escaped-json.js';
+import { wrapValue } from '../../../../common/text/layout.js';
+import { blankUnsafe, escapeControlChars } from '../../../../common/text/visible.js';
+import type { Screen } from '../../challenge/screen.js';
+import type { GradeOrErrors } from './grade.js';
+
+export function renderGradeJson(grade: GradeOrErrors, path: string, { scenario, lang }: LoadedScenario): string {
+  const outcome =
+    'errors' in grade
+      ? { result: 'error', message: solutionMessages.cannotRun[lang], errors: grade.errors }
+      : { result: grade.result, ...grade.details };
+  const document = { format: 'inbox-sim/solution', version: 1, challenge: scenario.id, solution: path, ...outcome };
+  return `${toEscapedJson(document, 2)}\n`;
+}
+
+export function showSolutionErrors({ source, errors, example }: InvalidSolution, path: string, screen: Screen): void {
+  const { format } = screen;
+  const { language, paint, columns } = format;
+  screen.say(`✗ ${solutionMessages.cannotRun[language]}`, paint.bad);
+  for (const { line, message } of errors.slice(0, limits.shownDiagnostics)) {
+    if (line === null) {
+      screen.say(message.startsWith(`${path} `) ? message : `${path}: ${message}`);
+      continue;
+    }
+    const margin = ` ${line} | `;
+    const code = wrapValue(format.truncate(blankUnsafe(source.line(line)).trim()), columns - margin.length);
+    screen.show([
+      ...format.item(`${path}:${line}: ${message}`, 0),
+      ...code.map((piece, at) => paint.quiet(at === 0 ? margin : margin.replace(/\d/g, ' ')) + paint.code(piece)),
+    ]);
+  }
+  if (example === undefined) return;
+  screen.say(solutionMessages.example[language]);
+  // Not wrapped, so that the student can copy it.
+  screen.show(
+    example
+      .trimEnd()
+      .split('\n')
+      .map((line) => paint.code(escapeControlChars(line))),
+  );
+}
