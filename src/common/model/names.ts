@@ -1,6 +1,16 @@
 /** Requests to PostgreSQL. `sql` is any unnamed statement. */
 const SQL_OPERATIONS = ['begin', 'commit', 'rollback', 'sql'] as const;
 
+/**
+ * The commit of an autocommit statement. It is a separate operation only if the process pauses before it. The client
+ * sends no request, so faults cannot hit it.
+ */
+export const IMPLICIT_COMMIT = 'implicit-commit';
+
+export function isCommit(operation: Operation): boolean {
+  return operation === 'commit' || operation === IMPLICIT_COMMIT;
+}
+
 /** A key of `Program.statements`. `& {}` keeps editor completion for the literal names in a union with this type. */
 export type StatementName = string & {};
 export type SqlOperation = (typeof SQL_OPERATIONS)[number] | StatementName;

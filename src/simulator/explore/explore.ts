@@ -77,6 +77,11 @@ export interface Exploration {
   readonly fired: readonly FaultKind[];
   /** The number of refusals by the embedded PostgreSQL, by reason. */
   readonly refused: ReadonlyMap<EngineRefusal['reason'], number>;
+  /**
+   * Refusals to run another session between an autocommit write and its commit, by reason. They do not make the search
+   * incomplete, but a report must name them.
+   */
+  readonly skippedOverlaps: ReadonlyMap<EngineRefusal['reason'], number>;
   /** The number of paths abandoned because they loop or exceed the limit on moves. */
   readonly endless: number;
   readonly actors: readonly ExploredActor[];
@@ -150,6 +155,7 @@ export async function explore(
     played: played.schedules,
     queries: cachingServer.queries,
     refused: space.refused,
+    skippedOverlaps: space.skippedOverlaps,
     endless: space.endless,
   };
 }
@@ -162,7 +168,10 @@ export function summarizeGraph(
   states: State[],
   ends: readonly ScheduleCount[],
   counterexample: Counterexample | null,
-): Omit<Exploration, 'complete' | 'hitStateLimit' | 'states' | 'played' | 'queries' | 'refused' | 'endless'> {
+): Omit<
+  Exploration,
+  'complete' | 'hitStateLimit' | 'states' | 'played' | 'queries' | 'refused' | 'skippedOverlaps' | 'endless'
+> {
   const { base } = setup;
   const programs = new Map(setup.scenario.processes.map(({ name, program }) => [name, program]));
   const faultFreeViolations = counterexample?.faults === 0 ? counterexample.violated : [];

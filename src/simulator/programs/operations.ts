@@ -1,5 +1,5 @@
 import { present } from '../../common/base/assert.js';
-import { BUILT_IN_OPERATIONS, type Operation } from '../../common/model/names.js';
+import { BUILT_IN_OPERATIONS, IMPLICIT_COMMIT, type Operation } from '../../common/model/names.js';
 import {
   builtInOperations,
   type OperationDescription,
@@ -13,6 +13,7 @@ const statements = new Map(programs.flatMap((program) => Object.entries(program.
 
 const descriptions = new Map<Operation, OperationDescription>([
   ...Object.entries(builtInOperations),
+  [IMPLICIT_COMMIT, builtInOperations.commit],
   ...[...statements].map(([name, { kind, ...rest }]) => [name, { ...statementKinds[kind], ...rest }] as const),
 ]);
 

@@ -1,3 +1,4 @@
+import { IMPLICIT_COMMIT } from '../../common/model/names.js';
 import type { OperationDone, StepBegan, TraceEvent } from './event.js';
 
 /** A step with everything that happened in it. */
@@ -30,9 +31,9 @@ export function eventsOf<K extends TraceEvent['kind']>(
 }
 
 /** Whether a request has left the client, so that a fault could have hit it. */
-export function isRequest({ client, server, result }: OperationDone): boolean {
+export function isRequest({ name, client, server, result }: OperationDone): boolean {
   const endsEmptyTransaction = result?.kind === 'transaction' && server === 'nothing';
-  return client !== 'not-sent' && !endsEmptyTransaction;
+  return client !== 'not-sent' && !endsEmptyTransaction && name !== IMPLICIT_COMMIT;
 }
 
 /** The operations that the step itself sent. */

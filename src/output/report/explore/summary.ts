@@ -186,6 +186,7 @@ export function coverageTexts(exploration: Exploration, wording: Wording, langua
     played,
     queries,
     refused,
+    skippedOverlaps,
     fired,
     scenario,
     time,
@@ -215,6 +216,7 @@ export function coverageTexts(exploration: Exploration, wording: Wording, langua
           ),
         ]
       : []),
+    ...(skippedOverlaps.size > 0 ? [texts.skippedOverlaps([...skippedOverlaps.keys()])] : []),
     ...(exploration.endless > 0 ? [texts.endless(exploration.endless)] : []),
     ...(unavoidable.schedules > 0n ? [texts.unavoidableIn(format(unavoidable.schedules))] : []),
   ];

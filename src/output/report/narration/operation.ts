@@ -1,6 +1,6 @@
 import { effectOnRequest, isDelay } from '../../../common/model/fault.js';
 import { faultTexts } from '../../../common/model/fault-descriptions.js';
-import { isLocalCall, isSqlOperation, TRANSACTION_OPERATIONS } from '../../../common/model/names.js';
+import { IMPLICIT_COMMIT, isLocalCall, isSqlOperation, TRANSACTION_OPERATIONS } from '../../../common/model/names.js';
 import { statementFrame } from '../../../common/text/statement-frame.js';
 import { statementKindOf } from '../../../simulator/programs/operations.js';
 import type { OperationDone } from '../../../simulator/trace/event.js';
@@ -144,6 +144,7 @@ function successSentence(request: Request, format: Formatter): string {
   if (call) return format.wording.kafka.does[call](session) + (reply && `: ${reply}`);
   if (name === 'begin') return does.begin(session);
   if (name === 'commit') return does.commit(session);
+  if (name === IMPLICIT_COMMIT) return does.implicitCommit(session);
   if (name === 'rollback') return does.rollback(session);
   if (name === 'join') return does.join(session);
   if (name === 'leave') return does.leave(session);

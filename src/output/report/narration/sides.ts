@@ -1,7 +1,7 @@
 // Describes an operation from the client's and the server's point of view.
 
 import { effectOnRequest } from '../../../common/model/fault.js';
-import { isKafkaOperation, isLocalCall, TRANSACTION_OPERATIONS } from '../../../common/model/names.js';
+import { isCommit, isKafkaOperation, isLocalCall, TRANSACTION_OPERATIONS } from '../../../common/model/names.js';
 import { parseRowCount } from '../../../common/model/sql.js';
 import { statementKindOf } from '../../../simulator/programs/operations.js';
 import type { OperationDone, ServerView } from '../../../simulator/trace/event.js';
@@ -53,7 +53,7 @@ function clientSide({ actor, client, error, name, server }: OperationDone, { wor
 
 function serverSide({ name, server, result }: OperationDone, { words }: Formatter): string {
   const serverName = isKafkaOperation(name) ? words.broker : words.server.name;
-  if (name === 'commit' && (server === 'refused' || (result?.kind === 'sql' && result.tag === 'ROLLBACK')))
+  if (isCommit(name) && (server === 'refused' || (result?.kind === 'sql' && result.tag === 'ROLLBACK')))
     return words.server.done(serverName, 'rollback');
   if (server !== 'done' && !isLocalCall(name)) return words.server[server](serverName);
   return result?.kind === 'offset'
@@ -124,7 +124,7 @@ export function serverHas(facts: OperationFacts, format: Formatter): string {
       return words.server.blocked(blockedBy.join(', '));
     case 'refused':
       if (facts.transaction === 'open' && !isKafkaOperation(name)) return words.server.aborted;
-      return name === 'commit' ? words.server.rolledBack : words.server.refused;
+      return isCommit(name) ? words.server.rolledBack : words.server.refused;
     case 'done':
       return resultText(facts, words, format);
   }
@@ -168,7 +168,7 @@ function resultText(facts: OperationFacts, words: Messages, format: Formatter): 
 function sqlResultText(tag: string, { operation, transaction }: OperationFacts, { server }: Messages): string {
   const { name } = operation;
   if (name === 'begin') return server.begun;
-  if (name === 'commit' || name === 'rollback') {
+  if (isCommit(name) || name === 'rollback') {
     if (transaction === 'none') return server.noTransaction;
     return tag === 'COMMIT' ? server.committed : server.rolledBack;
   }

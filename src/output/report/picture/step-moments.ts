@@ -1,3 +1,4 @@
+import { isCommit } from '../../../common/model/names.js';
 import type { LocalText } from '../../../common/model/text.js';
 import type { ClockAdvanced, ProcessChanged, TraceEvent } from '../../../simulator/trace/event.js';
 import type { SessionHistory, TransactionChange } from '../../../simulator/trace/session-history.js';
@@ -135,7 +136,7 @@ export class StepMoments {
   #noteRollback(draft: Draft, change: TransactionChange): void {
     const { message } = draft;
     this.#extend(draft, localizeMoment(rollbackMoment(draft.event, change)));
-    if (message?.to !== databaseId(change.database) || (message.operation === 'commit' && message.server === 'done'))
+    if (message?.to !== databaseId(change.database) || (isCommit(message.operation) && message.server === 'done'))
       return;
     Object.assign(message, { serverHas: localText(({ wording }) => wording.moments.server.rolledBack) });
   }

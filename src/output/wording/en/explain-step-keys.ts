@@ -7,7 +7,8 @@ export const stepKeys: Readonly<Record<string, string>> = {
   'run.until':
     'Pauses the process before this operation; the next "run" continues from there. With "idle", the process does all available work.',
   'run.request': 'The client request that a service handles: {order_id: o1, customer_id: anna}.',
-  'until.operation': 'The operation before which the process pauses.',
+  'until.operation':
+    'The operation before which the process pauses. With "implicit-commit", it pauses after an autocommit write has run and before PostgreSQL commits it.',
   'until.occurrence':
     'Which occurrence of the operation to pause before, from 1. It counts within one unit of work, such as one record of a consumer.',
   'replay.replica': 'The replica that applies the commits.',

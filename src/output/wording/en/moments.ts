@@ -64,6 +64,7 @@ export const moments = {
   does: {
     begin: (name: string) => `${name} opens a transaction`,
     commit: (name: string) => `${name} commits the transaction`,
+    implicitCommit: (name: string) => `Only now does PostgreSQL commit the statement from ${name} (autocommit)`,
     rollback: (name: string) => `${name} sends ROLLBACK`,
     fetch: (name: string, reply: string) => `${name} polls Kafka and gets ${reply}`,
     produce: (name: string, event: string, place: string) =>

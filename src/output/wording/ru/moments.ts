@@ -59,6 +59,7 @@ export const moments = {
   does: {
     begin: (name) => `${name} открывает транзакцию`,
     commit: (name) => `${name} коммитит транзакцию`,
+    implicitCommit: (name) => `Только теперь PostgreSQL коммитит запрос от ${name} (autocommit)`,
     rollback: (name) => `${name} отправляет ROLLBACK`,
     fetch: (name, reply) => `${name} читает из Kafka: ${reply}`,
     produce: (name, event, place) => `${name} отправляет ${event || 'запись'} в Kafka: ${place}`,

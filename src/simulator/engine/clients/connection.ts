@@ -125,6 +125,13 @@ export class Connection {
     return this.#timeouts.execute(statement, send, now);
   }
 
+  /** Rolls back the open transaction, if any, without adding an operation to the trace. */
+  async rollBack(): Promise<void> {
+    if (this.sessionEnded) return;
+    this.lockWaits.addResumed((await this.session.rollback()).resumed);
+    this.inTransaction = false;
+  }
+
   statementEnded(now: Instant): void {
     this.#timeouts.statementEnded(now);
     if (this.#backend) this.#backend.uncommitted = null;

@@ -84,6 +84,10 @@ export class DriverCall extends SqlCall implements ProgramCall {
     this.isPassive = triaged.role !== 'active';
   }
 
+  override get isAutocommit(): boolean {
+    return super.isAutocommit && !this.isPassive && this.driver.transaction === 'none';
+  }
+
   override async apply(): Promise<ServerResult> {
     try {
       return this.executed ?? (await this.applyOrThrow());
@@ -130,7 +134,7 @@ export class DriverCall extends SqlCall implements ProgramCall {
 
   override handleAnswer(executed: SessionResult | ResumedStatement): ServerResult {
     const { answer, transaction } = executed;
-    this.driver.transaction = transaction;
+    this.driver.transaction = this.defersCommit ? 'none' : transaction;
     if (answer.kind === 'blocked') this.waitsForSender = answer.by.some((session) => this.host.holds(session));
     else if (this.waitsForSender && answer.kind === 'done') this.sent.reply({ kind: 'done', value: answer.result });
     const result = super.handleAnswer(executed);

@@ -23,6 +23,12 @@ export class FaultPlan {
     return index < 0 ? null : (this.#unfired.splice(index, 1)[0]?.fault ?? null);
   }
 
+  /** Whether the next operation of this name gets a fault. */
+  hasFaultFor(operation: Operation): boolean {
+    const occurrence = (this.#sentCounts.get(operation) ?? 0) + 1;
+    return this.#unfired.some((planned) => planned.operation === operation && planned.occurrence === occurrence);
+  }
+
   unfiredFaults(): readonly PlannedFault[] {
     return this.#unfired;
   }

@@ -45,6 +45,8 @@ export interface SqlWorld extends OperationWorld {
 export class SqlCall implements ServerCall {
   readonly name: SqlOperation;
   readonly client: ClientLibrary;
+  /** Set for an autocommit statement whose commit is a separate operation; see participants/implicit-commit.ts. */
+  defersCommit = false;
 
   constructor(
     readonly world: SqlWorld,
@@ -73,9 +75,15 @@ export class SqlCall implements ServerCall {
     return { text: statement, values: source === null ? parameters : tracedParameters };
   }
 
+  get isAutocommit(): boolean {
+    const { connection } = this;
+    return !connection.inTransaction && !connection.lost && !connection.sessionEnded;
+  }
+
   async apply(): Promise<ServerResult> {
     const ended = this.#failIfEnded();
     if (ended) return ended;
+    if (this.defersCommit && !this.connection.inTransaction) await this.connection.session.begin();
     const executed = await this.execute();
     const { sessions } = this.world.recorder;
     if (sessions) await sessions.addStatement(this.connection, this.request.statement, executed);
@@ -135,6 +143,7 @@ export class SqlCall implements ServerCall {
   /** Whether the client considers itself in a transaction if the connection ends with this request. */
   leavesTransactionOpen(): boolean {
     if (this.name === 'begin') return true;
+    if (this.defersCommit) return false;
     return this.name !== 'commit' && this.name !== 'rollback' && this.connection.clientInTransaction;
   }
 

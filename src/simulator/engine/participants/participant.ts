@@ -101,6 +101,13 @@ export abstract class Participant<L extends Incarnation> {
     await gate.release();
   }
 
+  /** Whether the session's next statement would run outside a transaction. */
+  isInAutocommit(session: string): boolean {
+    const connection = this.#life?.connections.latest(session);
+    if (!connection) return true;
+    return connection.lost ? !connection.lostInTransaction : !connection.inTransaction && !connection.sessionEnded;
+  }
+
   /** Makes the server end a session. Returns false if the session is not open. */
   async killSession(session: string): Promise<boolean> {
     const connection = this.#life?.connections.latest(session);

@@ -1,35 +1,38 @@
 import { Bug, present } from '../../../common/base/assert.js';
 import { yieldIfDue } from '../../../common/base/event-loop.js';
-import { BUILT_IN_OPERATIONS, type Operation, type Outcome } from '../../../common/model/names.js';
+import { BUILT_IN_OPERATIONS, IMPLICIT_COMMIT, type Operation, type Outcome } from '../../../common/model/names.js';
 import type { Database } from '../../../servers/postgres/database.js';
 import type { ConsumedRecord, Ports, Request } from '../../programs/ports.js';
 import type { WorkResult } from '../../programs/program.js';
 import { programOf } from '../../programs/registry.js';
 import type { ResolvedVariant } from '../../programs/resolve-variant.js';
+import type { Scenario } from '../../scenario/scenario.js';
 import type { GroupSpec, ProcessSpec } from '../../scenario/setup.js';
-import type { StopCondition } from '../../scenario/steps/world/run.js';
 import type { Connection } from '../clients/connection.js';
 import type { ConsumerSession } from '../clients/consumer-session.js';
 import { ProducerSession } from '../clients/producer-session.js';
 import { DriverCall } from '../external-handler/driver-call.js';
 import { ProgramHost } from '../external-handler/program-host.js';
+import { canDeferCommit } from '../operations/autocommit-writes.js';
 import { FaultPlan } from '../operations/fault-plan.js';
 import { type ClientResult, sendWithFault } from '../operations/send-with-fault.js';
 import type { ServerCall } from '../operations/server-call.js';
+import { SqlCall } from '../operations/sql-call.js';
+import { settleOrDeferCommit } from './implicit-commit.js';
 import { type Incarnation, Participant } from './participant.js';
+import { type Pause, PauseCounter } from './pause.js';
 import { type Clients, createPorts, type ProcessWorld } from './process-ports.js';
-import { type ProgramSignal, UnitOfWork } from './unit-of-work.js';
+import { type CallSignal, type ProgramSignal, UnitOfWork } from './unit-of-work.js';
 
 interface ProcessIncarnation extends Clients {
   readonly memory: unknown;
   readonly host: ProgramHost | null;
   unit: UnitOfWork | null;
   /** The request that the paused program sends next. */
-  pausedCall: (ProgramSignal & { readonly kind: 'call' }) | null;
+  pausedCall: CallSignal | null;
   /** Whether the program waits for the reply to a delayed or blocked request. */
   waiting: boolean;
-  /** Where to pause, and how many operations of that name the program has reached so far. */
-  pause: { readonly until: Pause; seen: number } | null;
+  pause: PauseCounter | null;
   /** See `whenResumed`. */
   onResumed: ((end: UnitRunResult) => Promise<void>) | null;
 }
@@ -37,9 +40,6 @@ interface ProcessIncarnation extends Clients {
 export interface VolatileState extends Pick<ProcessIncarnation, 'memory' | 'stream' | 'request' | 'ids'> {
   readonly connection: Connection | null;
 }
-
-/** Pause before a given operation, or before the next one of any kind. */
-export type Pause = Exclude<StopCondition, 'idle'> | 'next';
 
 /** Why `runUnit` returned. */
 export type UnitRunResult = WorkResult | 'dead' | 'waiting' | 'paused';
@@ -51,7 +51,7 @@ export class Process extends Participant<ProcessIncarnation> {
   readonly #errorSources = new WeakMap<object, number>();
 
   constructor(
-    override readonly world: ProcessWorld,
+    override readonly world: ProcessWorld & { readonly options: { readonly scenario: Scenario } },
     readonly spec: ProcessSpec,
     readonly program: ResolvedVariant,
     group: GroupSpec | null,
@@ -120,6 +120,14 @@ export class Process extends Participant<ProcessIncarnation> {
     return this.life?.pausedCall?.call ?? null;
   }
 
+  /** Whether the process can pause between `call` and its implicit commit. */
+  isAutocommitWrite(call: ServerCall | null): call is SqlCall {
+    if (!(call instanceof SqlCall) || !call.isAutocommit) return false;
+    // A statement that waits for the program's own transaction finishes while the program runs, so it cannot pause.
+    if (this.host?.connections.drivers.some(({ transaction }) => transaction !== 'none')) return false;
+    return canDeferCommit(call.request.statement, this.world.options.scenario);
+  }
+
   /** The 1-based number of the latest unit of work. */
   get unit(): number {
     return this.#lastUnit;
@@ -141,7 +149,7 @@ export class Process extends Participant<ProcessIncarnation> {
   async runUnit(plan: FaultPlan, until: Pause | null): Promise<UnitRunResult> {
     const life = this.requireLife();
     const { variant, programOptions } = this.program;
-    life.pause = until && { until, seen: 0 };
+    life.pause = until && new PauseCounter(until);
     life.unit ??= new UnitOfWork(++this.#lastUnit, (send) =>
       variant.unit(this.#buildPorts(life, send), life.memory, programOptions),
     );
@@ -165,10 +173,12 @@ export class Process extends Participant<ProcessIncarnation> {
       // Never pause twice before the same request.
       const wasPaused = life.pausedCall !== null;
       life.pausedCall = null;
-      if (!wasPaused && !driverCall?.isPassive && pause && reachesPause(pause, signal.call)) {
+      if (!wasPaused && !driverCall?.isPassive && pause?.reaches(signal.call.name)) {
         life.pausedCall = signal;
         return 'paused';
       }
+      if (pause?.awaitsImplicitCommit && this.isAutocommitWrite(signal.call))
+        signal.call.defersCommit = pause.reaches(IMPLICIT_COMMIT) && !plan.hasFaultFor(signal.call.name);
       await yieldIfDue();
       const sender = this.createSender(life, {
         unit: unit.number,
@@ -186,7 +196,8 @@ export class Process extends Participant<ProcessIncarnation> {
         life.waiting = true;
         return 'waiting';
       }
-      signal.settle(keepsRunning ? { kind: 'value', value: null } : result);
+      life.pausedCall = await settleOrDeferCommit(signal, keepsRunning ? { kind: 'value', value: null } : result);
+      if (life.pausedCall) return 'paused';
     }
   }
 
@@ -194,7 +205,7 @@ export class Process extends Participant<ProcessIncarnation> {
   async #resume(
     life: ProcessIncarnation,
     unit: UnitOfWork,
-    signal: ProgramSignal & { kind: 'call' },
+    signal: CallSignal,
     result: ClientResult,
     plan: FaultPlan,
   ): Promise<void> {
@@ -203,8 +214,8 @@ export class Process extends Participant<ProcessIncarnation> {
     const { onResumed } = life;
     life.waiting = false;
     life.onResumed = null;
-    signal.settle(result);
-    const end = await this.#runProgram(plan, life, unit);
+    life.pausedCall = await settleOrDeferCommit(signal, result);
+    const end = life.pausedCall ? 'paused' : await this.#runProgram(plan, life, unit);
     if (this.life !== life || !onResumed) return;
     if (life.waiting) life.onResumed = onResumed;
     else await onResumed(end);
@@ -233,7 +244,7 @@ export class Process extends Participant<ProcessIncarnation> {
   }
 }
 
-const builtInNames: ReadonlySet<Operation> = new Set(BUILT_IN_OPERATIONS);
+const builtInNames: ReadonlySet<Operation> = new Set([...BUILT_IN_OPERATIONS, IMPLICIT_COMMIT]);
 
 /**
  * Asserts that the program declares this statement. The SQL port cannot check this, because the program would catch the
@@ -245,10 +256,4 @@ function assertDeclared(spec: ProcessSpec, { name }: ServerCall): void {
     `program ${spec.program} sent the undeclared statement "${name}"; ` +
       'add it to `statements` and `sends` in its program.ts',
   );
-}
-
-/** Counts a request and returns whether to pause before it. */
-function reachesPause(pause: NonNullable<ProcessIncarnation['pause']>, { name }: ServerCall): boolean {
-  const { until } = pause;
-  return until === 'next' || (name === until.operation && ++pause.seen === until.occurrence);
 }

@@ -2,9 +2,15 @@ import type { WorkResult } from '../../programs/program.js';
 import type { ClientResult } from '../operations/send-with-fault.js';
 import type { ServerCall } from '../operations/server-call.js';
 
+export interface CallSignal {
+  readonly kind: 'call';
+  readonly call: ServerCall;
+  settle(result: ClientResult): void;
+}
+
 /** The next thing a program does: send a request, finish its unit of work, or throw. */
 export type ProgramSignal =
-  | { readonly kind: 'call'; readonly call: ServerCall; settle(result: ClientResult): void }
+  | CallSignal
   | { readonly kind: 'ended'; readonly end: WorkResult }
   | { readonly kind: 'failed'; readonly error: unknown };
 

@@ -64,6 +64,14 @@ export class World extends Servers {
     return present(this.processes.get(name) ?? this.#actors.get(name), `process or actor ${name}`);
   }
 
+  /** Whether another participant connects to the database of this participant's session. */
+  sharesDatabase(name: string, session = ''): boolean {
+    const database = this.participant(name).databases.get(session);
+    return [...this.processes.values(), ...this.#actors.values()].some(
+      (other) => other.name !== name && [...other.databases.values()].some((each) => each === database),
+    );
+  }
+
   /** The participants that have an open transaction or wait for a reply. */
   unfinishedParticipants(): string[] {
     const waiting = [...this.processes.values(), ...this.#actors.values()].filter(({ waiting }) => waiting);

@@ -1,5 +1,5 @@
 import { assert } from '../../../common/base/assert.js';
-import type { Outcome } from '../../../common/model/names.js';
+import { IMPLICIT_COMMIT, type Outcome } from '../../../common/model/names.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
 import { findStepOperations, unexpectedErrors } from '../../engine/expectations/step-expectations.js';
 import type { Run } from '../../engine/run.js';
@@ -75,6 +75,7 @@ export async function shrink(
     tried.add(text);
     const executed = await loadAndRun(text, serverFor, setup.time);
     if (!reproduces(violation, executed)) return false;
+    if (smaller !== schedule && commitsInDrain(executed.run)) return false;
     if (hasWrongVariant) return isCausedByVariant(base, smaller, violation, serverFor);
     return !omitsNeededAdvance(setup, schedule.steps, smaller.steps, executed.run);
   };
@@ -95,6 +96,12 @@ export async function shrink(
   const found = await toScenario(base, schedule, server);
   assert(found, `a counterexample of ${base.scenario.id} is not reproducible`);
   return found;
+}
+
+/** Whether a paused write commits only in the drain, where a reader would overlook it. */
+function commitsInDrain({ trace }: Run): boolean {
+  const commit = trace.findLastIndex((event) => event.kind === 'operation' && event.name === IMPLICIT_COMMIT);
+  return trace.slice(0, commit + 1).some(({ kind }) => kind === 'drain-began');
 }
 
 /**

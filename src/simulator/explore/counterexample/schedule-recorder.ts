@@ -1,9 +1,10 @@
-import { present } from '../../../common/base/assert.js';
+import { assert, present } from '../../../common/base/assert.js';
 import { type DelayKind, isDelay } from '../../../common/model/fault.js';
-import type { Operation } from '../../../common/model/names.js';
+import { IMPLICIT_COMMIT, type Operation } from '../../../common/model/names.js';
 import { allOperations } from '../../programs/operations.js';
 import type { Request } from '../../programs/ports.js';
 import type { ScheduledFault, ScheduledStep } from '../../scenario/generate/schedule.js';
+import type { Step } from '../../scenario/scenario.js';
 import type { FreeRun } from '../free-run/free-run.js';
 import { createFault, type Move } from '../free-run/move.js';
 
@@ -16,6 +17,7 @@ interface Turn {
   readonly request: Request | null;
   readonly operations: Operation[];
   readonly faults: ScheduledFault[];
+  autocommitWrites: number;
   /** The operation that the process is paused before. Null if its unit of work ended, undefined while it waits. */
   next: Operation | null | undefined;
   /** Whether the process had to wait for a reply. That ends the turn, because the process resumes by itself. */
@@ -39,6 +41,8 @@ export class ScheduleRecorder {
   readonly #inFlight = new Map<string, DelayedOperation>();
   /** Arrivals since the last step. Their delays will end at a label on the next step. */
   #arrived: DelayedOperation[] = [];
+  /** For each actor, the index in the original branch of its latest autocommit write. */
+  readonly #writeSteps = new Map<string, number>();
   readonly #startedUnits = new Set<string>();
 
   constructor(readonly run: FreeRun) {}
@@ -47,7 +51,8 @@ export class ScheduleRecorder {
   async take(move: Move): Promise<void> {
     const { run } = this;
     const { actor, action } = move;
-    const operation = allOperations.find((name) => name === action);
+    const operation = [...allOperations, IMPLICIT_COMMIT].find((name) => name === action);
+    const write = run.uncommittedStep(actor);
     if (action === 'step' || action === 'advance') this.#add({ step: present(run.nextStep(actor), 'next step') });
     else if (action === 'restart') this.#add({ restart: actor });
     else if (action === 'redeliver') {
@@ -57,10 +62,12 @@ export class ScheduleRecorder {
       const fault = this.#inFlight.get(actor);
       this.#inFlight.delete(actor);
       if (fault) this.#arrived.push(fault);
-    } else if (operation) this.#addOperation(actor, operation, move.fault);
+    } else if (write) this.#addCommit(actor, write);
+    else if (operation) this.#addOperation(actor, operation, move.fault);
     const { firstPartition } = move;
     if (firstPartition !== undefined) Object.assign(present(this.#steps.at(-1), 'step'), { firstPartition });
     const { stepFaults: faults } = await run.take(move);
+    if (action === 'step' && run.uncommittedStep(actor)) this.#addBegin(actor);
     if (move.site) {
       Object.assign(present(this.#steps.at(-1), 'step'), { faults }, isDelay(move.fault) ? {} : { interrupted: true });
       if (isDelay(move.fault)) this.#inFlight.set(actor, { faults, index: 0, kind: move.fault });
@@ -97,6 +104,24 @@ export class ScheduleRecorder {
     this.#steps.push(step);
   }
 
+  /** Puts the step that was just added into an explicit transaction. */
+  #addBegin(actor: string): void {
+    const write = this.#steps.pop();
+    assert(write && 'step' in write, `${actor} has no step to commit`);
+    this.#steps.push({ ...write, part: 'begin' }, { step: write.step, part: 'statement' });
+    this.#writeSteps.set(actor, write.step);
+  }
+
+  /** Commits an actor's write. If nothing else ran since the write, restores the step as the author wrote it. */
+  #addCommit(actor: string, { concludes }: Step): void {
+    const step = present(this.#writeSteps.get(actor), 'write');
+    const begin = this.#steps.at(-2);
+    if (begin && 'part' in begin && begin.part === 'begin' && begin.step === step && this.#arrived.length === 0) {
+      const { part: _, ...original } = begin;
+      this.#steps.splice(-2, 2, original);
+    } else this.#add({ step, part: 'commit', ...(!concludes && { interrupted: true }) });
+  }
+
   #addOperation(process: string, operation: Operation, kind: Move['fault']): void {
     const { unit, request } = this.run.statusOf(process);
     const last = this.#steps.at(-1);
@@ -115,12 +140,15 @@ export class ScheduleRecorder {
             request: resumesUnit ? null : request,
             operations: [],
             faults: [],
+            autocommitWrites: 0,
             next: null,
             waited: false,
           };
     if (turn !== last) this.#add(turn);
     turn.operations.push(operation);
     turn.next = undefined;
+    const sender = present(this.run.world.processes.get(process), 'process');
+    if (sender.isAutocommitWrite(sender.nextCall)) turn.autocommitWrites++;
     if (kind === null) return;
     const occurrence = turn.operations.filter((name) => name === operation).length;
     const fault = { operation, occurrence, fault: createFault(kind, operation) };
@@ -141,15 +169,17 @@ function toStep({
   request,
   operations,
   faults,
+  autocommitWrites,
   next,
   firstPartition,
   label,
 }: Turn): ScheduledStep {
   // When a step resumes a paused unit of work, `until` does not count the step's first operation.
   const earlier = (resumesUnit ? operations.slice(1) : operations).filter((name) => name === next).length;
+  const occurrence = next === IMPLICIT_COMMIT ? autocommitWrites : earlier + 1;
   return {
     run: process,
-    ...(next ? { until: { operation: next, occurrence: earlier + 1 } } : {}),
+    ...(next ? { until: { operation: next, occurrence } } : {}),
     ...(request ? { request } : {}),
     ...(faults.length > 0 ? { faults } : {}),
     ...(firstPartition === undefined ? {} : { firstPartition }),

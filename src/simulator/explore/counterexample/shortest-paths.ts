@@ -1,3 +1,4 @@
+import { IMPLICIT_COMMIT } from '../../../common/model/names.js';
 import { clockName, type Move } from '../free-run/move.js';
 import { type Edge, postOrder, type State } from '../search/state-graph.js';
 
@@ -9,11 +10,13 @@ interface Path {
 }
 
 const faultCost = 1_000_000;
+const overlapCost = 50_000;
 const switchCost = 1000;
 
 /**
  * Yields the cheapest path to each target state, cheapest first (Dijkstra). Paths are ranked by faults, then by
- * switches between participants, then by moves. Time passes right after a fault if it can, as in an outage.
+ * autocommit writes that overlap with other moves, then by switches between participants, then by moves. Time passes
+ * right after a fault if it can, as in an outage.
  */
 export function* shortestPaths(root: State, isTarget: (state: State) => boolean): Generator<readonly Move[]> {
   const pathsByCost = new Map<number, Path[]>([[0, [{ state: root, previous: null }]]]);
@@ -30,15 +33,18 @@ export function* shortestPaths(root: State, isTarget: (state: State) => boolean)
       const key = `${stateIds.get(state)} ${lastMover}`;
       if (seen.has(key)) continue;
       seen.add(key);
-      if (!visited.has(state) && isTarget(state)) yield pathToMoves(path);
+      const hasPendingCommit = state.edges?.some(({ move }) => move.action === IMPLICIT_COMMIT);
+      if (!visited.has(state) && !hasPendingCommit && isTarget(state)) yield pathToMoves(path);
       visited.add(state);
       for (const edge of state.edges ?? []) {
         const { move, to } = edge;
         if (!to) continue;
         const isOutage = move.actor === clockName && Boolean(previous?.edge.move.fault);
+        const commits = move.action === IMPLICIT_COMMIT;
         const next =
           cost +
-          (isOutage ? 0 : 1) +
+          (isOutage || commits ? 0 : 1) +
+          (commits && move.actor !== lastMover ? overlapCost : 0) +
           (move.actor === lastMover ? 0 : switchCost) +
           (move.fault === null ? 0 : faultCost);
         const others = pathsByCost.get(next);

@@ -1,5 +1,6 @@
 import { present } from '../../../common/base/assert.js';
 import { isDelay } from '../../../common/model/fault.js';
+import { IMPLICIT_COMMIT } from '../../../common/model/names.js';
 import { FaultPlan } from '../../engine/operations/fault-plan.js';
 import type { Actor } from '../../engine/participants/actor.js';
 import { isActorStep } from '../../engine/steps/actor-steps.js';
@@ -9,6 +10,7 @@ import type { OperationDone, TraceEvent } from '../../trace/event.js';
 import { fetchedRecords } from '../../trace/fetched-records.js';
 import type { WorldState } from '../../trace/world-state.js';
 import type { ActorPlan, ActorUnit } from './actor-plan.js';
+import { isRacingWrite, type SqlStep, trackUncommitted, transactionStep } from './explicit-transaction.js';
 import { hasSuccessor, isRetryableConflict, isStaleEpoch, isTimeout } from './failures.js';
 import { createFault, type Move } from './move.js';
 import { consumerPositions, hasPaused, type Position } from './positions.js';
@@ -42,6 +44,8 @@ interface SentStep {
 export class ActorLoop {
   /** Set when a relay finds no rows. It does not poll again until another participant wakes it. */
   isIdle = false;
+  /** An autocommit write that was sent inside a transaction. Its COMMIT is the actor's next move. */
+  uncommitted: SqlStep | null = null;
   #unitIndex = 0;
   #round: Round;
   #mustRestart = false;
@@ -74,12 +78,14 @@ export class ActorLoop {
     const isOver = this.#mustRestart || (this.plan.role !== null && !this.#unit);
     const replies = isOver ? null : this.replies.fingerprint(this.actor.name, 0);
     const position = [this.#unitIndex, queue.length, queue[0]?.index];
-    const clients = [this.actor.openSessions, transactionFingerprint(this.actor)];
+    const clients = [this.actor.openSessions, transactionFingerprint(this.actor), this.uncommitted];
     return [position, round, sent, replies, clients, this.#mustRestart, this.isIdle, this.#lastBatch];
   }
 
   get nextMove(): Pick<LocalState, 'next' | 'sends' | 'fetchPositions' | 'fetchesAnyPartition'> {
     const scripted = this.nextStep;
+    if (this.uncommitted)
+      return { next: this.actor.waiting ? null : IMPLICIT_COMMIT, fetchPositions: null, fetchesAnyPartition: true };
     if (this.#mustRestart || !scripted || !this.#canTake(scripted)) {
       return { next: this.#mustRestart ? 'restart' : null, fetchPositions: null, fetchesAnyPartition: true };
     }
@@ -110,7 +116,8 @@ export class ActorLoop {
     if (this.plan.role) {
       this.#sent = { scripted, fault, positions: JSON.stringify(this.#positions), operations: [] };
     }
-    if (!fault || !isActorStep(step)) await executor.execute(step, new FaultPlan([]));
+    if (!fault && isRacingWrite(step, actor, executor.world)) await this.#writeWithoutCommit(step);
+    else if (!fault || !isActorStep(step)) await executor.execute(step, new FaultPlan([]));
     else if (isDelay(kind)) await executor.execute(step, fault);
     else {
       executor.setFirstPartition(actor.name, null);
@@ -121,6 +128,16 @@ export class ActorLoop {
     return fault?.fired ?? [];
   }
 
+  async #writeWithoutCommit(step: SqlStep): Promise<void> {
+    this.uncommitted = step;
+    await this.executor.execute(transactionStep(step, 'begin'), new FaultPlan([]));
+    await this.executor.execute({ ...step, concludes: null }, new FaultPlan([]));
+  }
+
+  async commit(): Promise<void> {
+    await this.executor.execute(transactionStep(present(this.uncommitted, 'write'), 'commit'), new FaultPlan([]));
+  }
+
   async restart(): Promise<void> {
     this.#mustRestart = false;
     await this.actor.restart();
@@ -128,6 +145,7 @@ export class ActorLoop {
 
   /** Chooses the next step once the current one has finished. Call after every move: any move can end a lock wait. */
   advance(events: readonly TraceEvent[]): void {
+    this.uncommitted &&= trackUncommitted(this.uncommitted, events);
     const sent = this.#sent;
     if (!sent) return;
     const { scripted, fault } = sent;

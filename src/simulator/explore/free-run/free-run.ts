@@ -1,7 +1,6 @@
 import { present } from '../../../common/base/assert.js';
 import type { Operation } from '../../../common/model/names.js';
 import { sessionName } from '../../../common/model/session-name.js';
-import { parseRowCount } from '../../../common/model/sql.js';
 import type { FingerprintScope } from '../../../servers/kafka/broker/fingerprint.js';
 import { KafkaRefusal } from '../../../servers/kafka/errors.js';
 import type { ExpectationChecker } from '../../engine/expectations/expectation-checker.js';
@@ -11,8 +10,8 @@ import { StepExecutor } from '../../engine/steps/step-executor.js';
 import type { World } from '../../engine/world/world.js';
 import type { Request } from '../../programs/ports.js';
 import type { ScheduledFault } from '../../scenario/generate/schedule.js';
-import type { OperationDone, RecordRef, TraceEvent } from '../../trace/event.js';
-import type { WorldState } from '../../trace/world-state.js';
+import type { Step } from '../../scenario/scenario.js';
+import type { RecordRef, TraceEvent } from '../../trace/event.js';
 import { ActorLoop } from './actor-loop.js';
 import type { ActorPlan } from './actor-plan.js';
 import { ClockLoop } from './clock-loop.js';
@@ -22,6 +21,7 @@ import { collectLogEnds, consumerPositions, mayStartAtOtherOffset } from './posi
 import { ProcessLoop } from './process-loop.js';
 import { RepliesSeen } from './replies-seen.js';
 import {
+  canUnblockMembers,
   computeBrokerScope,
   type LocalState,
   mayCreateWork,
@@ -29,6 +29,7 @@ import {
   type ParticipantSessions,
   readsChanges,
   type SharedState,
+  touchedRows,
 } from './run-state.js';
 import type { ClockAdvance, Script } from './script.js';
 import type { TimeDependence } from './time-use.js';
@@ -95,7 +96,10 @@ export class FreeRun {
     }
     for (const [name, process] of world.processes) {
       const requests = script.requests.get(name) ?? [];
-      this.#loops.set(name, new ProcessLoop(process, requests, redelivered.includes(name), this.#replies));
+      this.#loops.set(
+        name,
+        new ProcessLoop(process, requests, redelivered.includes(name), this.#replies, world.sharesDatabase(name)),
+      );
     }
     const participants = [...this.#actors.keys(), ...this.#loops.keys()].map((name) => {
       const participant = world.participant(name);
@@ -176,7 +180,9 @@ export class FreeRun {
     else if (action === 'arrival') await this.world.inFlight.deliverNextFrom(actor);
     else if (action === 'restart') await (this.#actors.get(actor) ?? this.#loopOf(actor)).restart();
     else if (action === 'redeliver') this.#loopOf(actor).redeliver();
+    else if (this.#actors.has(actor)) await this.#actors.get(actor)?.commit();
     else await this.#loopOf(actor).sendNextOperation(fault);
+    this.world.driverSessions.throwRefusal();
     return { ...(await this.#settle(actor, from)), stepFaults };
   }
 
@@ -253,6 +259,11 @@ export class FreeRun {
     return (actor === clockName ? this.clock.next : this.#actors.get(actor)?.nextStep)?.index ?? null;
   }
 
+  /** The step of an actor's autocommit write that has not committed yet. */
+  uncommittedStep(actor: string): Step | null {
+    return this.#actors.get(actor)?.uncommitted ?? null;
+  }
+
   #loopOf(name: string): ProcessLoop {
     return present(this.#loops.get(name), `process ${name}`);
   }
@@ -271,21 +282,10 @@ export class FreeRun {
     if (event.kind !== 'operation') return mayCreateWork(event);
     if (event.name !== 'rollback' && event.name !== 'commit') return false;
     const actor = this.#actors.get(event.actor);
+    // Otherwise, idle relays that poll with an UPDATE would wake each other forever.
+    if (actor?.uncommitted) return false;
     if (actor?.plan.role) return actor.mayHoldLocks;
     // The end of a transaction releases row locks only if it touched rows.
     return this.#lastUnitWithRows.get(event.actor) === event.unit;
   }
-}
-
-/**
- * Whether the participant's transactions can unblock group members. A member waiting in poll gets its position when the
- * transaction that holds its group's offset ends.
- */
-function canUnblockMembers({ processes }: WorldState, name: string): boolean {
-  if (processes.get(name)?.transactionalId === undefined) return false;
-  return [...processes.values()].some(({ partitions }) => partitions === null);
-}
-
-function touchedRows({ name, result }: OperationDone): boolean {
-  return name !== 'fetch' && result?.kind === 'sql' && (result.rows.length > 0 || (parseRowCount(result.tag) ?? 0) > 0);
 }

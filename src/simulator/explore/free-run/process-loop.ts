@@ -38,6 +38,7 @@ export class ProcessLoop {
     requests: readonly Request[],
     getsRedelivery: boolean,
     readonly replies: RepliesSeen,
+    readonly sharesDatabase: boolean,
   ) {
     this.#requests = requests;
     this.#failed = getsRedelivery ? [] : null;
@@ -90,7 +91,8 @@ export class ProcessLoop {
     const faults = kind === null ? [] : [{ line: 0, operation: name, fault: createFault(kind, name), occurrence: 1 }];
     const from = process.world.recorder.events.length;
     this.#hadFault ||= kind !== null;
-    this.#afterRun(await process.runUnit(new FaultPlan(faults), 'next'));
+    const pause = this.sharesDatabase ? 'next-or-implicit-commit' : 'next';
+    this.#afterRun(await process.runUnit(new FaultPlan(faults), pause));
     // An empty fetch that only reset the position still waits for its record.
     if (process.world.recorder.events.slice(from).some(({ kind }) => kind === 'position-moved')) this.isIdle = false;
   }

@@ -1,8 +1,10 @@
 import type { Instant } from '../../../common/base/time.js';
-import { isSqlOperation } from '../../../common/model/names.js';
+import { IMPLICIT_COMMIT, isSqlOperation } from '../../../common/model/names.js';
+import { parseRowCount } from '../../../common/model/sql.js';
 import type { FingerprintScope } from '../../../servers/kafka/broker/fingerprint.js';
 import type { Process } from '../../engine/participants/process.js';
 import type { OperationDone, RunNote, TraceEvent } from '../../trace/event.js';
+import type { WorldState } from '../../trace/world-state.js';
 import type { MoveAction, OptionalAction, StepFaultPoint } from './move.js';
 import type { LogEnds, Position } from './positions.js';
 import type { Script } from './script.js';
@@ -125,4 +127,26 @@ export function mayCreateWork(event: Exclude<TraceEvent, OperationDone>): boolea
       event satisfies RunNote;
       return false;
   }
+}
+
+/**
+ * Whether the participant's transactions can unblock group members. A member waiting in poll gets its position when the
+ * transaction that holds its group's offset ends.
+ */
+export function canUnblockMembers({ processes }: WorldState, name: string): boolean {
+  if (processes.get(name)?.transactionalId === undefined) return false;
+  return [...processes.values()].some(({ partitions }) => partitions === null);
+}
+
+export function touchedRows({ name, result }: OperationDone): boolean {
+  return name !== 'fetch' && result?.kind === 'sql' && (result.rows.length > 0 || (parseRowCount(result.tag) ?? 0) > 0);
+}
+
+/**
+ * Whether a move by participant `mover` overlaps with an autocommit write that has not committed yet. If the embedded
+ * PostgreSQL refuses such a move, the search still covers the order in which that write commits first.
+ */
+export function overlapsAutocommitWrite(locals: readonly LocalState[], mover: number): boolean {
+  const hasWaiter = locals.some(({ changedBy }) => changedBy === 'unblocking');
+  return locals.some(({ next }, index) => next === IMPLICIT_COMMIT && (index !== mover || hasWaiter));
 }

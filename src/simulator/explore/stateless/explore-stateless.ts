@@ -58,6 +58,7 @@ export async function exploreStateless(
     played: search.played,
     queries: 0,
     refused,
+    skippedOverlaps: search.skippedOverlaps,
     endless: search.endless,
     stateless: {
       queued: chooser || cannotRun() ? null : tree.queuedByKind(),

@@ -3,7 +3,7 @@
 
 import { limits } from '../../../common/base/limits.js';
 import { withoutExecution } from '../../../common/model/fault.js';
-import { isSqlOperation } from '../../../common/model/names.js';
+import { IMPLICIT_COMMIT, isSqlOperation } from '../../../common/model/names.js';
 import type { DatabaseServer } from '../../../servers/postgres/database.js';
 import { listExternalHandlers, withBuiltInHandlers } from '../../scenario/external-handlers.js';
 import { type FreeRun, StepNotReady } from '../free-run/free-run.js';
@@ -57,7 +57,8 @@ class ReferenceRun {
   async follow(move: Move, next: Move | undefined): Promise<void> {
     const { actor, action } = move;
     if (action === 'fetch') await this.#advance(actor, (each) => each !== 'fetch');
-    await (isInHandler(action) ? this.#followStatement(move) : this.takeIfEnabled(move));
+    if (action !== IMPLICIT_COMMIT)
+      await (isInHandler(action) ? this.#followStatement(move) : this.takeIfEnabled(move));
     if (next && (isInHandler(next.action) || next.action === 'arrival')) return;
     this.#inTransaction.delete(actor);
     await this.#advance(actor, isInHandler);

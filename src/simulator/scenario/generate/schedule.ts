@@ -35,7 +35,13 @@ export type ScheduledStep = {
   /** Any step as YAML. `faults` replace those in its text. */
   | { readonly yaml: string; readonly errors?: readonly string[]; readonly faults?: readonly ScheduledFault[] }
   /** A step of the original branch, by index, and its expected errors. `faults` replace the author's. */
-  | { readonly step: number; readonly errors?: readonly string[]; readonly faults?: readonly ScheduledFault[] }
+  | {
+      readonly step: number;
+      readonly errors?: readonly string[];
+      readonly faults?: readonly ScheduledFault[];
+      /** Set if an autocommit statement is split into three steps, so that other steps can run before its commit. */
+      readonly part?: 'begin' | 'statement' | 'commit';
+    }
 );
 
 /** Steps in order. `without` lists the definitions that they do not need, by top-level key, such as `processes`. */

@@ -1,6 +1,7 @@
 import { type Document, isMap, type Node, YAMLMap } from 'yaml';
 import { present } from '../../../common/base/assert.js';
 import type { Arrival } from '../../../common/model/fault.js';
+import { STEP_MODIFIERS } from '../../../common/model/names.js';
 import { parseYaml } from '../../../common/yaml/syntax.js';
 import type { OperationOccurrence, ScheduledFault, ScheduledStep } from './schedule.js';
 
@@ -21,6 +22,7 @@ export function stepNode(
     const node = asMap(originalSteps[step.step]?.clone());
     for (const key of asWritten ? stateDependentKeys : orderDependentKeys) node.delete(key);
     if (step.interrupted) node.delete('concludes');
+    if (step.part) convertToPart(node, step.part, document);
     if (step.silent) for (const key of ['say', 'ask']) node.delete(key);
     if (step.firstPartition !== undefined) node.set('first-partition', step.firstPartition);
     if (step.faults) setFaults(node, step.faults, document);
@@ -45,6 +47,25 @@ export function stepNode(
   if (outcome) node.set('expect', document.createNode({ outcome }, { flow: true }));
   if (step.label !== undefined) node.set('label', document.createNode(step.label));
   return node;
+}
+
+const implicitTransactionNote = {
+  en: 'The next statement runs in autocommit mode. BEGIN and COMMIT show its implicit transaction.',
+  ru: 'Следующий запрос выполняется в режиме autocommit. BEGIN и COMMIT показывают его неявную транзакцию.',
+};
+
+/** Turns an autocommit statement's step into one step of the equivalent explicit transaction. */
+function convertToPart(node: YAMLMap, part: 'begin' | 'statement' | 'commit', document: Document<Node>): void {
+  if (part !== 'commit') node.delete('concludes');
+  if (part === 'statement') return;
+  const kept = node.has('concludes') ? ['concludes', 'each'] : [];
+  for (const key of STEP_MODIFIERS) if (!kept.includes(key)) node.delete(key);
+  const session = present(
+    node.items.find(({ key }) => !kept.includes(String(key))),
+    'session',
+  );
+  session.value = document.createNode(part.toUpperCase());
+  if (part === 'begin') node.set('say', document.createNode(implicitTransactionNote));
 }
 
 function setFaults(node: YAMLMap, faults: readonly ScheduledFault[], document: Document<Node>): void {

@@ -1,6 +1,6 @@
 import { present } from '../../../../common/base/assert.js';
 import { limits } from '../../../../common/base/limits.js';
-import type { Operation } from '../../../../common/model/names.js';
+import { IMPLICIT_COMMIT, type Operation } from '../../../../common/model/names.js';
 import { type Entry, entries, mapping, optional, required, shorthand } from '../../../../common/yaml/collections.js';
 import type { Located, Reader } from '../../../../common/yaml/reader.js';
 import { described, integer, type Read, text } from '../../../../common/yaml/rules.js';
@@ -107,7 +107,8 @@ function linkUntil(
 ): StopCondition | undefined {
   if (operation.value === 'idle')
     return occurrence ? reader.wrongValue(occurrence.span, 'occurrence-of-operation') : 'idle';
-  if (!sent.includes(operation.value)) return reader.unknownName('end-of-run', operation, ['idle', ...sent]);
+  const stops = ['idle', ...sent, IMPLICIT_COMMIT];
+  if (!stops.includes(operation.value)) return reader.unknownName('end-of-run', operation, stops);
   return { operation: operation.value, occurrence: occurrence?.value ?? 1 };
 }
 

@@ -1,0 +1,23 @@
+import { IMPLICIT_COMMIT, type Operation } from '../../../common/model/names.js';
+import type { StopCondition } from '../../scenario/steps/world/run.js';
+
+/** Pause before a given operation, or before the program's next request. The last form also stops at an implicit commit. */
+export type Pause = Exclude<StopCondition, 'idle'> | 'next' | 'next-or-implicit-commit';
+
+/** Counts a program's operations until it reaches a pause. */
+export class PauseCounter {
+  #seen = 0;
+
+  constructor(readonly until: Pause) {}
+
+  get awaitsImplicitCommit(): boolean {
+    const { until } = this;
+    return typeof until === 'object' ? until.operation === IMPLICIT_COMMIT : until !== 'next';
+  }
+
+  /** Counts an operation and returns whether to pause before it. */
+  reaches(operation: Operation): boolean {
+    const { until } = this;
+    return typeof until !== 'object' || (operation === until.operation && ++this.#seen === until.occurrence);
+  }
+}
