@@ -10,6 +10,7 @@ import { matchesBuiltIn } from '../invariants/matches-built-in.js';
 import { replacedProgram, withBuiltInHandlers, withExternalHandlers } from '../scenario/external-handlers.js';
 import type { Scenario } from '../scenario/scenario.js';
 import { eventsOf } from '../trace/steps.js';
+import { autocommitVariations } from './autocommit-variations.js';
 import { type BugPatternKind, findBugPatterns } from './bug-patterns.js';
 import { findRunDivergence, type RunDivergence } from './run-divergence.js';
 import {
@@ -33,6 +34,8 @@ export interface LessonGrade {
   readonly schedules: number;
   /** Why some rows were not compared with those of the built-in variant. */
   readonly notCompared?: CheckedInvariant;
+  /** Set if a race with an autocommit write was skipped, because it needs a real server. */
+  readonly skippedOverlap?: boolean;
 }
 
 export interface Failure {
@@ -80,12 +83,15 @@ export async function gradeLesson(
   const queue = written.filter((each) => !keyless.includes(each));
   const seen = new Map<BugPatternKind, Variation>();
   const executed: Pick<Failure, 'variation' | 'run'>[] = [];
-  const summary = () => ({ schedules, ...notComparedIn(executed) });
+  const summary = () => ({ schedules, ...notComparedIn(executed), ...(skippedOverlap && { skippedOverlap }) });
   let schedules = 0;
+  let skippedOverlap = false;
   for (let variation = queue.shift(); variation; variation = queue.shift()) {
     onSchedule?.(schedules, schedules + queue.length + 1);
+    const run = await runUnlessUnsupported(own, variation, server);
+    skippedOverlap ||= !run;
+    if (!run) continue;
     schedules++;
-    const run = await runVariation(own, variation, server);
     const failure = await findFailure(own, variation, run, server);
     const mistakes = findBugPatterns({ trace: run.trace, invariants: failure?.violated ?? [] }).map(
       (each) => each.kind,
@@ -114,10 +120,28 @@ export async function gradeLesson(
   return { failure, mistakes: [...seen.keys()], ...(seen.size > 0 && { seenIn: [...seen.values()] }), ...summary() };
 }
 
-function planVariations({ id }: Scenario, branch: number, run: Run, options: GradeOptions): Variation[] {
+function planVariations(lesson: Scenario, branch: number, run: Run, options: GradeOptions): Variation[] {
   const { kind, everyFault, faultsOf = () => [] } = options;
-  if (kind === 'trial') return id === 'each-fault' ? lastStepVariations(branch, run, faultsOf) : [];
-  return [...extraVariations(branch, run), ...(everyFault ? singleFaultVariations(branch, run, faultsOf) : [])];
+  if (kind === 'trial') return lesson.id === 'each-fault' ? lastStepVariations(branch, run, faultsOf) : [];
+  return [
+    ...extraVariations(branch, run),
+    ...autocommitVariations(lesson, branch, run),
+    ...(everyFault ? singleFaultVariations(branch, run, faultsOf) : []),
+  ];
+}
+
+/** Returns null if the embedded PostgreSQL cannot run other sessions while the variation pauses a write. */
+async function runUnlessUnsupported(
+  scenario: Scenario,
+  variation: Variation,
+  server: DatabaseServer,
+): Promise<Run | null> {
+  try {
+    return await runVariation(scenario, variation, server);
+  } catch (error) {
+    if (variation.pausedWrite && error instanceof StepRefused) return null;
+    throw error;
+  }
 }
 
 function runVariation(scenario: Scenario, variation: Variation, server: DatabaseServer): Promise<Run> {
@@ -151,7 +175,7 @@ async function runReference(own: Scenario, variation: Variation, server: Databas
   const { added } = variation;
   const scenario = withBuiltInHandlers(own);
   try {
-    const run = await runVariation(scenario, variation, server);
+    const run = await runVariation(scenario, variation.pausedWrite ? { branch: variation.branch } : variation, server);
     const isUnfired = eventsOf(run.trace, 'fault-unfired').some(
       ({ step, operation }) => step === added?.step && operation === added.operation,
     );

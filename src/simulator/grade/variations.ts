@@ -2,11 +2,11 @@
 
 import { externalHandlerVariantName } from '../../common/model/external-handler.js';
 import { effectOnRequest, type Fault, isCrash } from '../../common/model/fault.js';
-import { isSqlOperation, type Operation } from '../../common/model/names.js';
+import { IMPLICIT_COMMIT, isSqlOperation, type Operation } from '../../common/model/names.js';
 import { recordName } from '../../common/model/record.js';
 import { canBuiltInRun } from '../engine/external-handler/built-in-reference.js';
 import type { Run } from '../engine/run.js';
-import type { OperationOccurrence, Schedule, ScheduledFault } from '../scenario/generate/schedule.js';
+import type { OperationOccurrence, Schedule, ScheduledFault, ScheduledStep } from '../scenario/generate/schedule.js';
 import type { BranchSpec, Step } from '../scenario/scenario.js';
 import { eventsOf, groupBySteps } from '../trace/steps.js';
 import { extractDeliveries } from './deliveries.js';
@@ -19,12 +19,14 @@ export interface Variation {
   readonly added?: ScheduledFault & { readonly step: number };
   /** A fault that precedes `added` in the same step. */
   readonly earlier?: ScheduledFault;
+  /** Moves the step's pause to just before the commit of its nth autocommit write. */
+  readonly pausedWrite?: { readonly step: number; readonly occurrence: number };
   /** Adds the invariant `drained`, and leaves out the processes that only other branches run. */
   readonly withDrain?: { readonly without: readonly string[] };
 }
 
-export function isAsWritten({ added, withDrain }: Variation): boolean {
-  return !added && !withDrain;
+export function isAsWritten({ added, pausedWrite, withDrain }: Variation): boolean {
+  return !added && !pausedWrite && !withDrain;
 }
 
 /** An operation of the consumer that a fault of `step` can hit. */
@@ -49,8 +51,10 @@ export function runsProcess({ steps }: BranchSpec, name: string): boolean {
   return steps.some((step) => step.action === 'run' && step.actor === name);
 }
 
-export function applyVariation(branch: BranchSpec, { added, earlier, withDrain }: Variation): BranchSpec {
+export function applyVariation(branch: BranchSpec, { added, earlier, pausedWrite, withDrain }: Variation): BranchSpec {
   const steps = branch.steps.map((step, index): Step => {
+    if (pausedWrite?.step === index + 1 && step.action === 'run')
+      return { ...step, until: { operation: IMPLICIT_COMMIT, occurrence: pausedWrite.occurrence } };
     if (added?.step !== index + 1) return step;
     const { operation, occurrence, fault } = added;
     const others = step.faults.filter((each) => each.operation !== operation || each.occurrence !== occurrence);
@@ -62,9 +66,12 @@ export function applyVariation(branch: BranchSpec, { added, earlier, withDrain }
 
 /** The variation as a schedule over the steps as written, for a replay token. */
 export function variationToSchedule(branch: BranchSpec, variation: Variation): Schedule {
-  const steps = applyVariation(branch, variation).steps.map(({ faults }, step) =>
-    variation.added?.step === step + 1 ? { step, faults: faults.map(({ line: _, ...fault }) => fault) } : { step },
-  );
+  const steps = applyVariation(branch, variation).steps.map((changed, step): ScheduledStep => {
+    const faults = changed.faults.map(({ line: _, ...fault }) => fault);
+    if (variation.pausedWrite?.step === step + 1 && changed.action === 'run' && changed.until)
+      return { run: changed.actor, until: changed.until, faults, ...(changed.label && { label: changed.label }) };
+    return variation.added?.step === step + 1 ? { step, faults } : { step };
+  });
   return { steps, without: variation.withDrain ? { processes: variation.withDrain.without } : {} };
 }
 

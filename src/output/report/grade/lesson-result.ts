@@ -42,7 +42,7 @@ const codes = {
 /** Converts a grade to a test case result. `commandFor` returns the shell command that shows a schedule. */
 export function toLessonResult(
   lesson: Pick<LessonResult, 'name' | 'file' | 'title'>,
-  { failure, mistakes, seenIn, schedules, notCompared }: LessonGrade,
+  { failure, mistakes, seenIn, schedules, notCompared, skippedOverlap }: LessonGrade,
   commandFor: (variation: Variation) => string,
   lang: Language,
 ): LessonResult {
@@ -58,6 +58,7 @@ export function toLessonResult(
       };
     }),
     ...notes.map((text) => finding('note', escapeControlChars(text))),
+    ...(skippedOverlap ? [finding('note', gradeMessages[lang].skippedOverlap)] : []),
   ];
   if (!failure) return { ...common, status: 'passed', findings: others };
   const brief = [
@@ -135,7 +136,8 @@ function reasonLines(failure: Failure, lang: Language): string[] {
   return [words.rowDiffers(args.event ?? '', args.table ?? ''), ...rowDifference(shownArgs ?? {}).map(short)];
 }
 
-function addedFaultLines({ variation: { added, earlier }, run }: Failure, lang: Language): string[] {
+function addedFaultLines({ variation: { added, earlier, pausedWrite }, run }: Failure, lang: Language): string[] {
+  if (pausedWrite) return [gradeMessages[lang].pausedWrite(pausedWrite.step)];
   const step = added && run.branch.steps[added.step - 1];
   if (!added || step?.action !== 'run') return [];
   return [...(earlier ? [earlier] : []), added].map(({ fault, operation }) => {

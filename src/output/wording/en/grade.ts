@@ -38,6 +38,9 @@ export const grade = {
     'Your handler was not checked: it processed no record successfully, or no invariant had anything to check. The scenario needs "invariants" and roles for its tables, because its expectations describe only the built-in programs.',
   shownIn: (name: string, others: number) => `Seen in ${name}${others > 0 ? ` and ${others} more` : ''}:`,
   addedFault: (step: number, fault: string) => `Fault injected in step ${step}: ${fault}.`,
+  pausedWrite: (step: number) => `The handler was paused in step ${step}, between an autocommit write and its commit.`,
+  skippedOverlap:
+    'Not tested: a second consumer runs between an autocommit write and its commit. For this SQL, that needs a real server: --postgres local.',
   lastUnknown: (reason: string) => `The handler answered "unknown: ${reason}".`,
   lastLines: 'Last lines of output:',
   parted: (step: number) =>
