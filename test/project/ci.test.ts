@@ -49,6 +49,28 @@ test('CI fails on a failed check, a failed or skipped test, and a missing report
   });
 });
 
+test('CI prints the first lines of each failure before the totals', async () => {
+  const message = '\u001b[31mError: 1\u001b[39m\n\n2\n    at run (node_modules/vitest/a.js:1:1)\n3\n4\n5\n6';
+  const testResults = [
+    {
+      name: 'a.test.ts',
+      assertionResults: [{ fullName: 'one', status: 'failed', tags: [], failureMessages: [message] }],
+    },
+    { name: 'b.test.ts', status: 'failed', message: 'Cannot find module', assertionResults: [] },
+  ];
+  expect(await summarize({ 'quick.json': JSON.stringify({ testResults }) }, 'quick:1:2')).toEqual({
+    code: 1,
+    lines: [
+      'quick: FAILED (1 tests, 2 s)',
+      '  failed: a.test.ts > one',
+      ...['    Error: 1', '    2', '    3', '    4', '    5'],
+      '  failed: b.test.ts',
+      '    Cannot find module',
+      '0 passed, 2 failed',
+    ],
+  });
+});
+
 test('the GitHub workflow runs every part of .ci/run', () => {
   const [, parts] = /^all_parts=\((.*)\)$/m.exec(readText('.ci/run'))!;
   expect(parse(readText('.github/workflows/ci.yml')).jobs.part.strategy.matrix.part).toEqual(parts!.split(' '));
