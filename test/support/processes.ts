@@ -11,6 +11,12 @@ export function listCommandLines(): string[] {
   return pids.map((pid) => readProcFile(pid, 'cmdline').replaceAll('\0', ' '));
 }
 
+/** Works only on Linux. */
+export function childrenOf(parent: number): string[] {
+  const parentOf = (pid: string) => Number(/.*\) . (\d+)/s.exec(readProcFile(pid, 'stat'))?.[1]);
+  return readdirSync('/proc').filter((name) => /^\d+$/.test(name) && parentOf(name) === parent);
+}
+
 /** A zombie counts as gone, because a container may never reap it. */
 export function stateOf(pid: string): 'running' | 'frozen' | 'gone' {
   if (!/^\d+$/.test(pid)) throw new Error(`not a process id: ${pid}`);

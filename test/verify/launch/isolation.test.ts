@@ -16,7 +16,7 @@ import type { Service } from '../../../src/verify/service-file/service.js';
 import { bin, cli, ended, inFolder, pathWithInboxSim, program } from '../../support/cli.js';
 import { sharedServer } from '../../support/embedded-server.js';
 import { skipWithoutNamespaces } from '../../support/namespaces.js';
-import { stateOf } from '../../support/processes.js';
+import { childrenOf, stateOf } from '../../support/processes.js';
 import { writeFiles } from '../../support/write-files.js';
 import { addresses, eventually, ports, processOf, serviceWith } from './support.js';
 
@@ -94,6 +94,15 @@ const reach = (to) => new Promise((done) => (to.startsWith('/') ? connect(to) : 
   .on('connect', () => done('open')).on('error', () => done('closed')));
 console.log(process.getuid(), ...(await Promise.all(process.argv.slice(2).map(reach))));
 process.exit();`;
+
+/** Prints the holder's process id, and dies when a listener arrives, before Node acknowledges it to the holder. */
+const dyingParent = `import { subscribe } from 'node:diagnostics_channel';
+import { Namespace } from ${JSON.stringify(new URL('../../../out/verify/launch/isolation/namespace.js', import.meta.url))};
+subscribe('child_process', ({ process: holder }) => holder.on('internalMessage', () => {
+  console.log(holder.pid);
+  process.kill(process.pid, 'SIGKILL');
+}));
+await Namespace.open(process.cwd(), new Map([[21001, { host: '127.0.0.1', port: 1 }]]));`;
 
 const node = `"${process.execPath}"`;
 
@@ -190,7 +199,8 @@ describe('in a namespace', { tags: ['slow', 'linux'] }, () => {
 
   test.each(['SIGINT', 'SIGKILL'] as const)('sending %s to inbox-sim leaves no processes or files behind', (signal) =>
     inFolder(async (cwd) => {
-      const run = 'readlink /proc/self/ns/net > net; setsid sleep 600 & sleep 600';
+      // The two baseline runs start in parallel, so neither may truncate the file.
+      const run = 'readlink /proc/self/ns/net >> net; setsid sleep 600 & sleep 600';
       writeFiles(cwd, {
         'service.yaml': `isolate: true\npostgres: none\nprocesses: {one: "${run}"}\ninput: [{http: {get: /}}]\n`,
         net: '',
@@ -199,9 +209,9 @@ describe('in a namespace', { tags: ['slow', 'linux'] }, () => {
       const env = { PATH: pathWithInboxSim, TMPDIR: join(cwd, 'tmp') };
       const child = spawn(process.execPath, [bin, 'verify', 'service.yaml'], { cwd, env });
       closers.push(() => child.kill('SIGKILL'));
-      const inside = () => processesIn(readFileSync(join(cwd, 'net'), 'utf8').trim());
+      const inside = () => readFileSync(join(cwd, 'net'), 'utf8').split('\n').flatMap(processesIn);
       await eventually(() => expect(inside().length).toBeGreaterThanOrEqual(3));
-      const pids = inside();
+      const pids = [...inside(), ...childrenOf(child.pid!)];
       child.kill(signal);
       await ended(child);
       await eventually(() =>
@@ -209,6 +219,15 @@ describe('in a namespace', { tags: ['slow', 'linux'] }, () => {
       );
     }),
   );
+
+  test('the holder exits if inbox-sim dies while receiving a listener from it', () =>
+    inFolder(async (cwd) => {
+      writeFiles(cwd, { 'parent.mjs': dyingParent });
+      const { signal, out } = await ended(spawn(process.execPath, ['parent.mjs'], { cwd }));
+      const holder = out.trim();
+      closers.push(() => stateOf(holder) === 'gone' || process.kill(Number(holder), 'SIGKILL'));
+      await eventually(() => expect([signal, stateOf(holder)]).toEqual(['SIGKILL', 'gone']));
+    }));
 
   test('a non-root user keeps their uid, and also cannot reach any socket', () =>
     inFolder(async (cwd) => {

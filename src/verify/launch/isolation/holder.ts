@@ -1,5 +1,5 @@
 // The holder is the first process in an instance's namespaces. It configures them, and then opens sockets in them for
-// inbox-sim: a socket stays in its namespace when passed to another process. The holder exits when its IPC channel
+// inbox-sim: a socket stays in its namespace when passed to another process. The holder exits when its stdin
 // closes, and the kernel removes the namespaces when their last process exits.
 
 import { execFileSync, spawnSync } from 'node:child_process';
@@ -104,7 +104,8 @@ async function runTask(id: number, task: HolderTask): Promise<void> {
   return reply({ id });
 }
 
-process.on('disconnect', () => process.exit());
+// The IPC channel cannot signal this: Node never emits `disconnect` while a sent handle is unacknowledged.
+process.stdin.on('close', () => process.exit()).resume();
 process.on('message', ({ id, task }: { id: number; task: HolderTask }) => {
   runTask(id, task).catch(({ message }: Error) => reply({ id, failure: message }));
 });

@@ -30,7 +30,7 @@ export class Namespace {
     this.#holder = spawn(programs.unshare, args, {
       cwd: '/',
       env: { LD_LIBRARY_PATH: process.env.LD_LIBRARY_PATH },
-      stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
+      stdio: ['pipe', 'ignore', 'pipe', 'ipc'],
       // Ctrl-C goes to the whole foreground process group.
       detached: true,
     });
