@@ -73,6 +73,8 @@ export interface RoleBinding {
 export interface TableInfo {
   readonly name: string;
   readonly columns: readonly string[];
+  /** The type OID of each column; for a domain, that of its base type. Default: text. */
+  readonly types?: readonly number[];
   readonly binding: RoleBinding | null;
 }
 

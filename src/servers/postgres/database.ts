@@ -171,11 +171,16 @@ export interface TableRows {
   readonly rows: readonly Row[];
 }
 
+export interface InitialTable extends TableRows {
+  /** The type OID of each column; for a domain, that of its base type. */
+  readonly types: readonly number[];
+}
+
 /** A scenario's database, implemented as a schema. Its sessions own nothing and cannot access other databases. */
 export interface Database {
   readonly name: string;
-  /** The result of {@link tables} right after the definition ran. */
-  readonly initial: readonly TableRows[];
+  /** The result of {@link tables} right after the definition ran, with the column types. */
+  readonly initial: readonly InitialTable[];
   session(name: string): Session;
   driverSession(name: string): DriverSession;
   /** The committed rows of all tables, as a new session sees them. Tables come in creation order. */

@@ -105,7 +105,14 @@ export async function runBranch(
   const defaultVariant = writtenVariant(scenario, variant);
   const player = new StepRunner(
     world,
-    new ExpectationChecker(recorder, variant, defaultVariant, branch.end.violates, branch !== written),
+    new ExpectationChecker(
+      recorder,
+      variant,
+      defaultVariant,
+      branch.end.violates,
+      branch !== written,
+      Boolean(scenario.challenge),
+    ),
   );
   const end = await runToCompletion(scenario, branch, world, player, visit).finally(() => world.close());
   const complete = end !== 'stopped';

@@ -5,6 +5,7 @@ import { decodeHistoryEvent } from '../programs/history/repository.js';
 import type { DatabaseInfo, OperationDone, RecordRef, RunNote, TraceEvent } from '../trace/event.js';
 import { fetchedRecords } from '../trace/fetched-records.js';
 import type { RowsCommitted } from '../trace/store-event.js';
+import { columnType, type ValueType } from '../trace/values/value-type.js';
 
 /** What a history consumer did with one record. */
 export interface Delivery {
@@ -38,6 +39,7 @@ interface StoredRow {
   readonly database: string;
   readonly role: TableRole;
   readonly event: string | null;
+  readonly eventType: ValueType;
   readonly change: 'insert' | 'update' | 'delete';
 }
 
@@ -167,6 +169,6 @@ function changedRows({ database, changes }: RowsCommitted, databases: readonly D
     const { role, eventColumn } = info.binding;
     const eventOf = (row: typeof before) => row?.[info.columns.indexOf(eventColumn)] ?? null;
     const change = !after ? 'delete' : before && eventOf(before) === eventOf(after) ? 'update' : 'insert';
-    return [{ database, role, event: eventOf(after ?? before), change }];
+    return [{ database, role, event: eventOf(after ?? before), eventType: columnType(info, eventColumn), change }];
   });
 }

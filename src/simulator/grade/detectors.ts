@@ -3,6 +3,7 @@
 import { isApplied } from '../../common/model/names.js';
 import { closesSession, parseRowCount } from '../../common/model/sql.js';
 import type { OperationDone } from '../trace/event.js';
+import { isSameValue } from '../trace/values/value-type.js';
 import type { Delivery } from './deliveries.js';
 
 export type DeliveryBug =
@@ -72,11 +73,15 @@ function breaksOtherConstraint({ error }: OperationDone): boolean {
 }
 
 function detectWrongKey({ record, key, statements, commits }: Delivery): Detection {
-  const stored = commits.flat().flatMap(({ role, event }) => (role === 'marker' ? [event ?? ''] : []));
+  const markers = commits.flat().filter(({ role }) => role === 'marker');
+  const stored = markers.map(({ event }) => event ?? '');
   const sent = statements.flatMap((each) => (each.name === 'tryInbox' ? statementValues(each) : []));
   const event = record.event ?? '';
   // A statement may extract the id from a longer value, such as the whole JSON.
-  const isRight = stored.length > 0 ? stored.includes(event) : sent.some((value) => value.includes(event));
+  const isRight =
+    stored.length > 0
+      ? markers.some((row) => isSameValue(row.eventType, row.event ?? '', event))
+      : sent.some((value) => value.includes(event));
   const used = stored.length > 0 ? stored : sent;
   if (isRight || used.length === 0) return null;
   if (key && used.includes(key)) return 'ticket-as-key';

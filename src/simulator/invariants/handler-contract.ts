@@ -5,10 +5,11 @@ import type { Outcome } from '../../common/model/names.js';
 import type { TableRole } from '../../common/model/sql.js';
 import type { OperationDone } from '../trace/event.js';
 import type { RowsCommitted } from '../trace/store-event.js';
+import { canonicalValue, isSameValue, type ValueType } from '../trace/values/value-type.js';
 import type { WorldState } from '../trace/world-state.js';
 
 /** The events that got a new row in one commit, by table role. */
-export type NewRowEvents = Partial<Record<TableRole, string[]>>;
+export type NewRowEvents = Partial<Record<TableRole, { readonly id: string; readonly type: ValueType }[]>>;
 
 /** What an external handler has done so far in one unit of work. */
 export interface HandlerProgress {
@@ -32,17 +33,20 @@ export function newHandlerProgress(): HandlerProgress {
 /** Finds the events that got a new row. An update does not count, nor does a delete followed by an insert. */
 export function findNewRowEvents({ database, changes }: RowsCommitted, world: WorldState): NewRowEvents {
   const gains: NewRowEvents = {};
-  for (const [name, { info }] of world.databases.get(database) ?? []) {
+  for (const [name, { info, eventType: type }] of world.databases.get(database) ?? []) {
     if (!info.binding) continue;
     const column = info.columns.indexOf(info.binding.eventColumn);
     const counts = new Map<string, number>();
-    const add = (event: string | null | undefined, change: number) =>
-      event != null && counts.set(event, (counts.get(event) ?? 0) + change);
+    const add = (event: string | null | undefined, change: number) => {
+      if (event == null) return;
+      const id = canonicalValue(type, event);
+      counts.set(id, (counts.get(id) ?? 0) + change);
+    };
     for (const { before, after } of changes.filter(({ table }) => table === name)) {
       add(before?.[column], -1);
       add(after?.[column], 1);
     }
-    const gained = [...counts].flatMap(([event, count]) => (count > 0 ? event : []));
+    const gained = [...counts].flatMap(([id, count]) => (count > 0 ? { id, type } : []));
     gains[info.binding.role] = [...(gains[info.binding.role] ?? []), ...gained];
   }
   return gains;
@@ -75,7 +79,8 @@ export function allowsOutcome(
   event: string | null,
   roles: readonly TableRole[],
 ): boolean {
-  const has = (gains: NewRowEvents, role: TableRole) => event !== null && gains[role]?.includes(event) === true;
+  const has = (gains: NewRowEvents, role: TableRole) =>
+    gains[role]?.some(({ id, type }) => isSameValue(type, id, event)) === true;
   const mainRole = roles.includes('effect') ? 'effect' : 'marker';
   const isStored = commits.some(({ gains, isConfirmed }) => isConfirmed && has(gains, mainRole));
   if (outcome === 'already-applied') return !isStored;

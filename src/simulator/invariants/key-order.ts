@@ -1,6 +1,7 @@
 import { sourceEventOf } from '../../common/model/sql.js';
 import type { WorldState } from '../trace/world-state.js';
 import type { CheckedEvent } from './checked-event.js';
+import { eventKey, findBySourceId } from './event-ids.js';
 import { addEvidence, type Findings, newFindings, toVerdict } from './findings.js';
 import { type HeldRecords, releaseRecords } from './held-records.js';
 import { type BuiltInInvariant, type InvariantTexts, newDictionary } from './invariant.js';
@@ -60,16 +61,17 @@ export const keyOrder: BuiltInInvariant<State, Code> = {
     switch (event.kind) {
       case 'rows-committed':
         for (const { table, after } of event.changes) {
-          const id = sourceEventOf(world.table(event.database, table).info, after);
-          if (id !== null) assignRank(state, id);
+          const { info, eventType } = world.table(event.database, table);
+          const id = sourceEventOf(info, after);
+          if (id !== null) state.ranks[eventKey(id, eventType)] ??= assignRank(state, world, id);
         }
         break;
       case 'record-queued':
-        if (event.event !== null) assignRank(state, event.event);
+        if (event.event !== null) assignRank(state, world, event.event);
         break;
       case 'operation':
         // Even a lost request shows that its event exists by now.
-        if (event.name === 'produce' && event.subject !== null) assignRank(state, event.subject);
+        if (event.name === 'produce' && event.subject !== null) assignRank(state, world, event.subject);
         break;
       case 'concluded':
         if (event.outcome === 'applied') checkApplied(state, world, event);
@@ -101,8 +103,8 @@ export const keyOrder: BuiltInInvariant<State, Code> = {
   },
 };
 
-function assignRank(state: State, event: string): number {
-  const rank = state.ranks[event] ?? ++state.lastRank;
+function assignRank(state: State, world: WorldState, event: string): number {
+  const rank = findBySourceId(state.ranks, event, world) ?? ++state.lastRank;
   state.ranks[event] = rank;
   return rank;
 }
@@ -132,10 +134,10 @@ function checkArrival(
   group: string | null,
 ): void {
   const streamKey = JSON.stringify([group, topic, key]);
-  const arrivalKey = JSON.stringify([streamKey, event]);
+  const rank = assignRank(state, world, event);
+  const arrivalKey = JSON.stringify([streamKey, rank]);
   if (state.seen[arrivalKey]) return;
   state.seen[arrivalKey] = true;
-  const rank = assignRank(state, event);
   const last = state.last[streamKey];
   if (last) state.findings.exercised = true;
   if (!last || last.rank < rank) {

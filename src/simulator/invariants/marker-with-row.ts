@@ -50,7 +50,7 @@ function checkDatabase(findings: Findings<Code>, world: WorldState, database: st
     for (const table of from) {
       for (const event of table.events()) {
         findings.exercised = true;
-        if (to.some((other) => other.ofEvent(event).length > 0)) continue;
+        if (to.some((other) => other.hasEvent(event, table.eventType))) continue;
         addEvidence(findings, {
           code,
           step: table.ofEvent(event)[0]?.step ?? 0,

@@ -7,6 +7,7 @@ import type { Row, RowChange, SqlValue } from '../../common/model/sql.js';
 import type { LocalText } from '../../common/model/text.js';
 import type { RecordConcluded, TraceEvent } from '../trace/event.js';
 import { fetchedRecords } from '../trace/fetched-records.js';
+import { canonicalValue, columnType, isSameValue } from '../trace/values/value-type.js';
 import type { WorldState } from '../trace/world-state.js';
 import { addEvidence, type Findings, newFindings, notExercisedVerdict, toVerdict } from './findings.js';
 import type { EvidenceArgs, EvidenceTexts, Verdict } from './invariant.js';
@@ -142,7 +143,7 @@ class Comparison {
     this.#handling.set(process, handling);
     if (handling?.kind === 'fails')
       this.skipped ??= { code: 'built-in-fails-record', args: { record: name, error: handling.error } };
-    for (const row of handling?.kind === 'valid' ? handling.rows : []) this.#delivered.set(tableEventKey(row), row);
+    for (const row of handling?.kind === 'valid' ? handling.rows : []) this.#delivered.set(this.#rowKey(row), row);
   }
 
   #noteWrites(process: string): void {
@@ -150,7 +151,7 @@ class Comparison {
     for (const { table, after } of this.#committed) {
       this.#written.add(JSON.stringify([table, after]));
       for (const row of handling?.kind === 'valid' ? handling.rows : [])
-        if (row.table === table && !this.#expected.has(tableEventKey(row))) this.#expected.set(tableEventKey(row), row);
+        if (row.table === table && !this.#expected.has(this.#rowKey(row))) this.#expected.set(this.#rowKey(row), row);
     }
   }
 
@@ -174,7 +175,7 @@ class Comparison {
       for (const { values, step } of table.rows()) {
         if (!this.#written.has(JSON.stringify([name, values]))) continue;
         const cell = (column: string) => values[columns.indexOf(column)] ?? null;
-        const key = tableEventKey({ table: name, event: cell(binding?.eventColumn ?? '') });
+        const key = this.#rowKey({ table: name, event: cell(binding?.eventColumn ?? '') });
         const expected = this.#expected.get(key) ?? this.#delivered.get(key);
         const args = { table: `${database}.${name}`, found: rowText(values) };
         if (expected) this.#compare(expected, expected.columns.map(cell), step, args.table);
@@ -183,18 +184,24 @@ class Comparison {
     }
   }
 
-  #compare({ event, columns, values }: ReferenceRow, found: Row, step: number, table: string): void {
+  #compare(expected: ReferenceRow, found: Row, step: number, table: string): void {
+    const { event, columns, values } = expected;
+    const { info } = this.world.table(this.reference.database, expected.table);
     this.findings.exercised = true;
-    const differing = columns.filter((_, index) => found[index] !== values[index]).join(', ');
+    const matches = columns.map((column, index) => isSameValue(columnType(info, column), found[index], values[index]));
+    const differing = columns.filter((_, index) => !matches[index]).join(', ');
     if (differing === '') return;
     const args = { event: event ?? '', table, found: rowText(found), expected: rowText(values), columns: differing };
-    const cells = JSON.stringify(columns.map((column, index) => [column, values[index], found[index]]));
+    const cells = JSON.stringify(
+      columns.map((column, index) => [column, (matches[index] ? found : values)[index], found[index]]),
+    );
     addEvidence(this.findings, { code: 'row-differs', step, args, shownArgs: { ...args, cells } });
   }
-}
 
-function tableEventKey({ table, event }: Pick<ReferenceRow, 'table' | 'event'>): string {
-  return JSON.stringify([table, event]);
+  #rowKey({ table, event }: Pick<ReferenceRow, 'table' | 'event'>): string {
+    const { eventType } = this.world.table(this.reference.database, table);
+    return JSON.stringify([table, event && canonicalValue(eventType, event)]);
+  }
 }
 
 /** Quotes a value, so that stray whitespace is visible. */

@@ -1,4 +1,5 @@
 import { type PartitionOffset, partitionKey, recordName } from '../../common/model/record.js';
+import { sourceEventOf } from '../../common/model/sql.js';
 import type { GroupInfo } from '../trace/event.js';
 import { restartPosition } from '../trace/restart-position.js';
 import { topicsOf } from '../trace/world-event.js';
@@ -18,6 +19,7 @@ import {
   newElections,
   trackElections,
 } from './elections.js';
+import { createSpellingLookup } from './event-ids.js';
 import { addEvidence, type Findings, newFindings, toVerdict } from './findings.js';
 import { type BuiltInInvariant, type Evidence, newDictionary } from './invariant.js';
 import { texts } from './no-lost-event-texts.js';
@@ -109,13 +111,17 @@ export const noLostEvent: BuiltInInvariant<State, Code> = {
 /** Reports source events that are missing from Kafka. Returns the events that a relay will still publish. */
 function checkSources(findings: Findings<Code>, state: State, world: WorldState): Set<string> {
   const pending = new Set<string>();
+  const spellingsOf = createSpellingLookup(world);
   for (const { table } of world.tablesOf('source')) {
     for (const event of table.events()) {
-      if (table.ofEvent(event).some((row) => table.isPending(row))) pending.add(event);
+      const rows = table.ofEvent(event);
+      if (!rows.some((row) => table.isPending(row))) continue;
+      for (const { values } of rows) pending.add(sourceEventOf(table.info, values) ?? event);
+      for (const id of [event, ...spellingsOf(event, table.eventType)]) pending.add(id);
     }
   }
   const missingParts = checkRowRecords(state.rowRecords, world);
-  for (const [event, { table, step, canCountAsPublished }] of Object.entries(state.sourceRows)) {
+  for (const [event, { table, eventType, step, canCountAsPublished }] of Object.entries(state.sourceRows)) {
     findings.exercised = true;
     if (pending.has(event)) continue;
     const part = missingParts.get(event);
@@ -123,14 +129,15 @@ function checkSources(findings: Findings<Code>, state: State, world: WorldState)
       const args = { event, table, key: part.key ?? 'NULL', number: String(part.number), count: String(part.count) };
       addEvidence(findings, { code: part.value === null ? 'lost-tombstone' : 'lost-part', step, args });
     }
-    const records = world.recordsOf(event);
+    const spellings = spellingsOf(event, eventType);
+    const records = spellings.flatMap((id) => world.recordsOf(id));
     if (part !== undefined || records.some((each) => !isAbortedOrAbandoned(world, each))) continue;
     const aborted = records.at(-1);
     if (aborted) {
       addEvidence(findings, { code: 'lost-in-transaction', step, args: { event, table, record: recordName(aborted) } });
       continue;
     }
-    if (isCheckedInTopic(state, world, event)) continue;
+    if (spellings.some((id) => isCheckedInTopic(state, world, id))) continue;
     addEvidence(findings, {
       code: canCountAsPublished ? 'lost-before-publish' : 'never-published',
       step,

@@ -7,6 +7,7 @@ import {
   newDirtyReads,
   trackDirtyReads,
 } from './aborted-effects.js';
+import { eventKey, findBySourceId } from './event-ids.js';
 import { addEvidence, newFindings, toVerdict } from './findings.js';
 import { type BuiltInInvariant, type InvariantTexts, newDictionary } from './invariant.js';
 import { requiredRecordsByRow } from './row-records.js';
@@ -67,8 +68,9 @@ export const noPhantomEvent: BuiltInInvariant<State, Code> = {
       state.initialEvents[event.event] = true;
     if (event.kind !== 'rows-committed') return;
     for (const { table, after } of event.changes) {
-      const id = sourceEventOf(world.table(event.database, table).info, after);
-      if (id !== null) state.sourceEvents[id] = true;
+      const { info, eventType } = world.table(event.database, table);
+      const id = sourceEventOf(info, after);
+      if (id !== null) state.sourceEvents[eventKey(id, eventType)] = true;
     }
     // Fan-out records may have their own ids.
     for (const [, parts] of requiredRecordsByRow(event, world)) {
@@ -89,7 +91,7 @@ export const noPhantomEvent: BuiltInInvariant<State, Code> = {
         const { record, event, step, transaction } = stored;
         if (event === null || initialEvents[event]) continue;
         findings.exercised ||= sources.length > 0 || transaction !== undefined;
-        if (sources.length === 0 || sourceEvents[event] || !isSettled(world, record)) continue;
+        if (sources.length === 0 || findBySourceId(sourceEvents, event, world) || !isSettled(world, record)) continue;
         addEvidence(findings, {
           code: 'event-without-fact',
           step,

@@ -1,5 +1,6 @@
 import type { WorldState } from '../trace/world-state.js';
 import type { CheckedEvent } from './checked-event.js';
+import { createSpellingLookup } from './event-ids.js';
 import { addEvidence, type Findings, newFindings } from './findings.js';
 import { newDictionary } from './invariant.js';
 
@@ -58,10 +59,12 @@ export function trackRetryOrder(
 function* applicationsIn(event: CheckedEvent, world: WorldState): Generator<[event: string, destination: string]> {
   if (event.kind === 'effect-done' && event.event !== null) yield [event.event, `effect ${event.effect}`];
   if (event.kind === 'rows-committed') {
+    const spellingsOf = createSpellingLookup(world);
     for (const { table, after } of event.changes) {
-      const { binding, columns } = world.table(event.database, table).info;
+      const { info, eventType } = world.table(event.database, table);
+      const { binding, columns } = info;
       const id = binding?.role === 'effect' ? after?.[columns.indexOf(binding.eventColumn)] : null;
-      if (id != null) yield [id, `table ${event.database}.${table}`];
+      if (id != null) yield [spellingsOf(id, eventType)[0] ?? id, `table ${event.database}.${table}`];
     }
   }
   if (event.kind === 'concluded' && event.outcome === 'applied' && event.record.event !== null) {

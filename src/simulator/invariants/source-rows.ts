@@ -1,5 +1,6 @@
 import { sourceEventOf } from '../../common/model/sql.js';
 import type { RowsCommitted } from '../trace/store-event.js';
+import type { ValueType } from '../trace/values/value-type.js';
 import type { WorldState } from '../trace/world-state.js';
 
 /** Every event that has ever had a row in a `source` table. */
@@ -7,6 +8,7 @@ export type SourceRows = Record<string, SourceRow>;
 
 interface SourceRow {
   readonly table: string;
+  readonly eventType: ValueType;
   /** The step that last wrote or deleted the row. */
   readonly step: number;
   readonly exists: boolean;
@@ -16,20 +18,21 @@ interface SourceRow {
 
 export function trackSourceRows(rows: SourceRows, event: RowsCommitted, world: WorldState): void {
   for (const { table, kind, before, after } of event.changes) {
-    const { info } = world.table(event.database, table);
+    const { info, eventType } = world.table(event.database, table);
     const qualifiedTable = `${event.database}.${table}`;
     if (kind === 'truncate') trackTableTruncation(rows, qualifiedTable, world.step);
     const id = sourceEventOf(info, after ?? before);
     if (id === null) continue;
     const exists = after !== null;
     const canCountAsPublished = !exists || info.binding?.pendingColumns !== undefined;
-    rows[id] = { table: qualifiedTable, step: world.step, exists, canCountAsPublished };
+    rows[id] = { table: qualifiedTable, eventType, step: world.step, exists, canCountAsPublished };
   }
 }
 
 /** TRUNCATE lists no rows, so mark all rows of the table as deleted. */
 function trackTableTruncation(rows: SourceRows, qualifiedTable: string, step: number): void {
-  for (const [id, { table, exists }] of Object.entries(rows)) {
-    if (exists && table === qualifiedTable) rows[id] = { table, step, exists: false, canCountAsPublished: true };
+  for (const [id, row] of Object.entries(rows)) {
+    if (row.exists && row.table === qualifiedTable)
+      rows[id] = { ...row, step, exists: false, canCountAsPublished: true };
   }
 }

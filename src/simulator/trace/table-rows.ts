@@ -1,5 +1,6 @@
 import { present } from '../../common/base/assert.js';
-import type { Row, RowChange, SqlValue, TableInfo } from '../../common/model/sql.js';
+import type { Row, RowChange, TableInfo } from '../../common/model/sql.js';
+import { canonicalValue, columnType, commonType, isSameValue, type ValueType } from './values/value-type.js';
 
 export interface StoredRow {
   readonly values: Row;
@@ -11,15 +12,18 @@ export interface StoredRow {
 
 /** The committed rows of one table in insertion order, rebuilt from the row changes in the trace. */
 export class TableRows {
+  readonly eventType: ValueType;
   readonly #rows = new Map<number, StoredRow>();
   /** Row ids by row values. Each entry is a list, because a table without a key can contain identical rows. */
   readonly #idsByRow = new Map<string, number[]>();
-  readonly #idsByEvent = new Map<string, Set<number>>();
+  /** Row ids by canonical event id. `event` is the id as the first row spelled it. */
+  readonly #idsByEvent = new Map<string, { readonly event: string; readonly ids: Set<number> }>();
   readonly #eventIndex: number;
   readonly #pendingIndices: readonly number[];
   #lastId = 0;
 
   constructor(readonly info: TableInfo) {
+    this.eventType = columnType(info, info.binding?.eventColumn ?? '');
     this.#eventIndex = info.binding ? info.columns.indexOf(info.binding.eventColumn) : -1;
     this.#pendingIndices = (info.binding?.pendingColumns ?? []).map((column) => info.columns.indexOf(column));
   }
@@ -34,19 +38,28 @@ export class TableRows {
 
   /** The rows that have `event` in the table's event column. */
   ofEvent(event: string): StoredRow[] {
-    return [...(this.#idsByEvent.get(event) ?? [])].map((id) => present(this.#rows.get(id), 'row'));
+    const ids = this.#idsByEvent.get(canonicalValue(this.eventType, event))?.ids ?? [];
+    return [...ids].map((id) => present(this.#rows.get(id), 'row'));
+  }
+
+  /** Whether a row has this event id, which comes from another table's column of type `sourceType`. */
+  hasEvent(event: string, sourceType: ValueType): boolean {
+    const type = commonType(this.eventType, sourceType);
+    const indexed = this.#idsByEvent.get(canonicalValue(this.eventType, event));
+    if (isSameValue(type, indexed?.event, event)) return true;
+    return type !== this.eventType && this.events().some((own) => isSameValue(type, own, event));
   }
 
   /** Every event that has a row. */
-  events(): IterableIterator<string> {
-    return this.#idsByEvent.keys();
+  events(): string[] {
+    return [...this.#idsByEvent.values()].map(({ event }) => event);
   }
 
   /** Whether the row is still waiting for a relay to publish it. */
   isPending({ values }: Pick<StoredRow, 'values'>): boolean {
     const waits = (index: number, at: number) =>
-      (this.info.binding?.pendingValues?.[at] ?? [null]).some(
-        (value) => stripPadding(value) === stripPadding(values[index]),
+      (this.info.binding?.pendingValues?.[at] ?? [null]).some((value) =>
+        isSameValue(columnType(this.info, this.info.columns[index] ?? ''), value, values[index]),
       );
     return this.#pendingIndices.length > 0 && this.#pendingIndices.every(waits);
   }
@@ -83,9 +96,10 @@ export class TableRows {
     else this.#idsByRow.set(key, [id]);
     const event = row.values[this.#eventIndex];
     if (event == null) return;
-    const ids = this.#idsByEvent.get(event);
+    const eventKey = canonicalValue(this.eventType, event);
+    const ids = this.#idsByEvent.get(eventKey)?.ids;
     if (ids) ids.add(id);
-    else this.#idsByEvent.set(event, new Set([id]));
+    else this.#idsByEvent.set(eventKey, { event, ids: new Set([id]) });
   }
 
   /** Removes one row equal to `values` from the indexes and returns its id. */
@@ -96,17 +110,11 @@ export class TableRows {
     if (ids.length === 0) this.#idsByRow.delete(key);
     const event = values[this.#eventIndex];
     if (event != null) {
-      const ofEvent = this.#idsByEvent.get(event);
+      const eventKey = canonicalValue(this.eventType, event);
+      const ofEvent = this.#idsByEvent.get(eventKey)?.ids;
       ofEvent?.delete(id);
-      if (ofEvent?.size === 0) this.#idsByEvent.delete(event);
+      if (ofEvent?.size === 0) this.#idsByEvent.delete(eventKey);
     }
     return id;
   }
-}
-
-/**
- * Removes the padding that a type modifier adds: trailing spaces for `char(n)` and trailing zeros for `numeric(p, s)`.
- */
-function stripPadding(value: SqlValue | undefined): string | undefined {
-  return value?.trimEnd().replace(/^(-?\d+)(?:(\.\d*[1-9])|\.)0*$/, '$1$2');
 }

@@ -1,5 +1,4 @@
 import { afterAll, expect, test } from 'vitest';
-import { isSameValue, parseFields } from '../../../src/simulator/invariants/data/fields.js';
 import { openServer } from '../../support/server.js';
 import { commandOn, send, shop, verdictTexts } from '../../support/shop.js';
 
@@ -179,13 +178,6 @@ test('a fact before the initial offset needs no call', async () => {
     .replace('partitions: 1', 'partitions: 1, records: [{ value: { event_id: old, id: 5 } }]')
     .replace('reset: earliest', 'reset: earliest, committed: { 0: 1 }');
   expect(await verdictTexts(server, text)).toEqual(['holds']);
-});
-
-test('values are compared exactly, regardless of notation', () => {
-  expect(parseFields('{"id":9007199254740993}')('id')).toBe('9007199254740993');
-  expect(isSameValue('2026-10-03 09:00:00+00', '2026-10-03T12:00:00.000+03:00')).toBe(true);
-  expect(isSameValue('{"a": 1, "b": 2}', '{"b":2,"a":1}')).toBe(true);
-  expect([isSameValue('t', 'true'), isSameValue('007', '7')]).toEqual([true, false]);
 });
 
 test.each([

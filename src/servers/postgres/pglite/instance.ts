@@ -5,6 +5,7 @@ import type { RowChange } from '../../../common/model/sql.js';
 import { CaptureReader } from '../changes/capture-reader.js';
 import { CommitLog } from '../changes/commit-log.js';
 import { PgliteReplicas } from '../changes/pglite-replicas.js';
+import type { InitialTable } from '../database.js';
 import { type ConversionResult, EngineRefusal, type SavedState, type TableRows } from '../database.js';
 import { checkDefinition } from '../definition-failed.js';
 import type { Conversion } from '../driver/binary-format.js';
@@ -85,7 +86,7 @@ export class Instance {
   }
 
   /** A database is a schema with its own roles, so PostgreSQL itself denies access to others. Returns its tables. */
-  createDatabase(name: string, definition: string): TableRows[] {
+  createDatabase(name: string, definition: string): InitialTable[] {
     this.#asServer();
     assert(!this.#databases.has(name), `database ${name} already exists`);
     const roles = this.#nextRoles();
@@ -110,7 +111,7 @@ export class Instance {
   }
 
   /** A replica is a copy of the primary's schema and rows that afterwards changes only through {@link replay}. */
-  createReplica(name: string, primary: string): TableRows[] {
+  createReplica(name: string, primary: string): InitialTable[] {
     this.#asServer();
     this.#reusable.drop();
     const original = this.#database(primary);
@@ -222,14 +223,14 @@ export class Instance {
     const lockers = findExclusiveHolders(database, this.#sessions.values());
     if (lockers.length > 0) throw new EngineRefusal('locked-table', lockers);
     this.backend.checkAlive();
-    return this.#read(this.#database(database));
+    return this.#read(this.#database(database)).map(({ types, ...table }) => table);
   }
 
-  #read({ tables, columnTypes }: DatabaseState): TableRows[] {
+  #read({ tables, columnTypes }: DatabaseState): InitialTable[] {
     return readTables(this.backend, tables).map(({ table, result }) => {
       columnTypes.set(table, result.types);
       const { columns, rows } = this.#ids.renumberResult(result);
-      return { table, columns, rows };
+      return { table, columns, rows, types: result.types };
     });
   }
 

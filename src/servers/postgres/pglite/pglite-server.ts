@@ -91,7 +91,7 @@ export class PgliteServer implements DatabaseServer {
     return { ...this.#database(name, initial, true), replay: (count) => this.#request('replay', name, count) };
   }
 
-  #database(name: string, initial: readonly TableRows[], standby: boolean): Database {
+  #database(name: string, initial: Database['initial'], standby: boolean): Database {
     return {
       name,
       initial,

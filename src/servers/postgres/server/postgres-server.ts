@@ -128,7 +128,7 @@ export class PostgresServer implements DatabaseServer {
   }
 
   #toDatabase(state: ServerDatabase, tables: readonly TypedTable[]): Database {
-    const initial = this.#toTableRows(tables);
+    const initial = this.#toTableRows(tables).map((rows, at) => ({ ...rows, types: tables[at]?.result.types ?? [] }));
     return {
       name: state.name,
       initial,

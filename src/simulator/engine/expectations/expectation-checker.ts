@@ -13,6 +13,7 @@ import type { PartitionState } from '../../trace/partition-state.js';
 import type { Recorder } from '../recorder.js';
 import { printNames, printRecords, printRows, recordFields } from './comparison-text.js';
 import { checkKafkaState, printAssignment } from './kafka-expectations.js';
+import { unifySpellings } from './typed-rows.js';
 
 type Comparison = Omit<Expectation, 'kind' | 'met'>;
 
@@ -32,6 +33,8 @@ export class ExpectationChecker {
     finalViolations: ExpectedViolations | null,
     /** Whether the variant's steps differ from the scenario's default steps. */
     readonly hasVariantSteps = false,
+    /** Whether tables are compared by SQL type instead of as text. In a challenge, the student may choose the types. */
+    readonly comparesByType = false,
   ) {
     this.#checksAll = variant === defaultVariant || !this.#namesVariant(finalViolations);
     this.#finalViolations = finalViolations;
@@ -57,8 +60,10 @@ export class ExpectationChecker {
     const { world } = this.recorder.monitor;
     for (const { line, database, table, rows } of tables) {
       const stored = world.databases.get(database)?.get(table);
-      const found = [...(stored?.rows() ?? [])].map(({ values }) => values);
-      const [expectedLines, foundLines] = printRows(rows, stored?.info.columns ?? [], found, 'any-order');
+      const values = [...(stored?.rows() ?? [])].map((row) => row.values);
+      const [expected, found] =
+        stored && this.comparesByType ? unifySpellings(rows, values, stored.info) : [rows, values];
+      const [expectedLines, foundLines] = printRows(expected, stored?.info.columns ?? [], found, 'any-order');
       // A missing table must not pass as an empty one.
       this.compare(line, `${database}.${table}`, expectedLines, stored ? foundLines : ['-']);
     }

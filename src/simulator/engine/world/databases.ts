@@ -54,9 +54,10 @@ async function withRoles(spec: DatabaseSpec, definition: Definition, database: D
   const tables = database.initial;
   const bindings: RoleBinding[] = [];
   for (const binding of definition.bindings) bindings.push(await withTypedPendingValues(binding, spec, database));
-  const info = tables.map(({ table, columns }) => ({
+  const info = tables.map(({ table, columns, types }) => ({
     name: table,
     columns,
+    types,
     binding: bindings.find((binding) => binding.table === table) ?? null,
   }));
   return { database, info: { name: spec.name, tables: info }, rows: initialRows(database) };
@@ -71,7 +72,7 @@ async function createReplica(
 ): Promise<CreatedDatabase> {
   const database = await server.createReplica(name, spec.of);
   replication.add(database, spec);
-  const tables = database.initial.map(({ table, columns }) => ({ name: table, columns, binding: null }));
+  const tables = database.initial.map(({ table, columns, types }) => ({ name: table, columns, types, binding: null }));
   const replica = { of: spec.of, lag: spec.lagMilliseconds };
   return { database, info: { name, replica, tables }, rows: initialRows(database) };
 }

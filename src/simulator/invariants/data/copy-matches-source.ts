@@ -1,16 +1,8 @@
 import type { WorldState } from '../../trace/world-state.js';
 import { addEvidence, newFindings, notExercisedVerdict, toVerdict } from '../findings.js';
 import type { DataInvariantTexts, Evidence, Invariant, Verdict } from '../invariant.js';
-import {
-  type FieldReader,
-  fieldsKey,
-  isOlder,
-  isSameValue,
-  type NamedRow,
-  parseFields,
-  readNamedRows,
-  valuesText,
-} from './fields.js';
+import { fieldsKey, isCopied, isOlder, keyTypes, pairType } from './comparison.js';
+import { type FieldReader, type NamedRow, parseFields, readNamedRows, valuesText } from './fields.js';
 import { type InTransit, replicaLag, unfinishedClient, unpublishedEvent, unreadEvents } from './in-transit.js';
 import { type ColumnPair, type CopySpec, tableName } from './spec.js';
 import { changesTopic, distinctEvents, type TopicHistory, trackTopic } from './topic-events.js';
@@ -92,9 +84,10 @@ function checkCopy(spec: CopySpec, state: State, world: WorldState): Verdict<Cod
   const names = describeSides(spec);
   const keyNames = spec.key.map(({ from }) => from);
   const all: Version[] = 'topic' in source ? versionsInTopic(state, keyNames, world) : readNamedRows(world, source);
+  const types = keyTypes(spec, world);
   const newest = new Map<string, Version>();
   for (const row of version === null ? all : sortByVersion(all, version)) {
-    const key = fieldsKey(row.fields, keyNames);
+    const key = fieldsKey(row.fields, keyNames, types);
     if (key === null) continue;
     const older = newest.get(key);
     if (older && version === null && 'table' in source)
@@ -151,8 +144,12 @@ function fieldNames(spec: CopySpec, world: WorldState): string[] {
 
 /** Merges two row versions. A field that the newer event omits keeps its older value. */
 function mergeVersions(older: Version, newer: Version, names: readonly string[]): Version {
-  const values = new Map(names.map((name) => [name, (newer.fields(name) === undefined ? older : newer).fields(name)]));
-  return { ...newer, fields: (name) => values.get(name) };
+  const readerOf = (name: string) => (newer.fields(name) === undefined ? older : newer).fields;
+  const values = new Map(names.map((name) => [name, readerOf(name)(name)]));
+  const documents = new Map(names.map((name) => [name, readerOf(name).json?.(name)]));
+  const fields: FieldReader = (name) => values.get(name);
+  fields.json = (name) => documents.get(name);
+  return { ...newer, fields };
 }
 
 /** Extracts row versions from a topic. A tombstone deletes every earlier version with the same record key. */
@@ -190,9 +187,10 @@ function* findDifferences(
   world: WorldState,
 ): Generator<Evidence<Code>> {
   const keyColumns = spec.key.map(({ column }) => column);
+  const types = keyTypes(spec, world);
   const copied = new Set<string>();
   for (const { fields, step } of readNamedRows(world, spec.copy)) {
-    const key = fieldsKey(fields, keyColumns);
+    const key = fieldsKey(fields, keyColumns, types);
     if (key === null) continue;
     const args = { ...describeSides(spec), key: valuesText(fields, keyColumns) };
     const original = newest.get(key);
@@ -201,7 +199,7 @@ function* findDifferences(
     if (copied.has(key)) yield { code: 'copy-repeats-row', step, args };
     else if (!original || original.isDeleted) yield { code: 'copy-has-extra-row', step, args };
     else {
-      const difference = compareRow(fields, original.fields, columns);
+      const difference = compareRow(spec, fields, original.fields, columns, world);
       if (difference)
         yield { code: 'copy-differs', step: Math.max(step, original.step), args: { ...args, ...difference } };
     }
@@ -215,11 +213,16 @@ function* findDifferences(
 }
 
 /** The values that differ, on each side; null if there are none. */
-function compareRow(copy: FieldReader, source: FieldReader, columns: readonly ColumnPair[]) {
-  const differing = columns.filter(({ column, from }) => {
-    const value = source(from);
-    return value !== undefined && !isSameValue(copy(column) ?? null, value);
-  });
+function compareRow(
+  spec: CopySpec,
+  copy: FieldReader,
+  source: FieldReader,
+  columns: readonly ColumnPair[],
+  world: WorldState,
+) {
+  const differing = columns.filter(
+    (pair) => source(pair.from) !== undefined && !isCopied(copy, source, pair, pairType(spec, pair, world)),
+  );
   if (differing.length === 0) return null;
   const [inCopy, inSource] = [differing.map(({ column }) => column), differing.map(({ from }) => from)];
   return { found: valuesText(copy, inCopy), newest: valuesText(source, inSource) };

@@ -3,8 +3,9 @@ import type { WorldState } from '../../trace/world-state.js';
 import type { CheckedEvent } from '../checked-event.js';
 import { addEvidence, newFindings, notExercisedVerdict, toVerdict } from '../findings.js';
 import type { DataInvariantTexts, Invariant, Verdict } from '../invariant.js';
+import { fieldsKey, keyTypes } from './comparison.js';
 import { formatDecimal, parseDecimal } from './decimal.js';
-import { type FieldReader, fieldsKey, parseFields, readNamedRows, valuesText } from './fields.js';
+import { type FieldReader, parseFields, readNamedRows, valuesText } from './fields.js';
 import { type InTransit, replicaLag, unfinishedClient, unpublishedEvent, unreadEvents } from './in-transit.js';
 import { type CounterSpec, tableName } from './spec.js';
 import { changesTopic, deadLetteredEvents, distinctEvents, type TopicHistory, trackTopic } from './topic-events.js';
@@ -145,9 +146,10 @@ function checkCounter(spec: CounterSpec, state: State, world: WorldState): Verdi
 function tallyByKey(spec: CounterSpec, state: State, world: WorldState): Tally[] {
   const { database, table, column } = spec.counter;
   const tallies = new Map<string | null, Tally>();
+  const types = keyTypes(spec, world);
   const tallyOf = (fields: FieldReader, side: 'column' | 'from') => {
     const names = spec.key.map((pair) => pair[side]);
-    const key = fieldsKey(fields, names);
+    const key = fieldsKey(fields, names, types);
     const tally = tallies.get(key) ?? new Tally(valuesText(fields, names));
     if (key !== null) tallies.set(key, tally);
     return tally;

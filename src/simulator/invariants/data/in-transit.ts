@@ -1,5 +1,6 @@
 import { recordName } from '../../../common/model/record.js';
 import type { WorldState } from '../../trace/world-state.js';
+import { createSpellingLookup } from '../event-ids.js';
 import type { Evidence, EvidenceTexts } from '../invariant.js';
 import { groupLogs, nextReadOffset } from '../read-offsets.js';
 import { isAbortedOrAbandoned, openTransactions } from '../transactions.js';
@@ -51,11 +52,12 @@ export function unpublishedEvent(world: WorldState, database: string, isDrained:
   // A cursor or CDC relay marks no rows, so only the drain shows that it has skipped one.
   const mayRelay =
     !isDrained && [...world.processes.values()].some((each) => each.program === 'relay' && each.database === database);
+  const spellingsOf = createSpellingLookup(world);
   for (const { table } of world.tablesOf('source', database)) {
     for (const event of table.events()) {
       const waits = table.info.binding?.pendingColumns
         ? table.ofEvent(event).some((row) => table.isPending(row))
-        : mayRelay && world.recordsOf(event).length === 0;
+        : mayRelay && spellingsOf(event, table.eventType).every((id) => world.recordsOf(id).length === 0);
       if (waits) return { code: 'waits-for-relay', step: 0, args: { event, table: `${database}.${table.info.name}` } };
     }
   }

@@ -2,7 +2,8 @@ import { recordName } from '../../../common/model/record.js';
 import type { WorldState } from '../../trace/world-state.js';
 import type { CheckedEvent } from '../checked-event.js';
 import { isAbortedOrAbandoned } from '../transactions.js';
-import { fieldsKey, parseFields, valuesText } from './fields.js';
+import { fieldsKey, type KeyTypes, keyTypes } from './comparison.js';
+import { parseFields, valuesText } from './fields.js';
 import { type InTransit, replicaLag, unfinishedClient, unpublishedEvent, unreadEvents } from './in-transit.js';
 import type { FactSource, FactSpec } from './spec.js';
 import { changesTopic, committedEvents, type TopicEvent, type TopicHistory, trackTopic } from './topic-events.js';
@@ -46,12 +47,17 @@ export function trackFacts(
 }
 
 /** The facts that this run has to handle. */
-export function collectFacts({ fields: names }: FactSource, state: FactHistory, world: WorldState): TopicFact[] {
+export function collectFacts(
+  { fields: names }: FactSource,
+  types: KeyTypes,
+  state: FactHistory,
+  world: WorldState,
+): TopicFact[] {
   const { initialOffsets } = state;
   const facts = new Map<string, TopicFact>();
   for (const event of committedEvents(state, world)) {
     const fields = parseFields(event.record.value);
-    const key = fieldsKey(fields, names);
+    const key = fieldsKey(fields, names, types);
     if (key === null) continue;
     const fact = facts.get(key) ?? { key, text: valuesText(fields, names), events: [] };
     fact.events.push(event);
@@ -62,10 +68,15 @@ export function collectFacts({ fields: names }: FactSource, state: FactHistory, 
 }
 
 /** Returns the keys of the facts that occur in the topic only in aborted transactions. */
-export function abortedFacts({ fields }: FactSource, { appended }: FactHistory, world: WorldState): Set<string | null> {
+export function abortedFacts(
+  { fields }: FactSource,
+  types: KeyTypes,
+  { appended }: FactHistory,
+  world: WorldState,
+): Set<string | null> {
   const keysOf = (isAborted: boolean) =>
     appended.flatMap(({ record }) =>
-      isAbortedOrAbandoned(world, record) === isAborted ? [fieldsKey(parseFields(record.value), fields)] : [],
+      isAbortedOrAbandoned(world, record) === isAborted ? [fieldsKey(parseFields(record.value), fields, types)] : [],
     );
   const aborted = new Set(keysOf(true));
   if (aborted.size > 0) for (const key of keysOf(false)) aborted.delete(key);
@@ -79,10 +90,12 @@ export function mayBeCalled({ events }: TopicFact, called: ReadonlySet<string | 
 
 /** Returns a lookup for the unfinished work that may still handle a fact. */
 export function createDelayLookup(
-  { target, source }: FactSpec,
+  spec: FactSpec,
   state: FactHistory,
   world: WorldState,
 ): (fact: TopicFact) => InTransit | undefined {
+  const { target, source } = spec;
+  const types = keyTypes(spec, world);
   // A consumer may forward the fact through its own outbox, under a new event id.
   const inOutboxes = [...world.processes.values()].flatMap(({ group, database }) =>
     group && database ? (unpublishedEvent(world, database, state.isDrained) ?? []) : [],
@@ -95,7 +108,7 @@ export function createDelayLookup(
   const byFact = new Map<string | null, InTransit>();
   for (const [id, reason] of unread) {
     for (const { value } of world.recordsOf(id))
-      byFact.set(fieldsKey(parseFields(value), source?.fields ?? []), reason);
+      byFact.set(fieldsKey(parseFields(value), source?.fields ?? [], types), reason);
   }
   return ({ key, events }) => events.map(({ id }) => unread.get(id)).find(Boolean) ?? byFact.get(key) ?? delay;
 }

@@ -2,7 +2,8 @@ import type { WorldState } from '../../trace/world-state.js';
 import { addEvidence, type Findings, newFindings, notExercisedVerdict, toVerdict } from '../findings.js';
 import type { DataInvariantTexts, Invariant, Verdict } from '../invariant.js';
 import { timesInRussian } from '../russian-times.js';
-import { fieldsKey, type NamedRow, parseFields, readNamedRows, valuesText } from './fields.js';
+import { fieldsKey, keyTypes } from './comparison.js';
+import { type NamedRow, parseFields, readNamedRows, valuesText } from './fields.js';
 import type { InTransit } from './in-transit.js';
 import {
   abortedFacts,
@@ -106,9 +107,10 @@ export function oncePerFact(spec: FactSpec): Invariant<FactHistory, Code> {
 function checkFacts(spec: FactSpec, state: FactHistory, world: WorldState): Verdict<Code> {
   const { fact } = spec;
   const { where, none, several } = describeTarget(spec);
+  const types = keyTypes(spec, world);
   const byFact = new Map<string, [Occurrence, ...Occurrence[]]>();
   for (const each of findOccurrences(spec, state, world)) {
-    const key = fieldsKey(each.fields, fact);
+    const key = fieldsKey(each.fields, fact, types);
     if (key === null) continue;
     const earlier = byFact.get(key);
     if (earlier) earlier.push(each);
@@ -130,7 +132,7 @@ function checkFacts(spec: FactSpec, state: FactHistory, world: WorldState): Verd
       args: { ...where, fact: valuesText(first.fields, fact), count: String(all.length), events },
     });
   }
-  for (const key of source ? abortedFacts(source, state, world) : []) {
+  for (const key of source ? abortedFacts(source, types, state, world) : []) {
     const [first] = byFact.get(key ?? '') ?? [];
     if (!first) continue;
     const args = {
@@ -156,8 +158,9 @@ function addMissing(
 ): Verdict<Code> | undefined {
   const { target, source } = spec;
   const { topic } = source;
-  const facts = collectFacts(source, state, world);
-  if (facts.length === 0 && abortedFacts(source, state, world).size === 0)
+  const types = keyTypes(spec, world);
+  const facts = collectFacts(source, types, state, world);
+  if (facts.length === 0 && abortedFacts(source, types, state, world).size === 0)
     return notExercisedVerdict({ code: 'no-event-with-fact', args: { topic, names: source.fields.join(', ') } });
   const { where, missing } = describeTarget(spec);
   const called = new Set(
@@ -199,9 +202,9 @@ function callOccurrences(name: string, fact: readonly string[], world: WorldStat
   return world.ledger.flatMap(({ effect, event, step }) => {
     if (effect !== name || event === null) return [];
     const records = world.recordsOf(event).map(({ value }) => parseFields(value));
-    const [fields, ...others] = records.filter((each) => fieldsKey(each, fact) !== null);
+    const [fields, ...others] = records.filter((each) => fieldsKey(each, fact, null) !== null);
     // If one event id was reused for different facts, the call does not show which fact it was for.
-    const isKnown = fields && others.every((other) => fieldsKey(other, fact) === fieldsKey(fields, fact));
+    const isKnown = fields && others.every((other) => fieldsKey(other, fact, null) === fieldsKey(fields, fact, null));
     return isKnown ? [{ fields, event, step }] : [];
   });
 }

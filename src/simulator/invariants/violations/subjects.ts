@@ -2,8 +2,10 @@ import type { LogRecord } from '../../../common/model/record.js';
 import type { Row } from '../../../common/model/sql.js';
 import type { RecordRef } from '../../trace/event.js';
 import type { TableRows } from '../../trace/table-rows.js';
+import { isSameValue } from '../../trace/values/value-type.js';
 import { WorldState } from '../../trace/world-state.js';
-import { type FieldReader, parseFields, valuesText } from '../data/fields.js';
+import { fieldsKey, keyTypes } from '../data/comparison.js';
+import { type FieldReader, parseFields, readNamedRows, valuesText } from '../data/fields.js';
 import { type DataInvariantSpec, type TableRef, tableName } from '../data/spec.js';
 import type { Evidence, EvidenceArgs } from '../invariant.js';
 import { rowText } from '../matches-built-in.js';
@@ -59,7 +61,7 @@ function eventSubjects(args: EvidenceArgs, world: WorldState): Partial<AffectedD
       const { binding, columns } = ref.rows.info;
       return rowsWhere(ref, world, (fields) =>
         found === undefined
-          ? fields(binding?.eventColumn ?? '') === event
+          ? isSameValue(ref.rows.eventType, fields(binding?.eventColumn ?? ''), event)
           : rowText(columns.map((column) => fields(column) ?? null)) === found,
       );
     });
@@ -71,28 +73,38 @@ function eventSubjects(args: EvidenceArgs, world: WorldState): Partial<AffectedD
 }
 
 function dataSubjects(spec: DataInvariantSpec, { code, args }: Evidence, world: WorldState): Partial<AffectedData> {
-  const has = (names: readonly string[]) => (fields: FieldReader) =>
-    valuesText(fields, names) === (args.fact ?? args.key);
-  const recordsIn = (topic: string, names: readonly string[]) =>
-    (world.partitions.get(topic) ?? [])
-      .flatMap(({ records }) => records.map(({ record }) => record))
-      .filter(({ value }) => has(names)(parseFields(value)))
-      .map(recordLocation);
+  const types = keyTypes(spec, world);
+  // The evidence has one spelling of the key, and other rows or records may spell it differently.
+  const hasKey = (candidates: readonly FieldReader[], names: readonly string[]) => {
+    const printed = candidates.find((fields) => valuesText(fields, names) === (args.fact ?? args.key));
+    const key = printed && fieldsKey(printed, names, types);
+    return (fields: FieldReader) => fieldsKey(fields, names, types) === key;
+  };
+  const rowsIn = (table: TableRef, names: readonly string[]) => {
+    const candidates = readNamedRows(world, table).map(({ fields }) => fields);
+    return rowsWhere(table, world, hasKey(candidates, names));
+  };
+  const recordsIn = (topic: string, names: readonly string[]) => {
+    const all = (world.partitions.get(topic) ?? []).flatMap(({ records }) => records.map(({ record }) => record));
+    const candidates = all.map(({ value }) => parseFields(value));
+    const matches = candidates.map(hasKey(candidates, names));
+    return all.filter((_, index) => matches[index]).map(recordLocation);
+  };
   if (spec.kind === 'once-per-fact') {
     const { target, source, fact } = spec;
     if (source && args.topic !== undefined && code !== 'fact-of-aborted')
       return { records: recordsIn(source.topic, source.fields) };
-    if ('table' in target) return { rows: rowsWhere(target, world, has(fact)) };
+    if ('table' in target) return { rows: rowsIn(target, fact) };
     if ('output' in target) return { records: recordsIn(target.output, fact).filter((each) => isSettled(world, each)) };
     return { calls: findCalls(target.effect, args.events?.split(', ') ?? [], world) };
   }
   const table = spec.kind === 'copy-matches-source' ? spec.copy : spec.counter;
   const [columns, fields] = [spec.key.map(({ column }) => column), spec.key.map(({ from }) => from)];
-  const rows = rowsWhere(table, world, has(columns));
+  const rows = rowsIn(table, columns);
   if (rows.length > 0) return { rows };
   const source = spec.kind === 'copy-matches-source' ? spec.source : spec;
   if ('topic' in source) return { records: recordsIn(source.topic, fields).slice(-1) };
-  return { rows: rowsWhere(source, world, has(fields)) };
+  return { rows: rowsIn(source, fields) };
 }
 
 /**

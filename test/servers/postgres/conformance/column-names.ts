@@ -16,7 +16,7 @@ export function describeColumnNames(server: ServerOf, { alone, saves }: EngineTr
       const state = await server().save();
       await database.session('S').execute('DELETE FROM x');
       await server().restore(state);
-      expect(await database.tables()).toEqual(database.initial);
+      expect(await database.tables()).toEqual(database.initial.map(({ types, ...table }) => table));
     });
 
     it('keeps its uncommitted change while another session runs', async () => {

@@ -34,7 +34,12 @@ test('a server with other settings and a national collation gives the same repli
   );
   const row = (id: string) => [id, null, '2026-10-03 09:00:00+00', '\\x61'];
   expect(database.initial).toEqual([
-    { table: 't', columns: ['id', 'tags', 'at', 'raw'], rows: ['B', '_', 'a', 'Ё', 'б'].map(row) },
+    {
+      table: 't',
+      columns: ['id', 'tags', 'at', 'raw'],
+      types: [25, 1009, 1184, 17],
+      rows: ['B', '_', 'a', 'Ё', 'б'].map(row),
+    },
   ]);
   const { answer } = await database.session('S').execute("SELECT current_setting('transaction_isolation') AS level");
   expect(answer).toMatchObject({ result: { rows: [['read committed']] } });

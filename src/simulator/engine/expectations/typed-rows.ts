@@ -1,0 +1,26 @@
+import type { Row, SqlValue, TableInfo } from '../../../common/model/sql.js';
+import type { ExpectedRow } from '../../scenario/expectation.js';
+import { canonicalValue, columnType } from '../../trace/values/value-type.js';
+
+/** Gives the equal values of each column one spelling, that of the table, so that the rows can be compared as text. */
+export function unifySpellings(
+  expected: readonly ExpectedRow[],
+  found: readonly Row[],
+  info: TableInfo,
+): [expected: ExpectedRow[], found: Row[]] {
+  const spellings = new Map<string, string>();
+  const respell = (column: string, value: SqlValue) => {
+    if (value === null) return null;
+    const key = JSON.stringify([column, canonicalValue(columnType(info, column), value)]);
+    if (!spellings.has(key)) spellings.set(key, value);
+    return spellings.get(key) ?? value;
+  };
+  const respellList = (row: Row) => row.map((value, index) => respell(info.columns[index] ?? '', value));
+  const foundRows = found.map(respellList);
+  const expectedRows = expected.map((row) =>
+    Array.isArray(row)
+      ? respellList(row)
+      : Object.fromEntries(Object.entries(row).map(([column, value]) => [column, respell(column, value)])),
+  );
+  return [expectedRows, foundRows];
+}

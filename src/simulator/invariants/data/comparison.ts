@@ -1,0 +1,68 @@
+import { canonicalTimestamp } from '../../trace/values/timestamp.js';
+import { canonicalValue, columnType, commonType, isSameValue, type ValueType } from '../../trace/values/value-type.js';
+import type { WorldState } from '../../trace/world-state.js';
+import { parseDecimal } from './decimal.js';
+import type { FieldReader } from './fields.js';
+import type { ColumnPair, CopySpec, DataInvariantSpec, TableRef } from './spec.js';
+
+/** The type of each part of a key; null if the key is compared only between records. */
+export type KeyTypes = readonly ValueType[] | null;
+
+function typeIn({ database, table }: TableRef, column: string, world: WorldState): ValueType {
+  return columnType(world.table(database, table).info, column);
+}
+
+/** The type for comparing a column with its source. An event's field takes the type of the column. */
+export function pairType({ copy, source }: CopySpec, { column, from }: ColumnPair, world: WorldState): ValueType {
+  const type = typeIn(copy, column, world);
+  return 'topic' in source ? type : commonType(type, typeIn(source, from, world));
+}
+
+/** The types of an invariant's `key` or `fact`. */
+export function keyTypes(spec: DataInvariantSpec, world: WorldState): KeyTypes {
+  if (spec.kind === 'copy-matches-source') return spec.key.map((pair) => pairType(spec, pair, world));
+  if (spec.kind === 'counter-matches-events') return spec.key.map(({ column }) => typeIn(spec.counter, column, world));
+  const { target, fact } = spec;
+  return 'table' in target ? fact.map((column) => typeIn(target, column, world)) : null;
+}
+
+/** Identifies a row or an event by the named values; null if one of them is missing or NULL. */
+export function fieldsKey(fields: FieldReader, names: readonly string[], types: KeyTypes): string | null {
+  const values = names.map((name, index) => {
+    const type = types?.[index];
+    const value = type === 'text' ? fields(name) : exactValue(fields, name);
+    return value == null || type === undefined ? value : canonicalValue(type, value);
+  });
+  return values.some((value) => value == null) ? null : JSON.stringify(values);
+}
+
+/** Whether a row's column holds the value of the source's column or field. */
+export function isCopied(
+  row: FieldReader,
+  source: FieldReader,
+  { column, from }: ColumnPair,
+  type: ValueType,
+): boolean {
+  const stored = row(column) ?? null;
+  const json = source.json?.(from);
+  // A JSON column may hold the field itself, or the document that a string field contains.
+  if (type === 'json' && json !== undefined && isSameValue(type, stored, json)) return true;
+  return isSameValue(type === 'text' ? commonType(type, fieldType(json)) : type, stored, exactValue(source, from));
+}
+
+function fieldType(json: string | undefined): ValueType {
+  if (json === undefined || json === 'null' || json.startsWith('"')) return 'text';
+  if (json === 'true' || json === 'false') return 'boolean';
+  return /^[[{]/.test(json) ? 'json' : 'number';
+}
+
+function exactValue(fields: FieldReader, name: string): ReturnType<FieldReader> {
+  const json = fields.json?.(name);
+  return fieldType(json) === 'text' ? fields(name) : json;
+}
+
+/** Orders versions: numbers by value, timestamps by time, and anything else as text. */
+export function isOlder(version: string, than: string): boolean {
+  const toSortKey = (text: string) => parseDecimal(text) ?? canonicalTimestamp(text) ?? text;
+  return toSortKey(version) < toSortKey(than);
+}

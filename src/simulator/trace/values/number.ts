@@ -1,0 +1,29 @@
+/** A number that needs more zeros than this keeps its exponent, so that a short input cannot produce a huge string. */
+const maxZeros = 100;
+
+/** Writes a number without redundant zeros, using only its digits. Returns null if the text is not a number. */
+export function canonicalNumber(text: string): string | null {
+  if (/^-?[1-9]\d{0,99}$/.test(text)) return text;
+  const input = text.trim().toLowerCase();
+  const minus = input.startsWith('-') ? '-' : '';
+  if (input === 'nan') return 'NaN';
+  if (/^[+-]?inf(inity)?$/.test(input)) return `${minus}Infinity`;
+  const match = /^[+-]?(?=\.?\d)(\d*)(?:\.(\d*))?(?:e([+-]?\d{1,9}))?$/.exec(input);
+  if (!match) return null;
+  const [, whole = '', fraction = '', exponent = '0'] = match;
+  const [, leadingZeros = '', digits] = /^(0*)(\d*[1-9])?/.exec(whole + fraction) ?? [];
+  if (digits === undefined) return '0';
+  return minus + placePoint(digits, whole.length - leadingZeros.length + Number(exponent));
+}
+
+/** Also accepts PostgreSQL's output for `money`, such as `-$1,500.00`. */
+export function canonicalMoney(text: string): string | null {
+  return canonicalNumber(text.replace(/[$,]/g, ''));
+}
+
+function placePoint(digits: string, position: number): string {
+  if (position < -maxZeros || position > digits.length + maxZeros) return `0.${digits}e${position}`;
+  if (position <= 0) return `0.${'0'.repeat(-position)}${digits}`;
+  if (position >= digits.length) return digits.padEnd(position, '0');
+  return `${digits.slice(0, position)}.${digits.slice(position)}`;
+}
