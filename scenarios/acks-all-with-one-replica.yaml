@@ -2,6 +2,13 @@ id: acks-all-with-one-replica
 title:
   en: acks=all while two brokers are down
   ru: acks=all, когда два брокера лежат
+intro:
+  en: >-
+    A customer places order-7 while the Kafka brokers fail one by one. The shop cannot afford to lose an order, so it
+    uses three replicas and acks=all.
+  ru: >-
+    Покупатель оформляет order-7, а брокеры Kafka падают один за другим. Терять заказы магазину нельзя, поэтому у него
+    три реплики и acks=all.
 teaches:
   en: >-
     acks=all waits for the in-sync replicas (ISR), which may be the leader alone. If the leader then fails permanently,

@@ -2,6 +2,11 @@ id: batch-deadlock
 title:
   en: Two batches with the same events in opposite order
   ru: "Два батча: события те же, порядок обратный"
+intro:
+  en: >-
+    A warehouse must reserve stock for three orders, once each. For speed, two instances handle the orders in batches.
+  ru: >-
+    Складу нужно по одному разу зарезервировать товар под три заказа. Для скорости два инстанса обрабатывают их батчами.
 teaches:
   en: >-
     Two batches inserted the same markers in opposite order, and PostgreSQL aborted one. That consumer must retry the
@@ -26,8 +31,8 @@ events:
 groups:
   stock: { topic: orders, reset: earliest, committed: { 0: 0, 1: 0 } }
 actors:
-  C1: { database: stock, group: stock, partitions: [0] }
-  C2: { database: stock, group: stock, partitions: [1] }
+  stock-1: { database: stock, group: stock, partitions: [0], formerly: C1 }
+  stock-2: { database: stock, group: stock, partitions: [1], formerly: C2 }
 invariants:
   - one-row-per-event
   - marker-with-row
@@ -48,76 +53,76 @@ steps:
         в другую партицию в другом порядке.
   - publisher: { produce: { event: order-1, partition: 1 } }
   - publisher: { produce: { event: order-3, partition: 1 } }
-  - C1: fetch
+  - stock-1: fetch
     as: batch
     expect: { records: [order-1, order-2] }
-  - C2: fetch
+  - stock-2: fetch
     as: batch
     expect: { records: [order-2, order-1, order-3] }
-  - C1: BEGIN
+  - stock-1: BEGIN
     say:
       en: Each consumer handles its whole batch in one transaction.
       ru: Каждый консьюмер обрабатывает весь батч в одной транзакции.
-  - C2: BEGIN
-  - C1: INSERT INTO processed_events VALUES ('order-1') ON CONFLICT DO NOTHING
+  - stock-2: BEGIN
+  - stock-1: INSERT INTO processed_events VALUES ('order-1') ON CONFLICT DO NOTHING
     expect: { count: 1 }
 
 branches:
   retry:
-    title: { en: "C2 retries after an error", ru: "после ошибки C2 повторяет батч" }
+    title: { en: "stock-2 retries after an error", ru: "после ошибки stock-2 повторяет батч" }
     steps:
-      - C2: INSERT INTO processed_events VALUES ('order-2') ON CONFLICT DO NOTHING
+      - stock-2: INSERT INTO processed_events VALUES ('order-2') ON CONFLICT DO NOTHING
         expect: { count: 1 }
-      - C1: INSERT INTO processed_events VALUES ('order-2') ON CONFLICT DO NOTHING
-        expect: { blocked: C2, count: 1 }
+      - stock-1: INSERT INTO processed_events VALUES ('order-2') ON CONFLICT DO NOTHING
+        expect: { blocked: stock-2, count: 1 }
         say:
-          en: C2 has inserted this marker and may still commit or roll back.
-          ru: Этот маркер уже вставил C2, и его транзакция ещё открыта.
-      - C2: INSERT INTO processed_events VALUES ('order-1') ON CONFLICT DO NOTHING
-        expect: { error: 40P01, resumed: { C1: 1 } }
+          en: stock-2 has inserted this marker and may still commit or roll back.
+          ru: Этот маркер уже вставил stock-2, и его транзакция ещё открыта.
+      - stock-2: INSERT INTO processed_events VALUES ('order-1') ON CONFLICT DO NOTHING
+        expect: { error: 40P01, resumed: { stock-1: 1 } }
         ask:
           question:
-            en: C1 waits for C2. Now C2 inserts the marker order-1, which C1 holds. What happens?
-            ru: C1 ждёт C2. Теперь C2 вставляет маркер order-1, который занял C1. Что произойдёт?
+            en: stock-1 waits for stock-2. Now stock-2 inserts the marker order-1, which stock-1 holds. What happens?
+            ru: stock-1 ждёт stock-2. Теперь stock-2 вставляет маркер order-1, который занял stock-1. Что произойдёт?
           answers:
-            - en: "DO NOTHING skips the marker, and C2 continues"
-              ru: "DO NOTHING пропустит маркер, и C2 пойдёт дальше"
+            - en: "DO NOTHING skips the marker, and stock-2 continues"
+              ru: "DO NOTHING пропустит маркер, и stock-2 пойдёт дальше"
             - { en: "One transaction fails, and the other continues", ru: "Одна транзакция упадёт, другая продолжится" }
             - en: Both wait until one of the clients disconnects
               ru: "Оба будут ждать, пока один из них не отключится"
           right: 2
           because:
             en: >-
-              PostgreSQL detects the deadlock. Here the victim is C2; a real server checks after deadlock_timeout, so
+              PostgreSQL detects the deadlock. Here the victim is stock-2; a real server checks after deadlock_timeout, so
               timing decides which one fails.
             ru: >-
-              PostgreSQL обнаружит дедлок. Здесь жертва — C2. Настоящий сервер ищет дедлок спустя deadlock_timeout, и
+              PostgreSQL обнаружит дедлок. Здесь жертва — stock-2. Настоящий сервер ищет дедлок спустя deadlock_timeout, и
               жертва зависит от тайминга.
-      - C1: INSERT INTO reservations VALUES ('order-1'), ('order-2')
+      - stock-1: INSERT INTO reservations VALUES ('order-1'), ('order-2')
         expect: { count: 2 }
-      - C1: COMMIT
+      - stock-1: COMMIT
         expect: { tag: COMMIT }
         concludes: { outcome: applied, record: "${batch}" }
-      - C1: { commit-offset: 2 }
-      - C2: ROLLBACK
+      - stock-1: { commit-offset: 2 }
+      - stock-2: ROLLBACK
         expect: { offsets: { stock: { orders: { 1: 0 } } } }
         say:
-          en: C2 has stored nothing, so it commits no offset and retries the whole batch.
-          ru: C2 ничего не сохранил, поэтому offset не коммитит и повторяет весь батч.
-      - C2: BEGIN
-      - C2: INSERT INTO processed_events VALUES ('order-2') ON CONFLICT DO NOTHING
+          en: stock-2 has stored nothing, so it commits no offset and retries the whole batch.
+          ru: stock-2 ничего не сохранил, поэтому offset не коммитит и повторяет весь батч.
+      - stock-2: BEGIN
+      - stock-2: INSERT INTO processed_events VALUES ('order-2') ON CONFLICT DO NOTHING
         expect: { count: 0 }
         concludes: { outcome: already-applied, record: "${batch.0}" }
-      - C2: INSERT INTO processed_events VALUES ('order-1') ON CONFLICT DO NOTHING
+      - stock-2: INSERT INTO processed_events VALUES ('order-1') ON CONFLICT DO NOTHING
         expect: { count: 0 }
         concludes: { outcome: already-applied, record: "${batch.1}" }
-      - C2: INSERT INTO processed_events VALUES ('order-3') ON CONFLICT DO NOTHING
+      - stock-2: INSERT INTO processed_events VALUES ('order-3') ON CONFLICT DO NOTHING
         expect: { count: 1 }
-      - C2: INSERT INTO reservations VALUES ('order-3')
-      - C2: COMMIT
+      - stock-2: INSERT INTO reservations VALUES ('order-3')
+      - stock-2: COMMIT
         expect: { tag: COMMIT }
         concludes: { outcome: applied, record: "${batch.2}" }
-      - C2: { commit-offset: 3 }
+      - stock-2: { commit-offset: 3 }
     end:
       tables:
         stock.processed_events: [[order-1], [order-2], [order-3]]
@@ -127,31 +132,31 @@ branches:
       log: { orders: { 0: [order-1, order-2], 1: [order-2, order-1, order-3] } }
       violates: []
   offset-after-deadlock:
-    title: { en: "C2 ignores errors", ru: "C2 игнорирует ошибки" }
+    title: { en: "stock-2 ignores errors", ru: "stock-2 игнорирует ошибки" }
     steps:
-      - C2: INSERT INTO processed_events VALUES ('order-2') ON CONFLICT DO NOTHING
+      - stock-2: INSERT INTO processed_events VALUES ('order-2') ON CONFLICT DO NOTHING
         expect: { count: 1 }
-      - C1: INSERT INTO processed_events VALUES ('order-2') ON CONFLICT DO NOTHING
-        expect: { blocked: C2, count: 1 }
-      - C2: INSERT INTO processed_events VALUES ('order-1') ON CONFLICT DO NOTHING
-        expect: { error: 40P01, resumed: { C1: 1 } }
+      - stock-1: INSERT INTO processed_events VALUES ('order-2') ON CONFLICT DO NOTHING
+        expect: { blocked: stock-2, count: 1 }
+      - stock-2: INSERT INTO processed_events VALUES ('order-1') ON CONFLICT DO NOTHING
+        expect: { error: 40P01, resumed: { stock-1: 1 } }
         say:
-          en: Here the victim is C2. On a real server timing decides which one fails.
-          ru: Здесь жертва — C2. На настоящем сервере это зависит от тайминга.
-      - C1: INSERT INTO reservations VALUES ('order-1'), ('order-2')
+          en: Here the victim is stock-2. On a real server timing decides which one fails.
+          ru: Здесь жертва — stock-2. На настоящем сервере это зависит от тайминга.
+      - stock-1: INSERT INTO reservations VALUES ('order-1'), ('order-2')
         expect: { count: 2 }
-      - C1: COMMIT
+      - stock-1: COMMIT
         expect: { tag: COMMIT }
         concludes: { outcome: applied, record: "${batch}" }
-      - C1: { commit-offset: 2 }
-      - C2: COMMIT
+      - stock-1: { commit-offset: 2 }
+      - stock-2: COMMIT
         expect: { tag: ROLLBACK }
         ask:
           question:
-            en: C2 only logs the deadlock error and sends COMMIT anyway. What will PostgreSQL do?
-            ru: C2 просто логирует ошибку и всё равно отправляет COMMIT. Что сделает PostgreSQL?
+            en: stock-2 only logs the deadlock error and sends COMMIT anyway. What will PostgreSQL do?
+            ru: stock-2 просто логирует ошибку и всё равно отправляет COMMIT. Что сделает PostgreSQL?
           answers:
-            - { en: Commit what C2 did before the error, ru: "Закоммитит то, что C2 успел до ошибки" }
+            - { en: Commit what stock-2 did before the error, ru: "Закоммитит то, что stock-2 успел до ошибки" }
             - { en: Return the deadlock error once more, ru: Ещё раз вернёт ошибку дедлока }
             - { en: Roll back and return no error, ru: Сделает rollback и ошибки не вернёт }
           right: 3
@@ -162,10 +167,10 @@ branches:
             ru: >-
               Прерванную транзакцию закоммитить нельзя. Сервер сообщает об этом только тегом ROLLBACK; некоторые драйверы
               превращают его в ошибку.
-      - C2: { commit-offset: 3 }
+      - stock-2: { commit-offset: 3 }
         say:
-          en: C2 ignores the tag. Only its batch had order-3, so that event is lost.
-          ru: C2 тег не проверяет. Событие order-3 было только в его батче и теперь потеряно.
+          en: stock-2 ignores the tag. Only its batch had order-3, so that event is lost.
+          ru: stock-2 тег не проверяет. Событие order-3 было только в его батче и теперь потеряно.
     end:
       tables:
         stock.processed_events: [[order-1], [order-2]]
@@ -177,42 +182,42 @@ branches:
   sorted:
     title: { en: both sort by event_id, ru: оба сортируют по event_id }
     steps:
-      - C2: INSERT INTO processed_events VALUES ('order-1') ON CONFLICT DO NOTHING
-        expect: { blocked: C1, count: 0 }
+      - stock-2: INSERT INTO processed_events VALUES ('order-1') ON CONFLICT DO NOTHING
+        expect: { blocked: stock-1, count: 0 }
         concludes: { outcome: already-applied, record: "${batch.1}" }
         say:
-          en: C2 has sorted its batch by event_id, so it also starts with order-1.
-          ru: C2 отсортировал батч по event_id и тоже начинает с order-1.
-      - C1: INSERT INTO processed_events VALUES ('order-2') ON CONFLICT DO NOTHING
+          en: stock-2 has sorted its batch by event_id, so it also starts with order-1.
+          ru: stock-2 отсортировал батч по event_id и тоже начинает с order-1.
+      - stock-1: INSERT INTO processed_events VALUES ('order-2') ON CONFLICT DO NOTHING
         expect: { count: 1, blocked: false }
         ask:
           question:
-            en: C2 waits for C1. Now C1 inserts the marker order-2, which is in both batches. What happens?
-            ru: C2 ждёт C1. Теперь C1 вставляет маркер order-2, а это событие есть в обоих батчах. Что произойдёт?
+            en: stock-2 waits for stock-1. Now stock-1 inserts the marker order-2, which is in both batches. What happens?
+            ru: stock-2 ждёт stock-1. Теперь stock-1 вставляет маркер order-2, а это событие есть в обоих батчах. Что произойдёт?
           answers:
-            - { en: C1 inserts the marker without waiting, ru: C1 вставит маркер без ожидания }
-            - { en: "C1 waits for C2, and they deadlock", ru: "C1 станет ждать C2, и будет дедлок" }
-            - { en: C1 skips the marker as a duplicate, ru: C1 пропустит маркер как дубль }
+            - { en: stock-1 inserts the marker without waiting, ru: stock-1 вставит маркер без ожидания }
+            - { en: "stock-1 waits for stock-2, and they deadlock", ru: "stock-1 станет ждать stock-2, и будет дедлок" }
+            - { en: stock-1 skips the marker as a duplicate, ru: stock-1 пропустит маркер как дубль }
           right: 1
           because:
-            en: C2 stopped at its first marker, so it holds nothing that C1 needs.
-            ru: C2 остановился на первом же маркере и ничего занять не успел.
-      - C1: INSERT INTO reservations VALUES ('order-1'), ('order-2')
+            en: stock-2 stopped at its first marker, so it holds nothing that stock-1 needs.
+            ru: stock-2 остановился на первом же маркере и ничего занять не успел.
+      - stock-1: INSERT INTO reservations VALUES ('order-1'), ('order-2')
         expect: { count: 2 }
-      - C1: COMMIT
-        expect: { tag: COMMIT, resumed: { C2: 0 } }
+      - stock-1: COMMIT
+        expect: { tag: COMMIT, resumed: { stock-2: 0 } }
         concludes: { outcome: applied, record: "${batch}" }
-      - C1: { commit-offset: 2 }
-      - C2: INSERT INTO processed_events VALUES ('order-2') ON CONFLICT DO NOTHING
+      - stock-1: { commit-offset: 2 }
+      - stock-2: INSERT INTO processed_events VALUES ('order-2') ON CONFLICT DO NOTHING
         expect: { count: 0 }
         concludes: { outcome: already-applied, record: "${batch.0}" }
-      - C2: INSERT INTO processed_events VALUES ('order-3') ON CONFLICT DO NOTHING
+      - stock-2: INSERT INTO processed_events VALUES ('order-3') ON CONFLICT DO NOTHING
         expect: { count: 1 }
-      - C2: INSERT INTO reservations VALUES ('order-3')
-      - C2: COMMIT
+      - stock-2: INSERT INTO reservations VALUES ('order-3')
+      - stock-2: COMMIT
         expect: { tag: COMMIT }
         concludes: { outcome: applied, record: "${batch.2}" }
-      - C2: { commit-offset: 3 }
+      - stock-2: { commit-offset: 3 }
     end:
       tables:
         stock.processed_events: [[order-1], [order-2], [order-3]]

@@ -2,6 +2,13 @@ id: claim-before-work
 title:
   en: The marker first, the work later
   ru: Сначала маркер, потом работа
+intro:
+  en: >-
+    A customer places an order for 100, and the shop must get paid. To avoid charging twice, the developer marks each
+    order as done before the charge.
+  ru: >-
+    Покупатель оформил заказ на 100, и магазин ждёт оплату. Боясь двойного списания, разработчик сначала помечает заказ
+    обработанным, а потом списывает деньги.
 teaches:
   en: >-
     If "done" is committed before the work, a crash in between loses the event without an error (at-most-once
@@ -24,7 +31,7 @@ events:
 groups:
   billing: { topic: orders, reset: earliest, committed: { 0: 0 } }
 actors:
-  C1: { database: billing, group: billing }
+  billing: { database: billing, group: billing, formerly: C1 }
 invariants:
   - marker-with-row
   - no-lost-event
@@ -34,44 +41,44 @@ invariants:
 
 steps:
   - publisher: { produce: order-placed-7 }
-  - C1: fetch
+  - billing: fetch
     as: record
     expect: { records: [order-placed-7] }
     say:
-      en: The consumer C1 must charge the customer once for this order.
-      ru: Консьюмер C1 должен один раз списать деньги за этот заказ.
+      en: billing must charge the customer once for this order.
+      ru: billing должен один раз списать деньги за этот заказ.
 
 branches:
   marker-first:
     title: { en: marker committed first, ru: маркер коммитится первым }
     steps:
-      - C1: INSERT INTO inbox (event_id, status) VALUES (${record.event}, 'done') ON CONFLICT DO NOTHING RETURNING event_id
+      - billing: INSERT INTO inbox (event_id, status) VALUES (${record.event}, 'done') ON CONFLICT DO NOTHING RETURNING event_id
         expect: { rows: [[order-placed-7]] }
         say:
           en: There is no BEGIN, so the marker is committed at once, before the charge.
           ru: BEGIN не было, поэтому маркер коммитится сразу, ещё до списания.
-      - C1: INSERT INTO charges (event_id, amount) VALUES (${record.event}, ${record.value.amount})
+      - billing: INSERT INTO charges (event_id, amount) VALUES (${record.event}, ${record.value.amount})
         fault: crash-before
-      - restart: C1
-      - C1: fetch
+      - restart: billing
+      - billing: fetch
         as: record
         expect: { records: [order-placed-7] }
-      - C1: INSERT INTO inbox (event_id, status) VALUES (${record.event}, 'done') ON CONFLICT DO NOTHING RETURNING event_id
+      - billing: INSERT INTO inbox (event_id, status) VALUES (${record.event}, 'done') ON CONFLICT DO NOTHING RETURNING event_id
         expect: { rows: [] }
         concludes: already-applied
         ask:
           question:
-            en: The customer has not been charged, and C1 starts again with the marker. What will it do?
-            ru: Деньги не списаны, и C1 снова начинает со вставки маркера. Что он сделает?
+            en: The customer has not been charged, and billing starts again with the marker. What will it do?
+            ru: Деньги не списаны, и billing снова начинает со вставки маркера. Что он сделает?
           answers:
             - { en: Skip the event as already applied, ru: Пропустит событие как обработанное }
             - { en: Finish the work and charge the customer, ru: Доделает работу и спишет деньги }
             - { en: Fail on the primary key and retry, ru: Упадёт на первичном ключе и пойдёт в retry }
           right: 1
           because:
-            en: The marker survived the crash, so the INSERT returns no row. C1 never makes the charge.
+            en: The marker survived the crash, so the INSERT returns no row. billing never makes the charge.
             ru: Маркер пережил падение, и INSERT не вернул строку. Списания так и не будет.
-      - C1: { commit-offset: 1 }
+      - billing: { commit-offset: 1 }
     end:
       tables:
         billing.inbox: [[order-placed-7, done]]
@@ -83,38 +90,38 @@ branches:
   deleted-on-error:
     title: { en: marker deleted on error, ru: при ошибке маркер удаляется }
     steps:
-      - C1: INSERT INTO inbox (event_id, status) VALUES (${record.event}, 'done') ON CONFLICT DO NOTHING RETURNING event_id
+      - billing: INSERT INTO inbox (event_id, status) VALUES (${record.event}, 'done') ON CONFLICT DO NOTHING RETURNING event_id
         expect: { rows: [[order-placed-7]] }
-      - C1: INSERT INTO charges (event_id, amount) VALUES (${record.event}, ${record.value.amount})
+      - billing: INSERT INTO charges (event_id, amount) VALUES (${record.event}, ${record.value.amount})
         fault: { error: 57014 }
         ask:
           question:
-            en: This INSERT will time out. For such errors C1 has code that deletes the marker. Is the order safe?
-            ru: Этот INSERT прервётся по таймауту. На такой случай у C1 есть код, который удаляет маркер. Заказ в безопасности?
+            en: This INSERT will time out. For such errors billing has code that deletes the marker. Is the order safe?
+            ru: Этот INSERT прервётся по таймауту. На такой случай у billing есть код, который удаляет маркер. Заказ в безопасности?
           answers:
             - { en: "Yes, PostgreSQL rolls the marker back", ru: "Да, маркер откатит PostgreSQL" }
             - { en: "Yes, a defer or finally block always runs", ru: "Да, defer или finally выполняется всегда" }
             - { en: "No, the marker may stay", ru: "Нет, маркер может остаться" }
           right: 3
           because:
-            en: It is committed, and C1 may die before it deletes it.
-            ru: Он закоммичен, а C1 может упасть раньше, чем удалит его.
-      - C1: DELETE FROM inbox WHERE event_id = ${record.event}
+            en: It is committed, and billing may die before it deletes it.
+            ru: Он закоммичен, а billing может упасть раньше, чем удалит его.
+      - billing: DELETE FROM inbox WHERE event_id = ${record.event}
         fault: crash-before
         say:
           en: The process is killed just before it sends the DELETE, and a killed process runs no clean-up code.
           ru: Процесс убивают прямо перед отправкой DELETE, а убитый процесс никакой код уже не выполнит.
-      - restart: C1
-      - C1: fetch
+      - restart: billing
+      - billing: fetch
         as: record
         expect: { records: [order-placed-7] }
-      - C1: INSERT INTO inbox (event_id, status) VALUES (${record.event}, 'done') ON CONFLICT DO NOTHING RETURNING event_id
+      - billing: INSERT INTO inbox (event_id, status) VALUES (${record.event}, 'done') ON CONFLICT DO NOTHING RETURNING event_id
         expect: { rows: [] }
         concludes: already-applied
         say:
-          en: The leftover marker makes C1 skip an order that it has never charged for.
-          ru: Из-за оставшегося маркера C1 пропускает заказ, хотя деньги не списаны.
-      - C1: { commit-offset: 1 }
+          en: The leftover marker makes billing skip an order that it has never charged for.
+          ru: Из-за оставшегося маркера billing пропускает заказ, хотя деньги не списаны.
+      - billing: { commit-offset: 1 }
     end:
       tables:
         billing.inbox: [[order-placed-7, done]]
@@ -126,22 +133,22 @@ branches:
   same-transaction:
     title: { en: marker and work in one transaction, ru: маркер и работа в одной транзакции }
     steps:
-      - C1: BEGIN
-      - C1: INSERT INTO inbox (event_id, status) VALUES (${record.event}, 'done') ON CONFLICT DO NOTHING RETURNING event_id
+      - billing: BEGIN
+      - billing: INSERT INTO inbox (event_id, status) VALUES (${record.event}, 'done') ON CONFLICT DO NOTHING RETURNING event_id
         expect: { rows: [[order-placed-7]] }
-      - C1: INSERT INTO charges (event_id, amount) VALUES (${record.event}, ${record.value.amount})
+      - billing: INSERT INTO charges (event_id, amount) VALUES (${record.event}, ${record.value.amount})
         fault: crash-before
-      - restart: C1
-      - C1: fetch
+      - restart: billing
+      - billing: fetch
         as: record
         expect: { records: [order-placed-7] }
-      - C1: BEGIN
-      - C1: INSERT INTO inbox (event_id, status) VALUES (${record.event}, 'done') ON CONFLICT DO NOTHING RETURNING event_id
+      - billing: BEGIN
+      - billing: INSERT INTO inbox (event_id, status) VALUES (${record.event}, 'done') ON CONFLICT DO NOTHING RETURNING event_id
         expect: { rows: [[order-placed-7]] }
         ask:
           question:
-            en: C1 inserted this marker after BEGIN and then crashed. What will the same INSERT return now?
-            ru: C1 уже вставлял этот маркер после BEGIN, а потом упал. Что вернёт тот же INSERT теперь?
+            en: billing inserted this marker after BEGIN and then crashed. What will the same INSERT return now?
+            ru: billing уже вставлял этот маркер после BEGIN, а потом упал. Что вернёт тот же INSERT теперь?
           answers:
             - { en: "No rows: the marker is already there", ru: "Ничего: маркер уже есть" }
             - { en: "One row: the marker is new", ru: "Одну строку: маркер новый" }
@@ -150,11 +157,11 @@ branches:
           because:
             en: The crash closed the connection, and PostgreSQL rolled back the open transaction.
             ru: При падении соединение закрылось, и PostgreSQL откатил открытую транзакцию.
-      - C1: INSERT INTO charges (event_id, amount) VALUES (${record.event}, ${record.value.amount})
-      - C1: COMMIT
+      - billing: INSERT INTO charges (event_id, amount) VALUES (${record.event}, ${record.value.amount})
+      - billing: COMMIT
         expect: { tag: COMMIT }
         concludes: applied
-      - C1: { commit-offset: 1 }
+      - billing: { commit-offset: 1 }
     end:
       tables:
         billing.inbox: [[order-placed-7, done]]
@@ -166,33 +173,33 @@ branches:
   pending-then-done:
     title: { en: "marker pending, then done", ru: "маркер сначала pending, потом done" }
     steps:
-      - C1: INSERT INTO inbox (event_id, status) VALUES (${record.event}, 'pending') ON CONFLICT DO NOTHING RETURNING event_id
+      - billing: INSERT INTO inbox (event_id, status) VALUES (${record.event}, 'pending') ON CONFLICT DO NOTHING RETURNING event_id
         expect: { rows: [[order-placed-7]] }
-      - C1: INSERT INTO charges (event_id, amount) VALUES (${record.event}, ${record.value.amount})
+      - billing: INSERT INTO charges (event_id, amount) VALUES (${record.event}, ${record.value.amount})
         fault: crash-before
-      - restart: C1
-      - C1: fetch
+      - restart: billing
+      - billing: fetch
         as: record
         expect: { records: [order-placed-7] }
-      - C1: SELECT status FROM inbox WHERE event_id = ${record.event}
+      - billing: SELECT status FROM inbox WHERE event_id = ${record.event}
         expect: { rows: [[pending]] }
         say:
-          en: C1 skips an event only if its marker is "done". On "pending" it tries again.
-          ru: C1 пропускает событие только при статусе done, а при pending пробует снова.
-      - C1: BEGIN
-      - C1: INSERT INTO charges (event_id, amount) VALUES (${record.event}, ${record.value.amount})
-      - C1: UPDATE inbox SET status = 'done' WHERE event_id = ${record.event} AND status = 'pending'
+          en: billing skips an event only if its marker is "done". On "pending" it tries again.
+          ru: billing пропускает событие только при статусе done, а при pending пробует снова.
+      - billing: BEGIN
+      - billing: INSERT INTO charges (event_id, amount) VALUES (${record.event}, ${record.value.amount})
+      - billing: UPDATE inbox SET status = 'done' WHERE event_id = ${record.event} AND status = 'pending'
         expect: { count: 1 }
         say:
-          en: If this changes no row, another consumer finished first, and C1 must roll back its own charge.
-          ru: Если UPDATE не изменит строку, значит, другой консьюмер успел раньше, и C1 должен откатить своё списание.
-      - C1: COMMIT
+          en: If this changes no row, another consumer finished first, and billing must roll back its own charge.
+          ru: Если UPDATE не изменит строку, значит, другой консьюмер успел раньше, и billing должен откатить своё списание.
+      - billing: COMMIT
         expect: { tag: COMMIT }
         concludes: applied
         ask:
           question:
-            en: C1 has inserted the charge and set the marker to "done". What will this COMMIT make visible to other sessions?
-            ru: C1 вставил списание и перевёл маркер в done. Что станет видно другим сессиям после этого COMMIT?
+            en: billing has inserted the charge and set the marker to "done". What will this COMMIT make visible to other sessions?
+            ru: billing вставил списание и перевёл маркер в done. Что станет видно другим сессиям после этого COMMIT?
           answers:
             - { en: 'The charge and "done", both at once', ru: Списание и done одновременно }
             - { en: 'Only "done": the charge is visible already', ru: "Только done: списание уже видно" }
@@ -201,7 +208,7 @@ branches:
           because:
             en: They share a transaction, so no crash can leave one without the other.
             ru: Они в одной транзакции, и никакое падение их не разделит.
-      - C1: { commit-offset: 1 }
+      - billing: { commit-offset: 1 }
     end:
       tables:
         billing.inbox: [[order-placed-7, done]]

@@ -2,6 +2,13 @@ id: commit-never-arrived
 title:
   en: COMMIT never reaches the server
   ru: COMMIT не дошёл до сервера
+intro:
+  en: >-
+    A support agent resolves ticket-42, and the network fails while the history service saves the change. A wrong guess
+    about the result could cost the report a ticket.
+  ru: >-
+    Поддержка решила ticket-42, но, пока history сохраняет событие, рвётся сеть. Если сервис неверно угадает результат,
+    в отчёте могут недосчитаться тикета.
 teaches:
   en: >-
     COMMIT was lost and nothing was stored, but history saw the same error as after a lost reply: an ambiguous commit.

@@ -2,13 +2,20 @@ id: commit-without-answer
 title:
   en: No reply to COMMIT, with and without an inbox
   ru: "COMMIT без ответа: с inbox и без него"
+intro:
+  en: >-
+    A customer owes 100 for an order, and the database connection breaks during the charge. The shop wants its money,
+    and the customer does not want to pay twice.
+  ru: >-
+    За заказ нужно списать 100, но посреди списания рвётся соединение с базой. Магазин не хочет остаться без денег, а
+    покупатель — платить дважды.
 teaches:
   en: >-
-    A lost COMMIT and a lost reply cause the same error (an ambiguous commit), so C1 retries without committing the
+    A lost COMMIT and a lost reply cause the same error (an ambiguous commit), so billing retries without committing the
     offset. An inbox makes the retry idempotent: the customer pays once either way. Without one, a lost reply means a
     second charge.
   ru: >-
-    При потере COMMIT и при потере ответа ошибка одна и та же (ambiguous commit), поэтому C1 не коммитит offset и
+    При потере COMMIT и при потере ответа ошибка одна и та же (ambiguous commit), поэтому billing не коммитит offset и
     повторяет обработку. С inbox ретрай идемпотентен: списание в обоих случаях одно. Без inbox при потере ответа
     покупатель платит дважды.
 
@@ -25,7 +32,7 @@ events:
 groups:
   billing: { topic: orders, reset: earliest, committed: { 0: 0 } }
 actors:
-  C1: { database: billing, group: billing }
+  billing: { database: billing, group: billing, formerly: C1 }
 invariants:
   - one-row-per-event
   - no-lost-event
@@ -35,27 +42,27 @@ invariants:
 
 steps:
   - publisher: { produce: order-placed-7 }
-  - C1: fetch
+  - billing: fetch
     as: record
     expect: { records: [order-placed-7] }
     say:
-      en: The consumer C1 must charge the customer once for this order.
-      ru: Консьюмер C1 должен один раз списать деньги за этот заказ.
+      en: billing must charge the customer once for this order.
+      ru: billing должен один раз списать деньги за этот заказ.
 
 branches:
   applied:
     title: { en: "reply lost, with an inbox", ru: "потерян ответ, inbox есть" }
     steps:
-      - C1: BEGIN
-      - C1: INSERT INTO inbox VALUES (${record.event}) ON CONFLICT DO NOTHING RETURNING event_id
+      - billing: BEGIN
+      - billing: INSERT INTO inbox VALUES (${record.event}) ON CONFLICT DO NOTHING RETURNING event_id
         expect: { rows: [[order-placed-7]] }
-      - C1: INSERT INTO charges VALUES (${record.event}, ${record.value.amount})
-      - C1: SELECT pg_current_xact_id() AS xid
+      - billing: INSERT INTO charges VALUES (${record.event}, ${record.value.amount})
+      - billing: SELECT pg_current_xact_id() AS xid
         as: transaction
         say:
-          en: C1 saves the transaction id to check its status later.
-          ru: C1 запоминает id транзакции, чтобы потом узнать её статус.
-      - C1: COMMIT
+          en: billing saves the transaction id to check its status later.
+          ru: billing запоминает id транзакции, чтобы потом узнать её статус.
+      - billing: COMMIT
         fault: lost-reply
         expect:
           client: no-reply
@@ -72,32 +79,32 @@ branches:
             ru: COMMIT дойдёт до PostgreSQL, но ответ пропадёт из-за обрыва соединения. Что будет со списанием?
           answers:
             - { en: "It is rolled back, because the client is gone", ru: "Оно откатится: клиент ведь отключился" }
-            - { en: "It is stored, but C1 gets an error", ru: "Оно сохранится, но C1 получит ошибку" }
-            - { en: It stays pending until C1 reconnects, ru: "Оно повиснет, пока C1 не подключится снова" }
+            - { en: "It is stored, but billing gets an error", ru: "Оно сохранится, но billing получит ошибку" }
+            - { en: It stays pending until billing reconnects, ru: "Оно повиснет, пока billing не подключится снова" }
           right: 2
           because:
             en: PostgreSQL commits first and replies afterwards.
             ru: PostgreSQL сначала коммитит, а потом отвечает.
-      - C1: SELECT pg_xact_status(${transaction.xid}::xid8)
+      - billing: SELECT pg_xact_status(${transaction.xid}::xid8)
         expect: { rows: [[committed]] }
         say:
           en: >-
-            With the id, C1 can check the status on a new connection. But the id is only in memory, and a crash or a
+            With the id, billing can check the status on a new connection. But the id is only in memory, and a crash or a
             restart wipes it.
           ru: По id статус можно узнать в новом соединении. Но id хранится в памяти и не переживёт ни падения, ни рестарта.
-      - restart: C1
-      - C1: fetch
+      - restart: billing
+      - billing: fetch
         as: record
         expect: { records: [order-placed-7] }
-      - C1: BEGIN
-      - C1: INSERT INTO inbox VALUES (${record.event}) ON CONFLICT DO NOTHING RETURNING event_id
+      - billing: BEGIN
+      - billing: INSERT INTO inbox VALUES (${record.event}) ON CONFLICT DO NOTHING RETURNING event_id
         expect: { rows: [] }
         say:
           en: "The inbox needs no transaction id: the marker is there, so the charge is too."
           ru: "Здесь id транзакции не нужен: раз в inbox есть маркер, есть и списание."
-      - C1: ROLLBACK
+      - billing: ROLLBACK
         concludes: already-applied
-      - C1: { commit-offset: 1 }
+      - billing: { commit-offset: 1 }
     end:
       tables:
         billing.inbox: [[order-placed-7]]
@@ -109,16 +116,16 @@ branches:
   not-applied:
     title: { en: "COMMIT lost, with an inbox", ru: "потерян COMMIT, inbox есть" }
     steps:
-      - C1: BEGIN
-      - C1: INSERT INTO inbox VALUES (${record.event}) ON CONFLICT DO NOTHING RETURNING event_id
+      - billing: BEGIN
+      - billing: INSERT INTO inbox VALUES (${record.event}) ON CONFLICT DO NOTHING RETURNING event_id
         expect: { rows: [[order-placed-7]] }
-      - C1: INSERT INTO charges VALUES (${record.event}, ${record.value.amount})
-      - C1: SELECT pg_current_xact_id() AS xid
+      - billing: INSERT INTO charges VALUES (${record.event}, ${record.value.amount})
+      - billing: SELECT pg_current_xact_id() AS xid
         as: transaction
         say:
-          en: C1 saves the transaction id to check its status later.
-          ru: C1 запоминает id транзакции, чтобы потом узнать её статус.
-      - C1: COMMIT
+          en: billing saves the transaction id to check its status later.
+          ru: billing запоминает id транзакции, чтобы потом узнать её статус.
+      - billing: COMMIT
         fault: lost-request
         expect:
           client: no-reply
@@ -127,7 +134,7 @@ branches:
           outcome: unknown
           offsets: { billing: { orders: { 0: 0 } } }
         concludes: unknown
-      - C1: SELECT pg_xact_status(${transaction.xid}::xid8)
+      - billing: SELECT pg_xact_status(${transaction.xid}::xid8)
         expect: { rows: [[aborted]] }
         ask:
           question:
@@ -141,20 +148,20 @@ branches:
           because:
             en: An open transaction ends with its session.
             ru: Открытая транзакция не переживает свою сессию.
-      - restart: C1
-      - C1: fetch
+      - restart: billing
+      - billing: fetch
         as: record
         expect: { records: [order-placed-7] }
-      - C1: BEGIN
-      - C1: INSERT INTO inbox VALUES (${record.event}) ON CONFLICT DO NOTHING RETURNING event_id
+      - billing: BEGIN
+      - billing: INSERT INTO inbox VALUES (${record.event}) ON CONFLICT DO NOTHING RETURNING event_id
         expect: { rows: [[order-placed-7]] }
         say:
-          en: The marker is new, so the first attempt stored nothing. C1 can charge safely.
+          en: The marker is new, so the first attempt stored nothing. billing can charge safely.
           ru: "Маркер новый: от первой попытки ничего не осталось, можно списывать."
-      - C1: INSERT INTO charges VALUES (${record.event}, ${record.value.amount})
-      - C1: COMMIT
+      - billing: INSERT INTO charges VALUES (${record.event}, ${record.value.amount})
+      - billing: COMMIT
         concludes: applied
-      - C1: { commit-offset: 1 }
+      - billing: { commit-offset: 1 }
     end:
       tables:
         billing.inbox: [[order-placed-7]]
@@ -166,9 +173,9 @@ branches:
   applied-without-inbox:
     title: { en: "reply lost, no inbox", ru: "потерян ответ, inbox нет" }
     steps:
-      - C1: BEGIN
-      - C1: INSERT INTO charges VALUES (${record.event}, ${record.value.amount})
-      - C1: COMMIT
+      - billing: BEGIN
+      - billing: INSERT INTO charges VALUES (${record.event}, ${record.value.amount})
+      - billing: COMMIT
         fault: lost-reply
         expect:
           client: no-reply
@@ -177,18 +184,18 @@ branches:
           outcome: unknown
           offsets: { billing: { orders: { 0: 0 } } }
         concludes: unknown
-      - restart: C1
-      - C1: fetch
+      - restart: billing
+      - billing: fetch
         as: record
         expect: { records: [order-placed-7] }
-      - C1: BEGIN
-      - C1: INSERT INTO charges VALUES (${record.event}, ${record.value.amount})
-      - C1: COMMIT
+      - billing: BEGIN
+      - billing: INSERT INTO charges VALUES (${record.event}, ${record.value.amount})
+      - billing: COMMIT
         concludes: applied
         ask:
           question:
-            en: C1 uses no inbox and is about to commit its retry. How much will the customer pay for an order that costs 100?
-            ru: C1 работает без inbox и сейчас закоммитит вторую попытку. Сколько покупатель заплатит за заказ стоимостью 100?
+            en: billing uses no inbox and is about to commit its retry. How much will the customer pay for an order that costs 100?
+            ru: billing работает без inbox и сейчас закоммитит вторую попытку. Сколько покупатель заплатит за заказ стоимостью 100?
           answers:
             - { en: "200 in total: both attempts count", ru: "Заплатит 200: сохранятся обе попытки" }
             - { en: "100 in total: the first attempt failed", ru: "Заплатит 100: первая попытка не удалась" }
@@ -197,7 +204,7 @@ branches:
           because:
             en: The first COMMIT went through, and no marker or unique key stops the second charge.
             ru: Первый COMMIT прошёл, а от повтора не защищают ни маркер, ни уникальный ключ.
-      - C1: { commit-offset: 1 }
+      - billing: { commit-offset: 1 }
     end:
       tables:
         billing.inbox: []
@@ -209,9 +216,9 @@ branches:
   not-applied-without-inbox:
     title: { en: "COMMIT lost, no inbox", ru: "потерян COMMIT, inbox нет" }
     steps:
-      - C1: BEGIN
-      - C1: INSERT INTO charges VALUES (${record.event}, ${record.value.amount})
-      - C1: COMMIT
+      - billing: BEGIN
+      - billing: INSERT INTO charges VALUES (${record.event}, ${record.value.amount})
+      - billing: COMMIT
         fault: lost-request
         expect:
           client: no-reply
@@ -220,18 +227,18 @@ branches:
           outcome: unknown
           offsets: { billing: { orders: { 0: 0 } } }
         concludes: unknown
-      - restart: C1
-      - C1: fetch
+      - restart: billing
+      - billing: fetch
         as: record
         expect: { records: [order-placed-7] }
-      - C1: BEGIN
-      - C1: INSERT INTO charges VALUES (${record.event}, ${record.value.amount})
-      - C1: COMMIT
+      - billing: BEGIN
+      - billing: INSERT INTO charges VALUES (${record.event}, ${record.value.amount})
+      - billing: COMMIT
         concludes: applied
         ask:
           question:
-            en: C1 uses no inbox and is about to commit its retry. How much will the customer pay for an order that costs 100?
-            ru: C1 работает без inbox и сейчас закоммитит вторую попытку. Сколько покупатель заплатит за заказ стоимостью 100?
+            en: billing uses no inbox and is about to commit its retry. How much will the customer pay for an order that costs 100?
+            ru: billing работает без inbox и сейчас закоммитит вторую попытку. Сколько покупатель заплатит за заказ стоимостью 100?
           answers:
             - { en: "200 in total: both attempts count", ru: "Заплатит 200: сохранятся обе попытки" }
             - { en: "100 in total: the first attempt was rolled back", ru: "Заплатит 100: первая попытка откатилась" }
@@ -240,7 +247,7 @@ branches:
           because:
             en: "That is luck: after a lost reply the same code charges twice."
             ru: "Просто повезло: при потере ответа тот же код спишет деньги дважды."
-      - C1: { commit-offset: 1 }
+      - billing: { commit-offset: 1 }
     end:
       tables:
         billing.inbox: []

@@ -2,6 +2,13 @@ id: compacted-outbox-topic
 title:
   en: An outbox topic with compaction
   ru: Топик outbox с компакцией
+intro:
+  en: >-
+    Anna deposits 100 and then 50, and the bank's reports must add up. To save disk space, the team has enabled
+    compaction on the topic.
+  ru: >-
+    Анна вносит на счёт 100, потом ещё 50, и отчёты банка должны сойтись. А команда ради места на диске включила в
+    топике compaction.
 teaches:
   en: >-
     Log compaction keeps only the latest record of each key. If the key is the aggregate's id, a consumer that is behind

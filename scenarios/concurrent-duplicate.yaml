@@ -2,6 +2,13 @@ id: concurrent-duplicate
 title:
   en: Two consumers handle one event at once
   ru: Одно событие сразу у двух консьюмеров
+intro:
+  en: >-
+    An agent resolves ticket-42. One instance of history hangs on the event and another takes over, but the report must
+    count the ticket only once.
+  ru: >-
+    Поддержка решила ticket-42. Один инстанс history завис на этом событии, его подхватил другой, а в отчёте тикет нужен
+    один раз.
 teaches:
   en: >-
     ON CONFLICT DO NOTHING waited for the transaction that held the marker. If that transaction commits, the second

@@ -2,6 +2,13 @@ id: consume-transform-produce
 title:
   en: From one topic to another, with a crash
   ru: Из топика в топик, с падением
+intro:
+  en: >-
+    A customer places order-7 and waits for the invoice by email. billing crashes while issuing it, and a second invoice
+    could make the customer pay twice.
+  ru: >-
+    Покупатель оформил order-7 и ждёт счёт на почту. billing падает, выставляя его, а по двум счетам покупатель может
+    заплатить дважды.
 teaches:
   en: >-
     One Kafka transaction commits the output together with the input offset, so a crash leaves both or neither. This is
@@ -32,7 +39,7 @@ define:
     produce:
       topic: invoices
       key: ${order.key}
-      value: { event_id: "invoice-${order.key}", order: "${order.value.order}" }
+      value: '{"event_id":"invoice-${order.key}","order":${order.value.order}}'
   offset: { send-offsets: "${order.next}" }
   copy: [read, begin-transaction, invoice, offset, commit-transaction]
 

@@ -2,6 +2,13 @@ id: crash-before-first-commit
 title:
   en: A crash before the first offset commit
   ru: Падение до первого коммита offset
+intro:
+  en: >-
+    The history service has just gone live, and crashes on its first event: ticket-42 is resolved. The support team
+    expects a complete history from day one.
+  ru: >-
+    Сервис history только что выкатили, и он падает на первом же событии: ticket-42 решён. А поддержке нужна полная
+    история с первого дня.
 teaches:
   en: >-
     The group had no committed offset, so auto.offset.reset decided where to restart. With earliest history read the

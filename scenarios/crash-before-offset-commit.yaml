@@ -2,6 +2,13 @@ id: crash-before-offset-commit
 title:
   en: A crash before the offset commit
   ru: Падение перед коммитом offset
+intro:
+  en: >-
+    A support agent resolves ticket-42, and the history service crashes while it handles the event. An extra row would
+    count her work twice in the team's report.
+  ru: >-
+    Сотрудница поддержки решает ticket-42, а сервис history падает, обрабатывая это событие. Если появится лишняя
+    строка, в отчёте тикет посчитают дважды.
 teaches:
   en: >-
     history stored the event and crashed before it committed the offset, so Kafka redelivered the record. This is

@@ -2,6 +2,13 @@ id: dead-letter-topic
 title:
   en: A dead-letter topic for the broken order
   ru: Битый заказ уходит в DLQ
+intro:
+  en: >-
+    billing cannot charge Anna for her malformed order, and Boris's waits behind it. The shop wants Boris's payment now,
+    without losing Anna's order.
+  ru: >-
+    billing не может списать деньги за битый заказ Анны, а за ним ждёт заказ Бориса. Магазин хочет получить оплату от
+    Бориса и не потерять заказ Анны.
 teaches:
   en: >-
     A dead-letter queue (DLQ), in Kafka a separate topic, unblocks the partition and keeps the poison message for a

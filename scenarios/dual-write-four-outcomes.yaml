@@ -2,6 +2,13 @@ id: dual-write-four-outcomes
 title:
   en: A service writes to PostgreSQL and to Kafka
   ru: Сервис пишет и в PostgreSQL, и в Kafka
+intro:
+  en: >-
+    Anna is checking out at an online shop. If its order service and billing disagree, she gets the goods for free, or
+    pays for nothing.
+  ru: >-
+    Анна покупает товар в интернет-магазине. Если данные сервиса заказов и биллинга разойдутся, она получит его даром
+    или заплатит ни за что.
 teaches:
   en: >-
     This is a dual write: no transaction covers both writes. Without a failure both succeed. A crash can leave an order

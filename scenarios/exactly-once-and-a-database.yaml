@@ -2,6 +2,13 @@ id: exactly-once-and-a-database
 title:
   en: Kafka's exactly-once and a database
   ru: Exactly-once в Kafka и база данных
+intro:
+  en: >-
+    A customer owes 100 for order-7 and must pay once. The billing team has enabled Kafka's exactly-once semantics, and
+    wonders whether it still needs an inbox.
+  ru: >-
+    За order-7 нужно один раз списать 100. Команда billing включила exactly-once в Kafka и сомневается, нужен ли теперь
+    inbox.
 teaches:
   en: >-
     Kafka's exactly-once semantics cover only records and offsets. After an abort the handler runs again, and its row in
@@ -39,7 +46,7 @@ define:
     - produce:
         topic: receipts
         key: ${order.key}
-        value: { event_id: "receipt-${order.key}", order: "${order.value.order}" }
+        value: '{"event_id":"receipt-${order.key}","order":${order.value.order}}'
     - send-offsets: ${order.next}
 
 steps:

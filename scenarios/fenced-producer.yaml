@@ -2,6 +2,13 @@ id: fenced-producer
 title:
   en: A replaced instance wakes up
   ru: Заменённый инстанс просыпается
+intro:
+  en: >-
+    A customer owes 100 for order-7 when an instance of billing hangs and is replaced. The team counts on Kafka's
+    fencing to prevent a second charge.
+  ru: >-
+    За order-7 нужно списать 100, но инстанс billing зависает, и его заменяют. Команда рассчитывает, что от второго
+    списания спасёт fencing в Kafka.
 teaches:
   en: >-
     A new producer with the same transactional.id fences the old one, which can then no longer commit to Kafka. Fencing
@@ -41,7 +48,7 @@ define:
     - produce:
         topic: receipts
         key: ${order.key}
-        value: { event_id: "receipt-${order.key}", order: "${order.value.order}" }
+        value: '{"event_id":"receipt-${order.key}","order":${order.value.order}}'
     - send-offsets: ${order.next}
 
 steps:

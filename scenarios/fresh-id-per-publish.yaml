@@ -2,6 +2,13 @@ id: fresh-id-per-publish
 title:
   en: A new event_id with each publish
   ru: Новый event_id при каждой отправке
+intro:
+  en: >-
+    An agent has resolved ticket-42, and the team's report must count it once. The relay's developer believes that every
+    message needs a unique id.
+  ru: >-
+    Поддержка решила ticket-42, и в отчёт он должен попасть один раз. А разработчик relay считает, что каждому сообщению
+    нужен уникальный id.
 teaches:
   en: >-
     The relay gave each copy its own event_id, so the inbox missed the duplicate and one status change became two rows.

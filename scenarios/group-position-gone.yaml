@@ -2,6 +2,13 @@ id: group-position-gone
 title:
   en: A long downtime, or an operator moves the offset
   ru: Долгий простой и ручной сдвиг offset
+intro:
+  en: >-
+    The history service goes down while agents keep working on ticket-42. The on-call engineer must bring it back
+    without gaps or duplicates in the history.
+  ru: >-
+    Сервис history лежит, а поддержка продолжает работать с ticket-42. Дежурному нужно поднять его так, чтобы в истории
+    не было ни дыр, ни дублей.
 teaches:
   en: >-
     A committed offset can expire or be overwritten while the records are still in the log. Resetting the offset to

@@ -2,6 +2,13 @@ id: highest-offset-wins
 title:
   en: Three workers finish out of order
   ru: Три воркера заканчивают не по порядку
+intro:
+  en: >-
+    The support team wants fresher reports, so history now handles three ticket events in parallel. None of them may go
+    missing if the service crashes.
+  ru: >-
+    Поддержке нужны свежие отчёты, поэтому history теперь обрабатывает три события параллельно. При падении сервиса ни
+    одно не должно пропасть.
 teaches:
   en: >-
     A committed offset is a boundary, not a list of finished records. If it moves past a record that is still in
@@ -25,7 +32,7 @@ events:
 groups:
   history: { topic: tickets.status.v1, reset: earliest, committed: { 1: 0 } }
 actors:
-  C1: { sessions: { w0: history, w1: history, w2: history }, group: history, partitions: [1] }
+  history: { sessions: { w0: history, w1: history, w2: history }, group: history, partitions: [1], formerly: C1 }
 invariants:
   - one-row-per-event
   - marker-with-row
@@ -38,18 +45,18 @@ steps:
   - publisher: { produce: event-ticket-900 }
   - publisher: { produce: event-ticket-910 }
   - publisher: { produce: event-ticket-920 }
-  - C1: fetch
+  - history: fetch
     as: batch
     expect: { records: [event-ticket-900, event-ticket-910, event-ticket-920] }
     say:
-      en: The consumer C1 hands offsets 0, 1 and 2 to its workers w0, w1 and w2.
-      ru: Консьюмер C1 раздаёт записи 0, 1 и 2 своим воркерам w0, w1 и w2.
+      en: history hands offsets 0, 1 and 2 to its workers w0, w1 and w2.
+      ru: history раздаёт записи 0, 1 и 2 своим воркерам w0, w1 и w2.
 
 branches:
   highest:
     title: { en: commit the highest offset, ru: коммит наибольшего offset }
     steps:
-      - C1.w2: |
+      - history.w2: |
           WITH mark AS (INSERT INTO inbox VALUES (${batch.2.event}) ON CONFLICT DO NOTHING RETURNING event_id)
           INSERT INTO history_events SELECT event_id, ${batch.2.key} FROM mark
         expect: { count: 1 }
@@ -57,24 +64,24 @@ branches:
         say:
           en: Worker w2 finishes first. One statement stores the marker and the row.
           ru: Первым заканчивает w2. Маркер и строку он пишет одним запросом.
-      - C1.w0: |
+      - history.w0: |
           WITH mark AS (INSERT INTO inbox VALUES (${batch.0.event}) ON CONFLICT DO NOTHING RETURNING event_id)
           INSERT INTO history_events SELECT event_id, ${batch.0.key} FROM mark
         expect: { count: 1 }
         concludes: { outcome: applied, record: "${batch.0}" }
-      - C1: { commit-offset: 3 }
+      - history: { commit-offset: 3 }
         say:
-          en: C1 takes the highest finished offset, 2, and adds one. w1 is still working.
-          ru: Запись 2 готова, и C1 коммитит следующий за ней offset, хотя w1 ещё работает.
-      - C1.w1: |
+          en: history takes the highest finished offset, 2, and adds one. w1 is still working.
+          ru: Запись 2 готова, и history коммитит следующий за ней offset, хотя w1 ещё работает.
+      - history.w1: |
           WITH mark AS (INSERT INTO inbox VALUES (${batch.1.event}) ON CONFLICT DO NOTHING RETURNING event_id)
           INSERT INTO history_events SELECT event_id, ${batch.1.key} FROM mark
         fault: crash-before
-      - restart: C1
+      - restart: history
         ask:
           question:
-            en: Offsets 0 and 2 are handled, offset 1 is not. Where will C1 continue after a restart?
-            ru: Записи 0 и 2 обработаны, запись 1 — нет. Откуда C1 продолжит после рестарта?
+            en: Offsets 0 and 2 are handled, offset 1 is not. Where will history continue after a restart?
+            ru: Записи 0 и 2 обработаны, запись 1 — нет. Откуда history продолжит после рестарта?
           answers:
             - { en: "From offset 1, the unfinished record", ru: "С offset 1, с необработанной записи" }
             - { en: "From offset 3, after the whole batch", ru: "С offset 3, после всего батча" }
@@ -83,7 +90,7 @@ branches:
           because:
             en: Kafka keeps one committed offset per group and partition, and knows nothing about gaps.
             ru: Kafka хранит для группы один offset на партицию и о пропусках не знает.
-      - C1: fetch
+      - history: fetch
         expect: { records: [], lag: { history: { tickets.status.v1: { 1: 0 } } } }
       - check:
           tables: { history.history_events: [[event-ticket-920, ticket-50], [event-ticket-900, ticket-42]] }
@@ -102,32 +109,32 @@ branches:
   contiguous:
     title: { en: commit up to the first gap, ru: коммит до первого пропуска }
     steps:
-      - C1.w2: |
+      - history.w2: |
           WITH mark AS (INSERT INTO inbox VALUES (${batch.2.event}) ON CONFLICT DO NOTHING RETURNING event_id)
           INSERT INTO history_events SELECT event_id, ${batch.2.key} FROM mark
         expect: { count: 1 }
         concludes: { outcome: applied, record: "${batch.2}" }
-      - C1.w0: |
+      - history.w0: |
           WITH mark AS (INSERT INTO inbox VALUES (${batch.0.event}) ON CONFLICT DO NOTHING RETURNING event_id)
           INSERT INTO history_events SELECT event_id, ${batch.0.key} FROM mark
         expect: { count: 1 }
         concludes: { outcome: applied, record: "${batch.0}" }
-      - C1: { commit-offset: 1 }
+      - history: { commit-offset: 1 }
         say:
-          en: w1 is still working on offset 1, so C1 commits no further than that.
-          ru: Запись 1 ещё в работе у w1, поэтому дальше неё C1 offset не двигает.
-      - C1.w1: |
+          en: w1 is still working on offset 1, so history commits no further than that.
+          ru: Запись 1 ещё в работе у w1, поэтому дальше неё history offset не двигает.
+      - history.w1: |
           WITH mark AS (INSERT INTO inbox VALUES (${batch.1.event}) ON CONFLICT DO NOTHING RETURNING event_id)
           INSERT INTO history_events SELECT event_id, ${batch.1.key} FROM mark
         fault: crash-before
-      - restart: C1
-      - C1: fetch
+      - restart: history
+      - history: fetch
         as: batch
         expect: { records: [event-ticket-910, event-ticket-920] }
         ask:
           question:
-            en: Events 900 and 920 are stored, event 910 is not. Which events will C1 read now?
-            ru: События 900 и 920 сохранены, 910 — нет. Какие события C1 прочитает теперь?
+            en: Events 900 and 920 are stored, event 910 is not. Which events will history read now?
+            ru: События 900 и 920 сохранены, 910 — нет. Какие события history прочитает теперь?
           answers:
             - { en: Only event 910, ru: Только событие 910 }
             - { en: All three events, ru: Все три события }
@@ -136,12 +143,12 @@ branches:
           because:
             en: Kafka returns every record from the committed offset on, handled or not.
             ru: Kafka отдаёт всё подряд с закоммиченного offset, в том числе уже обработанное.
-      - C1.w0: |
+      - history.w0: |
           WITH mark AS (INSERT INTO inbox VALUES (${batch.0.event}) ON CONFLICT DO NOTHING RETURNING event_id)
           INSERT INTO history_events SELECT event_id, ${batch.0.key} FROM mark
         expect: { count: 1 }
         concludes: { outcome: applied, record: "${batch.0}" }
-      - C1.w1: |
+      - history.w1: |
           WITH mark AS (INSERT INTO inbox VALUES (${batch.1.event}) ON CONFLICT DO NOTHING RETURNING event_id)
           INSERT INTO history_events SELECT event_id, ${batch.1.key} FROM mark
         expect: { count: 0 }
@@ -149,7 +156,7 @@ branches:
         say:
           en: Event 920 is redelivered, and its marker prevents a second row.
           ru: Событие 920 пришло повторно, но маркер не даёт записать его дважды.
-      - C1: { commit-offset: 3 }
+      - history: { commit-offset: 3 }
     end:
       tables:
         history.inbox: [[event-ticket-920], [event-ticket-900], [event-ticket-910]]

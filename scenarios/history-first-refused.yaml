@@ -2,6 +2,13 @@ id: history-first-refused
 title:
   en: The history row goes before the marker
   ru: Сначала строка истории, потом маркер
+intro:
+  en: >-
+    After losing an event, the history team swaps the order of its two transactions. Now an agent resolves ticket-42,
+    and her manager expects to see that in the report.
+  ru: >-
+    Потеряв событие, команда history поменяла две свои транзакции местами. Теперь поддержка решает ticket-42, и
+    руководитель ждёт его в отчёте.
 teaches:
   en: >-
     Swapping the two transactions does not help: the foreign key rejects a history row without a marker. No bad data is

@@ -2,6 +2,13 @@ id: inbox-forgets-first
 title:
   en: An old event returns after an inbox cleanup
   ru: Старое событие приходит после чистки inbox
+intro:
+  en: >-
+    To save disk space, the team deletes old inbox markers. A customer pays 100 for an order, and days later an operator
+    replays its event.
+  ru: >-
+    Ради места на диске команда чистит inbox. Покупатель платит за заказ 100, а через несколько дней оператор повторяет
+    это событие.
 teaches:
   en: >-
     The cleanup deleted the marker, the event was redelivered, and the customer paid twice. The deduplication window
@@ -35,7 +42,7 @@ groups:
   billing: { topic: orders, reset: earliest, committed: { 0: 0 } }
   redrive: { topic: orders.dlq, reset: earliest, committed: { 0: 0 } }
 actors:
-  C1: { database: billing, group: billing }
+  billing: { database: billing, group: billing, formerly: C1 }
   operator: { database: billing, group: redrive }
   cleaner: { sessions: { billing: billing, history: history } }
 invariants:
@@ -58,29 +65,29 @@ steps:
       en: A cleanup job deletes old markers. In history's database it cannot, because a history row refers to the marker.
       ru: cleaner чистит inbox от старых маркеров. В базе history маркер не удалить, пока на него ссылается строка истории.
   - publisher: { produce: order-placed-7 }
-  - C1: fetch
+  - billing: fetch
     as: record
     expect: { records: [order-placed-7] }
-  - C1: |
+  - billing: |
       WITH mark AS (INSERT INTO inbox (event_id) VALUES (${record.event}) ON CONFLICT DO NOTHING RETURNING event_id)
       INSERT INTO charges SELECT event_id, ${record.value.amount} FROM mark
     expect: { count: 1 }
     concludes: applied
     say:
-      en: C1 is billing, with its own inbox. Its charges table has no unique key and no foreign key to the marker.
+      en: billing has its own inbox. Its charges table has no unique key and no foreign key to the marker.
       ru: >-
-        C1 — это биллинг, inbox у него свой. В таблице списаний charges нет ни уникального ключа, ни внешнего ключа на
+        У billing свой inbox. В таблице списаний charges нет ни уникального ключа, ни внешнего ключа на
         маркер.
 
 branches:
   dead-letter:
     title: { en: "TTL 7 days, dead letter resent on day 8", ru: "TTL 7 дней, повтор из DLQ через 8 дней" }
     steps:
-      - C1: { produce: { topic: orders.dlq, key: "${record.key}", value: "${record.value}" } }
+      - billing: { produce: { topic: orders.dlq, key: "${record.key}", value: "${record.value}" } }
         say:
           en: "Suppose the handler fails after COMMIT: the framework then copies the record to the dead-letter topic."
           ru: "Допустим, уже после COMMIT обработчик вернул ошибку: фреймворк отправляет запись в DLQ."
-      - C1: { commit-offset: 1 }
+      - billing: { commit-offset: 1 }
       - advance: 8d
         expect: { log: { orders: { 0: [] }, orders.dlq: { 0: [order-placed-7] } } }
       - cleaner.billing: SELECT clock, remembers FROM clocks ORDER BY remembers, clock
@@ -98,17 +105,17 @@ branches:
           en: The handler is fixed, so the operator sends the dead letter back.
           ru: Обработчик починили, и оператор возвращает запись из DLQ в топик.
       - operator: { commit-offset: 1 }
-      - C1: fetch
+      - billing: fetch
         as: record
         expect: { records: [{ event: order-placed-7, offset: 1 }] }
-      - C1: |
+      - billing: |
           WITH mark AS (INSERT INTO inbox (event_id) VALUES (${record.event}) ON CONFLICT DO NOTHING RETURNING event_id)
           INSERT INTO charges SELECT event_id, ${record.value.amount} FROM mark
         expect: { count: 1 }
         concludes: applied
         ask:
           question:
-            en: The customer paid for this order eight days ago. C1 runs the statement of step 4 again. What will it do?
+            en: The customer paid for this order eight days ago. billing runs the statement of step 4 again. What will it do?
             ru: За этот заказ деньги списали восемь дней назад. Что теперь сделает запрос из шага 4?
           answers:
             - { en: "Insert nothing: the event_id is the same", ru: "Ничего не вставит: event_id тот же" }
@@ -118,7 +125,7 @@ branches:
           because:
             en: Only the marker prevented a second charge, and the cleanup deleted it.
             ru: От второго списания защищал только маркер, а его удалили при чистке.
-      - C1: { commit-offset: 2 }
+      - billing: { commit-offset: 2 }
     end:
       tables:
         history.inbox: [[event-ticket-900]]
@@ -132,7 +139,7 @@ branches:
   offset-reset:
     title: { en: "TTL 5 days, log reread on day 6", ru: "TTL 5 дней, повтор из лога через 6 дней" }
     steps:
-      - C1: { commit-offset: 1 }
+      - billing: { commit-offset: 1 }
       - operator: UPDATE clocks SET remembers = interval '5 days' WHERE clock = 'inbox'
         expect: { count: 1 }
         say:
@@ -141,22 +148,22 @@ branches:
       - advance: 6d
       - cleaner.billing: DELETE FROM inbox USING clocks WHERE clock = 'inbox' AND seen_at < now() - remembers
         expect: { count: 1 }
-      - C1: { seek: { offset: 0 } }
+      - billing: { seek: { offset: 0 } }
         say:
           en: To fix an unrelated bug, the operator makes the consumer reread the log.
           ru: Оператор чинит другой баг и запускает чтение лога с начала.
-      - C1: fetch
+      - billing: fetch
         as: record
         expect: { records: [{ event: order-placed-7, offset: 0 }] }
-      - C1: |
+      - billing: |
           WITH mark AS (INSERT INTO inbox (event_id) VALUES (${record.event}) ON CONFLICT DO NOTHING RETURNING event_id)
           INSERT INTO charges SELECT event_id, ${record.value.amount} FROM mark
         expect: { count: 1 }
         concludes: applied
         ask:
           question:
-            en: This is the very record that C1 handled six days ago, at the same offset. Will the customer pay again?
-            ru: Эту самую запись, с тем же offset, C1 обработал шесть дней назад. Спишет ли он деньги снова?
+            en: This is the very record that billing handled six days ago, at the same offset. Will the customer pay again?
+            ru: Эту самую запись, с тем же offset, billing обработал шесть дней назад. Спишет ли он деньги снова?
           answers:
             - { en: "Yes: the inbox treats the event as new", ru: "Да: для inbox это новое событие" }
             - { en: "No: the group has already committed past it", ru: "Нет: offset за этой записью уже закоммичен" }
@@ -165,7 +172,7 @@ branches:
           because:
             en: The log keeps a record for 7 days, but the inbox keeps its marker for only 5.
             ru: Запись лежит в логе 7 дней, а её маркер в inbox только 5.
-      - C1: { commit-offset: 1 }
+      - billing: { commit-offset: 1 }
     end:
       tables:
         history.inbox: [[event-ticket-900]]
@@ -184,11 +191,11 @@ branches:
         say:
           en: "The TTL needs a margin: Kafka deletes whole segments, so records often outlive retention.ms."
           ru: "TTL берут с запасом: Kafka удаляет записи сегментами, часто позже срока."
-      - C1: { produce: { topic: orders.dlq, key: "${record.key}", value: "${record.value}" } }
+      - billing: { produce: { topic: orders.dlq, key: "${record.key}", value: "${record.value}" } }
         say:
           en: "Suppose the handler fails after COMMIT: the framework then copies the record to the dead-letter topic."
           ru: "Допустим, уже после COMMIT обработчик вернул ошибку: фреймворк отправляет запись в DLQ."
-      - C1: { commit-offset: 1 }
+      - billing: { commit-offset: 1 }
       - advance: 8d
         expect: { log: { orders: { 0: [] }, orders.dlq: { 0: [order-placed-7] } } }
       - cleaner.billing: DELETE FROM inbox USING clocks WHERE clock = 'inbox' AND seen_at < now() - remembers
@@ -201,10 +208,10 @@ branches:
           en: The handler is fixed, so the operator sends the dead letter back.
           ru: Обработчик починили, и оператор возвращает запись из DLQ в топик.
       - operator: { commit-offset: 1 }
-      - C1: fetch
+      - billing: fetch
         as: record
         expect: { records: [{ event: order-placed-7, offset: 1 }] }
-      - C1: |
+      - billing: |
           WITH mark AS (INSERT INTO inbox (event_id) VALUES (${record.event}) ON CONFLICT DO NOTHING RETURNING event_id)
           INSERT INTO charges SELECT event_id, ${record.value.amount} FROM mark
         expect: { count: 0 }
@@ -221,7 +228,7 @@ branches:
           because:
             en: The marker survived the cleanup, and only a new marker leads to a charge.
             ru: Маркер пережил чистку, а списание вставляется только вместе с новым маркером.
-      - C1: { commit-offset: 2 }
+      - billing: { commit-offset: 2 }
     end:
       tables:
         history.inbox: [[event-ticket-900]]

@@ -2,6 +2,13 @@ id: inbox-without-consumer
 title:
   en: Two consumer groups share one inbox
   ru: Один inbox на две consumer group
+intro:
+  en: >-
+    A customer places an order, and expects one charge and one parcel. The billing and shipping teams have decided to
+    share one inbox table.
+  ru: >-
+    Покупатель оформил заказ и ждёт одно списание и одну посылку. А команды биллинга и доставки решили обойтись общей
+    таблицей inbox.
 teaches:
   en: >-
     Shipping mistook billing's marker for its own and skipped the order. A shared inbox needs the deduplication key

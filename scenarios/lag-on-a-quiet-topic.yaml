@@ -2,6 +2,13 @@ id: lag-on-a-quiet-topic
 title:
   en: A lag alert on a quiet topic
   ru: Алерт на лаг в тихом топике
+intro:
+  en: >-
+    The shop takes its last order of the day. An alert watches billing's lag, and should wake the on-call engineer only
+    if an order is stuck.
+  ru: >-
+    Магазин принимает последний заказ за день. На лаг billing настроен алерт, и будить дежурного он должен, только если
+    заказ застрял.
 teaches:
   en: >-
     A transaction marker occupies an offset, but no application receives it. If a consumer commits "last record + 1",

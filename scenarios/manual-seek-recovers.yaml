@@ -2,6 +2,13 @@ id: manual-seek-recovers
 title:
   en: A manual seek to a skipped record
   ru: Ручной seek к пропущенной записи
+intro:
+  en: >-
+    An agent resolves ticket-42, but a crash keeps that change out of its history. The on-call engineer has to get it
+    back, or the report will be wrong.
+  ru: >-
+    Поддержка решила ticket-42, но из-за падения это не попало в историю. Дежурному нужно вернуть событие, иначе отчёт
+    будет неверным.
 teaches:
   en: >-
     Committing an offset does not delete records, so a manual seek recovered the skipped event. Such a replay works only

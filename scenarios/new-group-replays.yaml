@@ -2,6 +2,13 @@ id: new-group-replays
 title:
   en: A new consumer group on an old topic
   ru: Новая consumer group на старом топике
+intro:
+  en: >-
+    After a crash, the history of ticket-42 says that it was closed but never resolved. The on-call engineer tries to
+    repair it with a new consumer group.
+  ru: >-
+    После падения по истории выходит, что ticket-42 закрыли, так и не решив. Дежурный пробует починить её с помощью
+    новой группы консьюмеров.
 teaches:
   en: >-
     A new group has no committed offset, so auto.offset.reset decides. With earliest it replayed the log and filled the

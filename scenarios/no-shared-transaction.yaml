@@ -2,6 +2,13 @@ id: no-shared-transaction
 title:
   en: Two commits, four places to crash
   ru: Два коммита и четыре точки падения
+intro:
+  en: >-
+    A support agent resolves ticket-42 during a deployment that may kill the history service at any moment. The team's
+    report must count the ticket exactly once.
+  ru: >-
+    Поддержка решает ticket-42 во время деплоя, когда сервис history могут убить в любой момент. В отчёт тикет должен
+    попасть ровно один раз.
 teaches:
   en: >-
     PostgreSQL and Kafka share no transaction: a crash can happen before, between or after the two commits. history

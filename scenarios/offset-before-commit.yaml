@@ -2,6 +2,13 @@ id: offset-before-commit
 title:
   en: The offset is committed before the transaction
   ru: Offset закоммичен раньше транзакции
+intro:
+  en: >-
+    The history team is tired of duplicates, and moves the offset commit to the top of its handler. Then an agent
+    resolves ticket-42, which must appear in the report.
+  ru: >-
+    Команда history устала от дублей и перенесла коммит offset в начало обработчика. Тут поддержка решает ticket-42, и
+    он должен попасть в отчёт.
 teaches:
   en: >-
     history committed the offset and crashed before COMMIT. The record is still in Kafka, but the group has moved past

@@ -2,6 +2,13 @@ id: offset-is-not-processing
 title:
   en: An offset as proof of processing
   ru: Offset как признак обработки
+intro:
+  en: >-
+    A support agent resolves ticket-42, and the team's report must count that once. The developer of history hopes that
+    Kafka's offsets are enough to ensure it.
+  ru: >-
+    Поддержка решила ticket-42, и в отчёт это должно попасть один раз. Разработчик history надеется, что для этого
+    хватит offset в Kafka.
 teaches:
   en: >-
     An offset is only a number in a partition. The committed offset can be behind or ahead of the database. As a
@@ -42,7 +49,7 @@ events:
 groups:
   history: { topic: tickets.status.v1, reset: earliest, committed: { 0: 0, 1: 0, 2: 0 } }
 actors:
-  C1: { database: history, group: history }
+  history: { database: history, group: history, formerly: C1 }
 invariants:
   - no-lost-event
   - contiguous-checkpoint
@@ -50,7 +57,7 @@ invariants:
 
 steps:
   - publisher: { produce: event-ticket-900 }
-  - C1: fetch
+  - history: fetch
     as: record
     expect: { records: [{ event: event-ticket-900, partition: 1, offset: 0 }] }
 
@@ -59,25 +66,25 @@ branches:
     title: { en: "row first, then offset", ru: "сначала строка, потом offset" }
     invariants: [one-row-per-event, honest-outcome]
     steps:
-      - C1: INSERT INTO history_events VALUES (${record.event}, ${record.value.ticket_id})
+      - history: INSERT INTO history_events VALUES (${record.event}, ${record.value.ticket_id})
         concludes: applied
         say:
-          en: "The consumer C1 writes no marker: it relies on the committed offset alone."
-          ru: Консьюмер C1 маркеров не пишет и полагается только на закоммиченный offset.
-      - C1: { commit-offset: { partition: 1, offset: 1 } }
+          en: "history writes no marker: it relies on the committed offset alone."
+          ru: history маркеров не пишет и полагается только на закоммиченный offset.
+      - history: { commit-offset: { partition: 1, offset: 1 } }
         fault: crash-before
-      - restart: C1
-      - C1: fetch
+      - restart: history
+      - history: fetch
         as: record
         expect:
           records: [{ event: event-ticket-900, partition: 1, offset: 0 }]
           offsets: { history: { tickets.status.v1: { 1: 0 } } }
-      - C1: INSERT INTO history_events VALUES (${record.event}, ${record.value.ticket_id})
+      - history: INSERT INTO history_events VALUES (${record.event}, ${record.value.ticket_id})
         concludes: applied
         ask:
           question:
-            en: C1 handles the record again, and history_events has no unique key. How many rows will the event have?
-            ru: C1 снова обрабатывает запись. Уникального ключа в history_events нет. Сколько строк будет у события?
+            en: history handles the record again, and history_events has no unique key. How many rows will the event have?
+            ru: history снова обрабатывает запись. Уникального ключа в history_events нет. Сколько строк будет у события?
           answers:
             - { en: "One: the crash undid the first INSERT", ru: "Одна: падение откатило первый INSERT" }
             - { en: "One: Kafka marks the record as redelivered", ru: "Одна: Kafka помечает повторную доставку" }
@@ -86,7 +93,7 @@ branches:
           because:
             en: The first row was stored, but the committed offset stayed at 0, behind the database.
             ru: Первая строка сохранилась, а закоммиченный offset остался на 0 и отстал от базы.
-      - C1: { commit-offset: { partition: 1, offset: 1 } }
+      - history: { commit-offset: { partition: 1, offset: 1 } }
     end:
       tables:
         history.inbox_by_offset: []
@@ -99,14 +106,14 @@ branches:
   committed-is-ahead:
     title: { en: "offset first, then row", ru: "сначала offset, потом строка" }
     steps:
-      - C1: { commit-offset: { partition: 1, offset: 1 } }
-      - C1: INSERT INTO history_events VALUES (${record.event}, ${record.value.ticket_id})
+      - history: { commit-offset: { partition: 1, offset: 1 } }
+      - history: INSERT INTO history_events VALUES (${record.event}, ${record.value.ticket_id})
         fault: crash-before
-      - restart: C1
+      - restart: history
         ask:
           question:
-            en: C1 committed the offset and crashed before the INSERT. Where will it continue after a restart?
-            ru: C1 закоммитил offset и упал перед INSERT. Откуда он продолжит после рестарта?
+            en: history committed the offset and crashed before the INSERT. Where will it continue after a restart?
+            ru: history закоммитил offset и упал перед INSERT. Откуда он продолжит после рестарта?
           answers:
             - { en: "From offset 1, after the event", ru: "С offset 1, пропустив событие" }
             - { en: "From offset 0, to retry the event", ru: "С offset 0, чтобы повторить обработку" }
@@ -114,7 +121,7 @@ branches:
           because:
             en: Kafka knows the committed offset, but not what the database holds.
             ru: Kafka хранит закоммиченный offset, а что попало в базу, не знает.
-      - C1: fetch
+      - history: fetch
         expect: { records: [], lag: { history: { tickets.status.v1: { 1: 0 } } } }
       - check:
           tables: { history.history_events: [] }
@@ -135,21 +142,21 @@ branches:
     title: { en: dedup by partition and offset, ru: дедупликация по партиции и offset }
     invariants: [one-row-per-event, honest-outcome]
     steps:
-      - C1: |
+      - history: |
           WITH mark AS (INSERT INTO inbox_by_place VALUES (${record.partition}, ${record.offset})
             ON CONFLICT DO NOTHING RETURNING 1)
           INSERT INTO history_events SELECT ${record.event}, ${record.value.ticket_id} FROM mark
         expect: { count: 1 }
         concludes: applied
-      - C1: { commit-offset: { partition: 1, offset: 1 } }
+      - history: { commit-offset: { partition: 1, offset: 1 } }
       - publisher: { produce: event-ticket-900 }
         say:
           en: The publisher sends again, as it does when an outbox row is left unmarked.
           ru: "Паблишер повторяет отправку: так бывает, если он не отметил строку outbox."
-      - C1: fetch
+      - history: fetch
         as: record
         expect: { records: [{ event: event-ticket-900, partition: 1, offset: 1 }] }
-      - C1: |
+      - history: |
           WITH mark AS (INSERT INTO inbox_by_place VALUES (${record.partition}, ${record.offset})
             ON CONFLICT DO NOTHING RETURNING 1)
           INSERT INTO history_events SELECT ${record.event}, ${record.value.ticket_id} FROM mark
@@ -157,8 +164,8 @@ branches:
         concludes: applied
         ask:
           question:
-            en: C1 uses the partition and the offset as the marker. What will it do with the second copy?
-            ru: Маркером служит пара из партиции и offset. Что C1 сделает со второй копией?
+            en: history uses the partition and the offset as the marker. What will it do with the second copy?
+            ru: Маркером служит пара из партиции и offset. Что history сделает со второй копией?
           answers:
             - { en: Skip it as a duplicate, ru: Пропустит как дубль }
             - { en: Store it as a new event, ru: Сохранит как новое событие }
@@ -167,7 +174,7 @@ branches:
           because:
             en: This marker identifies a record, and a resent event is a new record with a new offset.
             ru: При повторной отправке в Kafka появилась новая запись. У неё другой offset, а значит, и другой маркер.
-      - C1: { commit-offset: { partition: 1, offset: 2 } }
+      - history: { commit-offset: { partition: 1, offset: 2 } }
     end:
       tables:
         history.inbox_by_offset: []
@@ -181,28 +188,28 @@ branches:
     title: { en: dedup by offset alone, ru: дедупликация только по offset }
     invariants: [one-row-per-event, honest-outcome]
     steps:
-      - C1: |
+      - history: |
           WITH mark AS (INSERT INTO inbox_by_offset VALUES (${record.offset}) ON CONFLICT DO NOTHING RETURNING 1)
           INSERT INTO history_events SELECT ${record.event}, ${record.value.ticket_id} FROM mark
         expect: { count: 1 }
         concludes: applied
-      - C1: { commit-offset: { partition: 1, offset: 1 } }
+      - history: { commit-offset: { partition: 1, offset: 1 } }
       - publisher: { produce: event-ticket-950 }
         say:
           en: This event belongs to another ticket, whose key maps to another partition.
           ru: Это событие другого тикета, и его ключ попадает в другую партицию.
-      - C1: fetch
+      - history: fetch
         as: record
         expect: { records: [{ event: event-ticket-950, partition: 0, offset: 0 }] }
-      - C1: |
+      - history: |
           WITH mark AS (INSERT INTO inbox_by_offset VALUES (${record.offset}) ON CONFLICT DO NOTHING RETURNING 1)
           INSERT INTO history_events SELECT ${record.event}, ${record.value.ticket_id} FROM mark
         expect: { count: 0 }
         concludes: already-applied
         ask:
           question:
-            en: C1 uses the offset alone as the marker. What will it do with event 950?
-            ru: Маркером служит только offset. Что C1 сделает с событием 950?
+            en: history uses the offset alone as the marker. What will it do with event 950?
+            ru: Маркером служит только offset. Что history сделает с событием 950?
           answers:
             - { en: Skip it as a duplicate, ru: Пропустит как дубль }
             - { en: Store it as a new event, ru: Сохранит как новое событие }
@@ -211,7 +218,7 @@ branches:
           because:
             en: Each partition counts from 0, so both events have offset 0.
             ru: В каждой партиции своя нумерация, и у обоих событий offset 0.
-      - C1: { commit-offset: { partition: 0, offset: 1 } }
+      - history: { commit-offset: { partition: 0, offset: 1 } }
     end:
       tables:
         history.inbox_by_offset: [[0]]
@@ -225,35 +232,35 @@ branches:
     title: { en: dedup by event_id, ru: дедупликация по event_id }
     invariants: [one-row-per-event, honest-outcome]
     steps:
-      - C1: |
+      - history: |
           WITH mark AS (INSERT INTO inbox VALUES (${record.event}) ON CONFLICT DO NOTHING RETURNING 1)
           INSERT INTO history_events SELECT ${record.event}, ${record.value.ticket_id} FROM mark
         expect: { count: 1 }
         concludes: applied
       - publisher: { produce: event-ticket-900 }
       - publisher: { produce: event-ticket-950 }
-      - C1: { commit-offset: { partition: 1, offset: 1 } }
+      - history: { commit-offset: { partition: 1, offset: 1 } }
         fault: crash-before
         say:
           en: "Three problems at once: a resent event, two events at offset 0, and a crash."
           ru: "Сразу три проблемы: повторная отправка, два события с offset 0 и падение."
-      - restart: C1
-      - C1: { fetch: { max: 10, partition: 0 } }
+      - restart: history
+      - history: { fetch: { max: 10, partition: 0 } }
         as: other
         expect: { records: [{ event: event-ticket-950, partition: 0, offset: 0 }] }
-      - C1: |
+      - history: |
           WITH mark AS (INSERT INTO inbox VALUES (${other.event}) ON CONFLICT DO NOTHING RETURNING 1)
           INSERT INTO history_events SELECT ${other.event}, ${other.value.ticket_id} FROM mark
         expect: { count: 1 }
         concludes: { outcome: applied, record: "${other}" }
-      - C1: { commit-offset: { partition: 0, offset: 1 } }
-      - C1: { fetch: { max: 10, partition: 1 } }
+      - history: { commit-offset: { partition: 0, offset: 1 } }
+      - history: { fetch: { max: 10, partition: 1 } }
         as: batch
         expect:
           records:
             - { event: event-ticket-900, partition: 1, offset: 0 }
             - { event: event-ticket-900, partition: 1, offset: 1 }
-      - C1: |
+      - history: |
           WITH mark AS (INSERT INTO inbox VALUES (${each.event}) ON CONFLICT DO NOTHING RETURNING 1)
           INSERT INTO history_events SELECT ${each.event}, ${each.value.ticket_id} FROM mark
         each: batch
@@ -262,9 +269,9 @@ branches:
         ask:
           question:
             en: >-
-              C1 uses the event_id as the marker. It has read offset 0 again, and the copy at offset 1. How many rows
+              history uses the event_id as the marker. It has read offset 0 again, and the copy at offset 1. How many rows
               will it add?
-            ru: Маркером служит event_id. C1 заново прочитал offset 0 и получил копию с offset 1. Сколько строк он добавит?
+            ru: Маркером служит event_id. history заново прочитал offset 0 и получил копию с offset 1. Сколько строк он добавит?
           answers:
             - { en: "Two: neither offset was committed", ru: "Две: ни один offset не закоммичен" }
             - { en: "One: only offset 1 is new", ru: "Одну: новый здесь только offset 1" }
@@ -273,7 +280,7 @@ branches:
           because:
             en: The event_id is the same at every offset.
             ru: На какой бы offset ни попало событие, event_id у него тот же.
-      - C1: { commit-offset: { partition: 1, offset: 2 } }
+      - history: { commit-offset: { partition: 1, offset: 2 } }
     end:
       tables:
         history.inbox_by_offset: []

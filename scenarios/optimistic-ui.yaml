@@ -2,6 +2,13 @@ id: optimistic-ui
 title:
   en: The phone shows the order before the server answers
   ru: Телефон показывает заказ до ответа сервера
+intro:
+  en: >-
+    Anna places an order for 80 on her phone. The shop wants the app to feel instant, but must not mislead her about
+    what she has bought.
+  ru: >-
+    Анна оформляет с телефона заказ на 80. Магазин хочет, чтобы приложение отвечало мгновенно, но не врало о том, что
+    она купила.
 teaches:
   en: >-
     An optimistic UI hides the delay on one device only: Anna sees her order on the phone but not on the laptop, which

@@ -14,8 +14,10 @@ teaches:
 
 databases:
   billing:
-    schema: CREATE TABLE payments (event_id text PRIMARY KEY, customer text, amount integer)
-    roles: { effect: payments }
+    schema: |
+      CREATE TABLE payments (event_id text PRIMARY KEY, customer text, amount integer);
+      CREATE TABLE bad_orders (event_id text PRIMARY KEY, value text);
+    roles: { effect: [payments, bad_orders] }
 topics:
   orders: { partitions: 2 }
 events:
@@ -92,24 +94,65 @@ steps:
     say:
       en: The number of records from the bookmark to the end of a partition is called its lag. Here it is now 0.
       ru: Число записей от закладки до конца партиции называют лагом. В этой партиции он теперь нулевой.
-  - check: { lag: { billing: { orders: { 0: 2, 1: 0 } } } }
-    ask:
-      question:
-        en: Vera has paid, and billing keeps retrying order-1. When is Boris's order-2 paid?
-        ru: Вера заплатила, а billing всё повторяет order-1. Когда будет оплачен order-2 Бориса?
-      answers:
-        - { en: Between two retries, ru: Между двумя попытками }
-        - { en: As soon as another consumer joins the group, ru: Как только в группе появится второй консьюмер }
-        - { en: Not before billing gets past order-1, ru: "Не раньше, чем billing разберётся с order-1" }
-      right: 3
-      because:
-        en: Whichever consumer owns the partition starts at order-1. The symptom is growing lag in one partition.
-        ru: Любой владелец партиции начнёт с order-1. Заметить это можно по лагу, который растёт в одной партиции.
 
-end:
-  tables:
-    billing.payments: [[order-3, Vera, 200]]
-  offsets:
-    billing: { orders: { 0: 0, 1: 1 } }
-  log: { orders: { 0: [order-1, order-2], 1: [order-3] } }
-  violates: [good-orders-are-paid]
+branches:
+  # Stored links refer to this run as "main".
+  main:
+    title: { en: endless retries, ru: бесконечные ретраи }
+    steps:
+      - check: { lag: { billing: { orders: { 0: 2, 1: 0 } } } }
+        ask:
+          question:
+            en: Vera has paid, and billing keeps retrying order-1. When is Boris's order-2 paid?
+            ru: Вера заплатила, а billing всё повторяет order-1. Когда будет оплачен order-2 Бориса?
+          answers:
+            - { en: Between two retries, ru: Между двумя попытками }
+            - { en: As soon as another consumer joins the group, ru: Как только в группе появится второй консьюмер }
+            - { en: Not before billing gets past order-1, ru: "Не раньше, чем billing разберётся с order-1" }
+          right: 3
+          because:
+            en: Whichever consumer owns the partition starts at order-1. The symptom is growing lag in one partition.
+            ru: Любой владелец партиции начнёт с order-1. Заметить это можно по лагу, который растёт в одной партиции.
+    end:
+      tables:
+        billing.bad_orders: []
+        billing.payments: [[order-3, Vera, 200]]
+      offsets:
+        billing: { orders: { 0: 0, 1: 1 } }
+      log: { orders: { 0: [order-1, order-2], 1: [order-3] } }
+      violates: [good-orders-are-paid]
+  fix:
+    title: { en: fixed with a dead-letter queue, ru: чиним с помощью DLQ }
+    always-shown: true
+    steps:
+      - billing: { fetch: { max: 1, partition: 0 } }
+        as: order
+        expect: { records: [order-1] }
+      - billing: INSERT INTO bad_orders VALUES (${order.event}, ${order.value}) ON CONFLICT DO NOTHING
+        say:
+          en: >-
+            No retry can fix the amount, so billing saves the whole record for a person to inspect. Such a table or
+            topic is called a dead-letter queue.
+          ru: >-
+            Ретраи сумму не исправят, поэтому billing откладывает всю запись для ручного разбора. Такую таблицу или
+            топик называют DLQ (dead-letter queue).
+      - billing: { commit-offset: { partition: 0, offset: 1 } }
+        say:
+          en: Anna's order is saved, so the bookmark can move past it.
+          ru: Заказ Анны сохранён, теперь закладку можно сдвинуть.
+      - billing: { fetch: { max: 1, partition: 0 } }
+        as: order
+        expect: { records: [order-2] }
+      - billing: { do: charge }
+      - billing: { commit-offset: { partition: 0, offset: 2 } }
+        say:
+          en: Boris has paid, and the lag is 0 in both partitions.
+          ru: Борис заплатил, лаг в обеих партициях нулевой.
+    end:
+      tables:
+        billing.bad_orders: [[order-1, '{"event_id":"order-1","customer":"Anna","amount":"500 EUR"}']]
+        billing.payments: [[order-3, Vera, 200], [order-2, Boris, 300]]
+      offsets:
+        billing: { orders: { 0: 2, 1: 1 } }
+      log: { orders: { 0: [order-1, order-2], 1: [order-3] } }
+      violates: []

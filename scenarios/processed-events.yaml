@@ -2,6 +2,13 @@ id: processed-events
 title:
   en: One order reaches the inventory service three times
   ru: Один заказ приходит на склад трижды
+intro:
+  en: >-
+    Two customers order the same product, and the warehouse reserves it for them. Every item that is reserved by mistake
+    is one that the shop cannot sell.
+  ru: >-
+    Два покупателя заказывают один и тот же товар, и склад его резервирует. Всё, что попадёт в резерв по ошибке, магазин
+    не сможет продать.
 teaches:
   en: >-
     Order 42 arrived three times and was reserved once. Duplicates are normal with at-least-once delivery. An idempotent

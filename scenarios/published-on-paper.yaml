@@ -2,6 +2,13 @@ id: published-on-paper
 title:
   en: The relay does not wait for the ack
   ru: Relay не дожидается ack
+intro:
+  en: >-
+    An agent changes ticket-42, and other services must hear about it. The on-call engineer trusts the relay's count of
+    published events.
+  ru: >-
+    Поддержка меняет ticket-42, и об этом должны узнать другие сервисы. Дежурный верит счётчику отправленных событий в
+    relay.
 teaches:
   en: >-
     An asynchronous produce only queues the record in the client's memory. The relay treated that as success
@@ -25,62 +32,63 @@ databases:
 topics:
   tickets.status.v1: { partitions: 1 }
 actors:
-  W1: { database: tickets }
-  R1: { database: tickets }
+  ticket-service: { database: tickets, formerly: W1 }
+  relay: { database: tickets, formerly: R1 }
 invariants:
   - no-lost-event
   - drained
 
 steps:
-  - W1: INSERT INTO outbox (event_id, ticket_id) VALUES ('event-ticket-900', 'ticket-42')
+  - ticket-service: INSERT INTO outbox (event_id, ticket_id) VALUES ('event-ticket-900', 'ticket-42')
     say:
-      en: W1 is the ticket service. R1 is its relay, with an asynchronous producer.
-      ru: W1 — сервис тикетов. R1 — его relay с асинхронным продюсером.
+      en: The relay of this outbox uses an asynchronous producer.
+      ru: Relay этого outbox использует асинхронный продюсер.
 
 branches:
   broker-is-down:
     title: { en: "early mark, the broker is down", ru: "отметка до ack, брокер недоступен" }
     steps:
       - broker: down
-      - R1: SELECT seq, event_id, ticket_id FROM outbox WHERE published_at IS NULL ORDER BY seq
+      - relay: SELECT seq, event_id, ticket_id FROM outbox WHERE published_at IS NULL ORDER BY seq
         as: row
         expect: { rows: [[1, event-ticket-900, ticket-42]] }
-      - R1: { enqueue: { topic: tickets.status.v1, key: "${row.ticket_id}", value: { event_id: "${row.event_id}" } } }
+      - relay:
+          { enqueue: { topic: tickets.status.v1, key: "${row.ticket_id}", value: { event_id: "${row.event_id}" } } }
         as: queued
         ask:
           question:
             en: >-
-              The broker is down. R1 already knows the topic's partitions and calls the asynchronous produce. What does
+              The broker is down. relay already knows the topic's partitions and calls the asynchronous produce. What does
               the call do?
-            ru: Брокер недоступен. Метаданные топика у R1 уже есть, и он вызывает асинхронный produce. Что сделает вызов?
+            ru: Брокер недоступен. Метаданные топика у relay уже есть, и он вызывает асинхронный produce. Что сделает вызов?
           answers:
             - { en: It fails at once with a connection error, ru: Сразу вернёт ошибку соединения }
             - { en: It returns at once without an error, ru: Сразу завершится без ошибки }
             - { en: It blocks until the broker is back, ru: "Повиснет, пока брокер не поднимется" }
           right: 2
           because:
-            en: The call only puts the record into a queue in R1's memory.
-            ru: Он только кладёт запись в очередь в памяти R1.
-      - R1: BEGIN
-      - R1: UPDATE outbox SET published_at = now() WHERE seq = ${row.seq}
+            en: The call only puts the record into a queue in relay's memory.
+            ru: Он только кладёт запись в очередь в памяти relay.
+      - relay: BEGIN
+      - relay: UPDATE outbox SET published_at = now() WHERE seq = ${row.seq}
         expect: { count: 1 }
         say:
-          en: R1 saw no error, so it counts the event as published.
-          ru: Ошибки не было, и R1 считает событие отправленным.
-      - R1: UPDATE metrics SET value = value + 1 WHERE name = 'sent'
-      - R1: COMMIT
-      - R1: { nack: queued }
+          en: relay saw no error, so it counts the event as published.
+          ru: Ошибки не было, и relay считает событие отправленным.
+      - relay: UPDATE metrics SET value = value + 1 WHERE name = 'sent'
+      - relay: COMMIT
+      - relay: { nack: queued }
         expect: { error: REQUEST_TIMED_OUT }
         say:
-          en: The send times out. The error goes to a callback that R1 ignores.
-          ru: Отправка падает по таймауту. Ошибка приходит в callback, но R1 её игнорирует.
+          en: The send times out. The error goes to a callback that relay ignores.
+          ru: Отправка падает по таймауту. Ошибка приходит в callback, но relay её игнорирует.
       - broker: up
-      - R1: SELECT seq, event_id, ticket_id FROM outbox WHERE published_at IS NULL ORDER BY seq
+      - relay: SELECT seq, event_id, ticket_id FROM outbox WHERE published_at IS NULL ORDER BY seq
         expect: { rows: [] }
         ask:
           question:
-            en: The broker is back, and R1 polls the outbox. Will it send the event again?
-            ru: Брокер поднялся, R1 опрашивает outbox. Отправит ли он событие заново?
+            en: The broker is back, and relay polls the outbox. Will it send the event again?
+            ru: Брокер поднялся, relay опрашивает outbox. Отправит ли он событие заново?
           answers:
             - { en: "Yes, the failed send has undone the mark", ru: "Да, ошибка отправки отменила отметку" }
             - { en: "Yes, a row is selected until it gets an ack", ru: "Да, строка попадает в выборку, пока нет ack" }
@@ -100,25 +108,26 @@ branches:
     title: { en: "early mark, the broker rejects the send", ru: "отметка до ack, брокер отказывает" }
     steps:
       - broker: { refuse: { topic: tickets.status.v1, error: TOPIC_AUTHORIZATION_FAILED } }
-      - R1: SELECT seq, event_id, ticket_id FROM outbox WHERE published_at IS NULL ORDER BY seq
+      - relay: SELECT seq, event_id, ticket_id FROM outbox WHERE published_at IS NULL ORDER BY seq
         as: row
         expect: { rows: [[1, event-ticket-900, ticket-42]] }
-      - R1: { enqueue: { topic: tickets.status.v1, key: "${row.ticket_id}", value: { event_id: "${row.event_id}" } } }
+      - relay:
+          { enqueue: { topic: tickets.status.v1, key: "${row.ticket_id}", value: { event_id: "${row.event_id}" } } }
         as: queued
-      - R1: BEGIN
-      - R1: UPDATE outbox SET published_at = now() WHERE seq = ${row.seq}
+      - relay: BEGIN
+      - relay: UPDATE outbox SET published_at = now() WHERE seq = ${row.seq}
         expect: { count: 1 }
-      - R1: UPDATE metrics SET value = value + 1 WHERE name = 'sent'
-      - R1: COMMIT
-      - R1: { ack: queued }
+      - relay: UPDATE metrics SET value = value + 1 WHERE name = 'sent'
+      - relay: COMMIT
+      - relay: { ack: queued }
         expect: { error: TOPIC_AUTHORIZATION_FAILED, server: refused }
         ask:
           question:
             en: >-
-              R1 has lost write access to the topic, so the broker will refuse the queued record. R1 ignores the
+              relay has lost write access to the topic, so the broker will refuse the queued record. relay ignores the
               callback. Where will the failure show?
             ru: >-
-              У R1 отобрали право писать в топик, и брокер отклонит запись из очереди. R1 игнорирует callback. Где будет
+              У relay отобрали право писать в топик, и брокер отклонит запись из очереди. relay игнорирует callback. Где будет
               виден сбой?
           answers:
             - en: "In the outbox: published_at is NULL again"
@@ -129,14 +138,14 @@ branches:
               ru: "В метрике: sent вернётся к 0"
           right: 2
           because:
-            en: R1 committed both before the broker answered. Only the callback gets the error.
-            ru: R1 обновил их ещё до ответа брокера, а ошибка приходит только в callback.
+            en: relay committed both before the broker answered. Only the callback gets the error.
+            ru: relay обновил их ещё до ответа брокера, а ошибка приходит только в callback.
       - broker: { accept: { topic: tickets.status.v1 } }
-      - R1: SELECT seq, event_id, ticket_id FROM outbox WHERE published_at IS NULL ORDER BY seq
+      - relay: SELECT seq, event_id, ticket_id FROM outbox WHERE published_at IS NULL ORDER BY seq
         expect: { rows: [] }
         say:
-          en: The permission is back, but the row is marked, so R1 will not resend it.
-          ru: Права вернули, но строка отмечена, и повторять отправку R1 не будет.
+          en: The permission is back, but the row is marked, so relay will not resend it.
+          ru: Права вернули, но строка отмечена, и повторять отправку relay не будет.
       - check: { log: { tickets.status.v1: { 0: [] } } }
     end:
       tables:
@@ -147,34 +156,35 @@ branches:
   relay-crashes:
     title: { en: "early mark, the relay crashes", ru: "отметка до ack, relay падает" }
     steps:
-      - R1: SELECT seq, event_id, ticket_id FROM outbox WHERE published_at IS NULL ORDER BY seq
+      - relay: SELECT seq, event_id, ticket_id FROM outbox WHERE published_at IS NULL ORDER BY seq
         as: row
         expect: { rows: [[1, event-ticket-900, ticket-42]] }
-      - R1: { enqueue: { topic: tickets.status.v1, key: "${row.ticket_id}", value: { event_id: "${row.event_id}" } } }
+      - relay:
+          { enqueue: { topic: tickets.status.v1, key: "${row.ticket_id}", value: { event_id: "${row.event_id}" } } }
         as: queued
-      - R1: BEGIN
-      - R1: UPDATE outbox SET published_at = now() WHERE seq = ${row.seq}
+      - relay: BEGIN
+      - relay: UPDATE outbox SET published_at = now() WHERE seq = ${row.seq}
         expect: { count: 1 }
-      - R1: UPDATE metrics SET value = value + 1 WHERE name = 'sent'
-      - R1: COMMIT
-      - crash: R1
-      - restart: R1
-      - R1: SELECT seq, event_id, ticket_id FROM outbox WHERE published_at IS NULL ORDER BY seq
+      - relay: UPDATE metrics SET value = value + 1 WHERE name = 'sent'
+      - relay: COMMIT
+      - crash: relay
+      - restart: relay
+      - relay: SELECT seq, event_id, ticket_id FROM outbox WHERE published_at IS NULL ORDER BY seq
         expect: { rows: [] }
       - check: { log: { tickets.status.v1: { 0: [] } } }
         ask:
           question:
             en: >-
-              The broker was up all the time. R1 crashed with the record in its producer's queue and has restarted. Is
+              The broker was up all the time. relay crashed with the record in its producer's queue and has restarted. Is
               the event in Kafka?
             ru: >-
-              Брокер всё время работал. R1 упал, пока запись лежала в очереди продюсера, и перезапустился. Есть ли
+              Брокер всё время работал. relay упал, пока запись лежала в очереди продюсера, и перезапустился. Есть ли
               событие в Kafka?
           answers:
             - { en: "No, the queue was lost with the process", ru: "Нет, очередь пропала вместе с процессом" }
             - en: "Yes, the producer sent its queue after the restart"
               ru: "Да, после рестарта продюсер дослал очередь"
-            - { en: "Yes, R1's COMMIT flushed the queue", ru: "Да, очередь ушла брокеру при COMMIT" }
+            - { en: "Yes, relay's COMMIT flushed the queue", ru: "Да, очередь ушла брокеру при COMMIT" }
           right: 1
           because:
             en: The queue exists only in memory, and the marked row is never sent again.
@@ -189,18 +199,19 @@ branches:
     title: { en: "mark after the ack, the broker is down", ru: "отметка после ack, брокер недоступен" }
     steps:
       - broker: down
-      - R1: SELECT seq, event_id, ticket_id FROM outbox WHERE published_at IS NULL ORDER BY seq
+      - relay: SELECT seq, event_id, ticket_id FROM outbox WHERE published_at IS NULL ORDER BY seq
         as: row
         expect: { rows: [[1, event-ticket-900, ticket-42]] }
-      - R1: { enqueue: { topic: tickets.status.v1, key: "${row.ticket_id}", value: { event_id: "${row.event_id}" } } }
+      - relay:
+          { enqueue: { topic: tickets.status.v1, key: "${row.ticket_id}", value: { event_id: "${row.event_id}" } } }
         as: queued
-      - R1: { nack: queued }
+      - relay: { nack: queued }
         expect: { error: REQUEST_TIMED_OUT }
         say:
-          en: This time R1 waits for the result of the send, and gets a timeout.
-          ru: На этот раз R1 ждёт результат отправки и получает таймаут.
+          en: This time relay waits for the result of the send, and gets a timeout.
+          ru: На этот раз relay ждёт результат отправки и получает таймаут.
       - broker: up
-      - R1: SELECT seq, event_id, ticket_id FROM outbox WHERE published_at IS NULL ORDER BY seq
+      - relay: SELECT seq, event_id, ticket_id FROM outbox WHERE published_at IS NULL ORDER BY seq
         as: row
         expect: { rows: [[1, event-ticket-900, ticket-42]] }
         ask:
@@ -208,28 +219,29 @@ branches:
             en: The send has timed out, and the broker is back. How can the event still reach Kafka?
             ru: Отправка упала по таймауту, а брокер уже поднялся. Как событие теперь попадёт в Kafka?
           answers:
-            - en: R1 selects the row again and resends it
-              ru: R1 снова выберет строку и отправит её
+            - en: relay selects the row again and resends it
+              ru: relay снова выберет строку и отправит её
             - en: The producer resends it from its queue
               ru: Продюсер сам дошлёт его из очереди
-            - en: W1 has to write it to the outbox again
-              ru: W1 должен заново записать его в outbox
+            - en: ticket-service has to write it to the outbox again
+              ru: ticket-service должен заново записать его в outbox
           right: 1
           because:
-            en: The producer dropped the record at the timeout, but without an ack R1 left the row unmarked.
+            en: The producer dropped the record at the timeout, but without an ack relay left the row unmarked.
             ru: После таймаута продюсер запись выбросил, зато строка без ack осталась неотмеченной.
-      - R1: { enqueue: { topic: tickets.status.v1, key: "${row.ticket_id}", value: { event_id: "${row.event_id}" } } }
+      - relay:
+          { enqueue: { topic: tickets.status.v1, key: "${row.ticket_id}", value: { event_id: "${row.event_id}" } } }
         as: queued
-      - R1: { ack: queued }
+      - relay: { ack: queued }
         expect: { records: [{ event: event-ticket-900, offset: 0 }] }
-      - R1: BEGIN
-      - R1: UPDATE outbox SET published_at = now() WHERE seq = ${row.seq}
+      - relay: BEGIN
+      - relay: UPDATE outbox SET published_at = now() WHERE seq = ${row.seq}
         expect: { count: 1 }
         say:
           en: The ack has arrived, so now it is safe to mark the row.
           ru: Ack получен, теперь строку можно отмечать.
-      - R1: UPDATE metrics SET value = value + 1 WHERE name = 'sent'
-      - R1: COMMIT
+      - relay: UPDATE metrics SET value = value + 1 WHERE name = 'sent'
+      - relay: COMMIT
     end:
       tables:
         tickets.outbox: [[1, event-ticket-900, ticket-42, "2026-10-03 09:00:00+00"]]

@@ -2,6 +2,13 @@ id: read-from-write-side
 title:
   en: Reading your own order from the write side
   ru: Читаем свой заказ там, куда его записали
+intro:
+  en: >-
+    Anna places order-42 and opens "My orders" right away. If the list is out of date, she may order again or call
+    support.
+  ru: >-
+    Анна оформляет order-42 и сразу открывает «Мои заказы». Если список устарел, она закажет ещё раз или позвонит в
+    поддержку.
 teaches:
   en: >-
     Anna sees her new order at once because the page asks the service that stored it, not a projection. This gives

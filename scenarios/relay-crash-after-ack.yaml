@@ -2,6 +2,13 @@ id: relay-crash-after-ack
 title:
   en: The relay crashes between ack and mark
   ru: Relay падает между ack и отметкой в outbox
+intro:
+  en: >-
+    A support agent resolves ticket-42, and the relay crashes while it publishes the event. Her manager's report is only
+    as accurate as the ticket's history.
+  ru: >-
+    Поддержка решает ticket-42, а relay падает, публикуя это событие. Любая ошибка в истории тикета попадёт в отчёт
+    руководителя.
 teaches:
   en: >-
     Kafka stored the event, but the outbox row stayed unmarked, so the relay sent it again. Marking after the ack gives

@@ -2,6 +2,13 @@ id: relay-marks-first
 title:
   en: The relay marks the row before it sends
   ru: Relay отмечает строку до отправки
+intro:
+  en: >-
+    The history team has complained about duplicates, so a developer changes the relay. The support manager still needs
+    the full history of ticket-42.
+  ru: >-
+    Команда history пожаловалась на дубли, и разработчик переделал relay. А руководителю поддержки по-прежнему нужна
+    полная история ticket-42.
 teaches:
   en: >-
     The relay marked event-ticket-900 and then failed to send it. No poll selects a marked row, so the event is lost

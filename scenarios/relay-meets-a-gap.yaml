@@ -2,6 +2,13 @@ id: relay-meets-a-gap
 title:
   en: A relay with a cursor hits a gap in seq
   ru: Relay с курсором и пропуск в seq
+intro:
+  en: >-
+    One agent resolves ticket-42 while another closes ticket-7. Other services will show an outdated status unless the
+    relay publishes both changes.
+  ru: >-
+    Один сотрудник поддержки решает ticket-42, а другой в это время закрывает ticket-7. Если relay не отправит оба
+    события, в других сервисах останется старый статус.
 teaches:
   en: >-
     The cursor moved to 2 before row 1 was committed, so the relay never sent row 1. This is the sequence gap bug of a
@@ -19,31 +26,31 @@ topics:
 processes:
   relay: { program: relay, strategy: id-cursor, database: tickets, topic: tickets.status.v1 }
 actors:
-  W1: { database: tickets }
-  W2: { database: tickets }
+  slow-request: { database: tickets, formerly: W1 }
+  fast-request: { database: tickets, formerly: W2 }
 invariants:
   - no-lost-event
   - no-phantom-event
 
 steps:
-  - W1: BEGIN
-  - W1: |
+  - slow-request: BEGIN
+  - slow-request: |
       INSERT INTO outbox (event_id, ticket_id, payload)
       VALUES ('event-ticket-900', 'ticket-42', '{"event_id": "event-ticket-900", "to_status": "resolved"}') RETURNING seq
     expect: { rows: [[1]] }
   - advance: 1s
-  - W2: |
+  - fast-request: |
       INSERT INTO outbox (event_id, ticket_id, payload)
       VALUES ('event-ticket-700', 'ticket-7', '{"event_id": "event-ticket-700", "to_status": "closed"}') RETURNING seq
     expect: { rows: [[2]] }
     say:
-      en: W2 commits at once, while W1's transaction is still open.
-      ru: W2 коммитит сразу, а транзакция W1 ещё открыта.
+      en: fast-request commits at once, while slow-request's transaction is still open.
+      ru: fast-request коммитит сразу, а транзакция slow-request ещё открыта.
   - run: relay
     say:
       en: This relay does not set published_at. It saves the last seq in relay_cursor.
       ru: Этот relay не трогает published_at, а пишет последний seq в relay_cursor.
-  - W1: COMMIT
+  - slow-request: COMMIT
   - run: relay
     ask:
       question:

@@ -52,7 +52,8 @@ define:
   send:
     produce:
       topic: orders
-      value: { event_id: "${each.event_id}", customer: "${each.customer}", amount: "${each.amount}" }
+      # In a mapping, the amount would become a JSON string.
+      value: '{"event_id":"${each.event_id}","customer":"${each.customer}","amount":${each.amount}}'
     each: unsent
   set-sent:
     sql: UPDATE outbox SET sent = true WHERE event_id = ${each.event_id}

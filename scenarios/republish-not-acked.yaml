@@ -2,6 +2,13 @@ id: republish-not-acked
 title:
   en: The second publish gets no ack
   ru: На повторную отправку не приходит ack
+intro:
+  en: >-
+    An agent has resolved ticket-42, and the team's report must count it once. First the relay crashes, and then it has
+    trouble reaching Kafka.
+  ru: >-
+    Поддержка решила ticket-42, и в отчёт он должен попасть один раз. Но сначала падает relay, а потом начинаются
+    проблемы с Kafka.
 teaches:
   en: >-
     A rejected or lost request adds no record; a request whose ack is lost adds a duplicate. The relay cannot tell a

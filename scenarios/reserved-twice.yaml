@@ -2,6 +2,13 @@ id: reserved-twice
 title:
   en: A crash or a race while reserving stock
   ru: Резерв товара при падении и при гонке
+intro:
+  en: >-
+    A customer orders product-7. If the warehouse reserves too much, the shop cannot sell the excess; if too little, the
+    customer may get nothing.
+  ru: >-
+    Покупатель заказал product-7. Зарезервирует склад лишнее — товар зависнет, не зарезервирует — покупателю может не
+    хватить.
 teaches:
   en: >-
     With the reservation and the marker in separate transactions, a crash between them leaves the order reserved twice

@@ -2,6 +2,13 @@ id: retention-before-restart
 title:
   en: The consumer is down for days
   ru: Консьюмер не работает несколько дней
+intro:
+  en: >-
+    The history service crashes before a long weekend, while agents keep working on ticket-42. Their manager needs every
+    change in the next report.
+  ru: >-
+    Сервис history падает перед длинными выходными, а поддержка продолжает работать с ticket-42. Руководителю нужны в
+    отчёте все переходы.
 teaches:
   en: >-
     After one day Kafka delivered the record again. After three days the record is gone: retention does not wait for the

@@ -2,6 +2,12 @@ id: retry-is-not-the-cure
 title:
   en: A failed dual write is retried
   ru: Ретрай после сбоя двойной записи
+intro:
+  en: >-
+    Anna places order-7 and sees an error. The team believes that a retry is enough to give her one order and one
+    charge.
+  ru: >-
+    Анна оформляет order-7 и видит ошибку. Команда уверена: хватит ретрая, чтобы получились один заказ и одно списание.
 teaches:
   en: >-
     The retry recovered a lost event. But if only the ack is lost, the same retry sends a duplicate, and no retry can

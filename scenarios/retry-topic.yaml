@@ -2,6 +2,13 @@ id: retry-topic
 title:
   en: Try again later, through a retry topic
   ru: Повторить позже, через retry-топик
+intro:
+  en: >-
+    Anna changes her address twice, and the first update hits a temporary error. If the delivery service keeps the wrong
+    address, she will not get her parcels.
+  ru: >-
+    Анна дважды меняет адрес, и первое обновление падает с временной ошибкой. Если у доставки останется не тот адрес,
+    посылок Анна не получит.
 teaches:
   en: >-
     A retry topic avoids head-of-line blocking, but later events with the same key overtake the retried event. The stale

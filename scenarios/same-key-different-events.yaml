@@ -2,6 +2,13 @@ id: same-key-different-events
 title:
   en: The same key, different events
   ru: Один ключ, разные события
+intro:
+  en: >-
+    Support agents make three changes to two tickets, and one event is sent twice. Their manager needs each change in
+    the history exactly once.
+  ru: >-
+    Поддержка трижды меняет статусы двух тикетов, и одно событие уходит дважды. Руководителю нужна история без пропусков
+    и дублей.
 teaches:
   en: >-
     Different events can share a record key, a ticket_id or a partition. A consumer that deduplicates by one of these
@@ -49,7 +56,7 @@ events:
 groups:
   history: { topic: tickets.status.v1, reset: earliest, committed: { 1: 0 } }
 actors:
-  C1: { database: history, group: history, partitions: [1] }
+  history: { database: history, group: history, partitions: [1], formerly: C1 }
 invariants:
   - one-row-per-event
   - no-lost-event
@@ -72,57 +79,57 @@ steps:
     say:
       en: The publisher retries, as it does when an outbox row is left unmarked.
       ru: "Паблишер повторяет отправку: так бывает, если он не отметил строку outbox."
-  - C1: fetch
+  - history: fetch
     as: batch
     expect: { records: [event-ticket-900, event-ticket-901, event-ticket-950, event-ticket-900] }
     say:
       en: >-
-        For each record, the consumer C1 inserts a marker into inbox. The same statement adds a history row, but only if
+        For each record, history inserts a marker into inbox. The same statement adds a history row, but only if
         the marker is new.
       ru: >-
-        Для каждой записи консьюмер C1 вставляет маркер в inbox. Тот же запрос добавляет строку истории, но только если
+        Для каждой записи history вставляет маркер в inbox. Тот же запрос добавляет строку истории, но только если
         маркер новый.
 
 branches:
   key:
     title: { en: dedup by record key, ru: дедупликация по ключу записи }
     steps:
-      - C1: |
+      - history: |
           WITH mark AS (INSERT INTO inbox VALUES (${batch.0.key}) ON CONFLICT DO NOTHING RETURNING 1)
           INSERT INTO history_events SELECT ${batch.0.event}, ${batch.0.value.ticket_id} FROM mark
         concludes: { outcome: applied, record: "${batch.0}" }
         expect: { count: 1 }
-      - C1: |
+      - history: |
           WITH mark AS (INSERT INTO inbox VALUES (${batch.1.key}) ON CONFLICT DO NOTHING RETURNING 1)
           INSERT INTO history_events SELECT ${batch.1.event}, ${batch.1.value.ticket_id} FROM mark
         concludes: { outcome: already-applied, record: "${batch.1}" }
         expect: { count: 0 }
         ask:
           question:
-            en: C1 uses the record key as the marker. What will happen to event 901?
+            en: history uses the record key as the marker. What will happen to event 901?
             ru: Маркером служит ключ записи. Что будет с событием 901?
           answers:
-            - { en: C1 stores it in a second row, ru: C1 сохранит его второй строкой }
-            - { en: C1 drops it as a duplicate, ru: C1 отбросит его как дубль }
-            - { en: C1 gets a unique violation, ru: C1 получит ошибку уникальности }
+            - { en: history stores it in a second row, ru: history сохранит его второй строкой }
+            - { en: history drops it as a duplicate, ru: history отбросит его как дубль }
+            - { en: history gets a unique violation, ru: history получит ошибку уникальности }
           right: 2
           because:
             en: The event is new, but event 900 has already put ticket-42 into inbox.
             ru: Событие новое, но ticket-42 уже лежит в inbox после события 900.
-      - C1: |
+      - history: |
           WITH mark AS (INSERT INTO inbox VALUES (${batch.2.key}) ON CONFLICT DO NOTHING RETURNING 1)
           INSERT INTO history_events SELECT ${batch.2.event}, ${batch.2.value.ticket_id} FROM mark
         concludes: { outcome: applied, record: "${batch.2}" }
         expect: { count: 1 }
-      - C1: |
+      - history: |
           WITH mark AS (INSERT INTO inbox VALUES (${batch.3.key}) ON CONFLICT DO NOTHING RETURNING 1)
           INSERT INTO history_events SELECT ${batch.3.event}, ${batch.3.value.ticket_id} FROM mark
         concludes: { outcome: already-applied, record: "${batch.3}" }
         expect: { count: 0 }
         say:
-          en: This is the real duplicate. C1 gets the same result as for event 901.
+          en: This is the real duplicate. history gets the same result as for event 901.
           ru: А вот это настоящий дубль. Результат тот же, что и для нового события 901.
-      - C1: { commit-offset: 4 }
+      - history: { commit-offset: 4 }
     end:
       tables:
         history.inbox: [[ticket-42], [ticket-50]]
@@ -138,20 +145,20 @@ branches:
   ticket:
     title: { en: dedup by ticket_id, ru: дедупликация по ticket_id }
     steps:
-      - C1: |
+      - history: |
           WITH mark AS (INSERT INTO inbox VALUES (${batch.0.value.ticket_id}) ON CONFLICT DO NOTHING RETURNING 1)
           INSERT INTO history_events SELECT ${batch.0.event}, ${batch.0.value.ticket_id} FROM mark
         concludes: { outcome: applied, record: "${batch.0}" }
         expect: { count: 1 }
-      - C1: |
+      - history: |
           WITH mark AS (INSERT INTO inbox VALUES (${batch.1.value.ticket_id}) ON CONFLICT DO NOTHING RETURNING 1)
           INSERT INTO history_events SELECT ${batch.1.event}, ${batch.1.value.ticket_id} FROM mark
         concludes: { outcome: already-applied, record: "${batch.1}" }
         expect: { count: 0 }
         ask:
           question:
-            en: C1 uses the ticket_id from the payload as the marker. Will it store event 901?
-            ru: Маркером служит ticket_id из payload. Сохранит ли C1 событие 901?
+            en: history uses the ticket_id from the payload as the marker. Will it store event 901?
+            ru: Маркером служит ticket_id из payload. Сохранит ли history событие 901?
           answers:
             - { en: "Yes, next to event 900", ru: "Да, рядом с событием 900" }
             - { en: "Yes, in place of event 900", ru: "Да, вместо события 900" }
@@ -160,17 +167,17 @@ branches:
           because:
             en: All events of a ticket have the same ticket_id.
             ru: У всех событий тикета один и тот же ticket_id.
-      - C1: |
+      - history: |
           WITH mark AS (INSERT INTO inbox VALUES (${batch.2.value.ticket_id}) ON CONFLICT DO NOTHING RETURNING 1)
           INSERT INTO history_events SELECT ${batch.2.event}, ${batch.2.value.ticket_id} FROM mark
         concludes: { outcome: applied, record: "${batch.2}" }
         expect: { count: 1 }
-      - C1: |
+      - history: |
           WITH mark AS (INSERT INTO inbox VALUES (${batch.3.value.ticket_id}) ON CONFLICT DO NOTHING RETURNING 1)
           INSERT INTO history_events SELECT ${batch.3.event}, ${batch.3.value.ticket_id} FROM mark
         concludes: { outcome: already-applied, record: "${batch.3}" }
         expect: { count: 0 }
-      - C1: { commit-offset: 4 }
+      - history: { commit-offset: 4 }
     end:
       tables:
         history.inbox: [[ticket-42], [ticket-50]]
@@ -186,44 +193,44 @@ branches:
   partition:
     title: { en: dedup by partition, ru: дедупликация по партиции }
     steps:
-      - C1: |
+      - history: |
           WITH mark AS (INSERT INTO inbox VALUES (${batch.0.partition}) ON CONFLICT DO NOTHING RETURNING 1)
           INSERT INTO history_events SELECT ${batch.0.event}, ${batch.0.value.ticket_id} FROM mark
         concludes: { outcome: applied, record: "${batch.0}" }
         expect: { count: 1 }
-      - C1: |
+      - history: |
           WITH mark AS (INSERT INTO inbox VALUES (${batch.1.partition}) ON CONFLICT DO NOTHING RETURNING 1)
           INSERT INTO history_events SELECT ${batch.1.event}, ${batch.1.value.ticket_id} FROM mark
         concludes: { outcome: already-applied, record: "${batch.1}" }
         expect: { count: 0 }
-      - C1: |
+      - history: |
           WITH mark AS (INSERT INTO inbox VALUES (${batch.2.partition}) ON CONFLICT DO NOTHING RETURNING 1)
           INSERT INTO history_events SELECT ${batch.2.event}, ${batch.2.value.ticket_id} FROM mark
         concludes: { outcome: already-applied, record: "${batch.2}" }
         expect: { count: 0 }
         ask:
           question:
-            en: C1 uses the partition number as the marker. Will it store event 950, the first one of ticket-50?
-            ru: Маркером служит номер партиции. Сохранит ли C1 событие 950, первое у ticket-50?
+            en: history uses the partition number as the marker. Will it store event 950, the first one of ticket-50?
+            ru: Маркером служит номер партиции. Сохранит ли history событие 950, первое у ticket-50?
           answers:
             - { en: "No, its marker is already in inbox", ru: "Нет, такой маркер в inbox уже есть" }
             - { en: "Yes, a new ticket gets a new marker", ru: "Да, у нового тикета и маркер новый" }
           right: 1
           because:
-            en: A partition holds the events of many tickets, and C1 keeps only the very first event.
-            ru: В партиции лежат события многих тикетов, а C1 сохраняет только самое первое.
-      - C1: |
+            en: A partition holds the events of many tickets, and history keeps only the very first event.
+            ru: В партиции лежат события многих тикетов, а history сохраняет только самое первое.
+      - history: |
           WITH mark AS (INSERT INTO inbox VALUES (${batch.3.partition}) ON CONFLICT DO NOTHING RETURNING 1)
           INSERT INTO history_events SELECT ${batch.3.event}, ${batch.3.value.ticket_id} FROM mark
         concludes: { outcome: already-applied, record: "${batch.3}" }
         expect: { count: 0 }
-      - C1: { commit-offset: 4 }
+      - history: { commit-offset: 4 }
       - check:
           tables: { history.history_events: [[event-ticket-900, ticket-42]] }
           offsets: { history: { tickets.status.v1: { 1: 4 } } }
         say:
-          en: C1 read everything without an error, but stored one event out of three.
-          ru: C1 дочитал партицию без ошибок, а сохранил одно событие из трёх.
+          en: history read everything without an error, but stored one event out of three.
+          ru: history дочитал партицию без ошибок, а сохранил одно событие из трёх.
     end:
       tables:
         history.inbox: [["1"]]
@@ -239,30 +246,30 @@ branches:
   event-id:
     title: { en: dedup by event_id, ru: дедупликация по event_id }
     steps:
-      - C1: |
+      - history: |
           WITH mark AS (INSERT INTO inbox VALUES (${batch.0.event}) ON CONFLICT DO NOTHING RETURNING 1)
           INSERT INTO history_events SELECT ${batch.0.event}, ${batch.0.value.ticket_id} FROM mark
         concludes: { outcome: applied, record: "${batch.0}" }
         expect: { count: 1 }
-      - C1: |
+      - history: |
           WITH mark AS (INSERT INTO inbox VALUES (${batch.1.event}) ON CONFLICT DO NOTHING RETURNING 1)
           INSERT INTO history_events SELECT ${batch.1.event}, ${batch.1.value.ticket_id} FROM mark
         concludes: { outcome: applied, record: "${batch.1}" }
         expect: { count: 1 }
-      - C1: |
+      - history: |
           WITH mark AS (INSERT INTO inbox VALUES (${batch.2.event}) ON CONFLICT DO NOTHING RETURNING 1)
           INSERT INTO history_events SELECT ${batch.2.event}, ${batch.2.value.ticket_id} FROM mark
         concludes: { outcome: applied, record: "${batch.2}" }
         expect: { count: 1 }
-      - C1: |
+      - history: |
           WITH mark AS (INSERT INTO inbox VALUES (${batch.3.event}) ON CONFLICT DO NOTHING RETURNING 1)
           INSERT INTO history_events SELECT ${batch.3.event}, ${batch.3.value.ticket_id} FROM mark
         concludes: { outcome: already-applied, record: "${batch.3}" }
         expect: { count: 0 }
         ask:
           question:
-            en: C1 uses the event_id as the marker. Next is the copy of event 900 at offset 3. What will C1 do?
-            ru: Маркером служит event_id. На очереди копия события 900, offset 3. Что сделает C1?
+            en: history uses the event_id as the marker. Next is the copy of event 900 at offset 3. What will history do?
+            ru: Маркером служит event_id. На очереди копия события 900, offset 3. Что сделает history?
           answers:
             - { en: "Store it: offset 3 is new", ru: "Сохранит: offset 3 ещё не встречался" }
             - { en: "Skip it: its marker is in inbox", ru: "Пропустит: его маркер есть в inbox" }
@@ -271,7 +278,7 @@ branches:
           because:
             en: Every copy of an event has the same event_id, and no other event has it.
             ru: У копий одного события event_id общий, а у разных событий разный.
-      - C1: { commit-offset: 4 }
+      - history: { commit-offset: 4 }
     end:
       tables:
         history.inbox: [[event-ticket-900], [event-ticket-901], [event-ticket-950]]

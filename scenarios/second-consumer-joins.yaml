@@ -2,6 +2,13 @@ id: second-consumer-joins
 title:
   en: A second consumer joins the group
   ru: В группу входит второй консьюмер
+intro:
+  en: >-
+    The team starts a second instance of billing just as the first one picks up order-7. The customer expects to be
+    charged once.
+  ru: >-
+    Команда запускает второй инстанс billing, как раз когда первый взял в работу order-7. Покупатель рассчитывает
+    заплатить один раз.
 teaches:
   en: >-
     A rebalance, even a cooperative one, revokes a partition, but the application keeps the records that it already
@@ -22,15 +29,17 @@ events:
 groups:
   billing: { topic: orders, reset: earliest }
 actors:
-  C1:
+  billing-1:
     {
+      formerly: C1,
       database: billing,
       group: billing,
       subscribe: true,
       consumer: { partition.assignment.strategy: cooperative-sticky },
     }
-  C2:
+  billing-2:
     {
+      formerly: C2,
       database: billing,
       group: billing,
       subscribe: true,
@@ -42,72 +51,72 @@ invariants:
 
 steps:
   - shop: { produce: order-7 }
-  - C1: join
+  - billing-1: join
   - advance: 3s
-    expect: { assignment: { billing: { C1: [0, 1] } } }
+    expect: { assignment: { billing: { billing-1: [0, 1] } } }
     say:
       en: >-
         A new group waits a little for more members, and then assigns the partitions. The generation counts these
         rebalances.
       ru: Новая группа немного ждёт других участников, а потом делит партиции. Generation — порядковый номер ребаланса.
-  - C1: fetch
+  - billing-1: fetch
     as: queued
     expect: { records: [order-7] }
     say:
-      en: C1 puts the record into a queue for its worker threads, and keeps polling.
-      ru: C1 кладёт запись в очередь для своих воркеров и продолжает вызывать poll.
-  - C2: join
-  - C1: fetch
+      en: billing-1 puts the record into a queue for its worker threads, and keeps polling.
+      ru: billing-1 кладёт запись в очередь для своих воркеров и продолжает вызывать poll.
+  - billing-2: join
+  - billing-1: fetch
     say:
-      en: The group must reassign its partitions. C1 takes part in that rebalance while it waits in poll.
-      ru: Группе нужно заново поделить партиции. C1 участвует в этом ребалансе, пока ждёт в poll.
+      en: The group must reassign its partitions. billing-1 takes part in that rebalance while it waits in poll.
+      ru: Группе нужно заново поделить партиции. billing-1 участвует в этом ребалансе, пока ждёт в poll.
   - advance: 3s
     say:
-      en: "The rebalance is cooperative: C1 keeps partition 0 and gives up only partition 1, from which the queued record came."
-      ru: "Ребаланс кооперативный: партиция 0 остаётся у C1, а отдаёт он только партицию 1. Запись в очереди как раз из неё."
+      en: "The rebalance is cooperative: billing-1 keeps partition 0 and gives up only partition 1, from which the queued record came."
+      ru: "Ребаланс кооперативный: партиция 0 остаётся у billing-1, а отдаёт он только партицию 1. Запись в очереди как раз из неё."
   - advance: 3s
-    expect: { assignment: { billing: { C1: [0], C2: [1] } } }
-  - C2: fetch
+    expect: { assignment: { billing: { billing-1: [0], billing-2: [1] } } }
+  - billing-2: fetch
     as: order
     expect: { records: [order-7] }
     say:
       en: No offset is committed for the record, so its new owner gets it.
       ru: Offset за эту запись никто не закоммитил, поэтому её получает новый владелец.
-  - C2: INSERT INTO charges VALUES (${order.event}, 'C2')
-  - C2: { commit-offset: { partition: 1, offset: 1 } }
+  - billing-2: INSERT INTO charges VALUES (${order.event}, 'billing-2')
+  - billing-2: { commit-offset: { partition: 1, offset: 1 } }
 
 branches:
   queue-kept:
-    title: { en: C1 keeps its queue, ru: C1 сохраняет очередь }
+    title: { en: billing-1 keeps its queue, ru: billing-1 сохраняет очередь }
     steps:
-      - C1: INSERT INTO charges VALUES (${queued.event}, 'C1')
+      - billing-1: INSERT INTO charges VALUES (${queued.event}, 'billing-1')
         expect: { count: 1 }
         ask:
           question:
-            en: A worker of C1 now takes the record from the queue. The partition belongs to C2. What happens?
-            ru: Воркер C1 достаёт запись из очереди. Партиция уже у C2. Что произойдёт?
+            en: A worker of billing-1 now takes the record from the queue. The partition belongs to billing-2. What happens?
+            ru: Воркер billing-1 достаёт запись из очереди. Партиция уже у billing-2. Что произойдёт?
           answers:
             - { en: "Nothing: the rebalance has emptied the queue", ru: "Ничего: ребаланс очистил очередь" }
             - { en: The customer is charged again, ru: Деньги спишутся второй раз }
-            - { en: "The INSERT fails: C1 is not the owner", ru: "INSERT упадёт: C1 больше не владелец" }
+            - { en: "The INSERT fails: billing-1 is not the owner", ru: "INSERT упадёт: billing-1 больше не владелец" }
           right: 2
           because:
             en: The queue belongs to the application. Neither the Kafka client nor PostgreSQL knows of it.
             ru: Очередь принадлежит приложению. Ни клиент Kafka, ни PostgreSQL о ней не знают.
     end:
-      tables: { billing.charges: [[order-7, C2], [order-7, C1]] }
+      tables: { billing.charges: [[order-7, billing-2], [order-7, billing-1]] }
       log: { orders: { 0: [], 1: [order-7] } }
       offsets: { billing: { orders: { 1: 1 } } }
       violates: [one-row-per-event]
   queue-dropped:
-    title: { en: C1 drops the revoked records, ru: C1 выбрасывает отозванные записи }
+    title: { en: billing-1 drops the revoked records, ru: billing-1 выбрасывает отозванные записи }
     steps:
-      - C1: fetch
+      - billing-1: fetch
         expect: { records: [] }
         ask:
           question:
-            en: This C1 has dropped the queued record in onPartitionsRevoked. Does that rule out duplicates?
-            ru: Этот C1 выбросил запись из очереди в onPartitionsRevoked. Значит, дублей больше не будет?
+            en: This billing-1 has dropped the queued record in onPartitionsRevoked. Does that rule out duplicates?
+            ru: Этот billing-1 выбросил запись из очереди в onPartitionsRevoked. Значит, дублей больше не будет?
           answers:
             - { en: "Yes, each record now has one owner", ru: "Да, теперь у записи один владелец" }
             - { en: "No, a worker may have begun it already", ru: "Нет, воркер мог уже взять её в работу" }
@@ -116,7 +125,7 @@ branches:
             en: Dropping makes duplicates rare. Work that has begun, or that has no committed offset yet, still needs an inbox.
             ru: Дубли станут реже. Но если работа уже начата или её offset ещё не закоммичен, спасёт только inbox.
     end:
-      tables: { billing.charges: [[order-7, C2]] }
+      tables: { billing.charges: [[order-7, billing-2]] }
       log: { orders: { 0: [], 1: [order-7] } }
       offsets: { billing: { orders: { 1: 1 } } }
       violates: []

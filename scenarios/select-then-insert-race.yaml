@@ -2,6 +2,12 @@ id: select-then-insert-race
 title:
   en: Two consumers SELECT, then INSERT
   ru: "Два консьюмера: SELECT, потом INSERT"
+intro:
+  en: >-
+    An agent resolves ticket-42, and two instances of history get the same event. The team's report must count the
+    ticket only once.
+  ru: >-
+    Поддержка решила ticket-42, и событие досталось двум инстансам history. В отчёт тикет должен попасть один раз.
 teaches:
   en: >-
     Both consumers looked for the marker, found nothing and stored the event. This is a check-then-act race: a SELECT

@@ -2,6 +2,13 @@ id: sequence-gap
 title:
   en: The row with the lower seq commits later
   ru: Строка с меньшим seq коммитится позже
+intro:
+  en: >-
+    Two support agents update ticket-42 and ticket-43 at the same time. Their manager sees a change only if the relay
+    delivers it from the outbox to history.
+  ru: >-
+    Двое сотрудников поддержки одновременно меняют ticket-42 и ticket-43. Руководитель увидит только то, что relay
+    доставит из outbox в history.
 teaches:
   en: >-
     A row gets its seq at INSERT but becomes visible at COMMIT. Row 1 appeared when the cursor was already at 2, so the
@@ -29,84 +36,85 @@ topics:
 groups:
   history: { topic: tickets.status.v1, reset: earliest, committed: { 0: 0 } }
 actors:
-  W1: { database: tickets }
-  W2: { database: tickets }
-  R1: { database: tickets, memory: { cursor: 0 } }
-  R2: { database: tickets, memory: { cursor: 0 } }
-  C1: { database: history, group: history }
+  slow-request: { database: tickets, formerly: W1 }
+  fast-request: { database: tickets, formerly: W2 }
+  poller-1: { database: tickets, memory: { cursor: 0 }, formerly: R1 }
+  poller-2: { database: tickets, memory: { cursor: 0 }, formerly: R2 }
+  history: { database: history, group: history, formerly: C1 }
 invariants:
   - no-lost-event
   - one-row-per-event
 
 steps:
-  - W1: BEGIN
-  - W1: INSERT INTO outbox (event_id, ticket_id) VALUES ('event-ticket-900', 'ticket-42') RETURNING seq
+  - slow-request: BEGIN
+  - slow-request: INSERT INTO outbox (event_id, ticket_id) VALUES ('event-ticket-900', 'ticket-42') RETURNING seq
     expect: { rows: [[1]] }
     say:
-      en: W1 and W2 handle two requests at the same time. W1 is the slow one.
-      ru: W1 и W2 параллельно обрабатывают два запроса. W1 работает медленнее.
-  - W2: BEGIN
-  - W2: INSERT INTO outbox (event_id, ticket_id) VALUES ('event-ticket-901', 'ticket-43') RETURNING seq
+      en: The ticket service handles both requests in parallel. This one will take longer.
+      ru: Сервис тикетов обрабатывает оба запроса параллельно. Этот займёт больше времени.
+  - fast-request: BEGIN
+  - fast-request: INSERT INTO outbox (event_id, ticket_id) VALUES ('event-ticket-901', 'ticket-43') RETURNING seq
     expect: { rows: [[2]] }
-  - W2: COMMIT
+  - fast-request: COMMIT
 
 branches:
   cursor:
     title: { en: polling by a seq cursor, ru: опрос с курсором по seq }
     steps:
-      - R1: SELECT seq, event_id, ticket_id FROM outbox WHERE seq > ${cursor} ORDER BY seq
+      - poller-1: SELECT seq, event_id, ticket_id FROM outbox WHERE seq > ${cursor} ORDER BY seq
         as: batch
         expect: { rows: [[2, event-ticket-901, ticket-43]] }
         ask:
           question:
-            en: W1 has not committed yet. The relay R1 polls for rows above its cursor, which starts at 0. What will it get?
-            ru: Транзакция W1 ещё открыта. Relay R1 выбирает строки после курсора, а курсор равен 0. Что он получит?
+            en: slow-request has not committed yet. The relay poller-1 polls for rows above its cursor, which starts at 0. What will it get?
+            ru: Транзакция slow-request ещё открыта. Relay poller-1 выбирает строки после курсора, а курсор равен 0. Что он получит?
           answers:
             - { en: "Rows 1 and 2, at once", ru: "Строки 1 и 2, сразу" }
-            - { en: "Rows 1 and 2, after waiting for W1", ru: "Строки 1 и 2, когда дождётся W1" }
+            - { en: "Rows 1 and 2, after waiting for slow-request", ru: "Строки 1 и 2, когда дождётся slow-request" }
             - { en: "Only row 2, at once", ru: "Только строку 2, сразу" }
           right: 3
           because:
             en: A SELECT neither sees an uncommitted row nor waits for it.
             ru: Незакоммиченную строку SELECT не видит и не ждёт.
-      - R1: { produce: { topic: tickets.status.v1, key: "${each.ticket_id}", value: { event_id: "${each.event_id}" } } }
+      - poller-1:
+          { produce: { topic: tickets.status.v1, key: "${each.ticket_id}", value: { event_id: "${each.event_id}" } } }
         each: batch
         expect: { records: [event-ticket-901] }
-      - R1: SELECT ${batch.last.seq}::bigint AS cursor
+      - poller-1: SELECT seq FROM outbox WHERE event_id = ${batch.last.event_id}
         as: cursor
         expect: { rows: [[2]] }
         say:
-          en: "R1's cursor is just a number in its memory: the last seq it has sent."
-          ru: "Курсор — просто число в памяти R1: последний отправленный seq."
-      - W1: COMMIT
+          en: poller-1 keeps the seq of the last event that it sent in memory. That number is its cursor.
+          ru: poller-1 запоминает seq последнего отправленного события. Это число в памяти и есть курсор.
+      - slow-request: COMMIT
         expect: { tag: COMMIT }
-      - R1: SELECT seq, event_id, ticket_id FROM outbox WHERE seq > ${cursor} ORDER BY seq
+      - poller-1: SELECT seq, event_id, ticket_id FROM outbox WHERE seq > ${cursor} ORDER BY seq
         expect: { rows: [] }
         ask:
           question:
-            en: Row 1 is committed now and has never been sent. What will R1's next poll return?
-            ru: Строка 1 закоммичена и ещё не отправлена. Что вернёт следующий опрос R1?
+            en: Row 1 is committed now and has never been sent. What will poller-1's next poll return?
+            ru: Строка 1 закоммичена и ещё не отправлена. Что вернёт следующий опрос poller-1?
           answers:
             - { en: No rows and no error, ru: Пустой результат без ошибки }
             - { en: "Row 1, as the latest commit", ru: Строку 1 как самую свежую }
             - { en: "Rows 1 and 2, in seq order", ru: Строки 1 и 2 по порядку seq }
           right: 1
           because:
-            en: R1 asks for seq above 2, and the late row has seq 1.
-            ru: R1 ищет seq больше 2, а у опоздавшей строки seq 1.
+            en: poller-1 asks for seq above 2, and the late row has seq 1.
+            ru: poller-1 ищет seq больше 2, а у опоздавшей строки seq 1.
       - advance: 1h
-      - R1: SELECT seq, event_id, ticket_id FROM outbox WHERE seq > ${cursor} ORDER BY seq
+      - poller-1: SELECT seq, event_id, ticket_id FROM outbox WHERE seq > ${cursor} ORDER BY seq
         expect: { rows: [] }
         say:
           en: "Waiting does not help: the cursor never moves back."
           ru: "Ждать бесполезно: назад курсор не двигается."
-      - C1: fetch
+      - history: fetch
         as: batch
         expect: { records: [event-ticket-901] }
-      - C1: INSERT INTO history_events VALUES (${each.event})
+      - history: INSERT INTO history_events VALUES (${each.event})
         each: batch
         concludes: applied
-      - C1: { commit-offset: 1 }
+      - history: { commit-offset: 1 }
     end:
       tables:
         tickets.outbox: [[1, event-ticket-900, ticket-42, ~], [2, event-ticket-901, ticket-43, ~]]
@@ -119,18 +127,19 @@ branches:
   flag:
     title: { en: polling by published_at, ru: опрос по published_at }
     steps:
-      - R1: SELECT seq, event_id, ticket_id FROM outbox WHERE published_at IS NULL ORDER BY seq
+      - poller-1: SELECT seq, event_id, ticket_id FROM outbox WHERE published_at IS NULL ORDER BY seq
         as: batch
         expect: { rows: [[2, event-ticket-901, ticket-43]] }
-      - R1: { produce: { topic: tickets.status.v1, key: "${each.ticket_id}", value: { event_id: "${each.event_id}" } } }
+      - poller-1:
+          { produce: { topic: tickets.status.v1, key: "${each.ticket_id}", value: { event_id: "${each.event_id}" } } }
         each: batch
         expect: { records: [event-ticket-901] }
-      - R1: UPDATE outbox SET published_at = now() WHERE seq = ${each.seq}
+      - poller-1: UPDATE outbox SET published_at = now() WHERE seq = ${each.seq}
         each: batch
         expect: { count: 1 }
-      - W1: COMMIT
+      - slow-request: COMMIT
         expect: { tag: COMMIT }
-      - R1: SELECT seq, event_id, ticket_id FROM outbox WHERE published_at IS NULL ORDER BY seq
+      - poller-1: SELECT seq, event_id, ticket_id FROM outbox WHERE published_at IS NULL ORDER BY seq
         as: batch
         expect: { rows: [[1, event-ticket-900, ticket-42]] }
         ask:
@@ -145,19 +154,20 @@ branches:
           because:
             en: Each row has its own mark, so a late commit cannot hide it.
             ru: Отметка у каждой строки своя, поэтому поздний commit не страшен.
-      - R1: { produce: { topic: tickets.status.v1, key: "${each.ticket_id}", value: { event_id: "${each.event_id}" } } }
+      - poller-1:
+          { produce: { topic: tickets.status.v1, key: "${each.ticket_id}", value: { event_id: "${each.event_id}" } } }
         each: batch
         expect: { records: [event-ticket-900] }
-      - R1: UPDATE outbox SET published_at = now() WHERE seq = ${each.seq}
+      - poller-1: UPDATE outbox SET published_at = now() WHERE seq = ${each.seq}
         each: batch
         expect: { count: 1 }
-      - C1: fetch
+      - history: fetch
         as: batch
         expect: { records: [event-ticket-901, event-ticket-900] }
-      - C1: INSERT INTO history_events VALUES (${each.event})
+      - history: INSERT INTO history_events VALUES (${each.event})
         each: batch
         concludes: applied
-      - C1: { commit-offset: 2 }
+      - history: { commit-offset: 2 }
     end:
       tables:
         tickets.outbox:
@@ -172,56 +182,57 @@ branches:
   second-reader:
     title: { en: a second cursor starts later, ru: второй курсор стартует позже }
     steps:
-      - R1: SELECT seq, event_id, ticket_id FROM outbox WHERE seq > ${cursor} ORDER BY seq
+      - poller-1: SELECT seq, event_id, ticket_id FROM outbox WHERE seq > ${cursor} ORDER BY seq
         as: batch
         expect: { rows: [[2, event-ticket-901, ticket-43]] }
-      - R1: SELECT ${batch.last.seq}::bigint AS cursor
+      - poller-1: SELECT seq FROM outbox WHERE event_id = ${batch.last.event_id}
         as: cursor
         expect: { rows: [[2]] }
         say:
-          en: R1 moves its cursor to 2. In this branch it reads rows but does not send them.
-          ru: R1 сдвигает курсор на 2. В этой ветке он только читает, без отправки.
-      - W1: COMMIT
+          en: poller-1 moves its cursor to 2. In this branch it reads rows but does not send them.
+          ru: poller-1 сдвигает курсор на 2. В этой ветке он только читает, без отправки.
+      - slow-request: COMMIT
         expect: { tag: COMMIT }
-      - R2: SELECT seq, event_id, ticket_id FROM outbox WHERE seq > ${cursor} ORDER BY seq
+      - poller-2: SELECT seq, event_id, ticket_id FROM outbox WHERE seq > ${cursor} ORDER BY seq
         as: batch
         expect: { rows: [[1, event-ticket-900, ticket-42], [2, event-ticket-901, ticket-43]] }
         ask:
           question:
-            en: A second relay, R2, starts now with its own cursor at 0 and runs the same query as R1. What will it get?
-            ru: Запускается второй relay, R2. Запрос у него тот же, а курсор свой и равен 0. Что он получит?
+            en: A second relay, poller-2, starts now with its own cursor at 0 and runs the same query as poller-1. What will it get?
+            ru: Запускается второй relay, poller-2. Запрос у него тот же, а курсор свой и равен 0. Что он получит?
           answers:
-            - en: Only row 2, as R1 did
-              ru: Только строку 2, как и R1
-            - en: "Only row 1: R1 has taken row 2"
-              ru: "Только строку 1: строку 2 забрал R1"
+            - en: Only row 2, as poller-1 did
+              ru: Только строку 2, как и poller-1
+            - en: "Only row 1: poller-1 has taken row 2"
+              ru: "Только строку 1: строку 2 забрал poller-1"
             - en: Rows 1 and 2
               ru: Строки 1 и 2
           right: 3
           because:
             en: Both are committed by now. Whether a cursor skips a row depends on when the relay polls.
             ru: Обе уже закоммичены. Пропустит ли курсор строку, зависит от момента опроса.
-      - R2: SELECT ${batch.last.seq}::bigint AS cursor
+      - poller-2: SELECT seq FROM outbox WHERE event_id = ${batch.last.event_id}
         as: cursor
         expect: { rows: [[2]] }
-      - R1: SELECT seq, event_id, ticket_id FROM outbox WHERE seq > ${cursor} ORDER BY seq
+      - poller-1: SELECT seq, event_id, ticket_id FROM outbox WHERE seq > ${cursor} ORDER BY seq
         expect: { rows: [] }
         say:
-          en: Both cursors are at 2, yet R1 has never seen row 1. A cursor does not prove that every row below it was read.
-          ru: Оба курсора стоят на 2, но R1 строку 1 так и не видел. Курсор не гарантирует, что всё до него прочитано.
-      - R2: { produce: { topic: tickets.status.v1, key: "${each.ticket_id}", value: { event_id: "${each.event_id}" } } }
+          en: Both cursors are at 2, yet poller-1 has never seen row 1. A cursor does not prove that every row below it was read.
+          ru: Оба курсора стоят на 2, но poller-1 строку 1 так и не видел. Курсор не гарантирует, что всё до него прочитано.
+      - poller-2:
+          { produce: { topic: tickets.status.v1, key: "${each.ticket_id}", value: { event_id: "${each.event_id}" } } }
         each: batch
         expect: { records: [event-ticket-900, event-ticket-901] }
         say:
-          en: Event 900 survives only because R2 happened to start late.
-          ru: "Событие 900 уцелело случайно: просто R2 запустился позже."
-      - C1: fetch
+          en: Event 900 survives only because poller-2 happened to start late.
+          ru: "Событие 900 уцелело случайно: просто poller-2 запустился позже."
+      - history: fetch
         as: batch
         expect: { records: [event-ticket-900, event-ticket-901] }
-      - C1: INSERT INTO history_events VALUES (${each.event})
+      - history: INSERT INTO history_events VALUES (${each.event})
         each: batch
         concludes: applied
-      - C1: { commit-offset: 2 }
+      - history: { commit-offset: 2 }
     end:
       tables:
         tickets.outbox: [[1, event-ticket-900, ticket-42, ~], [2, event-ticket-901, ticket-43, ~]]

@@ -2,6 +2,13 @@ id: skip-on-error
 title:
   en: Catch the error and continue
   ru: Поймать ошибку и читать дальше
+intro:
+  en: >-
+    Anna's order is malformed, and Boris's waits behind it. The shop wants to be paid for both, but the on-call engineer
+    first wants billing to move again.
+  ru: >-
+    Заказ Анны битый, а за ним ждёт заказ Бориса. Магазину нужны деньги за оба, а дежурному — чтобы billing поскорее
+    заработал.
 teaches:
   en: >-
     Skipping unblocks the partition, but the skipped order is lost, and the lag of 0 hides that. A consumer that skips

@@ -2,6 +2,13 @@ id: split-transaction-bug
 title:
   en: The marker is committed alone
   ru: Маркер коммитится отдельно
+intro:
+  en: >-
+    A support agent resolves ticket-42, and gets credit only if the history service records it. A refactoring has just
+    split that service's transaction in two.
+  ru: >-
+    Сотрудница поддержки решила ticket-42, но его зачтут, только если он попадёт в историю. А в сервисе history после
+    рефакторинга две транзакции вместо одной.
 teaches:
   en: >-
     A crash between two commits left an inbox row (the marker) without a history row. On redelivery, history skipped the

@@ -2,6 +2,11 @@ id: stale-dashboard
 title:
   en: Anna opens the dashboard right after ordering
   ru: Анна открывает дашборд сразу после заказа
+intro:
+  en: >-
+    Anna places order-42 and wants to check it on her dashboard. If she cannot find it, she may order again.
+  ru: >-
+    Анна оформляет order-42 и хочет проверить его в дашборде. Не найдёт — может заказать ещё раз.
 teaches:
   en: >-
     The service answers 201 after its own commit, but the dashboard shows the order only when the event reaches its

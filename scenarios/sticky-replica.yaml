@@ -2,6 +2,13 @@ id: sticky-replica
 title:
   en: Reading after a write while the replicas lag
   ru: Чтение после записи, когда реплики отстают
+intro:
+  en: >-
+    The shop has moved its reads to replicas to reduce the load on the primary. Anna places order-42, and may order
+    again if she cannot find it.
+  ru: >-
+    Чтобы разгрузить primary, магазин перенёс чтение на реплики. Анна оформляет order-42 и, если не найдёт его, может
+    заказать ещё раз.
 teaches:
   en: >-
     Replication lag hid Anna's own order. For read-your-writes consistency, keep her reads on the primary until a

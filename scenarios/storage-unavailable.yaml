@@ -2,6 +2,13 @@ id: storage-unavailable
 title:
   en: A database call fails
   ru: Запрос к базе завершается ошибкой
+intro:
+  en: >-
+    A support agent resolves ticket-42 just as the database of the history service starts to fail. Her manager still
+    needs that change in the report.
+  ru: >-
+    Поддержка решает ticket-42 как раз тогда, когда у сервиса history сбоит база. В отчёт руководителя тикет всё равно
+    должен попасть.
 teaches:
   en: >-
     After any database error history returns unknown and does not commit the offset. An error before COMMIT stores

@@ -2,6 +2,13 @@ id: ticket-db-cannot-tell
 title:
   en: The consumer asks the ticket database
   ru: Консьюмер ищет ответ в базе тикетов
+intro:
+  en: >-
+    A support agent resolves ticket-42, and its history must show that once. To avoid an inbox, the history team asks
+    the ticket database what is already handled.
+  ru: >-
+    Поддержка решила ticket-42, и в истории нужна ровно одна запись. Чтобы не заводить inbox, команда history узнаёт в
+    базе тикетов, что уже обработано.
 teaches:
   en: >-
     Only history's own database knows whether history has handled an event. Deduplication by published_at or by the
@@ -42,24 +49,24 @@ events:
 groups:
   history: { topic: tickets.status.v1, reset: earliest, committed: { 0: 0 } }
 actors:
-  W1: { database: tickets }
-  R1: { database: tickets }
-  C1: { sessions: { history: history, tickets: tickets }, group: history }
+  ticket-service: { database: tickets, formerly: W1 }
+  relay: { database: tickets, formerly: R1 }
+  consumer: { sessions: { history: history, tickets: tickets }, group: history, formerly: C1 }
 invariants:
   - no-lost-event
   - contiguous-checkpoint
   - honest-outcome
 
 steps:
-  - W1: BEGIN
+  - ticket-service: BEGIN
     say:
-      en: W1 is the ticket service, R1 its publisher, and C1 is history's consumer.
-      ru: W1 — сервис тикетов, R1 — его паблишер, C1 — консьюмер сервиса history.
-  - W1: UPDATE tickets SET status = 'resolved' WHERE ticket_id = 'ticket-42'
+      en: The ticket and its event are stored in one transaction.
+      ru: Тикет и его событие сохраняются в одной транзакции.
+  - ticket-service: UPDATE tickets SET status = 'resolved' WHERE ticket_id = 'ticket-42'
     expect: { count: 1 }
-  - W1: INSERT INTO outbox (event_id, ticket_id) VALUES ('event-ticket-900', 'ticket-42')
-  - W1: COMMIT
-  - R1: { produce: event-ticket-900 }
+  - ticket-service: INSERT INTO outbox (event_id, ticket_id) VALUES ('event-ticket-900', 'ticket-42')
+  - ticket-service: COMMIT
+  - relay: { produce: event-ticket-900 }
     say:
       en: The event says that ticket-42 has changed, with to_status = resolved.
       ru: "В событии записан новый статус тикета: to_status = resolved."
@@ -69,24 +76,24 @@ branches:
     title: { en: published_at at the first delivery, ru: published_at при первой доставке }
     invariants: [drained]
     steps:
-      - R1: UPDATE outbox SET published_at = now() WHERE event_id = 'event-ticket-900'
+      - relay: UPDATE outbox SET published_at = now() WHERE event_id = 'event-ticket-900'
         expect: { count: 1 }
         say:
           en: Kafka has acknowledged the record, so the publisher marks the outbox row.
           ru: Kafka ответила ack, и паблишер отмечает строку outbox.
-      - C1: fetch
+      - consumer: fetch
         as: record
         expect: { records: [event-ticket-900] }
-      - C1.tickets: SELECT published_at IS NOT NULL AS handled FROM outbox WHERE event_id = ${record.event}
+      - consumer.tickets: SELECT published_at IS NOT NULL AS handled FROM outbox WHERE event_id = ${record.event}
         expect: { rows: [[t]] }
         concludes: already-applied
         ask:
           question:
             en: >-
-              Suppose C1 can read the ticket database and treats an event as handled if published_at is set. What will
+              Suppose consumer can read the ticket database and treats an event as handled if published_at is set. What will
               it do with this first delivery?
             ru: >-
-              Допустим, C1 ходит в базу тикетов и считает событие обработанным, если published_at заполнен. Что он
+              Допустим, consumer ходит в базу тикетов и считает событие обработанным, если published_at заполнен. Что он
               сделает при первой доставке?
           answers:
             - { en: Store the event as a new one, ru: Сохранит событие как новое }
@@ -95,7 +102,7 @@ branches:
           because:
             en: A value in published_at means that Kafka has the event, not that history has it.
             ru: По published_at видно только, что событие дошло до Kafka. Обработал ли его history, там не записано.
-      - C1: { commit-offset: 1 }
+      - consumer: { commit-offset: 1 }
       - check:
           tables: { history.history_events: [] }
           offsets: { history: { tickets.status.v1: { 0: 1 } } }
@@ -115,32 +122,32 @@ branches:
     title: { en: published_at at a second copy, ru: published_at при второй копии }
     invariants: [one-row-per-event, drained]
     steps:
-      - R1: UPDATE outbox SET published_at = now() WHERE event_id = 'event-ticket-900'
+      - relay: UPDATE outbox SET published_at = now() WHERE event_id = 'event-ticket-900'
         fault: crash-before
-      - C1: fetch
+      - consumer: fetch
         as: record
         expect: { records: [event-ticket-900] }
-      - C1.tickets: SELECT published_at IS NOT NULL AS handled FROM outbox WHERE event_id = ${record.event}
+      - consumer.tickets: SELECT published_at IS NOT NULL AS handled FROM outbox WHERE event_id = ${record.event}
         expect: { rows: [[f]] }
         say:
-          en: C1 treats an event as handled if its published_at is set.
-          ru: C1 считает событие обработанным, если published_at заполнен.
-      - C1.history: INSERT INTO history_events VALUES (${record.event}, ${record.value.from_status}, ${record.value.to_status})
+          en: consumer treats an event as handled if its published_at is set.
+          ru: consumer считает событие обработанным, если published_at заполнен.
+      - consumer.history: INSERT INTO history_events VALUES (${record.event}, ${record.value.from_status}, ${record.value.to_status})
         concludes: applied
-      - C1: { commit-offset: 1 }
-      - restart: R1
-      - R1: SELECT event_id FROM outbox WHERE published_at IS NULL ORDER BY seq
+      - consumer: { commit-offset: 1 }
+      - restart: relay
+      - relay: SELECT event_id FROM outbox WHERE published_at IS NULL ORDER BY seq
         expect: { rows: [[event-ticket-900]] }
-      - R1: { produce: event-ticket-900 }
-      - C1: fetch
+      - relay: { produce: event-ticket-900 }
+      - consumer: fetch
         as: record
         expect: { records: [{ event: event-ticket-900, offset: 1 }] }
-      - C1.tickets: SELECT published_at IS NOT NULL AS handled FROM outbox WHERE event_id = ${record.event}
+      - consumer.tickets: SELECT published_at IS NOT NULL AS handled FROM outbox WHERE event_id = ${record.event}
         expect: { rows: [[f]] }
         ask:
           question:
-            en: history has stored this event. C1 now checks published_at for the second copy. What will the query say?
-            ru: history уже сохранил это событие. Для второй копии C1 снова проверяет published_at. Что покажет запрос?
+            en: history has stored this event. consumer now checks published_at for the second copy. What will the query say?
+            ru: history уже сохранил это событие. Для второй копии consumer снова проверяет published_at. Что покажет запрос?
           answers:
             - { en: "Handled: history has stored the row", ru: "Обработано: строка в базе history уже есть" }
             - { en: "Handled: Kafka has acknowledged the event", ru: "Обработано: Kafka уже ответила ack" }
@@ -149,10 +156,10 @@ branches:
           because:
             en: Only the publisher sets this column, and it has not done so yet.
             ru: Эту колонку заполняет только паблишер, а он ещё не успел.
-      - C1.history: INSERT INTO history_events VALUES (${record.event}, ${record.value.from_status}, ${record.value.to_status})
+      - consumer.history: INSERT INTO history_events VALUES (${record.event}, ${record.value.from_status}, ${record.value.to_status})
         concludes: applied
-      - C1: { commit-offset: 2 }
-      - R1: UPDATE outbox SET published_at = now() WHERE event_id = 'event-ticket-900'
+      - consumer: { commit-offset: 2 }
+      - relay: UPDATE outbox SET published_at = now() WHERE event_id = 'event-ticket-900'
         expect: { count: 1 }
     end:
       tables:
@@ -167,19 +174,19 @@ branches:
     title: { en: ticket status at the first delivery, ru: статус тикета при первой доставке }
     invariants: [drained]
     steps:
-      - R1: UPDATE outbox SET published_at = now() WHERE event_id = 'event-ticket-900'
-      - C1: fetch
+      - relay: UPDATE outbox SET published_at = now() WHERE event_id = 'event-ticket-900'
+      - consumer: fetch
         as: record
         expect: { records: [event-ticket-900] }
-      - C1.tickets: SELECT status = ${record.value.to_status} AS handled FROM tickets WHERE ticket_id = ${record.key}
+      - consumer.tickets: SELECT status = ${record.value.to_status} AS handled FROM tickets WHERE ticket_id = ${record.key}
         expect: { rows: [[t]] }
         concludes: already-applied
         ask:
           question:
             en: >-
-              C1 treats an event as handled if the ticket already has the event's to_status. What will it do with this
+              consumer treats an event as handled if the ticket already has the event's to_status. What will it do with this
               first delivery?
-            ru: C1 считает событие обработанным, если статус тикета уже равен to_status. Что он сделает при первой доставке?
+            ru: consumer считает событие обработанным, если статус тикета уже равен to_status. Что он сделает при первой доставке?
           answers:
             - { en: Skip the event as already applied, ru: Пропустит событие как обработанное }
             - { en: Store the event as a new one, ru: Сохранит событие как новое }
@@ -187,7 +194,7 @@ branches:
           because:
             en: The ticket was resolved before the event was even sent. Its status says nothing about history.
             ru: Тикет стал resolved ещё до отправки события, и history тут ни при чём.
-      - C1: { commit-offset: 1 }
+      - consumer: { commit-offset: 1 }
       - check:
           tables: { history.history_events: [] }
           offsets: { history: { tickets.status.v1: { 0: 1 } } }
@@ -207,36 +214,36 @@ branches:
     title: { en: ticket status at a redelivery, ru: статус тикета при повторной доставке }
     invariants: [one-row-per-event]
     steps:
-      - R1: UPDATE outbox SET published_at = now() WHERE event_id = 'event-ticket-900'
-      - W1: BEGIN
-      - W1: UPDATE tickets SET status = 'closed' WHERE ticket_id = 'ticket-42'
-      - W1: INSERT INTO outbox (event_id, ticket_id) VALUES ('event-ticket-901', 'ticket-42')
-      - W1: COMMIT
+      - relay: UPDATE outbox SET published_at = now() WHERE event_id = 'event-ticket-900'
+      - ticket-service: BEGIN
+      - ticket-service: UPDATE tickets SET status = 'closed' WHERE ticket_id = 'ticket-42'
+      - ticket-service: INSERT INTO outbox (event_id, ticket_id) VALUES ('event-ticket-901', 'ticket-42')
+      - ticket-service: COMMIT
         say:
           en: The ticket is closed before history reads the first event.
           ru: Тикет закрыли раньше, чем history прочитал первое событие.
-      - C1: fetch
+      - consumer: fetch
         as: record
         expect: { records: [event-ticket-900] }
-      - C1.tickets: SELECT status = ${record.value.to_status} AS handled FROM tickets WHERE ticket_id = ${record.key}
+      - consumer.tickets: SELECT status = ${record.value.to_status} AS handled FROM tickets WHERE ticket_id = ${record.key}
         expect: { rows: [[f]] }
         say:
-          en: C1 treats an event as handled if the ticket has the event's to_status.
-          ru: C1 считает событие обработанным, если статус тикета равен to_status.
-      - C1.history: INSERT INTO history_events VALUES (${record.event}, ${record.value.from_status}, ${record.value.to_status})
+          en: consumer treats an event as handled if the ticket has the event's to_status.
+          ru: consumer считает событие обработанным, если статус тикета равен to_status.
+      - consumer.history: INSERT INTO history_events VALUES (${record.event}, ${record.value.from_status}, ${record.value.to_status})
         concludes: applied
-      - C1: { commit-offset: 1 }
+      - consumer: { commit-offset: 1 }
         fault: crash-before
-      - restart: C1
-      - C1: fetch
+      - restart: consumer
+      - consumer: fetch
         as: record
         expect: { records: [event-ticket-900] }
-      - C1.tickets: SELECT status = ${record.value.to_status} AS handled FROM tickets WHERE ticket_id = ${record.key}
+      - consumer.tickets: SELECT status = ${record.value.to_status} AS handled FROM tickets WHERE ticket_id = ${record.key}
         expect: { rows: [[f]] }
         ask:
           question:
-            en: history stored this event before the crash. C1 checks the ticket's status again. What will the query say?
-            ru: history сохранил это событие до падения. C1 снова проверяет статус тикета. Что покажет запрос?
+            en: history stored this event before the crash. consumer checks the ticket's status again. What will the query say?
+            ru: history сохранил это событие до падения. consumer снова проверяет статус тикета. Что покажет запрос?
           answers:
             - { en: "Handled: the ticket has been through resolved", ru: "Обработано: тикет уже побывал в resolved" }
             - { en: "Not handled: the ticket is closed now", ru: "Не обработано: тикет сейчас в closed" }
@@ -245,9 +252,9 @@ branches:
           because:
             en: history stored the event in its own database, and the ticket database does not show that.
             ru: history сохранил событие в своей базе, а в базе тикетов этого не видно.
-      - C1.history: INSERT INTO history_events VALUES (${record.event}, ${record.value.from_status}, ${record.value.to_status})
+      - consumer.history: INSERT INTO history_events VALUES (${record.event}, ${record.value.from_status}, ${record.value.to_status})
         concludes: applied
-      - C1: { commit-offset: 1 }
+      - consumer: { commit-offset: 1 }
     end:
       tables:
         tickets.tickets: [[ticket-42, closed]]
@@ -263,40 +270,40 @@ branches:
     title: { en: The consumer checks its own inbox, ru: Консьюмер проверяет свой inbox }
     invariants: [one-row-per-event]
     steps:
-      - R1: UPDATE outbox SET published_at = now() WHERE event_id = 'event-ticket-900'
-      - W1: BEGIN
-      - W1: UPDATE tickets SET status = 'closed' WHERE ticket_id = 'ticket-42'
-      - W1: INSERT INTO outbox (event_id, ticket_id) VALUES ('event-ticket-901', 'ticket-42')
-      - W1: COMMIT
+      - relay: UPDATE outbox SET published_at = now() WHERE event_id = 'event-ticket-900'
+      - ticket-service: BEGIN
+      - ticket-service: UPDATE tickets SET status = 'closed' WHERE ticket_id = 'ticket-42'
+      - ticket-service: INSERT INTO outbox (event_id, ticket_id) VALUES ('event-ticket-901', 'ticket-42')
+      - ticket-service: COMMIT
         say:
           en: The ticket is closed before history reads the first event.
           ru: Тикет закрыли раньше, чем history прочитал первое событие.
-      - C1: fetch
+      - consumer: fetch
         as: record
         expect: { records: [event-ticket-900] }
-      - C1.history: |
+      - consumer.history: |
           WITH mark AS (INSERT INTO inbox VALUES (${record.event}) ON CONFLICT DO NOTHING RETURNING 1)
           INSERT INTO history_events SELECT ${record.event}, ${record.value.from_status}, ${record.value.to_status} FROM mark
         expect: { count: 1 }
         concludes: applied
         say:
-          en: C1 ignores the ticket database and stores a marker together with the row.
-          ru: В базу тикетов C1 не ходит, а вместе со строкой пишет маркер.
-      - C1: { commit-offset: 1 }
+          en: consumer ignores the ticket database and stores a marker together with the row.
+          ru: В базу тикетов consumer не ходит, а вместе со строкой пишет маркер.
+      - consumer: { commit-offset: 1 }
         fault: crash-before
-      - restart: C1
-      - C1: fetch
+      - restart: consumer
+      - consumer: fetch
         as: record
         expect: { records: [event-ticket-900] }
-      - C1.history: |
+      - consumer.history: |
           WITH mark AS (INSERT INTO inbox VALUES (${record.event}) ON CONFLICT DO NOTHING RETURNING 1)
           INSERT INTO history_events SELECT ${record.event}, ${record.value.from_status}, ${record.value.to_status} FROM mark
         expect: { count: 0 }
         concludes: already-applied
         ask:
           question:
-            en: The record comes again, and C1 checks only its own inbox. What will it do?
-            ru: Запись пришла снова, и C1 проверяет только свой inbox. Что он сделает?
+            en: The record comes again, and consumer checks only its own inbox. What will it do?
+            ru: Запись пришла снова, и consumer проверяет только свой inbox. Что он сделает?
           answers:
             - { en: "Store the event: its offset was not committed", ru: "Сохранит событие: offset не закоммичен" }
             - { en: "Store the event: the crash undid the marker", ru: "Сохранит событие: падение откатило маркер" }
@@ -305,7 +312,7 @@ branches:
           because:
             en: The marker and the row were committed together, so the marker proves that the row is stored.
             ru: "Маркер и строка закоммичены вместе: есть маркер — есть и строка."
-      - C1: { commit-offset: 1 }
+      - consumer: { commit-offset: 1 }
     end:
       tables:
         tickets.tickets: [[ticket-42, closed]]

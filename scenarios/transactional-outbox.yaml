@@ -2,6 +2,12 @@ id: transactional-outbox
 title:
   en: An order and its event in one transaction
   ru: Заказ и событие в одной транзакции
+intro:
+  en: >-
+    Anna tries to place order-7 while the shop's services keep crashing. She wants her goods, and the shop wants to be
+    paid exactly once.
+  ru: >-
+    Анна пытается оформить order-7, а сервисы магазина то и дело падают. Ей нужен товар, а магазину — ровно одна оплата.
 teaches:
   en: >-
     With a transactional outbox, the order and its event share one transaction, so a crash leaves both rows or neither.

@@ -16,8 +16,9 @@ databases:
   billing:
     schema: |
       CREATE TABLE inbox (event_id text);
+      CREATE TABLE keyed_inbox (event_id text PRIMARY KEY);
       CREATE TABLE payments (event_id text, customer text, amount integer);
-    roles: { marker: inbox, effect: payments }
+    roles: { marker: [inbox, keyed_inbox], effect: payments }
 topics:
   orders: { partitions: 2 }
 events:
@@ -37,6 +38,9 @@ define:
   mark:
     sql: INSERT INTO inbox VALUES (${order.event})
     each: new_marker
+  mark-once:
+    sql: INSERT INTO keyed_inbox VALUES (${order.event}) ON CONFLICT DO NOTHING RETURNING event_id
+    as: new_marker
   charge:
     sql: INSERT INTO payments VALUES (${order.event}, ${order.value.customer}, ${order.value.amount})
     each: new_marker
@@ -53,8 +57,12 @@ steps:
         Консьюмеры, которые так делят топик, называются группой (consumer group).
   - relay: { produce: { event: order-2, partition: 1 } }
     say:
-      en: As in the last lesson, the relay sends Boris's order twice. The duplicate lands in the other partition.
-      ru: Как и в прошлом уроке, relay отправляет заказ Бориса дважды. Повтор попадает в другую партицию.
+      en: >-
+        The relay sends Boris's order twice again. Records with the same key share a partition, but these have no key,
+        so the producer may pick any partition.
+      ru: >-
+        relay снова шлёт заказ Бориса дважды. Записи с одним ключом идут в одну партицию, но у этих ключа нет, и
+        продюсер выбирает любую.
   - billing-1: { fetch: 1 }
     as: order
     expect: { records: [order-2] }
@@ -65,55 +73,92 @@ steps:
       en: Both consumers now hold the same order. They share one database.
       ru: Теперь один и тот же заказ у обоих консьюмеров. База у них общая.
   - billing-1: BEGIN
-  - billing-1: { do: look }
-    expect: { rows: [[new]] }
-    say:
-      en: >-
-        In this version of billing, inbox has no primary key. A SELECT looks for the marker instead, and returns "new"
-        if there is none.
-      ru: >-
-        В этой версии billing у inbox нет первичного ключа. Вместо него маркер ищет SELECT: если маркера нет, он
-        отвечает new.
-  - billing-1: { do: mark }
-  - billing-1: { do: charge }
-  - billing-2: BEGIN
-  - billing-2: { do: look }
-    expect: { rows: [[new]] }
-    ask:
-      question:
-        en: >-
-          billing-1 has inserted the marker, but has not sent COMMIT yet. billing-2 looks for that marker. What
-          happens?
-        ru: billing-1 вставил маркер, но ещё не отправил COMMIT. billing-2 ищет этот маркер. Что произойдёт?
-      answers:
-        - { en: It finds the marker and skips the order, ru: Найдёт маркер и пропустит заказ }
-        - { en: It finds nothing and takes the order for new, ru: Ничего не найдёт и сочтёт заказ новым }
-        - { en: It waits for billing-1, ru: Будет ждать billing-1 }
-      right: 2
-      because:
-        en: Until COMMIT, a row is visible only to the transaction that wrote it.
-        ru: До COMMIT строку видит только та транзакция, которая её записала.
-  - billing-1: COMMIT
-    say:
-      en: Now the marker is visible, but billing-2 has already run its check.
-      ru: Теперь маркер виден, но billing-2 уже всё проверил.
-  - billing-2: { do: mark }
-    say:
-      en: Without a key, nothing stops a second marker.
-      ru: Без ключа второму маркеру ничто не мешает.
-  - billing-2: { do: charge }
-  - billing-2: COMMIT
-    say:
-      en: Boris pays twice. When the result depends on which program is faster, that is called a race condition.
-      ru: Борис платит дважды. Когда результат зависит от того, какая программа успеет раньше, это называют гонкой.
-  - billing-1: { do: bookmark }
-  - billing-2: { do: bookmark }
 
-end:
-  tables:
-    billing.inbox: [[order-2], [order-2]]
-    billing.payments: [[order-2, Boris, 300], [order-2, Boris, 300]]
-  offsets:
-    billing: { orders: { 0: 1, 1: 1 } }
-  log: { orders: { 0: [order-2], 1: [order-2] } }
-  violates: [one-row-per-event]
+branches:
+  # Stored links refer to this run as "main".
+  main:
+    title: { en: a SELECT checks the inbox, ru: проверка через SELECT }
+    steps:
+      - billing-1: { do: look }
+        expect: { rows: [[new]] }
+        say:
+          en: >-
+            In this version of billing, inbox has no primary key. A SELECT looks for the marker instead, and returns "new"
+            if there is none.
+          ru: >-
+            В этой версии billing у inbox нет первичного ключа. Вместо него маркер ищет SELECT: если маркера нет, он
+            отвечает new.
+      - billing-1: { do: mark }
+      - billing-1: { do: charge }
+      - billing-2: BEGIN
+      - billing-2: { do: look }
+        expect: { rows: [[new]] }
+        ask:
+          question:
+            en: >-
+              billing-1 has inserted the marker, but has not sent COMMIT yet. billing-2 looks for that marker. What
+              happens?
+            ru: billing-1 вставил маркер, но ещё не отправил COMMIT. billing-2 ищет этот маркер. Что произойдёт?
+          answers:
+            - { en: It finds the marker and skips the order, ru: Найдёт маркер и пропустит заказ }
+            - { en: It finds nothing and takes the order for new, ru: Ничего не найдёт и сочтёт заказ новым }
+            - { en: It waits for billing-1, ru: Будет ждать billing-1 }
+          right: 2
+          because:
+            en: Until COMMIT, a row is visible only to the transaction that wrote it.
+            ru: До COMMIT строку видит только та транзакция, которая её записала.
+      - billing-1: COMMIT
+        say:
+          en: Now the marker is visible, but billing-2 has already run its check.
+          ru: Теперь маркер виден, но billing-2 уже всё проверил.
+      - billing-2: { do: mark }
+        say:
+          en: Without a primary key, nothing stops a second marker.
+          ru: Без первичного ключа второму маркеру ничто не мешает.
+      - billing-2: { do: charge }
+      - billing-2: COMMIT
+        say:
+          en: Boris pays twice. When the result depends on which program is faster, that is called a race condition.
+          ru: Борис платит дважды. Когда результат зависит от того, какая программа успеет раньше, это называют гонкой.
+      - billing-1: { do: bookmark }
+      - billing-2: { do: bookmark }
+    end:
+      tables:
+        billing.inbox: [[order-2], [order-2]]
+        billing.keyed_inbox: []
+        billing.payments: [[order-2, Boris, 300], [order-2, Boris, 300]]
+      offsets:
+        billing: { orders: { 0: 1, 1: 1 } }
+      log: { orders: { 0: [order-2], 1: [order-2] } }
+      violates: [one-row-per-event]
+  fix:
+    title: { en: fixed with a primary key, ru: чиним первичным ключом }
+    always-shown: true
+    steps:
+      - billing-1: { do: mark-once }
+        expect: { count: 1 }
+        say:
+          en: The same race, but in keyed_inbox, event_id is the primary key.
+          ru: Та же гонка, но в таблице keyed_inbox есть первичный ключ по event_id.
+      - billing-1: { do: charge }
+      - billing-2: BEGIN
+      - billing-2: { do: mark-once }
+        expect: { blocked: billing-1, count: 0 }
+      - billing-1: COMMIT
+        expect: { resumed: { billing-2: 0 } }
+      - billing-2: { do: charge }
+        say:
+          en: billing-2 got no row, so it skips the charge. Boris pays once.
+          ru: billing-2 строку не получил и деньги не списывает. Борис платит один раз.
+      - billing-2: COMMIT
+      - billing-1: { do: bookmark }
+      - billing-2: { do: bookmark }
+    end:
+      tables:
+        billing.inbox: []
+        billing.keyed_inbox: [[order-2]]
+        billing.payments: [[order-2, Boris, 300]]
+      offsets:
+        billing: { orders: { 0: 1, 1: 1 } }
+      log: { orders: { 0: [order-2], 1: [order-2] } }
+      violates: []

@@ -2,6 +2,13 @@ id: two-events-901
 title:
   en: Two events of one ticket
   ru: Два события одного тикета
+intro:
+  en: >-
+    A support agent resolves ticket-42 and closes it a minute later. Her manager relies on the history service to see
+    what happened to the ticket.
+  ru: >-
+    Сотрудница поддержки решает ticket-42, а через минуту закрывает его. Что было с тикетом, её руководитель узнаёт
+    только из сервиса history.
 teaches:
   en: >-
     Two events share a ticket, a key and a partition, and history stores both. The deduplication key is the event_id:

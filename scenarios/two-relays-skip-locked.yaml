@@ -2,6 +2,13 @@ id: two-relays-skip-locked
 title:
   en: Two relays share an outbox
   ru: Два relay разбирают один outbox
+intro:
+  en: >-
+    The team adds a second relay for speed. Agents pick their work from a board, which must show that ticket-42 is now
+    closed.
+  ru: >-
+    Для скорости команда запускает второй relay. Поддержка берёт задачи с доски, и там должно быть видно, что ticket-42
+    закрыт.
 teaches:
   en: >-
     With SKIP LOCKED two relays (polling publishers) work in parallel, so events of one ticket can reach Kafka out of
@@ -37,9 +44,9 @@ topics:
 groups:
   board: { topic: tickets.status.v1, reset: earliest, committed: { 0: 0 } }
 actors:
-  R1: { database: tickets }
-  R2: { database: tickets }
-  C1: { database: board, group: board }
+  relay-1: { database: tickets, formerly: R1 }
+  relay-2: { database: tickets, formerly: R2 }
+  board: { database: board, group: board, formerly: C1 }
 invariants:
   - no-lost-event
   - key-order
@@ -48,29 +55,29 @@ invariants:
 
 steps:
   - say:
-      en: The outbox holds four events of one ticket. Relays R1 and R2 take two each.
-      ru: В outbox четыре события одного тикета. Каждый relay (R1, R2) берёт по два.
-  - R1: BEGIN
-  - R2: BEGIN
+      en: The outbox holds four events of one ticket. Each relay takes two.
+      ru: В outbox четыре события одного тикета. Каждый relay берёт по два.
+  - relay-1: BEGIN
+  - relay-2: BEGIN
 
 branches:
   skip-locked:
-    title: { en: "SKIP LOCKED, R2 does not wait", ru: "SKIP LOCKED, R2 не ждёт" }
+    title: { en: "SKIP LOCKED, relay-2 does not wait", ru: "SKIP LOCKED, relay-2 не ждёт" }
     steps:
-      - R1: |
+      - relay-1: |
           SELECT seq, event_id, ticket_id, status FROM outbox WHERE published_at IS NULL
           ORDER BY seq LIMIT 2 FOR UPDATE SKIP LOCKED
         as: batch
         expect: { rows: [[1, event-1, ticket-42, open], [2, event-2, ticket-42, in progress]] }
-      - R2: |
+      - relay-2: |
           SELECT seq, event_id, ticket_id, status FROM outbox WHERE published_at IS NULL
           ORDER BY seq LIMIT 2 FOR UPDATE SKIP LOCKED
         as: batch
         expect: { rows: [[3, event-3, ticket-42, resolved], [4, event-4, ticket-42, closed]], blocked: false }
         say:
-          en: R1 has locked rows 1 and 2, so R2 skips them.
-          ru: Строки 1 и 2 заблокировал R1, поэтому R2 их пропускает.
-      - R2:
+          en: relay-1 has locked rows 1 and 2, so relay-2 skips them.
+          ru: Строки 1 и 2 заблокировал relay-1, поэтому relay-2 их пропускает.
+      - relay-2:
           {
             produce:
               {
@@ -80,11 +87,11 @@ branches:
               },
           }
         each: batch
-      - R2: UPDATE outbox SET published_at = now() WHERE seq = ${each.seq}
+      - relay-2: UPDATE outbox SET published_at = now() WHERE seq = ${each.seq}
         each: batch
         expect: { count: 2 }
-      - R2: COMMIT
-      - R1:
+      - relay-2: COMMIT
+      - relay-1:
           {
             produce:
               {
@@ -97,44 +104,44 @@ branches:
         ask:
           question:
             en: >-
-              R1 now sends events 1 and 2, with the same key and to the same partition as R2. In what order will a
+              relay-1 now sends events 1 and 2, with the same key and to the same partition as relay-2. In what order will a
               consumer read the four events?
             ru: >-
-              Теперь R1 отправляет события 1 и 2: ключ и партиция те же, что у R2. В каком порядке консьюмер прочитает
+              Теперь relay-1 отправляет события 1 и 2: ключ и партиция те же, что у relay-2. В каком порядке консьюмер прочитает
               все четыре?
           answers:
             - en: "Events 1, 2, 3, 4: one key guarantees the order"
               ru: "События 1, 2, 3, 4: у них общий ключ"
             - en: "Events 1, 2, 3, 4: both relays use ORDER BY seq"
               ru: "События 1, 2, 3, 4: у обоих relay стоит ORDER BY seq"
-            - en: "Events 3, 4, 1, 2: R2 sent its batch first"
-              ru: "События 3, 4, 1, 2: R2 отправил свой батч раньше"
+            - en: "Events 3, 4, 1, 2: relay-2 sent its batch first"
+              ru: "События 3, 4, 1, 2: relay-2 отправил свой батч раньше"
           right: 3
           because:
             en: A partition keeps the order of arrival and knows nothing about seq.
             ru: Партиция хранит записи в порядке прихода, про seq она не знает.
-      - R1: UPDATE outbox SET published_at = now() WHERE seq = ${each.seq}
+      - relay-1: UPDATE outbox SET published_at = now() WHERE seq = ${each.seq}
         each: batch
         expect: { count: 2 }
-      - R1: COMMIT
-      - C1: fetch
+      - relay-1: COMMIT
+      - board: fetch
         as: batch
         expect: { records: [event-3, event-4, event-1, event-2] }
-      - C1: BEGIN
-      - C1: INSERT INTO inbox VALUES (${each.event}) ON CONFLICT DO NOTHING
+      - board: BEGIN
+      - board: INSERT INTO inbox VALUES (${each.event}) ON CONFLICT DO NOTHING
         each: batch
         expect: { count: 4 }
-      - C1: |
+      - board: |
           INSERT INTO ticket_board VALUES (${each.key}, ${each.value.status})
           ON CONFLICT (ticket_id) DO UPDATE SET status = excluded.status
         each: batch
-      - C1: COMMIT
+      - board: COMMIT
         concludes: { outcome: applied, record: "${batch}" }
         say:
           en: >-
             The ticket is closed, but the board shows "in progress": event-2 was last.
           ru: "Тикет закрыт, а на доске in progress: последним пришло event-2."
-      - C1: { commit-offset: 4 }
+      - board: { commit-offset: 4 }
     end:
       tables:
         tickets.outbox:
@@ -150,18 +157,18 @@ branches:
         board: { tickets.status.v1: { 0: 4 } }
       violates: [key-order]
   waiting:
-    title: { en: "FOR UPDATE, R2 waits", ru: "FOR UPDATE, R2 ждёт" }
+    title: { en: "FOR UPDATE, relay-2 waits", ru: "FOR UPDATE, relay-2 ждёт" }
     steps:
-      - R1: SELECT seq, event_id, ticket_id, status FROM outbox WHERE published_at IS NULL ORDER BY seq LIMIT 2 FOR UPDATE
+      - relay-1: SELECT seq, event_id, ticket_id, status FROM outbox WHERE published_at IS NULL ORDER BY seq LIMIT 2 FOR UPDATE
         as: batch
         expect: { rows: [[1, event-1, ticket-42, open], [2, event-2, ticket-42, in progress]] }
-      - R2: SELECT seq, event_id, ticket_id, status FROM outbox WHERE published_at IS NULL ORDER BY seq LIMIT 2 FOR UPDATE
+      - relay-2: SELECT seq, event_id, ticket_id, status FROM outbox WHERE published_at IS NULL ORDER BY seq LIMIT 2 FOR UPDATE
         as: batch
-        expect: { blocked: R1, rows: [[3, event-3, ticket-42, resolved], [4, event-4, ticket-42, closed]] }
+        expect: { blocked: relay-1, rows: [[3, event-3, ticket-42, resolved], [4, event-4, ticket-42, closed]] }
         say:
-          en: Without SKIP LOCKED, R2 stops at the first row that R1 has locked.
-          ru: Без SKIP LOCKED R2 встаёт на первой же строке, которую держит R1.
-      - R1:
+          en: Without SKIP LOCKED, relay-2 stops at the first row that relay-1 has locked.
+          ru: Без SKIP LOCKED relay-2 встаёт на первой же строке, которую держит relay-1.
+      - relay-1:
           {
             produce:
               {
@@ -171,15 +178,15 @@ branches:
               },
           }
         each: batch
-      - R1: UPDATE outbox SET published_at = now() WHERE seq = ${each.seq}
+      - relay-1: UPDATE outbox SET published_at = now() WHERE seq = ${each.seq}
         each: batch
         expect: { count: 2 }
-      - R1: COMMIT
-        expect: { resumed: { R2: 2 } }
+      - relay-1: COMMIT
+        expect: { resumed: { relay-2: 2 } }
         ask:
           question:
-            en: R1 has marked rows 1 and 2 and now commits. What will R2's waiting SELECT return in READ COMMITTED?
-            ru: R1 отметил строки 1 и 2 и коммитит. Уровень изоляции — READ COMMITTED. Что вернёт SELECT, на котором ждёт R2?
+            en: relay-1 has marked rows 1 and 2 and now commits. What will relay-2's waiting SELECT return in READ COMMITTED?
+            ru: relay-1 отметил строки 1 и 2 и коммитит. Уровень изоляции — READ COMMITTED. Что вернёт SELECT, на котором ждёт relay-2?
           answers:
             - { en: "Rows 1 and 2, as in its snapshot", ru: "Строки 1 и 2, как в его снапшоте" }
             - { en: "Rows 3 and 4, the next unmarked ones", ru: "Строки 3 и 4, следующие без отметки" }
@@ -188,7 +195,7 @@ branches:
           because:
             en: After the wait PostgreSQL checks WHERE again. Rows 1 and 2 no longer match and do not count toward LIMIT.
             ru: После ожидания PostgreSQL перепроверяет WHERE. Строки 1 и 2 уже не подходят и в LIMIT не засчитываются.
-      - R2:
+      - relay-2:
           {
             produce:
               {
@@ -198,24 +205,24 @@ branches:
               },
           }
         each: batch
-      - R2: UPDATE outbox SET published_at = now() WHERE seq = ${each.seq}
+      - relay-2: UPDATE outbox SET published_at = now() WHERE seq = ${each.seq}
         each: batch
         expect: { count: 2 }
-      - R2: COMMIT
-      - C1: fetch
+      - relay-2: COMMIT
+      - board: fetch
         as: batch
         expect: { records: [event-1, event-2, event-3, event-4] }
-      - C1: BEGIN
-      - C1: INSERT INTO inbox VALUES (${each.event}) ON CONFLICT DO NOTHING
+      - board: BEGIN
+      - board: INSERT INTO inbox VALUES (${each.event}) ON CONFLICT DO NOTHING
         each: batch
         expect: { count: 4 }
-      - C1: |
+      - board: |
           INSERT INTO ticket_board VALUES (${each.key}, ${each.value.status})
           ON CONFLICT (ticket_id) DO UPDATE SET status = excluded.status
         each: batch
-      - C1: COMMIT
+      - board: COMMIT
         concludes: { outcome: applied, record: "${batch}" }
-      - C1: { commit-offset: 4 }
+      - board: { commit-offset: 4 }
     end:
       tables:
         tickets.outbox:
@@ -231,14 +238,14 @@ branches:
         board: { tickets.status.v1: { 0: 4 } }
       violates: []
   dies-after-publishing:
-    title: { en: "FOR UPDATE, R1 crashes after sending", ru: "FOR UPDATE, R1 падает после отправки" }
+    title: { en: "FOR UPDATE, relay-1 crashes after sending", ru: "FOR UPDATE, relay-1 падает после отправки" }
     steps:
-      - R1: SELECT seq, event_id, ticket_id, status FROM outbox WHERE published_at IS NULL ORDER BY seq LIMIT 2 FOR UPDATE
+      - relay-1: SELECT seq, event_id, ticket_id, status FROM outbox WHERE published_at IS NULL ORDER BY seq LIMIT 2 FOR UPDATE
         as: batch
-      - R2: SELECT seq, event_id, ticket_id, status FROM outbox WHERE published_at IS NULL ORDER BY seq LIMIT 2 FOR UPDATE
+      - relay-2: SELECT seq, event_id, ticket_id, status FROM outbox WHERE published_at IS NULL ORDER BY seq LIMIT 2 FOR UPDATE
         as: batch
-        expect: { blocked: R1, rows: [[1, event-1, ticket-42, open], [2, event-2, ticket-42, in progress]] }
-      - R1:
+        expect: { blocked: relay-1, rows: [[1, event-1, ticket-42, open], [2, event-2, ticket-42, in progress]] }
+      - relay-1:
           {
             produce:
               {
@@ -248,22 +255,22 @@ branches:
               },
           }
         each: batch
-      - crash: R1
-        expect: { resumed: { R2: 2 } }
+      - crash: relay-1
+        expect: { resumed: { relay-2: 2 } }
         ask:
           question:
-            en: R1 has sent two events and crashes before it marks their rows. Its connection closes. What will R2 get?
-            ru: R1 отправил два события и падает, не отметив строки. Его соединение закрывается. Что получит R2?
+            en: relay-1 has sent two events and crashes before it marks their rows. Its connection closes. What will relay-2 get?
+            ru: relay-1 отправил два события и падает, не отметив строки. Его соединение закрывается. Что получит relay-2?
           answers:
-            - { en: "Rows 1 and 2, which R1 has already sent", ru: "Строки 1 и 2, которые R1 уже отправил" }
+            - { en: "Rows 1 and 2, which relay-1 has already sent", ru: "Строки 1 и 2, которые relay-1 уже отправил" }
             - { en: "Rows 3 and 4, which are not sent yet", ru: "Строки 3 и 4, которые ещё не отправлены" }
-            - en: Nothing until R1 restarts and frees its locks
-              ru: "Ничего, пока R1 не поднимется и не снимет блокировки"
+            - en: Nothing until relay-1 restarts and frees its locks
+              ru: "Ничего, пока relay-1 не поднимется и не снимет блокировки"
           right: 1
           because:
-            en: PostgreSQL rolls R1 back and releases its locks, and the rows are still unmarked.
-            ru: PostgreSQL откатил транзакцию R1 и снял блокировки, а отметок на строках нет.
-      - R2:
+            en: PostgreSQL rolls relay-1 back and releases its locks, and the rows are still unmarked.
+            ru: PostgreSQL откатил транзакцию relay-1 и снял блокировки, а отметок на строках нет.
+      - relay-2:
           {
             produce:
               {
@@ -273,15 +280,15 @@ branches:
               },
           }
         each: batch
-      - R2: UPDATE outbox SET published_at = now() WHERE seq = ${each.seq}
+      - relay-2: UPDATE outbox SET published_at = now() WHERE seq = ${each.seq}
         each: batch
         expect: { count: 2 }
-      - R2: COMMIT
-      - R2: BEGIN
-      - R2: SELECT seq, event_id, ticket_id, status FROM outbox WHERE published_at IS NULL ORDER BY seq LIMIT 2 FOR UPDATE
+      - relay-2: COMMIT
+      - relay-2: BEGIN
+      - relay-2: SELECT seq, event_id, ticket_id, status FROM outbox WHERE published_at IS NULL ORDER BY seq LIMIT 2 FOR UPDATE
         as: batch
         expect: { rows: [[3, event-3, ticket-42, resolved], [4, event-4, ticket-42, closed]] }
-      - R2:
+      - relay-2:
           {
             produce:
               {
@@ -291,44 +298,44 @@ branches:
               },
           }
         each: batch
-      - R2: UPDATE outbox SET published_at = now() WHERE seq = ${each.seq}
+      - relay-2: UPDATE outbox SET published_at = now() WHERE seq = ${each.seq}
         each: batch
         expect: { count: 2 }
-      - R2: COMMIT
-      - C1: { fetch: 2 }
+      - relay-2: COMMIT
+      - board: { fetch: 2 }
         as: batch
         expect: { records: [event-1, event-2] }
-      - C1: BEGIN
-      - C1: INSERT INTO inbox VALUES (${each.event}) ON CONFLICT DO NOTHING
+      - board: BEGIN
+      - board: INSERT INTO inbox VALUES (${each.event}) ON CONFLICT DO NOTHING
         each: batch
         expect: { count: 2 }
-      - C1: INSERT INTO ticket_board VALUES (${batch.last.key}, ${batch.last.value.status})
-      - C1: COMMIT
+      - board: INSERT INTO ticket_board VALUES (${batch.last.key}, ${batch.last.value.status})
+      - board: COMMIT
         concludes: { outcome: applied, record: "${batch}" }
-      - C1: { commit-offset: 2 }
-      - C1: { fetch: 2 }
+      - board: { commit-offset: 2 }
+      - board: { fetch: 2 }
         as: batch
         expect: { records: [event-1, event-2] }
-      - C1: INSERT INTO inbox VALUES (${each.event}) ON CONFLICT DO NOTHING
+      - board: INSERT INTO inbox VALUES (${each.event}) ON CONFLICT DO NOTHING
         each: batch
         expect: { count: 0 }
         concludes: already-applied
         say:
-          en: Both events are already in inbox, so C1 leaves the board as it is.
-          ru: Оба события уже есть в inbox, поэтому доску C1 не трогает.
-      - C1: { commit-offset: 4 }
-      - C1: fetch
+          en: Both events are already in inbox, so board leaves the board as it is.
+          ru: Оба события уже есть в inbox, поэтому доску board не трогает.
+      - board: { commit-offset: 4 }
+      - board: fetch
         as: batch
         expect: { records: [event-3, event-4] }
-      - C1: BEGIN
-      - C1: INSERT INTO inbox VALUES (${each.event}) ON CONFLICT DO NOTHING
+      - board: BEGIN
+      - board: INSERT INTO inbox VALUES (${each.event}) ON CONFLICT DO NOTHING
         each: batch
         expect: { count: 2 }
-      - C1: UPDATE ticket_board SET status = ${batch.last.value.status} WHERE ticket_id = ${batch.last.key}
+      - board: UPDATE ticket_board SET status = ${batch.last.value.status} WHERE ticket_id = ${batch.last.key}
         expect: { count: 1 }
-      - C1: COMMIT
+      - board: COMMIT
         concludes: { outcome: applied, record: "${batch}" }
-      - C1: { commit-offset: 6 }
+      - board: { commit-offset: 6 }
     end:
       tables:
         tickets.outbox:

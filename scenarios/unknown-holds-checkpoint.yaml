@@ -2,6 +2,12 @@ id: unknown-holds-checkpoint
 title:
   en: An unknown outcome, then a success
   ru: Сначала unknown, потом успех
+intro:
+  en: >-
+    A support agent resolves ticket-42 and then closes it, while the network is unstable. Her manager needs both changes
+    in the ticket's history.
+  ru: >-
+    Поддержка решает ticket-42, а потом закрывает его. Сеть сбоит, но руководителю нужны в истории оба перехода.
 teaches:
   en: >-
     A committed offset means that all earlier records are processed. To guarantee at-least-once delivery, history does

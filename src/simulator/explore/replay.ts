@@ -1,9 +1,11 @@
 import { platform } from '#platform';
 import { limits } from '../../common/base/limits.js';
+import { toCurrentName } from '../scenario/former-names.js';
 import type { BaseScenario } from '../scenario/generate/scenario-yaml.js';
 import type { Schedule } from '../scenario/generate/schedule.js';
 import type { Scenario } from '../scenario/scenario.js';
 import { type Counterexample, scheduleToYaml } from './counterexample/counterexample.js';
+import { rewordedLessons } from './reworded-lessons.js';
 
 /** Increment this when the meaning of a token changes. */
 const version = '1';
@@ -46,21 +48,42 @@ export function applyReplayToken(
   const [tokenVersion, hash, packed] = token.split('.');
   if (!tokenVersion || !hash || !packed) return { problem: 'no-token' };
   if (tokenVersion !== version) return { problem: 'other-version' };
-  if (hash !== scenario.hash.slice(0, hashChars)) return { problem: 'other-scenario' };
+  const currentHash = scenario.hash.slice(0, hashChars);
+  const isReworded = rewordedLessons.some(([, former, current]) => former === hash && current === currentHash);
+  if (hash !== currentHash && !isReworded) return { problem: 'other-scenario' };
   const payload = unpack(packed);
-  if (!payload || !scenario.branches.some(({ name }) => name === payload.branch)) return { problem: 'no-token' };
+  // A lesson that has gained branches keeps its original steps in the first one.
+  const branch = payload?.branch ?? (isReworded ? (scenario.branches[0]?.name ?? null) : null);
+  if (!payload || !scenario.branches.some(({ name }) => name === branch)) return { problem: 'no-token' };
   if (payload.needsProgram && !hasProgram) return { problem: 'needs-program' };
-  const { branch, variant, processes, violates, steps, without } = payload;
+  const { variant, processes, violates } = payload;
   try {
     const base = { source, scenario, branch, variant, processes, asWritten: payload.asWritten === true };
     // A token from `check` changes only one step of a lesson, so keep the lesson's title.
     const { title, teaches } = scenario;
     return {
-      text: scheduleToYaml(base, { steps, without }, { violates }, base.asWritten ? { title, teaches } : undefined),
+      text: scheduleToYaml(
+        base,
+        withCurrentNames(payload, scenario),
+        { violates },
+        base.asWritten ? { title, teaches } : undefined,
+      ),
     };
   } catch {
     return { problem: 'no-token' };
   }
+}
+
+function withCurrentNames({ steps, without }: Schedule, scenario: Scenario): Schedule {
+  const rename = (name: string) => toCurrentName(name, scenario);
+  return {
+    steps: steps.map((step) => {
+      if ('crash' in step) return { ...step, crash: rename(step.crash) };
+      if ('restart' in step) return { ...step, restart: rename(step.restart) };
+      return 'yaml' in step ? { ...step, yaml: step.yaml.replace(/^[^:.]+/, rename) } : step;
+    }),
+    without: { ...without, actors: without.actors?.map(rename) ?? [] },
+  };
 }
 
 function unpack(packed: string): TokenPayload | null {

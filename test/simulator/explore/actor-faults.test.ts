@@ -90,8 +90,8 @@ describe('faults in actors', () => {
   it.each([
     ['relay-crash-after-ack', { 'ticket-service': null }],
     ['concurrent-duplicate', { observer: null, publisher: null }],
-    ['commit-without-answer', { C1: null, publisher: null }],
-    ['ticket-db-cannot-tell', { W1: 'writer', R1: null, C1: 'consumer' }],
+    ['commit-without-answer', { billing: null, publisher: null }],
+    ['ticket-db-cannot-tell', { 'ticket-service': 'writer', relay: null, consumer: 'consumer' }],
     ['stale-dashboard', { anna: 'writer', relay: 'relay', projection: 'consumer' }],
   ])('are not injected into actors that only supply input or cannot recover: %s', (id, roles) => {
     const source = bundledText(id);

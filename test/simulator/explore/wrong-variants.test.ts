@@ -159,11 +159,11 @@ const wrong: readonly Case[] = [
     bound: { faults: [], maxFaults: 0, crashes: 0 },
     schedules: 200,
     steps: [
-      'W1: BEGIN',
-      `W1: ${insert('900', '42', 'resolved')}`,
-      `W2: ${insert('700', '7', 'closed')}`,
+      'slow-request: BEGIN',
+      `slow-request: ${insert('900', '42', 'resolved')}`,
+      `fast-request: ${insert('700', '7', 'closed')}`,
       'run relay',
-      'W1: COMMIT',
+      'slow-request: COMMIT',
     ],
     violated: ['no-lost-event'],
   },
@@ -172,7 +172,11 @@ const wrong: readonly Case[] = [
     scenario: 'relay-meets-a-gap',
     bound: { faults: [], maxFaults: 0, crashes: 0 },
     schedules: 200,
-    steps: [`W1: ${insert('900', '42', 'resolved')}`, 'run relay', `W2: ${insert('700', '7', 'closed')}`],
+    steps: [
+      `slow-request: ${insert('900', '42', 'resolved')}`,
+      'run relay',
+      `fast-request: ${insert('700', '7', 'closed')}`,
+    ],
     violated: ['no-lost-event'],
   },
   {

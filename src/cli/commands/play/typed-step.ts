@@ -5,6 +5,7 @@ import {
   WORLD_STEPS,
   type WorldStep,
 } from '../../../common/model/names.js';
+import { toCurrentName } from '../../../simulator/scenario/former-names.js';
 import { guestName } from '../../../simulator/scenario/generate/scenario-yaml.js';
 import type { Scenario } from '../../../simulator/scenario/scenario.js';
 import { actorStepType } from '../../../simulator/scenario/steps/registry.js';
@@ -64,7 +65,7 @@ const bareVerbs: readonly Verb[] = ACTOR_STEPS.filter((word) => actorStepType(wo
  * result later.
  */
 export function readStep(typed: string, scenario: Scenario, partitionOf: DefaultPartition): TypedStep {
-  const line = typed.replace(/^-\s+/, '');
+  const line = typed.replace(/^-\s+/, '').replace(/^[\w-]+/, (word) => toCurrentName(word, scenario));
   const [actor, rest] = splitActor(line, scenario);
   const [written, text] = splitVerb(rest, actor !== null && onlyProduces(actor, scenario));
   const verb = targetsProcess(written, actor, text, scenario) ? (written === 'pause' ? 'freeze' : 'thaw') : written;
@@ -80,7 +81,7 @@ export function readStep(typed: string, scenario: Scenario, partitionOf: Default
     .replace(/;$/, '')
     .replace(/^-9 (?=[a-z][\w.-]*$)/i, '');
   if (WORLD_STEPS.some((each) => each === verb))
-    return step(worldStepYaml(verb, `${actor ?? ''} ${object}`.trim(), scenario));
+    return step(worldStepYaml(verb, toCurrentName(`${actor ?? ''} ${object}`.trim(), scenario), scenario));
   const name = actor ?? defaultActor(verb, scenario);
   if (object === '' && bareVerbs.includes(verb)) return step(`${name}: ${verb}`);
   return step(`${name}: { ${verb}: ${operandYaml(verb, object, scenario, partitionOf(name))} }`);
