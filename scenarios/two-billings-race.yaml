@@ -144,6 +144,18 @@ branches:
       - billing-2: BEGIN
       - billing-2: { do: mark-once }
         expect: { blocked: billing-1, count: 0 }
+        ask:
+          question:
+            en: billing-1 has not sent COMMIT yet. billing-2 inserts the same marker. What happens this time?
+            ru: billing-1 ещё не отправил COMMIT. billing-2 вставляет тот же маркер. Что будет на этот раз?
+          answers:
+            - { en: It adds a second marker, ru: Добавит второй маркер }
+            - { en: It skips the order at once, ru: Сразу пропустит заказ }
+            - { en: It waits for billing-1, ru: Будет ждать billing-1 }
+          right: 3
+          because:
+            en: billing-1 may still roll back, so PostgreSQL does not know yet whether the id is taken.
+            ru: Тот ещё может откатиться, поэтому PostgreSQL пока не знает, занят ли этот id.
       - billing-1: COMMIT
         expect: { resumed: { billing-2: 0 } }
       - billing-2: { do: charge }

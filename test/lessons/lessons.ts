@@ -77,8 +77,9 @@ describe.each(cases)('$name', (suiteCase) => {
       );
       // The command and the next prompt take two rows of the screen.
       expect(printed.trimEnd().split('\n').length).toBeLessThanOrEqual(name === 'duplicate-900' ? 43 : 150);
+      const shown = scenario.branches.filter(({ isAlwaysShown }, index) => index === 0 || isAlwaysShown);
       expect(printed.match(/^ {3}(Answer|Ответ): /gm)?.length).toBe(
-        scenario.branches[0]?.steps.filter(({ ask }) => ask).length,
+        new Set(shown.flatMap(({ steps }) => steps.flatMap(({ ask, line }) => (ask ? line : [])))).size,
       );
       const suggested = [...printed.matchAll(/^ {3}inbox-sim (?:run|compare) (\S+)/gm)].map(([, id]) => id);
       expect(suggested).not.toEqual([]);

@@ -4,7 +4,7 @@ import { findFirstAppearances } from '../../src/output/picture/first-appearances
 import { buildPicture } from '../../src/output/report/picture/picture.js';
 import { renderText } from '../../src/output/report/run-report/render.js';
 import { buildScreens } from '../../src/page/player/screens.js';
-import { bundledScenario } from '../support/bundled.js';
+import { bundledIds, bundledScenario } from '../support/bundled.js';
 import { runCached } from '../support/cached-run.js';
 import { openServer } from '../support/server.js';
 
@@ -49,6 +49,26 @@ describe.each(PATH)('%s', (id) => {
     );
     expect(early).toEqual([]);
   });
+});
+
+test('each lesson off the path has an intro, and no actor has a name like W1', () => {
+  expect(bundledIds().filter((id) => !bundledScenario(id).intro)).toEqual(PATH.toSorted());
+  const names = bundledIds().flatMap((id) => bundledScenario(id).actors.map(({ name }) => name));
+  expect(names.filter((name) => /^.\d*$/.test(name))).toEqual([]);
+});
+
+test.each(['two-billings-race', 'poison-record'])('%s shows its fix by default', async (id) => {
+  const { report } = await firstBranch(id);
+  const headings = (branch?: number) =>
+    renderText(report, { color: 0, tables: 'changed', columns: 80, branch }).match(/^Branch \d/gm);
+  expect([headings(), headings(1)]).toEqual([['Branch 1', 'Branch 2'], ['Branch 1']]);
+});
+
+test.each(['outbox-keeps-the-order', 'relay-sends-again'])('in %s, the relay sends a numeric amount', async (id) => {
+  const { moments } = (await firstBranch(id)).picture;
+  expect(new Set(moments.flatMap(({ message }) => message?.record?.value ?? []))).toEqual(
+    new Set(['{"event_id":"order-2","customer":"Boris","amount":300}']),
+  );
 });
 
 test('a participant appears when it first acts or is mentioned', async () => {

@@ -56,7 +56,7 @@ export const rewordedLessons: readonly (readonly [id: string, formerHash: string
   ['storage-unavailable', '0004462031fc', '5396fa0d7f3e'],
   ['ticket-db-cannot-tell', '197882123f61', 'afa3021507c6'],
   ['transactional-outbox', 'a7936845871f', 'fcfb38207ad9'],
-  ['two-billings-race', '2a3f3963169b', '1b97db6b57d7'],
+  ['two-billings-race', '2a3f3963169b', '35fa0ad44079'],
   ['two-events-901', 'e5c03af5d8da', 'd00db2f49056'],
   ['two-relays-skip-locked', '4c638d35b925', '5f2b767e31e7'],
   ['unknown-holds-checkpoint', '41e31b4a7dbe', 'c721c8b9aede'],

@@ -90,6 +90,7 @@ test('the schema covers everything in the traces, and the traces cover the whole
     rare,
     ...kafka,
     duringRebalance,
+    bundledText('poison-record'),
     bundledText('two-relays-skip-locked'),
     bundledText('offset-before-commit'),
     ...own.map(({ text }) => text),

@@ -44,6 +44,20 @@ it('marks a lesson as read after its first branch, and offers the other branches
   await page.getByText('Branch 2 of 4').waitFor();
 });
 
+it('opens a lesson with its intro', async () => {
+  const { page } = await openLesson('sequence-gap');
+  expect(await page.locator('.narration h2').textContent()).toMatch(/^Two support agents update ticket-42/);
+});
+
+it('leads through the fix before the next lesson', async () => {
+  const { page, player } = await openLesson('two-billings-race', '#at=end');
+  expect(await page.getByText('optional').count()).toBe(0);
+  await player.part('next').click();
+  await page.getByText('Branch 2 of 2').waitFor();
+  await player.walkTo('end');
+  expect(await player.part('next').textContent()).toContain('Next lesson');
+});
+
 it('adds each card and lane when it is first used, and moves none', async () => {
   const { page, player } = await openLesson('outbox-keeps-the-order');
   const [relay, shop] = [page.locator('[data-member=relay]'), page.locator('[data-member=shop]')];
