@@ -8,6 +8,8 @@ export interface PageData {
   /** One trace for each variant. */
   readonly traces: readonly TraceDocument[];
   readonly lang: Language;
+  /** Whether the reader's language takes priority over `lang`. */
+  readonly detectsLanguage?: boolean;
   /** Present if the page is a playground. */
   readonly lab?: {
     readonly source:

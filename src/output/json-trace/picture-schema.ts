@@ -56,6 +56,7 @@ export const pictureDefinitions = {
       alwaysShown: flag,
       terms: list(object({ term: text, name: local, text: local, forms: object({ en: list(text), ru: list(text) }) })),
       variants: list(object({ name: text, correct: flag, summary: local })),
+      routines: list(object({ first: count, last: count, text: local, steps: list(local) })),
     },
   ),
   castMember: byKind(

@@ -31,6 +31,17 @@ export interface Picture {
   readonly terms?: readonly PictureTerm[];
   /** Every variant that the scenario accepts. */
   readonly variants?: readonly { readonly name: string; readonly correct: boolean; readonly summary: LocalText }[];
+  /** Absent if the run has none. */
+  readonly routines?: readonly PictureRoutine[];
+}
+
+/** Familiar steps that the player shows on one screen. `first` and `last` count moments from 1. */
+export interface PictureRoutine {
+  readonly first: number;
+  readonly last: number;
+  readonly text: LocalText;
+  /** A few words for each step. */
+  readonly steps: readonly LocalText[];
 }
 
 export interface PictureTerm {

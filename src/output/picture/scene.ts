@@ -73,8 +73,8 @@ export interface Scene {
   readonly brokenAt: Map<PictureViolation, number>;
 }
 
-/** The state after the first `at` moments. */
-export function sceneAt(picture: Picture, at: number): Scene {
+/** The state after the first `at` moments. The changes of moments `first` to `at` all count as made at `at`. */
+export function sceneAt(picture: Picture, at: number, first = at): Scene {
   const scene: Scene = {
     at: 0,
     elapsed: 0,
@@ -99,7 +99,10 @@ export function sceneAt(picture: Picture, at: number): Scene {
     if (member.kind === 'database') for (const { name } of member.tables) getOrAddTable(scene, member.name, name);
   }
   for (const change of picture.initial) applyChange(scene, change);
-  for (const moment of picture.moments.slice(0, Math.max(0, at))) advance(scene, moment);
+  for (const moment of picture.moments.slice(0, Math.max(0, at))) {
+    if (scene.at + 1 >= first && first < at) scene.at = at - 1;
+    advance(scene, moment);
+  }
   return scene;
 }
 

@@ -53,13 +53,14 @@ export function showProgress(): void {
     const own = lessons.filter(({ card }) => card.closest('section')?.id === count.dataset.chapter);
     count.textContent = own.some(isRead) ? `${own.filter(isRead).length}/${own.length}` : '';
   }
+  const counted = findCountedLessons(progress);
   const answers = answersText(
     progress,
-    lessons.flatMap(({ keys }) => keys),
+    counted.flatMap(({ keys }) => keys),
   );
   const path = showPath(progress);
   const hasBegun = lessons.some(isRead) || answers !== '' || path?.hasBegun === true;
-  const totals = [words().lessons(lessons.filter(isRead).length, lessons.length), answers].filter(Boolean).join(' · ');
+  const totals = [words().lessons(lessons.filter(isRead).length, counted.length), answers].filter(Boolean).join(' · ');
   for (const each of document.querySelectorAll('.totals')) each.textContent = hasBegun ? totals : '';
   if (path && hasBegun) find('.intro .totals').textContent = path.summary;
   const canStore = store.canStore();
@@ -69,6 +70,15 @@ export function showProgress(): void {
   status.textContent = '';
   nameField.value ||= progress.name;
   showStart(hasBegun ? (path?.next ?? lessons.find((lesson) => !isRead(lesson))?.card.querySelector('a')) : null);
+}
+
+/** As in `inbox-sim results`, the totals include the learning path and the chapters that the reader began. */
+function findCountedLessons({ done, answers = {} }: PageProgress): typeof lessons {
+  if (!document.querySelector('.path')) return lessons;
+  const begun = lessons
+    .filter(({ card, id, keys }) => card.closest('.path') || done.includes(id) || keys.some((key) => answers[key]))
+    .map(({ card }) => card.closest('section'));
+  return lessons.filter(({ card }) => begun.includes(card.closest('section')));
 }
 
 function answersText({ answers = {}, right }: PageProgress, keys: readonly string[]): string {

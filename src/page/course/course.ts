@@ -3,6 +3,7 @@
 import { LANGUAGES } from '../../common/model/text.js';
 import { toWindowsExample } from '../../common/text/windows-shell.js';
 import { showProgress, watchProgress } from './contents-progress.js';
+import { readerLanguage, rememberLanguage } from './language.js';
 import './course.css';
 import './path.css';
 
@@ -30,6 +31,7 @@ function showLanguage(lang: string): void {
 
 for (const button of buttons) {
   button.addEventListener('click', () => {
+    rememberLanguage(button.lang);
     showLanguage(button.lang);
     location.replace(`#lang=${button.lang}`);
   });
@@ -42,5 +44,6 @@ watchProgress(() => showLanguage(document.documentElement.lang));
 
 const address = new URLSearchParams(location.hash.slice(1));
 const requested: unknown = address.get('lang') ?? history.state;
-showLanguage(LANGUAGES.find((lang) => lang === requested) ?? document.documentElement.lang);
+const detected = document.querySelector('[data-detects-language]') && readerLanguage();
+showLanguage(LANGUAGES.find((lang) => lang === requested) ?? detected ?? document.documentElement.lang);
 document.getElementById(address.get('to') ?? '')?.scrollIntoView();

@@ -49,9 +49,16 @@ export function Exchange({ view }: { view: View }) {
       <Side view={view} id={message.to}>
         <Slot label={words.has} fact={serverStatus(view, moment)} facts={[]} volume={volume} />
       </Side>
+      {message.differs && <ChangedTables view={view} />}
       <ViolatingRows view={view} />
     </div>
   );
+}
+
+/** Names the tables that changed without the client's knowledge, because a phone shows the exchange instead of them. */
+function ChangedTables({ view: { moment, words } }: { view: View }) {
+  const tables = new Set(moment?.changes.flatMap((change) => (change.kind === 'row' ? change.table : [])));
+  return tables.size === 0 ? null : <div class="place-changed">{words.changedTables([...tables].join(', '))}</div>;
 }
 
 /** Repeats the rows that violate an invariant, because their table or log may be off screen. */

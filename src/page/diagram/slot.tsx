@@ -66,12 +66,12 @@ interface SlotProps {
 export function Slot({ label, fact, facts, volume }: SlotProps) {
   return (
     <div class="place-slot" data-tone={fact?.tone} data-volume={fact ? volume : 'past'}>
-      <div class="place-note">{label}</div>
+      <div class="place-note">{fact ? label : '\u00a0'}</div>
       <StableHeight
         class="place-fact"
         texts={facts.flatMap((each) => (each ? `${signs[each.tone]} ${splitAtBreaks(each.text).join('\u200b')}` : []))}
       >
-        <span aria-hidden="true">{fact ? signs[fact.tone] : '—'}</span>{' '}
+        <span aria-hidden="true">{fact && signs[fact.tone]}</span>{' '}
         {splitAtBreaks(fact?.text ?? '').flatMap((part) => [part, <wbr />])}
       </StableHeight>
     </div>

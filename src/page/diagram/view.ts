@@ -20,10 +20,16 @@ export interface View {
   readonly words: Labels;
 }
 
-export function useView({ picture, at, lang }: { picture: Picture; at: number; lang: Language }): View {
+interface ViewOptions extends Pick<View, 'picture' | 'lang'> {
+  readonly at: number;
+  /** The first moment whose changes are highlighted. Defaults to `at`. */
+  readonly first?: number | undefined;
+}
+
+export function useView({ picture, at, first, lang }: ViewOptions): View {
   const room = useMemo(() => measureReservedSpace(picture), [picture]);
   const columns = useMemo(() => arrangeColumns(picture), [picture]);
-  const scene = useMemo(() => sceneAt(picture, at), [picture, at]);
+  const scene = useMemo(() => sceneAt(picture, at, first), [picture, at, first]);
   const moment = picture.moments[scene.at - 1];
   return { picture, cast: columns.flat(), columns, scene, room, moment, lang, words: labels[lang] };
 }

@@ -7,6 +7,8 @@ import './end.css';
 
 const signs = { violated: '✗', 'not-exercised': '?', holds: '✓' };
 const order = Object.keys(signs);
+/** As in the terminal, more invariants that hold are only counted. */
+const MAX_LISTED = 2;
 
 export function End({ playback, run, side }: { playback: Playback; run: Run; side: number }) {
   const { lang, words, runs, nextBranch } = playback;
@@ -14,9 +16,6 @@ export function End({ playback, run, side }: { playback: Playback; run: Run; sid
   const branches = siblingBranches(runs, run);
   // The lesson summary covers all branches, so it would give away the answers in later branches.
   const teaches = nextBranch ? null : run.picture.end.teaches;
-  const worstFirst = invariants.toSorted((one, other) => order.indexOf(one.verdict) - order.indexOf(other.verdict));
-  // Collapse unexercised invariants in an edited run: the reasons matter mainly to scenario authors.
-  const folded = run.original ? invariants.filter(({ verdict }) => verdict === 'not-exercised') : [];
   // A violation already has a note saying that it is intentional.
   const repeatsVerdict = teaches && invariants.some(({ verdict }) => verdict === 'violated');
   return (
@@ -40,20 +39,48 @@ export function End({ playback, run, side }: { playback: Playback; run: Run; sid
         {problems.map((problem) => (
           <p class="end-problem">{problem[lang]}</p>
         ))}
-        {invariants.length > folded.length && (
+        <Invariants playback={playback} run={run} />
+      </div>
+      {side === 0 && <Suggestions playback={playback} />}
+    </>
+  );
+}
+
+function Invariants({ playback, run }: { playback: Playback; run: Run }) {
+  const { words } = playback;
+  const { invariants } = run.picture.end;
+  // Collapse unexercised invariants in an edited run: the reasons matter mainly to scenario authors.
+  const unchecked = run.original ? invariants.filter(({ verdict }) => verdict === 'not-exercised') : [];
+  // The evidence of an invariant that holds is a caveat, so it stays visible.
+  const holding = invariants.filter(
+    ({ verdict, expected, evidence }) => verdict === 'holds' && expected && evidence.length === 0,
+  );
+  const counted = holding.length > MAX_LISTED ? holding : [];
+  const listed = invariants
+    .filter((each) => !unchecked.includes(each) && !counted.includes(each))
+    .sort((one, other) => order.indexOf(one.verdict) - order.indexOf(other.verdict));
+  return (
+    <>
+      {listed.length > 0 && (
+        <>
           <h3>
             <Term term="invariant">{words.invariants}</Term>
           </h3>
-        )}
-        <Verdicts playback={playback} invariants={worstFirst.filter((each) => !folded.includes(each))} />
-        {folded.length > 0 && (
-          <details class="end-unchecked">
-            <summary>{words.unchecked(folded.length)}</summary>
-            <Verdicts playback={playback} invariants={folded} />
-          </details>
-        )}
-      </div>
-      {side === 0 && <Suggestions playback={playback} />}
+          <Verdicts playback={playback} invariants={listed} />
+        </>
+      )}
+      {counted.length > 0 && (
+        <details class="end-holding">
+          <summary>{words.holding(counted.length, counted.length === invariants.length)}</summary>
+          <Verdicts playback={playback} invariants={counted} />
+        </details>
+      )}
+      {unchecked.length > 0 && (
+        <details class="end-unchecked">
+          <summary>{words.unchecked(unchecked.length)}</summary>
+          <Verdicts playback={playback} invariants={unchecked} />
+        </details>
+      )}
     </>
   );
 }
@@ -65,15 +92,19 @@ function Verdicts({
   playback: Playback;
   invariants: PictureEnd['invariants'];
 }) {
+  const violated = invariants.filter(({ verdict }) => verdict === 'violated');
+  // One note covers all violations, unless it has to tell the intended ones from the others.
+  const intended = violated.filter(({ expected }) => expected).map(({ name }) => name);
+  const noted = intended.length === violated.length ? intended.slice(0, 1) : intended;
   return (
     <ul class="end-verdicts">
-      {invariants.map(({ name, verdict, expected, text, evidence }) => (
+      {invariants.map(({ name, verdict, text, evidence }) => (
         <li key={name} data-verdict={verdict} title={name}>
           <span role="img" aria-label={words.verdicts[verdict]}>
             {signs[verdict]}
           </span>
           <div>
-            <Prose text={text} /> {expected && verdict === 'violated' && <small>{words.expected}</small>}
+            <Prose text={text} /> {noted.includes(name) && <small>{words.expected}</small>}
             {evidence.map((fact) => (
               <p>{fact[lang]}</p>
             ))}

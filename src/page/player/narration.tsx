@@ -1,6 +1,6 @@
 import './narration.css';
 import type { ComponentChildren } from 'preact';
-import type { Moment, PictureViolation } from '../../output/picture/picture.js';
+import type { Moment, PictureRoutine, PictureViolation } from '../../output/picture/picture.js';
 import { Prose } from '../popup/terms.js';
 import { End } from './end.js';
 import { Answer, Question } from './quiz.js';
@@ -33,6 +33,7 @@ function Content({ playback, run, side, moment, children }: Props) {
   const at = screen.at[side] ?? 0;
   if (screen.kind === 'start') return <Start {...{ playback, run, side }} />;
   if (screen.kind === 'end') return <End {...{ playback, run, side }} />;
+  if (screen.routine) return <Routine {...{ playback, run, side }} routine={screen.routine} />;
   if (question?.side === side) return <Question playback={playback} question={question} />;
   if (question) return <p class="narration-note">{screen.acts[side] ? words.asksBoth : words.asksOther}</p>;
   if (!moment || !screen.acts[side])
@@ -75,9 +76,32 @@ function Content({ playback, run, side, moment, children }: Props) {
   );
 }
 
+function Routine({ playback: { lang, words, expand }, run, routine }: Props & { routine: PictureRoutine }) {
+  const { moments, steps } = run.picture;
+  const stepAt = (at: number) => moments[at - 1]?.step ?? 0;
+  return (
+    <div>
+      <p class="narration-caption">
+        {words.steps(stepAt(routine.first), stepAt(routine.last), steps.at(-1)?.index ?? 0)}
+      </p>
+      <h2>
+        <Prose text={routine.text} />
+      </h2>
+      <ol class="narration-note narration-steps" start={stepAt(routine.first)}>
+        {routine.steps.map((step) => (
+          <li>{step[lang]}</li>
+        ))}
+      </ol>
+      <button type="button" class="link" data-action="expand" onClick={() => expand(routine.first)}>
+        {words.expand}
+      </button>
+    </div>
+  );
+}
+
 function Violation({ playback: { lang, words }, breach }: { playback: Playback; breach: PictureViolation }) {
   const text = breach.text[lang];
-  // The message for a custom invariant says only that it is violated.
+  // A message that names the invariant already says that it is violated.
   const title = text.includes(breach.invariant) ? text : `${words.breach} ${text}`;
   return (
     <div class="narration-breach" title={breach.invariant}>

@@ -85,17 +85,21 @@ function collectTerms(sides: readonly Run[]) {
 }
 
 function Side({ playback, run, side }: { playback: Playback; run: Run; side: number }) {
-  const { lang, words, runs, other, screen, screens, reached, jump } = playback;
+  const { lang, words, runs, other, screen, screens, reached, jump, expand } = playback;
   const [at, seen] = [screen.at[side] ?? 0, reached[side] ?? 0];
   const hindsight = useMemo(() => revealDeferredViolations(run.picture), [run]);
   const told = lastDeferredViolation(run.picture);
   // Once the user is past the question, the loss can be shown at the moment that caused it.
   const known = seen >= told ? hindsight : run.picture;
-  const view = useView({ picture: at < told ? known : run.picture, at, lang });
+  const view = useView({ picture: at < told ? known : run.picture, at, first: screen.routine?.first, lang });
   const entrances = useMemo(() => findFirstAppearances(run.picture), [run]);
   const later = [...entrances].flatMap(([id, from]) => (from > seen && !run.original ? id : []));
   const name = words.side('AB'.charAt(side));
-  const onSelect = (target: number) => jump(screens.findIndex((each) => each.at[side] === target));
+  const onSelect = (target: number) => {
+    const index = screens.findIndex((each) => each.at[side] === target);
+    if (index < 0 || screens[index]?.routine) expand(target);
+    else jump(index);
+  };
   return (
     <section class="side" aria-label={other && name}>
       <div class="side-text">

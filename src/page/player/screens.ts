@@ -1,15 +1,17 @@
-import type { Moment, PictureQuestion } from '../../output/picture/picture.js';
+import type { Moment, PictureQuestion, PictureRoutine } from '../../output/picture/picture.js';
 import { alignRuns, sharedPairs } from './align.js';
 
 /** What the player shows between two presses of Next. The arrays have one entry for each side. */
 export interface Screen {
-  /** Identifies the screen in the URL: `0`, `6`, `6a` (a question before 6) or `end`. */
+  /** Identifies the screen in the URL: `0`, `6`, `6a` (a question before 6), `8-13` (a routine) or `end`. */
   readonly id: string;
   readonly kind: 'start' | 'question' | 'moment' | 'end';
   /** The number of moments played. */
   readonly at: readonly number[];
   /** Whether the side plays a moment, or asks the question. */
   readonly acts: readonly boolean[];
+  /** The collapsed routine that ends at this moment. */
+  readonly routine?: PictureRoutine;
 }
 
 /**
@@ -45,6 +47,30 @@ export function buildScreens(sides: readonly (readonly Moment[])[]): Screen[] {
     before = at;
   }
   return [...screens, { id: 'end', kind: 'end', at: before, acts }];
+}
+
+/** Replaces the screens of each routine with one. A routine stays expanded while `shownId` names one of its moments. */
+export function collapseRoutines(
+  screens: readonly Screen[],
+  routines: readonly PictureRoutine[],
+  shownId = '',
+): Screen[] {
+  const routineAt = (id: string) => routines.find(({ first, last }) => first <= Number(id) && Number(id) <= last);
+  const expanded = routineAt(shownId);
+  return screens.flatMap((screen) => {
+    const routine = routineAt(screen.id);
+    if (!routine || routine === expanded) return screen;
+    return screen.id === String(routine.last) ? { ...screen, id: `${routine.first}-${routine.last}`, routine } : [];
+  });
+}
+
+/** Finds a screen's index. A routine that is not collapsed opens at its last moment, and an unknown id at the start. */
+export function findScreen(screens: readonly Screen[], id = ''): number {
+  const lastMoment = id.replace(/^\d+-/, '');
+  return Math.max(
+    0,
+    screens.findIndex((screen) => screen.id === id || screen.id === lastMoment),
+  );
 }
 
 /** The id of the screen with the first difference. Equal runs have no such screen. */

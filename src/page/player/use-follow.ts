@@ -1,28 +1,38 @@
 import { useLayoutEffect } from 'preact/hooks';
 import type { Playback } from './use-playback.js';
 
-const CHANGES = '.side-place :is([data-sign], [data-new="true"], [data-alarm="true"])';
+const NEW_ROWS = 'tbody:not([data-session]) [data-sign], tbody[data-new="true"]';
+/** What a moment can change, from the least to the most important. */
+const CHANGES = [
+  '.place-exchange, .place-body:not(:has(.place-exchange)) [data-kind="participant"] > [data-active="true"]',
+  `.place-card:has(${NEW_ROWS})`,
+  '[data-new="true"]',
+  `.place-table:has(${NEW_ROWS})`,
+  NEW_ROWS,
+  '[data-differs="true"] .place-exchange',
+  '[data-alarm="true"]',
+];
 const MARGIN = 12;
 
 const boxOf = (selector: string) => document.querySelector(selector)?.getBoundingClientRect();
 
 /**
  * Scrolls each screen's new content into view. Returns whether a phone should pin the narration and scroll to the
- * changed cards, which it does unless the text is more important. Avoids `scrollIntoView`, which would also scroll an
+ * changed cards, which it does unless the moment is only text. Avoids `scrollIntoView`, which would also scroll an
  * iframe's parent page.
  */
 export function useFollow({ run, other, screen, isAtFork }: Playback): boolean {
   const moment = screen.kind === 'moment' && !isAtFork ? run.picture.moments[(screen.at[0] ?? 0) - 1] : undefined;
-  const isPinned = Boolean(moment && !other && !moment.question && !moment.say && !moment.message?.differs);
+  const isPinned = Boolean(moment && !other && (moment.actor !== null || moment.breaches || moment.changes.length > 0));
   useLayoutEffect(() => {
     const text = document.querySelector('.side-text');
     // The timeline must stay under the user's finger.
     if (!text?.clientWidth || (moment && document.activeElement?.closest('.time'))) return undefined;
     if (getComputedStyle(text).position === 'sticky') {
-      const reveal = () => revealChanges(text.getBoundingClientRect().height);
-      reveal();
+      text.scrollTop = 0;
+      revealChanges();
       // A new diagram gets its final height only when its tables and logs know their widths.
-      const frame = requestAnimationFrame(reveal);
+      const frame = requestAnimationFrame(revealChanges);
       return () => cancelAnimationFrame(frame);
     }
     const hidden = Math.max(0, boxOf('.header')?.bottom ?? 0) - text.getBoundingClientRect().top;
@@ -33,16 +43,17 @@ export function useFollow({ run, other, screen, isAtFork }: Playback): boolean {
 }
 
 /**
- * Scrolls the changes into the area between the pinned narration and the controls. The last change takes priority if
- * they do not all fit.
+ * Scrolls the changes into the area between the pinned narration and the controls. If they do not all fit, the more
+ * important kind takes priority, and within a kind the last change.
  */
-function revealChanges(covered: number): void {
-  const changed = [...document.querySelectorAll(CHANGES)];
-  const marked = changed.filter((element) => element.matches('[data-alarm="true"]'));
-  const fresh = changed.filter((element) => !element.closest('[data-session][data-new="false"]'));
-  const boxes = (marked.length > 0 ? marked : fresh).map((element) => element.getBoundingClientRect());
-  if (boxes.length === 0) return;
-  const above = covered + MARGIN - Math.min(...boxes.map(({ top }) => top));
-  const below = Math.max(...boxes.map(({ bottom }) => bottom)) + MARGIN - (boxOf('.controls')?.top ?? innerHeight);
-  scrollBy(0, below > 0 ? below : Math.max(below, Math.min(0, -above)));
+function revealChanges(): void {
+  for (const selector of CHANGES) {
+    const boxes = [...document.querySelectorAll(`.side-place :is(${selector})`)]
+      .map((element) => element.getBoundingClientRect())
+      .filter(({ height }) => height > 0);
+    if (boxes.length === 0) continue;
+    const above = (boxOf('.side-text')?.height ?? 0) + MARGIN - Math.min(...boxes.map(({ top }) => top));
+    const below = Math.max(...boxes.map(({ bottom }) => bottom)) + MARGIN - (boxOf('.controls')?.top ?? innerHeight);
+    scrollBy(0, below > 0 ? below : Math.max(below, Math.min(0, -above)));
+  }
 }

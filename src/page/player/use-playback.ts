@@ -1,11 +1,20 @@
 import { useMemo, useState } from 'preact/hooks';
 import { LANGUAGES, type Language } from '../../common/model/text.js';
 import type { PageData } from '../../output/json-trace/page-data.js';
+import { rememberLanguage } from '../course/language.js';
 import { markLessonRead, saveAnswer } from '../course/lesson-page.js';
 import { sharedLength } from './align.js';
 import { labels } from './labels.js';
 import { branchAfter, type Run } from './runs.js';
-import { buildScreens, firstDifferenceScreen, jumpTarget, questionKey, type Screen } from './screens.js';
+import {
+  buildScreens,
+  collapseRoutines,
+  findScreen,
+  firstDifferenceScreen,
+  jumpTarget,
+  questionKey,
+  type Screen,
+} from './screens.js';
 import type { UrlState } from './use-address.js';
 
 export type Playback = ReturnType<typeof usePlayback>;
@@ -46,11 +55,8 @@ export function usePlayback(page: PageData, { runs, address, update, variants, o
   const run = (runs.find(({ id }) => id === address.run) ?? runs[0]) as Run;
   const other = runs.find(({ id }) => id === address.vs && id !== run.id);
   const sides = useMemo(() => (other ? [run, other] : [run]), [run, other]);
-  const screens = useMemo(() => buildScreens(sides.map(({ picture }) => picture.moments)), [sides]);
-  const index = Math.max(
-    0,
-    screens.findIndex(({ id }) => id === address.at),
-  );
+  const screens = useScreens(sides, address);
+  const index = findScreen(screens, address.at);
   const screen = screens[index] as Screen;
   const parting = useMemo(() => firstDifferenceScreen(run.picture.moments, other?.picture.moments), [run, other]);
   const reached = useFurthestMoments(sides, screen);
@@ -87,6 +93,8 @@ export function usePlayback(page: PageData, { runs, address, update, variants, o
       const isSeen = reached.every((count, side) => count >= (screens[target]?.at[side] ?? 0));
       go(jumpTarget(screens, target, index, isSeen));
     },
+    /** Shows one moment of a collapsed routine. */
+    expand: (moment: number) => update({ at: String(moment) }),
     answer(choice: number) {
       if (!question?.quiz?.answers[choice]) return;
       const isLate = shownAnswers.has(question.key);
@@ -94,8 +102,20 @@ export function usePlayback(page: PageData, { runs, address, update, variants, o
       if (page.course && !isLate) saveAnswer(page.course, question, choice);
       go(index + 1);
     },
-    setLanguage: (chosen: Language) => update({ lang: chosen }),
+    setLanguage(chosen: Language) {
+      rememberLanguage(chosen);
+      update({ lang: chosen });
+    },
   };
+}
+
+/** Routines are not collapsed while the user compares or edits runs, because each operation matters there. */
+function useScreens(sides: readonly Run[], { at, panel }: UrlState): readonly Screen[] {
+  const all = useMemo(() => buildScreens(sides.map(({ picture }) => picture.moments)), [sides]);
+  const [run, other] = sides;
+  const isEditing = run?.original || panel === 'break' || panel === 'write';
+  const routines = other || isEditing ? undefined : run?.picture.routines;
+  return useMemo(() => (routines ? collapseRoutines(all, routines, at) : all), [all, routines, at]);
 }
 
 function sharedMoments(one: Run, other = one): number {

@@ -1,10 +1,12 @@
-import { type Course, courseLessons } from './course.js';
+import { type CatalogEntry, type Course, courseLessons } from './course.js';
 import { type CheckScore, type CourseProgress, computeScore, type Score } from './progress.js';
 import { cleanName, type Results } from './results-file.js';
 
 export interface LessonResult extends Score {
   readonly id: string;
   readonly isRead: boolean;
+  /** Whether the totals include this lesson. */
+  readonly isCounted: boolean;
 }
 
 export interface CourseResult extends Score {
@@ -32,19 +34,42 @@ export interface Submission {
   readonly results: Results;
 }
 
+/**
+ * Returns the lessons that the totals include: the learning path, and each chapter that at least half of the students
+ * began. One student who reads ahead therefore does not lower the others' scores. Without a path, all lessons count.
+ */
+function findCountedLessons(course: Course, students: readonly (readonly CourseProgress[])[]): CatalogEntry[] {
+  if (!course.path) return courseLessons(course);
+  const chapters = course.chapters.filter(({ lessons }) => {
+    const hasBegun = ({ done, answers }: CourseProgress) =>
+      lessons.some(({ id, questions }) => done.includes(id) || questions.some(({ key }) => answers?.[key]));
+    return 2 * students.filter((files) => files.some(hasBegun)).length >= students.length;
+  });
+  return courseLessons({ ...course, chapters });
+}
+
 /** Scores a student's progress. Only wins of the course's challenges, listed by id in `challenges`, count. */
-export function scoreCourse(course: Course, progress: CourseProgress, challenges: readonly string[]): CourseResult {
+export function scoreCourse(
+  course: Course,
+  progress: CourseProgress,
+  challenges: readonly string[],
+  counted: readonly CatalogEntry[] = findCountedLessons(course, [[progress]]),
+): CourseResult {
   const done = new Set(progress.done);
-  const all = courseLessons(course);
-  const lessons = all.map(({ id, questions }) => ({ id, isRead: done.has(id), ...computeScore(progress, questions) }));
+  const lessons = courseLessons(course).map(({ id, questions }) => ({
+    id,
+    isRead: done.has(id),
+    isCounted: counted.some((lesson) => lesson.id === id),
+    ...computeScore(progress, questions),
+  }));
   const score = computeScore(
     progress,
-    all.flatMap(({ questions }) => questions),
+    counted.flatMap(({ questions }) => questions),
   );
   return {
-    read: lessons.filter(({ isRead }) => isRead).length,
+    read: lessons.filter(({ isRead, isCounted }) => isRead && isCounted).length,
     ...score,
-    outdated: Object.keys(progress.answers ?? {}).length - score.answered,
+    outdated: Object.keys(progress.answers ?? {}).length - lessons.reduce((sum, { answered }) => sum + answered, 0),
     lessons,
     challenges: challenges.length,
     wins: challenges.filter((id) => progress.wins?.includes(id)),
@@ -58,7 +83,12 @@ export function scoreClass(
   files: readonly Submission[],
   challenges: readonly string[],
 ): StudentResult[] {
-  return groupByStudent(files).map((own) => scoreStudent(course, own, challenges));
+  const students = groupByStudent(files);
+  const counted = findCountedLessons(
+    course,
+    students.map((own) => own.map(({ results }) => results)),
+  );
+  return students.map((own) => scoreStudent(course, own, challenges, counted));
 }
 
 /** Returns each student's answers, merged across that student's files. */
@@ -137,7 +167,12 @@ function bestCheck(files: readonly Submission[]): CheckScore | undefined {
     .sort((one, other) => other.passed / other.total - one.passed / one.total || other.total - one.total)[0];
 }
 
-function scoreStudent(course: Course, files: readonly Submission[], challenges: readonly string[]): StudentResult {
+function scoreStudent(
+  course: Course,
+  files: readonly Submission[],
+  challenges: readonly string[],
+  counted: readonly CatalogEntry[],
+): StudentResult {
   const [answers, check] = [mergeAnswers(files), bestCheck(files)];
   const progress = {
     done: files.flatMap(({ results }) => results.done),
@@ -150,6 +185,6 @@ function scoreStudent(course: Course, files: readonly Submission[], challenges: 
     name: files[0]?.results.name ?? '',
     files: files.map(({ file }) => file),
     conflicts: questions.filter(({ key }) => answers.get(key) === conflictingAnswer).length,
-    ...scoreCourse(course, progress, challenges),
+    ...scoreCourse(course, progress, challenges, counted),
   };
 }

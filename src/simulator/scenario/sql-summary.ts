@@ -37,7 +37,7 @@ export function withoutComments(text: string): Token[] {
   return tokenize(text).filter(({ kind }) => kind !== 'comment');
 }
 
-function outsideParentheses(tokens: readonly Token[]): Token[] {
+export function outsideParentheses(tokens: readonly Token[]): Token[] {
   let depth = 0;
   return tokens.filter((token) => {
     if (isOperator(token, ')')) depth--;

@@ -41,12 +41,17 @@ let course: Site | undefined;
 /** The files that `open` serves. Each is made once for all tests. */
 export function courseFiles(): Site {
   course ??= new Map(
-    [...currentCourseSite(startEngine({}), { lang: 'en', assets: playgroundAssets(), storesAllLessons: false })].map(
-      ([path, make]) => {
-        let content: ReturnType<typeof make> | undefined;
-        return [path, () => (content ??= make())];
-      },
-    ),
+    [
+      ...currentCourseSite(startEngine({}), {
+        lang: 'en',
+        detectsLanguage: true,
+        assets: playgroundAssets(),
+        storesAllLessons: false,
+      }),
+    ].map(([path, make]) => {
+      let content: ReturnType<typeof make> | undefined;
+      return [path, () => (content ??= make())];
+    }),
   );
   return course;
 }

@@ -35,7 +35,7 @@ function walk(page: Page, inspect: 'laptop' | 'phone'): Promise<string[]> {
         const last = all('[data-pinned=true] tr[data-row][data-sign]').at(-1);
         const isSeen = (row: Element) =>
           [box(row).top + 2, box(row).bottom - 2].every((y) => row.contains(document.elementFromPoint(100, y)));
-        const isFollowed = last && !html.querySelector('[data-alarm=true]');
+        const isFollowed = last && !html.querySelector('[data-alarm=true], [data-differs=true]');
         return [hasMoved && 'the cards have changed places', isFollowed && !isSeen(last) && 'a new row is covered'];
       };
       const found: string[] = [];

@@ -11,6 +11,7 @@ const selectors = {
   next: '[data-action=next]',
   back: '[data-action=back]',
   compare: '[data-action=compare]',
+  expand: '[data-action=expand]',
   answers: '[data-answer]',
   end: '[data-end]',
   breach: '.narration-breach',
@@ -50,19 +51,25 @@ export class Player {
     await this.root.locator(`.runs-list button[value="${value}"]`).click();
   }
 
-  /** Goes forward until `goal` appears, and picks the first answer of each quiz. Runs inside the page for speed. */
+  /**
+   * Goes forward until `goal` appears, expands each routine, and picks the first answer of each quiz. Runs inside the
+   * page for speed.
+   */
   walkTo(goal: keyof typeof selectors) {
     return this.root.locator('html').evaluate(
-      async (html, { goal, place, answers, next }) => {
+      async (html, { goal, place, answers, expand, next }) => {
         const screens: { at: number; sideways: number; text: string }[] = [];
         while (screens.length < 2000) {
-          screens.push({
-            at: Number(html.querySelector(place)?.getAttribute('data-at')),
-            sideways: html.scrollWidth - html.clientWidth,
-            text: html.querySelector('#app')?.textContent ?? '',
-          });
+          if (!html.querySelector(expand))
+            screens.push({
+              at: Number(html.querySelector(place)?.getAttribute('data-at')),
+              sideways: html.scrollWidth - html.clientWidth,
+              text: html.querySelector('#app')?.textContent ?? '',
+            });
           if (html.querySelector(goal)) return screens;
-          (html.querySelector<HTMLElement>(`${answers}:enabled`) ?? html.querySelector<HTMLElement>(next))?.click();
+          (
+            html.querySelector<HTMLElement>(`${answers}:enabled, ${expand}`) ?? html.querySelector<HTMLElement>(next)
+          )?.click();
           await new Promise((resolve) => setTimeout(resolve));
         }
         throw new Error(`${goal} never appeared; the player is at moment ${screens.at(-1)?.at}`);

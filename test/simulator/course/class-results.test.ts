@@ -45,3 +45,23 @@ test('a newer file must lose neither a win nor the check', () => {
   const newer = [{ ...anna, wins: ['gone'] }, unchecked, { ...anna, check: { passed: 1, total: 26 } }];
   expect(newer.map((each) => supersedes(each, anna))).toEqual([false, false, true]);
 });
+
+test('the totals count the path, and a chapter once half of the class has begun it', () => {
+  const path = course.path!.map(({ lesson }) => lesson.id);
+  const chapter = course.chapters[0]!.lessons;
+  const ahead = { done: [...path, chapter[0]!.id], answers: { [chapter[0]!.questions[0]!.key]: 1 } };
+  const summarize = (...all: Partial<Results>[]) => {
+    const submissions = all.map((each, at) => ({ file: `${at}.json`, results: of(`Student ${at}`, each) }));
+    const students = scoreClass(course, submissions, []);
+    const table = renderClassTable(course, students, [], 'en', display);
+    const { read, answered, outdated } = students[0]!;
+    const csv = renderResultsCsv(course, students, 'en', 'comma');
+    const lessons = [/(\d+) lessons/.exec(table), /read \(of (\d+)/.exec(csv)].map((match) => Number(match?.[1]));
+    return { read, answered, outdated, lessons, uncounted: table.match(/^\S+(?= \*)/gm) };
+  };
+  const onPath = { read: 11, answered: 0, outdated: 0, lessons: [11, 11], uncounted: null };
+  expect(summarize({ done: path }, {})).toEqual(onPath);
+  expect(summarize(ahead, { done: path }, {})).toEqual({ ...onPath, uncounted: [chapter[0]!.id] });
+  const total = 11 + chapter.length;
+  expect(summarize(ahead, {})).toEqual({ ...onPath, read: 12, answered: 1, lessons: [total, total] });
+});

@@ -16,7 +16,7 @@ import { writeStderr } from '../../stderr.js';
 import { loadAndWarn } from '../load.js';
 import { withCommand } from '../scenario-command.js';
 import { openBrowser } from './browser.js';
-import type { OpenFlags } from './page-flags.js';
+import { hasExplicitLanguage, type OpenFlags } from './page-flags.js';
 import { playgroundAssets } from './playground-assets.js';
 import { serveSite } from './site-server.js';
 
@@ -45,7 +45,10 @@ async function openCourse(page: string, flags: OpenFlags): Promise<number> {
   // An invalid --postgres must fail immediately, but PGlite can start in parallel with the browser.
   const connected = flags.postgres === undefined ? null : await engine;
   try {
-    const options = { lang: currentLanguage(), assets: playgroundAssets(), storesAllLessons: false };
+    const lang = currentLanguage();
+    // English is only the default, whereas another language comes from the reader's own locale or menu choice.
+    const detectsLanguage = lang === 'en' && !hasExplicitLanguage(flags);
+    const options = { lang, detectsLanguage, assets: playgroundAssets(), storesAllLessons: false };
     return await serve(currentCourseSite(engine, options, writeStderr), page, flags);
   } finally {
     await connected?.close();

@@ -12,6 +12,11 @@ export interface OpenFlags extends EngineOptions {
   readonly open: boolean;
 }
 
+/** Whether the user chose the language of the pages, so that they must not follow the browser's. */
+export function hasExplicitLanguage(flags: Pick<OpenFlags, 'lang'>): boolean {
+  return Boolean(flags.lang ?? process.env.INBOX_SIM_LANG);
+}
+
 /** Defines the `open` command. The caller attaches its action. */
 export function defineOpen(program: Command): Command {
   const { help } = cliMessages().pages;

@@ -11,12 +11,19 @@ import type { ForceFlag } from '../../files/named-output.js';
 import { standardOutput } from '../../output.js';
 import { writeStderr } from '../../stderr.js';
 import { buildTarball } from '../new/packed-package.js';
+import { hasExplicitLanguage } from './page-flags.js';
 import { playgroundAssets } from './playground-assets.js';
 import { writeSite } from './site-folder.js';
 
 /** Runs the whole course and writes its pages. Returns the exit code. */
-export async function site(folder: string, flags: ForceFlag): Promise<number> {
-  const options = { lang: currentLanguage(), assets: playgroundAssets(), storesAllLessons: true, pack: buildTarball };
+export async function site(folder: string, flags: ForceFlag & { readonly lang?: string }): Promise<number> {
+  const options = {
+    lang: currentLanguage(),
+    detectsLanguage: !hasExplicitLanguage(flags),
+    assets: playgroundAssets(),
+    storesAllLessons: true,
+    pack: buildTarball,
+  };
   const files = currentCourseSite(startEngine({}), options, writeStderr);
   const pages = [...files.keys()].filter((path) => path.endsWith('.html'));
   await writeSite(files, folder, flags, (path) => {

@@ -130,7 +130,7 @@ class QuizSession {
     for (const event of run.trace) {
       world.apply(event);
       const [sharedSteps, questionText, text] = story.addEvent(withoutQuiz(event), world);
-      if (text === '') continue;
+      if (sharedSteps + text === '') continue;
       const question = byStep.get(world.step);
       this.#pager.add(sharedSteps);
       if (question) await this.#ask(question, run);

@@ -1,3 +1,4 @@
+import { collapsesRoutines } from '../../../output/report/narration/routines.js';
 import { buildLookahead } from '../../../output/report/narration/violation.js';
 import type { RunReport } from '../../../output/report/run-report/run-report.js';
 import type { Run } from '../../../simulator/engine/run.js';
@@ -26,7 +27,8 @@ export class StepBuffer {
     readonly story: RunReport,
     readonly print: (text: string, isQuestion: boolean) => void,
   ) {
-    this.#limit = needsLookahead(story.scenario) ? maxBufferedSteps : 0;
+    this.#limit =
+      needsLookahead(story.scenario) || collapsesRoutines(story.scenario, story.options) ? maxBufferedSteps : 0;
   }
 
   add(event: TraceEvent): void {

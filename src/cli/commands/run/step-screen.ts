@@ -72,7 +72,7 @@ export class StepScreen {
   /** Prints the events from the current position up to index `at`, exclusive. */
   showUpTo(run: Run, at: number): void {
     const { trace } = run;
-    if (this.#shownEvents === 0) this.#story.setLookahead(buildLookahead(run));
+    if (this.#shownEvents === 0) this.#story.setLookahead({ ...buildLookahead(run), routines: [] });
     const isWithinStep = trace.slice(this.#shownEvents, at).every(({ kind }) => kind !== 'step-ended');
     for (const event of trace.slice(this.#shownEvents, at)) {
       this.output.write(this.#applyEvent(event));
@@ -94,7 +94,7 @@ export class StepScreen {
   /** Moves to index `at` of a trace without printing anything. */
   seek(run: Run, at: number): void {
     this.#story = new RunReport(this.scenario, this.options, this.textOptions);
-    this.#story.setLookahead(buildLookahead(run));
+    this.#story.setLookahead({ ...buildLookahead(run), routines: [] });
     this.#world = new WorldState();
     for (const event of run.trace.slice(0, at)) this.#applyEvent(event);
     this.#shownEvents = at;

@@ -39,7 +39,13 @@ const playgroundLinkLabels = {
  * Renders the course's table of contents in both languages. `src/page/course` shows one language and fills in the
  * reader's progress. Lesson summaries and ids are not shown, because they may reveal quiz answers.
  */
-export function renderCourseIndex(course: Course, lang: Language, code: PageCode, install = ''): string {
+export function renderCourseIndex(
+  course: Course,
+  lang: Language,
+  code: PageCode,
+  install = '',
+  detectsLanguage = false,
+): string {
   const { id, title, about, chapters, homework } = course;
   const path = pathParts(course);
   const buttons = LANGUAGES.map(
@@ -53,7 +59,7 @@ export function renderCourseIndex(course: Course, lang: Language, code: PageCode
   // Pick a lesson with a program: fault injection and exploration show little when all steps are scripted.
   const withProgram = courseLessons(course).find(({ variants }) => variants.length > 0)?.id;
   // Fixed element ids contain an underscore, so they cannot collide with chapter ids.
-  const body = `<header><b>inbox-sim</b>${buttons.join('')}</header>
+  const body = `<header${detectsLanguage ? ' data-detects-language' : ''}><b>inbox-sim</b>${buttons.join('')}</header>
 <main data-course="${id}"${path ? ' class="with-path"' : ''}>
 <div class="intro">
 <h1>${renderBilingual(title)}</h1>

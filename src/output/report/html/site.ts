@@ -30,6 +30,8 @@ export type PlaygroundScenario = Pick<PageData, 'traces'> & Omit<NonNullable<Pag
 
 export interface CourseOptions {
   readonly lang: Language;
+  /** Whether the reader's language takes priority over `lang`. */
+  readonly detectsLanguage?: boolean;
   readonly assets: PlaygroundAssets;
   /**
    * Whether the browser precaches all lessons for offline use. Otherwise it caches only the lessons that the reader
@@ -45,7 +47,7 @@ export const indexAddress = 'index.html';
 /** Builds the index and a page for each lesson and challenge. A lesson is run only when its page is requested. */
 export function courseSite(
   contents: Course,
-  { lang, assets, storesAllLessons, pack }: CourseOptions,
+  { lang, detectsLanguage = false, assets, storesAllLessons, pack }: CourseOptions,
   play: (lesson: string) => Promise<PlaygroundScenario>,
 ): Site {
   const [lab, index] = [buildPlayground(assets), sharedCode('course')];
@@ -63,10 +65,12 @@ export function courseSite(
       next: suggestNext(contents, id),
       ...(nextOnPath(contents, id, lang).length > 0 && { isOnPath: true }),
     });
-    site.set(lessonUrl(id), async () => lab.render(await play(id), { lang, course: course() }));
+    site.set(lessonUrl(id), async () => lab.render(await play(id), { lang, detectsLanguage, course: course() }));
   }
   if (pack) site.set(packageAddress, pack);
-  site.set(indexAddress, () => renderCourseIndex(contents, lang, plainCode(index.code), pack && installSection()));
+  site.set(indexAddress, () =>
+    renderCourseIndex(contents, lang, plainCode(index.code), pack && installSection(), detectsLanguage),
+  );
   const pages = [indexAddress, ...lessons.map(({ address }) => address)];
   return site.set(serviceWorkerAddress, () =>
     serviceWorker({
@@ -110,7 +114,7 @@ function buildPlayground({ folder, files }: PlaygroundAssets) {
   return {
     files: new Map([...player.files, ...inFolder]),
     addresses: [...inFolder.keys()],
-    render: ({ traces, ...lab }: PlaygroundScenario, rest: Pick<PageData, 'lang' | 'course'>) =>
+    render: ({ traces, ...lab }: PlaygroundScenario, rest: Pick<PageData, 'lang' | 'detectsLanguage' | 'course'>) =>
       renderPage({ traces, ...rest, lab: { ...lab, assets: folder } }, code),
   };
 }

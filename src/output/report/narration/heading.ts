@@ -8,6 +8,7 @@ import { eventsOf } from '../../../simulator/trace/steps.js';
 import { brokerId } from '../../picture/nodes.js';
 import type { Wording } from '../../wording/wordings.js';
 import type { Moment } from './moment.js';
+import { statementKeyword, statementName } from './sql.js';
 
 /** The first line of a report. */
 export function scenarioHeading({ id, title }: Scenario, language: Language): string {
@@ -35,15 +36,31 @@ export function headingMoment({ began, events }: StepEvents, heading: LocalText)
   const { action, actor, subject } = began;
   const broker = eventsOf(events, 'broker-changed')[0]?.text;
   const key = broker === 'up' || broker === 'down' ? broker : action === 'restart' ? 'restarted' : action;
+  const statement = action === 'sql' ? subject.text : undefined;
+  if (statement !== undefined && subject.emptyEach !== undefined)
+    return skippedStatement(began, statement, subject.emptyEach);
   return {
     kind: 'background',
     event: began,
     actor: brokerSteps.includes(action) ? brokerId : actor,
-    label: ({ wording }) => new Map(Object.entries(wording.moments.labels)).get(key) ?? action,
+    label: ({ wording }) =>
+      new Map(Object.entries(wording.moments.labels)).get(key) ?? (statement ? statementKeyword(statement) : action),
     sentences: ({ wording, words, language }) => [
       action === 'check' ? wording.moments.world.check : heading[language],
       subject.emptyEach !== undefined && words.emptyEach(subject.emptyEach),
     ],
+    brief: () => [],
+  };
+}
+
+/** The moment for a statement that was not sent, because its `each` variable is empty. */
+function skippedStatement(began: StepBegan, statement: string, variable: string): Moment {
+  return {
+    kind: 'background',
+    event: began,
+    actor: began.actor,
+    label: ({ wording }) => wording.moments.skippedLabel(statementKeyword(statement)),
+    sentences: ({ wording }) => [wording.moments.does.skip(began.actor ?? '', statementName(statement), variable)],
     brief: () => [],
   };
 }

@@ -15,6 +15,7 @@ import {
   clientRefusalText,
   describeCause,
   isImmediateSuccess,
+  operationKeyword,
   operationName,
   replyText,
   summarizeReply,
@@ -32,10 +33,7 @@ export function operationMoment(request: Request, context: StepContext, caused: 
     event: operation,
     actor,
     request,
-    label: () =>
-      name === 'sql'
-        ? operationName(operation).replace(/ .*/, '')
-        : (name === 'effect' && subject?.split(' ')[0]) || name,
+    label: () => (name === 'effect' && subject?.split(' ')[0]) || operationKeyword(operation),
     sentences: (format) => {
       if (isOneWay(operation)) return [format.wording.moments.does.produceOneWay(session, subject ?? '')];
       return [(isImmediateSuccess(operation) ? successSentence : failureSentence)(request, format)];

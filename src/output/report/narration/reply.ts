@@ -3,7 +3,6 @@ import { faultTexts } from '../../../common/model/fault-descriptions.js';
 import { isLocalCall } from '../../../common/model/names.js';
 import { parseRowCount, type Row } from '../../../common/model/sql.js';
 import { statementKindOf } from '../../../simulator/programs/operations.js';
-import { summarizeSql } from '../../../simulator/scenario/sql-summary.js';
 import type { OperationDone, OperationResult, RecordRef } from '../../../simulator/trace/event.js';
 import { fetchedRecords } from '../../../simulator/trace/fetched-records.js';
 import type { EmptyFetchReason } from '../../../simulator/trace/group-event.js';
@@ -20,7 +19,7 @@ import {
   transactionNote,
   truncatedList,
 } from './places.js';
-import { conditionNames } from './sql.js';
+import { conditionNames, statementKeyword, statementName } from './sql.js';
 
 type SqlResult = OperationResult & { readonly kind: 'sql' };
 
@@ -42,12 +41,12 @@ export function operationName(operation: OperationDone): string {
 
 function plainName({ name, sql, subject }: OperationDone): string {
   if ((name === 'produce' || name === 'effect') && subject !== null) return `${name} ${subject}`;
-  if (name !== 'sql' || !sql) return name;
-  const { verb, table } = summarizeSql(sql.text);
-  if (verb === 'other') return 'SQL';
-  const word = verb === 'lock' ? 'SELECT' : verb.toUpperCase();
-  if (table === null) return word;
-  return `${word} ${verb === 'update' ? '' : verb === 'insert' ? 'INTO ' : 'FROM '}${table}`;
+  return name === 'sql' && sql ? statementName(sql.text) : name;
+}
+
+/** An operation's name in one word, such as `INSERT` or `produce`. */
+export function operationKeyword({ name, sql }: OperationDone): string {
+  return name === 'sql' && sql ? statementKeyword(sql.text) : name;
 }
 
 /** A short summary of the server's reply. Empty if the reply has nothing to show. */

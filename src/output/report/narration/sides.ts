@@ -8,9 +8,8 @@ import type { OperationDone, ServerView } from '../../../simulator/trace/event.j
 import { fetchedRecords } from '../../../simulator/trace/fetched-records.js';
 import type { Wording } from '../../wording/wordings.js';
 import type { Formatter } from '../formatter.js';
-import { runsInlineProgram } from './inline-program.js';
 import type { Request } from './moment.js';
-import { errorText, isEmptyTransaction, summarizeReply } from './reply.js';
+import { errorText, isEmptyTransaction, operationKeyword, summarizeReply } from './reply.js';
 
 export interface OperationFacts extends Request {
   /** The session's transaction after the operation. It is `lost` if it was rolled back because the session ended. */
@@ -83,16 +82,15 @@ export function clientKnows(facts: OperationFacts, format: Formatter): string {
     case 'waiting':
       return client[operation.client];
     case 'not-sent':
-      return client.notSent(operation.name === 'sql' ? 'SQL' : operation.name);
+      return client.notSent(operationKeyword(operation));
     case 'error':
       return client.error(operation.error?.exception ?? errorText(operation));
     case 'no-reply':
       if (operation.name === 'fetch') return client.noRecords;
       if (operation.name === 'produce') return client.unknownRecord;
-      if (operation.name === 'sql' && runsInlineProgram(operation.actor, facts.world)) return client.unknown('SQL');
       return operation.name === 'commit' || operation.name === 'commit-transaction'
         ? client.unknownCommit
-        : client.unknown(operation.name);
+        : client.unknown(operationKeyword(operation));
     case 'ok':
       return operation.server === 'done' ? knownReply(facts, words, format) : client.noError;
   }
@@ -117,7 +115,7 @@ export function serverHas(facts: OperationFacts, format: Formatter): string {
   if (isOneWay(facts.operation)) return serverView(facts) === 'done' ? words.server.stored : words.server.refused;
   switch (server) {
     case 'nothing':
-      return words.server.nothing(name === 'sql' ? 'SQL' : name);
+      return words.server.nothing(operationKeyword(facts.operation));
     case 'pending':
       return words.server.pending;
     case 'blocked':

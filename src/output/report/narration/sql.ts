@@ -1,6 +1,7 @@
 import type { SentSql, SqlValue } from '../../../common/model/sql.js';
 import { literal } from '../../../servers/postgres/sql/quote.js';
-import { withoutComments } from '../../../simulator/scenario/sql-summary.js';
+import { isWord } from '../../../servers/postgres/sql/split.js';
+import { outsideParentheses, summarizeSql, withoutComments } from '../../../simulator/scenario/sql-summary.js';
 
 /** Formats a statement on one line, without comments, and substitutes its values for `$1`, `$2`, ... */
 export function sqlText({ text, values }: SentSql): string {
@@ -10,6 +11,30 @@ export function sqlText({ text, values }: SentSql): string {
     return blank + (value === undefined ? token.text.replace(/[\n\t]/g, ' ') : sqlValue(value));
   });
   return parts.join('');
+}
+
+/** Names a statement in a few words, such as `INSERT INTO inbox`, `WITH … UPDATE stock` or `SAVEPOINT`. */
+export function statementName(text: string): string {
+  const { verb, table } = summarizeSql(text);
+  if (verb === 'other') {
+    const tokens = withoutComments(text);
+    const first = tokens.find(({ kind }) => kind === 'word');
+    const main =
+      isWord(first, 'with') &&
+      outsideParentheses(tokens).find((token) => isWord(token, 'select', 'insert', 'update', 'delete', 'merge'));
+    if (main) return `WITH … ${statementName(text.slice(main.start))}`;
+    return isWord(first, 'rollback') ? 'ROLLBACK TO SAVEPOINT' : (first?.text.toUpperCase() ?? 'SQL');
+  }
+  const word = verb === 'lock' ? 'SELECT' : verb.toUpperCase();
+  if (table === null) return word;
+  return `${word} ${verb === 'update' ? '' : verb === 'insert' ? 'INTO ' : 'FROM '}${table}`;
+}
+
+/** A statement's main keyword, such as `INSERT`. */
+export function statementKeyword(text: string): string {
+  return statementName(text)
+    .replace(/^WITH … /, '')
+    .replace(/ .*/, '');
 }
 
 /** Formats a value as an SQL literal. Numbers are quoted too, because parameters are sent as untyped text. */

@@ -7,6 +7,7 @@ import { type LocatedViolation, locateViolations } from '../../../simulator/inva
 import { eventsOf } from '../../../simulator/trace/steps.js';
 import type { Formatter } from '../formatter.js';
 import type { LazyText } from './moment.js';
+import { findRoutines, type Routine } from './routines.js';
 import { findUnusedTopics } from './unused-topics.js';
 
 /** An invariant violation caused by one step. */
@@ -26,6 +27,8 @@ export interface Lookahead {
   readonly questions: readonly number[];
   /** The topics that the run does not use. Their replicas are omitted from the report. */
   readonly unusedTopics?: readonly string[];
+  /** The steps that a lesson may show as one. */
+  readonly routines?: readonly Routine[];
   /** Set to ask questions even where the author's remarks are hidden. */
   readonly isQuiz?: true;
   /** The first step that is shown. It also reports the violations from earlier steps. */
@@ -35,8 +38,11 @@ export interface Lookahead {
 export function buildLookahead(run: Run): Lookahead {
   // `drained` checks only the final state, so no single step violates it.
   const checked = new Set(run.invariants.flatMap(({ name, applies }) => (applies && name !== 'drained' ? name : [])));
+  const breaches = locateViolations(run).filter(({ invariant, step }) => step > 0 && checked.has(invariant));
+  const violatingSteps = breaches.map(({ step }) => step);
   return {
-    breaches: locateViolations(run).filter(({ invariant, step }) => step > 0 && checked.has(invariant)),
+    breaches,
+    routines: run.verdict === 'as-announced' ? findRoutines(run.trace, violatingSteps) : [],
     questions: eventsOf(run.trace, 'step-began').flatMap(({ ask, step }) => (ask ? step : [])),
     unusedTopics: findUnusedTopics(run),
   };
@@ -103,4 +109,9 @@ export function describeViolation(
   }
   if (code === 'rows-of-one-event') return wording.evidence[code]({ ...args, count: String(Math.max(2, rows.length)) });
   return wording.evidence[code](args, shownArgs);
+}
+
+/** Describes a custom invariant's evidence without repeating the author's message. Null for any other evidence. */
+export function describeFoundRow({ code, args }: LocatedViolation['evidence'], { words }: Formatter): string | null {
+  return code === 'query-found-rows' ? words.foundRow(args.row ?? '') : null;
 }

@@ -52,7 +52,7 @@ function buildVerdict(
     verdict === 'not-exercised' ? sentence(({ words }) => words.notExercised(name)) : verdictText(name, verdict, run);
   const skipped = invariant.columns?.skipped.join(', ') ?? '';
   const evidence = sentences((format) => [
-    ...evidenceTexts(invariant, format, run),
+    ...evidenceTexts(invariant, format, run, { isMessageShown: true }),
     verdict === 'not-exercised' && notExercisedReason(invariant, format.wording),
     hasExternalHandler && announced && format.wording.programReport.unavoidable(name),
     skipped && format.words.skippedColumns(skipped),

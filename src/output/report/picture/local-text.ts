@@ -31,7 +31,7 @@ export function sentences(write: LazyText<readonly (string | null | false)[]>): 
 /** Capitalizes known opening words only. Many texts start with a name from the scenario, which must keep its case. */
 function capitalize(text: string): string {
   const startsWithWord =
-    /^(?:[а-я]|(?:the|group|every|no|delayed|replication|step|line|nothing|queued for|a commit|a follower) |compaction removes |(?:broker|record) \d|topic \S+(?::| has no leader))/.test(
+    /^(?:[а-я]|(?:the|group|every|no|delayed|replication|steps?|line|nothing|queued for|a commit|a follower) |compaction removes |(?:broker|record) \d|topic \S+(?::| has no leader))/.test(
       text,
     );
   return startsWithWord ? text.charAt(0).toUpperCase() + text.slice(1) : text;

@@ -10,6 +10,7 @@ import type { Moment, Picture } from '../../picture/picture.js';
 import { stepHeading } from '../narration/heading.js';
 import { isInlineProgram } from '../narration/inline-program.js';
 import { isIdleDrain, Narrator } from '../narration/narrator.js';
+import { collapsesRoutines, summarizeRoutineStep } from '../narration/routines.js';
 import { buildLookahead } from '../narration/violation.js';
 import type { Report } from '../report.js';
 import { branchTitle } from '../run-report/branches.js';
@@ -35,7 +36,8 @@ export function buildPicture(report: Report, run: Run, sessions: SessionHistory)
   const initial = (firstStep < 0 ? run.trace : run.trace.slice(0, firstStep)).flatMap((event) =>
     applyEvent(event, state.world),
   );
-  const narrator = new Narrator(report.scenario, report.options.variant, sessions, buildLookahead(run));
+  const lookahead = buildLookahead(run);
+  const narrator = new Narrator(report.scenario, report.options.variant, sessions, lookahead);
   const steps = groupBySteps(run.trace).map((events) => {
     const step = narrator.narrate(events, state.world);
     const heading = localText(({ wording, language }) => stepHeading(step, wording, language));
@@ -60,7 +62,21 @@ export function buildPicture(report: Report, run: Run, sessions: SessionHistory)
     moments,
     end: buildPictureEnd(report, run),
   };
-  return { ...picture, terms: collectTerms(picture), variants: variantInfos(report.scenario) };
+  const collapsed = collapsesRoutines(report.scenario, report.options) ? (lookahead.routines ?? []) : [];
+  const routines = collapsed.map(({ firstStep, lastStep, heading }) => ({
+    first: moments.findIndex(({ step }) => step === firstStep) + 1,
+    last: moments.findLastIndex(({ step }) => step === lastStep) + 1,
+    text: sentence(heading),
+    steps: steps
+      .slice(firstStep - 1, lastStep)
+      .map(({ step }) => localText((format) => summarizeRoutineStep(step, state.world, format))),
+  }));
+  return {
+    ...picture,
+    terms: collectTerms(picture),
+    variants: variantInfos(report.scenario),
+    ...(routines.length > 0 && { routines }),
+  };
 }
 
 /** Collapses a drain that found no work into a single moment. */

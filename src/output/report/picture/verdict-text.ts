@@ -1,18 +1,20 @@
 import { INVARIANTS } from '../../../common/model/names.js';
-import type { LocalText } from '../../../common/model/text.js';
+import { type LocalText, toOneLine } from '../../../common/model/text.js';
 import type { Run } from '../../../simulator/engine/run.js';
 import { type DataInvariantSpec, tableName } from '../../../simulator/invariants/data/spec.js';
 import type { Formatter } from '../formatter.js';
 import { sentence } from './local-text.js';
 
-/** Describes an invariant's verdict. For a custom invariant, only the name is available. */
+/** Describes an invariant's verdict. A custom invariant has a message only for its violation. */
 export function verdictText(name: string, verdict: 'holds' | 'violated', { branch }: Run): LocalText {
   const builtIn = INVARIANTS.find((each) => each === name);
   const data = branch.dataInvariants.find((each) => each.name === name);
+  const custom = branch.customInvariants.find((each) => each.name === name);
   return sentence((format) => {
     const { invariants, world } = format.wording.moments;
     if (builtIn) return invariants[builtIn][verdict];
     if (data) return dataSentences(data, format)[verdict];
+    if (custom && verdict === 'violated') return toOneLine(custom.message[format.language]);
     return verdict === 'holds' ? format.words.holdingNames(name, 1) : world.violated(name);
   });
 }

@@ -4,7 +4,7 @@ import type { LocatedViolation } from '../../../simulator/invariants/violations/
 import type { TraceEvent } from '../../../simulator/trace/event.js';
 import type { Moment, PictureViolation, ViolationSubject } from '../../picture/picture.js';
 import type { NarratedStep } from '../narration/narrator.js';
-import { describeViolation, type Violation } from '../narration/violation.js';
+import { describeFoundRow, describeViolation, type Violation } from '../narration/violation.js';
 import { sentences } from './local-text.js';
 import { verdictText } from './verdict-text.js';
 
@@ -66,7 +66,7 @@ function formatEvidence({ step, breaches }: Violation, reportedAt: number | unde
   const shown = breaches.slice(0, maxEvidenceItems);
   return sentences((format) => [
     ...shown
-      .map((each) => describeViolation(each, format))
+      .map((each) => describeFoundRow(each.evidence, format) ?? describeViolation(each, format))
       .map((text) => (step === reportedAt ? text : format.wording.step.ofStep(step, text))),
     breaches.length > shown.length && format.wording.furtherItems(breaches.length - shown.length),
   ]);

@@ -3,7 +3,7 @@ import { escapeControlChars } from '../../../common/text/visible.js';
 import type { StudentResult } from '../../../simulator/course/class-results.js';
 import { type Course, courseLessons } from '../../../simulator/course/course.js';
 import { courseWordings } from '../../wording/course-wordings.js';
-import { percent } from './tables.js';
+import { countLessons, percent } from './tables.js';
 
 export type Separator = 'comma' | 'semicolon';
 
@@ -22,11 +22,11 @@ export function renderResultsCsv(
 ): string {
   const { columns, outOf } = courseWordings[language].results;
   const lessons = courseLessons(course);
-  const questions = lessons.flatMap((lesson) => lesson.questions).length;
+  const questions = students[0]?.questions ?? 0;
   const challenges = students[0]?.challenges ?? 0;
   const heading = [
     columns.name,
-    outOf(columns.read, lessons.length),
+    outOf(columns.read, countLessons(students[0])),
     outOf(columns.answered, questions),
     outOf(columns.right, questions),
     columns.percent,

@@ -18,7 +18,12 @@ export function percent(part: number, whole: number): number | null {
   return whole === 0 ? null : Math.floor((100 * part) / whole);
 }
 
-/** Renders the students, then every lesson with its most common wrong answer. */
+/** The number of lessons that the totals include, which is the same for all students of a class. */
+export function countLessons(result: CourseResult | undefined): number {
+  return result?.lessons.filter(({ isCounted }) => isCounted).length ?? 0;
+}
+
+/** Renders the students, then each lesson that counts or that somebody began, with its most common wrong answer. */
 export function renderClassTable(
   course: Course,
   students: readonly StudentResult[],
@@ -26,8 +31,11 @@ export function renderClassTable(
   language: Language,
   display: Display,
 ): string {
-  const { columns, size, wrongAnswer } = courseWordings[language].results;
-  const lessons = courseLessons(course);
+  const { columns, size, wrongAnswer, notCounted } = courseWordings[language].results;
+  const lessons = courseLessons(course)
+    .map(({ id }, index) => ({ id, results: students.flatMap((student) => student.lessons[index] ?? []) }))
+    .filter(({ results }) => results.some(({ isCounted, isRead, answered }) => isCounted || isRead || answered > 0));
+  const counted = countLessons(students[0]);
   const hasChallenges = students.some(({ challenges }) => challenges > 0);
   const studentHeading = [
     columns.name,
@@ -47,24 +55,21 @@ export function renderClassTable(
     ...(hasChallenges ? [`${wins.length}/${challenges}`] : []),
     checkCell(check),
   ]);
-  const byLesson = lessons.map(({ id }, index) => {
-    const results = students.flatMap((student) => student.lessons[index] ?? []);
+  const byLesson = lessons.map(({ id, results }) => {
     const readBy = results.filter(({ isRead }) => isRead).length;
     const answered = results.reduce((sum, each) => sum + each.answered, 0);
     const right = results.reduce((sum, each) => sum + each.right, 0);
-    return [id, readBy, answered, right];
+    return [results[0]?.isCounted ? id : `${id} *`, readBy, answered, right];
   });
   const notes = lessons.map(({ id }) => {
     const wrong = wrongAnswers.find(({ lesson }) => lesson === id);
     return wrong && wrongAnswer(toOneLine(wrong.question[language]), toOneLine(wrong.answer[language]), wrong.chosenBy);
   });
   return paragraphs([
-    [
-      ...titleLines(course, language, display),
-      size(students.length, lessons.length, lessons.flatMap(({ questions }) => questions).length),
-    ],
+    [...titleLines(course, language, display), size(students.length, counted, students[0]?.questions ?? 0)],
     table(studentHeading, byStudent, display),
     table([columns.lesson, columns.readBy, columns.answered, columns.right], byLesson, display, notes),
+    lessons.length > counted ? wrapParagraph(notCounted, 0, display.columns) : [],
   ]);
 }
 
@@ -74,7 +79,7 @@ export function renderOwnResults(course: Course, own: CourseResult, language: La
     .filter(({ isRead, answered }) => isRead || answered > 0)
     .map(({ id, isRead, answered, questions, right }) => [id, isRead ? '✓' : null, `${answered}/${questions}`, right]);
   const totals = [
-    texts.own(own.read, own.lessons.length, own.answered, own.questions, own.right),
+    texts.own(own.read, countLessons(own), own.answered, own.questions, own.right),
     ...(own.challenges > 0 ? [texts.ownWins(own.wins.length, own.challenges)] : []),
     ...(own.check ? [texts.ownCheck(own.check.passed, own.check.total)] : []),
   ];

@@ -15,12 +15,14 @@ import type { WorldState } from '../../../simulator/trace/world-state.js';
 import { block, Formatter, indent, type TextOptions } from '../formatter.js';
 import { scenarioHeading } from '../narration/heading.js';
 import { isIdleDrain, type NarratedStep, Narrator } from '../narration/narrator.js';
+import { collapsesRoutines } from '../narration/routines.js';
 import type { Lookahead } from '../narration/violation.js';
 import { answerText } from '../predict/answer.js';
 import type { ReportOptions } from '../report.js';
 import { branchHeading, branchTable } from './branches.js';
 import { dataFlowLines } from './data-flow.js';
 import { commandNotes, diagnosisLines } from './external-handler.js';
+import { RoutineLines } from './routine-lines.js';
 import { runVerdictText } from './run-verdict.js';
 import { SharedSteps } from './shared-steps.js';
 import { headingLines, statementLines, stepLines } from './step.js';
@@ -51,6 +53,7 @@ export class RunReport {
   /** The Kafka state, captured when the first step begins and printed above it. */
   #initialKafka: string[] = [];
   readonly #shared = new SharedSteps();
+  readonly #routines: RoutineLines | null;
   /** The databases that the current branch uses; null in a scenario without branches. */
   #databases: ReadonlySet<string> | null = null;
   #unusedNames: ReadonlySet<string> = new Set();
@@ -63,6 +66,7 @@ export class RunReport {
     this.format = new Formatter(options.lang, textOptions);
     this.#narrator = new Narrator(scenario, options.variant);
     this.#termHints = textOptions.offersTerms ? new TermHints(scenario, this.format) : null;
+    this.#routines = collapsesRoutines(scenario, options) ? new RoutineLines(this.format) : null;
   }
 
   /** Sets the lookahead, so that subsequent steps can report the invariants that they violate. */
@@ -145,11 +149,13 @@ export class RunReport {
     const answer = quiz ? format.prose(words.answer(answerText(quiz, language))).map(paint.question) : [];
     const broken = violationLines(step.violations, format);
     const stores = storeLines(step, world, this.#databases, format, broken, this.#unusedNames);
-    const lines = [...heading, ...body, ...stores, ...answer];
     const folds = typeof format.options.branch !== 'number' && format.options.tables !== 'all';
     const folded = folds ? this.#shared.foldedBefore(step.began, [...heading, ...body, ...broken].join('\n')) : 0;
     if (folded === null) return emptyStep;
-    const isHeadingOnly = !ask && lines.length === heading.length;
+    const routine = this.#routines?.find(step.began.step, this.#lookahead);
+    const collapsed = routine && this.#routines?.add(routine, step, stores, world);
+    const lines = collapsed ?? [...heading, ...body, ...stores, ...answer];
+    const isHeadingOnly = !ask && !routine && lines.length === heading.length;
     const omitsEmptyLine = ask || (isHeadingOnly && this.#wasHeadingOnly);
     const text = block(lines).slice(omitsEmptyLine ? 1 : 0);
     this.#wasHeadingOnly = isHeadingOnly;

@@ -10,7 +10,7 @@ import { eventsOf } from '../../../simulator/trace/steps.js';
 import { problemsOf, unmetInStepText } from '../../stored/problems/problems.js';
 import { notExercisedReason } from '../../stored/problems/run-findings.js';
 import { type Formatter, indent } from '../formatter.js';
-import type { Violation } from '../narration/violation.js';
+import { describeFoundRow, type Violation } from '../narration/violation.js';
 import { deadLetterAdvice, deadLetterTexts } from './dead-letters.js';
 import { exemptionLines } from './external-handler.js';
 import { missingIdTexts } from './missing-ids.js';
@@ -76,19 +76,32 @@ function columnLines({ name, columns }: CheckedInvariant, format: Formatter): st
   ];
 }
 
+/**
+ * Describes the evidence. A sentence that applies to several steps appears once, with all their numbers. So does a
+ * custom invariant's message, unless the caller already shows it.
+ */
 export function evidenceTexts(
   { name, evidence, furtherEvidence }: CheckedInvariant,
   format: Formatter,
   run: Run,
+  { isMessageShown = false } = {},
 ): string[] {
   const { wording } = format;
-  const texts = evidence.slice(0, shownCounts.evidence).map((piece) => {
+  const shown = evidence.slice(0, shownCounts.evidence);
+  const stepsByText = new Map<string, Set<number>>();
+  for (const piece of shown) {
     const { code, args, shownArgs } = piece;
     const step = findViolatingStep(name, piece, run);
-    const text = format.truncate(wording.evidence[code](args, shownArgs));
-    return step === 0 ? text : wording.step.ofStep(step, text);
+    const row = isMessageShown || piece !== shown[0] ? describeFoundRow(piece, format) : null;
+    const text = format.truncate(row ?? wording.evidence[code](args, shownArgs));
+    stepsByText.set(text, (stepsByText.get(text) ?? new Set<number>()).add(step));
+  }
+  const texts = [...stepsByText].map(([text, all]) => {
+    const steps = [...all].filter((step) => step > 0);
+    if (steps.length > 1) return wording.step.ofSteps(steps, text);
+    return steps[0] ? wording.step.ofStep(steps[0], text) : text;
   });
-  const omitted = evidence.length - texts.length + furtherEvidence;
+  const omitted = evidence.length - shown.length + furtherEvidence;
   return omitted > 0 ? [...texts, wording.furtherItems(omitted)] : texts;
 }
 

@@ -64,6 +64,7 @@ export const en = {
     outOf: (column: string, all: number) => `${column} (of ${all})`,
     size: (students: number, lessons: number, questions: number) =>
       [pluralize(students, 'student'), pluralize(lessons, 'lesson'), pluralize(questions, 'question')].join(', '),
+    notCounted: '* Not in the totals: less than half of the class began this chapter.',
     own: (read: number, lessons: number, answered: number, questions: number, right: number) =>
       `Lessons read: ${read} of ${lessons}. Questions answered: ${answered} of ${questions}. Correct: ${right}.`,
     ownWins: (won: number, all: number) => `Challenges won: ${won} of ${all}.`,

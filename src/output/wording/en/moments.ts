@@ -31,6 +31,7 @@ export const moments = {
     retry: 'retry',
     drain: 'final check',
   },
+  skippedLabel: (keyword: string) => `no ${keyword}`,
   positionLabel: (offset: number) => `reads from ${offset}`,
   /** `processes` is empty for a variant of the scenario's own definitions. */
   variant: (processes: readonly string[], name: string, isCorrect: boolean, summary: string) => {
@@ -82,6 +83,8 @@ export const moments = {
     cannotRollBack: (name: string) => `${name} tries ROLLBACK to clean up, but the connection is closed`,
     wait: (name: string, operation: string, holders: string) =>
       `${name} sends ${operation} and waits for a lock held by ${holders}`,
+    skip: (name: string, statement: string, variable: string) =>
+      `${name} skips ${statement}, because ${variable} is empty`,
     getReply: (name: string, operation: string) => `${name} finally gets the reply to ${operation}`,
   },
   client: {

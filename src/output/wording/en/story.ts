@@ -91,6 +91,10 @@ export const story = {
   answer: (text: string) => `Answer: ${text}`,
   sharedSteps: (count: number) =>
     `${count === 1 ? 'Step 1 is' : `Steps 1 to ${count} are`} the same as in the previous branch.`,
+  routine: (actor: string, event: string | null, facts: { changesRows: boolean; commitsOffset: boolean }) =>
+    `${actor} ${event === null ? '' : `reads ${event}${facts.commitsOffset ? ',' : ' and'} `}${facts.changesRows ? 'saves its changes' : 'changes no rows'}${facts.commitsOffset ? ' and commits the offset' : ''}`,
+  skippedInRoutine: (operation: string) => `${operation}: skipped`,
+  expandRoutines: 'To see these steps one by one, add --sql.',
   allBranches: 'All branches',
   branchColumns: ['branch', 'at the end', 'invariants'],
   hold: 'hold',
@@ -102,6 +106,7 @@ export const story = {
   /** Reports an invariant violation. `step` is null if the current step caused it. */
   breaks: (name: string, step: number | null, what: string) =>
     `Invariant ${name} ${step === null ? 'fails here' : `failed at step ${step}`}: ${what}`,
+  foundRow: (row: string) => `the invariant's query returned ${row}`,
   isLost: (event: string) => `${event} is lost.`,
   newTerms: (command: string, count: number) => `New ${count === 1 ? 'term' : 'terms'}? ${command}`,
   comparedColumns: (name: string, compared: string) => `${name} compared: ${compared}.`,

@@ -29,7 +29,7 @@ export const brokerFacts = {
 export const sides = {
   endsLate: (operation) => `${operation} наконец доходит`,
   client: {
-    knowsNothing: 'клиент ничего не знает',
+    knowsNothing: 'клиент не знает результата',
     dead: (actor) => `${actor} упал`,
     timesOut: 'клиент после ретраев получил TimeoutException',
     waits: 'у клиента пока нет ответа',
@@ -40,9 +40,9 @@ export const sides = {
   server: {
     name: 'сервер',
     offset: (server, offset) => `${server} сохранил offset ${offset}`,
-    nothing: (server) => `${server} запроса не получил`,
-    refused: (server) => `${server} запрос не выполнил`,
-    pending: (server) => `${server} запроса ещё не получил`,
+    nothing: (server) => `${server} не получил запрос`,
+    refused: (server) => `${server} не выполнил запрос`,
+    pending: (server) => `${server} ещё не получил запрос`,
     blocked: (server) => `${server} всё ещё ждёт блокировку`,
   },
 } satisfies typeof en.sides;

@@ -66,6 +66,7 @@ export const ru: CourseWording = {
         pluralize(lessons, 'урок', 'урока', 'уроков'),
         pluralize(questions, 'вопрос', 'вопроса', 'вопросов'),
       ].join(', '),
+    notCounted: '* В итоги не входит: эту главу начали меньше половины студентов.',
     own: (read, lessons, answered, questions, right) =>
       `Прочитано уроков: ${read} из ${lessons}. Ответов на вопросы: ${answered} из ${questions}, верных: ${right}.`,
     ownWins: (won, all) => `Решено задач: ${won} из ${all}.`,

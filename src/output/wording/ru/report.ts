@@ -62,7 +62,7 @@ export const ru = {
     changes: (count) => pluralize(count, 'транзакция', 'транзакции', 'транзакций'),
     confirmed: (position) => `позиция ${position}`,
     offset: (offset) => `offset ${offset}`,
-    nothingNew: 'новых нет',
+    nothingNew: 'новых записей нет',
   },
   checkpointPasses: (offset) => `программа всё равно пропускает запись и коммитит offset ${offset}`,
   furtherUnits: (count, outcomes) => `... ещё записей: ${count} (${outcomes})`,

@@ -9,7 +9,8 @@ export const step = {
   arrivals: 'доходят застрявшие запросы и ответы',
   skipped,
   ofStep: (step, text) => `шаг ${step}: ${afterColon(text)}`,
+  ofSteps: (steps, text) => `шаги ${steps.join(', ')}: ${afterColon(text)}`,
   position: (place, offset, cause, reset) =>
-    `продолжит с offset ${offset}${place} (${{ committed: 'закоммиченный offset', reset: `подходящего offset нет, auto.offset.reset=${reset}`, seek: 'seek', skipped: 'до него читать нечего', truncated: 'у нового лидера лог короче' }[cause]})`,
+    `продолжит с offset ${offset}${place} (${{ committed: 'последний закоммиченный', reset: `подходящего offset нет, auto.offset.reset=${reset}`, seek: 'seek', skipped: 'до него читать нечего', truncated: 'у нового лидера лог короче' }[cause]})`,
   clock: (iso) => `на часах ${iso}`,
 } satisfies typeof en.step;

@@ -20,9 +20,11 @@ export const story = {
   inTopic: (topic) => `в топике ${topic}`,
   inLog: (log) => `в ${log}`,
   repeats: (offset, isSame) =>
-    `event_id тот же, что на offset ${offset}, ${isSame ? 'и содержимое то же' : 'но содержимое другое'}`,
+    isSame
+      ? `это дубль записи с offset ${offset}: те же event_id и содержимое`
+      : `event_id тот же, что у записи с offset ${offset}, но содержимое другое`,
   rows: (count) => (count === 0 ? 'строк нет' : rows(count)),
-  nothingChanged: 'строки не изменились',
+  nothingChanged: 'затронуто 0 строк',
   markerNew: 'true: событие новое',
   markerKnown: 'false: уже было',
   outcome: { applied: 'обработано', 'already-applied': 'уже обработано', unknown: 'unknown', rejected: 'отклонено' },
@@ -64,7 +66,7 @@ export const story = {
     done: (server, operation) => `${server} ${describeOperation(operation).done.ru}`,
   },
 
-  emptyEach: (variable) => `не выполнено: в «${variable}» пусто`,
+  emptyEach: (variable) => `шаг пропущен: в ${variable} пусто`,
   furtherColumns: (count) => `... ещё ${pluralize(count, 'столбец', 'столбца', 'столбцов')}`,
   updated: (columns) => `изменилось: ${columns}`,
   was: (value) => (value === null ? 'раньше не было' : `было ${value}`),
@@ -89,6 +91,10 @@ export const story = {
 
   answer: (text) => `Ответ: ${text}`,
   sharedSteps: (count) => `${count === 1 ? 'Шаг 1 тот же' : `Шаги 1–${count} те же`}, что в предыдущей ветке.`,
+  routine: (actor, event, { changesRows, commitsOffset }) =>
+    `${actor} ${event === null ? '' : `читает ${event}${commitsOffset ? ',' : ' и'} `}${changesRows ? 'сохраняет изменения' : 'ничего не меняет в базе'}${commitsOffset ? ' и коммитит offset' : ''}`,
+  skippedInRoutine: (operation) => `${operation}: пропущен`,
+  expandRoutines: 'Чтобы увидеть эти шаги по одному, добавьте --sql.',
   allBranches: 'Все ветки',
   branchColumns: ['ветка', 'в конце', 'инварианты'],
   hold: 'ок',
@@ -98,6 +104,7 @@ export const story = {
   violated: (name, isExpected) => `Инвариант ${name} нарушен${isExpected ? ', как и ожидалось' : ''}:`,
   breaks: (name, step, what) =>
     `${step === null ? 'Здесь' : `На шаге ${step}`} нарушен инвариант ${name}: ${afterColon(what)}`,
+  foundRow: (row) => `проверочный запрос вернул ${row}`,
   isLost: (event) => `событие ${event} потеряно.`,
   newTerms: (command, count) => `${count === 1 ? 'Термин' : 'Термины'}: ${command}`,
   comparedColumns: (name, compared) => `${name} сравнил колонки: ${compared}.`,

@@ -1,0 +1,46 @@
+import { packItems } from '../../../common/text/layout.js';
+import type { StepEvents } from '../../../simulator/trace/steps.js';
+import type { WorldState } from '../../../simulator/trace/world-state.js';
+import { type Formatter, indent } from '../formatter.js';
+import { type Routine, summarizeRoutineStep } from '../narration/routines.js';
+import type { Lookahead } from '../narration/violation.js';
+
+/** Collects the steps of a routine, and renders them under one heading. */
+export class RoutineLines {
+  readonly #summaries: string[] = [];
+  readonly #stores: string[] = [];
+  #hasShownHint = false;
+
+  constructor(readonly format: Formatter) {}
+
+  /** Returns the routine that contains `step`, unless the reader asked for details or `--predict` asks about it. */
+  find(step: number, lookahead: Lookahead | undefined): Routine | undefined {
+    const { sql, payloads, tables, isReplay } = this.format.options;
+    if (!lookahead || sql || payloads || isReplay || tables === 'all') return undefined;
+    const routine = lookahead.routines?.find((each) => contains(each, step));
+    // A routine's first steps are missing if the report folded them as shared with the previous branch.
+    if (!routine || step !== routine.firstStep + this.#summaries.length) return undefined;
+    return lookahead.questions.some((asked) => contains(routine, asked)) ? undefined : routine;
+  }
+
+  /** Adds a step with the tables that it changed. Returns no lines until the routine's last step. */
+  add(routine: Routine, step: StepEvents, stores: readonly string[], world: WorldState): string[] {
+    const { format } = this;
+    this.#summaries.push(summarizeRoutineStep(step, world, format));
+    this.#stores.push(...stores);
+    if (step.began.step < routine.lastStep) return [];
+    const hint = this.#hasShownHint ? [] : format.prose(format.words.expandRoutines);
+    this.#hasShownHint = true;
+    const numbers = `${routine.firstStep}–${routine.lastStep}`;
+    return [
+      ...format.item(`${numbers} ${routine.heading(format)}`, 0).map(format.paint.heading),
+      ...packItems(this.#summaries.splice(0), ' ·', indent, format.columns),
+      ...this.#stores.splice(0),
+      ...hint.map(format.paint.quiet),
+    ];
+  }
+}
+
+function contains({ firstStep, lastStep }: Routine, step: number): boolean {
+  return firstStep <= step && step <= lastStep;
+}

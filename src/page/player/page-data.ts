@@ -1,0 +1,9 @@
+import { unpackJson } from '../../output/json-trace/packed-json.js';
+import type { PageData } from '../../output/json-trace/page-data.js';
+import { readerLanguage } from '../course/language.js';
+
+/** Reads the data embedded in the page, with `lang` set to the initial language. */
+export function readPageData(): PageData {
+  const data = unpackJson(JSON.parse(document.getElementById('data')?.textContent ?? '')) as PageData;
+  return data.detectsLanguage ? { ...data, lang: readerLanguage() ?? data.lang } : data;
+}
