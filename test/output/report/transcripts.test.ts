@@ -93,6 +93,7 @@ test('the schema covers everything in the traces, and the traces cover the whole
     bundledText('poison-record'),
     bundledText('two-relays-skip-locked'),
     bundledText('offset-before-commit'),
+    bundledText('relay-sends-again'),
     ...own.map(({ text }) => text),
   ];
   for (const text of texts) reports.push(await reported(text, 'en', { withPicture: true }));
